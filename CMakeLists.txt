@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(ordeal VERSION 0.1.0 LANGUAGES CXX)
+project(ordeal VERSION 0.2.0 LANGUAGES CXX)
 
 # Each top-level folder is one library. The only dependencies between them are
 # tools -> protocols -> sim and tools -> checkers.
@@ -13,6 +13,7 @@ include(GNUInstallDirs)
 option(ORDEAL_TESTS "Build the tests and the benchmarks" ${PROJECT_IS_TOP_LEVEL})
 option(ORDEAL_UNITY "Compile each folder as one translation unit" ON)
 option(ORDEAL_PRECOMPILE "Precompile the standard library's headers for the tests" OFF)
+option(ORDEAL_FAST_EDIT "Minimize the time to rebuild after a change to a protocol" OFF)
 set(ORDEAL_SANITIZE "" CACHE STRING "Sanitizers to build with, for example address,undefined")
 
 find_program(CCACHE ccache)
@@ -114,7 +115,7 @@ function(ordeal_library name)
   list(TRANSFORM layers STRIP)
   foreach(layer IN LISTS layers)
     file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${name}/${layer}/*.cpp)
-    list(FILTER sources EXCLUDE REGEX "tools/cli/(main|kept_blocks)\\.cpp$")
+    list(FILTER sources EXCLUDE REGEX "tools/cli/(main|allocation_cache)\\.cpp$")
     if(NOT sources)  # only headers
       continue()
     endif()
@@ -140,7 +141,7 @@ target_compile_definitions(ordeal_tools_support PRIVATE
 set(html tools/report/html)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${html}/space_time.css)
 set(space_time_script "")
-foreach(part IN ITEMS events layout pen faults arrows lanes frame legend telling steering start)
+foreach(part IN ITEMS events layout canvas faults arrows lanes frame legend details input start)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${html}/script/${part}.js)
   file(READ ${html}/script/${part}.js text)
   string(APPEND space_time_script "${text}")
@@ -179,12 +180,32 @@ endif()
 # The command is `sim`, but the target name `sim` would be confused with the library.
 add_executable(ordeal_cli tools/cli/main.cpp)
 if(NOT ORDEAL_SANITIZE)  # AddressSanitizer has its own allocator
-  target_sources(ordeal_cli PRIVATE tools/cli/kept_blocks.cpp)
+  target_sources(ordeal_cli PRIVATE tools/cli/allocation_cache.cpp)
 endif()
 set_target_properties(ordeal_cli PROPERTIES
   OUTPUT_NAME sim RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/bin)
 target_link_libraries(ordeal_cli PRIVATE ordeal::tools ordeal_flags)
 install(TARGETS ordeal_cli COMPONENT program)
+
+# For the preset edit. Only the protocols are compiled differently from the release build, so ccache shares
+# the other libraries between the two.
+if(ORDEAL_FAST_EDIT)
+  # ccache cannot cache files that use a precompiled header, and would only add its preprocessing time.
+  set_target_properties(ordeal_protocols PROPERTIES UNITY_BUILD OFF CXX_COMPILER_LAUNCHER "")
+  target_compile_options(ordeal_protocols PRIVATE -O0)
+  file(GLOB shared_headers CONFIGURE_DEPENDS protocols/api/*.hpp protocols/lib/*.hpp)
+  target_precompile_headers(ordeal_protocols PRIVATE ${shared_headers})
+  # A thin archive refers to its objects instead of copying them.
+  set(CMAKE_CXX_ARCHIVE_CREATE "<CMAKE_AR> qcT <TARGET> <LINK_FLAGS> <OBJECTS>")
+  include(CheckLinkerFlag)
+  foreach(linker IN ITEMS mold lld gold)
+    check_linker_flag(CXX -fuse-ld=${linker} ORDEAL_HAS_${linker})
+    if(ORDEAL_HAS_${linker})
+      target_link_options(ordeal_cli PRIVATE -fuse-ld=${linker})
+      break()
+    endif()
+  endforeach()
+endif()
 
 include(tools/package/package.cmake)
 

@@ -7,46 +7,58 @@
 #include "protocols/calvin/spec.hpp"
 #include "protocols/chandy_lamport/spec.hpp"
 #include "protocols/consumer_group/spec.hpp"
-#include "protocols/coordination/spec.hpp"
 #include "protocols/gossip/spec.hpp"
 #include "protocols/isolation/spec.hpp"
+#include "protocols/kafka/spec.hpp"
 #include "protocols/lease_lock/spec.hpp"
 #include "protocols/lww_quorum/spec.hpp"
-#include "protocols/partitioned_log/spec.hpp"
 #include "protocols/paxos/spec.hpp"
+#include "protocols/primary_backup/spec.hpp"
 #include "protocols/raft/spec.hpp"
-#include "protocols/replication/spec.hpp"
-#include "protocols/timestamps/spec.hpp"
+#include "protocols/spanner/spec.hpp"
 #include "protocols/two_phase_commit/spec.hpp"
+#include "protocols/zookeeper/spec.hpp"
 
 namespace ordeal::protocols {
 
 const std::vector<ProtocolSpec>& registry() {
   static const std::vector<ProtocolSpec> specs = {
-      raft::spec(),           lww_quorum::spec(),   abd::spec(),         two_phase_commit::spec(),
-      chandy_lamport::spec(), lease_lock::spec(),   paxos::spec(),       isolation::spec(),
-      timestamps::spec(),     calvin::spec(),       replication::spec(), partitioned_log::spec(),
-      atomic_commit::spec(),  coordination::spec(), gossip::spec(),      consumer_group::spec(),
+      raft::spec(),
+      lww_quorum::spec(),
+      abd::spec(),
+      two_phase_commit::spec(),
+      chandy_lamport::spec(),
+      lease_lock::spec(),
+      paxos::spec(),
+      isolation::spec(),
+      spanner::spec(),
+      calvin::spec(),
+      primary_backup::spec(),
+      kafka::spec(),
+      atomic_commit::spec(),
+      zookeeper::spec(),
+      gossip::spec(),
+      consumer_group::spec(),
   };
   return specs;
 }
 
 std::vector<std::string> names_enabled_by(const ProtocolSpec& spec, const Settings& settings,
-                                          std::vector<std::string> words) {
-  const auto comes = [&](const ConditionalNames& rare) {
-    const auto row = std::ranges::find(spec.settings, rare.setting, &SettingSpec::name);
-    if (row == spec.settings.end()) return false;  // Enabled only by an admin command.
-    const auto given = settings.find(rare.setting);
-    const std::string& value = given == settings.end() ? row->default_value : given->second;
-    return rare.value.empty() ? value != row->default_value : value == rare.value;
+                                          std::vector<std::string> names) {
+  const auto is_enabled = [&](const ConditionalNames& conditional) {
+    const auto setting = std::ranges::find(spec.settings, conditional.setting, &SettingSpec::name);
+    if (setting == spec.settings.end()) return false;  // Enabled only by an admin command.
+    const auto found = settings.find(conditional.setting);
+    const std::string& value = found == settings.end() ? setting->default_value : found->second;
+    return conditional.value.empty() ? value != setting->default_value : value == conditional.value;
   };
-  for (const ConditionalNames& rare : spec.rare) {
-    if (comes(rare)) continue;
-    std::erase_if(words, [&](const std::string& word) {
-      return std::ranges::find(rare.words, word) != rare.words.end();
+  for (const ConditionalNames& conditional : spec.conditional_names) {
+    if (is_enabled(conditional)) continue;
+    std::erase_if(names, [&](const std::string& name) {
+      return std::ranges::find(conditional.names, name) != conditional.names.end();
     });
   }
-  return words;
+  return names;
 }
 
 const ProtocolSpec* find_protocol(const std::vector<ProtocolSpec>& specs, const std::string& name) {

@@ -50,7 +50,7 @@ class Inbox final : public AnyInbox {
   Envelope<M> receive() {
     while (size() == 0) {
       if (node_.kernel().is_ending()) {
-        node_.kernel().refuse_wait();
+        node_.kernel().abort_wait();
         return {};  // Called from a destructor during a crash.
       }
       wait();
@@ -63,39 +63,39 @@ class Inbox final : public AnyInbox {
     if (size() == 0) {
       Kernel& kernel = node_.kernel();
       if (kernel.is_ending()) {
-        kernel.refuse_wait();
+        kernel.abort_wait();
         return std::nullopt;
       }
       const EventHandle deadline =
           kernel.wake_at(kernel.now() + node_.clock().world_span(timeout), kernel.waiter());
-      if (wait() == Woken::called) kernel.cancel(deadline);
+      if (wait() == WakeReason::notified) kernel.cancel(deadline);
     }
     if (size() == 0) return std::nullopt;
     return take();
   }
   /// Returns the number of queued messages.
-  std::size_t size() const { return letters_.size() - taken_; }
+  std::size_t size() const { return messages_.size() - taken_; }
 
   void put(Payload&& message, NodeId from) override {
-    letters_.emplace_back(std::move(message), from);
+    messages_.emplace_back(std::move(message), from);
     if (reader_.fiber != nullptr) {
       const Waiter reader = std::exchange(reader_, Waiter{});
-      node_.kernel().wake_now(reader, Woken::called);
+      node_.kernel().wake_now(reader, WakeReason::notified);
     }
   }
 
  private:
-  Woken wait() {
+  WakeReason wait() {
     require(reader_.fiber == nullptr, "only one fiber at a time may read an inbox");
     reader_ = node_.kernel().waiter();
-    const Woken why = node_.kernel().block();
+    const WakeReason why = node_.kernel().block();
     reader_ = Waiter{};
     return why;
   }
   Envelope<M> take() {
-    const auto [message, from] = std::move(letters_[taken_++]);
-    if (2 * taken_ >= letters_.size()) {
-      letters_.erase(letters_.begin(), letters_.begin() + static_cast<std::ptrdiff_t>(taken_));
+    const auto [message, from] = std::move(messages_[taken_++]);
+    if (2 * taken_ >= messages_.size()) {
+      messages_.erase(messages_.begin(), messages_.begin() + static_cast<std::ptrdiff_t>(taken_));
       taken_ = 0;
     }
     return {message.template get<M>(), from};
@@ -104,8 +104,8 @@ class Inbox final : public AnyInbox {
   Node& node_;
   Waiter reader_;
   // Not a deque, which keeps moving to new memory even if it never holds more than one element.
-  std::vector<std::pair<Payload, NodeId>> letters_;
-  std::size_t taken_ = 0;  // Number of elements consumed from the front of letters_.
+  std::vector<std::pair<Payload, NodeId>> messages_;
+  std::size_t taken_ = 0;  // Number of elements consumed from the front of messages_.
 };
 
 }  // namespace ordeal::sim

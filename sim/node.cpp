@@ -9,7 +9,7 @@ namespace ordeal::sim {
 namespace {
 
 std::uint64_t timer_rank(Kernel& kernel, const Event& event) {
-  if (event.extra != 0) return Kernel::kHeldRanks + event.extra;
+  if (event.release_order != 0) return Kernel::kHeldRanks + event.release_order;
   const Machine& machine = kernel.machine(NodeId{event.node});
   return kernel.rank(machine.root / NamePart("timer") / event.number,
                      [&] { return machine.name + "/timer/" + std::to_string(event.number); });
@@ -59,12 +59,12 @@ class OpenCall {
 
 }  // namespace
 
-Node::Node(World& world, NodeId id, std::shared_ptr<const Boot> boot)
+Node::Node(World& world, NodeId id, std::shared_ptr<const ProgramFactory> factory)
     : world_(world),
       kernel_(world.kernel()),
       id_(id),
-      clock_(world.kernel().now_address()),
-      boot_(std::move(boot)) {}
+      clock_(world.kernel().now_reference()),
+      factory_(std::move(factory)) {}
 
 Node::~Node() { program_.reset(); }  // The program uses the other members.
 
@@ -76,24 +76,24 @@ void Node::send_payload(NodeId to, Payload&& message) {
 
 Payload Node::call_payload(NodeId to, Payload&& message, Duration timeout) {
   if (kernel_.is_ending()) {
-    kernel_.refuse_wait();
+    kernel_.abort_wait();
     return {};
   }
   const Waiter self = kernel_.waiter();
   OpenCall call(world_, self);
   world_.network().send(id_, to, std::move(message), call.tag());
   const EventHandle deadline = kernel_.wake_at(kernel_.now() + clock_.world_span(timeout), self);
-  if (kernel_.block() == Woken::called) kernel_.cancel(deadline);
+  if (kernel_.block() == WakeReason::notified) kernel_.cancel(deadline);
   return call.close();
 }
 
-void answer_call(Node& node, NodeId to, Payload&& reply, CallTag call) {
+void send_reply(Node& node, NodeId to, Payload&& reply, CallTag call) {
   node.world().network().send(node.id(), to, std::move(reply),
-                              CallTag{call.word | CallTag::kReplyBit});
+                              CallTag{call.id | CallTag::kReplyBit});
 }
 
 void Node::sleep(Duration span) {
-  if (kernel_.is_ending()) return kernel_.refuse_wait();
+  if (kernel_.is_ending()) return kernel_.abort_wait();
   kernel_.wake_at(kernel_.now() + clock_.world_span(span), kernel_.waiter());
   kernel_.block();
 }
@@ -184,10 +184,10 @@ void Node::take_role(std::string_view role, std::uint64_t number) {
 }
 
 void Node::start_incarnation() {
-  if (!boot_) return;
+  if (!factory_) return;
   // Start in a separate event, so that 100,000 nodes starting at once can share a few stacks.
   kernel_.spawn(id_, "start", [this] {
-    program_ = boot_->make(*this);
+    program_ = factory_->make(*this);
     program_->start();
   });
 }
@@ -201,7 +201,7 @@ void Node::end_incarnation(UnsyncedWrites rule) {
 }
 
 void Node::receive(NodeId from, Payload&& message, CallTag call) {
-  const PayloadType* const type = message.type().known_as;
+  const PayloadType* const type = message.type().dispatch_type;
   for (AnyInbox* inbox = inboxes_; inbox != nullptr; inbox = inbox->next) {
     if (&inbox->type() == type) return inbox->put(std::move(message), from);
   }

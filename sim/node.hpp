@@ -30,7 +30,7 @@ class AnyInbox;
 
 /// An RPC request: a described struct that declares its response type as `Reply`.
 template <class M>
-concept Called = Described<M> && Described<typename M::Reply>;
+concept RpcRequest = Described<M> && Described<typename M::Reply>;
 
 /// Provides M::Reply as `Type`, with a helpful compile error if M does not declare it.
 template <class M>
@@ -51,7 +51,7 @@ using Timer = EventHandle;
 /// across crashes; its program does not.
 class Node {
  public:
-  Node(World& world, NodeId id, std::shared_ptr<const Boot> boot);
+  Node(World& world, NodeId id, std::shared_ptr<const ProgramFactory> factory);
   Node(const Node&) = delete;
   Node& operator=(const Node&) = delete;
   ~Node();
@@ -110,10 +110,10 @@ class Node {
   std::uint64_t draw_below(NamePart purpose, std::uint64_t count);
 
   // Tracing
-  /// Emits `fact`, a described struct, as a trace event that properties and reports can observe,
-  /// e.g. `node.note(Committed{index})`.
+  /// Emits `emitted`, a described struct, as a trace event that properties and reports can observe,
+  /// e.g. `node.emit(Committed{index})`.
   template <class N>
-  void note(const N& fact);
+  void emit(const N& emitted);
   /// Marks a failpoint: records that execution reached this point and lets faults trigger here.
   /// Does not return if such a fault crashes the node.
   void reached(NamePart failpoint);
@@ -125,8 +125,8 @@ class Node {
   Kernel& kernel() { return kernel_; }
   World& world() { return world_; }
   /// Sets the factory for the programs of future incarnations.
-  /// REQUIRES: the node is down, because a running program may refer to data owned by its Boot.
-  void set_boot(std::shared_ptr<const Boot> boot) { boot_ = std::move(boot); }
+  /// REQUIRES: the node is down, because a running program may refer to data owned by its factory.
+  void set_factory(std::shared_ptr<const ProgramFactory> factory) { factory_ = std::move(factory); }
   void start_incarnation();
   void end_incarnation(UnsyncedWrites rule);
   void receive(NodeId from, Payload&& message, CallTag call);
@@ -165,7 +165,7 @@ class Node {
   NodeId id_;
   std::uint64_t role_number_ = 0;
   Clock clock_;
-  std::shared_ptr<const Boot> boot_;
+  std::shared_ptr<const ProgramFactory> factory_;
   std::unique_ptr<Program> program_;
   std::unique_ptr<Disk> disk_;
   std::vector<Counter> counters_;
@@ -194,4 +194,4 @@ Timer Node::after(Duration span, F action) {
 
 }  // namespace ordeal::sim
 
-#include "sim/world.hpp"  // IWYU pragma: keep (Node::note needs it)
+#include "sim/world.hpp"  // IWYU pragma: keep (Node::emit needs it)

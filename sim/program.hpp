@@ -67,15 +67,15 @@ class Program {
 
 /// A factory that creates the program for each incarnation of a node. make() runs on a fiber of
 /// that incarnation, so the program's constructor may read the disk and block.
-class Boot {
+class ProgramFactory {
  public:
-  virtual ~Boot() = default;
+  virtual ~ProgramFactory() = default;
   virtual std::unique_ptr<Program> make(Node& node) const = 0;
 };
 
 /// Sends a handler's reply to an RPC. Defined in node.cpp so that this header does not depend on
 /// Node.
-void answer_call(Node& node, NodeId to, Payload&& reply, CallTag call);
+void send_reply(Node& node, NodeId to, Payload&& reply, CallTag call);
 
 namespace program_detail {
 
@@ -103,7 +103,7 @@ void handle(void* program, Node& node, const Payload& message, NodeId from, Call
     static_assert(std::is_same_v<Reply, typename Message::Reply>,
                   "a handler must return the Reply type that its message declares");
     std::optional<Reply> reply = self.on(message.get<Message>(), from);
-    if (reply && call.word != 0) answer_call(node, from, Payload::of(std::move(*reply)), call);
+    if (reply && call.id != 0) send_reply(node, from, Payload::of(std::move(*reply)), call);
   }
 }
 
@@ -111,7 +111,7 @@ template <class P, class List>
 struct TableOf;
 template <class P, class... Messages>
 struct TableOf<P, Handles<Messages...>> {
-  static constexpr std::array<HandlerSpec, sizeof...(Messages)> rows{
+  static constexpr std::array<HandlerSpec, sizeof...(Messages)> kEntries{
       HandlerSpec{&payload_type<Messages>, &handle<P, Messages>}...};
 };
 
@@ -121,17 +121,17 @@ concept HasHandles = requires {
 };
 
 template <class P>
-class Hosted final : public Program {
+class ProgramAdapter final : public Program {
  public:
   template <class... Args>
-  explicit Hosted(Node& node, const Args&... args) : program_(node, args...) {}
+  explicit ProgramAdapter(Node& node, const Args&... args) : program_(node, args...) {}
   void start() override {
     if constexpr (requires { program_.start(); }) program_.start();
   }
   const char* type() const override { return &program_type<P>; }
   void* object() override { return &program_; }
   std::span<const HandlerSpec> handlers() const override {
-    if constexpr (HasHandles<P>) return TableOf<P, typename P::Handles>::rows;
+    if constexpr (HasHandles<P>) return TableOf<P, typename P::Handles>::kEntries;
     return {};
   }
   void add_state(std::string& out, NodeNames names) const override {
@@ -143,12 +143,13 @@ class Hosted final : public Program {
 };
 
 template <class P, class... Args>
-class BootOf final : public Boot {
+class FactoryOf final : public ProgramFactory {
  public:
-  explicit BootOf(Args... args) : args_(std::move(args)...) {}
+  explicit FactoryOf(Args... args) : args_(std::move(args)...) {}
   std::unique_ptr<Program> make(Node& node) const override {
     return std::apply(
-        [&](const Args&... args) { return std::make_unique<Hosted<P>>(node, args...); }, args_);
+        [&](const Args&... args) { return std::make_unique<ProgramAdapter<P>>(node, args...); },
+        args_);
   }
 
  private:
@@ -157,12 +158,12 @@ class BootOf final : public Boot {
 
 }  // namespace program_detail
 
-/// Returns a Boot that constructs P(node, args...) at every start. The arguments are stored by
+/// Returns a factory that constructs P(node, args...) at every start. The arguments are stored by
 /// value. Example:
 ///   world.add_node("n1", sim::runs<Raft>(options));
 template <class P, class... Args>
-std::shared_ptr<const Boot> runs(Args... args) {
-  return std::make_shared<program_detail::BootOf<P, Args...>>(std::move(args)...);
+std::shared_ptr<const ProgramFactory> runs(Args... args) {
+  return std::make_shared<program_detail::FactoryOf<P, Args...>>(std::move(args)...);
 }
 
 }  // namespace ordeal::sim

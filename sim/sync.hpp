@@ -18,22 +18,22 @@ class WaitQueue {
  public:
   explicit WaitQueue(Node& node) : kernel_(node.kernel()), clock_(node.clock()) {}
 
-  /// Blocks until woken by call_one() or call_all().
+  /// Blocks until woken by wake_one() or wake_all().
   void wait() {
-    if (kernel_.is_ending()) return kernel_.refuse_wait();
+    if (kernel_.is_ending()) return kernel_.abort_wait();
     waiters_.push_back(kernel_.waiter());
     kernel_.block();
   }
   /// Blocks until woken or until `timeout` passes on the node's clock. Returns true if woken.
   bool wait(Duration timeout) {
     if (kernel_.is_ending()) {
-      kernel_.refuse_wait();
+      kernel_.abort_wait();
       return false;
     }
     const Waiter self = kernel_.waiter();
     waiters_.push_back(self);
     const EventHandle deadline = kernel_.wake_at(kernel_.now() + clock_.world_span(timeout), self);
-    if (kernel_.block() == Woken::called) {
+    if (kernel_.block() == WakeReason::notified) {
       kernel_.cancel(deadline);
       return true;
     }
@@ -42,15 +42,15 @@ class WaitQueue {
     return std::erase_if(waiters_,
                          [&](const Waiter& waiter) { return waiter.fiber == self.fiber; }) == 0;
   }
-  /// call_one() wakes the longest-waiting fiber, and call_all() wakes all. Each fiber resumes in
+  /// wake_one() wakes the longest-waiting fiber, and wake_all() wakes all. Each fiber resumes in
   /// its own event at the current time.
-  void call_one() {
+  void wake_one() {
     if (waiters_.empty()) return;
     const Waiter first = waiters_.front();
     waiters_.erase(waiters_.begin());
     kernel_.wake_soon(first);
   }
-  void call_all() {
+  void wake_all() {
     for (const Waiter& waiter : waiters_) kernel_.wake_soon(waiter);
     waiters_.clear();
   }
@@ -77,7 +77,7 @@ class Mutex {
     if (wait_queue_.empty()) {
       held_ = false;
     } else {
-      wait_queue_.call_one();
+      wait_queue_.wake_one();
     }
   }
 
@@ -112,8 +112,8 @@ class Condition {
     }
     return true;
   }
-  void notify_all() { wait_queue_.call_all(); }
-  void notify_one() { wait_queue_.call_one(); }
+  void notify_all() { wait_queue_.wake_all(); }
+  void notify_one() { wait_queue_.wake_one(); }
 
  private:
   Node& node_;
@@ -146,7 +146,7 @@ class Future {
   void set(T value) {
     if (value_) return;
     value_ = std::move(value);
-    wait_queue_.call_all();
+    wait_queue_.wake_all();
   }
 
  private:

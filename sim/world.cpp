@@ -14,20 +14,20 @@ World::World(WorldOptions options)
               options_.stacks != nullptr ? *options_.stacks : *own_stacks_),
       network_(kernel_, options_.network) {
   kernel_.world = this;
-  decisions().answer_by(options_.answers);
+  decisions().use_input_bytes(options_.input_bytes);
 }
 
 World::~World() { end(); }
 
 void World::end() { kernel_.end(); }  // Must run while the programs that fibers use still exist.
 
-Node& World::add_node(const std::string& name, std::shared_ptr<const Boot> boot) {
+Node& World::add_node(const std::string& name, std::shared_ptr<const ProgramFactory> factory) {
   require(!name.empty() && name.find_first_of("/> \t\n") == std::string::npos,
           "a node's name must not contain '/', '>' or spaces");
   const NodeId id{static_cast<std::uint32_t>(nodes_.size())};
   require(ids_.emplace(Name(name).key(), id).second, "node names must be unique");
   kernel_.add_machine(name);
-  nodes_.push_back(std::make_unique<Node>(*this, id, std::move(boot)));
+  nodes_.push_back(std::make_unique<Node>(*this, id, std::move(factory)));
   return *nodes_.back();
 }
 
@@ -36,13 +36,14 @@ Node* World::find(std::string_view name) {
   return found == ids_.end() ? nullptr : nodes_[found->second.value].get();
 }
 
-void World::add_version(NodeId id, const std::string& version, std::shared_ptr<const Boot> boot) {
-  versions_[{id, version}] = std::move(boot);
+void World::add_version(NodeId id, const std::string& version,
+                        std::shared_ptr<const ProgramFactory> factory) {
+  versions_[{id, version}] = std::move(factory);
 }
 
 void World::install(NodeId id, const std::string& version) {
   const auto found = versions_.find({id, version});
-  if (found != versions_.end()) node(id).set_boot(found->second);
+  if (found != versions_.end()) node(id).set_factory(found->second);
 }
 
 void World::start(NodeId id) {
@@ -53,7 +54,7 @@ void World::start(NodeId id) {
   ++machine.incarnation;
   kernel_.record(EventKind::start, id, kNoNode, machine.incarnation);
   node(id).start_incarnation();
-  notify_machine_watchers(id);
+  notify_lifecycle_watchers(id);
 }
 
 void World::crash(NodeId id, UnsyncedWrites rule) {
@@ -72,7 +73,7 @@ void World::end_incarnation(NodeId id, UnsyncedWrites rule) {
   machine.up = false;
   kernel_.drop_held(id);  // Events held during a pause are lost.
   node(id).end_incarnation(rule);
-  notify_machine_watchers(id);
+  notify_lifecycle_watchers(id);
 }
 
 void World::pause(NodeId id, ClocksInPause clocks) {
@@ -84,26 +85,26 @@ void World::pause(NodeId id, ClocksInPause clocks) {
     node(id).clock().freeze();
     notify_clock_watchers(id);
   }
-  notify_machine_watchers(id);
+  notify_lifecycle_watchers(id);
 }
 
-void World::resume(NodeId id, ResumeOrder waking) {
+void World::resume(NodeId id, ResumeOrder resume_order) {
   Machine& machine = kernel_.machine(id);
   if (!machine.paused) return;
   machine.paused = false;
   kernel_.record(EventKind::resume, id, kNoNode, machine.incarnation);
-  shift_by_freeze(id, waking);
+  shift_by_freeze(id, resume_order);
   thaw_clocks(id);
-  notify_machine_watchers(id);
+  notify_lifecycle_watchers(id);
 }
 
 // Postpones the node's timers by the time its clock was frozen. Other held events fire now.
-void World::shift_by_freeze(NodeId id, ResumeOrder waking) {
+void World::shift_by_freeze(NodeId id, ResumeOrder resume_order) {
   const Duration frozen = node(id).clock().frozen_for();
   if (frozen > Duration::zero()) {
     retime_timers(id, [frozen](Duration remaining) { return remaining + frozen; });
   }
-  kernel_.release_held(id, frozen, waking);
+  kernel_.release_held(id, frozen, resume_order);
 }
 
 void World::set_drift(NodeId id, std::int64_t ppm) {
@@ -141,7 +142,7 @@ void World::retime_timers(NodeId id, const std::function<Duration(Duration)>& fr
   const std::uint32_t incarnation = kernel_.machine(id).incarnation;
   kernel_.queue().retime([&](const Event& event, Time when) {
     const bool moves =
-        event.type->by_clock && event.node == id.value && event.incarnation == incarnation;
+        event.type->uses_node_clock && event.node == id.value && event.incarnation == incarnation;
     return moves ? now() + from_remaining(when - now()) : when;
   });
 }
@@ -151,13 +152,13 @@ void World::receive(NodeId to, NodeId from, Payload&& message, CallTag call) {
     node(to).receive(from, std::move(message), call);
     return;
   }
-  const auto slot = static_cast<std::uint32_t>(call.word & 0xffffffffU);
+  const auto slot = static_cast<std::uint32_t>(call.id & 0xffffffffU);
   if (slot >= calls_.size()) return;
   Call& waiting = calls_[slot];
   // Ignore a late or duplicate reply.
-  if (call_tag(slot).word != (call.word & ~CallTag::kReplyBit) || waiting.reply) return;
+  if (call_tag(slot).id != (call.id & ~CallTag::kReplyBit) || waiting.reply) return;
   waiting.reply = std::move(message);
-  kernel_.wake_now(waiting.caller, Woken::called);
+  kernel_.wake_now(waiting.caller, WakeReason::notified);
 }
 
 std::uint32_t World::open_call(Waiter caller) {
@@ -185,15 +186,15 @@ Payload World::close_call(std::uint32_t slot) {
   return std::exchange(call.reply, Payload{});
 }
 
-void World::notify_fact_watchers(const PayloadType& type, const void* fact, Node& node) {
+void World::notify_event_watchers(const PayloadType& type, const void* emitted, Node& node) {
   for (const Watcher& watcher : watchers_) {
-    if (watcher.type == &type) watcher.watch(fact, node);
+    if (watcher.type == &type) watcher.watch(emitted, node);
   }
-  for (const auto& watch : note_watchers_) watch(type.name, node);
+  for (const auto& watch : all_event_watchers_) watch(type.name, node);
 }
 
-void World::notify_machine_watchers(NodeId id) const {
-  for (const auto& watch : machine_watchers_) watch(id);
+void World::notify_lifecycle_watchers(NodeId id) const {
+  for (const auto& watch : lifecycle_watchers_) watch(id);
 }
 
 void World::notify_failpoint_watchers(std::string_view failpoint, NodeId node) {
@@ -207,11 +208,11 @@ void World::notify_failpoint_watchers(std::string_view failpoint, NodeId node) {
 }
 
 void World::report_unhandled(const Node& node, const PayloadType& message) {
-  const auto is_known = [&](const Unheard& one) {
+  const auto is_known = [&](const UnhandledMessage& one) {
     return one.node == node.id() && one.message == message.name;
   };
-  if (std::none_of(unheard_.begin(), unheard_.end(), is_known)) {
-    unheard_.push_back({node.id(), message.name});
+  if (std::none_of(unhandled_.begin(), unhandled_.end(), is_known)) {
+    unhandled_.push_back({node.id(), message.name});
   }
 }
 

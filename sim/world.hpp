@@ -31,7 +31,7 @@ struct WorldOptions {
   std::uint64_t seed = 1;
   Overrides overrides;
   Randomness randomness = Randomness::drawn;
-  std::span<const std::uint8_t> answers;  ///< See Decisions::answer_by().
+  std::span<const std::uint8_t> input_bytes;  ///< See Decisions::use_input_bytes().
   NetworkOptions network;
   DiskOptions disk;
   Limits limits;
@@ -56,10 +56,10 @@ class World {
   ~World();
 
   // Setup
-  /// Adds a node, initially down, that runs the program created by `boot`. If `boot` is null, the
-  /// node has no program and the harness spawns its fibers, as for a client.
-  /// REQUIRES: `name` is unique and non-empty, and contains no '/', '>' or whitespace.
-  Node& add_node(const std::string& name, std::shared_ptr<const Boot> boot = nullptr);
+  /// Adds a node, initially down, that runs the program created by `factory`. If `factory` is null,
+  /// the node has no program and the harness spawns its fibers, as for a client. REQUIRES: `name`
+  /// is unique and non-empty, and contains no '/', '>' or whitespace.
+  Node& add_node(const std::string& name, std::shared_ptr<const ProgramFactory> factory = nullptr);
   Node& node(NodeId id) { return *nodes_[id.value]; }
   const Node& node(NodeId id) const { return *nodes_[id.value]; }
   std::size_t node_count() const { return nodes_.size(); }
@@ -67,7 +67,8 @@ class World {
   Node* find(std::string_view name);
   /// Registers an alternative version of the node's program, which runs on the same disk once
   /// selected with install().
-  void add_version(NodeId id, const std::string& version, std::shared_ptr<const Boot> boot);
+  void add_version(NodeId id, const std::string& version,
+                   std::shared_ptr<const ProgramFactory> factory);
   /// Makes the node run `version` from its next start on. Does nothing if the node has no such
   /// version.
   /// REQUIRES: the node is down.
@@ -85,13 +86,13 @@ class World {
   }
   /// Returns the failure that aborted the run, if any.
   const std::optional<Failure>& failure() const { return kernel_.failure(); }
-  /// A message type that reached a node whose program has no handler for it. unheard() returns one
-  /// entry per node and type.
-  struct Unheard {
+  /// A message type that reached a node whose program has no handler for it. unhandled() returns
+  /// one entry per node and type.
+  struct UnhandledMessage {
     NodeId node;
     std::string_view message;
   };
-  const std::vector<Unheard>& unheard() const { return unheard_; }
+  const std::vector<UnhandledMessage>& unhandled() const { return unhandled_; }
   /// Returns the failpoints reached by any node, in the order in which they were first reached.
   const std::vector<std::string_view>& failpoints() const { return failpoints_; }
   /// Kills all fibers and discards all events, so that nothing runs afterwards. Call this before
@@ -113,8 +114,8 @@ class World {
   /// Suspends the node's fibers. Events that come due meanwhile are held until resume(). Does
   /// nothing if the node is down or already paused.
   void pause(NodeId id, ClocksInPause clocks = ClocksInPause::run);
-  /// Resumes a paused node, which processes its held events in the order given by `waking`.
-  void resume(NodeId id, ResumeOrder waking = ResumeOrder::in_order);
+  /// Resumes a paused node, which processes its held events in the order given by `resume_order`.
+  void resume(NodeId id, ResumeOrder resume_order = ResumeOrder::in_order);
   bool is_up(NodeId node) const { return kernel_.machine(node).up; }
   bool is_paused(NodeId node) const { return kernel_.machine(node).paused; }
   /// Sets the drift of the node's clocks, in parts per million. Pending timers are rescheduled for
@@ -124,18 +125,18 @@ class World {
   void step_wall(NodeId id, Duration step);
 
   // Observers
-  /// Calls `watch` synchronously whenever a node emits an event of type N with Node::note(). The
+  /// Calls `watch` synchronously whenever a node emits an event of type N with Node::emit(). The
   /// callback must not modify the world.
   template <Described N>
   void watch(std::function<void(const N&, Node&)> watch) {
     watchers_.push_back(
-        {&payload_type<N>, [watch = std::move(watch)](const void* fact, Node& node) {
-           watch(*static_cast<const N*>(fact), node);
+        {&payload_type<N>, [watch = std::move(watch)](const void* emitted, Node& node) {
+           watch(*static_cast<const N*>(emitted), node);
          }});
   }
-  /// Calls `watch` for every event emitted with Node::note(), passing the name of its type.
-  void watch_notes(std::function<void(std::string_view type, Node& node)> watch) {
-    note_watchers_.push_back(std::move(watch));
+  /// Calls `watch` for every event emitted with Node::emit(), passing the name of its type.
+  void watch_all_events(std::function<void(std::string_view type, Node& node)> watch) {
+    all_event_watchers_.push_back(std::move(watch));
   }
   /// Calls `watch` whenever a node reaches a failpoint, before the code after it runs. The callback
   /// runs in the kernel's event loop rather than on a fiber, so it may modify the world and even
@@ -148,8 +149,8 @@ class World {
   void watch_roles(std::function<void(Node&)> watch) { role_watchers_.push_back(std::move(watch)); }
 
   /// Calls `watch` after a node starts, crashes, pauses or resumes.
-  void watch_machines(std::function<void(NodeId)> watch) {
-    machine_watchers_.push_back(std::move(watch));
+  void watch_lifecycle(std::function<void(NodeId)> watch) {
+    lifecycle_watchers_.push_back(std::move(watch));
   }
 
   /// Calls `watch` after a node's clocks are adjusted, frozen or thawed.
@@ -162,7 +163,7 @@ class World {
     for (const auto& watch : role_watchers_) watch(node);
   }
   void receive(NodeId to, NodeId from, Payload&& message, CallTag call);
-  void notify_fact_watchers(const PayloadType& type, const void* fact, Node& node);
+  void notify_event_watchers(const PayloadType& type, const void* emitted, Node& node);
   void notify_failpoint_watchers(std::string_view failpoint, NodeId node);
   void report_unhandled(const Node& node, const PayloadType& message);
   const DiskOptions& disk_options() const { return options_.disk; }
@@ -180,14 +181,14 @@ class World {
   };
   struct Watcher {
     const PayloadType* type;
-    std::function<void(const void* fact, Node& node)> watch;
+    std::function<void(const void* emitted, Node& node)> watch;
   };
 
   void end_incarnation(NodeId id, UnsyncedWrites rule);
-  void notify_machine_watchers(NodeId id) const;
+  void notify_lifecycle_watchers(NodeId id) const;
   void notify_clock_watchers(NodeId id) const;
   void thaw_clocks(NodeId id);
-  void shift_by_freeze(NodeId id, ResumeOrder waking = ResumeOrder::in_order);
+  void shift_by_freeze(NodeId id, ResumeOrder resume_order = ResumeOrder::in_order);
   void retime_timers(NodeId id, const std::function<Duration(Duration)>& from_remaining);
 
   WorldOptions options_;
@@ -197,26 +198,27 @@ class World {
   std::vector<Call> calls_;
   std::vector<std::uint32_t> free_calls_;
   std::vector<Watcher> watchers_;
-  std::vector<std::function<void(std::string_view, Node&)>> note_watchers_;
-  std::vector<Unheard> unheard_;
+  std::vector<std::function<void(std::string_view, Node&)>> all_event_watchers_;
+  std::vector<UnhandledMessage> unhandled_;
   std::vector<std::string_view> failpoints_;
   std::vector<std::function<void(std::string_view, NodeId)>> failpoint_watchers_;
   std::vector<std::function<void(Node&)>> role_watchers_;
-  std::vector<std::function<void(NodeId)>> machine_watchers_;
+  std::vector<std::function<void(NodeId)>> lifecycle_watchers_;
   std::vector<std::function<void(const Node&)>> clock_watchers_;
   // Keyed by the hash of the name. Never iterated.
   boost::unordered_flat_map<std::uint64_t, NodeId> ids_;
-  std::map<std::pair<NodeId, std::string>, std::shared_ptr<const Boot>> versions_;
+  std::map<std::pair<NodeId, std::string>, std::shared_ptr<const ProgramFactory>> versions_;
   std::vector<std::unique_ptr<Node>> nodes_;
 };
 
 template <class N>
-void Node::note(const N& fact) {
+void Node::emit(const N& emitted) {
   if constexpr (require_described<N>()) {
     if (kernel_.is_ending()) return;
-    kernel_.record(EventKind::note, id_, kNoNode, fold(payload_type<N>.name_hash, hash_of(fact)));
-    if (kernel_.trace().keeps_events()) kernel_.trace().attach_last(Payload::of(N(fact)));
-    world_.notify_fact_watchers(payload_type<N>, &fact, *this);
+    kernel_.record(EventKind::emit, id_, kNoNode,
+                   fold(payload_type<N>.name_hash, hash_of(emitted)));
+    if (kernel_.trace().keeps_events()) kernel_.trace().attach_last(Payload::of(N(emitted)));
+    world_.notify_event_watchers(payload_type<N>, &emitted, *this);
   }
 }
 

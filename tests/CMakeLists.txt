@@ -62,20 +62,20 @@ if(NOT ORDEAL_SANITIZE)
 endif()
 
 ordeal_test(scripted_scenarios unit ${CMAKE_CURRENT_SOURCE_DIR}/scripted_scenarios.sh)
-ordeal_test(red_scenarios unit ${CMAKE_CURRENT_SOURCE_DIR}/red_scenarios.sh)
+ordeal_test(failing_scenarios unit ${CMAKE_CURRENT_SOURCE_DIR}/failing_scenarios.sh)
 ordeal_test(incidents unit ${CMAKE_CURRENT_SOURCE_DIR}/incidents.sh)
 if(NOT ORDEAL_SANITIZE)  # documents and sources do not depend on the build, and the exercises test Python programs
   ordeal_test(tidy house ${PROJECT_SOURCE_DIR}/tools/tidy)
   ordeal_test(tidy/snapshots house ${CMAKE_CURRENT_SOURCE_DIR}/tidy/snapshots.sh)
   ordeal_optional_test(browser browser unit ${CMAKE_CURRENT_SOURCE_DIR}/browser/run)
-  file(GLOB exercises RELATIVE ${PROJECT_SOURCE_DIR}/docs/exercises CONFIGURE_DEPENDS
-    ${PROJECT_SOURCE_DIR}/docs/exercises/*)
+  file(GLOB exercises RELATIVE ${PROJECT_SOURCE_DIR}/tools/exercises CONFIGURE_DEPENDS
+    ${PROJECT_SOURCE_DIR}/tools/exercises/*)
   foreach(exercise IN LISTS exercises)
     ordeal_test(exercises/${exercise} unit ${CMAKE_CURRENT_SOURCE_DIR}/exercises/run ${exercise})
     ordeal_test(exercises/${exercise}/many nightly ${CMAKE_CURRENT_SOURCE_DIR}/exercises/many ${exercise})
   endforeach()
 endif()
-ordeal_test(tools/learn/sandbox unit ${CMAKE_CURRENT_SOURCE_DIR}/tools/learn/sandbox_has_walls.sh)
+ordeal_test(tools/learn/sandbox unit ${CMAKE_CURRENT_SOURCE_DIR}/tools/learn/sandbox_isolation.sh)
 ordeal_test(killed_shrink nightly ${CMAKE_CURRENT_SOURCE_DIR}/killed_shrink.sh 50)
 ordeal_test(detect nightly ${CMAKE_CURRENT_SOURCE_DIR}/detect/run)
 ordeal_test(mutants nightly ${CMAKE_CURRENT_SOURCE_DIR}/mutants/run)
@@ -97,13 +97,13 @@ ordeal_test(determinism_matrix nightly ${matrix})
 # Tests against real databases, if installed. They are slow, and sanitizers do not make them slower.
 if(NOT ORDEAL_SANITIZE)
   set(real_server ${CMAKE_CURRENT_SOURCE_DIR}/tools/real_server.sh)
-  ordeal_optional_test(servers ordeals/postgres_standby unit ${real_server} postgres_standby)
-  ordeal_optional_test(servers ordeals/mariadb_galera nightly ${real_server} mariadb_galera)
+  ordeal_optional_test(servers servers/postgres_standby unit ${real_server} postgres_standby)
+  ordeal_optional_test(servers servers/mariadb_galera nightly ${real_server} mariadb_galera)
   foreach(system redis_sentinel etcd)
-    ordeal_optional_test(servers ordeals/${system} unit ${real_server} ${system} --hold 500ms)
+    ordeal_optional_test(servers servers/${system} unit ${real_server} ${system} --hold 500ms)
   endforeach()
   foreach(system zookeeper rabbitmq_quorum)
-    ordeal_optional_test(servers ordeals/${system} nightly ${real_server} ${system} --hold 500ms)
+    ordeal_optional_test(servers servers/${system} nightly ${real_server} ${system} --hold 500ms)
   endforeach()
   foreach(store postgres mariadb redis)
     ordeal_optional_test(servers drivers/${store} unit ${CMAKE_CURRENT_SOURCE_DIR}/tools/store_driver.sh ${store})
@@ -121,16 +121,16 @@ ordeal_test(installed_program unit
 # Builds an external project against an installed Ordeal. It cannot link sanitized libraries.
 if(NOT ORDEAL_SANITIZE)
   set(installed ${PROJECT_BINARY_DIR}/installed)
-  ordeal_test(example/install unit
+  ordeal_test(templates/install unit
     ${CMAKE_COMMAND} --install ${PROJECT_BINARY_DIR} --component library --prefix ${installed})
-  ordeal_test(example/install_shared unit
+  ordeal_test(templates/install_shared unit
     ${CMAKE_COMMAND} --install ${PROJECT_BINARY_DIR} --component shared --prefix ${installed})
-  ordeal_test(example unit ${CMAKE_CTEST_COMMAND}
-    --build-and-test ${PROJECT_SOURCE_DIR}/docs/example ${PROJECT_BINARY_DIR}/example
+  ordeal_test(templates unit ${CMAKE_CTEST_COMMAND}
+    --build-and-test ${PROJECT_SOURCE_DIR}/tools/templates ${PROJECT_BINARY_DIR}/templates
     --build-generator Ninja
     --build-options -DCMAKE_PREFIX_PATH=${installed} -DCMAKE_CXX_COMPILER=${CMAKE_CXX_COMPILER}
       -DCMAKE_BUILD_TYPE=Release
     --test-command ${CMAKE_CTEST_COMMAND} --output-on-failure)
-  set_tests_properties(example/install example/install_shared PROPERTIES FIXTURES_SETUP installed)
-  set_tests_properties(example PROPERTIES FIXTURES_REQUIRED installed)
+  set_tests_properties(templates/install templates/install_shared PROPERTIES FIXTURES_SETUP installed)
+  set_tests_properties(templates PROPERTIES FIXTURES_REQUIRED installed)
 endif()

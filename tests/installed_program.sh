@@ -12,19 +12,19 @@ export PATH=$work/usr/bin:$PATH XDG_DATA_DIRS=$work/nothing
 unset SIM_RUNS_DIR
 
 passed=0 failed=0
-# holds WHAT COMMAND...
-holds() {
-  local what=$1
+# check WHAT COMMAND...
+check() {
+  local expectation=$1
   shift
-  if "$@" >"$work/said" 2>&1; then
+  if "$@" >"$work/output" 2>&1; then
     passed=$((passed + 1))
   else
     failed=$((failed + 1))
-    echo "not so: $what"
-    tail -n 20 "$work/said"
+    echo "failed: $expectation"
+    tail -n 20 "$work/output"
   fi
 }
-says() { grep -qE -- "$1" <<<"$("${@:2}" 2>&1)"; }
+prints() { grep -qE -- "$1" <<<"$("${@:2}" 2>&1)"; }
 completes() {  # WORD... := EXPECTED: the expected completion of the last word
   local expected=${*: -1}
   COMP_WORDS=("${@:1:$#-1}") COMP_CWORD=$(($# - 2)) COMPREPLY=()
@@ -32,21 +32,21 @@ completes() {  # WORD... := EXPECTED: the expected completion of the last word
   printf '%s\n' "${COMPREPLY[@]}" | grep -qx -- "$expected"
 }
 
-holds 'it runs a scenario that came with it' sim run raft/quiet_cluster
-holds 'and by the path that the guide says' sim run scenarios/raft/quiet_cluster.yaml --keep none
-holds 'what it kept can be named' sim replay @last
-holds 'it lists them by the names that it takes' says '^raft/quiet_cluster ' sim list scenarios raft
-holds 'its first page says where the guide is' \
+check 'runs a bundled scenario by name' sim run raft/quiet_cluster
+check 'runs it by the path given in the guide' sim run scenarios/raft/quiet_cluster.yaml --keep none
+check 'replays the saved run' sim replay @last
+check 'lists scenarios by the names that it accepts' prints '^raft/quiet_cluster ' sim list scenarios raft
+check 'prints the path of the guide' \
   test -f "$(sim | sed -n 's/^Learn *//p')"
-holds 'it offers what was meant' says 'raft/quiet_cluster' sim run quiet_clustr
+check 'suggests a spelling' prints 'raft/quiet_cluster' sim run quiet_clustr
 
 # shellcheck source=/dev/null
 source "$work/usr/share/bash-completion/completions/sim"
-holds 'verbs are completed' completes sim re replay
-holds 'flags are completed' completes sim run --se --seeds
-holds 'scenarios are completed' completes sim run raft/quiet raft/quiet_cluster
-holds 'checkers are completed' completes sim check h.edn --checker line linearizable
-holds 'lists are completed' completes sim list mod models
+check 'subcommands are completed' completes sim re replay
+check 'flags are completed' completes sim run --se --seeds
+check 'scenarios are completed' completes sim run raft/quiet raft/quiet_cluster
+check 'checkers are completed' completes sim check h.edn --checker line linearizable
+check 'lists are completed' completes sim list mod models
 
 echo "$passed passed, $failed failed"
 ((failed == 0))

@@ -60,10 +60,10 @@ constexpr std::array kCodes = {
 
 std::span<const CodeSpec> violation_codes() { return kCodes; }
 
-const CodeSpec& row_of_code(std::string_view code) {
+const CodeSpec& code_spec(std::string_view code) {
   return *std::ranges::find(kCodes, code, &CodeSpec::code);
 }
 
-std::string_view title_of(std::string_view code) { return row_of_code(code).title; }
+std::string_view title_of(std::string_view code) { return code_spec(code).title; }
 
 }  // namespace ordeal::checkers

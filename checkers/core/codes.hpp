@@ -15,18 +15,18 @@ namespace ordeal::checkers {
        "a read returned a value that had already been overwritten")                               \
   CODE(kUnwrittenValue, "LIN002", "unwritten value",                                              \
        "a read returned a value that had not been written")                                       \
-  CODE(kValueCameBack, "LIN003", "value came back",                                               \
+  CODE(kValueReappeared, "LIN003", "value came back",                                             \
        "a value was seen again after it had been overwritten (a write was lost, or applied "      \
        "twice)")                                                                                  \
   CODE(kImpossibleCas, "LIN004", "impossible cas",                                                \
        "a cas succeeded against a value that cannot have been current")                           \
-  CODE(kElementFromNowhere, "LIN010", "element from nowhere",                                     \
+  CODE(kElementNeverAdded, "LIN010", "element never added",                                       \
        "a returned element had not been added")                                                   \
-  CODE(kElementTwice, "LIN011", "element twice",                                                  \
+  CODE(kElementDuplicated, "LIN011", "element twice",                                             \
        "an element was returned more often than it was added")                                    \
-  CODE(kEmptyWithSomething, "LIN012", "empty with something inside",                              \
-       "a non-empty collection returned nothing")                                                 \
-  CODE(kOutOfTurn, "LIN013", "out of turn", "an element was returned in the wrong order")         \
+  CODE(kFalselyEmpty, "LIN012", "falsely empty", "a non-empty collection returned nothing")       \
+  CODE(kElementOutOfOrder, "LIN013", "element out of order",                                      \
+       "an element was returned in the wrong order")                                              \
   CODE(kElementMissing, "LIN014", "element missing", "a read omits a definitely present element") \
   CODE(kReadsDisagree, "LIN015", "reads disagree", "two reads are inconsistent in either order")  \
   CODE(kImpossibleSum, "LIN016", "impossible sum",                                                \
@@ -43,7 +43,7 @@ namespace ordeal::checkers {
        "a process saw another's later write but missed an earlier one")                            \
   CODE(kCauseMissed, "SES006", "cause missed",                                                     \
        "a process saw a write but missed a value its writer had read")                             \
-  CODE(kCausalityCircle, "CAU001", "causality circle", "a read causally precedes its own source")  \
+  CODE(kCausalCycle, "CAU001", "causal cycle", "a read causally precedes its own source")          \
   CODE(kOverwrittenRead, "CAU002", "overwritten value",                                            \
        "a read saw a value overwritten in its causal past")                                        \
   CODE(kInitialAfterWrite, "CAU003", "initial value",                                              \
@@ -149,7 +149,7 @@ std::span<const CodeSpec> violation_codes();
 
 // Return the entry for `code` and its title, respectively.
 // REQUIRES: `code` is a known code.
-const CodeSpec& row_of_code(std::string_view code);
+const CodeSpec& code_spec(std::string_view code);
 std::string_view title_of(std::string_view code);
 
 }  // namespace ordeal::checkers

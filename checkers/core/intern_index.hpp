@@ -24,7 +24,7 @@ class InternIndex {
   // Returns the id with this hash for which equals(id) is true. If there is none, inserts and
   // returns `next_id`, and the caller must store the content under that id.
   template <class Equals>
-  std::uint32_t find_or_claim(std::uint64_t hash, std::uint32_t next_id, Equals&& equals) {
+  std::uint32_t find_or_insert(std::uint64_t hash, std::uint32_t next_id, Equals&& equals) {
     if ((used_ + 1) * 10 > slots_.size() * 7) grow();
     const auto tag = static_cast<std::uint32_t>(hash >> 32);
     std::size_t at = static_cast<std::size_t>(tag) & (slots_.size() - 1);

@@ -60,7 +60,7 @@ std::uint32_t ListStore::add(std::span<const Value> elements, std::size_t spare)
   static_assert(kShortMax * 16 <= kChunkElements, "little of a chunk stays unused");
   const std::uint32_t id = next_id();
   if (elements.size() > kShortMax) {
-    places_.push_back({static_cast<std::uint32_t>(chunks_.size()), 0, kWholeChunk});
+    places_.push_back({static_cast<std::uint32_t>(chunks_.size()), 0, kDedicatedChunk});
     chunks_.emplace_back(elements.begin(), elements.end());
     return id;
   }
@@ -80,7 +80,7 @@ std::uint32_t ListStore::add(std::span<const Value> elements, std::size_t spare)
 }
 
 std::uint32_t ListStore::add_sharing(std::uint32_t id, std::span<const Value> elements) {
-  Place place = places_[id];
+  ListLocation place = places_[id];
   if (elements.size() > place.size) {
     const auto more = elements.subspan(place.size);
     std::ranges::copy(more, chunks_[place.chunk].begin() + place.first + place.size);
@@ -94,7 +94,7 @@ Value ValuePool::string(std::string_view text) {
   std::uint32_t& recent = recent_strings_[recent_slot(text) % recent_strings_.size()];
   if (recent != 0 && text_of_id(recent - 1) == text) return Value(ValueKind::kString, recent - 1);
   const auto next = static_cast<std::uint32_t>(string_ends_.size());
-  const std::uint32_t id = string_index_.find_or_claim(
+  const std::uint32_t id = string_index_.find_or_insert(
       hash_text(text), next, [&](std::uint32_t other) { return text_of_id(other) == text; });
   if (id == next) {
     characters_.insert(characters_.end(), text.begin(), text.end());
@@ -109,7 +109,7 @@ Value ValuePool::list(std::span<const Value> elements) {
   const auto same = [&](std::uint32_t other) {
     return std::ranges::equal(lists_.elements(other), elements);
   };
-  const std::uint32_t id = list_index_.find_or_claim(hash_elements(elements), next, same);
+  const std::uint32_t id = list_index_.find_or_insert(hash_elements(elements), next, same);
   if (id == next) lists_.add(elements);
   return Value(ValueKind::kList, id);
 }

@@ -72,21 +72,21 @@ class ListStore {
   std::uint32_t add_sharing(std::uint32_t id, std::span<const Value> elements);
   std::uint32_t next_id() const { return static_cast<std::uint32_t>(places_.size()); }
   std::span<const Value> elements(std::uint32_t id) const {
-    const Place& place = places_[id];
+    const ListLocation& place = places_[id];
     const std::vector<Value>& chunk = chunks_[place.chunk];
-    return {chunk.data() + place.first, place.size == kWholeChunk ? chunk.size() : place.size};
+    return {chunk.data() + place.first, place.size == kDedicatedChunk ? chunk.size() : place.size};
   }
 
  private:
-  static constexpr std::uint16_t kWholeChunk = 0xFFFF;
-  struct Place {
+  static constexpr std::uint16_t kDedicatedChunk = 0xFFFF;
+  struct ListLocation {
     std::uint32_t chunk;
     std::uint16_t first;
-    std::uint16_t size;  // kWholeChunk for a long list with a dedicated chunk
+    std::uint16_t size;  // kDedicatedChunk for a long list with a dedicated chunk
   };
 
   std::vector<std::vector<Value>> chunks_;
-  std::vector<Place> places_;
+  std::vector<ListLocation> places_;
   std::optional<std::uint32_t> open_;  // current chunk for short lists
 };
 

@@ -122,8 +122,8 @@ struct Report {
 
   // Transaction checkers list every anomaly found, including those that the checked level allows.
   std::vector<AnomalyReport> anomalies;
-  // The history's position in the lattice, as far as this check or complete_border() determined it:
-  // the weakest violated, the strongest satisfied and the undecided models.
+  // The history's position in the lattice, as far as this check or find_model_bounds() determined
+  // it: the weakest violated, the strongest satisfied and the undecided models.
   std::vector<std::string> models_violated;
   std::vector<std::string> models_satisfied;
   std::vector<std::string> models_undecided;

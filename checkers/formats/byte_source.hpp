@@ -40,7 +40,7 @@ class ByteSource {
   // Returns the total number of bytes skipped.
   std::uint64_t offset() const { return offset_; }
   // Returns true if the window holds all remaining input.
-  bool is_whole() const { return !input_; }
+  bool is_complete() const { return !input_; }
   // Returns a lower bound on the input size in bytes (0 if unknown), for reserving memory.
   std::uint64_t size_hint() const { return size_hint_; }
 

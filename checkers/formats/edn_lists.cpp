@@ -13,7 +13,7 @@ namespace {
 
 // Qualifies a keyword with `name_space` unless it already has a namespace. The form :_/a explicitly
 // has no namespace.
-Value in_namespace(const Forms& forms, Value key, std::string_view name_space) {
+Value in_namespace(const ValueAccessor& forms, Value key, std::string_view name_space) {
   const std::string_view text = forms.text(key);
   if (text.starts_with(":_/")) return forms.pool.string(joined({":", text.substr(3)}));
   if (!text.starts_with(':') || contains(text, "/")) return key;
@@ -35,7 +35,7 @@ Value indexed(ValuePool& pool, Value value, int depth) {
 // the end of the window. Returns true if it pushed any.
 bool EdnScanner::take_integers() {
   const char* next = at_;
-  for (ShortNumber digits(next); digits.is_plain; digits = ShortNumber(next)) {
+  for (ShortNumber digits(next); digits.is_simple; digits = ShortNumber(next)) {
     const char behind = *digits.end;
     if (behind != ' ' && behind != ']' && behind != ',') break;
     const Value integer = Value::integer(digits.number);
@@ -72,21 +72,21 @@ bool EdnScanner::take_micro_operation() {
     stack_.resize(first + 2);
     if (*at_++ == ']') stack_.push_back(list);
   }
-  const bool is_whole = stack_.size() == first + 3 && *at_ == ']';
-  if (is_whole) {
+  const bool is_complete = stack_.size() == first + 3 && *at_ == ']';
+  if (is_complete) {
     stack_[first] = pool_.unindexed_list(std::span(stack_).subspan(first));
     ++micro_operations_;
     has_appends_ = has_appends_ || word == micro_.append;
   }
-  stack_.resize(is_whole ? first + 1 : first);
-  at_ = is_whole ? at_ + 1 : start;
-  return is_whole;
+  stack_.resize(is_complete ? first + 1 : first);
+  at_ = is_complete ? at_ + 1 : start;
+  return is_complete;
 }
 
 // Pushes the forms between the opening bracket and `close` onto the stack, without consuming
 // `close`. Returns the stack index of the first form.
 std::size_t EdnScanner::push_forms(char close, bool has_head, std::string_view kind) {
-  const Place opening = here();
+  const TextPosition opening = here();
   const std::size_t first = stack_.size();
   deeper();
   ++at_;
@@ -106,7 +106,7 @@ std::size_t EdnScanner::push_forms(char close, bool has_head, std::string_view k
 
 // Sorts the elements of a set, or the pairs of a map by key, and rejects duplicates. Values of one
 // pool are totally ordered; strings sort by first appearance.
-void EdnScanner::sort_from(std::size_t first, bool is_map, Place opening) {
+void EdnScanner::sort_from(std::size_t first, bool is_map, TextPosition opening) {
   const auto key_of = [&](Value value) { return is_map ? pool_.elements_of(value)[0] : value; };
   const auto all = std::span(stack_).subspan(first);
   std::ranges::sort(all, {}, key_of);
@@ -125,7 +125,7 @@ void EdnScanner::index_micro_operations(std::size_t first) {
 
 // Parses a list, vector or set. Transactions and their micro-operations are not interned.
 Value EdnScanner::sequence(char close) {
-  const Place opening = here();
+  const TextPosition opening = here();
   const bool is_set = close == '}';
   const std::size_t first = push_forms(close, !is_set, "list");
   if (is_set) sort_from(first, false, opening);
@@ -146,7 +146,7 @@ Value EdnScanner::sequence(char close) {
 }
 
 Value EdnScanner::map(std::string_view name_space) {
-  const Place opening = here();
+  const TextPosition opening = here();
   const std::size_t first = push_forms('}', false, "map");
   index_micro_operations(first);
   const auto forms = std::span(stack_).subspan(first);

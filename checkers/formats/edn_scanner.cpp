@@ -34,11 +34,11 @@ EdnScanner::EdnScanner(ByteSource* bytes, ValuePool& pool, Notation notation)
   restart(bytes == nullptr ? "" : bytes->window(), {1, 1});
 }
 
-void EdnScanner::restart(std::string_view text, Place place) {
+void EdnScanner::restart(std::string_view text, TextPosition position) {
   begin_ = at_ = text.data();
   end_ = begin_ + text.size();
-  line_ = place.line;
-  column_0_ = -static_cast<std::ptrdiff_t>(place.column);
+  line_ = position.line;
+  column_0_ = -static_cast<std::ptrdiff_t>(position.column);
 }
 
 // Reads more input. Keeps the bytes from `start` onward buffered and updates `start` to their new
@@ -128,7 +128,7 @@ void EdnScanner::expect(char bracket, std::string_view what) {
   ++at_;
 }
 
-bool EdnScanner::goes_on(char close, std::string_view what) {
+bool EdnScanner::has_next(char close, std::string_view what) {
   if (peek() == close) {
     ++at_;
     return false;
@@ -145,7 +145,7 @@ char EdnScanner::open_records() {
 
 bool EdnScanner::has_record(char close) {
   skip_tags();
-  return close == '\0' ? at_ != end_ : goes_on(close, "the history");
+  return close == '\0' ? at_ != end_ : has_next(close, "the history");
 }
 
 void EdnScanner::expect_end() {
@@ -162,7 +162,8 @@ std::string_view EdnScanner::token() {
   } while (at_ == end_ && refill(start));
   const std::string_view text(start, at_);
   if ((kinds & kBeyondAscii) == 0) return text;
-  if (!is_utf8(text)) Place{line_, here().column - text.size()}.refuse("this word is not UTF-8");
+  if (!is_utf8(text))
+    TextPosition{line_, here().column - text.size()}.refuse("this word is not UTF-8");
   column_0_ += static_cast<std::ptrdiff_t>(text.size() - code_points_of(text));
   return text;
 }
@@ -177,7 +178,7 @@ bool EdnScanner::take_keyword(std::string_view name) {
 
 std::string_view EdnScanner::keyword(std::string_view what) {
   if (peek() != ':') refuse_next(what);
-  const Place start = here();
+  const TextPosition start = here();
   const std::string_view text = token();
   if (text.size() == 1) start.refuse("a keyword has no name");
   return text.substr(1);
@@ -215,13 +216,13 @@ Value EdnScanner::form(bool is_head) {
 Value EdnScanner::number() {
   const bool is_negative = *at_ == '-';
   const ShortNumber digits(is_digit(*at_) ? at_ : at_ + 1);
-  if (digits.is_plain && digits.end != end_ && !is(kInToken, *digits.end)) {
+  if (digits.is_simple && digits.end != end_ && !is(kInToken, *digits.end)) {
     at_ = digits.end;
     return Value::integer(is_negative ? -digits.number : digits.number);
   }
   // Slow path: a long number, a fraction, a symbol that starts with a sign, or a number at the end
   // of the window.
-  const Place start = here();
+  const TextPosition start = here();
   const auto other = edn_number(token(), pool_);
   if (!other) start.refuse("a number with a leading 0: Clojure would read it as octal");
   return *other;
@@ -229,7 +230,7 @@ Value EdnScanner::number() {
 
 // Parses a string. A raw string (a regular expression) keeps its backslashes.
 Value EdnScanner::string(bool is_raw) {
-  const Place opening = here();
+  const TextPosition opening = here();
   const char* start = at_++;
   bool has_escapes = false;
   for (bool is_escaped = false; is_escaped || *at_ != '"';) {
@@ -252,7 +253,7 @@ Value EdnScanner::string(bool is_raw) {
 // Parses a character literal. Any character may follow the backslash, alone or as the start of a
 // name.
 Value EdnScanner::character() {
-  const Place backslash = here();
+  const TextPosition backslash = here();
   ++at_;
   if (!has(1)) refuse_next("a character");
   std::string name;
@@ -283,7 +284,7 @@ Value EdnScanner::word(bool is_head) {
 // Parses a set #{}, a regular expression #"", a var #'name, ##NaN, or a namespaced map (#:ns{:a 1}
 // means {:ns/a 1}).
 Value EdnScanner::hash_form() {
-  const Place start = here();
+  const TextPosition start = here();
   const char kind = at_[1];
   if (kind == '<') return printed_object();
   if (kind == '{' || kind == '"' || kind == '\'') {

@@ -17,7 +17,7 @@ enum class Notation : std::uint8_t { kEdn, kJson, kCell };
 // histories. Its methods throw ReadError on unexpected input.
 //
 //   scanner.expect('{', "an event");
-//   while (scanner.goes_on('}')) {
+//   while (scanner.has_next('}')) {
 //     if (scanner.name("a member") == "time") time = scanner.field(); else scanner.value();
 //   }
 //
@@ -35,9 +35,9 @@ class EdnScanner {
  public:
   // If `bytes` is null, the scanner parses the text passed to restart().
   EdnScanner(ByteSource* bytes, ValuePool& pool, Notation notation);
-  // Starts scanning `text`, which begins at position `place` of the input.
+  // Starts scanning `text`, which begins at position `position` of the input.
   // REQUIRES: `text` is followed by '\0' and stays alive while it is scanned.
-  void restart(std::string_view text, Place place);
+  void restart(std::string_view text, TextPosition position);
 
   // Skips whitespace, commas, comments and forms after #_. Returns the next byte, or '\0' at the
   // end of the input.
@@ -49,7 +49,7 @@ class EdnScanner {
   }
   bool at_end() { return peek() == '\0' && at_ == end_; }
   // Returns the position of the next form.
-  Place place() {
+  TextPosition position() {
     peek();
     return here();
   }
@@ -60,7 +60,7 @@ class EdnScanner {
   void expect(char bracket, std::string_view what);
   // If `close` is next, consumes it and returns false; otherwise returns true. If `what` is not
   // empty, the end of the input is an error, and `what` names the list in the message.
-  bool goes_on(char close, std::string_view what = {});
+  bool has_next(char close, std::string_view what = {});
   // The records of a history appear either at top level or inside one enclosing list.
   // open_records() consumes the list's opening bracket and returns the matching closing bracket, or
   // '\0' if there is no list. Pass that result to has_record(), which returns true if another
@@ -81,7 +81,7 @@ class EdnScanner {
   Value value();
   // Parses the next form and returns it with its position.
   Field field() {
-    const Place start = place();
+    const TextPosition start = position();
     return {true, value(), start};
   }
   // Returns true if the last value() was a list consisting only of micro-operations.
@@ -106,7 +106,9 @@ class EdnScanner {
   bool is(ByteClass kind, char c) const {
     return (classes_[static_cast<unsigned char>(c)] & kind) != 0;
   }
-  Place here() const { return {line_, static_cast<std::uint64_t>(at_ - begin_ - column_0_)}; }
+  TextPosition here() const {
+    return {line_, static_cast<std::uint64_t>(at_ - begin_ - column_0_)};
+  }
   bool refill(const char*& start);
   bool has(std::ptrdiff_t count);
   void step();
@@ -126,7 +128,7 @@ class EdnScanner {
   bool take_integers();
   bool take_micro_operation();
   std::size_t push_forms(char close, bool has_head, std::string_view kind);
-  void sort_from(std::size_t first, bool is_map, Place opening);
+  void sort_from(std::size_t first, bool is_map, TextPosition opening);
   void index_micro_operations(std::size_t first);
   Value sequence(char close);
   Value map(std::string_view name_space = {});

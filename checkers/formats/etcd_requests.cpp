@@ -3,26 +3,27 @@
 // reads at an older revision, rejected requests, and transaction conditions. A key with a lease may
 // disappear at any time after the put.
 
-#include "checkers/formats/operation_lines.hpp"
+#include "checkers/formats/operation_records.hpp"
 
 namespace ordeal::checkers {
 namespace {
 
 bool is_number_but_0(Value value) { return value.is_integer() && value.as_integer() != 0; }
 
-struct EtcdRequest : Forms {
+struct EtcdRequest : ValueAccessor {
   // Adds one single-key operation. A nil `value` means that the key is deleted or absent.
   void add(std::string_view function, Value key, Value value, bool may_have_happened) const {
-    ParsedOperation& operation = operations.begin(whole.place);
+    ParsedOperation& operation = operations.begin(record.position);
     for (const OperationField field_id :
          {OperationField::kClient, OperationField::kCall, OperationField::kReturn}) {
-      operation.set_field({field_id}, whole.member(field_id).value, whole.member(field_id).place);
+      operation.set_field({field_id}, record.member(field_id).value,
+                          record.member(field_id).position);
     }
-    operation.set_field({OperationField::kFunction}, pool.string(function), whole.place);
-    operation.set_field({OperationField::kKey}, key, whole.place);
-    operation.set_field({OperationField::kValue}, value, whole.place);
+    operation.set_field({OperationField::kFunction}, pool.string(function), record.position);
+    operation.set_field({OperationField::kKey}, key, record.position);
+    operation.set_field({OperationField::kValue}, value, record.position);
     operation.set_field({OperationField::kOutcome},
-                        pool.string(may_have_happened ? "unknown" : "ok"), whole.place);
+                        pool.string(may_have_happened ? "unknown" : "ok"), record.position);
     operations.end();
   }
 
@@ -61,25 +62,25 @@ struct EtcdRequest : Forms {
       add_step(steps[i], i < results.size() ? results[i] : Value::nil());
   }
 
-  OperationLines& operations;
-  const ParsedOperation& whole;
+  OperationRecordBuilder& operations;
+  const ParsedOperation& record;
   bool is_in_doubt;
 };
 
 }  // namespace
 
-bool is_etcd_request(const Forms& forms, Value request) {
+bool is_etcd_request(const ValueAccessor& forms, Value request) {
   const std::string_view type = forms.text(forms.member(request, "Type"));
   if (type.starts_with("lease") || type == "defragment" || type == "compact") return true;
   return !type.empty() &&
          !(forms.member(request, "Range").is_nil() && forms.member(request, "Txn").is_nil());
 }
 
-void add_etcd_request(OperationLines& operations, ParsedOperation whole, Value request,
+void add_etcd_request(OperationRecordBuilder& operations, ParsedOperation record, Value request,
                       Value response) {
-  const Forms forms{operations.values()};
+  const ValueAccessor forms{operations.values()};
   if (!forms.text(forms.member(response, "ClientError")).empty()) return;
-  const EtcdRequest etcd{forms, operations, whole,
+  const EtcdRequest etcd{forms, operations, record,
                          !forms.text(forms.member(response, "Error")).empty()};
   const Value range = forms.member(request, "Range");
   if (!range.is_nil()) etcd.add_range(range, forms.member(response, "Range"));

@@ -34,7 +34,7 @@ class InitialSearch {
     if (!sees_later_ && !history_.has_real_time()) return 0;
     for (const Operation& operation : history_.operations()) {
       const bool is_of_registers = each_touch(operation, [&](const Touch& touch) {
-        touch.writes ? note_write(operation, touch) : note_read(operation, touch);
+        touch.writes ? record_write(operation, touch) : record_read(operation, touch);
       });
       const bool is_alike = (operation.function == Function::kTxn) ==
                             (history_.operation(0).function == Function::kTxn);
@@ -48,7 +48,7 @@ class InitialSearch {
     EventNumber written_by = kNever;  // completion of the first successful write
     bool was_empty = false;           // a read returned nil
   };
-  using Place = std::pair<std::uint32_t, Value>;  // (key, value)
+  using TextPosition = std::pair<std::uint32_t, Value>;  // (key, value)
 
   std::span<const Value> elements(Value value) const {
     return value.is_list() ? history_.values().elements_of(value) : std::span<const Value>();
@@ -89,7 +89,7 @@ class InitialSearch {
     return known_[touch.key];
   }
 
-  void note_write(const Operation& operation, const Touch& touch) {
+  void record_write(const Operation& operation, const Touch& touch) {
     Key& key = key_of(touch);
     const bool is_late = key.written_by < operation.invoke_event;
     if (!is_late || sees_later_) tried_.emplace(touch.key, touch.value);
@@ -104,13 +104,13 @@ class InitialSearch {
     if (seen != seen_.end() && is_its_source) seen_.erase(seen);
   }
 
-  void note_read(const Operation& operation, const Touch& touch) {
+  void record_read(const Operation& operation, const Touch& touch) {
     Key& key = key_of(touch);
     if (touch.value.is_nil()) key.was_empty = true;
     const bool is_late = key.written_by < operation.invoke_event;
     if (is_late || touch.value.is_nil() || tried_.contains({touch.key, touch.value})) return;
     const EventNumber end = sees_later_ ? kNever : operation.complete_event;
-    const auto [seen, is_new] = seen_.emplace(Place(touch.key, touch.value), end);
+    const auto [seen, is_new] = seen_.emplace(TextPosition(touch.key, touch.value), end);
     if (!is_new) seen->second = std::min(seen->second, end);
   }
 
@@ -140,8 +140,9 @@ class InitialSearch {
   ValueIndex keys_;        // keys used in transactions
   std::vector<Key> known_;
   // values read before any attempt to write them, with the earliest completion of such a read
-  std::map<Place, EventNumber> seen_;
-  std::set<Place> tried_;  // attempted writes while the key may still have had its initial value
+  std::map<TextPosition, EventNumber> seen_;
+  std::set<TextPosition>
+      tried_;  // attempted writes while the key may still have had its initial value
 };
 
 // Returns the number before the operation, if its result shows it; nil if that exceeds 64 bits.

@@ -14,7 +14,7 @@ enum class FirstReads : std::uint8_t {
 };
 
 // Infers initial values that the recorder did not write down: a value that was read from a key
-// before anybody had tried to write it was there at first. There must be one such value for the
+// before any write of it began is its initial value. There must be one such value for the
 // key, and no read that found nothing. Sets History::initial_values(), and returns for how many
 // keys.
 //

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "checkers/formats/function_renaming.hpp"
-#include "checkers/history/usual_words.hpp"
+#include "checkers/history/normalize_operations.hpp"
 
 namespace ordeal::checkers {
 namespace {
@@ -14,12 +14,12 @@ constexpr std::int64_t kClockSlackNs = 100'000'000;
 constexpr std::string_view kEventTypes[] = {"ok", "fail", "info", "invoke"};
 constexpr std::string_view kAllOrNone = ": either all values are [key value] or none is";
 
-void refuse_unless_empty(Place place, const std::string& problem) {
-  if (!problem.empty()) place.refuse(problem);
+void refuse_unless_empty(TextPosition position, const std::string& problem) {
+  if (!problem.empty()) position.refuse(problem);
 }
 
 // Converts {:from a :to b :amount n} to the list [a b n]. Returns other values unchanged.
-Value as_transfer(const Forms& forms, Value value) {
+Value as_transfer(const ValueAccessor& forms, Value value) {
   constexpr std::array<std::string_view, 3> kNames = {":from", ":to", ":amount"};
   std::array<Value, 3> found;
   for (const Value entry : forms.parts(value)) {
@@ -32,7 +32,7 @@ Value as_transfer(const Forms& forms, Value value) {
 }
 
 // Appends [rebalanced keys...] to the sends and polls. `log` is a list of {:keys [k ...] ...}.
-Value with_rebalancing(const Forms& forms, Value output, Value log) {
+Value with_rebalancing(const ValueAccessor& forms, Value output, Value log) {
   std::vector<Value> moved = {forms.pool.string("rebalanced")};
   for (const Value row : forms.parts(log)) {
     for (const Value key : forms.parts(forms.member(row, "keys"))) moved.push_back(key);
@@ -51,35 +51,35 @@ std::optional<EventType> event_type_of(std::string_view name) {
 }
 
 void JepsenEvent::read_type(EdnScanner& scanner) {
-  type_place = scanner.place();
+  type_position = scanner.position();
   const std::string_view name = scanner.name("one of :invoke, :ok, :fail, :info");
   const auto known = event_type_of(name);
-  if (!known) type_place.refuse("type :", name, " is none of :invoke, :ok, :fail, :info");
+  if (!known) type_position.refuse("type :", name, " is none of :invoke, :ok, :fail, :info");
   type = *known;
 }
 
-std::string other_function(const HistoryBuilder& builder, const Operation& open,
-                           Function function) {
+std::string function_mismatch(const HistoryBuilder& builder, const Operation& open,
+                              Function function) {
   if (function == open.function) return {};
   return joined({"this completes a ", builder.function_name(function),
                  ", but the process invoked a ", builder.function_name(open.function), " at event ",
                  std::to_string(open.invoke_event)});
 }
 
-std::string other_key(HistoryBuilder& builder, const Operation& open, Value key) {
+std::string key_mismatch(HistoryBuilder& builder, const Operation& open, Value key) {
   if (key == builder.key_of(open)) return {};
   return joined({"key ", builder.values().text(key), " is not the key it was invoked with, ",
                  builder.values().text(builder.key_of(open))});
 }
 
-std::string other_echo(HistoryBuilder& builder, const Operation& open, Value echo) {
+std::string echo_mismatch(HistoryBuilder& builder, const Operation& open, Value echo) {
   if (echo.is_nil()) return {};
   ValuePool& pool = builder.values();
   const bool is_cas = open.function == Function::kCas;
-  const Value asked = is_cas ? pool.list(std::array{open.expected, open.input}) : open.input;
-  if (echo == asked) return {};
+  const Value requested = is_cas ? pool.list(std::array{open.expected, open.input}) : open.input;
+  if (echo == requested) return {};
   return joined(
-      {"value ", pool.text(echo), " is not the value it was invoked with, ", pool.text(asked)});
+      {"value ", pool.text(echo), " is not the value it was invoked with, ", pool.text(requested)});
 }
 
 Semantics JepsenEvents::semantics() const {
@@ -94,26 +94,27 @@ Semantics JepsenEvents::semantics() const {
   return semantics;
 }
 
-Function JepsenEvents::function_called(std::string_view name) {
+Function JepsenEvents::function_for_name(std::string_view name) {
   const auto known = functions_.find(name);
   if (known != functions_.end()) return known->second;
   return functions_[std::string(name)] =
-             builder.function(usual_function_name(renamed_function(name)));
+             builder.function(canonical_function_name(renamed_function(name)));
 }
 
 void JepsenEvents::add(JepsenEvent& event) {
   check_index(event.index);
   Field& process = event.process;
-  if (!process.present) process = {false, Value::integer(0), event.place};
+  if (!process.present) process = {false, Value::integer(0), event.position};
   process.value = latest_name(process.value);
-  if (is_of_nemesis(event)) return;
+  if (is_nemesis_event(event)) return;
   if (process.present != has_processes_.value_or(process.present)) {
-    event.place.refuse(process.present ? "this event has a :process, those before have none"
-                                       : "this event has no :process, those before it have");
+    event.position.refuse(process.present ? "this event has a :process, those before have none"
+                                          : "this event has no :process, those before it have");
   }
   has_processes_ = process.present;
   if (!process.value.is_integer() && !process.value.is_string()) {
-    process.place.refuse(":process must be an integer or a name, not ", pool_.text(process.value));
+    process.position.refuse(":process must be an integer or a name, not ",
+                            pool_.text(process.value));
   }
   const std::int64_t time_ns = time_of(event);
   settle_function(event);
@@ -121,7 +122,7 @@ void JepsenEvents::add(JepsenEvent& event) {
   const bool is_invocation = event.type == EventType::kInvoke;
   if (!has_invocations_) has_invocations_ = is_invocation || event.function != Function::kTxn;
   if (is_invocation && !*has_invocations_) {
-    event.type_place.refuse(
+    event.type_position.refuse(
         "an invocation, but the file began with a completion that had none: either all operations "
         "have their invocation or none has (were lines cut off at the beginning?)");
   }
@@ -134,9 +135,9 @@ void JepsenEvents::add(JepsenEvent& event) {
 // microseconds. The index is authoritative, and Jepsen's checkers use it.
 void JepsenEvents::settle_order() {
   if (!builder.times_go_back()) return;
-  const bool is_by_index = latest_index_ && !builder.is_one_by_one();
+  const bool is_by_index = latest_index_ && !builder.has_no_overlap();
   if (is_by_index || !all_have_times_ || !has_invocations_.value_or(true)) {
-    builder.even_out_times();
+    builder.make_times_monotonic();
   } else {
     builder.order_by_time();
   }
@@ -145,8 +146,9 @@ void JepsenEvents::settle_order() {
 void JepsenEvents::check_index(const Field& index) {
   if (!index.value.is_integer()) return;
   if (index.value.as_integer() <= latest_index_) {
-    index.place.refuse("index ", pool_.text(index.value), " comes after index ",
-                       std::to_string(*latest_index_), ": the event is duplicated or out of order");
+    index.position.refuse("index ", pool_.text(index.value), " comes after index ",
+                          std::to_string(*latest_index_),
+                          ": the event is duplicated or out of order");
   }
   latest_index_ = index.value.as_integer();
 }
@@ -167,7 +169,7 @@ Value JepsenEvents::new_name(Value process_in_file) {
   Renamed& renamed = renamed_[process_in_file];
   do {
     renamed.name =
-        pool_.string(name_beside(builder.process_text(process_in_file), ++renamed.times));
+        pool_.string(extra_process_name(builder.process_text(process_in_file), ++renamed.times));
   } while (origins_.contains(renamed.name) || named_in_file_.contains(renamed.name));
   origins_[renamed.name] = process_in_file;
   return renamed.name;
@@ -175,7 +177,7 @@ Value JepsenEvents::new_name(Value process_in_file) {
 
 // A nemesis reports its actions as info events with no invocation. Other processes named by
 // keywords are clients, as in Knossos' own tests, and dropping them would hide their operations.
-bool JepsenEvents::is_of_nemesis(const JepsenEvent& event) {
+bool JepsenEvents::is_nemesis_event(const JepsenEvent& event) {
   const Value process = event.process.value;
   const std::string_view name = micro_.text(process);
   if (name == ":nemesis" || name == "nemesis") return true;
@@ -191,8 +193,9 @@ std::int64_t JepsenEvents::time_of(const JepsenEvent& event) {
   const std::int64_t before = builder.latest_time_of(event.process.value);
   all_have_times_ = all_have_times_ && reported >= 0;
   if (reported >= 0 && !event.index.present && before - reported > kClockSlackNs) {
-    event.time.place.refuse("time goes back from ", std::to_string(before), " to ",
-                            std::to_string(reported), ": the event is duplicated or out of order");
+    event.time.position.refuse("time goes back from ", std::to_string(before), " to ",
+                               std::to_string(reported),
+                               ": the event is duplicated or out of order");
   }
   return std::max(reported, before);
 }
@@ -200,28 +203,28 @@ std::int64_t JepsenEvents::time_of(const JepsenEvent& event) {
 void JepsenEvents::settle_function(JepsenEvent& event) {
   Value& value = event.value.value;
   if (!event.is_transaction && value.is_list()) {
-    value = micro_.in_usual_notation(value);
+    value = micro_.in_canonical_notation(value);
     event.is_transaction = micro_.is_transaction(value);
   }
   const Operation* open = builder.open_operation(event.process.value);
   const bool ends_transaction =
-      event.is_in_vain() && open != nullptr && open->function == Function::kTxn;
+      event.is_fail_or_info() && open != nullptr && open->function == Function::kTxn;
   const bool is_empty = value.is_list() && micro_.parts(value).empty();
   if (ends_transaction || event.is_transaction || (is_empty && !event.function)) {
     event.function = Function::kTxn;
   }
   if (!event.function) {
     if (event.type == EventType::kInvoke || open == nullptr)
-      event.place.refuse("the event has no :f");
+      event.position.refuse("the event has no :f");
     event.function = open->function;
     return;
   }
   if (event.function != Function::kTxn || event.is_transaction || is_empty) return;
-  if (event.is_in_vain() && has_invocations_ == true) return;
-  event.is_of_logs = micro_.are_of_logs(value);
-  if (event.is_of_logs) return;
-  const Place place = event.value.present ? event.value.place : event.place;
-  place.refuse(
+  if (event.is_fail_or_info() && has_invocations_ == true) return;
+  event.is_kafka_operation = micro_.are_kafka_operations(value);
+  if (event.is_kafka_operation) return;
+  const TextPosition position = event.value.present ? event.value.position : event.position;
+  position.refuse(
       "a txn needs a :value that is a list of micro-operations, [:r key nil], [:w key value] or "
       "[:append key value]");
 }
@@ -261,23 +264,23 @@ void JepsenEvents::split_key(JepsenEvent& event) {
   Field& value = event.value;
   if (keying_ == Keying::kUndecided) {
     keying_ = keying_shown_by(event);
-    decided_at_ = event.place.line;
+    decided_at_ = event.position.line;
     if (keying_ == Keying::kPairs) {
-      builder.take_keys_apart([](Function function) { return function >= Function::kTxn; });
+      builder.split_key_value_pairs([](Function function) { return function >= Function::kTxn; });
     }
   }
   if (keying_ == Keying::kNone && event.function == Function::kRead &&
       keying_shown_by(event) == Keying::kPairs) {
-    value.place.refuse("a read of [key nil], but line ", std::to_string(decided_at_),
-                       " has a value without a key", kAllOrNone);
+    value.position.refuse("a read of [key nil], but line ", std::to_string(decided_at_),
+                          " has a value without a key", kAllOrNone);
   }
   if (keying_ != Keying::kPairs) return;
   if (const auto pair = micro_.parts(value.value); pair.size() == 2) {
-    event.key = {true, pair[0], value.place};
+    event.key = {true, pair[0], value.position};
     value.value = pair[1];
-  } else if (!event.is_in_vain() && event.function < Function::kOther) {
-    value.place.refuse("the value ", pool_.text(value.value), " is not [key value], as line ",
-                       std::to_string(decided_at_), " has it", kAllOrNone);
+  } else if (!event.is_fail_or_info() && event.function < Function::kOther) {
+    value.position.refuse("the value ", pool_.text(value.value), " is not [key value], as line ",
+                          std::to_string(decided_at_), " has it", kAllOrNone);
   }
 }
 
@@ -294,14 +297,16 @@ void JepsenEvents::invoke(JepsenEvent& event, std::int64_t time_ns) {
                         .key = event.key.value,
                         .is_final = event.is_final};
   Value& input = invocation.input;
-  // Only the whole history shows whether the argument of a read matters: see settle_words().
+  // Only the whole history shows whether the argument of a read matters: see
+  // normalize_operations().
   (function == Function::kRead ? invocation.expected : input) = event.value.value;
-  if (function == Function::kTxn && !event.is_of_logs) input = micro_.filled_in(input, true);
+  if (function == Function::kTxn && !event.is_kafka_operation)
+    input = micro_.filled_in(input, true);
   if (function == transfer_) input = as_transfer(micro_, input);
   if (function == Function::kWrite && !event.value.present)
-    event.place.refuse("a write needs its :value");
+    event.position.refuse("a write needs its :value");
   if (function == Function::kCas) {
-    if (!micro_.is_pair(input)) event.value.place.refuse("a cas needs a :value [from to]");
+    if (!micro_.is_pair(input)) event.value.position.refuse("a cas needs a :value [from to]");
     invocation.expected = micro_.parts(input)[0];
     input = micro_.parts(input)[1];
   }
@@ -309,55 +314,58 @@ void JepsenEvents::invoke(JepsenEvent& event, std::int64_t time_ns) {
 }
 
 void JepsenEvents::complete(const JepsenEvent& event, std::int64_t time_ns) {
-  Conclusion conclusion{time_ns, event.process.value, static_cast<Completion>(event.type)};
+  CompletionEvent conclusion{time_ns, event.process.value, static_cast<Completion>(event.type)};
   if (const Operation* open = builder.open_operation(conclusion.process)) {
     const bool is_failed_cas = event.type == EventType::kFail && open->function == Function::kCas;
     has_refused_cas_ = has_refused_cas_ || event.is_refused;
     has_failed_cas_ = has_failed_cas_ || (is_failed_cas && !event.is_refused);
-    refuse_unless_empty(event.function_place, other_function(builder, *open, *event.function));
+    refuse_unless_empty(event.function_position,
+                        function_mismatch(builder, *open, *event.function));
     if (event.key.present)
-      refuse_unless_empty(event.key.place, other_key(builder, *open, event.key.value));
+      refuse_unless_empty(event.key.position, key_mismatch(builder, *open, event.key.value));
     conclusion.output = output_of(event, *open);
-    if (!micro_.parts(event.rebalance_log.value).empty() && micro_.are_of_logs(conclusion.output)) {
+    if (!micro_.parts(event.rebalance_log.value).empty() &&
+        micro_.are_kafka_operations(conclusion.output)) {
       conclusion.output = with_rebalancing(micro_, conclusion.output, event.rebalance_log.value);
     }
   }
-  const bool has_error = event.error.present && event.is_in_vain();
+  const bool has_error = event.error.present && event.is_fail_or_info();
   const std::string error = has_error ? pool_.plain(event.error.value) : std::string();
   conclusion.error = error;
   if (const auto problem = builder.complete(conclusion)) refuse(event, *problem);
 }
 
 Value JepsenEvents::output_of(const JepsenEvent& event, const Operation& open) {
-  const auto& [present, value, place, unit] = event.value;
-  if (event.is_in_vain() || event.is_of_logs) {
-    if (micro_.are_same_of_logs(open.input, value)) return value;
-    if (event.is_in_vain()) return Value::nil();
-    place.refuse("these are not the sends and polls it was invoked with, ", pool_.text(open.input));
+  const auto& [present, value, position, unit] = event.value;
+  if (event.is_fail_or_info() || event.is_kafka_operation) {
+    if (micro_.are_same_kafka_operations(open.input, value)) return value;
+    if (event.is_fail_or_info()) return Value::nil();
+    position.refuse("these are not the sends and polls it was invoked with, ",
+                    pool_.text(open.input));
   }
   if (open.function == Function::kTxn) {
     if (micro_.are_same(open.input, value)) return micro_.filled_in(value, false);
-    place.refuse("these are not the micro-operations it was invoked with, ",
-                 pool_.text(open.input));
+    position.refuse("these are not the micro-operations it was invoked with, ",
+                    pool_.text(open.input));
   }
   if (open.function == transfer_) return as_transfer(micro_, value);
   if (open.function != Function::kWrite && open.function != Function::kCas) return value;
-  const std::string problem = other_echo(builder, open, value);
+  const std::string problem = echo_mismatch(builder, open, value);
   if (problem.empty()) return Value::nil();
-  if (!is_answer(pool_, value)) place.refuse(problem);
+  if (!is_status_value(pool_, value)) position.refuse(problem);
   has_refused_cas_ = has_refused_cas_ || pool_.text_of(value) == "false";
   return value;
 }
 
 void JepsenEvents::refuse(const JepsenEvent& event, const HistoryProblem& problem) const {
   if (problem.member == "process" && !event.process.present) {
-    event.place.refuse(
+    event.position.refuse(
         "the event has no :process, and an operation is already in progress: overlapping "
         "operations need a process, such as :process 3");
   }
-  if (problem.member == "process") event.process.place.refuse(problem.message);
-  if (problem.member == "type") event.type_place.refuse(problem.message);
-  (problem.member == "f" ? event.function_place : event.place).refuse(problem.message);
+  if (problem.member == "process") event.process.position.refuse(problem.message);
+  if (problem.member == "type") event.type_position.refuse(problem.message);
+  (problem.member == "f" ? event.function_position : event.position).refuse(problem.message);
 }
 
 }  // namespace ordeal::checkers

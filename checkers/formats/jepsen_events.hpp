@@ -21,28 +21,29 @@ std::optional<EventType> event_type_of(std::string_view name);
 
 // One Jepsen history event, independent of the syntax it was read from.
 struct JepsenEvent {
-  Place place;
+  TextPosition position;
   EventType type = EventType::kInvoke;
-  Place type_place;
+  TextPosition type_position;
   std::optional<Function> function;
-  Place function_place;
+  TextPosition function_position;
   Field index, time, process, key, value, error, rebalance_log;
-  bool is_refused = false;      // a cas failed because the value differed
-  bool is_final = false;        // a Maelstrom final read, which must observe everything
-  bool is_transaction = false;  // the value is a transaction; if unset, JepsenEvents detects it
-  bool is_of_logs = false;      // a transaction of Kafka-style sends and polls
+  bool is_refused = false;          // a cas failed because the value differed
+  bool is_final = false;            // a Maelstrom final read, which must observe everything
+  bool is_transaction = false;      // the value is a transaction; if unset, JepsenEvents detects it
+  bool is_kafka_operation = false;  // a transaction of Kafka-style sends and polls
 
   // Parses the event type, given as a keyword or a string.
   void read_type(EdnScanner& scanner);
   // Returns true for fail and info completions.
-  bool is_in_vain() const { return type == EventType::kFail || type == EventType::kInfo; }
+  bool is_fail_or_info() const { return type == EventType::kFail || type == EventType::kInfo; }
 };
 
 // Check that a completion's function, key or echoed input matches the pending invocation `open`.
 // Each returns an error message, or an empty string on success.
-std::string other_function(const HistoryBuilder& builder, const Operation& open, Function function);
-std::string other_key(HistoryBuilder& builder, const Operation& open, Value key);
-std::string other_echo(HistoryBuilder& builder, const Operation& open, Value echo);
+std::string function_mismatch(const HistoryBuilder& builder, const Operation& open,
+                              Function function);
+std::string key_mismatch(HistoryBuilder& builder, const Operation& open, Value key);
+std::string echo_mismatch(HistoryBuilder& builder, const Operation& open, Value echo);
 
 // Builds a History from events that follow Jepsen's conventions, and throws ReadError on events
 // that do not:
@@ -54,7 +55,7 @@ std::string other_echo(HistoryBuilder& builder, const Operation& open, Value ech
 // - A list of micro-operations is a txn regardless of its :f. Its reads always have three elements
 //   and hold nil in the invocation. The completion must match the invocation.
 // - A txn of [:send key value] and [:poll], as in Jepsen's kafka workload, is kept unchanged. Its
-//   completion has the same sends and polls, whose results are kept whatever the outcome. The keys
+//   completion has the same sends and polls, whose results are kept for every outcome. The keys
 //   of a :rebalance-log are appended as [rebalanced keys...].
 // - A transfer {:from a :to b :amount n} becomes the list [a b n].
 // - A process that continues after an indeterminate operation, which may still take effect, becomes
@@ -72,7 +73,7 @@ class JepsenEvents {
   JepsenEvents() { builder.expect_any_order(); }
 
   // Returns the function for `name`, accepting all common spellings.
-  Function function_called(std::string_view name);
+  Function function_for_name(std::string_view name);
   // Adds the next event of the file. May modify `event`.
   void add(JepsenEvent& event);
   // Determines the final order of events. Call once, after the last add().
@@ -103,7 +104,7 @@ class JepsenEvents {
   void check_index(const Field& index);
   Value latest_name(Value process);
   Value new_name(Value process_in_file);
-  bool is_of_nemesis(const JepsenEvent& event);
+  bool is_nemesis_event(const JepsenEvent& event);
   std::int64_t time_of(const JepsenEvent& event);
   void settle_function(JepsenEvent& event);
   Keying keying_shown_by(const JepsenEvent& event) const;

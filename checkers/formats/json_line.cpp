@@ -44,7 +44,7 @@ inline bool JsonLine::take(char c) {
 
 // Consumes the comma before each element after the first and returns true, or consumes the closing
 // bracket and returns false.
-inline bool JsonLine::goes_on(char close, bool is_first) {
+inline bool JsonLine::has_next(char close, bool is_first) {
   if (is_first) return !take(close);
   if (take(',')) return true;
   if (!take(close)) refuse_syntax();
@@ -82,7 +82,7 @@ void JsonLine::parse() {
     if (*at_ != '[') value(nullptr, 0);
     line_.refuse_at(0, "an event is a JSON object: {\"index\":...}");
   }
-  for (std::size_t next = 0; goes_on('}', next == 0);) next = read_member(next) + 1;
+  for (std::size_t next = 0; has_next('}', next == 0);) next = read_member(next) + 1;
   peek();
   if (at_ != end_) refuse_syntax();
 }
@@ -116,7 +116,7 @@ inline Value JsonLine::value(Member* member, int depth) {
   const char c = peek();
   if (is_digit(c) || c == '-') {
     const ShortNumber digits(at_);
-    if (!digits.is_plain || *digits.end == '.' || (*digits.end | 0x20) == 'e')
+    if (!digits.is_simple || *digits.end == '.' || (*digits.end | 0x20) == 'e')
       return rare_number(member);
     at_ = digits.end;
     return Value::integer(digits.number);
@@ -141,7 +141,7 @@ Value JsonLine::nested(Member* member, int depth) {
   const bool is_object = *at_++ == '{';
   if (is_object) unfit(std::exchange(member, nullptr), "an object");
   const std::size_t first = stack_.size();
-  for (bool is_first = true; goes_on(is_object ? '}' : ']', is_first); is_first = false) {
+  for (bool is_first = true; has_next(is_object ? '}' : ']', is_first); is_first = false) {
     if (is_object) string();
     if (is_object && !take(':')) refuse_syntax();
     const Value element = value(member, depth + 1);
@@ -164,7 +164,7 @@ Value JsonLine::rare_number(Member* member) {
   };
   if (*at_ == '-') ++at_;
   *at_ == '0' ? static_cast<void>(++at_) : take_digits();
-  const char* whole_end = at_;
+  const char* full_end = at_;
   if (*at_ == '.') {
     ++at_;
     take_digits();
@@ -173,7 +173,7 @@ Value JsonLine::rare_number(Member* member) {
     at_ += at_[1] == '+' || at_[1] == '-' ? 2 : 1;
     take_digits();
   }
-  if (at_ != whole_end) return unfit(member, "a number with a fraction");
+  if (at_ != full_end) return unfit(member, "a number with a fraction");
   const auto integer = number_in<std::int64_t>({start, at_});
   return integer ? Value::integer(*integer) : unfit(member, "a number beyond 64 bits");
 }

@@ -51,7 +51,7 @@ class JsonLine {
   [[noreturn]] void refuse_syntax() const;
   char peek();
   bool take(char c);
-  bool goes_on(char close, bool is_first);
+  bool has_next(char close, bool is_first);
   std::string_view string();
   std::size_t read_member(std::size_t expected);
   Value value(Member* member, int depth);

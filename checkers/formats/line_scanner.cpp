@@ -13,14 +13,14 @@ constexpr std::string_view kEndIt =
 
 }  // namespace
 
-void refuse_if_cut(const History& history, const std::optional<TrailingToken>& last) {
+void reject_if_truncated(const History& history, const std::optional<TrailingToken>& last) {
   if (!last) return;
   const ValuePool& pool = history.values();
   const std::string beginning = pool.plain(last->value);
   const auto compare_text = [&](std::string_view other) {
     if (other.empty() || !other.starts_with(beginning)) return;
-    last->place.refuse("the last line has no newline, and ", beginning, " may be the beginning of ",
-                       other, kEndIt);
+    last->position.refuse("the last line has no newline, and ", beginning,
+                          " may be the beginning of ", other, kEndIt);
   };
   const auto compare = [&](Value other) {
     if (other != last->value && !other.is_nil() && !other.is_list())
@@ -55,7 +55,7 @@ bool LineScanner::next_line() {
   return true;
 }
 
-Place LineScanner::place(std::size_t byte) const {
+TextPosition LineScanner::position(std::size_t byte) const {
   return {number_, 1 + code_points_of(text().substr(0, byte))};
 }
 
@@ -67,7 +67,7 @@ void LineScanner::expect_end() const {
 
 void LineScanner::expect_newline() const {
   if (!is_unterminated_ || text().empty()) return;
-  place(text().size()).refuse("the last line has no newline", kEndIt);
+  position(text().size()).refuse("the last line has no newline", kEndIt);
 }
 
 Value LineScanner::integer(std::string_view what) {

@@ -11,7 +11,7 @@ namespace ordeal::checkers {
 
 // The last value in a file that lacks a final newline. It may be a truncated longer value.
 struct TrailingToken {
-  Place place;
+  TextPosition position;
   Value key;  // the value's key, in a transaction
   Value value;
   std::string_view other = {};  // a token allowed there instead of a value
@@ -22,7 +22,7 @@ struct TrailingToken {
 //
 // Throws ReadError if `last` is a proper prefix of another value in the history (for transactions,
 // a value of the same key). Scans the history once, and does nothing if `last` is empty.
-void refuse_if_cut(const History& history, const std::optional<TrailingToken>& last);
+void reject_if_truncated(const History& history, const std::optional<TrailingToken>& last);
 
 // A cursor that reads the input line by line, for line-oriented formats:
 //
@@ -43,13 +43,13 @@ class LineScanner : public TextCursor {
   // Returns true if this is the last line and it has no newline, so it may be truncated.
   bool is_unterminated() const { return is_unterminated_; }
   // Returns the line and column of the given byte offset in the current line.
-  Place place(std::size_t byte) const;
+  TextPosition position(std::size_t byte) const;
 
   // Throws a ReadError at the given byte offset in the line. The message notes if the line may be
   // truncated.
   template <class... Texts>
   [[noreturn]] void refuse_at(std::size_t byte, const Texts&... texts) const {
-    place(byte).refuse(texts..., is_unterminated_ ? kPerhapsCut : "");
+    position(byte).refuse(texts..., is_unterminated_ ? kTruncationHint : "");
   }
   // Throws a ReadError at the cursor unless `holds` is true.
   template <class... Texts>
@@ -65,7 +65,7 @@ class LineScanner : public TextCursor {
   // A faster equivalent of take_number<std::int64_t>().
   std::optional<std::int64_t> take_integer() {
     const ShortNumber digits(text().data() + at());
-    if (!digits.is_plain) return take_number<std::int64_t>();
+    if (!digits.is_simple) return take_number<std::int64_t>();
     move_to(static_cast<std::size_t>(digits.end - text().data()));
     return digits.number;
   }
@@ -73,7 +73,7 @@ class LineScanner : public TextCursor {
   Value integer(std::string_view what);
 
  private:
-  static constexpr std::string_view kPerhapsCut =
+  static constexpr std::string_view kTruncationHint =
       " (in the last line: the file was perhaps cut off)";
 
   ByteSource& bytes_;

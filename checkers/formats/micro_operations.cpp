@@ -9,7 +9,7 @@ namespace {
 
 // Returns true if `value` is a non-empty list and `fits` accepts the elements of each entry.
 template <class Fits>
-bool is_list_of(const Forms& forms, Value value, Fits fits) {
+bool is_list_of(const ValueAccessor& forms, Value value, Fits fits) {
   const auto parts = forms.parts(value);
   return !parts.empty() &&
          std::ranges::all_of(parts, [&](Value part) { return fits(forms.parts(part)); });
@@ -34,10 +34,10 @@ Value MicroOperations::read_or_write(bool is_read, Value key, Value value) const
   return pool.unindexed_list(std::array{is_read ? read : write, key, value});
 }
 
-Value MicroOperations::in_usual_notation(Value value) const {
+Value MicroOperations::in_canonical_notation(Value value) const {
   const auto has_head = [&](auto words) { return !usual_head(*this, words).is_nil(); };
   const auto is_spelled_out = [&](auto words) {
-    return has_head(words) && (words[0] == whole_read || words[0] == whole_write);
+    return has_head(words) && (words[0] == long_read || words[0] == long_write);
   };
   const bool is_keyed = is_pair(value) && is_list_of(*this, parts(value)[1], has_head);
   if (!is_keyed && !is_list_of(*this, value, is_spelled_out)) return value;
@@ -68,7 +68,7 @@ Value MicroOperations::filled_in(Value transaction, bool is_request) const {
   return pool.unindexed_list(rebuilt);
 }
 
-bool MicroOperations::are_same(Value asked, Value done) const {
+bool MicroOperations::are_same(Value requested, Value done) const {
   const auto is_same = [&](Value a, Value b) {
     if (a == b) return true;
     const auto was = parts(a);
@@ -76,17 +76,17 @@ bool MicroOperations::are_same(Value asked, Value done) const {
     if (was.size() < 2 || did.size() < 2 || did[0] != was[0] || did[1] != was[1]) return false;
     return did[0] == read || (did.size() == was.size() && did.back() == was.back());
   };
-  return asked.is_list() && done.is_list() &&
-         std::ranges::equal(parts(asked), parts(done), is_same);
+  return requested.is_list() && done.is_list() &&
+         std::ranges::equal(parts(requested), parts(done), is_same);
 }
 
-bool MicroOperations::are_of_logs(Value value) const {
+bool MicroOperations::are_kafka_operations(Value value) const {
   return is_list_of(*this, value, [&](auto words) {
     return !words.empty() && words.size() <= 3 && words[0] == (words.size() == 3 ? send : poll);
   });
 }
 
-bool MicroOperations::are_same_of_logs(Value asked, Value done) const {
+bool MicroOperations::are_same_kafka_operations(Value requested, Value done) const {
   const auto is_same = [&](Value a, Value b) {
     const auto was = parts(a);
     const auto did = parts(b);
@@ -94,8 +94,8 @@ bool MicroOperations::are_same_of_logs(Value asked, Value done) const {
     return did[1] == was[1] &&
            (did[2] == was[2] || (is_pair(did[2]) && parts(did[2])[1] == was[2]));
   };
-  return are_of_logs(asked) && are_of_logs(done) &&
-         std::ranges::equal(parts(asked), parts(done), is_same);
+  return are_kafka_operations(requested) && are_kafka_operations(done) &&
+         std::ranges::equal(parts(requested), parts(done), is_same);
 }
 
 }  // namespace ordeal::checkers

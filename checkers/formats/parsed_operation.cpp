@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "checkers/formats/function_renaming.hpp"
-#include "checkers/history/usual_words.hpp"
+#include "checkers/history/normalize_operations.hpp"
 
 namespace ordeal::checkers {
 namespace {
@@ -22,9 +22,9 @@ std::optional<std::size_t> arguments_of(std::string_view function) {
 // ReadRequest.
 std::string our_name_for(std::string_view written) {
   written = renamed_function(written);
-  const std::string plain = plain_name(written);
+  const std::string plain = normalized_name(written);
   if (plain == "del" || plain == "delete") return "delete";
-  const std::string_view usual = plain == "transaction" ? "txn" : usual_function_name(plain);
+  const std::string_view usual = plain == "transaction" ? "txn" : canonical_function_name(plain);
   return std::string(arguments_of(usual) ? usual : written);
 }
 
@@ -36,7 +36,7 @@ Completion completion_by_status(std::int64_t status) {
   return is_refusal ? Completion::kFail : Completion::kInfo;
 }
 
-// The word lists here and below are normalized as by plain_name().
+// The word lists here and below are normalized as by normalized_name().
 std::optional<Completion> completion_by_word(std::string_view word) {
   constexpr std::string_view kOk =
       " ok okay true success succeeded successful done completed committed ";
@@ -60,41 +60,41 @@ std::optional<Phase> phase_by_word(std::string_view word) {
 
 }  // namespace
 
-void ParsedOperation::begin(Place start) {
-  place = start;
-  members_.fill({.place = start});
+void ParsedOperation::begin(TextPosition start) {
+  position = start;
+  members_.fill({.position = start});
 }
 
 std::string ParsedOperation::word_of(Value value) const {
-  return value.is_string() ? plain_name(forms_.text(value)) : forms_.pool.text(value);
+  return value.is_string() ? normalized_name(accessor_.text(value)) : accessor_.pool.text(value);
 }
 
-void ParsedOperation::set_field(FieldName name, Value value, Place at, bool is_object) {
+void ParsedOperation::set_field(FieldName name, Value value, TextPosition at, bool is_object) {
   if (name.field_id == OperationField::kNothing) return;
   const bool is_request =
       name.field_id == OperationField::kFunction || name.field_id == OperationField::kInput;
-  if (is_object && is_request && set_member_fields(value, Side::kInput, at)) return;
+  if (is_object && is_request && set_member_fields(value, FieldScope::kInput, at)) return;
   if (is_object && name.field_id == OperationField::kOutput &&
-      set_member_fields(value, Side::kOutput, at))
+      set_member_fields(value, FieldScope::kOutput, at))
     return;
   if (!has(name.field_id)) set(name.field_id) = {true, value, at, name.unit};
 }
 
 // Adds the members of a request or response, such as {"op":"put","key":"x","value":3}. Returns
 // false if none is recognized, in which case the object is itself a value.
-bool ParsedOperation::set_member_fields(Value object, Side side, Place at) {
+bool ParsedOperation::set_member_fields(Value object, FieldScope side, TextPosition at) {
   bool is_known = false;
-  for (const Value entry : forms_.parts(object)) {
-    const auto pair = forms_.parts(entry);
-    FieldName name = field_named(forms_.text(pair[0]), side);
-    if (name.field_id == OperationField::kNothing && side == Side::kInput &&
-        forms_.parts(object).size() == 1) {
-      if (!arguments_of(our_name_for(forms_.text(pair[0])))) return false;
+  for (const Value entry : accessor_.parts(object)) {
+    const auto pair = accessor_.parts(entry);
+    FieldName name = field_named(accessor_.text(pair[0]), side);
+    if (name.field_id == OperationField::kNothing && side == FieldScope::kInput &&
+        accessor_.parts(object).size() == 1) {
+      if (!arguments_of(our_name_for(accessor_.text(pair[0])))) return false;
       set_request_fields(pair[0], pair[1], at);
       return true;
     }
     // Go's `ok` says whether a value was found, whereas Rust's `Ok` wraps the value.
-    if (side == Side::kOutput && name.field_id == OperationField::kOutcome) {
+    if (side == FieldScope::kOutput && name.field_id == OperationField::kOutcome) {
       name.field_id = is_one_of(" true false ", word_of(pair[1])) ? OperationField::kFound
                                                                   : OperationField::kOutput;
     }
@@ -106,16 +106,16 @@ bool ParsedOperation::set_member_fields(Value object, Side side, Place at) {
 
 // Adds a request serialized as a Rust enum: {"Write":{"key":"x","value":3}}, {"Write":["x",3]} or
 // {"Write":3}.
-void ParsedOperation::set_request_fields(Value name, Value arguments, Place at) {
+void ParsedOperation::set_request_fields(Value name, Value arguments, TextPosition at) {
   const auto is_known = [&](Value part) {
-    return forms_.is_pair(part) &&
-           field_named(forms_.text(forms_.parts(part)[0]), Side::kInput).field_id !=
+    return accessor_.is_pair(part) &&
+           field_named(accessor_.text(accessor_.parts(part)[0]), FieldScope::kInput).field_id !=
                OperationField::kNothing;
   };
-  const auto parts = forms_.parts(arguments);
+  const auto parts = accessor_.parts(arguments);
   set_field({OperationField::kFunction}, name, at);
   if (parts.empty() || !std::ranges::all_of(parts, is_known) ||
-      !set_member_fields(arguments, Side::kInput, at)) {
+      !set_member_fields(arguments, FieldScope::kInput, at)) {
     set_field({parts.empty() ? OperationField::kInput : OperationField::kArguments}, arguments, at);
   }
 }
@@ -142,7 +142,7 @@ void ParsedOperation::settle_type() {
     if (ends || !phase) phase = ends ? Phase::kReturn : phase_by_word(word);
     if (ends || !phase_by_word(word))
       set_field({ends ? OperationField::kOutcome : OperationField::kFunction}, type.value,
-                type.place);
+                type.position);
   }
   const bool has_end =
       member(OperationField::kReturn).present || member(OperationField::kDuration).present;
@@ -160,9 +160,9 @@ void ParsedOperation::settle_function() {
   } else if (number >= 0 && number < std::ssize(kNumbered)) {
     function = kNumbered[number];
   } else if (field_id.value.is_string() || (phase == Phase::kReturn && field_id.value.is_nil())) {
-    function = our_name_for(forms_.text(field_id.value));
+    function = our_name_for(accessor_.text(field_id.value));
   } else {
-    field_id.place.refuse(R"(expected the operation's function, such as "op":"write")");
+    field_id.position.refuse(R"(expected the operation's function, such as "op":"write")");
   }
 }
 
@@ -172,24 +172,24 @@ void ParsedOperation::settle_arguments() {
   const Field& field_id = member(OperationField::kArguments);
   if (!field_id.present) return;
   auto arguments =
-      field_id.value.is_list() ? forms_.parts(field_id.value) : std::span(&field_id.value, 1);
+      field_id.value.is_list() ? accessor_.parts(field_id.value) : std::span(&field_id.value, 1);
   const std::size_t wanted = arguments_of(function).value_or(1);
   if (!has(OperationField::kKey) && arguments.size() == wanted + 1 && !arguments[0].is_nil()) {
-    set(OperationField::kKey) = {true, arguments[0], field_id.place};
+    set(OperationField::kKey) = {true, arguments[0], field_id.position};
     arguments = arguments.subspan(1);
   }
   const bool is_from_to = wanted == 2 && arguments.size() == 2;
-  if (is_from_to) set_field({OperationField::kExpected}, arguments[0], field_id.place);
+  if (is_from_to) set_field({OperationField::kExpected}, arguments[0], field_id.position);
   set_field({OperationField::kInput},
             is_from_to || arguments.size() == 1 ? arguments.back() : field_id.value,
-            field_id.place);
+            field_id.position);
 }
 
 void ParsedOperation::settle_input() {
-  const bool only_asks = arguments_of(function) == 0U;
+  const bool takes_no_arguments = arguments_of(function) == 0U;
   const Field& field_id =
-      member(member(OperationField::kInput).present || only_asks ? OperationField::kInput
-                                                                 : OperationField::kValue);
+      member(member(OperationField::kInput).present || takes_no_arguments ? OperationField::kInput
+                                                                          : OperationField::kValue);
   input = field_id.value;
   if (function == "delete" && !has(OperationField::kKey) && has_keys_)
     set(OperationField::kKey) = field_id;
@@ -198,17 +198,17 @@ void ParsedOperation::settle_input() {
       (function == "remove" && has(OperationField::kKey) && !field_id.present)) {
     function = "write";
     input = Value::nil();
-  } else if (only_asks) {
+  } else if (takes_no_arguments) {
     // The input of a read is its key or, beside a key, the element of a membership test.
     const bool is_key = !has(OperationField::kKey) && !input.is_list();
     if (is_key) set(OperationField::kKey) = field_id;
     if (is_key || function != "read") input = Value::nil();
   } else if (function == "write" && !field_id.present) {
-    place.refuse("a write needs its input: the value written");
+    position.refuse("a write needs its input: the value written");
   } else if (function == "cas" && member(OperationField::kExpected).present) {
-    input = forms_.pool.list(std::array{member(OperationField::kExpected).value, input});
-  } else if (function == "cas" && !forms_.is_pair(input)) {
-    field_id.place.refuse(R"(a cas needs its input [from, to], or an "expected" and a "new")");
+    input = accessor_.pool.list(std::array{member(OperationField::kExpected).value, input});
+  } else if (function == "cas" && !accessor_.is_pair(input)) {
+    field_id.position.refuse(R"(a cas needs its input [from, to], or an "expected" and a "new")");
   }
 }
 
@@ -220,13 +220,13 @@ void ParsedOperation::settle_completion() {
     // For a read, this response means that the key is absent. Any other operation was rejected and
     // had no effect.
     completion = function == "read" ? Completion::kOk : Completion::kFail;
-    set(OperationField::kFound) = {true, forms_.pool.string("false"), place};
+    set(OperationField::kFound) = {true, accessor_.pool.string("false"), position};
   } else if (has(OperationField::kOutcome)) {
     completion = field_id.value.is_integer() ? completion_by_status(field_id.value.as_integer())
                                              : completion_by_word(word);
     if (!completion)
-      field_id.place.refuse("expected an outcome (ok, fail or unknown), found ",
-                            forms_.pool.text(field_id.value));
+      field_id.position.refuse("expected an outcome (ok, fail or unknown), found ",
+                               accessor_.pool.text(field_id.value));
   } else {
     const bool has_error =
         has(OperationField::kError) && !word.empty() && !is_one_of(" false ok none 0 ", word);
@@ -236,10 +236,11 @@ void ParsedOperation::settle_completion() {
 
 void ParsedOperation::settle_output() {
   const auto arguments = arguments_of(function);
-  const bool is_answer = arguments ? *arguments == 0 : phase == Phase::kReturn;
-  output = member(is_answer && !member(OperationField::kOutput).present ? OperationField::kValue
-                                                                        : OperationField::kOutput)
-               .value;
+  const bool is_status_value = arguments ? *arguments == 0 : phase == Phase::kReturn;
+  output =
+      member(is_status_value && !member(OperationField::kOutput).present ? OperationField::kValue
+                                                                         : OperationField::kOutput)
+          .value;
   if (function == "txn" && output.is_nil()) output = input;
   const bool is_absent = word_of(member(OperationField::kFound).value) == "false";
   const bool is_zero = function == "cas" && output == Value::integer(0);

@@ -18,12 +18,12 @@ enum class Phase : std::uint8_t { kCall, kReturn };
 // the operation.
 class ParsedOperation {
  public:
-  explicit ParsedOperation(ValuePool& pool) : forms_{pool} {}
+  explicit ParsedOperation(ValuePool& pool) : accessor_{pool} {}
 
-  void begin(Place start);
+  void begin(TextPosition start);
   // Adds a member. If its value is an object (a list of pairs), adds that object's recognized
   // members instead.
-  void set_field(FieldName name, Value value, Place at, bool is_object = false);
+  void set_field(FieldName name, Value value, TextPosition at, bool is_object = false);
   // Computes the public fields from the members. Throws ReadError if the operation is malformed.
   void settle();
 
@@ -33,7 +33,7 @@ class ParsedOperation {
   }
   bool has(OperationField field_id) const { return !member(field_id).value.is_nil(); }
 
-  Place place;
+  TextPosition position;
   std::optional<Phase> phase;            // set if the line is only a call or a return
   std::string function;                  // canonical name; empty if a return omits it
   Value input, output;                   // the input of a cas is [from to]
@@ -43,8 +43,8 @@ class ParsedOperation {
  private:
   Field& set(OperationField field_id) { return members_[static_cast<std::size_t>(field_id)]; }
   std::string word_of(Value value) const;
-  bool set_member_fields(Value object, Side side, Place at);
-  void set_request_fields(Value name, Value arguments, Place at);
+  bool set_member_fields(Value object, FieldScope side, TextPosition at);
+  void set_request_fields(Value name, Value arguments, TextPosition at);
   void settle_type();
   void settle_function();
   void settle_arguments();
@@ -52,7 +52,7 @@ class ParsedOperation {
   void settle_completion();
   void settle_output();
 
-  Forms forms_;
+  ValueAccessor accessor_;
   std::array<Field, static_cast<std::size_t>(OperationField::kNothing)> members_{};
   bool has_keys_ = false;  // an operation with a key has been seen
 };

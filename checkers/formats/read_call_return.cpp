@@ -36,7 +36,7 @@ class CallReturnReader {
       if (!line_.at_end()) line_.peek() == '#' ? read_comment() : read_event();
     }
     HistoryFile file = file_of(builder_.finish());
-    refuse_if_cut(*file.history, last_word_);
+    reject_if_truncated(*file.history, last_word_);
     return file;
   }
 
@@ -48,7 +48,7 @@ class CallReturnReader {
     return line_.take_until(" \t()[]");
   }
   Value value_of(std::string_view text) {
-    return text.empty() ? Value::nil() : Forms{builder_.values()}.integer_or_string(text);
+    return text.empty() ? Value::nil() : ValueAccessor{builder_.values()}.integer_or_string(text);
   }
   void expect_end() {
     line_.skip_blanks();
@@ -114,7 +114,7 @@ class CallReturnReader {
     }
     const Value output = is_one_of(" empty nil null ", text) ? Value::nil() : value_of(text);
     if (line_.is_unterminated() && !output.is_nil())
-      last_word_ = {line_.place(word_start_), {}, output, "empty"};
+      last_word_ = {line_.position(word_start_), {}, output, "empty"};
     return builder_.complete({.process = thread, .output = output});
   }
 

@@ -100,7 +100,8 @@ class CobraLogs : public LogFiles {
     const std::string& first = sessions_[twice[0].second];
     const std::string where =
         joined({", in the logs of ", first, " and ", sessions_[twice[1].second]});
-    Place{}.refuse("transaction ", hex(twice->first), " appears twice", first.empty() ? "" : where);
+    TextPosition{}.refuse("transaction ", hex(twice->first), " appears twice",
+                          first.empty() ? "" : where);
   }
 
  private:

@@ -33,12 +33,12 @@ class DbcopReader {
   HistoryFile read() {
     take(kParameterBytes, "the five parameters of the run");
     for (const char* text : {"the info text", "the time of the start", "the time of the end"}) {
-      for (begin_count("bytes", text); goes_on();) take(1, text);
+      for (begin_count("bytes", text); has_next();) take(1, text);
     }
     std::int64_t session = 0;
-    for (begin_count("sessions", "the history"); goes_on(); ++session) {
-      for (begin_count("transactions", "a session"); goes_on();) {
-        for (begin_count("events", "a transaction"); goes_on();) read_event();
+    for (begin_count("sessions", "the history"); has_next(); ++session) {
+      for (begin_count("transactions", "a session"); has_next();) {
+        for (begin_count("events", "a transaction"); has_next();) read_event();
         transactions_.end(Value::integer(session), truth("whether the transaction succeeded"));
       }
     }
@@ -68,20 +68,20 @@ class DbcopReader {
   // Reads an element count. Nothing is allocated for it, so it need not be checked against the
   // remaining size, which a stream may not report. A wrong count soon runs into the end of the
   // file.
-  void begin_count(const char* things, const char* whole) {
+  void begin_count(const char* things, const char* full) {
     constexpr std::uint64_t kCountMax = std::uint64_t{1} << 56;  // larger than any file
     const std::uint64_t start = bytes_.offset();
-    if (bytes_.ahead(8).size() < 8) refuse_cut(joined({"the number of ", things, " of ", whole}));
-    const std::uint64_t count = little_endian(take(8, whole));
+    if (bytes_.ahead(8).size() < 8) refuse_cut(joined({"the number of ", things, " of ", full}));
+    const std::uint64_t count = little_endian(take(8, full));
     if (count > kCountMax) {
-      refuse_byte(start, {whole, " cannot have ", std::to_string(count), " ", things,
+      refuse_byte(start, {full, " cannot have ", std::to_string(count), " ", things,
                           ": no file has so many bytes"});
     }
     counts_.push_back({count, count, things, start});
   }
 
   // Returns true if the innermost sequence has another element.
-  bool goes_on() {
+  bool has_next() {
     if (counts_.back().left-- > 0) return true;
     counts_.pop_back();
     return false;
@@ -93,15 +93,15 @@ class DbcopReader {
     refuse_byte(bytes_.offset() - 1, {"expected 0 or 1, ", what, ", found ", std::to_string(byte)});
   }
 
-  std::string_view take(std::size_t count, std::string_view whole) {
+  std::string_view take(std::size_t count, std::string_view full) {
     const std::string_view taken = bytes_.ahead(count);
-    if (taken.size() < count) refuse_cut(whole);
+    if (taken.size() < count) refuse_cut(full);
     bytes_.skip(count);
     return taken;
   }
 
   // Reports a premature end of file: either the file is truncated or one of the counts is corrupt.
-  [[noreturn]] void refuse_cut(std::string_view whole) const {
+  [[noreturn]] void refuse_cut(std::string_view full) const {
     std::string suspects;
     for (const Count& count : counts_) {
       suspects += joined({suspects.empty() ? ", or a number is wrong: " : ", ",
@@ -109,7 +109,7 @@ class DbcopReader {
                           std::to_string(count.byte), ")"});
     }
     refuse_byte(bytes_.offset() + bytes_.window().size(),
-                {"the file ends inside ", whole, ": it was cut off", suspects});
+                {"the file ends inside ", full, ": it was cut off", suspects});
   }
 
   ByteSource& bytes_;

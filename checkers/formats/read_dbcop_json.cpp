@@ -17,10 +17,10 @@ namespace {
 
 class DbcopJsonReader {
  public:
-  explicit DbcopJsonReader(ByteSource& bytes) : json_(&bytes, forms_.pool, Notation::kJson) {}
+  explicit DbcopJsonReader(ByteSource& bytes) : json_(&bytes, accessor_.pool, Notation::kJson) {}
 
   HistoryFile read() {
-    const Place start = json_.place();
+    const TextPosition start = json_.position();
     if (json_.peek() != '{') {
       read_sessions();
     } else if (!read_object("the history", {"data"}, [&](bool) { read_sessions(); })) {
@@ -33,13 +33,13 @@ class DbcopJsonReader {
  private:
   struct Event {
     std::optional<bool> is_read;
-    bool is_whole = false;
+    bool is_complete = false;
     Value variable, version;
   };
 
   std::string_view read_name(std::string_view object) {
     if (json_.peek() != '"') json_.refuse_next(joined({"the name of a member of ", object}));
-    return forms_.text(json_.value());
+    return accessor_.text(json_.value());
   }
 
   // Parses an object. Calls read(is_first_name) for each member listed in `names` (one or two
@@ -48,15 +48,15 @@ class DbcopJsonReader {
   bool read_object(std::string_view what, std::initializer_list<std::string_view> names,
                    Read read) {
     std::array<bool, 2> is_found = {false, names.size() == 1};
-    for (json_.expect('{', what); json_.goes_on('}', what);) {
-      const Place place = json_.place();
+    for (json_.expect('{', what); json_.has_next('}', what);) {
+      const TextPosition position = json_.position();
       const auto name = std::ranges::find(names, read_name(what));
       if (name == names.end()) {
         json_.value();
         continue;
       }
       if (std::exchange(is_found[name == names.begin() ? 0 : 1], true))
-        place.refuse("\"", *name, "\" is given twice");
+        position.refuse("\"", *name, "\" is given twice");
       read(name == names.begin());
     }
     return is_found[0] && is_found[1];
@@ -64,35 +64,35 @@ class DbcopJsonReader {
 
   void read_sessions() {
     json_.expect('[', "the sessions");
-    for (std::int64_t session = 0; json_.goes_on(']', "the sessions"); ++session) {
-      for (json_.expect('[', "a session"); json_.goes_on(']', "a session");)
+    for (std::int64_t session = 0; json_.has_next(']', "the sessions"); ++session) {
+      for (json_.expect('[', "a session"); json_.has_next(']', "a session");)
         read_transaction(session);
     }
   }
 
   void read_transaction(std::int64_t session) {
-    const Place start = json_.place();
+    const TextPosition start = json_.position();
     bool commits = false;
-    const bool is_whole =
+    const bool is_complete =
         read_object("a transaction", {"committed", "events"}, [&](bool is_outcome) {
           if (is_outcome) {
-            const Place place = json_.place();
+            const TextPosition position = json_.position();
             const std::string_view word =
-                json_.peek() == 't' || json_.peek() == 'f' ? forms_.text(json_.value()) : "";
+                json_.peek() == 't' || json_.peek() == 'f' ? accessor_.text(json_.value()) : "";
             commits = word == "true";
-            if (!commits && word != "false") place.refuse("expected true or false");
+            if (!commits && word != "false") position.refuse("expected true or false");
           } else {
-            for (json_.expect('[', "the events"); json_.goes_on(']', "the events");) read_event();
+            for (json_.expect('[', "the events"); json_.has_next(']', "the events");) read_event();
           }
         });
-    if (!is_whole) start.refuse(R"(a transaction has "events" and "committed")");
+    if (!is_complete) start.refuse(R"(a transaction has "events" and "committed")");
     transactions_.end(Value::integer(session), commits);
   }
 
   void read_event() {
-    const Place start = json_.place();
+    const TextPosition start = json_.position();
     const Event event = json_.peek() == '[' ? read_short_event() : read_long_event();
-    if (!event.is_whole) {
+    if (!event.is_complete) {
       start.refuse(
           R"(an event is {"Read": {"variable": 0, "version": 1}}, Write, ["r", 0, 1] or "w")");
     }
@@ -102,14 +102,14 @@ class DbcopJsonReader {
 
   Event read_long_event() {
     Event event;
-    for (json_.expect('{', "an event"); json_.goes_on('}', "an event");) {
-      const Place place = json_.place();
+    for (json_.expect('{', "an event"); json_.has_next('}', "an event");) {
+      const TextPosition position = json_.position();
       const std::string_view kind = read_name("an event");
       if ((kind != "Read" && kind != "Write") || event.is_read)
-        place.refuse(R"(expected "Read" or "Write", one of them)");
+        position.refuse(R"(expected "Read" or "Write", one of them)");
       event.is_read = kind == "Read";
-      event.is_whole = read_object("an event", {"variable", "version"},
-                                   [&](bool is_variable) { read_part(event, is_variable); });
+      event.is_complete = read_object("an event", {"variable", "version"},
+                                      [&](bool is_variable) { read_part(event, is_variable); });
     }
     return event;
   }
@@ -117,16 +117,16 @@ class DbcopJsonReader {
   Event read_short_event() {
     Event event;
     json_.expect('[', "an event");
-    for (int part = 1; json_.goes_on(']', "an event"); ++part) {
-      const Place place = json_.place();
-      if (part > 3) place.refuse("an event has three parts");
-      event.is_whole = part == 3;
+    for (int part = 1; json_.has_next(']', "an event"); ++part) {
+      const TextPosition position = json_.position();
+      if (part > 3) position.refuse("an event has three parts");
+      event.is_complete = part == 3;
       if (part > 1) {
         read_part(event, part == 2);
         continue;
       }
-      const std::string_view kind = forms_.text(json_.value());
-      if (kind != "r" && kind != "w") place.refuse(R"(expected "r" or "w")");
+      const std::string_view kind = accessor_.text(json_.value());
+      if (kind != "r" && kind != "w") position.refuse(R"(expected "r" or "w")");
       event.is_read = kind == "r";
     }
     return event;
@@ -135,20 +135,20 @@ class DbcopJsonReader {
   // Parses an event's variable or version. Both may be unsigned integers. A number that needs more
   // than 63 bits is stored as a string of digits.
   void read_part(Event& event, bool is_variable) {
-    const Place place = json_.place();
+    const TextPosition position = json_.position();
     const bool is_number = is_digit(json_.peek());
     if (!is_number && json_.peek() != (is_variable ? '"' : 'n')) {
-      place.refuse(is_variable ? "expected a variable, a number or a string"
-                               : "expected a version, a number or null");
+      position.refuse(is_variable ? "expected a variable, a number or a string"
+                                  : "expected a version, a number or null");
     }
     const Value value = (is_variable ? event.variable : event.version) = json_.value();
-    const bool fits = is_number ? std::ranges::all_of(forms_.text(value), is_digit)
+    const bool fits = is_number ? std::ranges::all_of(accessor_.text(value), is_digit)
                                 : is_variable || value.is_nil();
-    if (!fits) place.refuse("expected a whole number");
+    if (!fits) position.refuse("expected a whole number");
   }
 
   RegisterTransactions transactions_;
-  Forms forms_{transactions_.values()};
+  ValueAccessor accessor_{transactions_.values()};
   EdnScanner json_;
 };
 

@@ -16,7 +16,7 @@ bool is_of_variable(char c) {
 }
 
 // Skips blanks and returns true if the rest of the line is empty or a comment.
-bool says_nothing(TextCursor& line) {
+bool is_uninformative(TextCursor& line) {
   line.skip_blanks();
   return line.at_end() || line.take("//");
 }
@@ -45,9 +45,9 @@ void read_dbcop_step(LineScanner& line, RegisterTransactions& transactions) {
 
 bool looks_like_dbcop_text(std::string_view beginning) {
   for (TextCursor text(beginning); !text.at_end(); text.take('\n')) {
-    const std::string_view whole = text.take_until("\n");
-    TextCursor line(whole.substr(0, whole.size() - (whole.ends_with('\r') ? 1 : 0)));
-    if (says_nothing(line) || is_separator(line)) continue;
+    const std::string_view full = text.take_until("\n");
+    TextCursor line(full.substr(0, full.size() - (full.ends_with('\r') ? 1 : 0)));
+    if (is_uninformative(line) || is_separator(line)) continue;
     if (!line.take('[')) return false;
     line.skip_blanks();
     return !line.take_while(is_of_variable).empty() && (line.take(":=") || line.take("=="));
@@ -59,7 +59,7 @@ HistoryFile read_dbcop_text(ByteSource& bytes) {
   LineScanner line(bytes);
   RegisterTransactions transactions(bytes.size_hint());
   for (std::int64_t session = 0; line.next_line();) {
-    if (says_nothing(line)) continue;
+    if (is_uninformative(line)) continue;
     line.expect_newline();  // a trailing ! may have been truncated
     if (is_separator(line)) {
       ++session;

@@ -32,7 +32,7 @@ struct EventMember {
   std::string_view name;
   MemberKind kind = MemberKind::kOther;
   Field JepsenEvent::*field = nullptr;
-  TimeUnit unit = TimeUnit::kUntold;
+  TimeUnit unit = TimeUnit::kUnspecified;
 };
 
 constexpr EventMember kEventMembers[] = {
@@ -50,12 +50,12 @@ constexpr EventMember kEventMembers[] = {
 
 class EdnReader {
  public:
-  EdnReader(ByteSource& bytes, Notation notation) : scanner_(&bytes, forms_.pool, notation) {
+  EdnReader(ByteSource& bytes, Notation notation) : scanner_(&bytes, accessor_.pool, notation) {
     events_.builder.reserve(bytes.size_hint() / kShortestOperationBytes);
   }
 
   HistoryFile read(bool keys_begin_empty = false) {
-    const Value initial = keys_begin_empty ? forms_.pool.string("") : Value::nil();
+    const Value initial = keys_begin_empty ? accessor_.pool.string("") : Value::nil();
     read_events();
     scanner_.expect_end();
     events_.settle_order();
@@ -84,13 +84,13 @@ class EdnReader {
   void read_event() {
     Record record;
     JepsenEvent& event = record.event;
-    event.place = scanner_.place();
+    event.position = scanner_.position();
     scanner_.expect('{', "an event");
-    for (std::size_t i = 0; scanner_.goes_on('}'); ++i)
+    for (std::size_t i = 0; scanner_.has_next('}'); ++i)
       read_member(record, usual_[i % usual_.size()]);
     if (record.is_test) return;
     if (!record.has_type) {
-      event.place.refuse(
+      event.position.refuse(
           "the event has no :type; a history is one event after the other, or a vector of them");
     }
     if (!event.time.present) event.time = record.other_time;
@@ -115,10 +115,10 @@ class EdnReader {
 
   void read_member(Record& record, UsualMember& usual) {
     JepsenEvent& event = record.event;
-    const Place place = scanner_.place();
+    const TextPosition position = scanner_.position();
     const EventMember member = read_name(usual);
     const auto once = [&](bool was_given) {
-      if (was_given) place.refuse(":", member.name, " is given twice");
+      if (was_given) position.refuse(":", member.name, " is given twice");
     };
     if (member.kind == MemberKind::kField) {
       once((event.*member.field).present);
@@ -132,7 +132,7 @@ class EdnReader {
       once(event.function.has_value());
       read_function(event);
     } else if (member.kind == MemberKind::kFinal) {
-      event.is_final = forms_.text(scanner_.value()) == "true";
+      event.is_final = accessor_.text(scanner_.value()) == "true";
     } else if (member.kind == MemberKind::kOtherTime && !record.other_time.present) {
       record.other_time = scanner_.field();
       record.other_time.unit = member.unit;
@@ -146,17 +146,17 @@ class EdnReader {
   }
 
   void read_function(JepsenEvent& event) {
-    event.function_place = scanner_.place();
+    event.function_position = scanner_.position();
     if (scanner_.peek() == ':') {
-      event.function = events_.function_called(scanner_.keyword("a name"));
+      event.function = events_.function_for_name(scanner_.keyword("a name"));
     } else if (const Value name = scanner_.value(); !name.is_nil()) {
-      if (!name.is_string()) event.function_place.refuse(":f must be a name");
-      event.function = events_.function_called(forms_.word(name));
+      if (!name.is_string()) event.function_position.refuse(":f must be a name");
+      event.function = events_.function_for_name(accessor_.word(name));
     }
   }
 
   JepsenEvents events_;
-  Forms forms_{events_.builder.values()};
+  ValueAccessor accessor_{events_.builder.values()};
   EdnScanner scanner_;
   bool is_first_ = true;              // no event has been read yet
   std::array<UsualMember, 8> usual_;  // members of the previous event, by position

@@ -157,9 +157,9 @@ const HistoryFormat& format_of(const ByteSource& bytes, std::string_view name) {
   // The first bytes of a binary dbcop file can resemble any text format.
   if (name.empty() && looks_like_dbcop(bytes.window())) name = "dbcop";
   if (name != "dbcop") {
-    if (beginning.empty() && bytes.is_whole()) Place{}.refuse("the file is empty");
+    if (beginning.empty() && bytes.is_complete()) TextPosition{}.refuse("the file is empty");
     for (const auto& [first_bytes, advice] : kContainers) {
-      if (bytes.window().starts_with(first_bytes)) Place{}.refuse(advice);
+      if (bytes.window().starts_with(first_bytes)) TextPosition{}.refuse(advice);
     }
   }
   // AWDIT's `plume` is the text written by Plume and PolySI (our `polysi`), and its `test` is our
@@ -171,8 +171,9 @@ const HistoryFormat& format_of(const ByteSource& bytes, std::string_view name) {
     if (name.empty() ? row.looks_like(beginning) : row.name == name) return row;
     names.append(names.empty() ? "; formats: " : ", ").append(row.name);
   }
-  if (name.empty()) Place{}.refuse("the beginning of the file matches no known format", names);
-  Place{}.refuse("no history format is called \"", name, "\"", names);
+  if (name.empty())
+    TextPosition{}.refuse("the beginning of the file matches no known format", names);
+  TextPosition{}.refuse("no history format is called \"", name, "\"", names);
 }
 
 }  // namespace

@@ -24,14 +24,14 @@ struct ReadError {
   std::string message;
   std::optional<std::uint64_t> byte = {};  // 0-based offset
 
-  bool has_place() const { return line > 0 || byte.has_value(); }
+  bool has_position() const { return line > 0 || byte.has_value(); }
   // Formats the error as "12:34: message" or "byte 56: message".
   std::string text() const;
 };
 
 // A fault injected during the recording, as described by the nemesis, e.g. "kill -STOP 71". It
 // appears in reports only and never affects a verdict.
-struct FaultNote {
+struct RecordedFault {
   EventNumber before = 0;  // the first event after the fault
   std::int64_t time_ns = 0;
   std::string text;
@@ -47,8 +47,8 @@ struct HistoryFile {
   // The conventions of the projects that use this format (meaning of fail, nil reads and so on).
   // Users may override them.
   Semantics semantics;
-  std::string header;                  // verbatim header line, if the format has one
-  std::vector<FaultNote> faults = {};  // in order, if the format records faults
+  std::string header;                      // verbatim header line, if the format has one
+  std::vector<RecordedFault> faults = {};  // in order, if the format records faults
 };
 
 // Describes a supported input format. To add one, add an entry to the table in read_history.cpp.

@@ -68,11 +68,11 @@ bool find_logged_event(TextCursor& line) {
 JepsenEvent read_logged_event(EdnScanner& scanner, JepsenEvents& events) {
   JepsenEvent event;
   event.process = scanner.field();
-  event.place = event.process.place;
+  event.position = event.process.position;
   event.read_type(scanner);
-  event.function_place = scanner.place();
+  event.function_position = scanner.position();
   event.function =
-      events.function_called(scanner.keyword("the operation's function, such as :read"));
+      events.function_for_name(scanner.keyword("the operation's function, such as :read"));
   if (!scanner.at_end()) event.value = scanner.field();
   if (!scanner.at_end()) event.error = scanner.field();
   return event;
@@ -82,13 +82,13 @@ JepsenEvent read_logged_event(EdnScanner& scanner, JepsenEvents& events) {
 // prefix of a longer one.
 std::optional<TrailingToken> last_word_of(const JepsenEvent& event, std::string_view line) {
   if (!event.value.present) {
-    event.function_place.refuse(
+    event.function_position.refuse(
         "expected a value after it: the last line has no newline, the file was cut off");
   }
   const Value value = event.value.value;
   const bool closes = line.ends_with('"') || line.ends_with('}') || event.error.present;
   if (closes || value.is_nil() || value.is_list()) return std::nullopt;
-  return TrailingToken{event.value.place, Value::nil(), value, "nil"};
+  return TrailingToken{event.value.position, Value::nil(), value, "nil"};
 }
 
 }  // namespace
@@ -109,7 +109,7 @@ HistoryFile read_jepsen_log(ByteSource& bytes) {
     }
     if (!is_log) is_of_etcd = contains(lines.text(), "jepsen.util - ");
     is_log = is_logged;
-    const Place start = lines.place(lines.at());
+    const TextPosition start = lines.position(lines.at());
     if (is_logged && lines.is_unterminated())
       start.refuse("the last line has no newline: the file was cut off");
     scanner.restart(text = lines.rest(), start);
@@ -118,13 +118,13 @@ HistoryFile read_jepsen_log(ByteSource& bytes) {
     events.add(event);
   }
   // Most lines of a log are skipped. If all were, the file is not a Jepsen log.
-  if (!is_log) Place{}.refuse("no line of the file is an operation of a history");
+  if (!is_log) TextPosition{}.refuse("no line of the file is an operation of a history");
   // Jepsen's early etcd logs are interpreted as Porcupine does: "compare failed" means that the
   // value differed, and a missing key reads as nil.
   HistoryFile file =
       file_of(events.builder.finish(), is_of_etcd ? Semantics() : events.semantics());
   if (is_of_etcd) file.semantics.failed_cas = FailedCas::kValueDiffered;
-  refuse_if_cut(*file.history, last_word);
+  reject_if_truncated(*file.history, last_word);
   return file;
 }
 

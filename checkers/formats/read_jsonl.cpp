@@ -40,16 +40,16 @@ class JsonlReader {
 
   HistoryFile read() {
     if (lines_.next_line()) read_header();
-    std::optional<Place> empty_line;  // empty lines are allowed only at the end
+    std::optional<TextPosition> empty_line;  // empty lines are allowed only at the end
     while (lines_.next_line()) {
-      if (lines_.at_end()) empty_line = lines_.place(0);
+      if (lines_.at_end()) empty_line = lines_.position(0);
       if (lines_.at_end()) continue;
       if (empty_line) empty_line->refuse("an empty line between events");
       read_event();
     }
     const std::uint64_t found = builder_.operation_count();
     if (promised_.value_or(found) != found) {
-      Place{lines_.place(0).line + 1, 1}.refuse(
+      TextPosition{lines_.position(0).line + 1, 1}.refuse(
           "the header promises ", count_text(*promised_, "operation"), ", the file has ",
           std::to_string(found), found < *promised_ ? ": it was cut off" : "");
     }
@@ -90,7 +90,7 @@ class JsonlReader {
     if (header[kFormat].text.empty()) lines_.refuse_at(0, "the header has no \"format\"");
     // Report no position: the file is not corrupt, it is just not a history.
     if (header[kFormat].value != pool.string("sim-history"))
-      Place{}.refuse("the format is ", header[kFormat].text, ", not \"sim-history\"");
+      TextPosition{}.refuse("the format is ", header[kFormat].text, ", not \"sim-history\"");
     const JsonLine::Member& version = header[kVersion];
     if (version.text.empty()) lines_.refuse_at(0, "the header has no \"version\"");
     if (number_in<double>(version.text) != 1)
@@ -217,11 +217,11 @@ class JsonlReader {
     refuse_if(builder_.invoke(invocation));
   }
 
-  void complete(Conclusion conclusion, Function function) {
+  void complete(CompletionEvent conclusion, Function function) {
     const bool is_ok = conclusion.completion == Completion::kOk;
     if (const Operation* open = builder_.open_operation(conclusion.process)) {
-      refuse_unless_empty(kF, other_function(builder_, *open, function));
-      if (has(kKey)) refuse_unless_empty(kKey, other_key(builder_, *open, value_of(kKey)));
+      refuse_unless_empty(kF, function_mismatch(builder_, *open, function));
+      if (has(kKey)) refuse_unless_empty(kKey, key_mismatch(builder_, *open, value_of(kKey)));
       conclusion.output = output_of(*open, is_ok);
     }
     if (is_ok && !event_[kError].value.is_nil()) event_.refuse(kError, "an ok has no \"error\"");
@@ -234,13 +234,13 @@ class JsonlReader {
   Value output_of(const Operation& open, bool is_ok) {
     const Value value = value_of(kValue);
     if (open.function == Function::kWrite || open.function == Function::kCas) {
-      refuse_unless_empty(kValue, other_echo(builder_, open, value));
+      refuse_unless_empty(kValue, echo_mismatch(builder_, open, value));
       return Value::nil();
     }
     if (is_ok && open.function == Function::kRead && !has(kValue)) {
       event_.refuse(kValue, "an ok read needs its \"value\" (null when it read nothing)");
     }
-    if (is_ok || micro_.are_same_of_logs(open.input, value)) return value;
+    if (is_ok || micro_.are_same_kafka_operations(open.input, value)) return value;
     const bool is_same_transaction =
         open.function == Function::kTxn && micro_.are_same(open.input, value);
     if (value.is_nil() || is_same_transaction || pool_.is_same(value, open.input))

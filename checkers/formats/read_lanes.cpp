@@ -37,12 +37,12 @@ class LanesReader {
     // Between two `;`, the first operations of all lanes run concurrently, then the second ones,
     // and so on.
     std::ranges::sort(events_, {}, [](const Event& event) {
-      return std::tuple(event.moment, event.turn, event.is_end, event.lane);
+      return std::tuple(event.instant, event.turn, event.is_end, event.lane);
     });
     for (const Event& event : events_) {
-      if (event.turn == 0 || !is_crowded_[event.moment]) continue;
+      if (event.turn == 0 || !is_crowded_[event.instant]) continue;
       if (is_crowded_.size() > 1)
-        Place{}.refuse("with a ; each concurrent lane must hold one operation: [wx1 ry0]");
+        TextPosition{}.refuse("with a ; each concurrent lane must hold one operation: [wx1 ry0]");
       builder_.forget_real_time();
     }
     for (const Event& event : events_) build(event);
@@ -55,7 +55,7 @@ class LanesReader {
  private:
   // The invocation or completion of an operation. `turn` is the operation's index in its lane.
   struct Event {
-    std::size_t moment, turn;
+    std::size_t instant, turn;
     bool is_end;
     std::int64_t lane;
     Value steps;
@@ -79,11 +79,12 @@ class LanesReader {
     } else {
       steps.push_back(read_step());
     }
-    const std::size_t moment = is_crowded_.size() - 1;
-    if (turn_ == 0 && !events_.empty() && events_.back().moment == moment)
-      is_crowded_[moment] = true;
+    const std::size_t instant = is_crowded_.size() - 1;
+    if (turn_ == 0 && !events_.empty() && events_.back().instant == instant)
+      is_crowded_[instant] = true;
     const Value list = micro_.pool.unindexed_list(steps);
-    for (const bool is_end : {false, true}) events_.push_back({moment, turn_, is_end, lane_, list});
+    for (const bool is_end : {false, true})
+      events_.push_back({instant, turn_, is_end, lane_, list});
     ++turn_;
   }
 

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "checkers/formats/operation_lines.hpp"
+#include "checkers/formats/operation_records.hpp"
 
 namespace ordeal::checkers {
 namespace {
@@ -55,13 +55,14 @@ struct TableHeader {
 };
 
 // Parses a cell as nil, a JSON list, an integer or a string.
-Value value_of(const Cell& cell, Place place, EdnScanner& scanner, const Forms& forms) {
+Value value_of(const Cell& cell, TextPosition position, EdnScanner& scanner,
+               const ValueAccessor& forms) {
   if (is_one_of(" None null nil NULL ", cell.text) || (cell.text.empty() && !cell.is_quoted))
     return Value::nil();
   if (!cell.text.starts_with('[')) return forms.integer_or_string(cell.text);
-  scanner.restart(cell.text, place);
+  scanner.restart(cell.text, position);
   const Value list = scanner.value();
-  if (!scanner.at_end()) scanner.place().refuse("expected the end of the cell");
+  if (!scanner.at_end()) scanner.position().refuse("expected the end of the cell");
   return list;
 }
 
@@ -78,7 +79,8 @@ bool looks_like_operation_table(std::string_view beginning) {
   return header.has_function_column && header.known >= 3;
 }
 
-std::optional<TrailingToken> read_operation_table(ByteSource& bytes, OperationLines& operations) {
+std::optional<TrailingToken> read_operation_table(ByteSource& bytes,
+                                                  OperationRecordBuilder& operations) {
   LineScanner line(bytes);
   EdnScanner scanner(nullptr, operations.values(), Notation::kCell);
   std::optional<TableHeader> header;
@@ -96,21 +98,21 @@ std::optional<TrailingToken> read_operation_table(ByteSource& bytes, OperationLi
       line.refuse_at(line.text().size(), "expected ", std::to_string(header->columns.size()),
                      " cells, as the header has, found ", std::to_string(cells.size()));
     }
-    ParsedOperation& operation = operations.begin(line.place(0));
+    ParsedOperation& operation = operations.begin(line.position(0));
     for (std::size_t i = 0; i < cells.size(); ++i) {
-      const Place place = line.place(cells[i].start);
+      const TextPosition position = line.position(cells[i].start);
       operation.set_field(header->columns[i],
-                          value_of(cells[i], place, scanner, {operations.values()}), place);
+                          value_of(cells[i], position, scanner, {operations.values()}), position);
     }
     // The last cell of an unterminated line may be a truncated time or value.
     const OperationField last =
         line.is_unterminated() ? header->columns.back().field_id : OperationField::kNothing;
     if (last == OperationField::kReturn || last == OperationField::kDuration)
-      operations.expect_cut_time();
+      operations.allow_truncated_time();
     if ((last == OperationField::kInput || last == OperationField::kOutput ||
          last == OperationField::kValue) &&
         !operation.member(last).value.is_list()) {
-      last_word = {line.place(cells.back().start), Value::nil(), operation.member(last).value};
+      last_word = {line.position(cells.back().start), Value::nil(), operation.member(last).value};
     }
     operations.end();
   }

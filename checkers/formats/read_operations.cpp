@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "checkers/formats/log_files.hpp"
-#include "checkers/formats/operation_lines.hpp"
+#include "checkers/formats/operation_records.hpp"
 
 namespace ordeal::checkers {
 namespace {
@@ -16,13 +16,13 @@ namespace {
 // Returns true if a member with this name holds the operations, as in {"operations":[...]},
 // possibly next to other run metadata.
 bool holds_operations(std::string_view name) {
-  return is_one_of(" operations history ops ", plain_name(name));
+  return is_one_of(" operations history ops ", normalized_name(name));
 }
 
 class OperationFiles : public LogFiles {
  public:
   void read(ByteSource& bytes, std::string_view client) override {
-    if (!client.empty()) operations_.set_client(forms_.pool.string(client));
+    if (!client.empty()) operations_.set_client(accessor_.pool.string(client));
     while (std::ranges::all_of(bytes.window(), is_space) && bytes.refill()) continue;
     TextCursor beginning(bytes.window());
     beginning.take_while(is_space);
@@ -30,14 +30,14 @@ class OperationFiles : public LogFiles {
       last_word_ = read_operation_table(bytes, operations_);
       return;
     }
-    EdnScanner json(&bytes, forms_.pool, Notation::kJson);
+    EdnScanner json(&bytes, accessor_.pool, Notation::kJson);
     read_objects(json);
     json.expect_end();
   }
 
   HistoryFile make_history() override {
     HistoryFile file = operations_.finish();
-    refuse_if_cut(*file.history, last_word_);
+    reject_if_truncated(*file.history, last_word_);
     return file;
   }
 
@@ -47,37 +47,38 @@ class OperationFiles : public LogFiles {
   }
 
   void read_object(EdnScanner& json) {
-    ParsedOperation& operation = operations_.begin(json.place());
+    ParsedOperation& operation = operations_.begin(json.position());
     Value request, response;  // etcd only
     bool is_wrapper = false;  // this object wraps the list of operations
     names_.clear();
-    for (json.expect('{', "an operation"); json.goes_on('}');) {
+    for (json.expect('{', "an operation"); json.has_next('}');) {
       if (json.peek() != '"') json.expect('"', "the name of a member");
       const Field name = json.field();
       if (std::ranges::find(names_, name.value) != names_.end())
-        name.place.refuse(forms_.pool.text(name.value), " is given twice");
+        name.position.refuse(accessor_.pool.text(name.value), " is given twice");
       names_.push_back(name.value);
       const char first = json.peek();
-      if ((first == '[' || first == '(') && holds_operations(forms_.text(name.value))) {
+      if ((first == '[' || first == '(') && holds_operations(accessor_.text(name.value))) {
         read_objects(json);
         is_wrapper = true;
         continue;
       }
       const auto [known, is_new] = meanings_.try_emplace(name.value);
-      if (is_new) known->second = field_named(forms_.text(name.value));
+      if (is_new) known->second = field_named(accessor_.text(name.value));
       const Field member = json.field();
-      if (known->second.field_id == OperationField::kInput && is_etcd_request(forms_, member.value))
+      if (known->second.field_id == OperationField::kInput &&
+          is_etcd_request(accessor_, member.value))
         request = member.value;
       if (known->second.field_id == OperationField::kOutput) response = member.value;
-      operation.set_field(known->second, member.value, member.place, first == '{');
+      operation.set_field(known->second, member.value, member.position, first == '{');
     }
     if (is_wrapper) return;
     request.is_nil() ? operations_.end()
                      : add_etcd_request(operations_, operation, request, response);
   }
 
-  OperationLines operations_;
-  Forms forms_{operations_.values()};
+  OperationRecordBuilder operations_;
+  ValueAccessor accessor_{operations_.values()};
   std::vector<Value> names_;             // member names seen in this object
   std::map<Value, FieldName> meanings_;  // cache of field_named()
   std::optional<TrailingToken> last_word_;
@@ -120,14 +121,14 @@ bool looks_like_operation_objects(std::string_view beginning) {
                        (field_id == OperationField::kFunction && name != "f");
     has_value |= name == "value";
   }
-  const auto tells = [&](OperationField field_id) {
+  const auto has_field = [&](OperationField field_id) {
     return std::ranges::find(all, field_id) != all.end();
   };
-  if (tells(OperationField::kCall) || tells(OperationField::kReturn))
-    return tells(OperationField::kFunction) || tells(OperationField::kInput);
+  if (has_field(OperationField::kCall) || has_field(OperationField::kReturn))
+    return has_field(OperationField::kFunction) || has_field(OperationField::kInput);
   const bool has_other_value =
-      (tells(OperationField::kInput) || tells(OperationField::kOutput)) && !has_value;
-  return tells(OperationField::kFunction) &&
+      (has_field(OperationField::kInput) || has_field(OperationField::kOutput)) && !has_value;
+  return has_field(OperationField::kFunction) &&
          (!has_event_type || has_other_words || has_other_value);
 }
 

@@ -32,12 +32,12 @@ HistoryFile read_plume(ByteSource& bytes) {
     const std::size_t value_start = line.at();
     const Value value = line.integer("the value");
     line.expect_end();
-    if (line.is_unterminated()) last_word = {line.place(value_start), key, value};
+    if (line.is_unterminated()) last_word = {line.position(value_start), key, value};
     transactions.add(letter == 'r', key, value);
   }
   transactions.end(Value::integer(session));
   HistoryFile file = transactions.finish();
-  refuse_if_cut(*file.history, last_word);
+  reject_if_truncated(*file.history, last_word);
   return file;
 }
 

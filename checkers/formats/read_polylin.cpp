@@ -9,7 +9,7 @@
 #include <span>
 
 #include "checkers/formats/line_scanner.hpp"
-#include "checkers/formats/operation_lines.hpp"
+#include "checkers/formats/operation_records.hpp"
 #include "checkers/formats/utf8.hpp"
 
 namespace ordeal::checkers {
@@ -50,20 +50,20 @@ bool looks_like_polylin(std::string_view beginning) {
 
 HistoryFile read_polylin(ByteSource& bytes) {
   LineScanner line(bytes);
-  OperationLines operations;
+  OperationRecordBuilder operations;
   while (line.next_line()) {
     line.skip_blanks();
     if (line.at_end() || line.peek() == '#') continue;
-    ParsedOperation& operation = operations.begin(line.place(line.at()));
+    ParsedOperation& operation = operations.begin(line.position(line.at()));
     for (const OperationField field_id :
          is_digit(line.peek()) ? kFptlinOrder : std::span<const OperationField>(kPolyLinOrder)) {
-      const Place place = line.place(line.at());
+      const TextPosition position = line.position(line.at());
       operation.set_field({field_id}, read_polylin_word(line, field_id, operations.values()),
-                          place);
+                          position);
       line.skip_blanks();
     }
     line.expect_end();
-    if (line.is_unterminated()) operations.expect_cut_time();
+    if (line.is_unterminated()) operations.allow_truncated_time();
     operations.end();
   }
   return operations.finish();

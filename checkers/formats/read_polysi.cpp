@@ -48,7 +48,7 @@ HistoryFile read_polysi(ByteSource& bytes) {
     const Value part = transactions.part(is_read, key, value);
     if (transaction == kAborted) {
       std::vector<Value> alone = {part};
-      transactions.add_whole(name, false, alone);
+      transactions.add_complete(name, false, alone);
       continue;
     }
     PolysiSession& session = sessions[name];
@@ -59,10 +59,10 @@ HistoryFile read_polysi(ByteSource& bytes) {
                      std::to_string(name.as_integer()),
                      " continues after the session's next transaction began");
     }
-    if (position == begun) transactions.add_whole(name, true, session.parts);
+    if (position == begun) transactions.add_complete(name, true, session.parts);
     session.parts.push_back(part);
   }
-  for (auto& [name, session] : sessions) transactions.add_whole(name, true, session.parts);
+  for (auto& [name, session] : sessions) transactions.add_complete(name, true, session.parts);
   return transactions.finish(Value::integer(0));
 }
 

@@ -53,7 +53,7 @@ class ViperLogs : public LogFiles {
     TextCursor beginning(bytes.ahead(kFormatSniffBytes));
     beginning.take_while([](char c) { return is_space(c) || c == '{'; });
     const Value session = transactions_.session_called(name);
-    EdnScanner scanner(&bytes, forms_.pool,
+    EdnScanner scanner(&bytes, accessor_.pool,
                        beginning.peek() == '"' ? Notation::kJson : Notation::kEdn);
     while (!scanner.at_end()) {
       read_transaction(scanner);
@@ -90,29 +90,29 @@ class ViperLogs : public LogFiles {
   using Parts = std::array<Value, std::size(kViperMembers)>;
 
   void read_transaction(EdnScanner& scanner) {
-    const Place start = scanner.place();
+    const TextPosition start = scanner.position();
     bool has_value = false;
-    for (scanner.expect('{', "a transaction"); scanner.goes_on('}');) {
-      const Place place = scanner.place();
+    for (scanner.expect('{', "a transaction"); scanner.has_next('}');) {
+      const TextPosition position = scanner.position();
       std::string_view name = scanner.name("the name of a member of the transaction");
       if (name.ends_with(':')) name.remove_suffix(1);  // one version wrote `:value: [...]`
       if (name == "value") {
-        if (std::exchange(has_value, true)) place.refuse("the value is given twice");
-        for (scanner.expect('[', "the operations"); scanner.goes_on(']', "the operations");)
+        if (std::exchange(has_value, true)) position.refuse("the value is given twice");
+        for (scanner.expect('[', "the operations"); scanner.has_next(']', "the operations");)
           read_operation(scanner.field());
       } else if (const bool is_type = name == "type";
-                 forms_.word(scanner.value()) != "ok" && is_type) {
-        place.refuse("the log may contain only ok transactions");
+                 accessor_.word(scanner.value()) != "ok" && is_type) {
+        position.refuse("the log may contain only ok transactions");
       }
     }
     if (!has_value) start.refuse("the transaction has no value (its list of operations)");
   }
 
   void read_operation(const Field& operation) {
-    const std::optional<Parts> parts = parts_of(forms_.parts(operation.value));
-    if (parts && (forms_.word((*parts)[0]) == "range" ? add_range(*parts) : add_steps(*parts)))
+    const std::optional<Parts> parts = parts_of(accessor_.parts(operation.value));
+    if (parts && (accessor_.word((*parts)[0]) == "range" ? add_range(*parts) : add_steps(*parts)))
       return;
-    operation.place.refuse(
+    operation.position.refuse(
         "expected [:r key value dead], [:w key value succeeded], [:i key value read dead "
         "succeeded], the same with :d, or [:range first last rows dead], whose rows are {:id key "
         ":val value}");
@@ -125,15 +125,15 @@ class ViperLogs : public LogFiles {
     Parts parts = {all[0]};
     std::size_t members = 0;
     for (const Value pair : all.first(is_object ? all.size() : 0)) {
-      if (!forms_.is_pair(pair)) return std::nullopt;
-      const std::string_view name = forms_.word(forms_.parts(pair)[0]);
+      if (!accessor_.is_pair(pair)) return std::nullopt;
+      const std::string_view name = accessor_.word(accessor_.parts(pair)[0]);
       for (std::size_t i = 0; i < parts.size(); ++i) {
         if (name != kViperMembers[i][0] && name != kViperMembers[i][1]) continue;
-        parts[i] = forms_.parts(pair)[1];
+        parts[i] = accessor_.parts(pair)[1];
         ++members;
       }
     }
-    const auto form = std::ranges::find(kViperForms, forms_.word(parts[0]), &ViperForm::name);
+    const auto form = std::ranges::find(kViperForms, accessor_.word(parts[0]), &ViperForm::name);
     if (form == std::end(kViperForms)) return std::nullopt;
     if (is_object) return members == form->members ? std::optional(parts) : std::nullopt;
     if (all.size() < form->size_min || all.size() > form->size_max) return std::nullopt;
@@ -143,7 +143,7 @@ class ViperLogs : public LogFiles {
 
   static bool is_scalar(Value value) { return value.is_integer() || value.is_string(); }
   // Hand-written JSON uses the string "nil".
-  bool is_nil(Value value) const { return value.is_nil() || forms_.word(value) == "nil"; }
+  bool is_nil(Value value) const { return value.is_nil() || accessor_.word(value) == "nil"; }
 
   void add(Kind kind, Value key, Value value) {
     if (kind == Kind::kRead && (value == Value::integer(0) || is_nil(value))) value = Value::nil();
@@ -154,11 +154,11 @@ class ViperLogs : public LogFiles {
   // add_steps() and add_range() return false if a part is malformed.
   bool add_steps(const Parts& parts) {
     const auto& [name, key, value, read, outcome] = parts;
-    const std::string_view succeeded = forms_.word(outcome);
+    const std::string_view succeeded = accessor_.word(outcome);
     if (!is_scalar(key) || value.is_list() || read.is_list()) return false;
     if (succeeded != "true" && succeeded != "false" && !outcome.is_nil()) return false;
-    const bool only_reads = forms_.word(name) == "r";
-    if (forms_.word(name) != "w") add(Kind::kRead, key, only_reads ? value : read);
+    const bool only_reads = accessor_.word(name) == "r";
+    if (accessor_.word(name) != "w") add(Kind::kRead, key, only_reads ? value : read);
     if (!only_reads) add(succeeded == "false" ? Kind::kFailedWrite : Kind::kWrite, key, value);
     return only_reads || is_scalar(value);
   }
@@ -169,12 +169,12 @@ class ViperLogs : public LogFiles {
     const Value last = is_nil(parts[2]) ? Value::integer(Limits::max()) : parts[2];
     if (!first.is_integer() || !last.is_integer() || !parts[3].is_list() || !parts[4].is_list())
       return false;
-    steps_.push_back(
-        {Kind::kRange, first, last, forms_.parts(parts[3]).size() + forms_.parts(parts[4]).size()});
+    steps_.push_back({Kind::kRange, first, last,
+                      accessor_.parts(parts[3]).size() + accessor_.parts(parts[4]).size()});
     for (const Value rows : {parts[3], parts[4]}) {
-      for (const Value row : forms_.parts(rows)) {
-        const Value key = forms_.member(row, "id");
-        const Value value = forms_.member(row, "val");
+      for (const Value row : accessor_.parts(rows)) {
+        const Value key = accessor_.member(row, "id");
+        const Value value = accessor_.member(row, "val");
         if (key < first || last < key || !is_scalar(value)) return false;
         add(Kind::kRead, key, value);
       }
@@ -199,7 +199,7 @@ class ViperLogs : public LogFiles {
   }
 
   RegisterTransactions transactions_;
-  Forms forms_{transactions_.values()};
+  ValueAccessor accessor_{transactions_.values()};
   std::vector<Step> steps_;
   std::set<Value> written_keys_;
 };

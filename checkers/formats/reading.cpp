@@ -7,16 +7,16 @@
 namespace ordeal::checkers {
 
 std::string joined(std::initializer_list<std::string_view> texts) {
-  std::string whole;
-  for (const std::string_view text : texts) whole += text;
-  return whole;
+  std::string full;
+  for (const std::string_view text : texts) full += text;
+  return full;
 }
 
 void refuse_byte(std::uint64_t byte, std::initializer_list<std::string_view> message) {
   throw ReadError{0, 0, joined(message), byte};
 }
 
-void Place::refuse_with(std::initializer_list<std::string_view> message) const {
+void TextPosition::refuse_with(std::initializer_list<std::string_view> message) const {
   throw ReadError{line, column, joined(message)};
 }
 
@@ -24,19 +24,19 @@ HistoryFile file_of(History history, const Semantics& semantics) {
   return {std::move(history), {}, {}, semantics, {}};
 }
 
-std::string_view Forms::word(Value value) const {
-  const std::string_view whole = text(value);
-  return whole.substr(whole.starts_with(':') ? 1 : 0);
+std::string_view ValueAccessor::word(Value value) const {
+  const std::string_view full = text(value);
+  return full.substr(full.starts_with(':') ? 1 : 0);
 }
 
-Value Forms::member(Value map, std::string_view name) const {
+Value ValueAccessor::member(Value map, std::string_view name) const {
   for (const Value entry : parts(map)) {
     if (is_pair(entry) && word(parts(entry)[0]) == name) return parts(entry)[1];
   }
   return Value::nil();
 }
 
-Value Forms::integer_or_string(std::string_view text) const {
+Value ValueAccessor::integer_or_string(std::string_view text) const {
   const auto number = number_in<std::int64_t>(text);
   return number ? Value::integer(*number) : pool.string(text);
 }

@@ -22,7 +22,7 @@ std::string joined(std::initializer_list<std::string_view> texts);
 [[noreturn]] void refuse_byte(std::uint64_t byte, std::initializer_list<std::string_view> message);
 
 // A position in a text input, counted as in ReadError. Place{} denotes the entire input.
-struct Place {
+struct TextPosition {
   std::uint64_t line = 0;
   std::uint64_t column = 0;
 
@@ -38,15 +38,15 @@ struct Place {
 struct Field {
   bool present = false;
   Value value = {};
-  Place place = {};
-  TimeUnit unit = TimeUnit::kUntold;  // for a time whose field name gives a unit
+  TextPosition position = {};
+  TimeUnit unit = TimeUnit::kUnspecified;  // for a time whose field name gives a unit
 };
 
 HistoryFile file_of(History history, const Semantics& semantics = {});
 
 // Accessors for parsed values whose type is not yet validated. Returned views are valid until a new
 // string is added to the pool.
-struct Forms {
+struct ValueAccessor {
   ValuePool& pool;
 
   // Returns the elements of a list, or an empty span for any other value.

@@ -21,16 +21,16 @@ Value RegisterTransactions::session_called(std::string_view name) {
 }
 
 void RegisterTransactions::end(Value session, bool commits) {
-  if (commits) add_whole(session, true, done_);
+  if (commits) add_complete(session, true, done_);
   done_.insert(done_.end(), failed_.begin(), failed_.end());
   failed_.clear();
-  add_whole(session, false, done_);
+  add_complete(session, false, done_);
 }
 
 // The input of a transaction can be derived from its output, so both share one list. The builder
 // cannot reject these events, because there are no times and no operation stays pending or
 // indeterminate.
-void RegisterTransactions::add_whole(Value session, bool commits, std::vector<Value>& parts) {
+void RegisterTransactions::add_complete(Value session, bool commits, std::vector<Value>& parts) {
   if (parts.empty()) return;
   const Value done = values().unindexed_list(parts);
   parts.clear();

@@ -31,12 +31,12 @@ class RegisterTransactions {
   // and its reads are ignored.
   void end(Value session, bool commits = true);
 
-  // For formats that interleave sessions: part() builds a read or write, and add_whole() adds a
+  // For formats that interleave sessions: part() builds a read or write, and add_complete() adds a
   // complete transaction and clears `parts`.
   Value part(bool is_read, Value key, Value value) {
     return micro_.read_or_write(is_read, key, value);
   }
-  void add_whole(Value session, bool commits, std::vector<Value>& parts);
+  void add_complete(Value session, bool commits, std::vector<Value>& parts);
 
   // Returns the history. `initial` is the initial value of every register.
   HistoryFile finish(Value initial = Value::nil());

@@ -26,12 +26,12 @@ struct ShortNumber {
     std::uint64_t sum = 0;
     while (is_digit(*end)) sum = sum * 10 + static_cast<std::uint64_t>(*end++ - '0');
     number = static_cast<std::int64_t>(sum);
-    is_plain = end - first == 1 || (end != first && end - first <= 18 && *first != '0');
+    is_simple = end - first == 1 || (end != first && end - first <= 18 && *first != '0');
   }
 
   const char* end;
-  std::int64_t number;  // valid only if is_plain
-  bool is_plain;        // 1 to 18 digits (cannot overflow) and no leading 0
+  std::int64_t number;  // valid only if is_simple
+  bool is_simple;       // 1 to 18 digits (cannot overflow) and no leading 0
 };
 
 // A left-to-right cursor over a string. A take...() method that finds no match leaves the cursor

@@ -33,12 +33,12 @@ class Tarjan {
         leave();
         continue;
       }
-      const Arrow arrow = arrows[frame.next++];
-      if (!arrow.is_in(kinds_)) continue;
-      if (low_[arrow.to()] == 0) {
-        enter(arrow.to());
-      } else if (low_[arrow.to()] != kDone) {
-        low_[frame.node] = std::min(low_[frame.node], low_[arrow.to()]);
+      const OutEdge out_edge = arrows[frame.next++];
+      if (!out_edge.is_in(kinds_)) continue;
+      if (low_[out_edge.to()] == 0) {
+        enter(out_edge.to());
+      } else if (low_[out_edge.to()] != kDone) {
+        low_[frame.node] = std::min(low_[frame.node], low_[out_edge.to()]);
       }
     }
   }
@@ -108,9 +108,9 @@ std::vector<Subgraph> nontrivial_components(const Digraph& graph, const Componen
   for (Subgraph& part : parts) {
     std::vector<Edge> edges;
     for (const NodeId node : part.original) {
-      for (const Arrow arrow : graph.from(node)) {
-        if (components.of[arrow.to()] != components.of[node]) continue;
-        edges.push_back({renumbered[node], Arrow(renumbered[arrow.to()], arrow.kind())});
+      for (const OutEdge out_edge : graph.from(node)) {
+        if (components.of[out_edge.to()] != components.of[node]) continue;
+        edges.push_back({renumbered[node], OutEdge(renumbered[out_edge.to()], out_edge.kind())});
       }
     }
     part.graph = Digraph(static_cast<std::uint32_t>(part.original.size()), edges);
@@ -127,7 +127,8 @@ std::vector<Subgraph> cyclic_parts(const Digraph& graph) {
 std::optional<std::vector<NodeId>> topological_order(const Digraph& graph, EdgeKinds kinds) {
   std::vector<std::uint32_t> waits_for(graph.size(), 0);
   for (NodeId node = 0; node < graph.size(); ++node) {
-    for (const Arrow arrow : graph.from(node)) waits_for[arrow.to()] += arrow.is_in(kinds);
+    for (const OutEdge out_edge : graph.from(node))
+      waits_for[out_edge.to()] += out_edge.is_in(kinds);
   }
   std::vector<NodeId> ready;
   for (NodeId node = graph.size(); node-- > 0;) {
@@ -137,8 +138,8 @@ std::optional<std::vector<NodeId>> topological_order(const Digraph& graph, EdgeK
   while (!ready.empty()) {
     order.push_back(ready.back());
     ready.pop_back();
-    for (const Arrow arrow : graph.from(order.back())) {
-      if (arrow.is_in(kinds) && --waits_for[arrow.to()] == 0) ready.push_back(arrow.to());
+    for (const OutEdge out_edge : graph.from(order.back())) {
+      if (out_edge.is_in(kinds) && --waits_for[out_edge.to()] == 0) ready.push_back(out_edge.to());
     }
   }
   if (order.size() < graph.size()) return std::nullopt;

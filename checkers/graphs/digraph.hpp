@@ -19,7 +19,7 @@ enum class EdgeKind : std::uint8_t {
   kProcess,   // the source precedes the target in the same process
   kRealtime,  // the source completed before the target was invoked
   kGate,      // enters an auxiliary node on an anti-dependency path, to save edges
-  kChain,     // likewise on paths of other kinds; see with_long_steps()
+  kChain,     // likewise on paths of other kinds; see with_shortcut_edges()
 };
 
 using EdgeKinds = std::uint8_t;  // a bit set of EdgeKind
@@ -32,10 +32,10 @@ inline constexpr EdgeKinds kAllEdges = 0xff;
 using NodeId = std::uint32_t;
 
 // The target and kind of an edge, packed into 32 bits.
-class Arrow {
+class OutEdge {
  public:
-  constexpr Arrow() = default;
-  constexpr Arrow(NodeId to, EdgeKind kind) : word_(to << 3 | static_cast<std::uint32_t>(kind)) {}
+  constexpr OutEdge() = default;
+  constexpr OutEdge(NodeId to, EdgeKind kind) : word_(to << 3 | static_cast<std::uint32_t>(kind)) {}
   constexpr NodeId to() const { return word_ >> 3; }
   constexpr EdgeKind kind() const { return static_cast<EdgeKind>(word_ & 7); }
   constexpr bool is_in(EdgeKinds kinds) const { return (kinds >> (word_ & 7) & 1) != 0; }
@@ -46,7 +46,7 @@ class Arrow {
 
 struct Edge {
   NodeId from = 0;
-  Arrow arrow;
+  OutEdge out_edge;
 };
 
 // An immutable directed graph with at most 2^29 nodes. Uses 4 bytes per edge and per node.
@@ -55,28 +55,28 @@ class Digraph {
   Digraph() = default;
   // Preserves the order of each node's outgoing edges.
   Digraph(std::uint32_t node_count, std::span<const Edge> edges)
-      : arrows_(node_count, [&](const auto& add) {
-          for (const Edge& edge : edges) add(edge.from, edge.arrow);
+      : out_edges_(node_count, [&](const auto& add) {
+          for (const Edge& edge : edges) add(edge.from, edge.out_edge);
         }) {}
 
-  std::uint32_t size() const { return arrows_.row_count(); }
+  std::uint32_t size() const { return out_edges_.row_count(); }
   // Returns the outgoing edges of `node`.
-  std::span<const Arrow> from(NodeId node) const { return arrows_[node]; }
-  std::size_t edge_count() const { return arrows_.all().size(); }
+  std::span<const OutEdge> from(NodeId node) const { return out_edges_[node]; }
+  std::size_t edge_count() const { return out_edges_.all().size(); }
 
   // Returns the edges of the given kinds, for building another graph.
   std::vector<Edge> edges(EdgeKinds kinds) const {
     std::vector<Edge> some;
     for (NodeId node = 0; node < size(); ++node) {
-      for (const Arrow arrow : from(node)) {
-        if (arrow.is_in(kinds)) some.push_back({node, arrow});
+      for (const OutEdge out_edge : from(node)) {
+        if (out_edge.is_in(kinds)) some.push_back({node, out_edge});
       }
     }
     return some;
   }
 
  private:
-  FlatRows<Arrow> arrows_;
+  FlatRows<OutEdge> out_edges_;
 };
 
 // A subgraph with renumbered nodes. `original` maps each node to its number in the parent graph.

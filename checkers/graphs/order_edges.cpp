@@ -11,7 +11,7 @@ NodeId add_order_edges(const History& history, const std::vector<bool>& happened
   std::priority_queue<Running, std::vector<Running>, std::greater<>> running;
   std::vector<OperationId> latest(history.process_count(), kNoNode);
   auto node_count = static_cast<NodeId>(history.operations().size());
-  NodeId moment = kNoNode;  // the most recent auxiliary node
+  NodeId instant = kNoNode;  // the most recent auxiliary node
   for (OperationId id = 0; id < history.operations().size(); ++id) {
     if (!happened[id]) continue;
     const Operation& operation = history.operation(id);
@@ -19,16 +19,16 @@ NodeId add_order_edges(const History& history, const std::vector<bool>& happened
       return !running.empty() && running.top().first < operation.invoke_event;
     };
     if (is_one_over()) {
-      if (moment != kNoNode) edges.push_back({moment, Arrow(node_count, EdgeKind::kRealtime)});
-      moment = node_count++;
+      if (instant != kNoNode) edges.push_back({instant, OutEdge(node_count, EdgeKind::kRealtime)});
+      instant = node_count++;
     }
     for (; is_one_over(); running.pop()) {
-      edges.push_back({running.top().second, Arrow(moment, EdgeKind::kRealtime)});
+      edges.push_back({running.top().second, OutEdge(instant, EdgeKind::kRealtime)});
     }
     OperationId& previous = latest[static_cast<std::size_t>(operation.process)];
-    if (previous != kNoNode) edges.push_back({previous, Arrow(id, EdgeKind::kProcess)});
+    if (previous != kNoNode) edges.push_back({previous, OutEdge(id, EdgeKind::kProcess)});
     previous = id;
-    if (moment != kNoNode) edges.push_back({moment, Arrow(id, EdgeKind::kRealtime)});
+    if (instant != kNoNode) edges.push_back({instant, OutEdge(id, EdgeKind::kRealtime)});
     if (operation.is_ok() && history.has_real_time()) running.emplace(operation.complete_event, id);
   }
   return node_count;

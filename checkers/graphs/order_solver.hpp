@@ -30,51 +30,51 @@ namespace ordeal::checkers {
 class OrderSolver {
  public:
   // A literal: a Boolean variable or its negation.
-  using Statement = std::uint32_t;
-  static constexpr Statement negation(Statement statement) { return statement ^ 1U; }
+  using Literal = std::uint32_t;
+  static constexpr Literal negation(Literal literal) { return literal ^ 1U; }
 
   // `line` is the initial order of all nodes.
   explicit OrderSolver(std::span<const NodeId> line);
 
   // Returns the literal "`first` precedes `second`". Its negation is before(second, first).
-  Statement before(NodeId first, NodeId second);
+  Literal before(NodeId first, NodeId second);
   // Returns a fresh variable that is defined only by the clauses it appears in. The two nodes are
   // associated with it for core().
-  Statement choice(NodeId first, NodeId second);
+  Literal choice(NodeId first, NodeId second);
 
-  // Adds a known edge. All calls to know() must precede begin(). begin(), require() and suppose()
-  // return false if the constraints are unsatisfiable.
-  void know(NodeId from, NodeId to) { known_.emplace_back(from, to); }
+  // Adds a known edge. All calls to add_known_edge() must precede begin(). begin(), require() and
+  // suppose() return false if the constraints are unsatisfiable.
+  void add_known_edge(NodeId from, NodeId to) { known_.emplace_back(from, to); }
   bool begin();
   // Adds the clause that at least one literal in `some` holds. The nodes in `known` and those of
   // its literals justify the clause in core().
-  bool require(std::vector<Statement> some, std::vector<NodeId> known = {});
-  // Makes `statement` a decision, which holds until a conflict refutes it. If it would close a
+  bool require(std::vector<Literal> some, std::vector<NodeId> known = {});
+  // Makes `literal` a decision, which holds until a conflict refutes it. If it would close a
   // cycle, adds the clause that forbids that cycle instead.
-  bool suppose(Statement statement);
+  bool suppose(Literal literal);
 
   bool is_contradictory() const { return is_contradictory_; }
-  bool holds(Statement statement) const { return value(statement) > 0; }
+  bool holds(Literal literal) const { return value(literal) > 0; }
   // Returns true if the literal is unassigned.
-  bool is_open(Statement statement) const { return value(statement) == 0; }
+  bool is_open(Literal literal) const { return value(literal) == 0; }
   // For an ordering literal that the current order violates, returns the distance between its two
   // nodes. Otherwise returns a negative number.
-  std::int64_t detour(Statement statement) const;
+  std::int64_t violation_distance(Literal literal) const;
   // Returns the position of `node` in the current order, which respects all known edges and all
   // true literals.
-  std::uint32_t place(NodeId node) const { return place_[node]; }
+  std::uint32_t position(NodeId node) const { return position_[node]; }
   const std::vector<NodeId>& line() const { return line_; }
   // Returns the first place of the line that changed since the previous call; the size of the line
   // if none did.
-  std::uint32_t take_first_changed_place() {
-    return std::exchange(first_changed_place_, static_cast<std::uint32_t>(line_.size()));
+  std::uint32_t take_first_changed_position() {
+    return std::exchange(first_changed_position_, static_cast<std::uint32_t>(line_.size()));
   }
   // each_after() visits the outgoing edges of a node. Each edge carries the literal that implies
   // it, or kKnown.
-  static constexpr Statement kKnown = ~Statement{0};
+  static constexpr Literal kKnown = ~Literal{0};
   struct Neighbour {
     NodeId node;
-    Statement because;
+    Literal because;
   };
   template <class Visit>
   void each_after(NodeId node, Visit&& visit) const {
@@ -98,39 +98,39 @@ class OrderSolver {
     NodeId first = 0;
     NodeId second = 0;
   };
-  struct Requirement {
-    std::vector<Statement> some;
+  struct Clause {
+    std::vector<Literal> some;
     std::vector<std::uint32_t> learned_from;  // clauses that it was resolved from
     std::vector<NodeId> known;                // endpoints of the known edges that it depends on
   };
 
-  int value(Statement statement) const {
-    const int value = variables_[statement >> 1].value;
-    return (statement & 1U) != 0 ? -value : value;
+  int value(Literal literal) const {
+    const int value = variables_[literal >> 1].value;
+    return (literal & 1U) != 0 ? -value : value;
   }
-  Statement add_variable(NodeId first, NodeId second, bool is_order);
+  Literal add_variable(NodeId first, NodeId second, bool is_order);
   std::uint32_t level() const { return static_cast<std::uint32_t>(level_begins_.size()); }
 
-  bool leads_to(NodeId from, NodeId to);
-  Requirement without_cycle(NodeId from, NodeId to, Statement because) const;
-  bool add_edge(NodeId from, NodeId to, Statement because);
+  bool has_path(NodeId from, NodeId to);
+  Clause without_cycle(NodeId from, NodeId to, Literal because) const;
+  bool add_edge(NodeId from, NodeId to, Literal because);
   void move_behind(NodeId first, NodeId second);
 
-  bool add(Requirement requirement);
-  std::uint32_t keep(Requirement requirement);
+  bool add(Clause clause);
+  std::uint32_t keep(Clause clause);
   void watch(std::uint32_t id);
-  void decide(Statement statement, std::uint32_t reason);
-  bool follow();
-  bool follow(Statement statement);
-  bool follow_requirements(Statement untrue);
+  void decide(Literal literal, std::uint32_t reason);
+  bool propagate();
+  bool propagate(Literal literal);
+  bool propagate_clauses(Literal false_literal);
   bool settle(bool is_consistent);
-  Requirement learn();
+  Clause learn();
   void undo_to(std::uint32_t level);
 
   // The current order and the edges that it respects.
   std::vector<NodeId> line_;
-  std::vector<std::uint32_t> place_;
-  std::uint32_t first_changed_place_ = 0;
+  std::vector<std::uint32_t> position_;
+  std::uint32_t first_changed_position_ = 0;
   std::vector<std::pair<NodeId, NodeId>> known_;  // until begin()
   FlatRows<NodeId> known_after_;                  // known edges consistent with the initial order
   FlatRows<NodeId> known_before_;
@@ -142,17 +142,17 @@ class OrderSolver {
   std::vector<Neighbour> came_from_;  // by node
   std::vector<NodeId> forward_;
   std::vector<NodeId> backward_;
-  std::vector<std::uint32_t> places_;
+  std::vector<std::uint32_t> positions_;
 
   std::vector<Variable> variables_;
   std::unordered_map<std::uint64_t, std::uint32_t> of_pair_;  // lookups only, never iterated
-  std::vector<Requirement> requirements_;
+  std::vector<Clause> clauses_;
   std::vector<std::vector<std::uint32_t>> watched_by_;  // watch lists, by literal
-  std::vector<Statement> decided_;                      // the trail, oldest first
-  std::size_t followed_ = 0;
-  std::vector<std::pair<std::size_t, std::size_t>> level_begins_;  // sizes of decided_, edges_
-  std::vector<bool> is_met_;       // per variable: seen during learn()
-  std::uint32_t broken_ = kKnown;  // the conflicting clause
+  std::vector<Literal> trail_;                          // the trail, oldest first
+  std::size_t propagated_ = 0;
+  std::vector<std::pair<std::size_t, std::size_t>> level_begins_;  // sizes of trail_, edges_
+  std::vector<bool> is_seen_;        // per variable: seen during learn()
+  std::uint32_t conflict_ = kKnown;  // the conflicting clause
   bool is_contradictory_ = false;
   std::uint64_t steps_ = 0;
   std::uint64_t bytes_ = 0;

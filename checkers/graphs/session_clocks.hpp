@@ -32,7 +32,9 @@ class SessionClocks {
   void compute(std::uint32_t first);
 
   // Returns the number of nodes in chain `first + offset` that precede or equal `node`.
-  std::uint32_t heard(NodeId node, std::uint32_t offset) const { return clocks_[node][offset]; }
+  std::uint32_t clock_entry(NodeId node, std::uint32_t offset) const {
+    return clocks_[node][offset];
+  }
   // Returns true if `earlier` precedes or equals `later`.
   // REQUIRES: covers(earlier).
   bool precedes(NodeId earlier, NodeId later) const {

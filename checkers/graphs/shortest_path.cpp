@@ -15,9 +15,9 @@ constexpr std::size_t kEdgeVisitsMax = 4'000'000;  // total for one shortest_cyc
 // anti-dependencies come last.
 EdgeKind kind_between(const Digraph& graph, NodeId from, NodeId to, EdgeKinds kinds) {
   EdgeKind best = EdgeKind::kRw;
-  for (const Arrow arrow : graph.from(from)) {
-    if (arrow.to() != to || !arrow.is_in(kinds) || arrow.kind() == EdgeKind::kRw) continue;
-    if (best == EdgeKind::kRw || arrow.kind() < best) best = arrow.kind();
+  for (const OutEdge out_edge : graph.from(from)) {
+    if (out_edge.to() != to || !out_edge.is_in(kinds) || out_edge.kind() == EdgeKind::kRw) continue;
+    if (best == EdgeKind::kRw || out_edge.kind() < best) best = out_edge.kind();
   }
   return best;
 }
@@ -25,19 +25,21 @@ EdgeKind kind_between(const Digraph& graph, NodeId from, NodeId to, EdgeKinds ki
 }  // namespace
 
 std::vector<PathStep> shortest_path(const Digraph& graph, NodeId start, NodeId end,
-                                    const PathRules& rules) {
-  const EdgeKinds free = rules.free | bit(EdgeKind::kGate) | bit(EdgeKind::kChain);
+                                    const PathOptions& rules) {
+  const EdgeKinds zero_cost_kinds =
+      rules.zero_cost_kinds | bit(EdgeKind::kGate) | bit(EdgeKind::kChain);
   // `start` is not given a distance, so that a cycle can return to it.
   std::vector<std::uint32_t> distance(graph.size(), kNoNode);
   std::vector<NodeId> came_from(graph.size(), kNoNode);
   std::deque<NodeId> queue;
   const auto expand = [&](NodeId node, std::uint32_t so_far) {
-    for (const Arrow arrow : graph.from(node)) {
-      const std::uint32_t there = so_far + (arrow.is_in(free) ? 0 : 1);
-      if (!arrow.is_in(rules.kinds) || there >= distance[arrow.to()]) continue;
-      distance[arrow.to()] = there;
-      came_from[arrow.to()] = node;
-      arrow.is_in(free) ? queue.push_front(arrow.to()) : queue.push_back(arrow.to());
+    for (const OutEdge out_edge : graph.from(node)) {
+      const std::uint32_t there = so_far + (out_edge.is_in(zero_cost_kinds) ? 0 : 1);
+      if (!out_edge.is_in(rules.kinds) || there >= distance[out_edge.to()]) continue;
+      distance[out_edge.to()] = there;
+      came_from[out_edge.to()] = node;
+      out_edge.is_in(zero_cost_kinds) ? queue.push_front(out_edge.to())
+                                      : queue.push_back(out_edge.to());
     }
   };
   for (expand(start, 0); !queue.empty() && queue.front() != end;) {
@@ -55,14 +57,15 @@ std::vector<PathStep> shortest_path(const Digraph& graph, NodeId start, NodeId e
   return steps;
 }
 
-std::vector<PathStep> edges_on_cycles(const Digraph& graph, EdgeKinds kinds, EdgeKinds wanted) {
+std::vector<PathStep> edges_on_cycles(const Digraph& graph, EdgeKinds kinds,
+                                      EdgeKinds target_kinds) {
   const Components components(graph, kinds);
   std::vector<PathStep> edges;
   for (NodeId from = 0; from < graph.size() && edges.size() < kEdgesOnCyclesMax; ++from) {
-    for (const Arrow arrow : graph.from(from)) {
-      const bool is_on_cycle = components.of[from] == components.of[arrow.to()];
-      if (is_on_cycle && arrow.is_in(kinds & wanted)) {
-        edges.push_back({from, arrow.to(), arrow.kind()});
+    for (const OutEdge out_edge : graph.from(from)) {
+      const bool is_on_cycle = components.of[from] == components.of[out_edge.to()];
+      if (is_on_cycle && out_edge.is_in(kinds & target_kinds)) {
+        edges.push_back({from, out_edge.to(), out_edge.kind()});
       }
     }
   }
@@ -70,7 +73,7 @@ std::vector<PathStep> edges_on_cycles(const Digraph& graph, EdgeKinds kinds, Edg
 }
 
 std::vector<PathStep> shortest_cycle(const Digraph& graph, std::span<const PathStep> first_steps,
-                                     const PathRules& rules) {
+                                     const PathOptions& rules) {
   const std::size_t affordable = kEdgeVisitsMax / (graph.edge_count() + 1) + 1;
   std::vector<PathStep> best;
   for (const PathStep& first : first_steps.first(std::min(affordable, first_steps.size()))) {
@@ -82,9 +85,9 @@ std::vector<PathStep> shortest_cycle(const Digraph& graph, std::span<const PathS
   return best;
 }
 
-std::vector<DependencyStep> steps_between_operations(std::vector<PathStep> cycle,
-                                                     std::span<const NodeId> original,
-                                                     std::uint32_t operation_count) {
+std::vector<DependencyStep> to_dependency_steps(std::vector<PathStep> cycle,
+                                                std::span<const NodeId> original,
+                                                std::uint32_t operation_count) {
   const auto is_operation = [&](NodeId node) { return original[node] < operation_count; };
   std::rotate(cycle.begin(), std::ranges::find_if(cycle, is_operation, &PathStep::from),
               cycle.end());

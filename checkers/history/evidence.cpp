@@ -8,7 +8,7 @@
 
 namespace ordeal::checkers {
 
-bool shows_nothing(const History& history) {
+bool has_no_ok_operation(const History& history) {
   return std::ranges::none_of(history.operations(), &Operation::is_ok);
 }
 
@@ -17,7 +17,7 @@ void count_evidence(const History& history, Report& report, bool refusals_are_ev
   for (const Operation& operation : history.operations()) {
     ++counts[operation.function][static_cast<std::size_t>(operation.completion)];
   }
-  const bool is_empty = shows_nothing(history);
+  const bool is_empty = has_no_ok_operation(history);
   if (is_empty) {
     report.warnings.push_back(
         {std::string(kTooLittleEvidence), "no operation succeeded: there is nothing to check"});
@@ -27,21 +27,22 @@ void count_evidence(const History& history, Report& report, bool refusals_are_ev
     report.evidence.emplace_back(name + " ok", count[0]);
     report.evidence.emplace_back(name + " fail", count[1]);
     report.evidence.emplace_back(name + " info", count[2]);
-    const bool tells = refusals_are_evidence && function == Function::kCas && count[1] > 0;
-    if (count[0] > 0 || tells || is_empty) continue;
+    const bool is_informative = refusals_are_evidence && function == Function::kCas && count[1] > 0;
+    if (count[0] > 0 || is_informative || is_empty) continue;
     report.warnings.push_back({std::string(kTooLittleEvidence),
                                "0 of " + std::to_string(count[1] + count[2]) + ' ' + name +
                                    " succeeded; the history says nothing about " + name});
   }
 }
 
-KeyReport whole_of(const History& history, const Report& report, std::string_view method) {
-  KeyReport whole;
-  whole.verdict = report.verdict;
-  whole.method = method;
-  whole.operations = history.operations().size();
-  for (const Operation& operation : history.operations()) whole.in_doubt += operation.is_info();
-  return whole;
+KeyReport whole_history_report(const History& history, const Report& report,
+                               std::string_view method) {
+  KeyReport full;
+  full.verdict = report.verdict;
+  full.method = method;
+  full.operations = history.operations().size();
+  for (const Operation& operation : history.operations()) full.in_doubt += operation.is_info();
+  return full;
 }
 
 }  // namespace ordeal::checkers

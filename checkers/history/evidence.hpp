@@ -6,7 +6,7 @@
 namespace ordeal::checkers {
 
 // Returns true if no operation succeeded. Such a history is vacuously valid under every model.
-bool shows_nothing(const History& history);
+bool has_no_ok_operation(const History& history);
 
 // Adds the number of ok, fail and info completions of each function to `report`. Adds an EVD001
 // warning for each function that never succeeded, since the history does not test it, or a single
@@ -15,6 +15,7 @@ bool shows_nothing(const History& history);
 void count_evidence(const History& history, Report& report, bool refusals_are_evidence = false);
 
 // Returns a KeyReport that covers the entire history and carries the current verdict of `report`.
-KeyReport whole_of(const History& history, const Report& report, std::string_view method);
+KeyReport whole_history_report(const History& history, const Report& report,
+                               std::string_view method);
 
 }  // namespace ordeal::checkers

@@ -8,7 +8,7 @@ namespace {
 
 struct FieldNamesSpec {
   OperationField field_id;
-  std::string_view names;  // normalized as by plain_name()
+  std::string_view names;  // normalized as by normalized_name()
 };
 
 constexpr FieldNamesSpec kNames[] = {
@@ -54,7 +54,7 @@ std::pair<std::string_view, TimeUnit> without_unit(std::string_view name) {
   for (const auto& [ending, unit] : kUnits) {
     if (name.ends_with(ending)) return {name.substr(0, name.size() - ending.size()), unit};
   }
-  return {name, TimeUnit::kUntold};
+  return {name, TimeUnit::kUnspecified};
 }
 
 // Strips a time suffix, as in started_at, start_time or start_ts.
@@ -65,7 +65,7 @@ std::string_view without_time(std::string_view name) {
   return name;
 }
 
-OperationField field_named_plain(std::string_view name) {
+OperationField field_with_normalized_name(std::string_view name) {
   const auto row = std::ranges::find_if(
       kNames, [&](const FieldNamesSpec& names) { return is_one_of(names.names, name); });
   return row == std::end(kNames) ? OperationField::kNothing : row->field_id;
@@ -78,7 +78,7 @@ bool is_time(OperationField field_id) {
 
 }  // namespace
 
-std::string plain_name(std::string_view name) {
+std::string normalized_name(std::string_view name) {
   std::string plain;
   for (const char c : name) {
     if (c >= 'A' && c <= 'Z') plain += static_cast<char>(c - 'A' + 'a');
@@ -95,15 +95,15 @@ bool is_one_of(std::string_view words, std::string_view word) {
   return false;
 }
 
-FieldName field_named(std::string_view name, Side side) {
-  const std::string plain = plain_name(name);
+FieldName field_named(std::string_view name, FieldScope side) {
+  const std::string plain = normalized_name(name);
   if (plain.empty()) return {};
-  const OperationField field_id = field_named_plain(plain);
-  if (side == Side::kWhole) {
+  const OperationField field_id = field_with_normalized_name(plain);
+  if (side == FieldScope::kTopLevel) {
     if (field_id != OperationField::kNothing) return {field_id};
     const auto [rest, unit] = without_unit(plain);
     for (const std::string_view name_of_time : {rest, without_time(rest)}) {
-      const OperationField time = field_named_plain(name_of_time);
+      const OperationField time = field_with_normalized_name(name_of_time);
       if (is_time(time)) return {time, unit};
     }
     return {};
@@ -111,7 +111,7 @@ FieldName field_named(std::string_view name, Side side) {
   // Fields nested in an input or output are never times or clients.
   if (is_time(field_id) || field_id == OperationField::kClient) return {};
   if (field_id == OperationField::kValue)
-    return {side == Side::kInput ? OperationField::kInput : OperationField::kOutput};
+    return {side == FieldScope::kInput ? OperationField::kInput : OperationField::kOutput};
   return {field_id};
 }
 

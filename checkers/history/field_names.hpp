@@ -33,18 +33,18 @@ enum class OperationField : std::uint8_t {
 
 struct FieldName {
   OperationField field_id = OperationField::kNothing;
-  TimeUnit unit = TimeUnit::kUntold;  // for a time, as in start_ms
+  TimeUnit unit = TimeUnit::kUnspecified;  // for a time, as in start_ms
 };
 
 // Where a field appears: at the top level of the record, or nested in its input or output.
-enum class Side : std::uint8_t { kWhole, kInput, kOutput };
+enum class FieldScope : std::uint8_t { kTopLevel, kInput, kOutput };
 
 // Returns the role of the field called `name`. Ignores case and punctuation, so ClientId, client_id
 // and client-id are equivalent.
-FieldName field_named(std::string_view name, Side side = Side::kWhole);
+FieldName field_named(std::string_view name, FieldScope side = FieldScope::kTopLevel);
 
 // Returns the letters and digits of `name` in lower case.
-std::string plain_name(std::string_view name);
+std::string normalized_name(std::string_view name);
 // Returns true if `word` is in `words`, a space-delimited list such as " a b c ".
 bool is_one_of(std::string_view words, std::string_view word);
 

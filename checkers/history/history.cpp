@@ -4,7 +4,7 @@
 #include <array>
 #include <utility>
 
-#include "checkers/history/usual_words.hpp"
+#include "checkers/history/normalize_operations.hpp"
 
 namespace ordeal::checkers {
 namespace {
@@ -63,7 +63,7 @@ std::uint32_t ValueIndex::id_of(Value value) {
   if (number < of_integer_.size() && of_integer_[number] != 0) return of_integer_[number] - 1;
   if (latest_ < values_.size() && values_[latest_] == value) return latest_;
   const auto next = static_cast<std::uint32_t>(values_.size());
-  const std::uint32_t id = index_.find_or_claim(
+  const std::uint32_t id = index_.find_or_insert(
       value.hash(), next, [&](std::uint32_t other) { return values_[other] == value; });
   if (id == next) values_.push_back(value);
   if (number < 2 * values_.size() && values_.size() > kFewValues) {
@@ -191,21 +191,21 @@ std::optional<HistoryProblem> HistoryBuilder::check_time(std::int64_t time_ns) {
                                     std::to_string(latest_ns_)};
 }
 
-void HistoryBuilder::take_keys_apart(bool (*is_whole)(Function)) {
+void HistoryBuilder::split_key_value_pairs(bool (*is_complete)(Function)) {
   const auto pair_in = [&](Value value) {
     const auto parts =
         value.is_list() ? names_->values.elements_of(value) : std::span<const Value>();
     return parts.size() == 2 ? parts : std::span<const Value>();
   };
   for (Operation& operation : history_.operations_) {
-    if (is_whole(operation.function)) continue;
+    if (is_complete(operation.function)) continue;
     const bool is_cas = operation.function == Function::kCas;
-    const auto asked = pair_in(operation.input);
-    if (asked.empty()) continue;
-    const Value key = is_cas ? operation.expected : asked[0];
+    const auto requested = pair_in(operation.input);
+    if (requested.empty()) continue;
+    const Value key = is_cas ? operation.expected : requested[0];
     operation.key = KeyId{names_->keys.id_of(key)};
-    if (is_cas) operation.expected = asked[0];
-    operation.input = asked[1];
+    if (is_cas) operation.expected = requested[0];
+    operation.input = requested[1];
     if (const auto reported = pair_in(operation.output); !reported.empty())
       operation.output = reported[1];
   }
@@ -250,7 +250,7 @@ std::optional<HistoryProblem> HistoryBuilder::invoke(const Invocation& invocatio
   return std::nullopt;
 }
 
-std::optional<HistoryProblem> HistoryBuilder::complete(const Conclusion& conclusion) {
+std::optional<HistoryProblem> HistoryBuilder::complete(const CompletionEvent& conclusion) {
   if (auto problem = check_time(conclusion.time_ns)) return problem;
   Client& client = client_of(conclusion.process);
   if (client.stage != Stage::kBusy) {
@@ -288,7 +288,7 @@ const Operation* HistoryBuilder::open_operation(Value process) {
 }
 
 History HistoryBuilder::finish() {
-  settle_words(history_.operations_, names_->values, names_->keys, names_->other_functions);
+  normalize_operations(history_.operations_, names_->values, names_->keys, names_->other_functions);
   history_.names_ = std::move(names_);
   history_.transactional_ = are_transactions(history_.operations_);
   History done = std::move(history_);

@@ -153,7 +153,7 @@ struct Invocation {
 };
 
 // A completion event, as passed to HistoryBuilder. See Operation for the fields.
-struct Conclusion {
+struct CompletionEvent {
   std::int64_t time_ns = 0;
   Value process = {};
   Completion completion = Completion::kOk;
@@ -164,7 +164,7 @@ struct Conclusion {
 
 // Returns the name of the `times`-th extra process of a client whose operations overlap: c1', c1'',
 // c1''', c1'4.
-std::string name_beside(const std::string& name, std::uint64_t times);
+std::string extra_process_name(const std::string& name, std::uint64_t times);
 
 // Builds a History from events supplied one at a time in order, and rejects events that would make
 // it malformed. Used by workload drivers and all file readers.
@@ -195,7 +195,7 @@ class HistoryBuilder {
 
   // Allows the times of different processes to arrive in any order. Each process keeps its own
   // order.
-  // REQUIRES: even_out_times() or order_by_time() establishes the final order afterwards.
+  // REQUIRES: make_times_monotonic() or order_by_time() establishes the final order afterwards.
   void expect_any_order() { any_order_ = true; }
   // Returns the time of the process's last event, or 0 if it has none.
   std::int64_t latest_time_of(Value process);
@@ -205,34 +205,34 @@ class HistoryBuilder {
   bool multiply_times(double factor);
   bool times_go_back() const { return times_go_back_; }
   // Returns true if every completion immediately follows its invocation.
-  bool is_one_by_one() const;
+  bool has_no_overlap() const;
 
   // Replaces the times of the most recent operation. Without `completed_ns` the operation becomes
   // pending, and its process can issue no further operations.
   void set_latest_times(std::int64_t invoked_ns, std::optional<std::int64_t> completed_ns);
   // Marks these operations as indeterminate (info).
-  void put_in_doubt(std::span<const OperationId> ids);
+  void mark_indeterminate(std::span<const OperationId> ids);
 
   // Discards all times and the real-time order.
   void forget_times();
 
   // Makes times monotonic without reordering events, by raising each time to the maximum of those
   // before it.
-  void even_out_times();
+  void make_times_monotonic();
   // Sorts the events by time. Operations whose intervals touch at one instant become concurrent,
   // except within one process, as far as a single order allows both. Overlapping operations of one
-  // process are moved to extra processes; see name_beside().
+  // process are moved to extra processes; see extra_process_name().
   // REQUIRES: only finish() is called afterwards.
   void order_by_time();
 
   // Splits inputs and outputs of the form [key value], or [key [from to]] for a cas, into key and
-  // value. Skips values of other forms, and functions for which `is_whole` returns true.
-  void take_keys_apart(bool (*is_whole)(Function));
+  // value. Skips values of other forms, and functions for which `is_complete` returns true.
+  void split_key_value_pairs(bool (*is_complete)(Function));
 
   // Append an invocation or a completion. Return the problem if the event is rejected, or nullopt
   // on success.
   std::optional<HistoryProblem> invoke(const Invocation& invocation);
-  std::optional<HistoryProblem> complete(const Conclusion& conclusion);
+  std::optional<HistoryProblem> complete(const CompletionEvent& conclusion);
 
   // Returns the process's outstanding operation, or null if it has none.
   const Operation* open_operation(Value process);

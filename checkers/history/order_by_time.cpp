@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::uint64_t kStrokesMax = 3;
 
-struct Moment {
+struct TimedEndpoint {
   std::int64_t time_ns;
   OperationId operation;
   bool is_return;
@@ -21,23 +21,23 @@ struct Moment {
 
 // Returns all events sorted by time. At equal times, invocations precede completions, and each
 // group keeps its original order.
-std::vector<Moment> moments_of(std::span<const Operation> operations) {
-  std::vector<Moment> moments;
-  moments.reserve(2 * operations.size());
+std::vector<TimedEndpoint> endpoints_of(std::span<const Operation> operations) {
+  std::vector<TimedEndpoint> endpoints;
+  endpoints.reserve(2 * operations.size());
   for (OperationId id = 0; id < operations.size(); ++id) {
     const Operation& operation = operations[id];
-    moments.push_back({operation.invoked_ns, id, false});
-    if (!operation.is_pending()) moments.push_back({operation.completed_ns, id, true});
+    endpoints.push_back({operation.invoked_ns, id, false});
+    if (!operation.is_pending()) endpoints.push_back({operation.completed_ns, id, true});
   }
-  std::ranges::stable_sort(moments, [](const Moment& a, const Moment& b) {
+  std::ranges::stable_sort(endpoints, [](const TimedEndpoint& a, const TimedEndpoint& b) {
     return a.time_ns != b.time_ns ? a.time_ns < b.time_ns : a.is_return < b.is_return;
   });
-  return moments;
+  return endpoints;
 }
 
 }  // namespace
 
-std::string name_beside(const std::string& name, std::uint64_t times) {
+std::string extra_process_name(const std::string& name, std::uint64_t times) {
   return name + (times > kStrokesMax ? '\'' + std::to_string(times) : std::string(times, '\''));
 }
 
@@ -48,11 +48,11 @@ class HistoryBuilder::NewOrder {
       : builder_(builder), operations_(builder.history_.operations_) {}
 
   void run() {
-    const std::vector<Moment> moments = moments_of(operations_);
-    for (std::span rest(moments); !rest.empty();) {
+    const std::vector<TimedEndpoint> endpoints = endpoints_of(operations_);
+    for (std::span rest(endpoints); !rest.empty();) {
       const std::int64_t now = rest.front().time_ns;
       const auto end =
-          std::ranges::find_if(rest, [&](const Moment& m) { return m.time_ns != now; });
+          std::ranges::find_if(rest, [&](const TimedEndpoint& m) { return m.time_ns != now; });
       take(rest.first(static_cast<std::size_t>(end - rest.begin())), now);
       rest = rest.subspan(static_cast<std::size_t>(end - rest.begin()));
     }
@@ -83,22 +83,22 @@ class HistoryBuilder::NewOrder {
   // Orders the events that share the time `now`. If two processes each complete one operation and
   // invoke another, no order makes all four concurrent across processes, so one process keeps its
   // name and the other continues under a new one.
-  void take(std::span<const Moment> moments, std::int64_t now) {
+  void take(std::span<const TimedEndpoint> endpoints, std::int64_t now) {
     const auto ends_now = [&](OperationId id) {
       return id != kNone && operations_[id].completed_ns == now && !operations_[id].is_pending();
     };
     std::vector<OperationId> late;
     std::optional<ProcessId> next;  // the process that keeps its name
-    for (const Moment& moment : moments) {
-      if (moment.is_return) break;
-      const ProcessId process = operations_[moment.operation].process;
+    for (const TimedEndpoint& endpoint : endpoints) {
+      if (endpoint.is_return) break;
+      const ProcessId process = operations_[endpoint.operation].process;
       if (lane(process).is_free()) {
-        begin(moment.operation);
+        begin(endpoint.operation);
       } else if (ends_now(lane(process).open) && next.value_or(process) == process) {
         next = process;
-        late.push_back(moment.operation);
+        late.push_back(endpoint.operation);
       } else {
-        begin(moment.operation);
+        begin(endpoint.operation);
       }
     }
     for (const OperationId id : late) {
@@ -106,9 +106,9 @@ class HistoryBuilder::NewOrder {
       if (ends_now(before)) end(before);
       begin(id);
     }
-    for (const Moment& moment : moments) {
-      const OperationId id = moment.operation;
-      if (moment.is_return && lane(operations_[id].process).open == id) end(id);
+    for (const TimedEndpoint& endpoint : endpoints) {
+      const OperationId id = endpoint.operation;
+      if (endpoint.is_return && lane(operations_[id].process).open == id) end(id);
     }
   }
 
@@ -142,7 +142,7 @@ class HistoryBuilder::NewOrder {
     const std::size_t known = names.processes.size();
     ProcessId other = origin;
     while (names.processes.size() == known) {
-      const Value text = names.values.string(name_beside(name, ++lane(origin).names));
+      const Value text = names.values.string(extra_process_name(name, ++lane(origin).names));
       other = ProcessId{names.processes.id_of(text)};
     }
     lane(other).origin = origin;
@@ -195,7 +195,7 @@ void HistoryBuilder::set_latest_times(std::int64_t invoked_ns,
   history_.times_ = history_.times_ || completed_ns.value_or(invoked_ns) > 0;
 }
 
-void HistoryBuilder::put_in_doubt(std::span<const OperationId> ids) {
+void HistoryBuilder::mark_indeterminate(std::span<const OperationId> ids) {
   for (const OperationId id : ids) {
     history_.operations_[id].completion = Completion::kInfo;
     history_.operations_[id].output = Value::nil();
@@ -210,13 +210,13 @@ void HistoryBuilder::forget_times() {
   forget_real_time();
 }
 
-bool HistoryBuilder::is_one_by_one() const {
+bool HistoryBuilder::has_no_overlap() const {
   return std::ranges::all_of(history_.operations_, [](const Operation& operation) {
     return operation.is_pending() || operation.complete_event == operation.invoke_event + 1;
   });
 }
 
-void HistoryBuilder::even_out_times() {
+void HistoryBuilder::make_times_monotonic() {
   std::vector<std::int64_t> times(history_.event_end_, 0);
   for (const Operation& operation : history_.operations_) {
     times[operation.invoke_event] = operation.invoked_ns;

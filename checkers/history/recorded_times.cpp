@@ -89,11 +89,11 @@ std::int64_t take_fraction(std::string_view& text) {
 std::optional<std::int64_t> exact_seconds(std::string_view text) {
   const std::size_t point = text.find('.');
   if (point == std::string_view::npos || point > 10) return std::nullopt;
-  const auto whole = number_in<std::int64_t>(text.substr(0, point));
+  const auto full = number_in<std::int64_t>(text.substr(0, point));
   text.remove_prefix(point);
   const std::int64_t fraction = take_fraction(text);
-  if (!whole || *whole < 0 || !text.empty()) return std::nullopt;
-  return *whole * kSecond + fraction;
+  if (!full || *full < 0 || !text.empty()) return std::nullopt;
+  return *full * kSecond + fraction;
 }
 
 // Parses a UTC offset ("", Z, +01:00 or -0500) and returns it in seconds.
@@ -132,11 +132,11 @@ std::optional<std::int64_t> date_in(std::string_view text) {
 std::optional<std::int64_t> RecordedTimes::nanoseconds(Value value, TimeUnit unit) {
   const std::string_view text =
       value.is_string() ? builder_.values().text_of(value) : std::string_view();
-  const auto whole = value.is_integer() ? value.as_integer() : number_in<std::int64_t>(text);
-  const bool is_specified = unit != TimeUnit::kUntold;
-  if (whole) {
-    const double scale = is_specified ? nanoseconds_in(unit) : of_untold_.value_or(1);
-    return scale == 1 ? whole : rounded_down(static_cast<double>(*whole) * scale);
+  const auto full = value.is_integer() ? value.as_integer() : number_in<std::int64_t>(text);
+  const bool is_specified = unit != TimeUnit::kUnspecified;
+  if (full) {
+    const double scale = is_specified ? nanoseconds_in(unit) : ns_per_unit_.value_or(1);
+    return scale == 1 ? full : rounded_down(static_cast<double>(*full) * scale);
   }
   const auto number = number_in<double>(text);
   if (!number) return date_in(text);
@@ -144,12 +144,12 @@ std::optional<std::int64_t> RecordedTimes::nanoseconds(Value value, TimeUnit uni
     if (const auto exact = exact_seconds(text)) return exact;
   }
   if (is_specified) return rounded_down(*number * nanoseconds_in(unit));
-  if (!of_untold_) {
-    of_untold_ = nanoseconds_in_unit_of(*number);
-    if (!builder_.multiply_times(*of_untold_)) return std::nullopt;
+  if (!ns_per_unit_) {
+    ns_per_unit_ = nanoseconds_in_unit_of(*number);
+    if (!builder_.multiply_times(*ns_per_unit_)) return std::nullopt;
   }
-  const auto exact = *of_untold_ == 1e9 ? exact_seconds(text) : std::nullopt;
-  return exact ? exact : rounded_down(*number * *of_untold_);
+  const auto exact = *ns_per_unit_ == 1e9 ? exact_seconds(text) : std::nullopt;
+  return exact ? exact : rounded_down(*number * *ns_per_unit_);
 }
 
 }  // namespace ordeal::checkers

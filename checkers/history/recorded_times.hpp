@@ -10,7 +10,7 @@ namespace ordeal::checkers {
 
 // The unit of a time field, if its name gives one, as in start_ms.
 enum class TimeUnit : std::uint8_t {
-  kUntold,
+  kUnspecified,
   kNanoseconds,
   kMicroseconds,
   kMilliseconds,
@@ -30,11 +30,11 @@ class RecordedTimes {
 
   // Converts `value` to nanoseconds. Returns nullopt if it is not a time or does not fit in 64
   // bits.
-  std::optional<std::int64_t> nanoseconds(Value value, TimeUnit unit = TimeUnit::kUntold);
+  std::optional<std::int64_t> nanoseconds(Value value, TimeUnit unit = TimeUnit::kUnspecified);
 
  private:
   HistoryBuilder& builder_;
-  std::optional<double> of_untold_;  // ns per unit; set by the first fractional time
+  std::optional<double> ns_per_unit_;  // ns per unit; set by the first fractional time
 };
 
 }  // namespace ordeal::checkers

@@ -30,7 +30,7 @@ ConfigurationCache::Visit ConfigurationCache::visit(std::uint32_t rank, std::uin
   std::uint64_t hash = mix64(head);
   for (const std::uint64_t word : live) hash = mix64(hash ^ word);
   const auto next = static_cast<std::uint32_t>(keys_.size());
-  const std::uint32_t key = index_.find_or_claim(hash, next, [&](std::uint32_t other) {
+  const std::uint32_t key = index_.find_or_insert(hash, next, [&](std::uint32_t other) {
     const std::uint64_t* words = keys_.row(other);
     return words[0] == head && std::equal(live.begin(), live.end(), words + 1);
   });

@@ -60,7 +60,8 @@ class SearchBudget {
   BudgetKind exhausted_ = BudgetKind::kNothing;
 };
 
-// Backtracking depth-first search, shared by all searches over object models. `Game` provides:
+// Backtracking depth-first search, shared by all searches over object models. `SearchState`
+// provides:
 //   settle()                    makes all moves that require no choice
 //   is_done()                   true if all required operations are linearized
 //   add_choices(choices)        appends the candidate moves, most promising first
@@ -70,39 +71,39 @@ class SearchBudget {
 //   is_new()                    see SearchBudget::is_new()
 //   budget()                    returns its SearchBudget
 //   fill_outcome(outcome)       fills in the order and where the search got stuck
-template <class Game>
-SearchOutcome search_depth_first(Game game) {
+template <class SearchState>
+SearchOutcome search_depth_first(SearchState search_state) {
   struct Frame {
     std::size_t taken = 0;
     std::size_t begin = 0;  // start of this frame's choices, which are last in `choices`
     std::size_t next = 0;
     bool has_all = false;
   };
-  std::vector<typename Game::Choice> choices;
+  std::vector<typename SearchState::Choice> choices;
   std::vector<Frame> frames;
   const auto enter = [&] {
-    if (game.is_done() || !game.is_new()) return;
-    frames.push_back({game.taken(), choices.size(), choices.size()});
-    game.add_choices(choices);
+    if (search_state.is_done() || !search_state.is_new()) return;
+    frames.push_back({search_state.taken(), choices.size(), choices.size()});
+    search_state.add_choices(choices);
   };
-  game.settle();
+  search_state.settle();
   enter();
-  while (!game.is_done() && !frames.empty() && !game.budget().is_exhausted()) {
+  while (!search_state.is_done() && !frames.empty() && !search_state.budget().is_exhausted()) {
     Frame& frame = frames.back();
-    game.undo_to(frame.taken);
+    search_state.undo_to(frame.taken);
     if (frame.next < choices.size()) {
-      if (game.take(choices[frame.next++])) enter();
+      if (search_state.take(choices[frame.next++])) enter();
       continue;
     }
-    if constexpr (requires { game.add_other_choices(choices); }) {
-      if (!std::exchange(frame.has_all, true)) game.add_other_choices(choices);
+    if constexpr (requires { search_state.add_other_choices(choices); }) {
+      if (!std::exchange(frame.has_all, true)) search_state.add_other_choices(choices);
       if (frame.next < choices.size()) continue;
     }
     choices.resize(frame.begin);
     frames.pop_back();
   }
-  SearchOutcome outcome = game.budget().outcome(game.is_done());
-  game.fill_outcome(outcome);
+  SearchOutcome outcome = search_state.budget().outcome(search_state.is_done());
+  search_state.fill_outcome(outcome);
   return outcome;
 }
 

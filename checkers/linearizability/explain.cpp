@@ -12,7 +12,7 @@ namespace {
 using Naming = ObjectExplanation::Naming;
 
 std::string name_of(const History& history, const Operation& operation, Naming naming) {
-  if (naming == Naming::kWhole) return subject_text(history, operation);
+  if (naming == Naming::kFull) return subject_text(history, operation);
   const std::string process = history.process_text(operation.process);
   if (naming == Naming::kTransaction) {
     return process + ": (" + transaction_text(history, operation) + ')';
@@ -34,23 +34,24 @@ std::string quoted_from(const History& history, Value value, std::int64_t from) 
 // Expands one placeholder, given as "0" or "0:how".
 std::string filled(const History& history, const ObjectReason& reason, std::string_view gap,
                    Naming naming) {
-  const ObjectReason::Filling& filling = reason.fillings.at(static_cast<std::size_t>(gap[0] - '0'));
+  const ObjectReason::Argument& argument =
+      reason.arguments.at(static_cast<std::size_t>(gap[0] - '0'));
   const std::string_view how = gap.substr(std::min<std::size_t>(gap.size(), 2));
-  if (filling.words != nullptr) return filling.words;
-  if (how == "key") return history.values().plain(filling.value);
+  if (argument.words != nullptr) return argument.words;
+  if (how == "key") return history.values().plain(argument.value);
   if (how.starts_with('#')) {
-    return count_text(static_cast<std::uint64_t>(filling.value.as_integer()),
+    return count_text(static_cast<std::uint64_t>(argument.value.as_integer()),
                       std::string(how.substr(1)));
   }
-  if (filling.id == kNoOperationId) return history.value_text(filling.value);
-  const Operation& operation = history.operation(filling.id);
+  if (argument.id == kNoOperationId) return history.value_text(argument.value);
+  const Operation& operation = history.operation(argument.id);
   if (how == "began") return invoked_text(history, operation);
   if (how == "ended") return completed_text(history, operation);
   if (how == "input") return history.value_text(operation.input);
   if (how == "output") return history.value_text(operation.output);
   if (how == "text") return quoted_from(history, operation.output, 0);
   if (how == "rest") {
-    return quoted_from(history, operation.output, reason.fillings[1].value.as_integer());
+    return quoted_from(history, operation.output, reason.arguments[1].value.as_integer());
   }
   std::string name = name_of(history, operation, naming);
   const bool begins_sentence = gap.data() == reason.form + 1;

@@ -27,7 +27,7 @@ struct ObjectWitness {
 
   const Operation& op(OperationId id) const { return history.operation(id); }
   bool takes_part(OperationId id) const {
-    return task.model.part(op(id), task.semantics) != Part::kNone;
+    return task.model.part(op(id), task.semantics) != Participation::kNone;
   }
 };
 
@@ -40,11 +40,11 @@ struct ObjectWitness {
 //   {0:rest}              the same, starting at character {1}
 //   {0:#write}            a count with a noun: "1 write", "3 writes"
 struct ObjectReason {
-  struct Filling {
-    Filling() = default;
-    Filling(OperationId of) : id(of) {}     // NOLINT(google-explicit-constructor)
-    Filling(Value of) : value(of) {}        // NOLINT(google-explicit-constructor)
-    Filling(const char* of) : words(of) {}  // NOLINT(google-explicit-constructor)
+  struct Argument {
+    Argument() = default;
+    Argument(OperationId of) : id(of) {}     // NOLINT(google-explicit-constructor)
+    Argument(Value of) : value(of) {}        // NOLINT(google-explicit-constructor)
+    Argument(const char* of) : words(of) {}  // NOLINT(google-explicit-constructor)
 
     OperationId id = kNoOperationId;
     Value value;
@@ -52,7 +52,7 @@ struct ObjectReason {
   };
 
   const char* form = "";
-  std::array<Filling, 4> fillings = {};
+  std::array<Argument, 4> arguments = {};
 };
 
 template <class Integer>
@@ -64,7 +64,7 @@ Value as_number(Integer number) {
 struct ObjectExplanation {
   // How operations are named in the sentences.
   enum class Naming : std::uint8_t {
-    kWhole,        // "write x = 3 by c2", "the read of x by c1"
+    kFull,         // "write x = 3 by c2", "the read of x by c1"
     kBrief,        // "write x = 3", "the read by c1"
     kOneRead,      // "write x = 3", "the read"
     kTransaction,  // "c1: (r x -> 3)"
@@ -73,7 +73,7 @@ struct ObjectExplanation {
   std::string_view code = {};  // see codes.hpp; empty if the rule does not apply
   OperationId culprit = 0;
   std::vector<ObjectReason> reasons = {};
-  Naming naming = Naming::kWhole;
+  Naming naming = Naming::kFull;
 };
 
 // Fills in the report's code, title, culprit and reasons using the first of the model's rules that
@@ -88,24 +88,24 @@ using Rule = ObjectExplanation(const ObjectWitness& witness);
 
 // Defined in explain_register.cpp.
 Rule register_pattern;                // see register_refutation.hpp
-Rule each_after_the_other;            // long writes of 1 and 2; reads return 1, 2, 1, 2
+Rule alternating_reads;               // long writes of 1 and 2; reads return 1, 2, 1, 2
 Rule impossible_read_in_transaction;  // read of an unwritten or overwritten value
 // Defined in explain_text.cpp.
 Rule impossible_text;  // see text_states.hpp; covers every witness that TextStates refutes
 // Defined in explain_elements.cpp. These rules compare all pairs, so they skip witnesses with
 // thousands of operations.
-Rule from_nowhere;        // dequeue -> 1
-Rule seen_twice;          // enqueue 1, dequeue -> 1, dequeue -> 1
-Rule never_empty;         // enqueue 1, dequeue -> nil
-Rule overtaken;           // enqueue 1, enqueue 2, dequeue -> 2
-Rule buried;              // push 1, push 2, pop -> 1
-Rule smaller_left;        // enqueue 2, enqueue 1, dequeue -> 2
-Rule missed;              // add 1, read -> {}
-Rule listed_out_of_turn;  // append 1, append 2, read -> [2 1]
-Rule lists_disagree;      // read -> [1], read -> [2]
-Rule sets_disagree;       // read -> {1}, read -> {2}
-Rule impossible_sum;      // add 1, read -> 2
-Rule held_twice;          // c1: acquire, c2: acquire
+Rule element_never_added;      // dequeue -> 1
+Rule element_duplicated;       // enqueue 1, dequeue -> 1, dequeue -> 1
+Rule falsely_empty;            // enqueue 1, dequeue -> nil
+Rule overtaken;                // enqueue 1, enqueue 2, dequeue -> 2
+Rule buried;                   // push 1, push 2, pop -> 1
+Rule smaller_element_skipped;  // enqueue 2, enqueue 1, dequeue -> 2
+Rule missed;                   // add 1, read -> {}
+Rule listed_out_of_order;      // append 1, append 2, read -> [2 1]
+Rule lists_disagree;           // read -> [1], read -> [2]
+Rule sets_disagree;            // read -> {1}, read -> {2}
+Rule impossible_sum;           // add 1, read -> 2
+Rule held_twice;               // c1: acquire, c2: acquire
 
 }  // namespace object_rules
 

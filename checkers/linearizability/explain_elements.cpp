@@ -54,7 +54,7 @@ class Elements {
   std::span<const Value> seen_by(OperationId id) const {
     const Value& output = op(id).output;
     if (!is_read(id)) return {&output, 1};
-    if (!reads_all(id)) return {&op(id).input, Set::answers_yes(op(id)) ? 1U : 0U};
+    if (!reads_all(id)) return {&op(id).input, Set::returned_true(op(id)) ? 1U : 0U};
     return output.is_list() ? witness_.history.values().elements_of(output)
                             : std::span<const Value>();
   }
@@ -102,10 +102,10 @@ class Elements {
 
 // Finds a take {2} that returned the value of put {1} while the value of put {0} was certainly
 // present and had to be removed first.
-ObjectExplanation out_of_turn(const ObjectWitness& witness,
-                              bool (*is_ahead)(const Elements&, OperationId, OperationId,
-                                               OperationId),
-                              const char* why_ahead, const char* what_came) {
+ObjectExplanation explain_out_of_order(const ObjectWitness& witness,
+                                       bool (*is_ahead)(const Elements&, OperationId, OperationId,
+                                                        OperationId),
+                                       const char* why_ahead, const char* what_came) {
   Elements all(witness);
   for (const OperationId left : all.sole_sources) {
     const Elements::Ids& later = all.of(all.op(left).input).takes;
@@ -115,11 +115,11 @@ ObjectExplanation out_of_turn(const ObjectWitness& witness,
       const Elements::Ids& takes = all.of(all.op(taken).input).takes;
       if (left == taken || takes.size() != 1 || !is_ahead(all, left, taken, takes[0])) continue;
       if (stays_until < all.op(takes[0]).complete_event) continue;
-      return {kOutOfTurn,
+      return {kElementOutOfOrder,
               takes[0],
               {{why_ahead, {left, taken, takes[0]}},
                {what_came, {left, taken, takes[0]}},
-               {later.empty() ? "Nobody took {0:input}."
+               {later.empty() ? "No operation removed {0:input}."
                               : "{0:input} was taken later, by {1} ({1:began}).",
                 {left, later.empty() ? left : later[0]}}}};
     }
@@ -145,7 +145,7 @@ ObjectExplanation reads_disagree(const ObjectWitness& witness,
 
 }  // namespace
 
-ObjectExplanation object_rules::from_nowhere(const ObjectWitness& witness) {
+ObjectExplanation object_rules::element_never_added(const ObjectWitness& witness) {
   Elements all(witness);
   for (const OperationId id : all.observers) {
     for (const Value value : all.seen_by(id)) {
@@ -158,14 +158,14 @@ ObjectExplanation object_rules::from_nowhere(const ObjectWitness& witness) {
       for (const OperationId failed : element.failed_sources) {
         reasons.push_back({"{0} failed: it did not happen.", {failed}});
       }
-      if (reasons.size() == 1) reasons.push_back({"Nobody ever put {0} there.", {value}});
-      return {kElementFromNowhere, id, reasons};
+      if (reasons.size() == 1) reasons.push_back({"No operation added {0}.", {value}});
+      return {kElementNeverAdded, id, reasons};
     }
   }
   return {};
 }
 
-ObjectExplanation object_rules::seen_twice(const ObjectWitness& witness) {
+ObjectExplanation object_rules::element_duplicated(const ObjectWitness& witness) {
   Elements all(witness);
   for (const OperationId id : all.observers) {
     for (const Value value : all.seen_by(id)) {
@@ -181,7 +181,7 @@ ObjectExplanation object_rules::seen_twice(const ObjectWitness& witness) {
       for (const OperationId take : takes)
         reasons.push_back({"{0} returned it ({0:ended}).", {take}});
       if (takes.empty()) reasons.push_back({"{0} returned it {1:#time}.", {id, as_number(seen)}});
-      return {kElementTwice, takes.empty() ? id : takes.back(), reasons};
+      return {kElementDuplicated, takes.empty() ? id : takes.back(), reasons};
     }
   }
   return {};
@@ -189,7 +189,7 @@ ObjectExplanation object_rules::seen_twice(const ObjectWitness& witness) {
 
 // Finds a take that returned nothing although some value was present at every instant of its
 // interval.
-ObjectExplanation object_rules::never_empty(const ObjectWitness& witness) {
+ObjectExplanation object_rules::falsely_empty(const ObjectWitness& witness) {
   Elements all(witness);
   for (const OperationId id : all.of(Value::nil()).takes) {
     const EventNumber end = all.op(id).complete_event;
@@ -205,7 +205,7 @@ ObjectExplanation object_rules::never_empty(const ObjectWitness& witness) {
           continue;
         covered = until;
         longest = {takes.empty() ? "{0:input} was inside from the end of {0} ({0:ended}) on, and "
-                                   "nobody took it."
+                                   "no operation removed it."
                                  : "{0:input} was inside from the end of {0} ({0:ended}) to the "
                                    "beginning of {1} ({1:began}).",
                    {put, takes.empty() ? put : takes[0]}};
@@ -214,9 +214,9 @@ ObjectExplanation object_rules::never_empty(const ObjectWitness& witness) {
     }
     if (covered < end || all.doubt_begins < end) continue;
     reasons.push_back(
-        {"So something was inside at every moment of {0}, which returned nothing ({0:ended}).",
+        {"So the collection was never empty during {0}, which returned nothing ({0:ended}).",
          {id}});
-    return {kEmptyWithSomething, id, reasons};
+    return {kFalselyEmpty, id, reasons};
   }
   return {};
 }
@@ -225,7 +225,7 @@ ObjectExplanation object_rules::overtaken(const ObjectWitness& witness) {
   const auto is_ahead = [](const Elements& all, OperationId left, OperationId taken, OperationId) {
     return all.precedes(left, taken);
   };
-  return out_of_turn(
+  return explain_out_of_order(
       witness, is_ahead,
       "{0} returned ({0:ended}) before {1} began ({1:began}), so {0:input} went in first.",
       "{2} returned {1:input} ({2:ended}).");
@@ -236,18 +236,18 @@ ObjectExplanation object_rules::buried(const ObjectWitness& witness) {
                            OperationId take) {
     return all.precedes(taken, left) && all.precedes(left, take);
   };
-  return out_of_turn(
+  return explain_out_of_order(
       witness, is_ahead,
       "{1} returned ({1:ended}) before {0} began ({0:began}), so {0:input} lay above.",
       "{2} began ({2:began}) after that, and returned {1:input}.");
 }
 
-ObjectExplanation object_rules::smaller_left(const ObjectWitness& witness) {
+ObjectExplanation object_rules::smaller_element_skipped(const ObjectWitness& witness) {
   const auto is_ahead = [](const Elements& all, OperationId left, OperationId taken,
                            OperationId take) {
     return all.op(left).input < all.op(taken).input && all.precedes(left, take);
   };
-  return out_of_turn(
+  return explain_out_of_order(
       witness, is_ahead,
       "{0} returned ({0:ended}) before {2} began ({2:began}), so {0:input} was inside.",
       "{2} returned {1:input}, which is greater.");
@@ -276,7 +276,7 @@ ObjectExplanation object_rules::missed(const ObjectWitness& witness) {
   return {};
 }
 
-ObjectExplanation object_rules::listed_out_of_turn(const ObjectWitness& witness) {
+ObjectExplanation object_rules::listed_out_of_order(const ObjectWitness& witness) {
   Elements all(witness);
   for (const OperationId read : all.observers) {
     const std::span<const Value> list = all.seen_by(read);
@@ -289,7 +289,7 @@ ObjectExplanation object_rules::listed_out_of_turn(const ObjectWitness& witness)
         const OperationId first = all.sole_sources[a];
         const OperationId second = all.sole_sources[b];
         if (places[a] <= places[b] || !all.precedes(first, second)) continue;
-        return {kOutOfTurn,
+        return {kElementOutOfOrder,
                 read,
                 {{"{0} returned ({0:ended}) before {1} began ({1:began}).", {first, second}},
                  {"{2} returned a list in which {1:input} comes before {0:input}.",

@@ -24,14 +24,15 @@ class RefutationReasons {
 
   ObjectExplanation find() {
     if (refutation_.kind == RefutationKind::kValueNeverWritten) explain_never_written();
-    if (refutation_.kind == RefutationKind::kOverwritten) say_overwritten(*refutation_.overwriter);
-    if (refutation_.kind == RefutationKind::kUsedUp) say_used_up();
+    if (refutation_.kind == RefutationKind::kOverwritten)
+      explain_overwritten(*refutation_.overwriter);
+    if (refutation_.kind == RefutationKind::kExcessCas) explain_excess_cas();
     return found_;
   }
 
  private:
   const Operation& op(OperationId id) const { return witness_.op(id); }
-  void say(const ObjectReason& reason) { found_.reasons.push_back(reason); }
+  void add_reason(const ObjectReason& reason) { found_.reasons.push_back(reason); }
 
   // Returns the operations in `ids` that write the value observed by the culprit. `take_part`
   // selects the participating or the non-participating (failed) ones.
@@ -45,31 +46,32 @@ class RefutationReasons {
   }
 
   void explain_never_written() {
-    say({is_read_ ? "The read returned {1} ({0:ended})."
-                  : "{0} succeeded ({0:ended}), so the value was {1} at some moment before.",
-         {culprit_, value_}});
+    add_reason({is_read_ ? "The read returned {1} ({0:ended})."
+                         : "{0} succeeded ({0:ended}), so the value was {1} at some earlier time.",
+                {culprit_, value_}});
     const std::vector<OperationId> late = writers(witness_.all, true);
     const std::vector<OperationId> failed = writers(witness_.all, false);
     if (!late.empty()) {
-      say({"{0}, the first write of {1}, began at {0:began}, after {2} had returned.",
-           {late[0], value_, culprit_}});
+      add_reason({"{0}, the first write of {1}, began at {0:began}, after {2} had returned.",
+                  {late[0], value_, culprit_}});
     }
-    if (!failed.empty()) say({"{0} failed ({0:ended}): it did not happen.", {failed[0]}});
-    if (late.empty() && failed.empty()) say({"Nothing ever wrote {0}.", {value_}});
-    say({"The initial value is {0}, so {1} was never there to be {2}.",
-         {model_.semantics.initial, value_, is_read_ ? "read" : "replaced"}});
+    if (!failed.empty()) add_reason({"{0} failed ({0:ended}): it did not happen.", {failed[0]}});
+    if (late.empty() && failed.empty()) add_reason({"Nothing ever wrote {0}.", {value_}});
+    add_reason({"The initial value is {0}, so {1} was never there to be {2}.",
+                {model_.semantics.initial, value_, is_read_ ? "read" : "replaced"}});
   }
 
-  void say_overwritten(OperationId overwriter) {
+  void explain_overwritten(OperationId overwriter) {
     const bool saw = op(overwriter).function == Function::kRead;
     if (saw || refutation_.sighting) found_.naming = ObjectExplanation::Naming::kBrief;
     const Value newer = saw ? op(overwriter).output : op(overwriter).input;
-    say({saw ? "{0} returned {2} ({0:ended}) before {1} began ({1:began}), so {1} must see {2} or "
+    add_reason(
+        {saw ? "{0} returned {2} ({0:ended}) before {1} began ({1:began}), so {1} must see {2} or "
                "something newer."
              : "{0} returned ({0:ended}) before {1} began ({1:began}), so {1} must see it or "
                "something newer.",
          {overwriter, culprit_, newer}});
-    say_not_again(overwriter);
+    explain_not_rewritten(overwriter);
     // Check whether another write may have taken effect between the overwriter and the culprit.
     const bool may_be_newer = std::ranges::any_of(witness_.all, [&](OperationId id) {
       return id != culprit_ && !model_.is_read_only(op(id)) && witness_.takes_part(id) &&
@@ -77,30 +79,31 @@ class RefutationReasons {
              op(id).effect_before() > op(overwriter).invoke_event && op(id).input != value_ &&
              op(id).input != newer;
     });
-    say({is_read_ ? "So {0} had to return {1}{2}. It returned {3}."
-                  : "So the value was {1}{2}. The cas needed {3}, yet it succeeded.",
-         {culprit_, newer, may_be_newer ? " or something newer" : "", value_}});
+    add_reason({is_read_ ? "So {0} had to return {1}{2}. It returned {3}."
+                         : "So the value was {1}{2}. The cas needed {3}, yet it succeeded.",
+                {culprit_, newer, may_be_newer ? " or something newer" : "", value_}});
   }
 
   // Explains why the old value took effect before the overwriter was invoked and cannot reappear.
-  void say_not_again(OperationId overwriter) {
+  void explain_not_rewritten(OperationId overwriter) {
     std::vector<OperationId> sources = writers(witness_.members, true);
     std::erase_if(
         sources, [&](OperationId id) { return op(id).invoke_event > op(culprit_).complete_event; });
     if (const auto sighting = refutation_.sighting) {
-      return say({op(*sighting).function == Function::kRead
-                      ? "Nothing wrote {0} again: its only write, {1}, had taken effect by "
-                        "{2:ended}, when {2} returned it, before {3} began ({3:began})."
-                      : "Nothing wrote {0} again: its only write, {1}, had taken effect by "
-                        "{2:ended}, when {2} found it, before {3} began ({3:began}).",
-                  {value_, sources[0], *sighting, overwriter}});
+      return add_reason({op(*sighting).function == Function::kRead
+                             ? "Nothing wrote {0} again: its only write, {1}, had taken effect by "
+                               "{2:ended}, when {2} returned it, before {3} began ({3:began})."
+                             : "Nothing wrote {0} again: its only write, {1}, had taken effect by "
+                               "{2:ended}, when {2} found it, before {3} began ({3:began}).",
+                         {value_, sources[0], *sighting, overwriter}});
     }
     if (sources.empty()) {
-      return say({"{0} was the initial value, and nothing wrote it again.", {value_}});
+      return add_reason({"{0} was the initial value, and nothing wrote it again.", {value_}});
     }
     const OperationId last =
         std::ranges::max(sources, {}, [&](OperationId id) { return op(id).complete_event; });
-    say({sources.size() == 1
+    add_reason(
+        {sources.size() == 1
              ? "Nothing wrote {0} again: its only write returned at {1:ended}, before {2} began "
                "({2:began}), and no write of {0} is pending."
              : "Nothing wrote {0} again: its last of {3} writes returned at {1:ended}, before {2} "
@@ -108,19 +111,20 @@ class RefutationReasons {
          {value_, last, overwriter, as_number(sources.size())}});
   }
 
-  void say_used_up() {
+  void explain_excess_cas() {
     const std::size_t writes = writers(witness_.members, true).size();
     const std::size_t replaced = refutation_.replacers.size() + 1;
-    say(
+    add_reason(
         {"A cas that replaces {0} uses it up: {0} must be written again before another can "
          "succeed.",
          {value_}});
     const char* were_made = writes == 1 ? "wrote it" : "of it were made";
-    say({value_ != model_.semantics.initial ? "{1:#write} {2}."
-         : writes == 0 ? "{0} is the initial value, and nothing wrote it again."
-                       : "{0} is the initial value, and {1:#write} {2}.",
-         {value_, as_number(writes), were_made}});
-    say({"{0} cas that replace {1} succeeded: one too many.", {as_number(replaced), value_}});
+    add_reason({value_ != model_.semantics.initial ? "{1:#write} {2}."
+                : writes == 0 ? "{0} is the initial value, and nothing wrote it again."
+                              : "{0} is the initial value, and {1:#write} {2}.",
+                {value_, as_number(writes), were_made}});
+    add_reason(
+        {"{0} cas that replace {1} succeeded: one too many.", {as_number(replaced), value_}});
   }
 
   const ObjectWitness& witness_;
@@ -190,14 +194,14 @@ ObjectExplanation object_rules::register_pattern(const ObjectWitness& witness) {
   return refutation ? RefutationReasons(witness, *refutation).find() : ObjectExplanation();
 }
 
-ObjectExplanation object_rules::each_after_the_other(const ObjectWitness& witness) {
+ObjectExplanation object_rules::alternating_reads(const ObjectWitness& witness) {
   const std::vector<ValueZone> zones = zones_of_values(witness.task);
   for (auto a = zones.begin(); a != zones.end(); ++a) {
     for (auto b = a + 1; b != zones.end(); ++b) {
       if (a->first->completed > b->last->invoked || b->first->completed > a->last->invoked)
         continue;
       const OperationId last = std::max(a->last->id, b->last->id);
-      return {witness.op(last).function == Function::kCas ? kImpossibleCas : kValueCameBack,
+      return {witness.op(last).function == Function::kCas ? kImpossibleCas : kValueReappeared,
               last,
               {{"Each of {0} and {1} was written once.", {a->value, b->value}},
                if_written_first(witness, *a, *b),
@@ -214,7 +218,7 @@ ObjectExplanation object_rules::impossible_read_in_transaction(const ObjectWitne
   const Semantics& semantics = witness.task.semantics;
   const WitnessClosure closure(witness.history, witness.task.model, semantics, witness.members);
   for (const OperationId reader : witness.members) {
-    for (const Uses::Name& seen : closure.uses(reader).needs) {
+    for (const ValueDependencies::Name& seen : closure.uses(reader).needs) {
       const std::vector<OperationId> sources = closure.sources(reader, seen);
       const OperationId between = closure.overwriter(reader, seen.first);
       ObjectExplanation found{
@@ -225,7 +229,7 @@ ObjectExplanation object_rules::impossible_read_in_transaction(const ObjectWitne
       if (sources.empty() && seen.second != semantics.initial_of(seen.first)) {
         found.code = kUnwrittenValue;
         found.reasons.push_back(
-            {"Nobody had begun to write {0} to {1:key} by then.", {seen.second, seen.first}});
+            {"No operation had begun to write {0} to {1:key} by then.", {seen.second, seen.first}});
         return found;
       }
       const auto is_gone = [&](OperationId id) { return closure.is_overwritten(id, between); };

@@ -28,7 +28,7 @@ class TextReasons {
     }
     const Zone a = conflict->of_earlier;
     const Zone b = conflict->of_later;
-    if (chain == ZonePlace::kInitialChain) return came_back(a, b, true);
+    if (chain == ZonePosition::kInitialChain) return came_back(a, b, true);
     // The string that reappeared is the one whose last operation was invoked later.
     return a.last_to_begin > b.last_to_begin ? came_back(a, b, false) : came_back(b, a, false);
   }
@@ -55,37 +55,39 @@ class TextReasons {
 
   ObjectExplanation unwritten(Position read) const {
     ObjectExplanation found{kUnwrittenValue, id(read), {returned(read)}};
-    const auto say = [&](const ObjectReason& reason) {
+    const auto add_reason = [&](const ObjectReason& reason) {
       return found.reasons.push_back(reason), found;
     };
     const KeyValue model{task_.semantics};
-    const TextStates::Making making = states_.making_of(read);
-    const std::string rest = model.text_of(task_.operation(read).output).substr(making.size);
-    for (auto at = making.writes.begin(); rest.empty() && at != making.writes.end(); ++at) {
-      if (std::find(making.writes.begin(), at, *at) != at) {
-        found.code = kElementTwice;
-        return say({"{0} happened once, and appears twice.", {id(*at)}});
+    const TextStates::Decomposition decomposition = states_.decompose(read);
+    const std::string rest = model.text_of(task_.operation(read).output).substr(decomposition.size);
+    for (auto at = decomposition.writes.begin(); rest.empty() && at != decomposition.writes.end();
+         ++at) {
+      if (std::find(decomposition.writes.begin(), at, *at) != at) {
+        found.code = kElementDuplicated;
+        return add_reason({"{0} happened once, and appears twice.", {id(*at)}});
       }
-      if (at != making.writes.begin() && task_.operation(*at).function == Function::kWrite) {
-        return say({"{0} leaves nothing of what was there before it.", {id(*at)}});
+      if (at != decomposition.writes.begin() && task_.operation(*at).function == Function::kWrite) {
+        return add_reason({"{0} replaces the entire previous string.", {id(*at)}});
       }
     }
-    say({making.size == 0 ? "Nothing that was put or appended begins like {0:rest}."
-                          : "Nothing that was put or appended begins like {0:rest}, which comes "
-                            "after the first {1:#character}.",
-         {id(read), as_number(making.size)}});
+    add_reason({decomposition.size == 0
+                    ? "Nothing that was put or appended begins like {0:rest}."
+                    : "Nothing that was put or appended begins like {0:rest}, which comes "
+                      "after the first {1:#character}.",
+                {id(read), as_number(decomposition.size)}});
     for (const OperationId failed : witness_.members) {
       const std::string written = model.text_of(witness_.op(failed).input);
       if (witness_.takes_part(failed) || written.empty() || !rest.starts_with(written)) continue;
-      say({"{0} failed: it did not happen.", {failed}});
+      add_reason({"{0} failed: it did not happen.", {failed}});
     }
     return found;
   }
 
   ObjectExplanation disagreeing(Position a, Position b) const {
     ObjectExplanation found{kReadsDisagree, id(b), {returned(a), returned(b)}};
-    const std::vector<Position> first = states_.making_of(a).writes;
-    const std::vector<Position> second = states_.making_of(b).writes;
+    const std::vector<Position> first = states_.decompose(a).writes;
+    const std::vector<Position> second = states_.decompose(b).writes;
     const auto [in_first, in_second] = std::ranges::mismatch(first, second);
     if (in_first == first.end() || in_second == second.end()) return found;
     const bool has_moved =
@@ -100,7 +102,7 @@ class TextReasons {
   // The string read orders `x` before `y`, but `y` completed before `x` was invoked.
   ObjectExplanation backwards(Position x, Position y) const {
     if (!is_read(x)) {
-      return {is_read(y) ? kUnwrittenValue : kOutOfTurn,
+      return {is_read(y) ? kUnwrittenValue : kElementOutOfOrder,
               id(read_of(y)),
               {precedes(y, x),
                returned(read_of(y)),
@@ -110,7 +112,7 @@ class TextReasons {
     std::vector<ObjectReason> reasons = {precedes(y, x), returned(x)};
     if (!is_read(y)) reasons.push_back({"{0} is not in it.", {id(y)}});
     reasons.push_back(returned(read_of(y)));
-    reasons.push_back({"The one text grew into the other, so it had to be read before that."});
+    reasons.push_back({"The shorter string grew into the longer, so it had to be read first."});
     return {kStaleRead, id(x), reasons};
   }
 
@@ -131,10 +133,10 @@ class TextReasons {
         {!is_initial ? "Each of them was put or appended once: what was replaced, or had something "
                        "appended that is not in it, never comes back."
          : is_read(b.first_to_end)
-             ? "That is what was there before any put, and what {0} returned is not in it."
-             : "That is what was there before any put, and {0} is not in it.",
+             ? "That was the string before any put, and the text that {0} returned is not in it."
+             : "That was the string before any put, and {0} is not in it.",
          {id(b.first_to_end)}});
-    return {b.first_to_end == b.last_to_begin ? kStaleRead : kValueCameBack,
+    return {b.first_to_end == b.last_to_begin ? kStaleRead : kValueReappeared,
             id(reported.empty() ? a.last_to_begin : reported.front()), reasons};
   }
 

@@ -8,8 +8,9 @@
 
 namespace ordeal::checkers {
 
-// A compact representation of the set of one object's operations that have been linearized at some
-// point of the real-time search.
+// Tracks which operations the linearizability search (search.hpp) has linearized so far, and which
+// may come next. An operation is *required* if it must take effect (it completed ok), and
+// *optional* if it is indeterminate (info).
 //
 // The *rank* of a required operation is its index in completion order. At any point, all ranks
 // below some rank r are linearized and r is not. A higher rank can be linearized only if it was
@@ -31,31 +32,33 @@ class Frontier {
   const Participant& operator[](std::uint32_t entry) const { return entries_[entry]; }
   std::uint32_t size() const { return static_cast<std::uint32_t>(entries_.size()); }
   std::uint32_t required_count() const { return required_count_; }
-  std::uint32_t slot_count() const { return static_cast<std::uint32_t>(occupant_.size()); }
+  std::uint32_t slot_count() const { return static_cast<std::uint32_t>(slot_rank_.size()); }
   // Returns the ranks in invocation order.
-  std::span<const std::uint32_t> arrivals() const { return arrivals_; }
+  std::span<const std::uint32_t> by_invocation() const { return by_invocation_; }
 
   // Returns the lowest rank that is not yet linearized.
   std::uint32_t rank() const { return rank_; }
   bool is_done() const { return rank_ == required_count_; }
+  // Return the bit sets of the linearized operations: one bit per slot for the required operations
+  // above rank(), and one bit per optional operation.
   std::span<const std::uint64_t> taken() const { return taken_; }
   std::span<const std::uint64_t> used() const { return used_; }
 
   // Returns the rank in this slot if real-time order allows it to be linearized next, or
   // kNoOperationId.
-  std::uint32_t waiting_in(std::uint32_t slot) const {
-    return test(taken_, slot) ? kNoOperationId : occupant_[slot];
+  std::uint32_t candidate_in(std::uint32_t slot) const {
+    return test(taken_, slot) ? kNoOperationId : slot_rank_[slot];
   }
 
-  bool has_taken(std::uint32_t rank) const {
-    return rank < rank_ || (occupant_[slots_[rank]] == rank && test(taken_, slots_[rank]));
+  bool is_linearized(std::uint32_t rank) const {
+    return rank < rank_ || (slot_rank_[slots_[rank]] == rank && test(taken_, slots_[rank]));
   }
 
   // Calls visit(rank), in slot order, for each required operation that can be linearized next.
   template <class Visit>
-  void each_waiting(const Visit& visit) const {
+  void for_each_candidate(const Visit& visit) const {
     for (std::uint32_t slot = 0; slot < slot_count(); ++slot) {
-      if (const std::uint32_t rank = waiting_in(slot); rank != kNoOperationId) visit(rank);
+      if (const std::uint32_t rank = candidate_in(slot); rank != kNoOperationId) visit(rank);
     }
   }
 
@@ -63,24 +66,24 @@ class Frontier {
   // operations are interchangeable, so only the earliest unused one is visited: n crashed writes of
   // 1 give n choices instead of 2^n.
   template <class Visit>
-  void each_optional(const Visit& visit) const {
+  void for_each_optional(const Visit& visit) const {
     const EventNumber deadline = is_done() ? kNever : entries_[rank_].completed;
-    for (std::uint32_t at = 0; at < earlier_twin_.size(); ++at) {
+    for (std::uint32_t at = 0; at < previous_identical_.size(); ++at) {
       if (entries_[required_count_ + at].invoked > deadline) return;
-      const bool waits_for_twin =
-          earlier_twin_[at] != kNoOperationId && !test(used_, earlier_twin_[at]);
-      if (!test(used_, at) && !waits_for_twin) visit(required_count_ + at);
+      const bool has_unused_predecessor =
+          previous_identical_[at] != kNoOperationId && !test(used_, previous_identical_[at]);
+      if (!test(used_, at) && !has_unused_predecessor) visit(required_count_ + at);
     }
   }
 
-  // Calls try_take(rank) for each waiting operation, and repeats while rank() advances. Returns the
-  // number of passes.
+  // Calls try_take(rank) for each candidate, and repeats while rank() advances. `try_take` may call
+  // take(). Returns the number of passes.
   template <class TryTake>
-  std::uint32_t take_greedily(const TryTake& try_take) {
+  std::uint32_t linearize_greedily(const TryTake& try_take) {
     std::uint32_t passes = 0;
     for (std::uint32_t before = kNoOperationId; before != rank_ && !is_done(); ++passes) {
       before = rank_;
-      each_waiting(try_take);
+      for_each_candidate(try_take);
     }
     return passes;
   }
@@ -89,7 +92,7 @@ class Frontier {
   void take(std::uint32_t entry);
   // Undoes take().
   // REQUIRES: `entry` is the most recently taken entry.
-  void take_back(std::uint32_t entry);
+  void undo(std::uint32_t entry);
 
  private:
   static bool test(const std::vector<std::uint64_t>& bits, std::uint32_t at) {
@@ -97,21 +100,21 @@ class Frontier {
   }
 
   void assign_slots();
-  void find_twins(const SearchTask& task);
-  void seat_arrivals(bool are_there);
+  void link_identical_operations(const SearchTask& task);
+  void update_slots(bool are_there);
 
   std::vector<Participant> entries_;
   std::uint32_t required_count_ = 0;
-  std::vector<std::uint32_t> arrivals_;
-  // per rank: index in arrivals_ of the first operation that it admits
-  std::vector<std::uint32_t> arrived_;
+  std::vector<std::uint32_t> by_invocation_;
+  // per rank: index in by_invocation_ of the first operation that it admits
+  std::vector<std::uint32_t> first_admitted_;
   std::vector<std::uint32_t> slots_;  // by rank
   // per optional operation: the previous identical one, or kNoOperationId
-  std::vector<std::uint32_t> earlier_twin_;
+  std::vector<std::uint32_t> previous_identical_;
 
-  std::vector<std::uint64_t> taken_;     // per slot: above rank_ and linearized
-  std::vector<std::uint64_t> used_;      // per optional operation: linearized
-  std::vector<std::uint32_t> occupant_;  // per slot: its rank, which overlaps rank_
+  std::vector<std::uint64_t> taken_;      // per slot: above rank_ and linearized
+  std::vector<std::uint64_t> used_;       // per optional operation: linearized
+  std::vector<std::uint32_t> slot_rank_;  // per slot: its rank, which overlaps rank_
   std::uint32_t rank_ = 0;
 };
 

@@ -142,7 +142,7 @@ Report check_linearizable(const History& history, const CheckOptions& options,
 
 Report check_linearizable(const History& history, const CheckOptions& options) {
   const ModelSpec* model =
-      options.model.empty() ? model_that_fits(history) : find_model(options.model);
+      options.model.empty() ? first_matching_model(history) : find_model(options.model);
   if (model != nullptr) return check_linearizable(history, options, *model);
   Report report;
   report.checker = "linearizable";

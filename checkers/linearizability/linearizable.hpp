@@ -23,7 +23,7 @@ Report check_linearizable(const History& history, const CheckOptions& options);
 
 // As above, with a user-defined model:
 //   check_linearizable(history, options,
-//                      model_row<Counter>("counter", "counts", kFunctions))
+//                      make_model_spec<Counter>("counter", "counts", kFunctions))
 Report check_linearizable(const History& history, const CheckOptions& options,
                           const ModelSpec& model);
 

@@ -12,18 +12,18 @@ namespace {
 // is indeterminate and no read returns 1, then a legal order exists only if one exists without that
 // write.
 SearchTask without_unseen(SearchTask task) {
-  if (!task.model.skips_unseen(task.semantics)) return task;
+  if (!task.model.can_drop_unobserved(task.semantics)) return task;
   if (std::ranges::all_of(task.participants, &Participant::is_required)) return task;
   ValueIndex values;
   std::vector<std::int64_t> needed;  // per value: number of operations that need it
-  const auto count_of = [&](const Uses::Name& name) -> std::int64_t& {
+  const auto count_of = [&](const ValueDependencies::Name& name) -> std::int64_t& {
     const std::uint32_t value = values.id_of(name.second);
     needed.resize(values.size());
     return needed[value];
   };
   const auto count = [&](std::uint32_t position, std::int64_t times) {
-    const Uses uses = task.model.uses(task.operation(position), task.semantics);
-    for (const Uses::Name& name : uses.needs) {
+    const ValueDependencies uses = task.model.uses(task.operation(position), task.semantics);
+    for (const ValueDependencies::Name& name : uses.needs) {
       // Optional updates of the same value can all be removed together.
       const bool is_own = std::ranges::count(uses.changes, name) > 0;
       if (!is_own || task.participants[position].is_required()) count_of(name) += times;
@@ -120,10 +120,10 @@ SearchTask ModelSpec::task(Operations operations, Ids ids, const Semantics& sema
   task.participants.reserve(ids.size());
   for (const OperationId id : ids) {
     const Operation& operation = operations[id];
-    const Part its_part = part(operation, semantics);
-    if (its_part == Part::kRequired) {
+    const Participation its_part = part(operation, semantics);
+    if (its_part == Participation::kRequired) {
       task.participants.push_back({id, operation.invoke_event, operation.complete_event});
-    } else if (its_part == Part::kOptional && !read_only(operation, semantics)) {
+    } else if (its_part == Participation::kOptional && !read_only(operation, semantics)) {
       task.participants.push_back({id, operation.invoke_event, kNever});
     }
   }
@@ -160,7 +160,7 @@ std::optional<std::string> ModelSpec::replay(Operations operations, Ids order,
   return object->text(pool);
 }
 
-const ModelSpec* model_that_fits(const History& history) {
+const ModelSpec* first_matching_model(const History& history) {
   const std::span<const Operation> all = history.operations();
   // A history of only list reads does not identify the object, which could be a set, a bank or a
   // register of lists.

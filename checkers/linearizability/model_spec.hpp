@@ -33,12 +33,12 @@ struct ModelExtras {
   std::span<const ObjectRule> rules = {};
   // An optimization for both searches: returns a state space that merges states that the task's
   // operations cannot distinguish.
-  std::unique_ptr<ModelStates> (*fewer_states)(const SearchTask& task) = nullptr;
+  std::unique_ptr<ModelStates> (*merged_states)(const SearchTask& task) = nullptr;
 };
 
 // A type-erased object model, so that the rest of the checker needs no templates. Create one with
-// model_row<M>(). Each function pointer constructs its own M from the given Semantics; model.hpp
-// describes what they mean.
+// make_model_spec<M>(). Each function pointer constructs its own M from the given Semantics;
+// model.hpp describes what they mean.
 struct ModelSpec {
   std::string_view name;
   std::string_view about;
@@ -46,15 +46,15 @@ struct ModelSpec {
   ModelExtras extras;
 
   std::unique_ptr<ModelStates> (*states)(const Semantics&) = nullptr;
-  Part (*part)(const Operation&, const Semantics&) = nullptr;
+  Participation (*part)(const Operation&, const Semantics&) = nullptr;
   bool (*read_only)(const Operation&, const Semantics&) = nullptr;
-  Uses (*uses)(const Operation&, const Semantics&) = nullptr;
+  ValueDependencies (*uses)(const Operation&, const Semantics&) = nullptr;
   bool (*is_anonymous)(const Semantics&) = nullptr;
-  bool (*skips_unseen)(const Semantics&) = nullptr;
-  // True if the model declares dependencies between operations (Uses). Otherwise every update is
-  // assumed to be needed, and witnesses can omit only reads.
+  bool (*can_drop_unobserved)(const Semantics&) = nullptr;
+  // True if the model declares dependencies between operations (ValueDependencies). Otherwise every
+  // update is assumed to be needed, and witnesses can omit only reads.
   bool reports_uses = false;
-  bool is_written_over = false;
+  bool updates_overwrite = false;
 
   using Operations = std::span<const Operation>;
   // Ids are ascending and belong to one object, except in search_sequential().
@@ -80,8 +80,8 @@ struct ModelSpec {
 
 // Creates the ModelSpec for model type `M`.
 template <Model M>
-constexpr ModelSpec model_row(std::string_view name, std::string_view about,
-                              std::span<const Function> functions, ModelExtras extras = {}) {
+constexpr ModelSpec make_model_spec(std::string_view name, std::string_view about,
+                                    std::span<const Function> functions, ModelExtras extras = {}) {
   ModelSpec row{name, about, functions, extras};
   row.states = [](const Semantics& semantics) {
     return std::unique_ptr<ModelStates>(new StatesOf<M>(semantics));
@@ -96,9 +96,11 @@ constexpr ModelSpec model_row(std::string_view name, std::string_view about,
     return uses_of(model_with<M>(semantics), operation);
   };
   row.is_anonymous = [](const Semantics& all) { return is_anonymous(model_with<M>(all)); };
-  row.skips_unseen = [](const Semantics& all) { return skips_unseen(model_with<M>(all)); };
+  row.can_drop_unobserved = [](const Semantics& all) {
+    return can_drop_unobserved(model_with<M>(all));
+  };
   row.reports_uses = ReportsUses<M> || ReportsValues<M>;
-  row.is_written_over = kIsWrittenOver<M>;
+  row.updates_overwrite = kOverwrites<M>;
   return row;
 }
 
@@ -115,7 +117,7 @@ bool add_model(const ModelSpec& model);
 const ModelSpec* find_model(std::string_view name);
 
 // Returns the first model that supports every function in the history, or null if there is none.
-const ModelSpec* model_that_fits(const History& history);
+const ModelSpec* first_matching_model(const History& history);
 
 // Returns an error message for the first operation that `model` cannot check, because the function
 // is unsupported or no state could produce its result. Returns an empty string if it can check all

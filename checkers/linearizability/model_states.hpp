@@ -64,7 +64,7 @@ class StatesOf final : public ModelStates {
 
   std::uint32_t store() override {
     const auto next = static_cast<std::uint32_t>(stored_.size());
-    const std::uint32_t state = index_.find_or_claim(
+    const std::uint32_t state = index_.find_or_insert(
         hash_of(current_), next, [&](std::uint32_t other) { return stored_[other] == current_; });
     if (state != next) return state;
     stored_.push_back(current_);

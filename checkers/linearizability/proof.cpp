@@ -22,7 +22,8 @@ std::vector<OperationId> changes_beside(const History& history, const ModelSpec&
   for (OperationId id = 0; id < history.operations().size(); ++id) {
     const Operation& other = history.operation(id);
     if (other.invoke_event >= proof.until) break;
-    if (!is_of_part[object_of(id)] || model.part(other, semantics) == Part::kNone) continue;
+    if (!is_of_part[object_of(id)] || model.part(other, semantics) == Participation::kNone)
+      continue;
     const bool is_member = std::ranges::binary_search(proof.part, id);
     if (!is_member && !model.read_only(other, semantics)) changes.push_back(id);
   }
@@ -40,14 +41,14 @@ void fill_part(const History& history, const ModelSpec& model, const Semantics& 
     if (member.is_required()) last_end = std::max(last_end, member.completed);
   }
   if (order == ObjectOrder::kRealTime) proof.until = last_end;
-  const Claim claim{report.checker, report.model, semantics, report.verdict};
+  const VerdictClaim claim{report.checker, report.model, semantics, report.verdict};
   // Added operations may require others, so iterate to a fixed point. The verifier does not search
-  // a subhistory larger than kPartMax, unless it can check it by summation.
+  // a subhistory larger than kSubhistoryMax, unless it can check it by summation.
   for (std::size_t size = 0; size != proof.part.size();) {
-    if (proof.part.size() > kPartMax && model.reports_uses) return;
+    if (proof.part.size() > kSubhistoryMax && model.reports_uses) return;
     size = proof.part.size();
-    const std::vector<OperationId> missing = is_plain_object(history, model.name)
-                                                 ? missing_from_part(history, claim, proof)
+    const std::vector<OperationId> missing = has_reference_model(history, model.name)
+                                                 ? missing_from_subhistory(history, claim, proof)
                                                  : changes_beside(history, model, semantics, proof);
     proof.part.insert(proof.part.end(), missing.begin(), missing.end());
     std::ranges::sort(proof.part);
@@ -69,7 +70,7 @@ void attach_proof(const History& history, const ModelSpec& model, const CheckOpt
   report.proof = std::make_shared<const Certificate>(std::move(proof));
 }
 
-Verification verify_by_model(const History& history, const Claim& claim,
+Verification verify_by_model(const History& history, const VerdictClaim& claim,
                              const Certificate& certificate, const ModelSpec& model) {
   const Semantics& switches = claim.switches;
   const auto part = [&](OperationId id) { return model.part(history.operation(id), switches); };
@@ -77,10 +78,10 @@ Verification verify_by_model(const History& history, const Claim& claim,
   own.can_do = [&](std::span<const OperationId> order) {
     return model.replay(history.operations(), order, switches, history.values()).has_value();
   };
-  own.must_happen = [&](OperationId id) { return part(id) == Part::kRequired; };
-  own.may_happen = [&](OperationId id) { return part(id) != Part::kNone; };
+  own.must_happen = [&](OperationId id) { return part(id) == Participation::kRequired; };
+  own.may_happen = [&](OperationId id) { return part(id) != Participation::kNone; };
   own.changes = [&](OperationId id) { return !model.read_only(history.operation(id), switches); };
-  return verify_own_model(history, claim, certificate, own);
+  return verify_custom_model(history, claim, certificate, own);
 }
 
 }  // namespace ordeal::checkers

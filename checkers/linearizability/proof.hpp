@@ -22,7 +22,7 @@ void attach_proof(const History& history, const ModelSpec& model, const CheckOpt
 
 // Verifies a certificate for a model that the verifier does not implement. The orders are replayed
 // on the model itself, so the result trusts the model but no other code that produced the verdict.
-Verification verify_by_model(const History& history, const Claim& claim,
+Verification verify_by_model(const History& history, const VerdictClaim& claim,
                              const Certificate& certificate, const ModelSpec& model);
 
 }  // namespace ordeal::checkers

@@ -71,8 +71,8 @@ class RegisterFacts {
       const Operation& operation = task_.operations[observer.id];
       if (operation.function != Function::kCas || operation.expected == operation.input) continue;
       if (facts.replacers.size() == facts.writers.size() + (observer.value == kInitial)) {
-        return Refutation{RefutationKind::kUsedUp, kImpossibleCas, observer.id, {}, {},
-                          facts.replacers};
+        return Refutation{
+            RefutationKind::kExcessCas, kImpossibleCas, observer.id, {}, {}, facts.replacers};
       }
       facts.replacers.push_back(observer.id);
     }
@@ -129,7 +129,7 @@ class RegisterFacts {
     if (sources != 1 || observer.value == kInitial) return std::nullopt;
     const auto by = overwriter(observer, facts.first_sighting->completed);
     if (!by) return std::nullopt;
-    return Refutation{RefutationKind::kOverwritten, code(kValueCameBack), observer.id, by,
+    return Refutation{RefutationKind::kOverwritten, code(kValueReappeared), observer.id, by,
                       facts.first_sighting->id};
   }
 

@@ -20,15 +20,16 @@ namespace ordeal::checkers {
 //   observer was invoked. Every source took effect before `overwriter` was invoked: either the
 //   source had completed, or it is the only source and `sighting`, which observed its value, had
 //   completed.
-// - kUsedUp: More ok cas operations replaced a value than there were writes of it (plus one for the
+// - kExcessCas: More ok cas operations replaced a value than there were writes of it (plus one for
+// the
 //   initial value). `replacers` lists them, excluding the culprit.
-enum class RefutationKind : std::uint8_t { kValueNeverWritten, kOverwritten, kUsedUp };
+enum class RefutationKind : std::uint8_t { kValueNeverWritten, kOverwritten, kExcessCas };
 
 // A proof that a register history is not linearizable; see RefutationKind.
 struct Refutation {
   RefutationKind kind = RefutationKind::kValueNeverWritten;
   std::string_view code;    // LIN001 to LIN004, see codes.hpp
-  OperationId culprit = 0;  // the observer; for kUsedUp, the first excess cas
+  OperationId culprit = 0;  // the observer; for kExcessCas, the first excess cas
   std::optional<OperationId> overwriter = {};
   std::optional<OperationId> sighting = {};
   std::vector<OperationId> replacers = {};

@@ -13,7 +13,7 @@ namespace ordeal::checkers {
 namespace {
 
 std::unique_ptr<ModelStates> states_for(const SearchTask& task) {
-  const auto fewer = task.model.extras.fewer_states;
+  const auto fewer = task.model.extras.merged_states;
   return fewer != nullptr ? fewer(task) : task.model.states(task.semantics);
 }
 
@@ -39,7 +39,7 @@ class RealTimeSearch {
   SearchBudget& budget() { return budget_.steps = states_->steps(), budget_; }
 
   void settle() {
-    frontier_.take_greedily([&](std::uint32_t rank) {
+    frontier_.linearize_greedily([&](std::uint32_t rank) {
       if (is_read_only_[rank] && allows(rank)) move(rank);
     });
     deepest_ = std::max(deepest_, frontier_.rank());
@@ -59,10 +59,10 @@ class RealTimeSearch {
       const bool enables = states_->step(operation(frontier_.rank()));
       others_.push_back(keyed(!enables, entry));
     };
-    frontier_.each_waiting([&](std::uint32_t rank) {
+    frontier_.for_each_candidate([&](std::uint32_t rank) {
       if (rank != frontier_.rank() && !is_read_only_[rank]) consider(rank);
     });
-    frontier_.each_optional(consider);
+    frontier_.for_each_optional(consider);
     std::ranges::sort(others_);
     for (const std::uint64_t other : others_) choices.push_back(item_of(other));
   }
@@ -77,7 +77,7 @@ class RealTimeSearch {
 
   void undo_to(std::size_t count) {
     for (; taken_.size() > count; taken_.pop_back()) {
-      frontier_.take_back(taken_.back().entry);
+      frontier_.undo(taken_.back().entry);
       state_ = taken_.back().state_before;
     }
   }

@@ -5,7 +5,7 @@
 #include <optional>
 #include <utility>
 
-#include "checkers/core/leave_out.hpp"
+#include "checkers/core/minimize_operations.hpp"
 #include "checkers/core/stop.hpp"
 
 namespace ordeal::checkers {
@@ -38,7 +38,7 @@ class WitnessShrinker {
     // Sources that were certainly overwritten can usually be omitted. Omitting them, however, may
     // require a member whose only purpose is to keep the rest a proof. Try both ways and keep the
     // smaller witness.
-    if (model_.is_written_over && keeps_time() && best.ids.size() <= kTriedMax && may_try()) {
+    if (model_.updates_overwrite && keeps_time() && best.ids.size() <= kTriedMax && may_try()) {
       ShrinkResult other = shrink(true);
       const bool is_smaller = other.ids.size() < best.ids.size();
       if (other.is_minimal != best.is_minimal ? other.is_minimal : is_smaller) best = other;
@@ -88,7 +88,7 @@ class WitnessShrinker {
 
   // Patterns exist only for models whose values are overwritten.
   std::string_view pattern_of(const Ids& set) {
-    return model_.is_written_over ? fault_of(set, false).value_or("") : "";
+    return model_.updates_overwrite ? fault_of(set, false).value_or("") : "";
   }
 
   ShrinkResult shrink(bool overwritten) {
@@ -99,7 +99,7 @@ class WitnessShrinker {
       leave_out_units(set, overwritten, pattern);
     leave_out_units(set, overwritten, "");
     if (set.size() > kTriedMax)
-      return {set, !model_.is_written_over && !has_given_up_ && may_try()};
+      return {set, !model_.updates_overwrite && !has_given_up_ && may_try()};
     if (const Ids lean = trimmed(set); is_minimal(lean)) return {lean, true};
     return {set, is_minimal(set)};
   }
@@ -108,7 +108,7 @@ class WitnessShrinker {
   // dependencies vary with the other members.
   Ids readers_of(Ids set) const {
     std::erase_if(set, [&](OperationId id) {
-      return model_.is_written_over || !closure_.uses(id).changes.empty();
+      return model_.updates_overwrite || !closure_.uses(id).changes.empty();
     });
     return set;
   }
@@ -142,7 +142,7 @@ class WitnessShrinker {
     }
     for (std::size_t size = set.size() + 1; set.size() < size && may_try();) {
       size = set.size();
-      leave_out(roots_of(set), fails, [&] { return may_try(); });
+      minimize_operations(roots_of(set), fails, [&] { return may_try(); });
       // A reader may be unnecessary even though some of its dependencies are necessary.
       for (const OperationId reader : readers_of(set)) {
         if (may_try()) fails(closure_.units_of(closure_.without(set, reader)));
@@ -160,7 +160,7 @@ class WitnessShrinker {
         return closure_.uses(id).needs.empty() && is_only_source(early, id);
       };
       const std::span late = std::span(set).subspan(early.size());
-      if (late.empty() || (!model_.is_written_over && std::ranges::any_of(late, is_missed)))
+      if (late.empty() || (!model_.updates_overwrite && std::ranges::any_of(late, is_missed)))
         continue;
       if (!closure_.is_proof(early) || !fault_of(early)) continue;
       set = early;
@@ -191,7 +191,7 @@ class WitnessShrinker {
       return std::ranges::find_first_of(theirs, changes) != theirs.end();
     };
     // keep every failed source
-    const bool is_specified = !model_.is_written_over && !closure_.takes_part(id);
+    const bool is_specified = !model_.updates_overwrite && !closure_.takes_part(id);
     return closure_.is_needed(rest, id) &&
            (is_specified || std::ranges::none_of(rest, is_source_too));
   }

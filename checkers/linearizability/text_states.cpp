@@ -51,7 +51,7 @@ bool TextStates::sort_texts() {
 }
 
 bool TextStates::shows_repeated(std::uint32_t read) const {
-  return std::ranges::any_of(making_of(read).writes,
+  return std::ranges::any_of(decompose(read).writes,
                              [&](std::uint32_t write) { return is_repeated_[write]; });
 }
 
@@ -59,7 +59,7 @@ bool TextStates::shows_repeated(std::uint32_t read) const {
 void TextStates::follow(std::uint32_t read) {
   const std::string text = KeyValue{task_.semantics}.text_of(task_.operation(read).output);
   std::uint32_t state = kNothingYet;
-  ZonePlace place{ZonePlace::kInitialChain, 0, read};
+  ZonePosition place{ZonePosition::kInitialChain, 0, read};
   for (std::size_t at = 0; at < text.size(); at += texts_[state - 1].size()) {
     const std::uint32_t write = write_at(state, std::string_view(text).substr(at));
     const bool is_put =
@@ -93,16 +93,17 @@ std::uint32_t TextStates::write_at(std::uint32_t state, std::string_view rest) c
   return fits ? *std::prev(after) : kNoOperationId;
 }
 
-TextStates::Making TextStates::making_of(std::uint32_t read) const {
+TextStates::Decomposition TextStates::decompose(std::uint32_t read) const {
   const std::string text = KeyValue{task_.semantics}.text_of(task_.operation(read).output);
-  Making making;
-  while (making.size < text.size()) {
-    const std::uint32_t write = write_at(kNothingYet, std::string_view(text).substr(making.size));
+  Decomposition decomposition;
+  while (decomposition.size < text.size()) {
+    const std::uint32_t write =
+        write_at(kNothingYet, std::string_view(text).substr(decomposition.size));
     if (write == kNoOperationId) break;
-    making.writes.push_back(write);
-    making.size += texts_[write].size();
+    decomposition.writes.push_back(write);
+    decomposition.size += texts_[write].size();
   }
-  return making;
+  return decomposition;
 }
 
 }  // namespace ordeal::checkers

@@ -37,14 +37,14 @@ class TextStates {
   std::span<const std::uint32_t> impossible() const { return impossible_; }
   // Returns the chain and block of each position.
   // REQUIRES: impossible() is empty.
-  std::span<const ZonePlace> places() const { return places_; }
+  std::span<const ZonePosition> places() const { return places_; }
 
   // The writes that make up the longest explainable prefix of a read's result.
-  struct Making {
+  struct Decomposition {
     std::vector<std::uint32_t> writes;
     std::size_t size = 0;  // length of that prefix
   };
-  Making making_of(std::uint32_t read) const;
+  Decomposition decompose(std::uint32_t read) const;
 
  private:
   // A state of the string is identified by 1 + the position of the write that produced it.
@@ -57,7 +57,7 @@ class TextStates {
   std::uint32_t write_at(std::uint32_t state, std::string_view rest) const;
 
   const SearchTask& task_;
-  std::vector<ZonePlace> places_;
+  std::vector<ZonePosition> places_;
   std::vector<std::string> texts_;      // per position; empty for reads
   std::vector<bool> is_repeated_;       // per position: another write has the same string
   std::vector<std::uint32_t> by_text_;  // writes, sorted by string

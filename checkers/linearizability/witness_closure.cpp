@@ -8,7 +8,7 @@
 namespace ordeal::checkers {
 namespace {
 
-bool has(const std::vector<Uses::Name>& names, const Uses::Name& name) {
+bool has(const std::vector<ValueDependencies::Name>& names, const ValueDependencies::Name& name) {
   return std::ranges::find(names, name) != names.end();
 }
 
@@ -23,37 +23,37 @@ WitnessClosure::WitnessClosure(const History& history, const ModelSpec& model,
       keeps_time_(order == ObjectOrder::kRealTime) {
   std::map<std::pair<KeyId, Value>, std::int64_t> releases;  // by lock and holder
   for (const OperationId id : ids) {
-    Uses uses = model.uses(op(id), semantics);
-    if (uses.lets_go) {
+    ValueDependencies uses = model.uses(op(id), semantics);
+    if (uses.releases_lock) {
       std::int64_t& count = releases[{op(id).key, uses.changes.front().second}];
       uses.changes.front().first = held_[id] = Value::integer(count);
-      count += *uses.lets_go && end_of(id) != kNever;
+      count += *uses.releases_lock && end_of(id) != kNever;
     }
-    for (const Uses::Name& name : uses.changes) {
+    for (const ValueDependencies::Name& name : uses.changes) {
       changes_.push_back({op(id).key, name, id});
-      if (model.is_written_over) by_place_.push_back({op(id).key, {name.first, {}}, id});
+      if (model.updates_overwrite) by_place_.push_back({op(id).key, {name.first, {}}, id});
     }
   }
   std::ranges::sort(changes_);
   std::ranges::sort(by_place_);
 }
 
-const Uses& WitnessClosure::uses(OperationId id) const {
+const ValueDependencies& WitnessClosure::uses(OperationId id) const {
   const auto [known, is_new] = uses_.try_emplace(id);
-  Uses& uses = known->second;
+  ValueDependencies& uses = known->second;
   if (!is_new) return uses;
   uses = model_.uses(op(id), semantics_);
-  if (uses.lets_go) uses.needs.front().first = uses.changes.front().first = held_.at(id);
+  if (uses.releases_lock) uses.needs.front().first = uses.changes.front().first = held_.at(id);
   if (!takes_part(id)) {
     uses.needs.clear();
-  } else if (uses.match == Uses::Match::kPartOfText) {
+  } else if (uses.match == ValueDependencies::Match::kPartOfText) {
     uses.needs = parts_of(uses.needs.front().second);
   }
   return uses;
 }
 
 // Returns the names of all written values that are substrings of `text`.
-std::vector<Uses::Name> WitnessClosure::parts_of(Value text) const {
+std::vector<ValueDependencies::Name> WitnessClosure::parts_of(Value text) const {
   const auto text_of = [&](Value value) {
     return value.is_nil() ? std::string() : history_.values().plain(value);
   };
@@ -64,16 +64,16 @@ std::vector<Uses::Name> WitnessClosure::parts_of(Value text) const {
     }
     written_texts_.assign(texts.begin(), texts.end());
   }
-  const std::string whole = text_of(text);
-  std::set<Uses::Name> names;
-  for (std::size_t begin = 0; begin <= whole.size(); ++begin) {
+  const std::string full = text_of(text);
+  std::set<ValueDependencies::Name> names;
+  for (std::size_t begin = 0; begin <= full.size(); ++begin) {
     std::span fitting = written_texts_;  // candidates that match the `size` characters at `begin`
     for (std::size_t size = 0; !fitting.empty(); ++size) {
       for (; !fitting.empty() && fitting[0].first.size() == size; fitting = fitting.subspan(1)) {
         names.emplace(Value::nil(), fitting[0].second);
       }
-      if (fitting.empty() || begin + size == whole.size()) break;
-      const auto next = static_cast<unsigned char>(whole[begin + size]);
+      if (fitting.empty() || begin + size == full.size()) break;
+      const auto next = static_cast<unsigned char>(full[begin + size]);
       const auto next_of = [&](const auto& written) {
         return static_cast<unsigned char>(written.first[size]);
       };
@@ -87,31 +87,33 @@ std::vector<Uses::Name> WitnessClosure::parts_of(Value text) const {
 }
 
 EventNumber WitnessClosure::end_of(OperationId id) const {
-  return model_.part(op(id), semantics_) == Part::kRequired ? op(id).complete_event : kNever;
+  return model_.part(op(id), semantics_) == Participation::kRequired ? op(id).complete_event
+                                                                     : kNever;
 }
 
 // Returns true if the operation depends on all other updates of the element that it updates, as an
 // enqueue depends on its dequeue.
 bool WitnessClosure::is_grouped(OperationId id) const {
-  if (model_.is_written_over || model_.read_only(op(id), semantics_)) return false;
-  const Uses& own = uses(id);
+  if (model_.updates_overwrite || model_.read_only(op(id), semantics_)) return false;
+  const ValueDependencies& own = uses(id);
   return !own.changes.empty() && has(own.needs, own.changes.front());
 }
 
 // Returns the updates that match `need`. For an observer with Match::kAnotherValue, returns all
 // updates of the register.
-std::span<const WitnessClosure::Change> WitnessClosure::changes_of(OperationId observer,
-                                                                   const Uses::Name& need) const {
-  const bool is_any = uses(observer).match == Uses::Match::kAnotherValue;
+std::span<const WitnessClosure::Change> WitnessClosure::changes_of(
+    OperationId observer, const ValueDependencies::Name& need) const {
+  const bool is_any = uses(observer).match == ValueDependencies::Match::kAnotherValue;
   const std::vector<Change>& all = is_any ? by_place_ : changes_;
-  const Uses::Name name(need.first, is_any ? Value::nil() : need.second);
+  const ValueDependencies::Name name(need.first, is_any ? Value::nil() : need.second);
   return {std::ranges::lower_bound(all, Change{op(observer).key, name, 0}),
           std::ranges::lower_bound(all, Change{op(observer).key, name, kNoOperationId})};
 }
 
-WitnessClosure::Ids WitnessClosure::sources(OperationId observer, const Uses::Name& need) const {
-  const EventNumber end = keeps_time_ && model_.is_written_over ? end_of(observer) : kNever;
-  const bool is_another = uses(observer).match == Uses::Match::kAnotherValue;
+WitnessClosure::Ids WitnessClosure::sources(OperationId observer,
+                                            const ValueDependencies::Name& need) const {
+  const EventNumber end = keeps_time_ && model_.updates_overwrite ? end_of(observer) : kNever;
+  const bool is_another = uses(observer).match == ValueDependencies::Match::kAnotherValue;
   Ids all;
   for (const Change& change : changes_of(observer, need)) {
     if (op(change.id).invoke_event >= end) break;
@@ -136,23 +138,24 @@ bool WitnessClosure::is_overwritten(OperationId writer, OperationId by) const {
   return by != kNoOperationId && end_of(writer) < op(by).invoke_event;
 }
 
-WitnessClosure::Ids WitnessClosure::needed_for(OperationId observer, const Uses::Name& need,
+WitnessClosure::Ids WitnessClosure::needed_for(OperationId observer,
+                                               const ValueDependencies::Name& need,
                                                bool overwritten) const {
   const OperationId by = overwritten ? kNoOperationId : overwriter(observer, need.first);
   Ids needed = sources(observer, need);
   const OperationId latest = needed.empty() ? kNoOperationId : needed.back();
   std::erase_if(needed, [&](OperationId source) { return is_overwritten(source, by); });
-  const Uses::Match match = uses(observer).match;
+  const ValueDependencies::Match match = uses(observer).match;
   // The value has no source, so include the closest candidate write for the explanation.
-  if (needed.empty() && keeps_time_ && match != Uses::Match::kAnotherValue) {
+  if (needed.empty() && keeps_time_ && match != ValueDependencies::Match::kAnotherValue) {
     const std::span<const Change> failed_or_late = changes_of(observer, need);
     const Value initial = need.first.is_nil() ? semantics_.initial_of(op(observer).key)
                                               : semantics_.initial_of(need.first);
-    if (match == Uses::Match::kPartOfText) {
+    if (match == ValueDependencies::Match::kPartOfText) {
       for (const Change& change : failed_or_late) needed.push_back(change.id);
     } else if (latest != kNoOperationId) {
       needed.push_back(latest);
-    } else if (model_.is_written_over && !failed_or_late.empty() && need.second != initial) {
+    } else if (model_.updates_overwrite && !failed_or_late.empty() && need.second != initial) {
       needed.push_back(failed_or_late.front().id);
     }
   }
@@ -173,11 +176,11 @@ WitnessClosure::Ids WitnessClosure::closed(std::span<const OperationId> members,
   add(members);
   // Unless values are overwritten, a name has the same sources for every observer, so a long list
   // of sources is scanned only once.
-  std::set<std::pair<KeyId, Uses::Name>> added;
+  std::set<std::pair<KeyId, ValueDependencies::Name>> added;
   for (std::size_t next = 0; next < all.size(); ++next) {
     const OperationId id = all[next];
-    for (const Uses::Name& need : uses(id).needs) {
-      const bool is_known = !model_.is_written_over && changes_of(id, need).size() > 2 &&
+    for (const ValueDependencies::Name& need : uses(id).needs) {
+      const bool is_known = !model_.updates_overwrite && changes_of(id, need).size() > 2 &&
                             !added.emplace(op(id).key, need).second;
       if (!is_known) add(needed_for(id, need, overwritten));
     }
@@ -194,10 +197,10 @@ bool WitnessClosure::is_proof(std::span<const OperationId> members) const {
     if (end_of(id) != kNever) last_end = std::max(last_end, end_of(id));
   }
   for (const OperationId id : members) {
-    for (const Uses::Name& need : uses(id).needs) {
+    for (const ValueDependencies::Name& need : uses(id).needs) {
       const OperationId by = alone.overwriter(id, need.first);
       for (const OperationId source : sources(id, need)) {
-        const bool is_late = !model_.is_written_over && op(source).invoke_event >= last_end;
+        const bool is_late = !model_.updates_overwrite && op(source).invoke_event >= last_end;
         if (is_late || is_overwritten(source, by)) continue;
         if (!std::ranges::binary_search(members, source)) return false;
       }
@@ -208,7 +211,7 @@ bool WitnessClosure::is_proof(std::span<const OperationId> members) const {
 
 WitnessClosure::Ids WitnessClosure::units_of(std::span<const OperationId> members) const {
   Ids units;
-  std::set<std::pair<KeyId, Uses::Name>> groups;
+  std::set<std::pair<KeyId, ValueDependencies::Name>> groups;
   for (const OperationId id : members) {
     if (!takes_part(id)) continue;
     if (!is_grouped(id) || groups.emplace(op(id).key, uses(id).changes.front()).second) {
@@ -230,15 +233,15 @@ WitnessClosure::Ids WitnessClosure::without(std::span<const OperationId> members
 }
 
 bool WitnessClosure::is_needed(std::span<const OperationId> members, OperationId id) const {
-  const std::vector<Uses::Name>& changes = uses(id).changes;
+  const std::vector<ValueDependencies::Name>& changes = uses(id).changes;
   // Search backwards, since observers usually follow the updates that they observe.
   return !changes.empty() && std::any_of(members.rbegin(), members.rend(), [&](OperationId other) {
     if (other == id || op(other).key != op(id).key) return false;
-    const Uses& theirs = uses(other);
-    return std::ranges::any_of(changes, [&](const Uses::Name& name) {
-      if (theirs.match != Uses::Match::kAnotherValue) return has(theirs.needs, name);
+    const ValueDependencies& theirs = uses(other);
+    return std::ranges::any_of(changes, [&](const ValueDependencies::Name& name) {
+      if (theirs.match != ValueDependencies::Match::kAnotherValue) return has(theirs.needs, name);
       const bool is_late = keeps_time_ && op(id).invoke_event >= end_of(other);
-      const Uses::Name& avoided = theirs.needs.front();
+      const ValueDependencies::Name& avoided = theirs.needs.front();
       return !is_late && takes_part(id) && avoided.first == name.first && avoided != name;
     });
   });

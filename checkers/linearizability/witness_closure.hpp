@@ -13,7 +13,8 @@ namespace ordeal::checkers {
 
 // Computes which operations a subhistory must contain for its invalidity to imply that of the full
 // history. The condition is that every legal order of the full history remains legal when
-// restricted to the subhistory. The model declares the dependencies between operations (see Uses).
+// restricted to the subhistory. The model declares the dependencies between operations (see
+// ValueDependencies).
 //
 // For example, given write 1, write 1, write 2, read -> 1, a witness that contains the read must
 // contain both writes of 1. If they were certainly overwritten, it contains write 2 instead.
@@ -41,11 +42,13 @@ class WitnessClosure {
   // Returns true if a member depends on an update by `id`, or could if real time were ignored.
   bool is_needed(std::span<const OperationId> members, OperationId id) const;
 
-  bool takes_part(OperationId id) const { return model_.part(op(id), semantics_) != Part::kNone; }
-  const Uses& uses(OperationId id) const;
+  bool takes_part(OperationId id) const {
+    return model_.part(op(id), semantics_) != Participation::kNone;
+  }
+  const ValueDependencies& uses(OperationId id) const;
 
   // Returns the operations that may have supplied the value `need` to `observer`.
-  Ids sources(OperationId observer, const Uses::Name& need) const;
+  Ids sources(OperationId observer, const ValueDependencies::Name& need) const;
   // overwriter() returns the last-invoked write to register `place` that certainly took effect
   // before `observer` was invoked, or kNoOperationId. is_overwritten() returns true if `by`
   // certainly took effect after `writer`.
@@ -55,7 +58,7 @@ class WitnessClosure {
  private:
   struct Change {
     KeyId object{};
-    Uses::Name name;
+    ValueDependencies::Name name;
     OperationId id = 0;
     friend auto operator<=>(const Change&, const Change&) = default;
   };
@@ -63,9 +66,10 @@ class WitnessClosure {
   const Operation& op(OperationId id) const { return history_.operation(id); }
   EventNumber end_of(OperationId id) const;
   bool is_grouped(OperationId id) const;
-  std::span<const Change> changes_of(OperationId observer, const Uses::Name& need) const;
-  std::vector<Uses::Name> parts_of(Value text) const;
-  Ids needed_for(OperationId observer, const Uses::Name& need, bool overwritten) const;
+  std::span<const Change> changes_of(OperationId observer,
+                                     const ValueDependencies::Name& need) const;
+  std::vector<ValueDependencies::Name> parts_of(Value text) const;
+  Ids needed_for(OperationId observer, const ValueDependencies::Name& need, bool overwritten) const;
 
   const History& history_;
   const ModelSpec& model_;
@@ -75,7 +79,7 @@ class WitnessClosure {
   std::vector<Change> changes_;        // sorted; includes failed operations
   std::vector<Change> by_place_;       // the same without values, for overwritten models
   // Computed lazily.
-  mutable std::map<OperationId, Uses> uses_;
+  mutable std::map<OperationId, ValueDependencies> uses_;
   mutable std::vector<std::pair<std::string, Value>> written_texts_;  // sorted
 };
 

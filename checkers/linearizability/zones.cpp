@@ -6,7 +6,7 @@
 namespace ordeal::checkers {
 namespace {
 
-std::vector<Zone> zones_of(const SearchTask& task, std::span<const ZonePlace> places) {
+std::vector<Zone> zones_of(const SearchTask& task, std::span<const ZonePosition> places) {
   std::vector<Zone> zones(places.size() + 1);
   for (std::uint32_t position = 0; position < places.size(); ++position) {
     if (places[position].chain == kNoOperationId) continue;
@@ -21,7 +21,8 @@ std::vector<Zone> zones_of(const SearchTask& task, std::span<const ZonePlace> pl
 }
 
 // Returns the positions sorted by zone, block and invocation.
-std::vector<std::uint32_t> sorted_by_zone(const SearchTask& task, std::span<const ZonePlace> places,
+std::vector<std::uint32_t> sorted_by_zone(const SearchTask& task,
+                                          std::span<const ZonePosition> places,
                                           std::span<const Zone> zones) {
   std::vector<std::uint64_t> chains;  // keyed(earlier event of the zone, chain)
   for (std::uint32_t chain = 1; chain < zones.size(); ++chain) {
@@ -31,10 +32,10 @@ std::vector<std::uint32_t> sorted_by_zone(const SearchTask& task, std::span<cons
     chains.push_back(keyed(event, chain));
   }
   std::ranges::sort(chains);
-  chains.insert(chains.begin(), ZonePlace::kInitialChain);
+  chains.insert(chains.begin(), ZonePosition::kInitialChain);
   // per chain: its size, later its next output index
   std::vector<std::uint32_t> next(zones.size());
-  for (const ZonePlace& place : places) {
+  for (const ZonePosition& place : places) {
     if (place.chain != kNoOperationId) ++next[place.chain];
   }
   std::uint32_t count = 0;
@@ -43,7 +44,7 @@ std::vector<std::uint32_t> sorted_by_zone(const SearchTask& task, std::span<cons
   }
   std::vector<std::uint64_t> keys(count);  // keyed(block, position)
   for (std::uint32_t position = 0; position < places.size(); ++position) {
-    const ZonePlace& place = places[position];
+    const ZonePosition& place = places[position];
     if (place.chain == kNoOperationId) continue;
     keys[next[place.chain]++] = keyed(place.block, position);
   }
@@ -57,7 +58,8 @@ std::vector<std::uint32_t> sorted_by_zone(const SearchTask& task, std::span<cons
 
 }  // namespace
 
-std::optional<ZoneConflict> order_zones(const SearchTask& task, std::span<const ZonePlace> places,
+std::optional<ZoneConflict> order_zones(const SearchTask& task,
+                                        std::span<const ZonePosition> places,
                                         std::vector<OperationId>& order) {
   const std::vector<Zone> zones = zones_of(task, places);
   order = sorted_by_zone(task, places, zones);
@@ -73,20 +75,20 @@ std::optional<ZoneConflict> order_zones(const SearchTask& task, std::span<const 
   return std::nullopt;
 }
 
-SearchOutcome decide_by_zones(const SearchTask& task, std::span<const ZonePlace> places) {
+SearchOutcome decide_by_zones(const SearchTask& task, std::span<const ZonePosition> places) {
   SearchOutcome valid{.verdict = Verdict::kValid};
   const auto conflict = order_zones(task, places, valid.order);
   if (!conflict) return valid;
   std::vector<std::uint32_t> positions = {conflict->earlier, conflict->later};
   const std::uint32_t chain = places[conflict->earlier].chain;
-  if (chain != ZonePlace::kInitialChain && chain != places[conflict->later].chain) {
+  if (chain != ZonePosition::kInitialChain && chain != places[conflict->later].chain) {
     positions.push_back(conflict->of_earlier.first_to_end);
     positions.push_back(conflict->of_later.last_to_begin);
   }
   return refuted_at(task, places, positions);
 }
 
-SearchOutcome refuted_at(const SearchTask& task, std::span<const ZonePlace> places,
+SearchOutcome refuted_at(const SearchTask& task, std::span<const ZonePosition> places,
                          std::span<const std::uint32_t> positions) {
   std::vector<OperationId> suspects;
   for (std::uint32_t position : positions) {

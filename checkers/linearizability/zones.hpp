@@ -23,7 +23,7 @@ namespace ordeal::checkers {
 // takes O(n log n) time.
 
 // The chain and block of an operation. A chain's id is 1 + the position of its first write.
-struct ZonePlace {
+struct ZonePosition {
   static constexpr std::uint32_t kInitialChain = 0;
 
   std::uint32_t chain = kNoOperationId;  // kNoOperationId if the operation is optional and omitted
@@ -49,15 +49,16 @@ struct ZoneConflict {
 
 // Stores a linearization in `order` and returns nullopt, or returns a conflict if there is none.
 // REQUIRES: `places` has an entry for each position of the task.
-std::optional<ZoneConflict> order_zones(const SearchTask& task, std::span<const ZonePlace> places,
+std::optional<ZoneConflict> order_zones(const SearchTask& task,
+                                        std::span<const ZonePosition> places,
                                         std::vector<OperationId>& order);
 
 // Like order_zones(), but returns the result as a SearchOutcome.
-SearchOutcome decide_by_zones(const SearchTask& task, std::span<const ZonePlace> places);
+SearchOutcome decide_by_zones(const SearchTask& task, std::span<const ZonePosition> places);
 
 // Returns an invalid outcome whose suspects are these positions and the operations that prove their
 // placement.
-SearchOutcome refuted_at(const SearchTask& task, std::span<const ZonePlace> places,
+SearchOutcome refuted_at(const SearchTask& task, std::span<const ZonePosition> places,
                          std::span<const std::uint32_t> positions);
 
 }  // namespace ordeal::checkers

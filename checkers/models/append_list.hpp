@@ -29,7 +29,7 @@ struct AppendList {
     return operation.function == Function::kRead;
   }
 
-  Uses uses(const Operation& operation) const {
+  ValueDependencies uses(const Operation& operation) const {
     return uses_of_elements(operation, is_read_only(operation), semantics);
   }
 

@@ -45,13 +45,13 @@ struct Container {
     return !is_put(operation) && operation.is_ok() && operation.output.is_nil();
   }
 
-  bool skips_unseen() const { return true; }
+  bool can_drop_unobserved() const { return true; }
   // A put depends on its take, without which the value would remain in the container. An
   // indeterminate take may have removed any value.
-  Uses uses(const Operation& operation) const {
+  ValueDependencies uses(const Operation& operation) const {
     const Value taken = operation.is_ok() ? operation.output : Value::nil();
-    const Uses::Name name(Value::nil(), is_put(operation) ? operation.input : taken);
-    Uses uses{{name, {}}, {}};
+    const ValueDependencies::Name name(Value::nil(), is_put(operation) ? operation.input : taken);
+    ValueDependencies uses{{name, {}}, {}};
     if (!is_read_only(operation)) uses.changes = {name};
     return uses;
   }

@@ -26,7 +26,7 @@ struct Counter {
 
   bool step(State& state, const Operation& operation) const {
     state.count += delta_of(operation);
-    return !tells(operation) || number_after(operation) == state.count;
+    return !reveals_count(operation) || number_after(operation) == state.count;
   }
 
   bool is_anonymous() const { return true; }
@@ -59,7 +59,7 @@ struct Counter {
   }
 
   // Returns true if the operation's result reveals the count.
-  static bool tells(const Operation& operation) {
+  static bool reveals_count(const Operation& operation) {
     const bool reads = operation.function == Function::kRead;
     return operation.is_ok() && (reads || !operation.output.is_nil());
   }

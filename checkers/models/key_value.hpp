@@ -32,10 +32,10 @@ struct KeyValue {
   }
 
   // A read depends on every write whose string is a substring of its result.
-  Uses uses(const Operation& operation) const {
+  ValueDependencies uses(const Operation& operation) const {
     if (!is_read_only(operation)) return {{}, {{Value::nil(), operation.input}}};
     if (!operation.is_ok()) return {};
-    return {{{Value::nil(), operation.output}}, {}, Uses::Match::kPartOfText};
+    return {{{Value::nil(), operation.output}}, {}, ValueDependencies::Match::kPartOfText};
   }
 
   std::string text(const State& text, const ValuePool& /*pool*/) const { return '"' + text + '"'; }

@@ -40,7 +40,7 @@ std::uint64_t hash_of(const std::vector<Element>& state) {
 // on its own.
 // - write 1, read -> 1: the read needs every operation that changes 1, here the write.
 // - enqueue 1, dequeue -> 1: both change and need 1, so a witness contains both or neither.
-struct Uses {
+struct ValueDependencies {
   // A (register, value) pair. An element of a collection is named (nil, element).
   using Name = std::pair<Value, Value>;
   std::vector<Name> needs;
@@ -52,14 +52,14 @@ struct Uses {
   Match match = Match::kEqual;
   // Set only for locks, where the name is the holder. True if the operation releases the lock, so
   // that the next critical section gets a different name.
-  std::optional<bool> lets_go = {};
+  std::optional<bool> releases_lock = {};
 };
 
 // Returns the dependencies of an operation on a grow-only collection. The operation either adds its
 // input or returns a list of elements that other operations added.
-inline Uses uses_of_elements(const Operation& operation, bool is_read_only,
-                             const Semantics& semantics) {
-  Uses uses;
+inline ValueDependencies uses_of_elements(const Operation& operation, bool is_read_only,
+                                          const Semantics& semantics) {
+  ValueDependencies uses;
   if (!operation.input.is_nil()) uses.needs.emplace_back(Value::nil(), operation.input);
   if (!is_read_only) uses.changes = uses.needs;
   if (!operation.output.is_list() || semantics.values == nullptr) return uses;
@@ -95,10 +95,11 @@ inline Uses uses_of_elements(const Operation& operation, bool is_read_only,
 // - `std::optional<Value> observed(op) const` and `std::optional<Value> produced(op) const`:
 //   together a shorthand for uses(). They return the value that the operation read and the value
 //   that it wrote.
-// - `static constexpr bool kIsWrittenOver`: an update of a register overwrites all earlier ones.
+// - `static constexpr bool kOverwrites`: an update of a register overwrites all earlier ones.
 // - `bool is_anonymous() const`: step() ignores the process, so optional operations with equal
 //   inputs are interchangeable.
-// - `bool skips_unseen() const`: an optional operation can be dropped if no other operation depends
+// - `bool can_drop_unobserved() const`: an optional operation can be dropped if no other operation
+// depends
 //   on its effect.
 // - `State initial_of(KeyId) const`: the initial state, if it differs between keys.
 // - `std::string text(State, ValuePool) const`: formats a state for display.
@@ -122,8 +123,8 @@ concept ReportsValues = requires(const M model, const Operation& op) {
   model.produced(op);
 };
 template <class M>
-inline constexpr bool kIsWrittenOver = requires {
-  requires M::kIsWrittenOver;
+inline constexpr bool kOverwrites = requires {
+  requires M::kOverwrites;
 };
 
 // The following functions call a model's optional members, or return the defaults.
@@ -135,9 +136,9 @@ M model_with(const Semantics& semantics) {
 }
 
 template <class M>
-Part part_of(const M& model, const Operation& operation, const Semantics& semantics) {
+Participation part_of(const M& model, const Operation& operation, const Semantics& semantics) {
   if constexpr (requires { model.part(operation); }) return model.part(operation);
-  return part_by_completion(operation, semantics.fail);
+  return participation_by_outcome(operation, semantics.fail);
 }
 
 template <class M>
@@ -147,9 +148,9 @@ bool is_read_only(const M& model, const Operation& operation) {
 }
 
 template <class M>
-Uses uses_of(const M& model, const Operation& operation) {
-  Uses uses;
-  const auto name = [](std::optional<Value> value, std::vector<Uses::Name>& names) {
+ValueDependencies uses_of(const M& model, const Operation& operation) {
+  ValueDependencies uses;
+  const auto name = [](std::optional<Value> value, std::vector<ValueDependencies::Name>& names) {
     if (value) names.emplace_back(Value::nil(), *value);
   };
   if constexpr (ReportsUses<M>) {
@@ -171,8 +172,8 @@ bool is_anonymous(const M& model) {
 }
 
 template <class M>
-bool skips_unseen(const M& model) {
-  if constexpr (requires { model.skips_unseen(); }) return model.skips_unseen();
+bool can_drop_unobserved(const M& model) {
+  if constexpr (requires { model.can_drop_unobserved(); }) return model.can_drop_unobserved();
   return false;
 }
 

@@ -24,7 +24,7 @@ struct MultiRegister {
     for (const Value part : elements(is_specified ? operation.output : operation.input)) {
       const auto words = elements(part);
       if (words.size() < 2) return false;
-      const std::size_t at = place_of(registers, words[1]);
+      const std::size_t at = index_of_key(registers, words[1]);
       const bool held = at < registers.size() && registers[at] == words[1];
       const Value value = words.size() == 3 ? words[2] : Value::nil();
       if (!reads(words[0])) {
@@ -48,13 +48,13 @@ struct MultiRegister {
 
   // A transaction needs its external reads, and changes each register to the last value that it
   // wrote there.
-  Uses uses(const Operation& operation) const {
-    Uses uses;
+  ValueDependencies uses(const Operation& operation) const {
+    ValueDependencies uses;
     const bool is_specified = operation.is_ok() && operation.output.is_list();
     for (const Value part : elements(is_specified ? operation.output : operation.input)) {
       const auto words = elements(part);
       if (words.size() != 3) continue;
-      const auto own = std::ranges::find(uses.changes, words[1], &Uses::Name::first);
+      const auto own = std::ranges::find(uses.changes, words[1], &ValueDependencies::Name::first);
       if (reads(words[0])) {
         const bool is_of_others = own == uses.changes.end() && is_specified && !is_unread(words[2]);
         if (is_of_others) uses.needs.emplace_back(words[1], words[2]);
@@ -66,7 +66,7 @@ struct MultiRegister {
     }
     return uses;
   }
-  static constexpr bool kIsWrittenOver = true;
+  static constexpr bool kOverwrites = true;
 
   std::string text(const State& registers, const ValuePool& pool) const {
     std::string text = "{";
@@ -94,7 +94,7 @@ struct MultiRegister {
   }
 
   // Returns the index of `key`, or the index at which to insert it.
-  static std::size_t place_of(const State& registers, Value key) {
+  static std::size_t index_of_key(const State& registers, Value key) {
     std::size_t at = 0;
     while (at < registers.size() && registers[at] < key) at += 2;
     return at;

@@ -41,10 +41,11 @@ struct Mutex {
 
   // A process's operations from one release to its next form a group, since the process holds no
   // lock at either boundary.
-  Uses uses(const Operation& operation) const {
+  ValueDependencies uses(const Operation& operation) const {
     const auto process = static_cast<std::int64_t>(operation.process);
-    const Uses::Name name(Value::nil(), Value::integer(process));
-    return {{name}, {name}, Uses::Match::kEqual, operation.function == Function::kRelease};
+    const ValueDependencies::Name name(Value::nil(), Value::integer(process));
+    return {
+        {name}, {name}, ValueDependencies::Match::kEqual, operation.function == Function::kRelease};
   }
 
   // Omits the holder: a ProcessId is an internal index, and only the history has its name.

@@ -34,13 +34,14 @@ struct Register {
     }
   }
 
-  Part part(const Operation& operation) const {
-    if (is_evidence(operation)) return Part::kRequired;
+  Participation part(const Operation& operation) const {
+    if (is_evidence(operation)) return Participation::kRequired;
     const bool unread =
         operation.output.is_nil() && semantics.nil_read == NilRead::kMatchesAnything;
     // A read without a result imposes no constraint, whether or not it took effect.
-    if (operation.function == Function::kRead && (unread || !operation.is_ok())) return Part::kNone;
-    return part_by_completion(operation, semantics.fail);
+    if (operation.function == Function::kRead && (unread || !operation.is_ok()))
+      return Participation::kNone;
+    return participation_by_outcome(operation, semantics.fail);
   }
 
   bool is_anonymous() const { return true; }
@@ -60,19 +61,19 @@ struct Register {
   }
 
   // A cas from a value to the same value is not an update.
-  Uses uses(const Operation& operation) const {
-    Uses uses;
-    if (is_evidence(operation)) uses.match = Uses::Match::kAnotherValue;
+  ValueDependencies uses(const Operation& operation) const {
+    ValueDependencies uses;
+    if (is_evidence(operation)) uses.match = ValueDependencies::Match::kAnotherValue;
     const auto seen = is_evidence(operation) ? operation.expected : observed(operation);
     if (seen) uses.needs.emplace_back(Value::nil(), *seen);
     if (!is_read_only(operation)) uses.changes.emplace_back(Value::nil(), operation.input);
     return uses;
   }
-  static constexpr bool kIsWrittenOver = true;
+  static constexpr bool kOverwrites = true;
 
   // An unobserved write cannot make an order legal, unless a failed cas requires that the value
   // differed.
-  bool skips_unseen() const { return semantics.failed_cas == FailedCas::kNoInformation; }
+  bool can_drop_unobserved() const { return semantics.failed_cas == FailedCas::kNoInformation; }
 
   std::string text(const State& value, const ValuePool& pool) const { return pool.text(value); }
 

@@ -24,19 +24,19 @@ struct Set {
     }
     const auto at = std::lower_bound(elements.begin(), elements.end(), operation.input);
     const bool inside = at != elements.end() && *at == operation.input;
-    bool answer = inside;
+    bool is_positive = inside;
     if (operation.function == Function::kAdd) {
-      answer = !inside;
+      is_positive = !inside;
       if (!inside) elements.insert(at, operation.input);
     } else if (operation.function == Function::kRemove && inside) {
       elements.erase(at);
     }
     if (!operation.is_ok() || operation.output.is_nil()) return true;
-    return answer ? answers_yes(operation) : operation.output == Value::integer(0);
+    return is_positive ? returned_true(operation) : operation.output == Value::integer(0);
   }
 
   // Returns whether a membership read found its element, or an add or a remove changed the set.
-  static bool answers_yes(const Operation& operation) {
+  static bool returned_true(const Operation& operation) {
     const bool returns_element = operation.function == Function::kRead &&
                                  operation.output == operation.input &&
                                  operation.output != Value::integer(0);
@@ -48,7 +48,7 @@ struct Set {
     return operation.function == Function::kRead;
   }
 
-  Uses uses(const Operation& operation) const {
+  ValueDependencies uses(const Operation& operation) const {
     return uses_of_elements(operation, is_read_only(operation), semantics);
   }
 

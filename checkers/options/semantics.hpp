@@ -25,7 +25,7 @@ enum class FailedCas : std::uint8_t {
 
 // The meaning of an ok read that returned nil.
 enum class NilRead : std::uint8_t {
-  kNothingThere,     // the value was nil
+  kValueWasNil,      // the value was nil
   kMatchesAnything,  // the client did not learn the value (Knossos)
 };
 
@@ -49,7 +49,7 @@ enum class Duplicates : std::uint8_t {
 
 // Whether to assume a per-key ordering guarantee for rw-register transactions, as Elle's options
 // do. The resulting version order is trusted, not checked.
-enum class Assumed : std::uint8_t { kNo, kYes };
+enum class KeyAssumption : std::uint8_t { kNo, kYes };
 
 // The isolation levels at which process (session) order constrains register transactions. At those
 // levels, later reads within a transaction also never observe an older state, as in Biswas and
@@ -70,16 +70,17 @@ struct Semantics {
   bool is_initial_specified = true;  // if false, read_history() infers it from the first reads
   FailMeaning fail = FailMeaning::kNeverHappened;
   FailedCas failed_cas = FailedCas::kNoInformation;
-  NilRead nil_read = NilRead::kNothingThere;
+  NilRead nil_read = NilRead::kValueWasNil;
   NegativeBalance negative_balance = NegativeBalance::kAllowed;
   // Whether a failed add or enqueue may have taken effect regardless of `fail`, as Jepsen assumes.
   FailMeaning failed_adds = FailMeaning::kNeverHappened;
   Duplicates duplicates = Duplicates::kForbidden;  // for `total-queue`
   UnseenMessages unseen_messages = UnseenMessages::kAllowed;
-  Sessions sessions = Sessions::kBindEveryLevel;  // for rw-register; list-append follows Elle
-  Assumed wfr_keys = Assumed::kYes;               // writes follow reads within a transaction
-  Assumed sequential_keys = Assumed::kNo;         // each key's versions follow process order
-  Assumed linearizable_keys = Assumed::kNo;       // each key's versions follow real-time order
+  Sessions sessions = Sessions::kBindEveryLevel;       // for rw-register; list-append follows Elle
+  KeyAssumption wfr_keys = KeyAssumption::kYes;        // writes follow reads within a transaction
+  KeyAssumption sequential_keys = KeyAssumption::kNo;  // each key's versions follow process order
+  KeyAssumption linearizable_keys =
+      KeyAssumption::kNo;  // each key's versions follow real-time order
   // The switch "duplicates" sets this too. It is a separate field because the default differs:
   // Jepsen allows duplicates in a queue, but not in a set.
   Duplicates set_duplicates = Duplicates::kForbidden;
@@ -129,17 +130,18 @@ constexpr bool may_have_added(const Operation& operation, const Semantics& seman
 }
 
 // How an operation participates in the search for a legal order.
-enum class Part : std::uint8_t {
+enum class Participation : std::uint8_t {
   kRequired,  // takes effect once between its invocation and its completion
   kOptional,  // takes effect once after its invocation, or never
   kNone,      // imposes no constraint
 };
 
-// Returns the Part implied by the outcome alone. This is the default for models without part().
-constexpr Part part_by_completion(const Operation& operation, FailMeaning fail) {
-  if (operation.is_ok()) return Part::kRequired;
-  if (operation.is_fail() && fail == FailMeaning::kNeverHappened) return Part::kNone;
-  return Part::kOptional;
+// Returns the participation implied by the outcome alone. This is the default for models without
+// part().
+constexpr Participation participation_by_outcome(const Operation& operation, FailMeaning fail) {
+  if (operation.is_ok()) return Participation::kRequired;
+  if (operation.is_fail() && fail == FailMeaning::kNeverHappened) return Participation::kNone;
+  return Participation::kOptional;
 }
 
 }  // namespace ordeal::checkers

@@ -43,7 +43,7 @@ constexpr std::array kOfTransactions = {
 std::span<const AtlasHistory> atlas_of_operations() { return kOfOperations; }
 std::span<const AtlasHistory> atlas_of_transactions() { return kOfTransactions; }
 
-std::span<const AtlasNonImplication> atlas_surprises() {
+std::span<const AtlasNonImplication> atlas_non_implications() {
   static const std::vector<AtlasNonImplication> surprises = {
       {{"parallel-snapshot-isolation", "prefix-consistency"},
        "snapshot-isolation",
@@ -77,7 +77,7 @@ std::size_t size_of(std::string_view lanes) {
       std::ranges::count_if(lanes, [](char c) { return c == 'r' || c == 'w'; }));
 }
 
-std::string written_for(std::string_view model, std::string_view lanes) {
+std::string lanes_for_model(std::string_view model, std::string_view lanes) {
   const bool is_level = find_in_lattice(model)->subject == Subject::kTransactions;
   if (!is_level || lanes.find('[') != lanes.npos) return std::string(lanes);
   std::string text;
@@ -95,10 +95,10 @@ HistoryFile history_of(std::string_view lanes) {
 }
 
 Report checked_by(std::string_view model, std::string_view lanes) {
-  const HistoryFile file = history_of(written_for(model, lanes));
+  const HistoryFile file = history_of(lanes_for_model(model, lanes));
   CheckOptions options;
   options.semantics = file.semantics;
-  return HistoryChecker(*file.history, options).ask(*find_checker(model));
+  return HistoryChecker(*file.history, options).check(*find_checker(model));
 }
 
 const AtlasHistory* smallest_between(std::string_view allowing, std::string_view forbidding) {

@@ -36,7 +36,7 @@ struct AtlasNonImplication {
   std::string_view missed;
   AtlasHistory history;
 };
-std::span<const AtlasNonImplication> atlas_surprises();
+std::span<const AtlasNonImplication> atlas_non_implications();
 
 // All histories up to these sizes were enumerated to rule out smaller examples.
 inline constexpr std::size_t kEnumeratedOperations = 7;
@@ -49,7 +49,7 @@ std::size_t size_of(std::string_view lanes);
 // Returns the history in the form that `model` checks. For an isolation level, each single
 // operation is put in brackets and becomes a transaction.
 // REQUIRES: `model` is in the lattice.
-std::string written_for(std::string_view model, std::string_view lanes);
+std::string lanes_for_model(std::string_view model, std::string_view lanes);
 
 // Parses `lanes` and returns the history together with the semantics of its format.
 // REQUIRES: `lanes` is well formed.

@@ -18,14 +18,15 @@ Certification certify(HistoryChecker& history_checker, const Report& report) {
   if (proof == nullptr && !options.keep_order) {
     options.keep_order = true;
     options.model = report.model;
-    proof = history_checker.ask(*find_checker(report.checker), options).proof;
+    proof = history_checker.check(*find_checker(report.checker), options).proof;
   }
   if (proof == nullptr) return {{}, {kUnproved, "no proof was found"}};
   const History& history = history_checker.history();
-  Claim claim{report.checker, report.model, options.semantics, report.verdict, options.total};
+  VerdictClaim claim{report.checker, report.model, options.semantics, report.verdict,
+                     options.total};
   claim.switches.values = &history.values();
   // The verifier has no built-in semantics for the operations of a user-defined model.
-  const bool is_own = proof->is_of_objects && !is_plain_object(history, claim.model);
+  const bool is_own = proof->is_of_objects && !has_reference_model(history, claim.model);
   return {*proof, is_own ? verify_by_model(history, claim, *proof, *find_model(claim.model))
                          : verify_proof(history, claim, *proof)};
 }

@@ -12,9 +12,9 @@ HistoryChecker::HistoryChecker(const History& history, CheckOptions options)
 
 HistoryChecker::~HistoryChecker() = default;
 
-Report HistoryChecker::ask(const CheckerSpec& checker, const CheckOptions& options) {
+Report HistoryChecker::check(const CheckerSpec& checker, const CheckOptions& options) {
   Report report = report_of(checker, options);
-  if (shows_nothing(history_)) report.verdict = worse(report.verdict, Verdict::kUnknown);
+  if (has_no_ok_operation(history_)) report.verdict = worse(report.verdict, Verdict::kUnknown);
   return report;
 }
 
@@ -26,9 +26,9 @@ Report HistoryChecker::report_of(const CheckerSpec& checker, const CheckOptions&
   return check_level(transactions(*model), options, *checker.level);
 }
 
-TransactionExamination& HistoryChecker::transactions(TxnModel model) {
+TransactionAnalysis& HistoryChecker::transactions(TxnModel model) {
   if (!transactions_ || transactions_->model() != model) {
-    transactions_ = std::make_unique<TransactionExamination>(history_, options_, model);
+    transactions_ = std::make_unique<TransactionAnalysis>(history_, options_, model);
   }
   return *transactions_;
 }

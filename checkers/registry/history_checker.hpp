@@ -8,11 +8,11 @@
 namespace ordeal::checkers {
 
 enum class TxnModel : std::uint8_t;
-class TransactionExamination;
+class TransactionAnalysis;
 
 // Runs several checkers on one history, and computes the analysis shared by the isolation levels
 // only once. Each report equals the one that the checker would produce alone, with the one
-// exception described at ask().
+// exception described at check().
 class HistoryChecker {
  public:
   // REQUIRES: `history` outlives this object.
@@ -24,23 +24,23 @@ class HistoryChecker {
 
   // Runs `checker` and returns its report. If no operation succeeded, a valid verdict becomes
   // unknown, because such a history is vacuously valid under every model.
-  Report ask(const CheckerSpec& checker) { return ask(checker, options_); }
+  Report check(const CheckerSpec& checker) { return check(checker, options_); }
   // As above, with different options. The shared analysis keeps the budget given to the
   // constructor, so a larger budget here does not extend it.
   // REQUIRES: `options` has the same semantics as options().
-  Report ask(const CheckerSpec& checker, const CheckOptions& options);
+  Report check(const CheckerSpec& checker, const CheckOptions& options);
 
   // Returns the shared analysis of the history as transactions of `model`. The reference is valid
   // until a different model is requested.
   // REQUIRES: all operations are transactions.
-  TransactionExamination& transactions(TxnModel model);
+  TransactionAnalysis& transactions(TxnModel model);
 
  private:
   Report report_of(const CheckerSpec& checker, const CheckOptions& options);
 
   const History& history_;
   CheckOptions options_;
-  std::unique_ptr<TransactionExamination> transactions_;
+  std::unique_ptr<TransactionAnalysis> transactions_;
 };
 
 }  // namespace ordeal::checkers

@@ -39,46 +39,50 @@ template <ObjectRule... kRule>
 constexpr std::array<ObjectRule, sizeof...(kRule)> kRules = {kRule...};
 
 constexpr ModelExtras kRegisterExtras = {ReadShape::kAnything, decide_register, search_register,
-                                         kRules<register_pattern, each_after_the_other>};
+                                         kRules<register_pattern, alternating_reads>};
 
 // In order of preference: a history is checked against the first model that supports all its
 // functions.
 constexpr std::array kTable = {
-    model_row<Register>("register", "one value per key: read, write", kOfRegister, kRegisterExtras),
-    model_row<Register>("cas-register", "one value per key: read, write, compare and set",
-                        kOfCasRegister, kRegisterExtras),
-    model_row<Queue>("queue", "first in, first out: enqueue, dequeue", kOfQueue,
-                     {.decide = decide_queue,
-                      .search = search_queue,
-                      .rules = kRules<from_nowhere, seen_twice, never_empty, overtaken>}),
-    model_row<Stack>(
+    make_model_spec<Register>("register", "one value per key: read, write", kOfRegister,
+                              kRegisterExtras),
+    make_model_spec<Register>("cas-register", "one value per key: read, write, compare and set",
+                              kOfCasRegister, kRegisterExtras),
+    make_model_spec<Queue>(
+        "queue", "first in, first out: enqueue, dequeue", kOfQueue,
+        {.decide = decide_queue,
+         .search = search_queue,
+         .rules = kRules<element_never_added, element_duplicated, falsely_empty, overtaken>}),
+    make_model_spec<Stack>(
         "stack", "last in, first out: push, pop", kOfStack,
-        {.decide = decide_stack, .rules = kRules<from_nowhere, seen_twice, never_empty, buried>}),
-    model_row<PriorityQueue>(
-        "priority-queue", "smallest first: enqueue, dequeue", kOfQueue,
-        {.decide = decide_priority_queue,
-         .rules = kRules<from_nowhere, seen_twice, never_empty, smaller_left>}),
-    model_row<Mutex>("mutex", "a lock, with or without fencing tokens: acquire, release", kOfMutex,
-                     {.rules = kRules<held_twice>}),
-    model_row<Set>("set", "a set: add, remove, read (all elements, or membership)", kOfSet,
-                   {.reads = ReadShape::kList,
-                    .decide = decide_set,
-                    .rules = kRules<from_nowhere, seen_twice, missed, sets_disagree>}),
-    model_row<Counter>(
+        {.decide = decide_stack,
+         .rules = kRules<element_never_added, element_duplicated, falsely_empty, buried>}),
+    make_model_spec<PriorityQueue>("priority-queue", "smallest first: enqueue, dequeue", kOfQueue,
+                                   {.decide = decide_priority_queue,
+                                    .rules = kRules<element_never_added, element_duplicated,
+                                                    falsely_empty, smaller_element_skipped>}),
+    make_model_spec<Mutex>("mutex", "a lock, with or without fencing tokens: acquire, release",
+                           kOfMutex, {.rules = kRules<held_twice>}),
+    make_model_spec<Set>(
+        "set", "a set: add, remove, read (all elements, or membership)", kOfSet,
+        {.reads = ReadShape::kList,
+         .decide = decide_set,
+         .rules = kRules<element_never_added, element_duplicated, missed, sets_disagree>}),
+    make_model_spec<Counter>(
         "counter", "a number: add, increment, decrement, fetch-and-add, read", kOfCounter,
         {.reads = ReadShape::kInteger, .decide = decide_counter, .rules = kRules<impossible_sum>}),
-    model_row<AppendList>(
-        "append-list", "an append-only list: append, read", kOfList,
-        {.reads = ReadShape::kList,
-         .decide = decide_append_list,
-         .rules = kRules<from_nowhere, seen_twice, missed, listed_out_of_turn, lists_disagree>,
-         .fewer_states = read_prefixes_of_lists}),
-    model_row<KeyValue>("kv", "a string per key: read (get), write (put), append", kOfText,
-                        {.reads = ReadShape::kString,
-                         .decide = decide_text,
-                         .rules = kRules<impossible_text>,
-                         .fewer_states = read_prefixes_of_texts}),
-    model_row<MultiRegister>(
+    make_model_spec<AppendList>("append-list", "an append-only list: append, read", kOfList,
+                                {.reads = ReadShape::kList,
+                                 .decide = decide_append_list,
+                                 .rules = kRules<element_never_added, element_duplicated, missed,
+                                                 listed_out_of_order, lists_disagree>,
+                                 .merged_states = read_prefixes_of_lists}),
+    make_model_spec<KeyValue>("kv", "a string per key: read (get), write (put), append", kOfText,
+                              {.reads = ReadShape::kString,
+                               .decide = decide_text,
+                               .rules = kRules<impossible_text>,
+                               .merged_states = read_prefixes_of_texts}),
+    make_model_spec<MultiRegister>(
         "multi-register", "several registers: txn (reads and writes)", kOfRegisters,
         {.reads = ReadShape::kRegisters, .rules = kRules<impossible_read_in_transaction>}),
 };

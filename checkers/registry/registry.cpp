@@ -56,7 +56,8 @@ bool is_of_rows(const History& history) {
 }
 
 bool fits_sequential_consistency(const History& history) {
-  return !history.is_transactional() && !is_of_rows(history) && model_that_fits(history) != nullptr;
+  return !history.is_transactional() && !is_of_rows(history) &&
+         first_matching_model(history) != nullptr;
 }
 
 bool fits_registers(const History& history) {
@@ -240,7 +241,7 @@ std::string where_option_applies(const CheckerSpec& checker, std::string_view op
   return "it applies to the checkers " + names;
 }
 
-const CheckerSpec* checker_that_fits(const History& history) {
+const CheckerSpec* first_matching_checker(const History& history) {
   const auto row = std::find_if(kCheckers.begin(), kCheckers.end(),
                                 [&](const CheckerSpec& checker) { return checker.fits(history); });
   return row == kCheckers.end() ? nullptr : &*row;

@@ -48,6 +48,6 @@ bool reads_option(const CheckerSpec& checker, std::string_view model, std::strin
 std::string where_option_applies(const CheckerSpec& checker, std::string_view option);
 
 // Returns the first checker that fits the history, or null. Used when the user names no checker.
-const CheckerSpec* checker_that_fits(const History& history);
+const CheckerSpec* first_matching_checker(const History& history);
 
 }  // namespace ordeal::checkers

@@ -26,7 +26,7 @@ Chains chains_of(const SessionTable& table) {
   Chains chains{{}, {}, table.session_count()};
   for (NodeId id = 0; id < table.size(); ++id) {
     chains.chain.push_back(table.node(id).session);
-    chains.index.push_back(table.node(id).place);
+    chains.index.push_back(table.node(id).position);
   }
   return chains;
 }
@@ -45,7 +45,7 @@ std::vector<ForcedEdge> forced_edges(const SessionTable& table, SessionClocks& c
       auto at = std::lower_bound(writes.begin(), writes.end(), table.begin(block));
       while (at != writes.end() && clocks.covers(*at)) {
         const std::uint32_t session = table.node(*at).session;
-        const NodeId unheard = table.begin(session) + clocks.heard(read, session - block);
+        const NodeId unheard = table.begin(session) + clocks.clock_entry(read, session - block);
         const auto beyond = std::lower_bound(at, writes.end(), unheard);
         if (beyond != at && (node.writer == kNoNode || !clocks.precedes(beyond[-1], node.writer))) {
           forced.push_back({beyond[-1], node.writer, read});
@@ -96,8 +96,8 @@ Certificate proof_by_causes(const SessionTable& table, const std::vector<NodeId>
 
 }  // namespace
 
-SessionAnswer decide_causal(const SessionTable& table, const SessionQuestion& question) {
-  SessionAnswer answer{.steps = steps_of_clocks(table)};
+SessionResult decide_causal(const SessionTable& table, const SessionQuery& query) {
+  SessionResult decision{.steps = steps_of_clocks(table)};
   const Digraph causes(table.size(), table.edges());
   const auto order = topological_order(causes);
   if (!order) return {explain_causal_cycle(table, causes)};
@@ -107,34 +107,33 @@ SessionAnswer decide_causal(const SessionTable& table, const SessionQuestion& qu
   const ForcedEdge* wrong = first_of_initial(table, forced);
   if (wrong == nullptr) wrong = first_overwritten(table, forced, clocks);
   if (wrong != nullptr) {
-    answer.violation = explain_overwritten_read(table, causes, *wrong);
-  } else if (question.options.keep_order) {
-    answer.proof = proof_by_causes(table, *order);
+    decision.violation = explain_overwritten_read(table, causes, *wrong);
+  } else if (query.options.keep_order) {
+    decision.proof = proof_by_causes(table, *order);
   }
-  return answer;
+  return decision;
 }
 
-SessionAnswer decide_causal_convergence(const SessionTable& table,
-                                        const SessionQuestion& question) {
-  SessionAnswer answer{.steps = steps_of_clocks(table)};
+SessionResult decide_causal_convergence(const SessionTable& table, const SessionQuery& query) {
+  SessionResult decision{.steps = steps_of_clocks(table)};
   const std::vector<Edge> edges = table.edges();
   const Digraph causes(table.size(), edges);
   const auto order = topological_order(causes);
   if (!order) return {explain_causal_cycle(table, causes)};
-  if (answer.steps > question.options.steps_max || is_stopped()) return {.is_undecided = true};
+  if (decision.steps > query.options.steps_max || is_stopped()) return {.is_undecided = true};
   const Chains chains = chains_of(table);
   SessionClocks clocks(causes, *order, chains);
   std::vector<ForcedEdge> forced = forced_edges(table, clocks);
   if (const ForcedEdge* initial = first_of_initial(table, forced)) {
     forced = {*initial};
   } else if (const auto common = topological_order(graph_with(table, edges, forced))) {
-    if (question.options.keep_order) answer.proof = proof_by_causes(table, *common);
-    return answer;
+    if (query.options.keep_order) decision.proof = proof_by_causes(table, *common);
+    return decision;
   }
-  answer.violation = explain_forced_cycle(
+  decision.violation = explain_forced_cycle(
       table, edges, forced, false,
-      {question.code, {}, {"In one order of the writes that explains all reads:"}});
-  return answer;
+      {query.code, {}, {"In one order of the writes that explains all reads:"}});
+  return decision;
 }
 
 }  // namespace ordeal::checkers

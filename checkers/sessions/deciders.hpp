@@ -15,10 +15,10 @@ namespace ordeal::checkers {
 // checks a `SessionTable`, in which every read has exactly one source. The operations of a reported
 // violation are sufficient to show it, provided that they took effect.
 
-struct SessionQuestion;
+struct SessionQuery;
 
 // The result of a decider.
-struct SessionAnswer {
+struct SessionResult {
   std::optional<Occurrence> violation = {};
   bool is_undecided = false;  // the step budget ran out
   std::uint64_t steps = 0;    // steps used beyond one visit to each node
@@ -28,22 +28,22 @@ struct SessionAnswer {
 };
 
 // The model to check, its decider and the options for the check.
-struct SessionQuestion {
+struct SessionQuery {
   SessionModel model;
   std::string_view checker;
   std::string_view code;  // anomaly code to report for a violation
-  SessionAnswer (*decide)(const SessionTable& table, const SessionQuestion& question);
+  SessionResult (*decide)(const SessionTable& table, const SessionQuery& query);
   bool is_hard = false;  // deciding is much slower than one pass over the operations
   CheckOptions options = {};
   bool is_specified = true;  // false if the explanation of a violation will not be used
 };
 
 // Decides one of the four session guarantees, selected by `question.model`.
-SessionAnswer decide_guarantee(const SessionTable& table, const SessionQuestion& question);
-SessionAnswer decide_causal(const SessionTable& table, const SessionQuestion& question);
-SessionAnswer decide_causal_convergence(const SessionTable& table, const SessionQuestion& question);
+SessionResult decide_guarantee(const SessionTable& table, const SessionQuery& query);
+SessionResult decide_causal(const SessionTable& table, const SessionQuery& query);
+SessionResult decide_causal_convergence(const SessionTable& table, const SessionQuery& query);
 // Decides PRAM or causal memory, selected by `question.model`.
-SessionAnswer decide_reader_orders(const SessionTable& table, const SessionQuestion& question);
-SessionAnswer decide_sequential(const SessionTable& table, const SessionQuestion& question);
+SessionResult decide_reader_orders(const SessionTable& table, const SessionQuery& query);
+SessionResult decide_sequential(const SessionTable& table, const SessionQuery& query);
 
 }  // namespace ordeal::checkers

@@ -15,9 +15,9 @@ using Path = std::vector<PathStep>;
 Path merged(const Path& path) {
   Path steps;
   for (const PathStep& step : path) {
-    const bool goes_on =
+    const bool has_next =
         step.kind == EdgeKind::kProcess && !steps.empty() && steps.back().kind == step.kind;
-    goes_on ? void(steps.back().to = step.to) : steps.push_back(step);
+    has_next ? void(steps.back().to = step.to) : steps.push_back(step);
   }
   return steps;
 }
@@ -34,8 +34,8 @@ Path short_cycle(const Digraph& graph) {
 
 // Appends `reason`, the dependency that it describes and the dependency's two operations to
 // `explained`.
-void report_finding(const SessionTable& table, NodeId from, NodeId to, Dependency kind,
-                    std::string reason, Occurrence& explained) {
+void report_step(const SessionTable& table, NodeId from, NodeId to, Dependency kind,
+                 std::string reason, Occurrence& explained) {
   const DependencyStep step = {table.node(from).id, table.node(to).id, kind};
   const std::string key = table.history().key_text(KeyId{table.node(to).key});
   explained.steps.push_back(
@@ -49,12 +49,12 @@ void report_finding(const SessionTable& table, NodeId from, NodeId to, Dependenc
 void explain_cause(const SessionTable& table, const PathStep& step, Occurrence& explained) {
   const auto [from, to, kind] = step;
   if (kind == EdgeKind::kWr) {
-    report_finding(table, from, to, Dependency::kWr,
-                   table.opening(to) + " saw " + table.ending(from), explained);
+    report_step(table, from, to, Dependency::kWr, table.opening(to) + " saw " + table.ending(from),
+                explained);
   } else if (table.node(from).id != table.node(to).id) {
-    report_finding(table, from, to, Dependency::kProcess,
-                   "After " + table.inside(from) + " its process went on with " + table.ending(to),
-                   explained);
+    report_step(table, from, to, Dependency::kProcess,
+                "After " + table.inside(from) + " its process went on with " + table.ending(to),
+                explained);
   }
 }
 
@@ -75,13 +75,13 @@ std::span<const ForcedEdge> first_contradiction(const SessionTable& table,
 Digraph graph_with(const SessionTable& table, std::vector<Edge> edges,
                    std::span<const ForcedEdge> forced) {
   for (const ForcedEdge& edge : forced) {
-    edges.push_back({edge.earlier, Arrow(edge.later, EdgeKind::kWw)});
+    edges.push_back({edge.earlier, OutEdge(edge.later, EdgeKind::kWw)});
   }
   return {table.size(), edges};
 }
 
 Occurrence explain_causal_cycle(const SessionTable& table, const Digraph& causes) {
-  Occurrence explained{kCausalityCircle, {}};
+  Occurrence explained{kCausalCycle, {}};
   for (const PathStep& step : short_cycle(causes)) explain_cause(table, step, explained);
   explained.reasons.emplace_back("So each of these comes before itself.");
   return explained;
@@ -96,11 +96,11 @@ Occurrence explain_overwritten_read(const SessionTable& table, const Digraph& ca
                            path_between(causes, edge.earlier, edge.read)}) {
     for (const PathStep& step : path) explain_cause(table, step, explained);
   }
-  report_finding(table, edge.read, edge.earlier, Dependency::kRw,
-                 "So " + table.inside(edge.read) + " depends on " + table.inside(edge.earlier) +
-                     (is_initial ? " and saw the initial value."
-                                 : ", which overwrote what it saw, " + table.ending(edge.later)),
-                 explained);
+  report_step(table, edge.read, edge.earlier, Dependency::kRw,
+              "So " + table.inside(edge.read) + " depends on " + table.inside(edge.earlier) +
+                  (is_initial ? " and saw the initial value."
+                              : ", which overwrote its source, " + table.ending(edge.later)),
+              explained);
   return explained;
 }
 
@@ -120,11 +120,11 @@ Occurrence explain_forced_cycle(const SessionTable& table, const std::vector<Edg
     });
     if (std::ranges::find(used, edge) != used.end()) return;
     used.push_back(edge);
-    report_finding(table, step.from, step.to, Dependency::kWw,
-                   table.opening(step.from) + " had to come before " + table.inside(step.to) +
-                       ", because " + table.inside(edge->read) +
-                       " came after the former and saw the latter.",
-                   explained);
+    report_step(table, step.from, step.to, Dependency::kWw,
+                table.opening(step.from) + " had to come before " + table.inside(step.to) +
+                    ", because " + table.inside(edge->read) +
+                    " came after the former and saw the latter.",
+                explained);
   };
   const ForcedEdge* initial =
       !forced.empty() && forced.back().later == kNoNode ? &forced.back() : nullptr;
@@ -146,9 +146,9 @@ Occurrence explain_forced_cycle(const SessionTable& table, const std::vector<Edg
   if (culprit != kNoNode)
     explained.operations.insert(explained.operations.begin(), table.node(culprit).id);
   if (initial) {
-    report_finding(table, initial->read, initial->earlier, Dependency::kRw,
-                   table.opening(initial->read) + " came after a write of its key all the same.",
-                   explained);
+    report_step(table, initial->read, initial->earlier, Dependency::kRw,
+                table.opening(initial->read) + " came after a write of its key all the same.",
+                explained);
   } else {
     explained.reasons.emplace_back(
         "With the reads-from order, that is a cycle: no order of the writes fits.");

@@ -44,8 +44,8 @@ class ReaderOrder {
   // Returns true if an order exists. Otherwise `forced()` contradicts the edges of the table.
   bool run() {
     while (!ready_.empty() || next_read_ != kNoNode) {
-      const bool goes_on = ready_.empty() ? try_read() : try_other();
-      if (!goes_on) return false;
+      const bool has_next = ready_.empty() ? try_read() : try_other();
+      if (!has_next) return false;
     }
     return placed_.size() == table_.size();
   }
@@ -63,7 +63,7 @@ class ReaderOrder {
   template <class Visit>
   void each_predecessor(NodeId id, const Visit& visit) const {
     const SessionNode& node = table_.node(id);
-    if (node.place > 0) visit(id - 1);
+    if (node.position > 0) visit(id - 1);
     if (node.writer != kNoNode && (!is_pram_ || node.session == reader_)) visit(node.writer);
   }
 
@@ -72,7 +72,7 @@ class ReaderOrder {
     is_own_read ? void(next_read_ = id) : ready_.push_back(id);
   }
 
-  void place(NodeId id) {
+  void position(NodeId id) {
     placed_.push_back(table_.node(id).id);
     each_predecessor(id, [&](NodeId before) {
       if (--successors_[before] == 0) make_ready(before);
@@ -98,7 +98,7 @@ class ReaderOrder {
       ready_.insert(ready_.end(), key.waiting.begin(), key.waiting.end());
       key = {};
     }
-    place(id);
+    position(id);
     return true;
   }
 
@@ -109,7 +109,7 @@ class ReaderOrder {
     const NodeId source = table_.node(id).writer;
     const NodeId reserved_for = table_.node(key.read).writer;
     if (source == reserved_for) {
-      place(id);
+      position(id);
     } else if (force(source, key.read)) {
       force(reserved_for, id);
     }
@@ -129,38 +129,38 @@ class ReaderOrder {
 
 }  // namespace
 
-SessionAnswer decide_reader_orders(const SessionTable& table, const SessionQuestion& question) {
+SessionResult decide_reader_orders(const SessionTable& table, const SessionQuery& query) {
   const History& history = table.history();
-  const bool is_pram = question.model == SessionModel::kPram;
+  const bool is_pram = query.model == SessionModel::kPram;
   if (!is_pram) {
     const Digraph causes(table.size(), table.edges());
     if (!topological_order(causes)) return {explain_causal_cycle(table, causes)};
   }
   const bool proves =
-      question.options.keep_order && history.process_count() * table.size() <= kProofMax;
+      query.options.keep_order && history.process_count() * table.size() <= kProofMax;
   Certificate proof;
   proof.is_by_process = true;
   proof.orders.resize(history.process_count());
-  SessionAnswer answer;
+  SessionResult decision;
   for (std::uint32_t reader = 0; reader < table.session_count(); ++reader) {
-    answer.steps += table.size() / kNodesPerStep + 1;
-    if (answer.steps > question.options.steps_max || is_stopped()) return {.is_undecided = true};
+    decision.steps += table.size() / kNodesPerStep + 1;
+    if (decision.steps > query.options.steps_max || is_stopped()) return {.is_undecided = true};
     const ProcessId process = history.operation(table.node(table.begin(reader)).id).process;
     ReaderOrder order(table, reader, is_pram);
     if (!order.run()) {
       const std::string name = history.process_text(process);
-      answer.violation = explain_forced_cycle(
+      decision.violation = explain_forced_cycle(
           table, table.edges(is_pram ? reader : kNoNode), order.forced(), true,
-          {question.code, {}, {"For the reads of " + name + " to be explained:"}});
-      return answer;
+          {query.code, {}, {"For the reads of " + name + " to be explained:"}});
+      return decision;
     }
     if (!proves) continue;
     proof.orders[static_cast<std::size_t>(process)] = order.order();
     // A process without nodes has no reads to explain, so any order serves for it.
     if (reader == 0) std::ranges::fill(proof.orders, order.order());
   }
-  if (proves) answer.proof = std::move(proof);
-  return answer;
+  if (proves) decision.proof = std::move(proof);
+  return decision;
 }
 
 }  // namespace ordeal::checkers

@@ -29,7 +29,7 @@ class AsTransactions {
     for (const OperationId id : ids) {
       const std::uint32_t at = position_of(table_.members(), id);
       const bool counts = at != kNoNode && table_.has_happened(at) &&
-                          (table_.members()[at].source != kUntoldSource ||
+                          (table_.members()[at].source != kUnknownSource ||
                            history_.operation(id).function != Function::kRead);
       const Value process = copied(history_.process_value(history_.operation(id).process));
       const auto parts = [&](bool with_results) {
@@ -77,7 +77,7 @@ class AsTransactions {
       const std::array<Value, 3> words = {builder_.values().string(kind), key, value};
       parts.push_back(builder_.values().list(words));
     };
-    if (member.source != kUntoldSource) {
+    if (member.source != kUnknownSource) {
       const bool is_initial = member.source == kInitialSource;
       const Value seen =
           is_initial ? copied(semantics_.initial_of(operation.key)) : written(member.source);
@@ -98,35 +98,35 @@ class AsTransactions {
 
 }  // namespace
 
-SessionAnswer decide_sequential(const SessionTable& table, const SessionQuestion& question) {
+SessionResult decide_sequential(const SessionTable& table, const SessionQuery& query) {
   // Try the weaker model first: it finds most violations, faster and with a shorter explanation.
-  SessionAnswer weaker = decide_causal_convergence(table, question);
-  if (weaker.violation) weaker.violation->code = question.code;
+  SessionResult weaker = decide_causal_convergence(table, query);
+  if (weaker.violation) weaker.violation->code = query.code;
   if (weaker.violation) return weaker;
   // Explanations refer to transactions by number, so pad `ids` to keep the numbering of the full
   // history.
   std::vector<OperationId> ids;
   for (const SessionMember& member : table.members()) {
-    while (question.is_specified && ids.size() < member.id) ids.push_back(OperationId(ids.size()));
+    while (query.is_specified && ids.size() < member.id) ids.push_back(OperationId(ids.size()));
     ids.push_back(member.id);
   }
-  const History transactions = AsTransactions(table, question.options.semantics).run(ids);
-  CheckOptions options = question.options;
+  const History transactions = AsTransactions(table, query.options.semantics).run(ids);
+  CheckOptions options = query.options;
   options.model = "rw-register";
   options.semantics = {};
   options.semantics.initial_of_keys = &transactions.initial_values();
   const Report report = check_level(transactions, options, Level::kStrongSessionSerializable);
-  SessionAnswer answer{.is_undecided = report.verdict == Verdict::kUnknown};
-  if (report.verdict == Verdict::kValid && report.proof) answer.proof = *report.proof;
+  SessionResult decision{.is_undecided = report.verdict == Verdict::kUnknown};
+  if (report.verdict == Verdict::kValid && report.proof) decision.proof = *report.proof;
   // Take the reasons from the anomaly rather than from the report, whose extra sentence about
   // isolation levels applies only to transactions.
   for (const AnomalyReport& anomaly : report.anomalies) {
     if (anomaly.code != report.code) continue;
-    answer.violation = {
-        question.code, {ids[*report.culprit]}, anomaly.reasons, anomaly.steps, report.named};
-    for (const OperationId id : report.witness) answer.violation->operations.push_back(ids[id]);
+    decision.violation = {
+        query.code, {ids[*report.culprit]}, anomaly.reasons, anomaly.steps, report.named};
+    for (const OperationId id : report.witness) decision.violation->operations.push_back(ids[id]);
   }
-  return answer;
+  return decision;
 }
 
 }  // namespace ordeal::checkers

@@ -35,11 +35,11 @@ class SequentialObjects {
   // Fills in the report. Tries a linearization first, because real-time order greatly reduces the
   // search space; then checks small sub-histories, each object, and finally all objects together.
   void evaluate() {
-    KeyReport whole = whole_of(history_, report_, "search");
+    KeyReport full = whole_history_report(history_, report_, "search");
     auto order = find_linearization(history_, options_, model_, kStepsEach);
-    if (!order && !finds_small_part()) order = search_all(whole);
-    whole.verdict = report_.verdict;
-    report_.keys.push_back(std::move(whole));
+    if (!order && !finds_small_part()) order = search_all(full);
+    full.verdict = report_.verdict;
+    report_.keys.push_back(std::move(full));
     attach_proof(history_, model_, options_, ObjectOrder::kProcess, {order.value_or(Ids())},
                  report_);
   }
@@ -100,33 +100,33 @@ class SequentialObjects {
     std::vector<Ids> groups;
     for (const OperationId id : all_) {
       const Operation& operation = history_.operation(id);
-      const auto [place, is_new] =
+      const auto [position, is_new] =
           places.try_emplace({operation.process, operation.key}, groups.size());
       if (is_new) groups.emplace_back();
-      groups[place->second].push_back(id);
+      groups[position->second].push_back(id);
     }
     return groups;
   }
 
   // Searches each object, then all objects together. Returns the order of all operations if the
   // verdict is valid.
-  Ids search_all(KeyReport& whole) {
+  Ids search_all(KeyReport& full) {
     std::vector<Ids> parts = history_.by_key();
     if (parts.size() > 1) parts.push_back(all_);
     SearchOutcome outcome{.verdict = Verdict::kValid};
     for (const Ids& ids : parts) {
       // Once single objects have exhausted the budget, the remaining objects share a second budget.
-      const bool is_used_up = whole.steps >= options_.steps_max;
+      const bool is_used_up = full.steps >= options_.steps_max;
       outcome = search(
           ids, options_.steps_max / (is_used_up && &ids != &parts.back() ? parts.size() : 1));
-      whole.steps += outcome.steps;
-      whole.configurations += outcome.configurations;
+      full.steps += outcome.steps;
+      full.configurations += outcome.configurations;
       if (outcome.verdict == Verdict::kInvalid) return report_violation(ids), Ids();
     }
     report_.verdict = outcome.verdict;
     if (outcome.verdict == Verdict::kUnknown) {
       report_.exhausted =
-          exhaustion_of(outcome.exhausted, options_, whole, ", or have fewer processes");
+          exhaustion_of(outcome.exhausted, options_, full, ", or have fewer processes");
     }
     return outcome.order;
   }
@@ -147,7 +147,7 @@ class SequentialObjects {
     for (const OperationId id : report_.witness) {
       const Operation& operation = history_.operation(id);
       const auto process = static_cast<std::size_t>(operation.process);
-      if (model_.part(operation, options_.semantics) != Part::kRequired) continue;
+      if (model_.part(operation, options_.semantics) != Participation::kRequired) continue;
       if (is_specified[process] || std::ranges::count(order, id) > 0) continue;
       is_specified[process] = true;
       if (!report_.culprit) report_.culprit = id;
@@ -185,7 +185,7 @@ class SequentialObjects {
 Report check_sequential_objects(const History& history, const CheckOptions& options,
                                 const ModelSpec* model) {
   if (model == nullptr) {
-    model = options.model.empty() ? model_that_fits(history) : find_model(options.model);
+    model = options.model.empty() ? first_matching_model(history) : find_model(options.model);
   }
   Report report;
   report.checker = "sequential-consistency";

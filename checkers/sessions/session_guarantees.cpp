@@ -11,11 +11,11 @@ namespace {
 
 class GuaranteeScan {
  public:
-  GuaranteeScan(const SessionTable& table, const SessionQuestion& question)
+  GuaranteeScan(const SessionTable& table, const SessionQuery& query)
       : table_(table),
-        model_(question.model),
-        code_(question.code),
-        followed_(table.session_count()),
+        model_(query.model),
+        code_(query.code),
+        propagated_(table.session_count()),
         by_key_(table.writes_by_key().size()),
         last_read_(table.writes_by_key().size()),
         row_of_(table.size(), kNoNode) {
@@ -39,7 +39,7 @@ class GuaranteeScan {
   // A lower bound for the reads of session `reader`: they must not return a value older than
   // `write`. `because` is the operation that imposes the bound, and `seen` is the reader's
   // operation through which the bound applies.
-  struct Mark {
+  struct VersionBound {
     std::uint32_t reader = kNoNode;
     NodeId write = kNoNode;
     NodeId because = kNoNode;
@@ -47,7 +47,7 @@ class GuaranteeScan {
   };
 
   void scan() {
-    std::fill(followed_.begin(), followed_.end(), 0);
+    std::fill(propagated_.begin(), propagated_.end(), 0);
     for (NodeId id = table_.begin(reader_); id < table_.begin(reader_ + 1) && !violation_; ++id) {
       const SessionNode& node = table_.node(id);
       if (node.is_write) {
@@ -66,11 +66,11 @@ class GuaranteeScan {
   }
 
   void learn(NodeId write, NodeId because, NodeId seen) {
-    Mark& row = by_row_[row_of_[write]];
+    VersionBound& row = by_row_[row_of_[write]];
     const bool is_news =
-        row.reader != reader_ || table_.node(row.write).place < table_.node(write).place;
+        row.reader != reader_ || table_.node(row.write).position < table_.node(write).position;
     if (is_news) row = {reader_, write, because, seen};
-    Mark& key = by_key_[table_.node(write).key];
+    VersionBound& key = by_key_[table_.node(write).key];
     if (key.reader != reader_) key = {reader_, write, because, seen};
   }
 
@@ -79,8 +79,9 @@ class GuaranteeScan {
   void follow(NodeId read) {
     const SessionNode& write = table_.node(table_.node(read).writer);
     if (write.session == reader_) return;
-    for (std::uint32_t& place = followed_[write.session]; place < write.place; ++place) {
-      const NodeId before = table_.begin(write.session) + place;
+    for (std::uint32_t& position = propagated_[write.session]; position < write.position;
+         ++position) {
+      const NodeId before = table_.begin(write.session) + position;
       const SessionNode& node = table_.node(before);
       const bool wanted = node.is_write == (model_ == SessionModel::kMonotonicWrites);
       const NodeId known = node.is_write ? before : node.writer;
@@ -91,41 +92,41 @@ class GuaranteeScan {
   void evaluate(NodeId read) {
     const SessionNode& node = table_.node(read);
     if (node.writer == kNoNode) {
-      const Mark& mark = by_key_[node.key];
-      if (mark.reader == reader_) report(mark, read);
+      const VersionBound& bound = by_key_[node.key];
+      if (bound.reader == reader_) report(bound, read);
       return;
     }
     const SessionNode& writer = table_.node(node.writer);
-    const Mark& mark = by_row_[row_of_[node.writer]];
-    if (mark.reader == reader_ && table_.node(mark.write).place > writer.place) {
-      return report(mark, read);
+    const VersionBound& bound = by_row_[row_of_[node.writer]];
+    if (bound.reader == reader_ && table_.node(bound.write).position > writer.position) {
+      return report(bound, read);
     }
-    const Mark& last = last_read_[node.key];
+    const VersionBound& last = last_read_[node.key];
     const bool comes_back = model_ == SessionModel::kMonotonicReads && last.reader == reader_ &&
-                            last.write != node.writer && mark.reader == reader_ &&
-                            mark.write == node.writer;
+                            last.write != node.writer && bound.reader == reader_ &&
+                            bound.write == node.writer;
     if (!comes_back) return;
-    found({read, mark.seen, last.seen},
-          {table_.opening(mark.seen) + " came first.",
+    found({read, bound.seen, last.seen},
+          {table_.opening(bound.seen) + " came first.",
            table_.opening(last.seen) +
                " came after that: the process had left the former value behind.",
            table_.opening(read) + " came back to it."});
   }
 
-  void report(const Mark& mark, NodeId read) {
-    const std::string first = table_.opening(mark.because) + " came first";
+  void report(const VersionBound& bound, NodeId read) {
+    const std::string first = table_.opening(bound.because) + " came first";
     std::vector<std::string> reasons = {first + '.'};
-    if (mark.because != mark.seen) {
-      reasons = {first + ", in the process of " + table_.ending(table_.node(mark.seen).writer),
-                 table_.opening(mark.seen) + " saw that."};
+    if (bound.because != bound.seen) {
+      reasons = {first + ", in the process of " + table_.ending(table_.node(bound.seen).writer),
+                 table_.opening(bound.seen) + " saw that."};
     }
     const NodeId writer = table_.node(read).writer;
     reasons.push_back(table_.opening(read) + " came after that in its process, and saw " +
                       (writer == kNoNode
                            ? "the initial value, older than "
                            : table_.inside(writer) + ", which its process wrote before ") +
-                      table_.ending(mark.write));
-    found({read, mark.write, mark.because, mark.seen}, std::move(reasons));
+                      table_.ending(bound.write));
+    found({read, bound.write, bound.because, bound.seen}, std::move(reasons));
   }
 
   // Records a violation whose witness consists of `nodes` and their sources.
@@ -142,21 +143,21 @@ class GuaranteeScan {
   SessionModel model_;
   std::string_view code_;
   std::uint32_t reader_ = 0;
-  std::vector<std::uint32_t> followed_;  // by session: nodes already handled by `follow()`
-  std::vector<Mark> by_key_;
-  std::vector<Mark> last_read_;  // by key
-  std::vector<Mark> by_row_;
+  std::vector<std::uint32_t> propagated_;  // by session: nodes already handled by `follow()`
+  std::vector<VersionBound> by_key_;
+  std::vector<VersionBound> last_read_;  // by key
+  std::vector<VersionBound> by_row_;
   std::vector<std::uint32_t> row_of_;  // by write: index into `by_row_`
   std::optional<Occurrence> violation_;
 };
 
 }  // namespace
 
-SessionAnswer decide_guarantee(const SessionTable& table, const SessionQuestion& question) {
-  SessionAnswer answer{GuaranteeScan(table, question).run()};
-  const bool proves = !answer.violation && question.options.keep_order;
-  if (proves) answer.proof.emplace().is_by_definition = true;
-  return answer;
+SessionResult decide_guarantee(const SessionTable& table, const SessionQuery& query) {
+  SessionResult decision{GuaranteeScan(table, query).run()};
+  const bool proves = !decision.violation && query.options.keep_order;
+  if (proves) decision.proof.emplace().is_by_definition = true;
+  return decision;
 }
 
 }  // namespace ordeal::checkers

@@ -24,7 +24,7 @@ SessionSources::SessionSources(const History& history, const Semantics& semantic
     : history_(history), semantics_(semantics), is_ambiguous_(history.operations().size()) {
   for (OperationId id = 0; id < history.operations().size(); ++id) {
     const Operation& operation = history.operation(id);
-    whole_.push_back({id, kUntoldSource});
+    all_members_.push_back({id, kUnknownSource});
     if (operation.function == Function::kRead) continue;
     if (operation.function != Function::kCas && operation.function != Function::kWrite) {
       refuse(id, "this model supports only registers: read, write, cas");
@@ -47,7 +47,7 @@ void SessionSources::refuse(OperationId id, const std::string& why) {
 void SessionSources::find_sources() {
   std::vector<bool> was_met(written_.size());  // indexed by the first write of a value
   std::vector<OperationId> open;
-  for (OperationId id = 0; id < whole_.size(); ++id) {
+  for (OperationId id = 0; id < all_members_.size(); ++id) {
     if (history_.operation(id).is_ok()) open.push_back(id);
   }
   for (std::size_t i = 0; i < open.size(); ++i) {
@@ -57,10 +57,10 @@ void SessionSources::find_sources() {
                                  semantics_.nil_read == NilRead::kMatchesAnything;
     if (read.function == Function::kWrite || learned_nothing) continue;
     const std::vector<OperationId> sources = candidates(id, 2);
-    const OperationId nobody = history_.is_partial() ? kUntoldSource : kMissingSource;
-    whole_[id].source = sources.empty() ? nobody : sources.front();
+    const OperationId no_source = history_.is_partial() ? kUnknownSource : kMissingSource;
+    all_members_[id].source = sources.empty() ? no_source : sources.front();
     if (sources.size() > 1) are_ambiguous_ = is_ambiguous_[id] = true;
-    if (sources.size() == 1 && sources[0] < whole_.size() &&
+    if (sources.size() == 1 && sources[0] < all_members_.size() &&
         history_.operation(sources[0]).is_ok()) {
       continue;
     }
@@ -116,11 +116,11 @@ std::vector<SessionMember> SessionSources::part(std::span<const OperationId> ids
   };
   std::vector<SessionMember> members;
   for (const OperationId id : ids) {
-    const OperationId source = whole_[id].source;
+    const OperationId source = all_members_[id].source;
     const bool counts = is_ambiguous_[id]
                             ? std::ranges::all_of(candidates(id, ids.size() + 2), is_there)
                             : source == kMissingSource || is_there(source);
-    members.push_back({id, counts ? source : kUntoldSource});
+    members.push_back({id, counts ? source : kUnknownSource});
   }
   return members;
 }

@@ -13,13 +13,13 @@ namespace ordeal::checkers {
 // The source of a read is the write that it observed. These sentinels stand for sources that are
 // not operations of the history. `kInitialSource` is the initial value.
 inline constexpr OperationId kInitialSource = kNoNode;
-inline constexpr OperationId kUntoldSource = kNoNode - 1;   // a write, or an uninformative read
+inline constexpr OperationId kUnknownSource = kNoNode - 1;  // a write, or an uninformative read
 inline constexpr OperationId kMissingSource = kNoNode - 2;  // no operation can have written it
 
 // An operation of a history or sub-history, with the write that it is assumed to have read from.
 struct SessionMember {
   OperationId id = 0;
-  OperationId source = kUntoldSource;
+  OperationId source = kUnknownSource;
 };
 
 // Returns the index of operation `id` in `members`, or `kNoNode` if it is absent.
@@ -44,17 +44,17 @@ class SessionSources {
   const History& history() const { return history_; }
 
   // Returns all operations, each with its most plausible source.
-  const std::vector<SessionMember>& whole() const { return whole_; }
-  // Like `whole()`, but for the sub-history `ids`. A read keeps its source only if all its possible
-  // sources are in `ids`, so any explanation of the full history also explains the sub-history.
-  // REQUIRES: `ids` is sorted.
+  const std::vector<SessionMember>& all_members() const { return all_members_; }
+  // Like `all_members()`, but for the sub-history `ids`. A read keeps its source only if all its
+  // possible sources are in `ids`, so any explanation of the full history also explains the
+  // sub-history. REQUIRES: `ids` is sorted.
   std::vector<SessionMember> part(std::span<const OperationId> ids) const;
 
   // `are_ambiguous()` returns true if any read has several possible sources. `is_ambiguous()`
-  // returns true if `member` has several and its source is not `kUntoldSource`.
+  // returns true if `member` has several and its source is not `kUnknownSource`.
   bool are_ambiguous() const { return are_ambiguous_; }
   bool is_ambiguous(const SessionMember& member) const {
-    return member.source != kUntoldSource && is_ambiguous_[member.id];
+    return member.source != kUnknownSource && is_ambiguous_[member.id];
   }
   // Returns the possible sources of `read`, most plausible first: writes invoked before the read
   // completed (latest first), then the initial value, then later writes. Stops adding writes once
@@ -81,7 +81,7 @@ class SessionSources {
   std::string refusal_;
   std::vector<Written> written_;  // sorted; writes that may have taken effect
   std::vector<Written> failed_;   // sorted
-  std::vector<SessionMember> whole_;
+  std::vector<SessionMember> all_members_;
   std::vector<bool> is_ambiguous_;  // by operation
   bool are_ambiguous_ = false;
 };

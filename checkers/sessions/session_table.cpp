@@ -55,7 +55,7 @@ void SessionTable::build_nodes() {
       const Operation& operation = history_.operation(id);
       const auto key = static_cast<std::uint32_t>(operation.key);
       // `writer` temporarily holds the source's operation id, until all write nodes exist.
-      if (source != kUntoldSource && source != kMissingSource) {
+      if (source != kUnknownSource && source != kMissingSource) {
         nodes_.push_back({id, session_count(), next() - size(), key, false, source});
       }
       if (operation.function == Function::kRead) continue;
@@ -72,12 +72,13 @@ void SessionTable::build_nodes() {
 std::vector<Edge> SessionTable::edges(std::uint32_t only_reader) const {
   std::vector<Edge> edges;
   for (NodeId id = 0; id < size(); ++id) {
-    if (nodes_[id].place > 0) edges.push_back({id - 1, Arrow(id, EdgeKind::kProcess)});
+    if (nodes_[id].position > 0) edges.push_back({id - 1, OutEdge(id, EdgeKind::kProcess)});
   }
   for (NodeId id = 0; id < size(); ++id) {
     const SessionNode& node = nodes_[id];
     const bool counts = only_reader == kNoNode || only_reader == node.session;
-    if (counts && node.writer != kNoNode) edges.push_back({node.writer, Arrow(id, EdgeKind::kWr)});
+    if (counts && node.writer != kNoNode)
+      edges.push_back({node.writer, OutEdge(id, EdgeKind::kWr)});
   }
   return edges;
 }

@@ -15,7 +15,7 @@ namespace ordeal::checkers {
 struct SessionNode {
   OperationId id = 0;
   std::uint32_t session = 0;
-  std::uint32_t place = 0;  // index within the session
+  std::uint32_t position = 0;  // index within the session
   std::uint32_t key = 0;
   bool is_write = false;
   NodeId writer = kNoNode;  // for a read, its source; `kNoNode` for the initial value

@@ -4,7 +4,7 @@
 #include <memory>
 
 #include "checkers/core/codes.hpp"
-#include "checkers/core/leave_out.hpp"
+#include "checkers/core/minimize_operations.hpp"
 #include "checkers/core/stop.hpp"
 #include "checkers/graphs/components.hpp"
 #include "checkers/history/evidence.hpp"
@@ -22,9 +22,9 @@ constexpr std::uint64_t kStepsPerPart = 2'000'000;  // a longer attempt counts a
 constexpr std::uint64_t kStepsOfAllParts = 100'000'000;
 constexpr std::uint64_t kMemoryPerPart = std::uint64_t{1} << 26;
 
-SessionQuestion question_of(SessionModel model) {
+SessionQuery query_for(SessionModel model) {
   using enum SessionModel;
-  const SessionQuestion all[] = {
+  const SessionQuery all[] = {
       {kReadYourWrites, "read-your-writes", kMissedOwnWrite, &decide_guarantee},
       {kMonotonicReads, "monotonic-reads", kReadWentBack, &decide_guarantee},
       {kMonotonicWrites, "monotonic-writes", kWritesReordered, &decide_guarantee},
@@ -34,7 +34,7 @@ SessionQuestion question_of(SessionModel model) {
       {kCausalMemory, "causal-memory", kCausalMemoryViolation, &decide_reader_orders, true},
       {kPram, "pram", kPramViolation, &decide_reader_orders, true},
       {kSequential, "sequential-consistency", kNotSequential, &decide_sequential, true}};
-  return *std::ranges::find(all, model, &SessionQuestion::model);
+  return *std::ranges::find(all, model, &SessionQuery::model);
 }
 
 // Returns a valid outcome if a linearization is found, and nullopt otherwise. A linearization
@@ -49,46 +49,46 @@ std::optional<SourceOutcome> outcome_in_real_time(const SessionSources& sources,
                                   sources.are_ambiguous() ? kLongLook : 1);
   if (!order) return std::nullopt;
   SourceOutcome outcome;
-  if (options.keep_order) outcome.answer.proof.emplace().orders.push_back(std::move(*order));
+  if (options.keep_order) outcome.decision.proof.emplace().orders.push_back(std::move(*order));
   return outcome;
 }
 
 // Decides the model. Looks for a linearization first if the source search is expensive, and
 // otherwise only after the source search has exhausted its budget.
-SourceOutcome outcome_of(const SessionSources& sources, const SessionQuestion& question) {
-  const bool is_hard = question.is_hard || sources.are_ambiguous();
-  if (auto found = is_hard ? outcome_in_real_time(sources, question.options) : std::nullopt) {
+SourceOutcome outcome_of(const SessionSources& sources, const SessionQuery& query) {
+  const bool is_hard = query.is_hard || sources.are_ambiguous();
+  if (auto found = is_hard ? outcome_in_real_time(sources, query.options) : std::nullopt) {
     return std::move(*found);
   }
   if (is_stopped()) return {BudgetKind::kTime};
-  SourceOutcome outcome = search_sources(sources, sources.whole(), question);
+  SourceOutcome outcome = search_sources(sources, sources.all_members(), query);
   if (is_hard || outcome.exhausted == BudgetKind::kNothing || is_stopped()) return outcome;
-  return outcome_in_real_time(sources, question.options).value_or(outcome);
+  return outcome_in_real_time(sources, query.options).value_or(outcome);
 }
 
 // Shrinks the unsatisfiable core of a violation and writes its explanation to `report`.
-void report_core(const SessionSources& sources, SessionQuestion question, SourceOutcome outcome,
+void report_core(const SessionSources& sources, SessionQuery query, SourceOutcome outcome,
                  Report& report) {
-  const bool shrinks = question.options.shrink;
-  question.options.steps_max = kStepsPerPart;
-  question.options.memory_max = kMemoryPerPart;
-  question.options.keep_order = question.options.shrink = question.is_specified = false;
+  const bool shrinks = query.options.shrink;
+  query.options.steps_max = kStepsPerPart;
+  query.options.memory_max = kMemoryPerPart;
+  query.options.keep_order = query.options.shrink = query.is_specified = false;
   std::uint64_t tries = 0;
   std::uint64_t steps = 0;
   const auto is_wrong = [&](const std::vector<OperationId>& ids) {
-    const SourceOutcome of_part = search_sources(sources, sources.part(ids), question);
+    const SourceOutcome of_part = search_sources(sources, sources.part(ids), query);
     ++tries;
     steps += of_part.steps;
-    return of_part.answer.violation.has_value();
+    return of_part.decision.violation.has_value();
   };
   const auto may_try = [&] {
     return shrinks && tries < kSmallerPartsMax && steps < kStepsOfAllParts && !is_stopped();
   };
-  const std::vector<OperationId> ids = leave_out(outcome.core, is_wrong, may_try);
-  question.is_specified = true;
-  const auto explained = explain_source_cases(sources, sources.part(ids), question);
+  const std::vector<OperationId> ids = minimize_operations(outcome.core, is_wrong, may_try);
+  query.is_specified = true;
+  const auto explained = explain_source_cases(sources, sources.part(ids), query);
   report.witness_is_minimal = explained && may_try();
-  Occurrence violation = explained.value_or(*outcome.answer.violation);
+  Occurrence violation = explained.value_or(*outcome.decision.violation);
   if (!explained && sources.are_ambiguous()) {
     violation.reasons.insert(violation.reasons.begin(),
                              "Several writes could be the source of these reads, and every choice "
@@ -112,7 +112,7 @@ Certificate proof_by_witness(const History& history, const Report& report) {
 bool has_informative_failure(const History& history, const Semantics& semantics) {
   const ModelSpec& model = *find_model("cas-register");
   return std::ranges::any_of(history.operations(), [&](const Operation& operation) {
-    return operation.is_fail() && model.part(operation, semantics) == Part::kRequired;
+    return operation.is_fail() && model.part(operation, semantics) == Participation::kRequired;
   });
 }
 
@@ -126,37 +126,38 @@ Report check_sessions(const History& history, const CheckOptions& options, Sessi
   if (model == SessionModel::kSequential && (!is_of_registers || sources.are_ambiguous())) {
     return check_sequential_objects(history, options);
   }
-  SessionQuestion question = question_of(model);
-  question.options = options;
-  question.options.semantics.failed_cas = FailedCas::kNoInformation;  // no wr source
+  SessionQuery query = query_for(model);
+  query.options = options;
+  query.options.semantics.failed_cas = FailedCas::kNoInformation;  // no wr source
   Report report;
-  report.checker = question.checker;
+  report.checker = query.checker;
   report.model = "register";
   report.refusal = sources.refusal();
   if (!report.refusal.empty()) {
     report.verdict = Verdict::kUnknown;
     return report;
   }
-  report.switches = switches_of(question.options.semantics, history);
+  report.switches = switches_of(query.options.semantics, history);
   count_evidence(history, report);
-  SourceOutcome outcome = outcome_of(sources, question);
+  SourceOutcome outcome = outcome_of(sources, query);
   // A violation found without the failed cas operations remains a violation with them. Any other
   // result requires a state-space search that includes them.
-  if (model == SessionModel::kSequential && !outcome.answer.violation &&
+  if (model == SessionModel::kSequential && !outcome.decision.violation &&
       has_informative_failure(history, options.semantics)) {
     return check_sequential_objects(history, options);
   }
-  std::optional<Certificate> proof = std::move(outcome.answer.proof);
+  std::optional<Certificate> proof = std::move(outcome.decision.proof);
   if (outcome.exhausted != BudgetKind::kNothing) {
     report.verdict = Verdict::kUnknown;
-    report.exhausted = exhaustion_of(outcome.exhausted, options, whole_of(history, report, ""),
-                                     ", or have fewer processes");
-  } else if (outcome.answer.violation) {
-    report_core(sources, question, std::move(outcome), report);
+    report.exhausted =
+        exhaustion_of(outcome.exhausted, options, whole_history_report(history, report, ""),
+                      ", or have fewer processes");
+  } else if (outcome.decision.violation) {
+    report_core(sources, query, std::move(outcome), report);
     if (options.keep_order) proof = proof_by_witness(history, report);
   }
   if (proof) report.proof = std::make_shared<const Certificate>(std::move(*proof));
-  report.keys.push_back(whole_of(history, report, "sessions"));
+  report.keys.push_back(whole_history_report(history, report, "sessions"));
   return report;
 }
 
@@ -188,7 +189,7 @@ std::optional<std::vector<OperationId>> find_linearization(const History& histor
   std::vector<bool> is_there(count);
   std::vector<Edge> edges;
   const auto chain = [&](OperationId& latest, OperationId id) {
-    if (latest != kNoNode) edges.push_back({latest, Arrow(id, EdgeKind::kProcess)});
+    if (latest != kNoNode) edges.push_back({latest, OutEdge(id, EdgeKind::kProcess)});
     is_there[latest = id] = true;
   };
   for (const KeyReport& key : report.keys) {

@@ -5,7 +5,7 @@
 #include <numeric>
 
 #include "checkers/core/codes.hpp"
-#include "checkers/core/leave_out.hpp"
+#include "checkers/core/minimize_operations.hpp"
 #include "checkers/core/stop.hpp"
 #include "checkers/graphs/order_solver.hpp"
 #include "checkers/history/describe.hpp"
@@ -29,7 +29,7 @@ Occurrence explain_unwritten(const SessionSources& sources, OperationId id) {
   if (failed == kNoNode) {
     return {kUnwrittenRegister,
             {id},
-            {seen, "Nobody ever wrote that value, and it is not the initial one."}};
+            {seen, "No operation wrote that value, and it is not the initial value."}};
   }
   return {kFailedRegister,
           {id, failed},
@@ -37,14 +37,14 @@ Occurrence explain_unwritten(const SessionSources& sources, OperationId id) {
                      subject_text(history, history.operation(failed)) + '.'}};
 }
 
-SessionAnswer answer_of(const SessionSources& sources, const SessionTable& table,
-                        const SessionQuestion& question) {
-  SessionAnswer answer = table.unwritten() == kNoNode
-                             ? question.decide(table, question)
-                             : SessionAnswer{explain_unwritten(sources, table.unwritten())};
-  if (answer.violation) table.add_observers(answer.violation->operations);
-  answer.steps += (table.members().size() + 1) * kStepsOfLook;
-  return answer;
+SessionResult result_of_assignment(const SessionSources& sources, const SessionTable& table,
+                                   const SessionQuery& query) {
+  SessionResult decision = table.unwritten() == kNoNode
+                               ? query.decide(table, query)
+                               : SessionResult{explain_unwritten(sources, table.unwritten())};
+  if (decision.violation) table.add_observers(decision.violation->operations);
+  decision.steps += (table.members().size() + 1) * kStepsOfLook;
+  return decision;
 }
 
 // Returns the positions of the members that have several possible sources.
@@ -61,20 +61,20 @@ std::vector<std::uint32_t> ambiguous_among(const SessionSources& sources,
 class SourceSearch {
  public:
   SourceSearch(const SessionSources& sources, std::vector<SessionMember> members,
-               const SessionQuestion& question)
+               const SessionQuery& query)
       : sources_(sources),
         members_(std::move(members)),
-        question_(question),
+        query_(query),
         ambiguous_(ambiguous_among(sources, members_)) {}
 
   SourceOutcome run() {
     // The unambiguous reads alone may already violate the model.
     std::vector<SessionMember> certain = members_;
-    for (const std::uint32_t at : ambiguous_) certain[at].source = kUntoldSource;
-    SessionAnswer first = ask(certain);
-    if (first.violation) return {.answer = first, .core = ascending(first.violation->operations)};
+    for (const std::uint32_t at : ambiguous_) certain[at].source = kUnknownSource;
+    SessionResult first = evaluate_assignment(certain);
+    if (first.violation) return {.decision = first, .core = ascending(first.violation->operations)};
     if (first.is_undecided) return {BudgetKind::kSteps};
-    if (ambiguous_.empty()) return {.answer = std::move(first)};
+    if (ambiguous_.empty()) return {.decision = std::move(first)};
     std::vector<NodeId> line(members_.size());
     std::iota(line.begin(), line.end(), NodeId{0});
     OrderSolver solver(line);
@@ -87,32 +87,32 @@ class SourceSearch {
  private:
   struct Choice {
     OperationId source;
-    OrderSolver::Statement is_taken;
+    OrderSolver::Literal is_taken;
   };
 
-  SessionAnswer ask(const std::vector<SessionMember>& members) {
-    SessionAnswer answer = answer_of(sources_, {sources_.history(), members}, question_);
-    steps_ += answer.steps;
-    return answer;
+  SessionResult evaluate_assignment(const std::vector<SessionMember>& members) {
+    SessionResult decision = result_of_assignment(sources_, {sources_.history(), members}, query_);
+    steps_ += decision.steps;
+    return decision;
   }
 
   SourceOutcome search(OrderSolver& solver) {
     SourceOutcome outcome;
     for (steps_ = 0; choose(solver);) {
       if (is_stopped()) return {BudgetKind::kTime};
-      if (steps_ + solver.steps() > question_.options.steps_max) return {BudgetKind::kSteps};
-      if (solver.bytes() > question_.options.memory_max) return {BudgetKind::kMemory};
-      SessionAnswer answer = ask(members_);
-      if (answer.is_undecided) return {BudgetKind::kSteps};
-      if (!answer.violation) {
+      if (steps_ + solver.steps() > query_.options.steps_max) return {BudgetKind::kSteps};
+      if (solver.bytes() > query_.options.memory_max) return {BudgetKind::kMemory};
+      SessionResult decision = evaluate_assignment(members_);
+      if (decision.is_undecided) return {BudgetKind::kSteps};
+      if (!decision.violation) {
         for (const std::uint32_t at : ambiguous_) {
-          if (answer.proof)
-            answer.proof->sources.emplace_back(members_[at].id, members_[at].source);
+          if (decision.proof)
+            decision.proof->sources.emplace_back(members_[at].id, members_[at].source);
         }
-        return {.answer = std::move(answer)};
+        return {.decision = std::move(decision)};
       }
-      exclude(shrunk(ascending(answer.violation->operations)), solver);
-      if (!outcome.answer.violation) outcome.answer = std::move(answer);
+      exclude(shrunk(ascending(decision.violation->operations)), solver);
+      if (!outcome.decision.violation) outcome.decision = std::move(decision);
     }
     for (const NodeId at : solver.core()) outcome.core.push_back(members_[at].id);
     return outcome;
@@ -120,23 +120,23 @@ class SourceSearch {
 
   // Shrinks the operations of a violation. A clause over fewer reads excludes more assignments.
   std::vector<OperationId> shrunk(std::vector<OperationId> ids) {
-    const auto shows_it = [&](const std::vector<OperationId>& fewer) {
+    const auto reproduces = [&](const std::vector<OperationId>& fewer) {
       std::vector<SessionMember> part;
       for (const OperationId id : fewer) {
         const OperationId source = members_[position_of(members_, id)].source;
         const bool is_there = source >= kMissingSource || std::ranges::binary_search(fewer, source);
-        part.push_back({id, is_there ? source : kUntoldSource});
+        part.push_back({id, is_there ? source : kUnknownSource});
       }
-      return ask(part).violation.has_value();
+      return evaluate_assignment(part).violation.has_value();
     };
     std::erase_if(ids, [&](OperationId id) { return sources_.history().operation(id).is_fail(); });
     const bool is_small = ids.size() <= kShrunkMax;
-    return leave_out(std::move(ids), shows_it, [&] { return is_small; });
+    return minimize_operations(std::move(ids), reproduces, [&] { return is_small; });
   }
 
   // Adds a clause that requires a different source for at least one read in `shown_by`.
   void exclude(const std::vector<OperationId>& shown_by, OrderSolver& solver) {
-    std::vector<OrderSolver::Statement> clause;
+    std::vector<OrderSolver::Literal> clause;
     std::vector<NodeId> positions;
     for (const OperationId id : shown_by) {
       const std::uint32_t at = positions.emplace_back(position_of(members_, id));
@@ -155,7 +155,7 @@ class SourceSearch {
   const std::vector<Choice>& choices_of(std::uint32_t at, OrderSolver& solver) {
     std::vector<Choice>& choices = choices_[at];
     if (!choices.empty()) return choices;
-    std::vector<OrderSolver::Statement> clause;
+    std::vector<OrderSolver::Literal> clause;
     for (const OperationId source : sources_.candidates(members_[at].id)) {
       const NodeId writer = source == kInitialSource ? at : position_of(members_, source);
       choices.push_back({source, clause.emplace_back(solver.choice(at, writer))});
@@ -187,7 +187,7 @@ class SourceSearch {
 
   const SessionSources& sources_;
   std::vector<SessionMember> members_;  // with the currently assigned sources
-  const SessionQuestion& question_;
+  const SessionQuery& query_;
   std::vector<std::uint32_t> ambiguous_;
   std::map<std::uint32_t, std::vector<Choice>> choices_;  // by position
   std::uint64_t steps_ = 0;
@@ -196,12 +196,12 @@ class SourceSearch {
 class SourceCases {
  public:
   SourceCases(const SessionSources& sources, std::vector<SessionMember> members,
-              const SessionQuestion& question)
+              const SessionQuery& query)
       : sources_(sources),
         members_(std::move(members)),
-        question_(question),
+        query_(query),
         ambiguous_(ambiguous_among(sources, members_)) {
-    for (const std::uint32_t at : ambiguous_) members_[at].source = kUntoldSource;
+    for (const std::uint32_t at : ambiguous_) members_[at].source = kUnknownSource;
   }
 
   std::optional<Occurrence> run() {
@@ -220,10 +220,10 @@ class SourceCases {
   // Returns true if every assignment of sources to the still unassigned reads yields a violation.
   // `supposed` describes the assignments made so far.
   bool fails(const std::string& supposed) {
-    if (steps_ > question_.options.steps_max) return false;
+    if (steps_ > query_.options.steps_max) return false;
     const SessionTable table(sources_.history(), members_);
     steps_ += table.size() + 1;
-    if (const auto violation = answer_of(sources_, table, question_).violation) {
+    if (const auto violation = result_of_assignment(sources_, table, query_).violation) {
       if (cases_ == 0) first_ = *violation;
       if (++cases_ > kCasesShown) return true;
       reasons_.push_back("Suppose that " + supposed + '.');
@@ -231,7 +231,7 @@ class SourceCases {
       return true;
     }
     const auto open = std::ranges::find_if(ambiguous_, [&](std::uint32_t at) {
-      return members_[at].source == kUntoldSource && table.has_happened(at);
+      return members_[at].source == kUnknownSource && table.has_happened(at);
     });
     if (open == ambiguous_.end()) return false;
     SessionMember& read = members_[*open];
@@ -242,7 +242,7 @@ class SourceCases {
           return fails(supposed + (supposed.empty() ? "" : ", and ") + numbered(read.id) + " saw " +
                        numbered(source));
         });
-    read.source = kUntoldSource;
+    read.source = kUnknownSource;
     return all_fail;
   }
 
@@ -263,12 +263,12 @@ class SourceCases {
     for (const OperationId source : sources_.candidates(read)) {
       sources += (sources.empty() ? "" : ", or ") + named(source);
     }
-    opening_.push_back("What " + named(read) + " saw, nobody can tell: " + sources + '.');
+    opening_.push_back("The source of " + named(read) + " is ambiguous: " + sources + '.');
   }
 
   const SessionSources& sources_;
   std::vector<SessionMember> members_;  // with the sources assumed in the current case
-  const SessionQuestion& question_;
+  const SessionQuery& query_;
   std::vector<std::uint32_t> ambiguous_;
   std::vector<OperationId> introduced_;  // reads whose candidates have been listed
   std::vector<std::string> opening_;     // one sentence per read in `introduced_`
@@ -281,14 +281,14 @@ class SourceCases {
 }  // namespace
 
 SourceOutcome search_sources(const SessionSources& sources, std::vector<SessionMember> members,
-                             const SessionQuestion& question) {
-  return SourceSearch(sources, std::move(members), question).run();
+                             const SessionQuery& query) {
+  return SourceSearch(sources, std::move(members), query).run();
 }
 
 std::optional<Occurrence> explain_source_cases(const SessionSources& sources,
                                                std::vector<SessionMember> members,
-                                               const SessionQuestion& question) {
-  return SourceCases(sources, std::move(members), question).run();
+                                               const SessionQuery& query) {
+  return SourceCases(sources, std::move(members), query).run();
 }
 
 }  // namespace ordeal::checkers

@@ -12,7 +12,7 @@ namespace ordeal::checkers {
 struct SourceOutcome {
   BudgetKind exhausted = BudgetKind::kNothing;  // any other value means undecided
   // The answer for the satisfying assignment or, if none exists, for the most plausible assignment.
-  SessionAnswer answer = {};
+  SessionResult decision = {};
   // If no assignment satisfies the model: a sorted set of operations that violates it under every
   // assignment, including all possible sources of its reads.
   std::vector<OperationId> core = {};
@@ -25,13 +25,13 @@ struct SourceOutcome {
 //   c0: write x=1, write x=2     c1: write x=1     c2: read x -> 2, read x -> 1
 // If c2 read c0's 1, it read a value that it knew to be overwritten. So it must have read c1's 1.
 SourceOutcome search_sources(const SessionSources& sources, std::vector<SessionMember> members,
-                             const SessionQuestion& question);
+                             const SessionQuery& query);
 
 // Explains a small set of `members` that violates the model under every assignment of sources. The
 // explanation is a case analysis: one case per possible source of a read, each with the resulting
 // violation. Returns nullopt if some case has no violation or the step budget runs out.
 std::optional<Occurrence> explain_source_cases(const SessionSources& sources,
                                                std::vector<SessionMember> members,
-                                               const SessionQuestion& question);
+                                               const SessionQuery& query);
 
 }  // namespace ordeal::checkers

@@ -16,13 +16,13 @@ class LateAdds {
  public:
   LateAdds(const SearchTask& task, WideInteger step)
       : task_(task),
-        reported_(task.size(), kUntold),
+        reported_(task.size(), kUnreported),
         is_placed_(task.size()),
         add_of_count_(task.size() + 2, kNoOperationId),
         first_read_(task.size() + 2, kNoOperationId),
         next_read_(task.size()) {
     for (std::uint32_t at = 0; at < task.size(); ++at) {
-      if (!Counter::tells(task.operation(at))) continue;
+      if (!Counter::reveals_count(task.operation(at))) continue;
       reported_[at] = count_of(Counter::number_after(task.operation(at)), step);
       if (is_add(at)) add_of_count_[reported_[at]] = at;
       has_add_results_ |= is_add(at);
@@ -32,8 +32,8 @@ class LateAdds {
   SearchOutcome decide() {
     for (const std::uint32_t at : task_.by_completion()) {
       const EventNumber now = task_.participants[at].completed;
-      while (arrived_ < task_.size() && task_.participants[arrived_].invoked < now)
-        admit(arrived_++);
+      while (first_admitted_ < task_.size() && task_.participants[first_admitted_].invoked < now)
+        admit(first_admitted_++);
       while (!is_placed_[at]) {
         if (reported_[at] <= count_ || !place_add()) return refuted_until(now);
       }
@@ -42,7 +42,7 @@ class LateAdds {
   }
 
  private:
-  static constexpr std::uint32_t kUntold = kNoOperationId;
+  static constexpr std::uint32_t kUnreported = kNoOperationId;
 
   bool is_add(std::uint32_t at) const { return Counter::delta_of(task_.operation(at)) != 0; }
 
@@ -62,8 +62,9 @@ class LateAdds {
 
   void admit(std::uint32_t at) {
     if (is_add(at)) {
-      if (reported_[at] == kUntold) untold_adds_.push(keyed(task_.participants[at].completed, at));
-    } else if (reported_[at] == kUntold || reported_[at] == count_) {
+      if (reported_[at] == kUnreported)
+        unreported_adds_.push(keyed(task_.participants[at].completed, at));
+    } else if (reported_[at] == kUnreported || reported_[at] == count_) {
       place(at);
     } else {
       next_read_[at] = std::exchange(first_read_[reported_[at]], at);
@@ -73,11 +74,11 @@ class LateAdds {
   // Linearizes the next add and the reads waiting for it. Returns false if no add is available.
   bool place_add() {
     std::uint32_t add = add_of_count_[++count_];
-    if (add == kNoOperationId && !untold_adds_.empty()) {
-      add = item_of(untold_adds_.top());
-      untold_adds_.pop();
+    if (add == kNoOperationId && !unreported_adds_.empty()) {
+      add = item_of(unreported_adds_.top());
+      unreported_adds_.pop();
     }
-    if (add >= arrived_) return false;
+    if (add >= first_admitted_) return false;
     place(add);
     for (std::uint32_t read = first_read_[count_]; read != kNoOperationId; read = next_read_[read])
       place(read);
@@ -89,7 +90,8 @@ class LateAdds {
   SearchOutcome refuted_until(EventNumber now) const {
     std::vector<OperationId> suspects;
     for (std::uint32_t at = 0; at < task_.size(); ++at) {
-      const bool is_early = is_add(at) ? at < arrived_ : task_.participants[at].completed <= now;
+      const bool is_early =
+          is_add(at) ? at < first_admitted_ : task_.participants[at].completed <= now;
       if (is_early || (has_add_results_ && is_add(at))) suspects.push_back(task_.id(at));
     }
     return refuted_by(std::move(suspects));
@@ -102,8 +104,8 @@ class LateAdds {
   std::vector<std::uint32_t> add_of_count_;  // by count: the add whose result implies it
   std::vector<std::uint32_t> first_read_;    // by count: head of the list of waiting reads
   std::vector<std::uint32_t> next_read_;     // by position: next read in that list
-  std::priority_queue<std::uint64_t, std::vector<std::uint64_t>, std::greater<>> untold_adds_;
-  std::uint32_t arrived_ = 0;
+  std::priority_queue<std::uint64_t, std::vector<std::uint64_t>, std::greater<>> unreported_adds_;
+  std::uint32_t first_admitted_ = 0;
   std::uint32_t count_ = 0;
   std::vector<OperationId> order_;
 };

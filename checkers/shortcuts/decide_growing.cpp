@@ -7,7 +7,7 @@
 #include "checkers/linearizability/text_states.hpp"
 #include "checkers/linearizability/zones.hpp"
 #include "checkers/models/set.hpp"
-#include "checkers/shortcuts/placed.hpp"
+#include "checkers/shortcuts/linearized_operation.hpp"
 #include "checkers/shortcuts/shortcuts.hpp"
 
 namespace ordeal::checkers::shortcuts {
@@ -73,10 +73,10 @@ class GrowingChain {
       const std::uint32_t seen_by = std::exchange(seen_by_[add], read);
       if (seen_by == read || (is_list_ && seen_by != kNoOperationId)) return read;  // duplicate
       const auto size = static_cast<std::uint32_t>(is_list_ ? at + 1 : all.size());
-      if (seen_by == kNoOperationId) places_[add] = {ZonePlace::kInitialChain, 2 * size, read};
+      if (seen_by == kNoOperationId) places_[add] = {ZonePosition::kInitialChain, 2 * size, read};
       old += seen_by != kNoOperationId;
     }
-    places_[read] = {ZonePlace::kInitialChain, 2 * static_cast<std::uint32_t>(all.size()) + 1};
+    places_[read] = {ZonePosition::kInitialChain, 2 * static_cast<std::uint32_t>(all.size()) + 1};
     return old == known.size() ? kNoOperationId : before;
   }
 
@@ -84,14 +84,14 @@ class GrowingChain {
   bool is_list_;
   ValueIndex values_;
   std::vector<std::uint32_t> adds_;  // by value id; values never added have larger ids
-  std::vector<ZonePlace> places_;
+  std::vector<ZonePosition> places_;
   std::vector<std::uint32_t> seen_by_;  // by add: the longest read so far that contains it
 };
 
 // Appends to `placed` the operations on every set element for which invocation order is legal,
 // which is the common case. Returns the remaining operations as sorted (element, position) pairs.
 std::vector<std::uint64_t> place_by_invocation(const SearchTask& task,
-                                               std::vector<Placed>& placed) {
+                                               std::vector<LinearizedOperation>& placed) {
   enum class Element : std::uint8_t { kOutside, kInside, kNotLegal };
   ValueIndex values;
   std::vector<Element> elements;
@@ -117,7 +117,7 @@ std::vector<std::uint64_t> place_by_invocation(const SearchTask& task,
 
 SearchOutcome decide_by_element(const SearchTask& task) {
   constexpr std::uint64_t kFreeSteps = 64;  // per operation; not charged to the budget
-  std::vector<Placed> placed;
+  std::vector<LinearizedOperation> placed;
   const std::vector<std::uint64_t> others = place_by_invocation(task, placed);
   std::uint64_t steps = 0;
   for (auto at = others.begin(); at != others.end();) {
@@ -160,15 +160,15 @@ std::optional<SearchOutcome> decide_append_list(const SearchTask& task) {
 }
 
 std::optional<SearchOutcome> decide_set(const SearchTask& task) {
-  bool reads_whole = false;
+  bool reads_entire_set = false;
   bool is_by_element = false;
   for (const Participant& participant : task.participants) {
     const Operation& operation = task.operations[participant.id];
     const bool is_read = operation.function == Function::kRead;
-    if (is_read) (operation.input.is_nil() ? reads_whole : is_by_element) = true;
+    if (is_read) (operation.input.is_nil() ? reads_entire_set : is_by_element) = true;
     is_by_element |= operation.function == Function::kRemove;
   }
-  if (!reads_whole) return decide_by_element(task);
+  if (!reads_entire_set) return decide_by_element(task);
   return is_by_element ? std::nullopt : GrowingChain(task, false).decide();
 }
 

@@ -24,7 +24,7 @@ class RegisterChains {
       const std::uint32_t rival = std::exchange(values_[seen_[cas]].replacer, cas);
       if (rival != kNoOperationId) return refuted_at(task_, places_, std::array{rival, cas});
     }
-    follow(ZonePlace::kInitialChain, 0);
+    follow(ZonePosition::kInitialChain, 0);
     for (std::uint32_t write = 0; write < task_.size(); ++write) {
       if (!is_kept(write) || seen_[write] != kNoOperationId) continue;
       places_[write].chain = write + 1;
@@ -105,7 +105,7 @@ class RegisterChains {
   }
 
   const SearchTask& task_;
-  std::vector<ZonePlace> places_;
+  std::vector<ZonePosition> places_;
   std::vector<std::uint32_t> seen_;  // by position: a value id, or `kNoOperationId`
   std::vector<std::uint32_t> written_;
   std::vector<Written> values_;

@@ -2,8 +2,8 @@
 #include <bit>
 #include <vector>
 
+#include "checkers/shortcuts/presence_intervals.hpp"
 #include "checkers/shortcuts/shortcuts.hpp"
-#include "checkers/shortcuts/stays.hpp"
 
 namespace ordeal::checkers::shortcuts {
 namespace {
@@ -13,18 +13,18 @@ namespace {
 // its leaves.
 class Depths {
  public:
-  Depths(const ContainerOperations& traffic, const std::vector<PresenceInterval>& stays)
-      : leaves_(std::bit_ceil(gap_of(traffic.never) + 1)), nodes_(2 * std::size_t{leaves_}) {
-    for (const PresenceInterval& stay : stays) {
-      change(gap_of(stay.put.last) + 1, 1);
-      change(gap_of(stay.take.first), -1);
+  Depths(const ContainerOperations& container, const std::vector<PresenceInterval>& presences)
+      : leaves_(std::bit_ceil(gap_of(container.never) + 1)), nodes_(2 * std::size_t{leaves_}) {
+    for (const PresenceInterval& presence : presences) {
+      change(gap_of(presence.put.last) + 1, 1);
+      change(gap_of(presence.take.first), -1);
     }
     for (std::size_t node = leaves_ - 1; node > 0; --node) pull(node);
   }
 
-  void remove(const PresenceInterval& stay) {
-    std::size_t a = change(gap_of(stay.put.last) + 1, -1);
-    std::size_t b = change(gap_of(stay.take.first), 1);
+  void remove(const PresenceInterval& presence) {
+    std::size_t a = change(gap_of(presence.put.last) + 1, -1);
+    std::size_t b = change(gap_of(presence.take.first), 1);
     while ((a /= 2) > 0) {
       pull(a);
       if ((b /= 2) != a) pull(b);
@@ -69,60 +69,62 @@ class Depths {
 
 // Linearizes the stays by removing bottom-of-stack values from left to right, each before the
 // values above it.
-// REQUIRES: every value is certainly on the stack for some interval, and `stays` is sorted by the
-// invocation of the puts.
-SearchOutcome take_apart(const ContainerOperations& traffic,
-                         const std::vector<PresenceInterval>& stays, std::vector<Placed> placed) {
-  Depths depths(traffic, stays);
+// REQUIRES: every value is certainly on the stack for some interval, and `presences` is sorted by
+// the invocation of the puts.
+SearchOutcome take_apart(const ContainerOperations& container,
+                         const std::vector<PresenceInterval>& presences,
+                         std::vector<LinearizedOperation> placed) {
+  Depths depths(container, presences);
   std::vector<const PresenceInterval*> pending;  // remaining stays whose put has been invoked
   std::size_t next = 0;
-  for (std::size_t turn = 0; turn < stays.size(); ++turn) {
-    Moment put_at = traffic.never;  // start of the first non-empty interval
-    for (const PresenceInterval* stay : pending) put_at = std::min(put_at, stay->put.last);
-    for (; next < stays.size() && stays[next].put.first <= put_at; ++next) {
-      put_at = std::min(put_at, pending.emplace_back(&stays[next])->put.last);
+  for (std::size_t turn = 0; turn < presences.size(); ++turn) {
+    LinearizationPoint put_at = container.never;  // start of the first non-empty interval
+    for (const PresenceInterval* presence : pending) put_at = std::min(put_at, presence->put.last);
+    for (; next < presences.size() && presences[next].put.first <= put_at; ++next) {
+      put_at = std::min(put_at, pending.emplace_back(&presences[next])->put.last);
     }
-    const Moment taken_at = 4 * depths.first_empty(gap_of(put_at) + 1) + 1;
-    const auto bottom = std::ranges::find_if(pending, [&](const PresenceInterval* stay) {
-      return stay->put.last < taken_at && stay->take.last >= taken_at;
+    const LinearizationPoint taken_at = 4 * depths.first_empty(gap_of(put_at) + 1) + 1;
+    const auto bottom = std::ranges::find_if(pending, [&](const PresenceInterval* presence) {
+      return presence->put.last < taken_at && presence->take.last >= taken_at;
     });
     if (bottom == pending.end()) {
-      for (; next < stays.size(); ++next) pending.push_back(&stays[next]);
+      for (; next < presences.size(); ++next) pending.push_back(&presences[next]);
       std::vector<OperationId> suspects;
-      for (const PresenceInterval* stay : pending) {
-        if (stay->put.last < taken_at) suspects.push_back(stay->put.id);
+      for (const PresenceInterval* presence : pending) {
+        if (presence->put.last < taken_at) suspects.push_back(presence->put.id);
       }
       return refuted_by(std::move(suspects));
     }
     placed.push_back({put_at, turn, (*bottom)->put.id});
     if ((*bottom)->is_taken())
-      placed.push_back({taken_at, stays.size() - turn, (*bottom)->take.id});
+      placed.push_back({taken_at, presences.size() - turn, (*bottom)->take.id});
     depths.remove(**bottom);
     pending.erase(bottom);
   }
   return {.verdict = Verdict::kValid, .order = in_order(std::move(placed))};
 }
 
-SearchOutcome pile_up(const ContainerOperations& traffic, std::vector<PresenceInterval> stays) {
-  std::vector<Placed> placed;
-  if (auto refuted = place_empties(traffic, stays, placed)) return *refuted;
-  placed.reserve(placed.size() + 2 * stays.size());
-  // A value that can be pushed and popped at the same moment does not affect other values. It is
-  // ordered last among the operations at that moment.
-  std::uint64_t turn = stays.size();
-  std::erase_if(stays, [&](const PresenceInterval& stay) {
-    if (stay.put.last < stay.take.first) return false;
-    placed.push_back({stay.take.first, ++turn, stay.put.id});
-    placed.push_back({stay.take.first, ++turn, stay.take.id});
+SearchOutcome pile_up(const ContainerOperations& container,
+                      std::vector<PresenceInterval> presences) {
+  std::vector<LinearizedOperation> placed;
+  if (auto refuted = place_empties(container, presences, placed)) return *refuted;
+  placed.reserve(placed.size() + 2 * presences.size());
+  // A value that can be pushed and popped at the same point does not affect other values. It is
+  // ordered last among the operations at that point.
+  std::uint64_t turn = presences.size();
+  std::erase_if(presences, [&](const PresenceInterval& presence) {
+    if (presence.put.last < presence.take.first) return false;
+    placed.push_back({presence.take.first, ++turn, presence.put.id});
+    placed.push_back({presence.take.first, ++turn, presence.take.id});
     return true;
   });
-  return take_apart(traffic, stays, std::move(placed));
+  return take_apart(container, presences, std::move(placed));
 }
 
 }  // namespace
 
 std::optional<SearchOutcome> decide_stack(const SearchTask& task) {
-  return decide_stays(ContainerOperations(task), &pile_up);
+  return decide_by_presence_intervals(ContainerOperations(task), &pile_up);
 }
 
 }  // namespace ordeal::checkers::shortcuts

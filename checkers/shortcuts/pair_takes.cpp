@@ -10,7 +10,7 @@ namespace {
 // A put or take, with the last gap in which it can be used.
 struct Window {
   std::uint32_t end = 0;
-  Span span;
+  PointInterval span;
 
   bool operator>(const Window& other) const {
     return end != other.end ? end > other.end : span.id > other.span.id;
@@ -19,7 +19,7 @@ struct Window {
 
 class Pairing {
  public:
-  explicit Pairing(PairingStrategy manner) : manner_(manner) {}
+  explicit Pairing(PairingStrategy strategy) : manner_(strategy) {}
 
   Pairs pairs;
   // The pending puts, the pending takes, and the puts whose value is in the queue.
@@ -43,13 +43,13 @@ class Pairing {
  private:
   struct Taken {
     Window take;
-    Span put;
-    std::size_t stay = 0;
+    PointInterval put;
+    std::size_t presence = 0;
   };
 
   void pair(decltype(putters)& from) {
-    taken_.push_back({takers.top(), from.top().span, pairs.stays.size()});
-    pairs.stays.emplace_back(from.top().span, takers.top().span);
+    taken_.push_back({takers.top(), from.top().span, pairs.presences.size()});
+    pairs.presences.emplace_back(from.top().span, takers.top().span);
     from.pop();
     takers.pop();
   }
@@ -67,7 +67,8 @@ class Pairing {
       takers.pop();
       ++owed_;
     } else {
-      pairs.stays[taken_.back().stay] = PresenceInterval(taken_.back().put, takers.top().span);
+      pairs.presences[taken_.back().presence] =
+          PresenceInterval(taken_.back().put, takers.top().span);
       takers.pop();
       takers.push(taken_.back().take);
       taken_.pop_back();
@@ -81,18 +82,23 @@ class Pairing {
 
 }  // namespace
 
-Pairs pair_takes(const ContainerOperations& traffic, std::span<const Span> puts,
-                 std::span<const Span> takes, Cover& cover, PairingStrategy manner) {
-  const auto begin_of = [&](const Span& span) { return cover.open_gap(gap_of(span.first)); };
-  const auto end_of = [&](const Span& put) { return cover.open_gap(gap_of(put.last) + 1); };
+Pairs pair_takes(const ContainerOperations& container, std::span<const PointInterval> puts,
+                 std::span<const PointInterval> takes, CoveredGaps& cover,
+                 PairingStrategy strategy) {
+  const auto begin_of = [&](const PointInterval& span) {
+    return cover.open_gap(gap_of(span.first));
+  };
+  const auto end_of = [&](const PointInterval& put) {
+    return cover.open_gap(gap_of(put.last) + 1);
+  };
   std::vector<std::uint32_t> gaps = {kNoOperationId};
-  for (const Span& put : puts) gaps.insert(gaps.end(), {begin_of(put), end_of(put)});
-  for (const Span& take : takes) {
+  for (const PointInterval& put : puts) gaps.insert(gaps.end(), {begin_of(put), end_of(put)});
+  for (const PointInterval& take : takes) {
     if (gaps.emplace_back(begin_of(take)) > gap_of(take.last)) return {{}, false};
   }
   std::ranges::sort(gaps);
   gaps.erase(std::unique(gaps.begin(), gaps.end()), gaps.end());
-  Pairing pairing(manner);
+  Pairing pairing(strategy);
   for (std::size_t at = 0; gaps[at] != kNoOperationId && pairing.pairs.has_all_puts; ++at) {
     for (; !puts.empty() && begin_of(puts[0]) <= gaps[at]; puts = puts.subspan(1)) {
       pairing.putters.push({end_of(puts[0]), puts[0]});
@@ -103,8 +109,8 @@ Pairs pair_takes(const ContainerOperations& traffic, std::span<const Span> puts,
     pairing.advance(gaps[at], gaps[at + 1]);
   }
   for (; !pairing.inside.empty(); pairing.inside.pop()) {
-    const Span& put = pairing.inside.top().span;
-    if (put.last != traffic.never) pairing.pairs.stays.emplace_back(put, traffic.no_take);
+    const PointInterval& put = pairing.inside.top().span;
+    if (put.last != container.never) pairing.pairs.presences.emplace_back(put, container.no_take);
   }
   return pairing.pairs;
 }

@@ -4,7 +4,7 @@
 #include <span>
 #include <vector>
 
-#include "checkers/shortcuts/stays.hpp"
+#include "checkers/shortcuts/presence_intervals.hpp"
 
 namespace ordeal::checkers::shortcuts {
 
@@ -16,7 +16,7 @@ enum class PairingStrategy : std::uint8_t { kPutSooner, kTakeLater, kGenerous };
 
 // The result of `pair_takes()`.
 struct Pairs {
-  std::vector<PresenceInterval> stays;
+  std::vector<PresenceInterval> presences;
   bool has_all_puts = true;  // false if some take has no possible put
   bool has_guessed = false;  // a choice was made that may affect the verdict
 };
@@ -34,7 +34,8 @@ struct Pairs {
 // than in any legal order, so an invalid verdict under that strategy is definitive.
 //
 // REQUIRES: `puts` and `takes` are sorted by invocation.
-Pairs pair_takes(const ContainerOperations& traffic, std::span<const Span> puts,
-                 std::span<const Span> takes, Cover& cover, PairingStrategy manner);
+Pairs pair_takes(const ContainerOperations& container, std::span<const PointInterval> puts,
+                 std::span<const PointInterval> takes, CoveredGaps& cover,
+                 PairingStrategy strategy);
 
 }  // namespace ordeal::checkers::shortcuts

@@ -74,8 +74,8 @@ class ReadPrefixes final : public ModelStates {
   std::uint32_t store() override {
     const auto next = static_cast<std::uint32_t>(stored_.size());
     const std::uint32_t state =
-        index_.find_or_claim(mix64(keyed(current_.begin, current_.length)), next,
-                             [&](std::uint32_t other) { return stored_[other] == current_; });
+        index_.find_or_insert(mix64(keyed(current_.begin, current_.length)), next,
+                              [&](std::uint32_t other) { return stored_[other] == current_; });
     if (state == next) stored_.push_back(current_);
     bytes_ = 2 * sizeof(Prefix) * stored_.size();
     return state;
@@ -90,7 +90,7 @@ class ReadPrefixes final : public ModelStates {
     KeyId key;
     Sequence sequence;
   };
-  using Place = typename std::vector<Result>::iterator;
+  using ResultIterator = typename std::vector<Result>::iterator;
   struct Prefix {
     std::uint32_t begin = 0;  // index into `results_`; all fields 0 if no result matches
     std::uint32_t end = 0;
@@ -102,7 +102,7 @@ class ReadPrefixes final : public ModelStates {
     return std::ranges::lexicographical_compare(a, b);
   }
 
-  void narrow(Place begin, Place end, std::size_t length) {
+  void narrow(ResultIterator begin, ResultIterator end, std::size_t length) {
     current_ = begin == end ? Prefix()
                             : Prefix{static_cast<std::uint32_t>(begin - results_.begin()),
                                      static_cast<std::uint32_t>(end - results_.begin()),
@@ -114,9 +114,9 @@ class ReadPrefixes final : public ModelStates {
       const Sequence rest = result.sequence.subspan(current_.length);
       return rest.first(std::min(rest.size(), more.size()));
     };
-    const Place first = results_.begin() + current_.begin;
-    const Place last = results_.begin() + current_.end;
-    const Place begin = std::ranges::lower_bound(first, last, more, is_before, next_of);
+    const ResultIterator first = results_.begin() + current_.begin;
+    const ResultIterator last = results_.begin() + current_.end;
+    const ResultIterator begin = std::ranges::lower_bound(first, last, more, is_before, next_of);
     narrow(begin, std::ranges::upper_bound(begin, last, more, is_before, next_of),
            current_.length + more.size());
   }

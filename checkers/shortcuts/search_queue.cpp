@@ -4,7 +4,7 @@
 #include "checkers/linearizability/depth_first.hpp"
 #include "checkers/linearizability/frontier.hpp"
 #include "checkers/models/container.hpp"
-#include "checkers/shortcuts/placed.hpp"
+#include "checkers/shortcuts/linearized_operation.hpp"
 #include "checkers/shortcuts/shortcuts.hpp"
 
 namespace ordeal::checkers::shortcuts {
@@ -45,7 +45,7 @@ class Side : public Frontier {
   // before `event`, or `kNoOperationId` if there is none.
   std::uint32_t empty_before(EventNumber event) const {
     for (std::uint32_t slot = 0; slot < slot_count(); ++slot) {
-      const std::uint32_t take = waiting_in(slot);
+      const std::uint32_t take = candidate_in(slot);
       if (take != kNoOperationId && values_[take] == kNothing && (*this)[take].invoked < event)
         return take;
     }
@@ -66,13 +66,14 @@ class Side : public Frontier {
       if (std::ranges::any_of(waiting_, [&](const Waiting& other) { return beats(other, next); }))
         return;
       std::erase_if(waiting_, [&](const Waiting& other) { return beats(next, other); });
-      next.is_overtaken =
-          entry >= required_count() ||
-          !std::ranges::all_of(within_[entry], [&](std::uint32_t twin) { return has_taken(twin); });
+      next.is_overtaken = entry >= required_count() ||
+                          !std::ranges::all_of(within_[entry], [&](std::uint32_t twin) {
+                            return is_linearized(twin);
+                          });
       waiting_.push_back(next);
     };
-    each_waiting(add);
-    each_optional(add);
+    for_each_candidate(add);
+    for_each_optional(add);
     return waiting_;
   }
 
@@ -143,8 +144,8 @@ class QueueSearch {
 
   void undo_to(std::size_t count) {
     for (; taken() > count; taken_.pop_back()) {
-      if (latest().put != kNoOperationId) puts_.take_back(latest().put);
-      takes_.take_back(latest().take);
+      if (latest().put != kNoOperationId) puts_.undo(latest().put);
+      takes_.undo(latest().take);
     }
   }
 
@@ -168,14 +169,14 @@ class QueueSearch {
 
   void fill_outcome(SearchOutcome& outcome) const {
     if (!is_done()) return void(outcome.stuck_at = deepest_.id);
-    std::vector<Placed> placed;
+    std::vector<LinearizedOperation> placed;
     for (const Choice& made : taken_) {
       if (made.put != kNoOperationId)
         placed.push_back({made.put_at, placed.size(), puts_[made.put].id});
       placed.push_back({made.taken_at, placed.size(), takes_[made.take].id});
     }
     for (std::uint32_t rank = puts_.rank(); rank < puts_.required_count(); ++rank) {
-      if (puts_.has_taken(rank)) continue;
+      if (puts_.is_linearized(rank)) continue;
       placed.push_back(
           {std::max(latest().put_at, puts_[rank].invoked), placed.size(), puts_[rank].id});
     }

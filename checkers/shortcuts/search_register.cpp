@@ -2,8 +2,8 @@
 #include <vector>
 
 #include "checkers/linearizability/depth_first.hpp"
-#include "checkers/shortcuts/placed.hpp"
-#include "checkers/shortcuts/register_uses.hpp"
+#include "checkers/shortcuts/linearized_operation.hpp"
+#include "checkers/shortcuts/register_value_index.hpp"
 #include "checkers/shortcuts/shortcuts.hpp"
 
 namespace ordeal::checkers::shortcuts {
@@ -29,7 +29,7 @@ class RegisterSearch {
 
   // Linearizes every read-only operation that is legal in the current state.
   void settle() {
-    const std::uint32_t passes = frontier_.take_greedily([&](std::uint32_t rank) {
+    const std::uint32_t passes = frontier_.linearize_greedily([&](std::uint32_t rank) {
       if (!uses_[rank].changes() && uses_[rank].sees(now_.held)) move({rank, rank, false});
     });
     budget_.steps += passes * (1 + frontier_.slot_count() / 8);
@@ -47,7 +47,7 @@ class RegisterSearch {
 
   void undo_to(std::size_t count) {
     for (; taken_.size() > count; taken_.pop_back()) {
-      frontier_.take_back(taken_.back().choice.entry);
+      frontier_.undo(taken_.back().choice.entry);
       now_ = taken_.back().before;
     }
   }
@@ -57,8 +57,8 @@ class RegisterSearch {
   void add_choices(std::vector<Choice>& choices) {
     const auto begin = std::ssize(choices);
     budget_.steps += frontier_.slot_count();
-    frontier_.each_waiting([&](std::uint32_t rank) { consider(rank, choices); });
-    frontier_.each_optional([&](std::uint32_t entry) { consider(entry, choices); });
+    frontier_.for_each_candidate([&](std::uint32_t rank) { consider(rank, choices); });
+    frontier_.for_each_optional([&](std::uint32_t entry) { consider(entry, choices); });
     const std::span<Choice> found(choices.begin() + begin, choices.end());
     if (const Choice* forced = forced_among(found)) {
       found.front() = *forced;
@@ -73,7 +73,7 @@ class RegisterSearch {
   bool is_new() {
     std::ranges::fill(used_, 0);
     for (std::uint32_t slot = 0; slot < frontier_.slot_count(); ++slot) {
-      const std::uint32_t rank = frontier_.waiting_in(slot);
+      const std::uint32_t rank = frontier_.candidate_in(slot);
       if (rank == kNoOperationId || !uses_[rank].writes() || is_replaceable(rank)) continue;
       used_[slot / 64] |= std::uint64_t{1} << (slot % 64);
     }
@@ -84,7 +84,7 @@ class RegisterSearch {
 
   void fill_outcome(SearchOutcome& outcome) const {
     if (!is_done()) return void(outcome.stuck_at = frontier_[deepest_].id);
-    std::vector<Placed> placed;
+    std::vector<LinearizedOperation> placed;
     std::uint32_t latest_write = 0;
     for (std::uint32_t at = 0; at < taken_.size(); ++at) {
       const Choice& choice = taken_[at].choice;
@@ -120,7 +120,7 @@ class RegisterSearch {
 
   void move(const Choice& choice) {
     taken_.push_back({choice, now_});
-    const RegisterUses::Entry& entry = uses_[choice.entry];
+    const RegisterValueIndex::Entry& entry = uses_[choice.entry];
     if (!choice.is_unseen) {
       const bool must_come = choice.entry == frontier_.rank() && !is_replaceable(choice.entry);
       if (entry.writes()) now_.written_at = frontier_[frontier_.rank()].completed;
@@ -136,7 +136,7 @@ class RegisterSearch {
   std::uint32_t hopeless_observer(std::uint32_t missed) {
     const auto is_last_chance = [&](std::uint32_t value, std::uint32_t observer) {
       return observer != kNoOperationId &&
-             !uses_.may_come_again(value, frontier_[observer].completed);
+             !uses_.may_be_rewritten(value, frontier_[observer].completed);
     };
     if (missed != now_.held) {
       const std::uint32_t next = uses_.next_observer(missed, frontier_.rank());
@@ -151,13 +151,13 @@ class RegisterSearch {
     }
     for (std::uint32_t rank = frontier_.rank(); frontier_[rank].completed < held_until; ++rank) {
       ++budget_.steps;
-      if (!has_time(rank) && !frontier_.has_taken(rank)) return last;
+      if (!has_time(rank) && !frontier_.is_linearized(rank)) return last;
     }
     return kNoOperationId;
   }
 
   void consider(std::uint32_t entry, std::vector<Choice>& choices) {
-    const RegisterUses::Entry& change = uses_[entry];
+    const RegisterValueIndex::Entry& change = uses_[entry];
     if (!change.changes() || (!change.writes() && change.seen != now_.held)) return;
     const bool is_at_rank = entry == frontier_.rank();
     if (change.writes() && is_at_rank && is_replaceable(entry))
@@ -165,7 +165,7 @@ class RegisterSearch {
     if (change.writes() && now_.is_owed) return;
     bool has_twin = false;  // an identical operation completes earlier, so it goes first
     std::uint32_t seen_by = kNoOperationId;
-    frontier_.each_waiting([&](std::uint32_t rank) {
+    frontier_.for_each_candidate([&](std::uint32_t rank) {
       has_twin |= rank < entry && uses_[rank] == change;
       if (rank < seen_by && uses_[rank].sees(change.made)) seen_by = rank;
     });
@@ -174,7 +174,7 @@ class RegisterSearch {
     bool is_of_use = seen_by != kNoOperationId ||
                      (change.writes() ? is_at_rank : frontier_[entry].is_required());
     if (!is_of_use) {  // an indeterminate cas may still observe the value
-      frontier_.each_optional(
+      frontier_.for_each_optional(
           [&](std::uint32_t cas) { is_of_use |= uses_[cas].sees(change.made); });
     }
     if (is_of_use) choices.push_back({entry, seen_by, false});
@@ -196,7 +196,7 @@ class RegisterSearch {
   Frontier frontier_;
   std::vector<std::uint64_t> used_;
   SearchBudget budget_;
-  RegisterUses uses_;
+  RegisterValueIndex uses_;
   State now_;
   std::vector<Taken> taken_;
   std::uint32_t deepest_ = 0;  // highest rank reached or found impossible to linearize

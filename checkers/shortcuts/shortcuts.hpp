@@ -55,24 +55,24 @@ Decider decide_set;
 // Needed for: `counter/1M`.
 Decider decide_counter;
 
-// Decides FIFO queues with distinct values (stays.hpp; after Henzinger, Sezgin and Vafeiadis 2013).
-// The order of the values must respect the real-time order of their puts and that of their takes.
-// If no value can come first, two values conflict.
+// Decides FIFO queues with distinct values (presence_intervals.hpp; after Henzinger, Sezgin and
+// Vafeiadis 2013). The order of the values must respect the real-time order of their puts and that
+// of their takes. If no value can come first, two values conflict.
 //   enqueue 1, enqueue 2, dequeue -> 2, dequeue -> 1: invalid.
 // Needed for: `queue/1M`.
 Decider decide_queue;
 
-// Decides stacks with distinct values (stays.hpp). During an interval in which the stack is never
-// empty, one value stays at the bottom; any value that can be pushed at the start of the interval
-// and popped at its end will do. Removing that value splits the interval into smaller intervals.
-// Takes additional time proportional to n times the number of overlapping operations.
+// Decides stacks with distinct values (presence_intervals.hpp). During an interval in which the
+// stack is never empty, one value stays at the bottom; any value that can be pushed at the start of
+// the interval and popped at its end will do. Removing that value splits the interval into smaller
+// intervals. Takes additional time proportional to n times the number of overlapping operations.
 //   push 1, push 2, pop -> 1, pop -> 2: invalid.
 // Needed for: `stack/1M`.
 Decider decide_stack;
 
-// Decides priority queues of integers (stays.hpp; after Bouajjani, Enea and Wang 2017). A value can
-// be taken when no smaller value is certainly in the queue. Equal values are paired by
-// pair_takes.hpp.
+// Decides priority queues of integers (presence_intervals.hpp; after Bouajjani, Enea and Wang
+// 2017). A value can be taken when no smaller value is certainly in the queue. Equal values are
+// paired by pair_takes.hpp.
 //   enqueue 1, enqueue 2, dequeue -> 2: invalid.
 // Needed for: `priority-queue/1M`, and the repeated-values entry in performance.md.
 Decider decide_priority_queue;

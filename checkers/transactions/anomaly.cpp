@@ -46,7 +46,7 @@ constexpr std::array<AnomalySpec, kAnomalyCount> kAnomalySpecs = {{
 
 std::span<const AnomalySpec> anomalies() { return kAnomalySpecs; }
 
-const AnomalySpec& row_of(Anomaly anomaly) {
+const AnomalySpec& spec_of(Anomaly anomaly) {
   return kAnomalySpecs[static_cast<std::size_t>(anomaly)];
 }
 

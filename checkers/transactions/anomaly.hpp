@@ -47,12 +47,12 @@ enum class Anomaly : std::uint8_t {
 inline constexpr std::size_t kAnomalyCount = 32;
 
 // The edges that a cycle may use in addition to ww, wr and rw dependencies.
-enum class CycleVariant : std::uint8_t { kPlain, kProcess, kRealtime };
+enum class CycleVariant : std::uint8_t { kDependenciesOnly, kProcess, kRealtime };
 
 // Returns the given variant of a cycle class.
-// REQUIRES: `plain` is one of `kG0` through `kG2`.
-constexpr Anomaly cycle_anomaly(Anomaly plain, CycleVariant variant) {
-  return static_cast<Anomaly>(static_cast<int>(plain) + 5 * static_cast<int>(variant));
+// REQUIRES: `base_class` is one of `kG0` through `kG2`.
+constexpr Anomaly cycle_anomaly(Anomaly base_class, CycleVariant variant) {
+  return static_cast<Anomaly>(static_cast<int>(base_class) + 5 * static_cast<int>(variant));
 }
 constexpr bool is_cycle(Anomaly anomaly) { return anomaly <= Anomaly::kG2Realtime; }
 
@@ -65,7 +65,7 @@ struct AnomalySpec {
 
 // Returns the descriptors of all anomalies, in enum order.
 std::span<const AnomalySpec> anomalies();
-const AnomalySpec& row_of(Anomaly anomaly);
+const AnomalySpec& spec_of(Anomaly anomaly);
 
 // A set of anomalies, stored as a 64-bit mask.
 class AnomalySet {

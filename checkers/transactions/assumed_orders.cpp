@@ -19,7 +19,7 @@ struct Access {
 // Infers the version order of one key.
 class KeyOrder {
  public:
-  KeyOrder(const TransactionFacts& facts, std::uint32_t key, FindingLog& log)
+  KeyOrder(const TransactionFacts& facts, std::uint32_t key, AnomalyLog& log)
       : facts_(facts), key_(key), log_(log) {}
 
   // Records an access.
@@ -60,19 +60,19 @@ class KeyOrder {
     };
     std::vector<Edge> edges;
     for (const AssumedOrder& order : orders_) {
-      edges.push_back({node_of(order.from), Arrow(node_of(order.to), EdgeKind::kWw)});
+      edges.push_back({node_of(order.from), OutEdge(node_of(order.to), EdgeKind::kWw)});
     }
     for (const auto& [txn, first, last] : accesses_) {
       if (!writes_follow_reads || first == kNone || first == txn || last != txn) continue;
-      edges.push_back({node_of(first), Arrow(node_of(txn), EdgeKind::kWw)});
+      edges.push_back({node_of(first), OutEdge(node_of(txn), EdgeKind::kWw)});
     }
     const Digraph graph(static_cast<NodeId>(writers.size()), edges);
     const auto cycle = shortest_cycle(graph, edges_on_cycles(graph, kAllEdges, kAllEdges), {});
     if (cycle.empty()) return false;
-    const auto steps = steps_between_operations(cycle, writers, facts_.table.size());
-    if (Finding* finding = log_.add_cycle(Anomaly::kCyclicVersions, steps)) {
-      finding->key = key_;
-      finding->assumed = orders_;
+    const auto steps = to_dependency_steps(cycle, writers, facts_.table.size());
+    if (AnomalyInstance* instance = log_.add_cycle(Anomaly::kCyclicVersions, steps)) {
+      instance->key = key_;
+      instance->assumed = orders_;
     }
     return true;
   }
@@ -84,24 +84,24 @@ class KeyOrder {
     if (before.last == after.first || before.last == kNone) return;
     if (after.first != kNone) {
       orders_.push_back({before.last, after.first, key_, before.txn, after.txn});
-    } else if (Finding* finding =
+    } else if (AnomalyInstance* instance =
                    log_.add(Anomaly::kCyclicVersions, {after.txn, before.txn}, key_)) {
-      finding->evidence = {before.last};  // the initial version reappeared
+      instance->evidence = {before.last};  // the initial version reappeared
     }
   }
 
   const TransactionFacts& facts_;
   std::uint32_t key_;
-  FindingLog& log_;
+  AnomalyLog& log_;
   std::vector<Access> accesses_;  // in invocation order
   std::vector<AssumedOrder> orders_;
 };
 
 }  // namespace
 
-void assume_orders(TransactionFacts& facts, const Semantics& semantics, FindingLog& log) {
-  const bool is_sequential = semantics.sequential_keys == Assumed::kYes;
-  const bool is_linearizable = semantics.linearizable_keys == Assumed::kYes;
+void assume_orders(TransactionFacts& facts, const Semantics& semantics, AnomalyLog& log) {
+  const bool is_sequential = semantics.sequential_keys == KeyAssumption::kYes;
+  const bool is_linearizable = semantics.linearizable_keys == KeyAssumption::kYes;
   if (!is_sequential && !is_linearizable) return;
   std::vector<KeyOrder> keys;
   for (std::uint32_t key = 0; key < facts.table.key_count(); ++key)
@@ -117,14 +117,14 @@ void assume_orders(TransactionFacts& facts, const Semantics& semantics, FindingL
   for (KeyOrder& key : keys) {
     if (is_sequential) key.follow_processes();
     if (is_linearizable && facts.table.history().has_real_time()) key.follow_real_time();
-    if (key.find_cycle(semantics.wfr_keys == Assumed::kYes)) continue;
+    if (key.find_cycle(semantics.wfr_keys == KeyAssumption::kYes)) continue;
     facts.assumed.insert(facts.assumed.end(), key.orders().begin(), key.orders().end());
   }
-  const auto place = [](const AssumedOrder& order) {
+  const auto position = [](const AssumedOrder& order) {
     return std::tuple(order.from, order.to, order.key);
   };
-  std::ranges::stable_sort(facts.assumed, {}, place);
-  const auto is_same = [&](const auto& a, const auto& b) { return place(a) == place(b); };
+  std::ranges::stable_sort(facts.assumed, {}, position);
+  const auto is_same = [&](const auto& a, const auto& b) { return position(a) == position(b); };
   facts.assumed.erase(std::unique(facts.assumed.begin(), facts.assumed.end(), is_same),
                       facts.assumed.end());
 }

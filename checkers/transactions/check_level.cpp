@@ -22,14 +22,14 @@ std::vector<std::string_view> levels_with(const Quality& quality) {
 
 class LevelCheck {
  public:
-  LevelCheck(TransactionExamination& examination, const CheckOptions& options, Level level,
+  LevelCheck(TransactionAnalysis& analysis, const CheckOptions& options, Level level,
              Report& report)
-      : examination_(examination),
-        history_(examination.history()),
+      : examination_(analysis),
+        history_(analysis.history()),
         options_(options),
         level_(level),
-        sessions_(examination.binds_processes(Level::kReadUncommitted)),
-        check_outcome_(examination.checked_by(level, options)),
+        sessions_(analysis.applies_process_order(Level::kReadUncommitted)),
+        check_outcome_(analysis.checked_by(level, options)),
         report_(report) {}
 
   void run() {
@@ -40,12 +40,13 @@ class LevelCheck {
       log_no_order(examination_, level_, witness_.transactions, options_, check_outcome_.log);
     }
     record_switches();
-    report_whole();
-    const Finding* worst = report_.verdict == Verdict::kInvalid ? &finding_to_explain() : nullptr;
-    for (const Finding& finding : check_outcome_.log.findings()) {
-      const Explanation explained = explain_finding(examination_.certain(), finding);
-      list_anomaly(finding, explained);
-      if (&finding == worst) report_violation(finding, explained);
+    report_whole_history();
+    const AnomalyInstance* worst =
+        report_.verdict == Verdict::kInvalid ? &instance_to_explain() : nullptr;
+    for (const AnomalyInstance& instance : check_outcome_.log.instances()) {
+      const Explanation explained = explain_anomaly(examination_.certain(), instance);
+      list_anomaly(instance, explained);
+      if (&instance == worst) report_violation(instance, explained);
     }
     report_models();
     if (options_.keep_order && report_.verdict == Verdict::kValid) prove_order();
@@ -62,7 +63,7 @@ class LevelCheck {
   // are excluded if the level does not require process order.
   AnomalySet violations_of(Level level) const {
     using enum Anomaly;
-    const bool is_bound = examination_.binds_processes(level);
+    const bool is_bound = examination_.applies_process_order(level);
     AnomalySet forbidden = forbidden_by(level, is_bound);
     if (implies(level, level_, sessions_)) forbidden = forbidden | kNoOrder;
     for (const Anomaly rests_on_it :
@@ -74,7 +75,7 @@ class LevelCheck {
 
   bool is_satisfied(Level level) const {
     const bool sessions = check_outcome_.sessions;
-    const bool is_unseen = examination_.binds_processes(level) && !sessions;
+    const bool is_unseen = examination_.applies_process_order(level) && !sessions;
     if (is_unseen || lacks_real_time(level) || !violations_of(level).empty()) return false;
     if (check_outcome_.log.has_any(forbidden_by(level, sessions))) return false;
     return !examination_.needs_search(level) ||
@@ -104,7 +105,7 @@ class LevelCheck {
 
   // Reports the history as a single object, with the evidence for the verdict. Sets the verdict to
   // unknown if the absence of anomalies proves nothing.
-  void report_whole() {
+  void report_whole_history() {
     std::array<std::uint64_t, 3> counts{};
     for (const Operation& operation : history_.operations()) {
       ++counts[static_cast<std::size_t>(operation.completion)];
@@ -120,48 +121,49 @@ class LevelCheck {
       report_.verdict = Verdict::kUnknown;
       report_.warnings.push_back({std::string(kTooLittleEvidence), doubt});
     }
-    report_.keys.push_back(whole_of(history_, report_, "dependencies"));
+    report_.keys.push_back(whole_history_report(history_, report_, "dependencies"));
     if (report_.verdict != Verdict::kUnknown || !doubt.empty()) return;
     report_.exhausted =
         exhaustion_of(check_outcome_.exhausted, options_, report_.keys.front(),
                       ": a valid order of the transactions was neither found nor ruled out");
   }
 
-  void list_anomaly(const Finding& finding, const Explanation& explained) {
-    const AnomalySpec& row = row_of(finding.anomaly);
+  void list_anomaly(const AnomalyInstance& instance, const Explanation& explained) {
+    const AnomalySpec& row = spec_of(instance.anomaly);
     report_.anomalies.push_back(
         {.name = std::string(row.name),
          .code = std::string(row.code),
          .title = std::string(title_of(row.code)),
-         .count = check_outcome_.log.count(finding.anomaly),
-         .is_forbidden = violations_of(level_).has(finding.anomaly),
-         .operations = explained.named.empty() ? finding.transactions : explained.named,
+         .count = check_outcome_.log.count(instance.anomaly),
+         .is_forbidden = violations_of(level_).has(instance.anomaly),
+         .operations = explained.named.empty() ? instance.transactions : explained.named,
          .reasons = explained.reasons,
          .steps = explained.steps});
   }
 
   // Returns the forbidden anomaly with the fewest transactions. In a partial history, a garbage
   // read is chosen last, because its writer may simply have been cut off.
-  const Finding& finding_to_explain() const {
+  const AnomalyInstance& instance_to_explain() const {
     const AnomalySet violations = violations_of(level_);
     return *std::ranges::min_element(
-        check_outcome_.log.findings(), {}, [&](const Finding& finding) {
-          const bool may_be_cut = history_.is_partial() && finding.anomaly == Anomaly::kGarbageRead;
-          return std::tuple(!violations.has(finding.anomaly), may_be_cut,
-                            finding.transactions.size());
+        check_outcome_.log.instances(), {}, [&](const AnomalyInstance& instance) {
+          const bool may_be_cut =
+              history_.is_partial() && instance.anomaly == Anomaly::kGarbageRead;
+          return std::tuple(!violations.has(instance.anomaly), may_be_cut,
+                            instance.transactions.size());
         });
   }
 
-  void report_violation(const Finding& finding, const Explanation& explained) {
-    const AnomalySpec& row = row_of(finding.anomaly);
+  void report_violation(const AnomalyInstance& instance, const Explanation& explained) {
+    const AnomalySpec& row = spec_of(instance.anomaly);
     report_.code = row.code;
     report_.title = title_of(row.code);
     report_.named = explained.named;
     report_.reasons = explained.reasons;
     report_.steps = explained.steps;
-    if (finding.anomaly != Anomaly::kNoOrder) {
+    if (instance.anomaly != Anomaly::kNoOrder) {
       const auto forbidding =
-          levels_with([&](Level level) { return violations_of(level).has(finding.anomaly); });
+          levels_with([&](Level level) { return violations_of(level).has(instance.anomaly); });
       std::string names;
       for (const auto name : weakest_models(forbidding, sessions_)) {
         names += (names.empty() ? "" : ", ") + std::string(name);
@@ -170,17 +172,17 @@ class LevelCheck {
                                 " and everything stronger");
     }
     if (check_outcome_.core.empty()) {
-      std::vector<TxnId> suspects = finding.transactions;
+      std::vector<TxnId> suspects = instance.transactions;
       suspects.insert(suspects.end(), explained.evidence.begin(), explained.evidence.end());
-      witness_ = shrink_to_witness(examination_, level_, finding.anomaly, suspects, options_);
+      witness_ = shrink_to_witness(examination_, level_, instance.anomaly, suspects, options_);
     }
     report_.witness = witness_.transactions;
     report_.witness_is_minimal = witness_.is_minimal;
     const bool is_member =
-        std::ranges::binary_search(report_.witness, finding.transactions.front());
-    report_.culprit = is_member ? finding.transactions.front() : report_.witness.front();
+        std::ranges::binary_search(report_.witness, instance.transactions.front());
+    report_.culprit = is_member ? instance.transactions.front() : report_.witness.front();
     if (options_.keep_order)
-      report_.proof = certificate_of(examination_.facts(), finding, explained.evidence);
+      report_.proof = certificate_of(examination_.facts(), instance, explained.evidence);
   }
 
   // Attaches the order as a certificate. Attaches none if only a commit order is known, reads are
@@ -190,7 +192,7 @@ class LevelCheck {
     const TransactionFacts& facts = examination_.facts();
     const bool hides_sources =
         check_outcome_.is_commit_order && facts.is_ambiguous &&
-        !binds_each_reader_alone(check_outcome_.order_found.value_or(level_));
+        !readers_are_independent(check_outcome_.order_found.value_or(level_));
     if (check_outcome_.order.empty() || hides_sources) return;
     auto proof = std::make_shared<Certificate>();
     proof->has_snapshots =
@@ -200,7 +202,7 @@ class LevelCheck {
     report_.proof = std::move(proof);
   }
 
-  TransactionExamination& examination_;
+  TransactionAnalysis& examination_;
   const History& history_;
   const CheckOptions& options_;
   Level level_;
@@ -212,7 +214,7 @@ class LevelCheck {
 
 Report refusal_of(Level level, std::string_view model, std::string why) {
   Report report;
-  report.checker = row_of(level).name;
+  report.checker = spec_of(level).name;
   report.model = model;
   report.verdict = Verdict::kUnknown;
   report.refusal = std::move(why);
@@ -231,13 +233,13 @@ Report check_level(const History& history, const CheckOptions& options, Level le
         level, options.model,
         "no model is called \"" + options.model + "\"; models: list-append rw-register");
   }
-  TransactionExamination examination(history, options, *model);
-  return check_level(examination, options, level);
+  TransactionAnalysis analysis(history, options, *model);
+  return check_level(analysis, options, level);
 }
 
-Report check_level(TransactionExamination& examination, const CheckOptions& options, Level level) {
-  Report report = refusal_of(level, name_of(examination.model()), examination.refusal());
-  if (report.refusal.empty()) LevelCheck(examination, options, level, report).run();
+Report check_level(TransactionAnalysis& analysis, const CheckOptions& options, Level level) {
+  Report report = refusal_of(level, name_of(analysis.model()), analysis.refusal());
+  if (report.refusal.empty()) LevelCheck(analysis, options, level, report).run();
   return report;
 }
 

@@ -3,7 +3,7 @@
 #include "checkers/core/verdict.hpp"
 #include "checkers/history/history.hpp"
 #include "checkers/options/check_options.hpp"
-#include "checkers/transactions/examination.hpp"
+#include "checkers/transactions/analysis.hpp"
 #include "checkers/transactions/levels.hpp"
 
 namespace ordeal::checkers {
@@ -16,7 +16,7 @@ namespace ordeal::checkers {
 // unknown and `refusal` gives the reason.
 Report check_level(const History& history, const CheckOptions& options, Level level);
 // Like the overload above, but reuses an existing analysis. Use it to check several levels.
-Report check_level(TransactionExamination& examination, const CheckOptions& options, Level level);
+Report check_level(TransactionAnalysis& analysis, const CheckOptions& options, Level level);
 
 template <Level level>
 Report check_level(const History& history, const CheckOptions& options) {

@@ -4,13 +4,13 @@
 #include <vector>
 
 #include "checkers/graphs/shortest_path.hpp"
-#include "checkers/transactions/finding.hpp"
+#include "checkers/transactions/anomaly_log.hpp"
 
 namespace ordeal::checkers {
 
 // This header declares the searches for anomalous cycles in a dependency graph. A `component` is a
-// strongly connected component of that graph, with the shortcut edges of `with_long_steps()`. Nodes
-// whose original id is at least `txn_count` are auxiliary nodes, not transactions.
+// strongly connected component of that graph, with the shortcut edges of `with_shortcut_edges()`.
+// Nodes whose original id is at least `txn_count` are auxiliary nodes, not transactions.
 
 // The budget of the search for read skew (G-single), measured in edges visited.
 struct CycleBudget {
@@ -29,14 +29,14 @@ struct CycleBudget {
 //   T1: read x -> 0, write y=1     T2: read y -> 0, write x=1
 // Each transaction missed the other's write, so T1 -rw-> T2 -rw-> T1 is a G2 cycle.
 void classify_cycles(const Subgraph& component, std::uint32_t txn_count, CycleBudget& budget,
-                     FindingLog& log);
+                     AnomalyLog& log);
 
 // Logs a cycle that violates prefix consistency, unless `log` already has such a cycle or a simpler
 // one without anti-dependencies. If `sessions` is true, process order counts. Takes linear time.
 //   T1: write x=1   T2: write y=1   T3: read x -> 1, y -> 0   T4: read x -> 0, y -> 1
 // T3 requires T1 to commit before T2, and T4 requires the reverse: a cycle wr rw wr rw.
 void find_prefix_violation(const Subgraph& component, std::uint32_t txn_count, bool sessions,
-                           FindingLog& log);
+                           AnomalyLog& log);
 
 // Finds anti-dependencies, including those routed through gate nodes, whose target reaches their
 // source by edges of `kinds`. Tests them in batches of 64 and returns those of the first batch that

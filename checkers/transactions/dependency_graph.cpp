@@ -8,11 +8,11 @@
 namespace ordeal::checkers {
 namespace {
 
-// Returns the writer of the element at index `place` of a list. Returns `kNone` if the element has
-// no writer, the writer failed, or this is not the element's first occurrence.
-TxnId live_writer(const TransactionFacts& facts, std::uint32_t key, std::uint32_t place) {
-  const WriteId write = facts.versions[key][place];
-  const bool is_live = facts.table.is_written(write) && facts.place[write] == place;
+// Returns the writer of the element at index `position` of a list. Returns `kNone` if the element
+// has no writer, the writer failed, or this is not the element's first occurrence.
+TxnId live_writer(const TransactionFacts& facts, std::uint32_t key, std::uint32_t position) {
+  const WriteId write = facts.versions[key][position];
+  const bool is_live = facts.table.is_written(write) && facts.position[write] == position;
   return is_live ? facts.table.writer(write) : kNone;
 }
 
@@ -39,7 +39,7 @@ class DependencyEdges {
   static constexpr std::size_t kWritersWithoutGates = 4;
 
   void add(NodeId from, NodeId to, EdgeKind kind) {
-    if (from != to) edges_.push_back({from, Arrow(to, kind)});
+    if (from != to) edges_.push_back({from, OutEdge(to, kind)});
   }
 
   // A transaction that reads a final version and then writes the key comes after its writer. An
@@ -69,8 +69,9 @@ class DependencyEdges {
 
   void add_misses_of_list(const ExternalRead& read) {
     if (read.length == kNone) return;
-    for (std::uint32_t place = read.length; place < facts_.versions[read.key].size(); ++place) {
-      const TxnId next = live_writer(facts_, read.key, place);
+    for (std::uint32_t position = read.length; position < facts_.versions[read.key].size();
+         ++position) {
+      const TxnId next = live_writer(facts_, read.key, position);
       if (next != kNone) return add(read.txn, next, EdgeKind::kRw);
     }
     miss_all(read, facts_.unobserved[read.key]);
@@ -121,36 +122,36 @@ class DependencyEdges {
 // new node count.
 NodeId add_chains_of_lists(const TransactionFacts& facts, const Subgraph& part, NodeId first,
                            std::vector<Edge>& edges) {
-  using Place = std::pair<std::uint32_t, std::uint32_t>;  // (key, index in version order)
-  std::vector<std::pair<Place, NodeId>> appends;          // unobserved appends sort last
+  using VersionPosition = std::pair<std::uint32_t, std::uint32_t>;  // (key, index in version order)
+  std::vector<std::pair<VersionPosition, NodeId>> appends;          // unobserved appends sort last
   std::vector<std::pair<const ExternalRead*, NodeId>> reads;
   for (NodeId node = 0; node < part.graph.size() && part.original[node] < facts.table.size();
        ++node) {
     for (const FinalWrite& write : facts.writes[part.original[node]]) {
-      appends.push_back({{write.key, facts.place[write.version]}, node});
+      appends.push_back({{write.key, facts.position[write.version]}, node});
     }
     for (const ExternalRead& read : facts.reads[part.original[node]])
       reads.emplace_back(&read, node);
   }
   std::ranges::sort(appends);
-  // Returns the chain node of the key's last observed append before `place`, or `kNone`.
-  const auto node_before = [&](const Place& place) {
-    const auto end = std::ranges::lower_bound(appends, std::pair(place, NodeId{0}));
-    if (end == appends.begin() || (end - 1)->first.first != place.first) return kNone;
+  // Returns the chain node of the key's last observed append before `position`, or `kNone`.
+  const auto node_before = [&](const VersionPosition& position) {
+    const auto end = std::ranges::lower_bound(appends, std::pair(position, NodeId{0}));
+    if (end == appends.begin() || (end - 1)->first.first != position.first) return kNone;
     return first + static_cast<NodeId>(end - 1 - appends.begin());
   };
   for (NodeId i = 0; i < appends.size(); ++i) {
-    const auto [place, writer] = appends[i];
-    const NodeId before = node_before(place);
-    if (before != kNone) edges.push_back({before, Arrow(writer, EdgeKind::kWw)});
-    if (before != kNone) edges.push_back({before, Arrow(first + i, EdgeKind::kChain)});
-    edges.push_back({writer, Arrow(first + i, EdgeKind::kChain)});
+    const auto [position, writer] = appends[i];
+    const NodeId before = node_before(position);
+    if (before != kNone) edges.push_back({before, OutEdge(writer, EdgeKind::kWw)});
+    if (before != kNone) edges.push_back({before, OutEdge(first + i, EdgeKind::kChain)});
+    edges.push_back({writer, OutEdge(first + i, EdgeKind::kChain)});
   }
   for (const auto& [read, reader] : reads) {
     const WriteId own = facts.final_write(read->txn, read->key);
-    if (read->length == kNone || (own != kNone && facts.place[own] < read->length)) continue;
+    if (read->length == kNone || (own != kNone && facts.position[own] < read->length)) continue;
     const NodeId before = node_before({read->key, read->length});
-    if (before != kNone) edges.push_back({before, Arrow(reader, EdgeKind::kWr)});
+    if (before != kNone) edges.push_back({before, OutEdge(reader, EdgeKind::kWr)});
   }
   return first + static_cast<NodeId>(appends.size());
 }
@@ -158,22 +159,22 @@ NodeId add_chains_of_lists(const TransactionFacts& facts, const Subgraph& part, 
 }  // namespace
 
 Subgraph dependency_graph(const TransactionFacts& facts, bool writes_follow_reads) {
-  Subgraph whole{DependencyEdges(facts).run(writes_follow_reads), {}};
-  whole.original.resize(whole.graph.size());
-  std::iota(whole.original.begin(), whole.original.end(), NodeId{0});
-  return whole;
+  Subgraph full{DependencyEdges(facts).run(writes_follow_reads), {}};
+  full.original.resize(full.graph.size());
+  std::iota(full.original.begin(), full.original.end(), NodeId{0});
+  return full;
 }
 
 std::vector<Edge> version_edges(const TransactionFacts& facts) {
   std::vector<Edge> edges;
   const auto add = [&](TxnId from, TxnId to) {
-    if (from != kNone && from != to) edges.push_back({from, Arrow(to, EdgeKind::kWw)});
+    if (from != kNone && from != to) edges.push_back({from, OutEdge(to, EdgeKind::kWw)});
   };
   for (const AssumedOrder& order : facts.assumed) add(order.from, order.to);
   for (std::uint32_t key = 0; key < facts.versions.row_count(); ++key) {
     TxnId previous = kNone;
-    for (std::uint32_t place = 0; place < facts.versions[key].size(); ++place) {
-      const TxnId writer = live_writer(facts, key, place);
+    for (std::uint32_t position = 0; position < facts.versions[key].size(); ++position) {
+      const TxnId writer = live_writer(facts, key, position);
       if (writer != kNone) add(std::exchange(previous, writer), writer);
     }
     for (const TxnId writer : facts.unobserved[key]) add(previous, writer);
@@ -181,23 +182,23 @@ std::vector<Edge> version_edges(const TransactionFacts& facts) {
   return edges;
 }
 
-Subgraph with_long_steps(const TransactionFacts& facts, const Subgraph& part) {
+Subgraph with_shortcut_edges(const TransactionFacts& facts, const Subgraph& part) {
   const Digraph& graph = part.graph;
   NodeId node_count = graph.size();
   // Auxiliary node that leads to all later transactions of the same process.
   std::vector<NodeId> later(graph.size(), kNone);
   for (const Edge& edge : graph.edges(bit(EdgeKind::kProcess))) later[edge.from] = node_count++;
   std::vector<Edge> edges;
-  for (const auto& [from, arrow] : graph.edges(kAllEdges)) {
-    const NodeId to = arrow.to();
-    if (arrow.kind() == EdgeKind::kProcess) {
-      edges.push_back({from, Arrow(later[from], EdgeKind::kChain)});
-      edges.push_back({later[from], arrow});
-      if (later[to] != kNone) edges.push_back({later[from], Arrow(later[to], EdgeKind::kChain)});
-    } else if (arrow.kind() == EdgeKind::kRealtime && part.original[to] >= facts.table.size()) {
-      edges.push_back({from, Arrow(to, EdgeKind::kChain)});
+  for (const auto& [from, out_edge] : graph.edges(kAllEdges)) {
+    const NodeId to = out_edge.to();
+    if (out_edge.kind() == EdgeKind::kProcess) {
+      edges.push_back({from, OutEdge(later[from], EdgeKind::kChain)});
+      edges.push_back({later[from], out_edge});
+      if (later[to] != kNone) edges.push_back({later[from], OutEdge(later[to], EdgeKind::kChain)});
+    } else if (out_edge.kind() == EdgeKind::kRealtime && part.original[to] >= facts.table.size()) {
+      edges.push_back({from, OutEdge(to, EdgeKind::kChain)});
     } else {
-      edges.push_back({from, arrow});
+      edges.push_back({from, out_edge});
     }
   }
   if (facts.has_lists()) node_count = add_chains_of_lists(facts, part, node_count, edges);

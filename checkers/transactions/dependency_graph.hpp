@@ -32,6 +32,6 @@ std::vector<Edge> version_edges(const TransactionFacts& facts);
 // kind of the step.
 //
 // REQUIRES: `facts.writes` is filled in (see `gather_writes()`).
-Subgraph with_long_steps(const TransactionFacts& facts, const Subgraph& part);
+Subgraph with_shortcut_edges(const TransactionFacts& facts, const Subgraph& part);
 
 }  // namespace ordeal::checkers

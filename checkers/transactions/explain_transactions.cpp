@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "checkers/transactions/transaction_words.hpp"
+#include "checkers/transactions/transaction_formatter.hpp"
 
 namespace ordeal::checkers {
 namespace {
@@ -12,26 +12,26 @@ constexpr std::size_t kCasesMax = 8;        // longest no-order proof that is pr
 
 class AnomalyExplainer : TransactionFormatter {
  public:
-  AnomalyExplainer(const TransactionFacts& facts, const Finding& finding)
-      : TransactionFormatter(facts), finding_(finding) {
-    explained_.evidence = finding.evidence;
+  AnomalyExplainer(const TransactionFacts& facts, const AnomalyInstance& instance)
+      : TransactionFormatter(facts), instance_(instance) {
+    explained_.evidence = instance.evidence;
   }
 
   Explanation run() {
     const bool has_few_cases =
-        finding_.cases.size() <= kCasesMax || finding_.anomaly != Anomaly::kNoOrder;
-    if (!finding_.cycle.empty() && finding_.write == kNone) {
-      for (const DependencyStep& step : finding_.cycle) introduce(step.from);
-      explain_cycle(finding_.cycle);
-    } else if (!finding_.cases.empty() && has_few_cases) {
-      for (const CertifiedCase& each : finding_.cases) {
+        instance_.cases.size() <= kCasesMax || instance_.anomaly != Anomaly::kNoOrder;
+    if (!instance_.cycle.empty() && instance_.write == kNone) {
+      for (const DependencyStep& step : instance_.cycle) introduce(step.from);
+      explain_cycle(instance_.cycle);
+    } else if (!instance_.cases.empty() && has_few_cases) {
+      for (const CertifiedCase& each : instance_.cases) {
         for (const DependencyStep& step : each.cycle) introduce(step.from);
       }
-      std::span<const CertifiedCase> cases = finding_.cases;
+      std::span<const CertifiedCase> cases = instance_.cases;
       explain_case(cases);
     } else {
-      if (finding_.transactions.size() <= kIntroducedMax) {
-        for (const TxnId txn : finding_.transactions) introduce(txn);
+      if (instance_.transactions.size() <= kIntroducedMax) {
+        for (const TxnId txn : instance_.transactions) introduce(txn);
       }
       explained_.reasons.push_back(sentence());
     }
@@ -53,21 +53,22 @@ class AnomalyExplainer : TransactionFormatter {
 
   // Returns the sentence for an anomaly that is explained without a cycle.
   std::string sentence() const {
-    if (finding_.anomaly == Anomaly::kNoOrder) {
-      return "in whatever order these " + std::to_string(finding_.transactions.size()) +
+    if (instance_.anomaly == Anomaly::kNoOrder) {
+      return "in whichever order these " + std::to_string(instance_.transactions.size()) +
              " transactions came, and whichever writer of its value each read observed, one of "
              "them missed a write that the level makes it see";
     }
-    if (finding_.other_write != kNone) return sentence_of_two_writes();
-    const bool is_about_write = finding_.write != kNone && finding_.anomaly != Anomaly::kFutureRead;
+    if (instance_.other_write != kNone) return sentence_of_two_writes();
+    const bool is_about_write =
+        instance_.write != kNone && instance_.anomaly != Anomaly::kFutureRead;
     return is_about_write ? sentence_of_write() : sentence_of_key();
   }
 
   std::string sentence_of_key() const {
-    const std::string it = key(finding_.key);
-    switch (finding_.anomaly) {
+    const std::string it = key(instance_.key);
+    switch (instance_.anomaly) {
       case Anomaly::kFutureRead:
-        return "T1 read from " + it + " what it wrote only afterwards";
+        return "T1 read from " + it + " a value that it wrote only afterwards";
       case Anomaly::kNonRepeatableRead:
         return "T1 read " + it + " twice without writing there, and it had changed in between";
       case Anomaly::kOwnWriteMissed:
@@ -76,31 +77,32 @@ class AnomalyExplainer : TransactionFormatter {
         return "T1 and T2 read the same version of " + it +
                ", and both replaced it: neither saw the other, so one update is lost";
       case Anomaly::kIncompatibleOrder:
-        return "T1 and " + name(finding_.transactions.back()) + " read " + it +
+        return "T1 and " + name(instance_.transactions.back()) + " read " + it +
                ", and neither list is the beginning of the other" + divergence_text();
       case Anomaly::kCyclicVersions:
         return "T1 read the initial version of " + it +
-               ", and comes after T2, which had to do with a later one";
+               ", and comes after T2, which accessed a later version";
       case Anomaly::kInternal:
-        return "T1 read " + it + ", and it is not what T1 itself had seen or made of it";
+        return "T1 read " + it + ", and the result contradicts T1's own earlier reads or writes";
       default:
         return "T1 shows it at " + it;
     }
   }
 
   std::string sentence_of_write() const {
-    const TxnId writer = table_.writer(finding_.write);
-    const std::string observed = "T1 observed the " + written(finding_.write);
-    switch (finding_.anomaly) {
+    const TxnId writer = table_.writer(instance_.write);
+    const std::string observed = "T1 observed the " + written(instance_.write);
+    switch (instance_.anomaly) {
       case Anomaly::kG1a:
-        return observed + " by " + name(writer) + ", which failed: it must not be seen by anybody";
+        return observed + " by " + name(writer) +
+               ", which failed: its writes must never be visible";
       case Anomaly::kG1b:
         return observed + " by " + name(writer) + ", which " + name(writer) +
                " itself replaced before it was done";
       case Anomaly::kDuplicateElements:
         return observed + " twice; it was " + (writer == kNone ? "not done at all" : "done once");
       case Anomaly::kGarbageRead:
-        return "T1 observed " + write_text(table_, finding_.write) +
+        return "T1 observed " + write_text(table_, instance_.write) +
                ", which no transaction of the history wrote";
       default:
         return observed;
@@ -108,20 +110,22 @@ class AnomalyExplainer : TransactionFormatter {
   }
 
   std::string sentence_of_two_writes() const {
-    const WriteId first = finding_.write;
-    const WriteId second = finding_.other_write;
-    if (finding_.anomaly == Anomaly::kDirtyUpdate) {
-      return "T1 failed, but " + whose(second) + " was done on top of " + whose(first) +
-             ", as the read of " + name(facts_.longest_reader[finding_.key]) + " shows";
+    const WriteId first = instance_.write;
+    const WriteId second = instance_.other_write;
+    if (instance_.anomaly == Anomaly::kDirtyUpdate) {
+      return "T1 failed, but " + attributed_write(second) + " was done on top of " +
+             attributed_write(first) + ", as the read of " +
+             name(facts_.longest_reader[instance_.key]) + " shows";
     }
-    if (finding_.anomaly == Anomaly::kCyclicVersions) {
+    if (instance_.anomaly == Anomaly::kCyclicVersions) {
       return name(table_.writer(first)) + " appended " + write_text(table_, first) +
              " before it appended " + value(second) +
              ", and T1 observed the latter without the former ahead of it";
     }
-    if (first != second) return "T1 observed " + whose(first) + ", but not T2's " + written(second);
-    const bool is_later = finding_.anomaly == Anomaly::kNonMonotonicRead;
-    return "T1 observed " + whose(first) +
+    if (first != second)
+      return "T1 observed " + attributed_write(first) + ", but not T2's " + written(second);
+    const bool is_later = instance_.anomaly == Anomaly::kNonMonotonicRead;
+    return "T1 observed " + attributed_write(first) +
            (is_later ? ", and later no longer" : " in one read, and not in another");
   }
 
@@ -129,13 +133,13 @@ class AnomalyExplainer : TransactionFormatter {
   // other`. Returns an empty string if they do not.
   std::string divergence_text() const {
     const auto is_list = [&](const MicroOperation& micro) {
-      return micro.kind == MicroKind::kRead && micro.key == finding_.key && micro.what != kNone;
+      return micro.kind == MicroKind::kRead && micro.key == instance_.key && micro.target != kNone;
     };
-    for (const MicroOperation& one : table_.micro_operations(finding_.transactions.front())) {
-      for (const MicroOperation& other : table_.micro_operations(finding_.transactions.back())) {
+    for (const MicroOperation& one : table_.micro_operations(instance_.transactions.front())) {
+      for (const MicroOperation& other : table_.micro_operations(instance_.transactions.back())) {
         if (!is_list(one) || !is_list(other)) continue;
-        const auto first = table_.elements(one.what);
-        const auto second = table_.elements(other.what);
+        const auto first = table_.elements(one.target);
+        const auto second = table_.elements(other.target);
         const auto [here, there] = std::ranges::mismatch(first, second);
         if (here == first.end() || there == second.end()) continue;
         return ": number " + std::to_string(here - first.begin() + 1) + " is " +
@@ -174,7 +178,7 @@ class AnomalyExplainer : TransactionFormatter {
     std::uint32_t common = kNone;
     for (const FinalWrite& write : facts_.writes[first]) {
       if (facts_.final_write(second, write.key) == kNone) continue;
-      if (!facts_.has_lists() || facts_.place[write.version] == kNone) return write.key;
+      if (!facts_.has_lists() || facts_.position[write.version] == kNone) return write.key;
       common = write.key;
     }
     return common;
@@ -191,10 +195,11 @@ class AnomalyExplainer : TransactionFormatter {
       const bool is_supposed = supposed != supposed_.end();
       const bool is_last = &step == &cycle.back();
       const Reason why = is_supposed ? Reason{"", supposed->key} : reason(step);
-      const bool is_said = is_supposed && !is_last;
-      explained_.steps.push_back({is_said ? supposed->sentence : explained_.reasons.size(), step,
-                                  why.key == kNone ? "" : key_text(table_, why.key)});
-      if (is_said) continue;
+      const bool is_already_stated = is_supposed && !is_last;
+      explained_.steps.push_back(
+          {is_already_stated ? supposed->sentence : explained_.reasons.size(), step,
+           why.key == kNone ? "" : key_text(table_, why.key)});
+      if (is_already_stated) continue;
       explained_.reasons.push_back((is_last ? "However, " : "") + order_text(step) +
                                    (is_supposed ? ", as supposed" : ", because " + why.words) +
                                    (is_last ? ": a contradiction." : "."));
@@ -223,7 +228,7 @@ class AnomalyExplainer : TransactionFormatter {
   // otherwise the first element that `writer` appended.
   Reason why_observed(TxnId writer, TxnId reader) {
     const auto observed = [&](WriteId write) {
-      return Reason{name(reader) + " observed " + whose(write), table_.write(write).key};
+      return Reason{name(reader) + " observed " + attributed_write(write), table_.write(write).key};
     };
     for (const ExternalRead& read : facts_.reads[reader]) {
       if (facts_.source_of(read) == writer) return observed(read.version);
@@ -242,19 +247,19 @@ class AnomalyExplainer : TransactionFormatter {
   Reason why_appended_later(TxnId from, TxnId to) {
     for (const MicroOperation& later : table_.micro_operations(to)) {
       if (later.kind != MicroKind::kWrite) continue;
-      const std::uint32_t place = facts_.place[later.what];
+      const std::uint32_t position = facts_.position[later.target];
       WriteId before = kNone;
       for (const MicroOperation& micro : table_.micro_operations(from)) {
         const bool is_append = micro.kind == MicroKind::kWrite && micro.key == later.key;
-        if (is_append && facts_.place[micro.what] < place) before = micro.what;
+        if (is_append && facts_.position[micro.target] < position) before = micro.target;
       }
       if (before == kNone) continue;
       explained_.evidence.push_back(facts_.longest_reader[later.key]);
-      const std::string when = place != kNone
+      const std::string when = position != kNone
                                    ? " after " + name(from) + " appended " + value(before)
-                                   : ", which nobody had seen yet when " + name(from) +
+                                   : ", which no read had observed when " + name(from) +
                                          "'s append of " + value(before) + " was read";
-      return {name(to) + " appended " + write_text(table_, later.what) + when, later.key};
+      return {name(to) + " appended " + write_text(table_, later.target) + when, later.key};
     }
     return {};
   }
@@ -263,16 +268,16 @@ class AnomalyExplainer : TransactionFormatter {
     for (const ExternalRead& read : facts_.reads[reader]) {
       for (const MicroOperation& micro : table_.micro_operations(writer)) {
         if (micro.kind != MicroKind::kWrite || micro.key != read.key) continue;
-        const std::uint32_t place = facts_.place[micro.what];
-        if (read.length == kNone || place < read.length) continue;
-        if (place != kNone) explained_.evidence.push_back(facts_.longest_reader[read.key]);
+        const std::uint32_t position = facts_.position[micro.target];
+        if (read.length == kNone || position < read.length) continue;
+        if (position != kNone) explained_.evidence.push_back(facts_.longest_reader[read.key]);
         const bool is_seen_once = std::ranges::any_of(facts_.reads[reader], [&](const auto& other) {
-          return other.key == read.key && other.length != kNone && place < other.length;
+          return other.key == read.key && other.length != kNone && position < other.length;
         });
         if (!is_seen_once)
-          return {name(reader) + " did not observe " + whose(micro.what), read.key};
+          return {name(reader) + " did not observe " + attributed_write(micro.target), read.key};
         return {name(reader) + " read " + key(read.key) + " once without " + name(writer) +
-                    "'s append of " + value(micro.what),
+                    "'s append of " + value(micro.target),
                 read.key};
       }
     }
@@ -280,7 +285,7 @@ class AnomalyExplainer : TransactionFormatter {
   }
 
   Reason why_written_later(TxnId from, TxnId to) {
-    for (const ForcedOrder& order : finding_.forced) {
+    for (const ForcedOrder& order : instance_.forced) {
       if (order.from != from || order.to != to) continue;
       std::string way;
       for (const DependencyStep& step : order.path) {
@@ -292,19 +297,22 @@ class AnomalyExplainer : TransactionFormatter {
       for (const ExternalRead& read : facts_.reads[order.reader]) {
         if (read.key == order.key && facts_.source_of(read) == to) observed = read.version;
       }
-      return {"operation " + std::to_string(order.reader) + " knew of " + whose(from, order.key) +
-                  way + ", and yet read " + whose(observed),
+      return {"operation " + std::to_string(order.reader) + " knew of " +
+                  attributed_write(from, order.key) + way + ", and yet read " +
+                  attributed_write(observed),
               order.key};
     }
     for (const ExternalRead& read : facts_.reads[to]) {
-      const bool is_of_key = finding_.key == kNone || finding_.key == read.key;
+      const bool is_of_key = instance_.key == kNone || instance_.key == read.key;
       if (!is_of_key || facts_.source_of(read) != from || !facts_.replaces(to, read)) continue;
       if (!table_.is_final(read.version)) continue;
-      return {name(to) + " read " + whose(from, read.key) + " and replaced it", read.key};
+      return {name(to) + " read " + attributed_write(from, read.key) + " and replaced it",
+              read.key};
     }
-    const AssumedOrder* order = assumed(from, to, finding_.key);
+    const AssumedOrder* order = assumed(from, to, instance_.key);
     if (order == nullptr) return {};
-    return {whose(from, order->key) + " came before " + whose(to, order->key) + why_assumed(*order),
+    return {attributed_write(from, order->key) + " came before " +
+                attributed_write(to, order->key) + why_assumed(*order),
             order->key};
   }
 
@@ -313,7 +321,7 @@ class AnomalyExplainer : TransactionFormatter {
     for (const ExternalRead& read : facts_.reads[reader]) {
       if (facts_.final_write(writer, read.key) == kNone) continue;
       const TxnId source = facts_.source_of(read);
-      const std::string write = whose(writer, read.key);
+      const std::string write = attributed_write(writer, read.key);
       const bool is_intermediate = source == writer && !table_.is_final(read.version);
       if (source == kNone || is_intermediate || facts_.replaces(writer, read)) {
         return {name(reader) + " did not observe " + write, read.key};
@@ -333,7 +341,7 @@ class AnomalyExplainer : TransactionFormatter {
   // Returns the assumed order of two writers on `of_key` (on any key if that is `kNone`), or null
   // if there is none.
   const AssumedOrder* assumed(TxnId from, TxnId to, std::uint32_t of_key) const {
-    const auto& all = finding_.assumed.empty() ? facts_.assumed : finding_.assumed;
+    const auto& all = instance_.assumed.empty() ? facts_.assumed : instance_.assumed;
     const auto order = std::ranges::find_if(all, [&](const AssumedOrder& each) {
       return each.from == from && each.to == to && (of_key == kNone || each.key == of_key);
     });
@@ -344,27 +352,27 @@ class AnomalyExplainer : TransactionFormatter {
     explained_.evidence.insert(explained_.evidence.end(), {order.from, order.earlier, order.later});
     const ProcessId process = table_.process(order.later);
     return ": operation " + std::to_string(order.earlier) +
-           " had to do with the one, and operation " + std::to_string(order.later) +
-           " with the other after it" +
+           " accessed the first version, and operation " + std::to_string(order.later) +
+           " accessed the second after it" +
            (table_.process(order.earlier) == process ? ", both of " + history_.process_text(process)
                                                      : " was over");
   }
 
-  const Finding& finding_;
+  const AnomalyInstance& instance_;
   std::vector<Supposed> supposed_;
 };
 
 }  // namespace
 
-Explanation explain_finding(const TransactionFacts& facts, const Finding& finding) {
-  return AnomalyExplainer(facts, finding).run();
+Explanation explain_anomaly(const TransactionFacts& facts, const AnomalyInstance& instance) {
+  return AnomalyExplainer(facts, instance).run();
 }
 
 std::string text_of_duplicate(const TransactionTable& table) {
   const auto [write, again] = table.duplicate_writes().front();
   return write_text(table, write) + " is written twice (operations " +
          std::to_string(table.writer(write)) + " and " + std::to_string(again) +
-         "): who wrote what was read cannot be told; values of a key must differ";
+         "): the source of a read is ambiguous; values of a key must differ";
 }
 
 }  // namespace ordeal::checkers

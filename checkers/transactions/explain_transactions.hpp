@@ -16,9 +16,9 @@ struct Explanation {
   std::vector<TxnId> evidence;       // other transactions on which the reasons depend
 };
 
-// Returns the explanation of `finding`.
-// REQUIRES: `finding` was derived from `facts`, and `facts` is not ambiguous.
-Explanation explain_finding(const TransactionFacts& facts, const Finding& finding);
+// Returns the explanation of `instance`.
+// REQUIRES: `instance` was derived from `facts`, and `facts` is not ambiguous.
+Explanation explain_anomaly(const TransactionFacts& facts, const AnomalyInstance& instance);
 
 // Returns the error message for a list-append history that appends a value to a key twice.
 // REQUIRES: `table.duplicate_writes()` is not empty.

@@ -32,7 +32,7 @@ void gather_writes(TransactionFacts& facts) {
     const auto all = table.micro_operations(txn);
     for (auto micro = all.rbegin(); micro != all.rend() && facts.happened[txn]; ++micro) {
       if (micro->kind == MicroKind::kWrite && std::exchange(last_writer[micro->key], txn) != txn) {
-        facts.writes.add({micro->key, micro->what});
+        facts.writes.add({micro->key, micro->target});
       }
     }
     std::ranges::sort(facts.writes.open_row(), {}, &FinalWrite::key);
@@ -63,7 +63,7 @@ TransactionFacts certain_facts(const TransactionFacts& facts) {
   return certain;
 }
 
-void find_lost_updates(const TransactionFacts& facts, FindingLog& log) {
+void find_lost_updates(const TransactionFacts& facts, AnomalyLog& log) {
   const TransactionTable& table = facts.table;
   // Indexed by `WriteId`, followed by one entry per key for its initial version.
   std::vector<TxnId> replacers(table.write_count() + table.key_count(), kNone);

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "checkers/graphs/flat_rows.hpp"
-#include "checkers/transactions/finding.hpp"
+#include "checkers/transactions/anomaly_log.hpp"
 #include "checkers/transactions/transaction_table.hpp"
 
 namespace ordeal::checkers {
@@ -52,7 +52,7 @@ struct TransactionFacts {
   // For lists: the version order of each key, oldest first, taken from its longest read.
   FlatRows<WriteId> versions = {};
   // by `WriteId`: index in `versions`; `kNone` if unobserved
-  std::vector<std::uint32_t> place = {};
+  std::vector<std::uint32_t> position = {};
   std::vector<TxnId> longest_reader = {};  // by key
   // By key, sorted: writers of unobserved appends, which follow all observed versions.
   FlatRows<TxnId> unobserved = {};
@@ -86,21 +86,21 @@ struct TransactionFacts {
 // `table`. Leaves `writes` and `writers` empty. Takes time linear in the number of elements read.
 //   c0: read x -> [1 2]     c1: read x -> [1 2 3]     c2: append 4 to x (never read)
 // The version order of x is 1, 2, 3; the unobserved 4 follows them.
-TransactionFacts examine_lists(TransactionTable& table, FindingLog& log);
+TransactionFacts analyze_lists(TransactionTable& table, AnomalyLog& log);
 
 // Links a sub-history to the history from which its transactions were selected.
-struct SelectedFrom {
-  const TransactionFacts& whole;
+struct ParentHistory {
+  const TransactionFacts& full;
   std::span<const TxnId> ids;  // ids in the original history, sorted
 };
 
-// Like `examine_lists()`, but for registers; also fills in `writes` and `writers`. Aborted, garbage
+// Like `analyze_lists()`, but for registers; also fills in `writes` and `writers`. Aborted, garbage
 // and future reads are logged but omitted from the facts. If `selected` is not null, reads that a
 // transaction outside the selection may explain are omitted too.
 //   T1: write x=1, write x=2     T2: read x -> 1
 // T2 observed a value that T1 itself overwrote, which is G1b (intermediate read).
-TransactionFacts examine_registers(const TransactionTable& table, const Semantics& semantics,
-                                   const SelectedFrom* selected, FindingLog& log);
+TransactionFacts analyze_registers(const TransactionTable& table, const Semantics& semantics,
+                                   const ParentHistory* selected, AnomalyLog& log);
 
 // Returns a copy of the ambiguous `facts` without the reads that have several possible sources, and
 // without the indeterminate transactions that only those reads observed. Any anomaly in the result
@@ -111,7 +111,7 @@ TransactionFacts certain_facts(const TransactionFacts& facts);
 void gather_writes(TransactionFacts& facts);
 
 // Logs a lost update whenever two transactions read the same version and both overwrite it.
-void find_lost_updates(const TransactionFacts& facts, FindingLog& log);
+void find_lost_updates(const TransactionFacts& facts, AnomalyLog& log);
 
 // Infers version orders for registers from the process order (`Semantics::sequential_keys`) and
 // real-time order (`linearizable_keys`) of the accesses to each key, and stores them in
@@ -120,7 +120,7 @@ void find_lost_updates(const TransactionFacts& facts, FindingLog& log);
 //
 // For example, with `sequential_keys`, if one process reads x -> 1 and then x -> 2, the write of 1
 // precedes the write of 2.
-void assume_orders(TransactionFacts& facts, const Semantics& semantics, FindingLog& log);
+void assume_orders(TransactionFacts& facts, const Semantics& semantics, AnomalyLog& log);
 
 // Returns the pairs of indexes into `transactions` such that the first transaction completed before
 // the second began. Omits pairs implied by transitivity, so the number of predecessors of a

@@ -49,7 +49,7 @@ class KnownWrites {
 
   // Finds the known writes under the dependencies that define `anomaly`. If a reader missed one,
   // logs the anomaly and returns true.
-  bool log_miss(Anomaly anomaly, FindingLog& log) {
+  bool log_miss(Anomaly anomaly, AnomalyLog& log) {
     missed_.clear();
     forcing_.clear();
     if (anomaly == Anomaly::kCausalityViolation) {
@@ -67,11 +67,11 @@ class KnownWrites {
   // Adds the version orders forced by the known writes from `log_miss()`, and the assumed version
   // orders. Returns an order that respects them, or logs their cycle and returns an empty vector.
   // REQUIRES: the selected part is the whole graph.
-  std::vector<NodeId> force_orders(Anomaly anomaly, FindingLog& log) {
+  std::vector<NodeId> force_orders(Anomaly anomaly, AnomalyLog& log) {
     std::vector<Edge> edges = known_.edges(kAllEdges);
     for (const Edge& edge : version_edges(facts_)) edges.push_back(edge);
     for (const KnownWrite& known : forcing_) {
-      edges.push_back({known.writer, Arrow(source_of(known), EdgeKind::kWw)});
+      edges.push_back({known.writer, OutEdge(source_of(known), EdgeKind::kWw)});
     }
     const Digraph graph(known_.size(), edges);
     if (auto order = topological_order(graph)) return std::move(*order);
@@ -85,11 +85,11 @@ class KnownWrites {
       report_miss(anomaly, log);
       return {};
     }
-    const Subgraph part = with_long_steps(facts_, cyclic_parts(graph).front());
+    const Subgraph part = with_shortcut_edges(facts_, cyclic_parts(graph).front());
     const auto closing = edges_on_cycles(part.graph, kAllEdges, bit(EdgeKind::kWw));
     const auto cycle = shortest_cycle(part.graph, closing, {kAllEdges, 0});
-    const auto steps = steps_between_operations(cycle, part.original, table_.size());
-    if (Finding* finding = log.add_cycle(anomaly, steps)) add_forced_steps(*finding);
+    const auto steps = to_dependency_steps(cycle, part.original, table_.size());
+    if (AnomalyInstance* instance = log.add_cycle(anomaly, steps)) add_forced_steps(*instance);
     return {};
   }
 
@@ -119,11 +119,11 @@ class KnownWrites {
 
   // Adds `known` to `missed_` or `forcing_`, if it belongs to either.
   // REQUIRES: the known writer writes the key of the read.
-  void note(const KnownWrite& known) {
+  void record(const KnownWrite& known) {
     const ExternalRead& read = read_of(known);
     if (facts_.has_lists()) {
       const WriteId append = facts_.final_write(known.writer, read.key);
-      if (read.length == kNone || facts_.place[append] < read.length) return;
+      if (read.length == kNone || facts_.position[append] < read.length) return;
     } else if (read.version != kNone) {
       if (known.writer != source_of(known)) forcing_.push_back(known);
       return;
@@ -144,19 +144,20 @@ class KnownWrites {
         const TxnId writer = table_.writer(write);
         if (writer == kNone || writer == reader) continue;
         const std::pair now(round_, reader);
-        if (std::exchange(met_by_[writer], now) != now) know(writer, read, write, is_atomic);
+        if (std::exchange(met_by_[writer], now) != now)
+          add_known_edge(writer, read, write, is_atomic);
       }
     }
   }
 
   // Records a known write for each read of a key that `writer` wrote. Iterates over the shorter of
   // the two lists.
-  void know(TxnId writer, const ExternalRead& by, WriteId observed, bool is_atomic) {
+  void add_known_edge(TxnId writer, const ExternalRead& by, WriteId observed, bool is_atomic) {
     const auto visit = [&](const ExternalRead* read) {
-      // Disagreements between two reads of the same list were logged by `examine_lists()`.
+      // Disagreements between two reads of the same list were logged by `analyze_lists()`.
       const bool is_same_list = facts_.has_lists() && read->key == by.key;
       if (is_same_list || !(is_atomic || read->last_at > by.first_at)) return;
-      note({writer, facts_.reads.index_of(*read), facts_.reads.index_of(by), observed});
+      record({writer, facts_.reads.index_of(*read), facts_.reads.index_of(by), observed});
     };
     const auto writes = facts_.writes[writer];
     if (writes.size() < by_key_.size()) {
@@ -175,7 +176,7 @@ class KnownWrites {
   // key matters, since it implies the others.
   void know_by_processes() {
     each_read_after_own_process(facts_, [&](const ExternalRead& read, TxnId writer) {
-      note({writer, facts_.reads.index_of(read)});
+      record({writer, facts_.reads.index_of(read)});
     });
   }
 
@@ -194,10 +195,10 @@ class KnownWrites {
         readers.push_back({read.key, facts_.reads.index_of(read), node, source});
       }
     }
-    const auto place = [](const Writer& writer) {
+    const auto position = [](const Writer& writer) {
       return std::uint64_t{writer.key} << 32 | writer.chain;
     };
-    std::ranges::stable_sort(writers, {}, place);
+    std::ranges::stable_sort(writers, {}, position);
     std::ranges::stable_sort(readers, {}, &Reader::key);
     SessionClocks clocks(known_, order_, chains);
     for (std::uint32_t first = 0; first < chains.count && missed_.empty();
@@ -206,14 +207,14 @@ class KnownWrites {
       auto reader = readers.begin();
       for (auto writer = writers.begin(); writer != writers.end();) {
         const auto end = std::find_if(writer, writers.end(), [&](const Writer& other) {
-          return place(other) != place(*writer);
+          return position(other) != position(*writer);
         });
         while (reader != readers.end() && reader->key < writer->key) ++reader;
         for (auto each = reader;
              clocks.covers(writer->node) && each != readers.end() && each->key == writer->key;
              ++each) {
           know_latest(*each, {writer, end}, clocks,
-                      clocks.heard(each->node, writer->chain - first));
+                      clocks.clock_entry(each->node, writer->chain - first));
         }
         writer = end;
       }
@@ -221,11 +222,12 @@ class KnownWrites {
   }
 
   // Records the latest of `writers` on which `reader` depends. `writers` are one process's writers
-  // of the key, and the reader depends on the first `heard` transactions of that process.
+  // of the key, and the reader depends on the first `clock_entry` transactions of that process.
   void know_latest(const Reader& reader, std::span<const Writer> writers,
-                   const SessionClocks& clocks, std::uint32_t heard) {
-    if (writers.back().index >= heard) {  // most readers depend on the last writer
-      writers = {writers.begin(), std::ranges::lower_bound(writers, heard, {}, &Writer::index)};
+                   const SessionClocks& clocks, std::uint32_t clock_entry) {
+    if (writers.back().index >= clock_entry) {  // most readers depend on the last writer
+      writers = {writers.begin(),
+                 std::ranges::lower_bound(writers, clock_entry, {}, &Writer::index)};
     }
     // The reader itself may have written the key after reading it.
     if (!writers.empty() && writers.back().node == reader.node)
@@ -233,7 +235,7 @@ class KnownWrites {
     if (writers.empty() ||
         (reader.source != kNone && clocks.precedes(writers.back().node, reader.source)))
       return;
-    note({members_[writers.back().node], reader.read});
+    record({members_[writers.back().node], reader.read});
   }
 
   Chains chains_of_processes() {
@@ -269,10 +271,10 @@ class KnownWrites {
         step.kind = EdgeKind::kProcess;
       }
     }
-    return steps_between_operations(path, original_, table_.size());
+    return to_dependency_steps(path, original_, table_.size());
   }
 
-  void report_miss(Anomaly anomaly, FindingLog& log) const {
+  void report_miss(Anomaly anomaly, AnomalyLog& log) const {
     if (log.found().has(anomaly)) return void(log.add(anomaly));
     const KnownWrite* best = nullptr;
     std::vector<DependencyStep> cycle;
@@ -284,22 +286,22 @@ class KnownWrites {
       if (cycle.size() == 1) break;
     }
     cycle.insert(cycle.begin(), {read_of(*best).txn, best->writer, Dependency::kRw});
-    Finding& finding = *log.add_cycle(anomaly, cycle);
+    AnomalyInstance& instance = *log.add_cycle(anomaly, cycle);
     if (best->known_by == kNone) return;
-    finding.write = best->observed;
-    finding.other_write = facts_.final_write(best->writer, read_of(*best).key);
-    finding.evidence = {
+    instance.write = best->observed;
+    instance.other_write = facts_.final_write(best->writer, read_of(*best).key);
+    instance.evidence = {
         facts_.source_of(facts_.reads.all()[best->known_by])};  // shows the order within a list
   }
 
-  void add_forced_steps(Finding& finding) const {
-    for (const DependencyStep& step : finding.cycle) {
+  void add_forced_steps(AnomalyInstance& instance) const {
+    for (const DependencyStep& step : instance.cycle) {
       const auto known = std::ranges::find_if(forcing_, [&](const KnownWrite& each) {
         return each.writer == step.from && source_of(each) == step.to;
       });
       if (step.kind != Dependency::kWw || known == forcing_.end()) continue;
-      finding.forced.push_back({step.from, step.to, read_of(*known).txn, read_of(*known).key,
-                                path_of(*known, finding.anomaly)});
+      instance.forced.push_back({step.from, step.to, read_of(*known).txn, read_of(*known).key,
+                                 path_of(*known, instance.anomaly)});
     }
   }
 
@@ -340,7 +342,7 @@ void each_read_after_own_process(const TransactionFacts& facts,
 }
 
 void find_missed_appends(const TransactionFacts& facts, std::span<const Subgraph> components,
-                         FindingLog& log) {
+                         AnomalyLog& log) {
   using enum Anomaly;
   KnownWrites known(facts, true);
   for (const Subgraph& component : components) {
@@ -351,7 +353,7 @@ void find_missed_appends(const TransactionFacts& facts, std::span<const Subgraph
 }
 
 std::vector<TxnId> force_version_orders(const TransactionFacts& facts, const Subgraph& dependencies,
-                                        bool sessions, FindingLog& log) {
+                                        bool sessions, AnomalyLog& log) {
   using enum Anomaly;
   KnownWrites known(facts, sessions);
   const std::vector<NodeId>& by_reads = known.look_at(dependencies);

@@ -32,9 +32,9 @@ void each_read_after_own_process(const TransactionFacts& facts,
 //   T1: append 1 to x and to y     T2: read x -> [1], read y -> []
 // T2 observed T1's append to x but missed its append to y, which is a fractured read.
 //
-// REQUIRES: `components` come from `with_long_steps()`, and `facts.writes` is filled in.
+// REQUIRES: `components` come from `with_shortcut_edges()`, and `facts.writes` is filled in.
 void find_missed_appends(const TransactionFacts& facts, std::span<const Subgraph> components,
-                         FindingLog& log);
+                         AnomalyLog& log);
 
 // Logs the three anomalies above for a register history. An anomaly exists if the ww dependencies
 // forced by reads form a cycle with the wr dependencies and, if `sessions` is true, process order.
@@ -44,6 +44,6 @@ void find_missed_appends(const TransactionFacts& facts, std::span<const Subgraph
 // Returns a commit order for the strongest of these levels that holds. If none holds, the order
 // respects only the wr dependencies and any process order; it is empty if these form a cycle.
 std::vector<TxnId> force_version_orders(const TransactionFacts& facts, const Subgraph& dependencies,
-                                        bool sessions, FindingLog& log);
+                                        bool sessions, AnomalyLog& log);
 
 }  // namespace ordeal::checkers

@@ -93,13 +93,13 @@ constexpr auto kForbiddenInSessions = [] {
 
 std::span<const LevelSpec> levels() { return kLevelSpecs; }
 
-const LevelSpec& row_of(Level level) { return kLevelSpecs[static_cast<std::size_t>(level)]; }
+const LevelSpec& spec_of(Level level) { return kLevelSpecs[static_cast<std::size_t>(level)]; }
 
 AnomalySet forbidden_by(Level level, bool sessions) {
   return (sessions ? kForbiddenInSessions : kForbidden)[static_cast<std::size_t>(level)];
 }
 
-bool asks_for_order(Level level) { return level >= kConsistentView; }
+bool requires_order(Level level) { return level >= kConsistentView; }
 
 bool implies(Level a, Level b, bool sessions) {
   const AnomalySet of_a = forbidden_by(a, sessions);

@@ -41,7 +41,7 @@ struct LevelSpec {
 
 // Returns the descriptors of all levels, in enum order.
 std::span<const LevelSpec> levels();
-const LevelSpec& row_of(Level level);
+const LevelSpec& spec_of(Level level);
 
 // Returns the anomalies that `level` forbids. If `sessions` is true, process order applies to every
 // level (Biswas and Enea 2019). Otherwise it applies only to the causal, strong-session and strong
@@ -53,19 +53,19 @@ bool implies(Level a, Level b, bool sessions);
 
 // Returns true if `level` requires an order of the transactions. When the version order is unknown,
 // such a level can be violated without any named anomaly.
-bool asks_for_order(Level level);
+bool requires_order(Level level);
 
 // Returns true if `level` allows stale reads. A commit order proves such a level.
-constexpr bool reads_what_is_old(Level level) { return level <= Level::kCausal; }
+constexpr bool level_allows_stale_reads(Level level) { return level <= Level::kCausal; }
 
 // Returns true for the levels at which a transaction observes every write that it overwrites, but
 // transactions may disagree on the order of other writes.
-constexpr bool sees_what_it_overwrites(Level level) {
+constexpr bool observes_overwritten_writes(Level level) {
   return level == Level::kConsistentView || level == Level::kParallelSnapshotIsolation;
 }
 
 // Returns true if process order applies to `level` even when it does not apply to all levels.
-constexpr bool is_about_sessions(Level level) {
+constexpr bool requires_process_order(Level level) {
   return level == Level::kCausal || level == Level::kStrongSessionSnapshotIsolation ||
          level == Level::kStrongSnapshotIsolation || level == Level::kStrongSessionSerializable ||
          level == Level::kStrictSerializable;

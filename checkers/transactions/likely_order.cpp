@@ -265,20 +265,21 @@ std::vector<TxnId> likely_order(const TransactionFacts& facts) { return SideBySi
 bool is_serial(const TransactionFacts& facts, const OrderRule& rule, std::span<const Edge> versions,
                const std::vector<TxnId>& likely) {
   const TransactionTable& table = facts.table;
-  std::vector<std::uint32_t> place(table.size());
+  std::vector<std::uint32_t> position(table.size());
   std::vector<WriteId> latest(table.key_count(), kNone);
   EventNumber latest_begin = 0;
   for (std::uint32_t at = 0; at < likely.size(); ++at) {
     const TxnId txn = likely[at];
-    place[txn] = at;
+    position[txn] = at;
     if (rule.realtime && table.is_ok(txn) && table.completed(txn) < latest_begin) return false;
     latest_begin = std::max(latest_begin, table.invoked(txn));
     const auto is_explained = [&](const ExternalRead& read) { return read.sees(latest[read.key]); };
     if (!std::ranges::all_of(facts.reads[txn], is_explained)) return false;
     for (const FinalWrite& write : facts.writes[txn]) latest[write.key] = write.version;
   }
-  return std::ranges::all_of(
-      versions, [&](const Edge& edge) { return place[edge.from] < place[edge.arrow.to()]; });
+  return std::ranges::all_of(versions, [&](const Edge& edge) {
+    return position[edge.from] < position[edge.out_edge.to()];
+  });
 }
 
 }  // namespace ordeal::checkers

@@ -9,7 +9,7 @@ using Elements = std::span<const Value>;
 
 class ListReads {
  public:
-  ListReads(TransactionTable& table, FindingLog& log)
+  ListReads(TransactionTable& table, AnomalyLog& log)
       : table_(table),
         log_(log),
         facts_{table},
@@ -18,7 +18,7 @@ class ListReads {
 
   TransactionFacts run() {
     find_longest_lists();
-    facts_.place.assign(table_.write_count(), kNone);
+    facts_.position.assign(table_.write_count(), kNone);
     for (std::uint32_t key = 0; key < table_.key_count(); ++key) lay_out_versions(key);
     for (std::uint32_t key = 0; key < table_.key_count(); ++key) examine_versions(key);
     find_turned_appends();
@@ -41,7 +41,7 @@ class ListReads {
   };
 
   Elements elements_of(const MicroOperation& read) const {
-    return read.what == kNone ? Elements() : table_.elements(read.what);
+    return read.target == kNone ? Elements() : table_.elements(read.target);
   }
   Value value_of(WriteId write) const { return table_.write(write).value; }
 
@@ -71,15 +71,15 @@ class ListReads {
   }
 
   void lay_out_versions(std::uint32_t key) {
-    for (std::uint32_t place = 0; place < longest_[key].size(); ++place) {
-      const WriteId write = table_.write_of(key, longest_[key][place]);
+    for (std::uint32_t position = 0; position < longest_[key].size(); ++position) {
+      const WriteId write = table_.write_of(key, longest_[key][position]);
       facts_.versions.add(write);
-      facts_.place.resize(table_.write_count(), kNone);
-      if (facts_.place[write] != kNone) {
+      facts_.position.resize(table_.write_count(), kNone);
+      if (facts_.position[write] != kNone) {
         log_.add(Anomaly::kDuplicateElements, {facts_.longest_reader[key], table_.writer(write)},
                  key, write);
       }
-      facts_.place[write] = std::min(facts_.place[write], place);
+      facts_.position[write] = std::min(facts_.position[write], position);
     }
     facts_.versions.end_row();
   }
@@ -101,17 +101,17 @@ class ListReads {
 
   // Logs appends by one transaction to one list that appear in the list out of program order.
   void find_turned_appends() {
-    for (WriteId write = 0; write < facts_.place.size(); ++write) {
+    for (WriteId write = 0; write < facts_.position.size(); ++write) {
       const auto [writer, key, value] = table_.write(write);
       if (writer == kNone || table_.is_final(write) || !facts_.happened[writer]) continue;
       bool is_after = false;
       for (const MicroOperation& micro : table_.micro_operations(writer)) {
         if (micro.kind != MicroKind::kWrite || micro.key != key) continue;
-        if (is_after && facts_.place[micro.what] < facts_.place[write]) {
+        if (is_after && facts_.position[micro.target] < facts_.position[write]) {
           log_.add(Anomaly::kCyclicVersions, {facts_.longest_reader[key], writer}, key, write,
-                   micro.what);
+                   micro.target);
         }
-        is_after = is_after || micro.what == write;
+        is_after = is_after || micro.target == write;
       }
     }
   }
@@ -120,8 +120,9 @@ class ListReads {
   void each_unobserved(const Add& add) const {
     for (TxnId txn = 0; txn < table_.size(); ++txn) {
       for (const MicroOperation& micro : table_.micro_operations(txn)) {
-        const bool is_it = micro.kind == MicroKind::kWrite && facts_.place[micro.what] == kNone;
-        if (is_it && facts_.happened[txn] && table_.is_final(micro.what)) add(micro.key, txn);
+        const bool is_it =
+            micro.kind == MicroKind::kWrite && facts_.position[micro.target] == kNone;
+        if (is_it && facts_.happened[txn] && table_.is_final(micro.target)) add(micro.key, txn);
       }
     }
   }
@@ -136,7 +137,7 @@ class ListReads {
       if (all[at].kind == MicroKind::kRead) examine_read(txn, at, touch);
       if (all[at].kind != MicroKind::kWrite) continue;
       if (touch.own == kNone && touch.read != kNone) fact_of(touch).is_replaced = true;
-      touch.own = all[at].what;
+      touch.own = all[at].target;
     }
   }
 
@@ -161,10 +162,10 @@ class ListReads {
     const WriteId version = length == 0 ? kNone
                             : fits      ? facts_.versions[key][length - 1]
                                         : table_.write_of(key, of_others.back());
-    note({txn, key, version, at, at, fits ? length : kNone, length == 0}, touch);
+    record({txn, key, version, at, at, fits ? length : kNone, length == 0}, touch);
   }
 
-  void note(const ExternalRead& read, Touch& touch) {
+  void record(const ExternalRead& read, Touch& touch) {
     const TxnId source = facts_.source_of(read);
     if (source == read.txn) {
       // An earlier append at this position is duplicated or out of order; that is logged elsewhere.
@@ -193,7 +194,7 @@ class ListReads {
     Elements rest = elements_of(all[read]);
     std::uint32_t at = previous_[read];
     for (; at != kNone && all[at].kind == MicroKind::kWrite; at = previous_[at]) {
-      if (rest.empty() || rest.back() != value_of(all[at].what)) return false;
+      if (rest.empty() || rest.back() != value_of(all[at].target)) return false;
       rest = rest.first(rest.size() - 1);
     }
     return at == kNone || all[at].kind == MicroKind::kUnknownRead ||
@@ -204,7 +205,7 @@ class ListReads {
     Elements rest = elements_of(all[read]);
     for (std::uint32_t at = previous_[read]; at != kNone && !rest.empty(); at = previous_[at]) {
       if (all[at].kind != MicroKind::kWrite) continue;
-      if (rest.back() != value_of(all[at].what)) break;
+      if (rest.back() != value_of(all[at].target)) break;
       rest = rest.first(rest.size() - 1);
     }
     return rest;
@@ -213,7 +214,7 @@ class ListReads {
   bool shows_later_append(std::span<const MicroOperation> all, std::uint32_t read) const {
     return std::ranges::any_of(all.subspan(read), [&](const MicroOperation& later) {
       return later.kind == MicroKind::kWrite && later.key == all[read].key &&
-             std::ranges::count(elements_of(all[read]), value_of(later.what)) > 0;
+             std::ranges::count(elements_of(all[read]), value_of(later.target)) > 0;
     });
   }
 
@@ -245,7 +246,7 @@ class ListReads {
   }
 
   TransactionTable& table_;
-  FindingLog& log_;
+  AnomalyLog& log_;
   TransactionFacts facts_;
   std::vector<Elements> longest_;        // by key
   std::vector<Touch> touches_;           // by key
@@ -254,7 +255,7 @@ class ListReads {
 
 }  // namespace
 
-TransactionFacts examine_lists(TransactionTable& table, FindingLog& log) {
+TransactionFacts analyze_lists(TransactionTable& table, AnomalyLog& log) {
   return ListReads(table, log).run();
 }
 

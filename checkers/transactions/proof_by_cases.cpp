@@ -6,20 +6,20 @@
 
 #include "checkers/core/stop.hpp"
 #include "checkers/graphs/components.hpp"
-#include "checkers/graphs/growing_closure.hpp"
+#include "checkers/graphs/incremental_closure.hpp"
 
 namespace ordeal::checkers {
 namespace {
 
-// Orders pairs of writers one at a time in the graph of `split_moments()`. If one order of a pair
-// closes a cycle, the other order is forced; if neither does, the search branches on both.
+// Orders pairs of writers one at a time in the graph of `split_read_write_nodes()`. If one order of
+// a pair closes a cycle, the other order is forced; if neither does, the search branches on both.
 class CaseSearch {
  public:
-  CaseSearch(const TransactionFacts& facts, const Subgraph& split, Moments moments,
+  CaseSearch(const TransactionFacts& facts, const Subgraph& split, TimestampRule timestamp_rule,
              std::uint64_t steps_max)
       : facts_(facts),
         split_(split),
-        moments_(moments),
+        timestamp_rule_(timestamp_rule),
         closure_(split.graph),
         readers_(facts.table.size(),
                  [&](const auto& add) {
@@ -46,7 +46,7 @@ class CaseSearch {
   using Pair = std::pair<TxnId, TxnId>;  // two writers of a key, in the assumed order
   struct Proof {
     std::vector<CertifiedCase> cases;
-    std::set<Pair> rests_on;
+    std::set<Pair> assumption;
   };
   // An ordered pair. `otherwise` is the step with which the opposite order closes a cycle, or
   // nullopt if the order is a guess.
@@ -71,10 +71,10 @@ class CaseSearch {
   // Returns the endpoints of a path that would form a forbidden cycle with `step`.
   std::pair<NodeId, NodeId> way_back(const PathStep& step) const {
     std::pair<NodeId, NodeId> ends;
-    split_edge(step.from, Arrow(step.to, step.kind), moments_, [&](const Edge& edge) {
-      ends = {edge.arrow.to(), edge.from};
+    split_edge(step.from, OutEdge(step.to, step.kind), timestamp_rule_, [&](const Edge& edge) {
+      ends = {edge.out_edge.to(), edge.from};
     });
-    if (moments_ == Moments::kParallel) ends.first = 2 * step.to;
+    if (timestamp_rule_ == TimestampRule::kParallel) ends.first = 2 * step.to;
     return ends;
   }
 
@@ -82,7 +82,7 @@ class CaseSearch {
     steps_left_ -= std::min<std::uint64_t>(steps_left_, 1 + readers_[pair.first].size());
     for (const PathStep& step : steps_of(pair)) {
       const auto [from, to] = way_back(step);
-      if (closure_.leads(from, to)) return step;
+      if (closure_.reaches(from, to)) return step;
     }
     return std::nullopt;
   }
@@ -94,29 +94,29 @@ class CaseSearch {
     std::vector<PathStep> cycle = {{to, from, step.kind}};
     // The closure still contains edges of pairs that were undone, so exclude those.
     const auto end = static_cast<std::uint32_t>(taken_.size()) + 1;
-    for (const auto& [edge, rests_on] : closure_.way(from, to, end)) {
-      if (rests_on > 0) proof.rests_on.insert(taken_[rests_on - 1].pair);
+    for (const auto& [edge, assumption] : closure_.way(from, to, end)) {
+      if (assumption > 0) proof.assumption.insert(taken_[assumption - 1].pair);
       cycle.push_back(edge);
     }
-    proof.cases = {{0, 0, steps_between_operations(cycle, split_.original, facts_.table.size())}};
+    proof.cases = {{0, 0, to_dependency_steps(cycle, split_.original, facts_.table.size())}};
     return proof;
   }
 
   // Combines the refutations of both orders of `pair`. If one of them does not depend on the pair,
   // it suffices alone.
   static Proof of_both(Pair pair, Proof proof, Proof other) {
-    if (proof.rests_on.erase(pair) == 0) return proof;
-    if (other.rests_on.erase(turned(pair)) == 0) return other;
+    if (proof.assumption.erase(pair) == 0) return proof;
+    if (other.assumption.erase(turned(pair)) == 0) return other;
     proof.cases.insert(proof.cases.begin(), {pair.first, pair.second, {}});
     proof.cases.insert(proof.cases.end(), other.cases.begin(), other.cases.end());
-    proof.rests_on.merge(other.rests_on);
+    proof.assumption.merge(other.assumption);
     return proof;
   }
 
   // Returns a proof that the open pairs cannot be ordered, leaving them open. Returns nullopt if
   // they can be ordered or the budget runs out.
   std::optional<Proof> refute() {
-    const std::size_t mark = taken_.size();
+    const std::size_t checkpoint = taken_.size();
     for (std::size_t before = open_.size() + 1; open_.size() < before;) {
       before = open_.size();
       for (const Pair& pair : std::vector(open_.begin(), open_.end())) {
@@ -124,8 +124,8 @@ class CaseSearch {
         const auto if_so = closing_step(pair);
         const auto if_turned = closing_step(turned(pair));
         if (if_so && if_turned) {
-          return take_back(mark, of_both(pair, contradiction(pair, *if_so),
-                                         contradiction(turned(pair), *if_turned)));
+          return undo(checkpoint, of_both(pair, contradiction(pair, *if_so),
+                                          contradiction(turned(pair), *if_turned)));
         }
         if (if_so) take({turned(pair), if_so});
         if (if_turned) take({pair, if_turned});
@@ -137,15 +137,15 @@ class CaseSearch {
       return readers_[each.first].size() + readers_[each.second].size();
     });
     auto proof = refute_guess(pair);
-    if (proof && proof->rests_on.contains(pair)) {
+    if (proof && proof->assumption.contains(pair)) {
       auto other = refute_guess(turned(pair));
       proof = other ? std::optional(of_both(pair, std::move(*proof), std::move(*other))) : other;
     }
-    return proof ? std::optional(take_back(mark, std::move(*proof))) : proof;
+    return proof ? std::optional(undo(checkpoint, std::move(*proof))) : proof;
   }
 
   std::optional<Proof> refute_guess(Pair pair) {
-    const GrowingClosure before = closure_;
+    const IncrementalClosure before = closure_;
     take({pair, std::nullopt});
     auto proof = refute();
     if (!proof) return proof;
@@ -158,8 +158,8 @@ class CaseSearch {
     open_.erase(std::minmax(taken.pair.first, taken.pair.second));
     taken_.push_back(taken);
     for (const PathStep& step : steps_of(taken.pair)) {
-      split_edge(step.from, Arrow(step.to, step.kind), moments_, [&](const Edge& edge) {
-        closure_.add(edge.from, edge.arrow, static_cast<std::uint32_t>(taken_.size()));
+      split_edge(step.from, OutEdge(step.to, step.kind), timestamp_rule_, [&](const Edge& edge) {
+        closure_.add(edge.from, edge.out_edge, static_cast<std::uint32_t>(taken_.size()));
       });
     }
   }
@@ -171,12 +171,12 @@ class CaseSearch {
     return taken;
   }
 
-  // Reopens the pairs ordered since `mark`. For each pair on which `proof` depends, adds the cycle
-  // that excluded the opposite order.
-  Proof take_back(std::size_t mark, Proof proof) {
-    while (taken_.size() > mark) {
+  // Reopens the pairs ordered since `checkpoint`. For each pair on which `proof` depends, adds the
+  // cycle that excluded the opposite order.
+  Proof undo(std::size_t checkpoint, Proof proof) {
+    while (taken_.size() > checkpoint) {
       const auto [pair, otherwise] = take_back_last();
-      if (!proof.rests_on.contains(pair)) continue;
+      if (!proof.assumption.contains(pair)) continue;
       proof = of_both(turned(pair), contradiction(turned(pair), *otherwise), std::move(proof));
     }
     return proof;
@@ -184,8 +184,8 @@ class CaseSearch {
 
   const TransactionFacts& facts_;
   const Subgraph& split_;
-  Moments moments_;
-  GrowingClosure closure_;          // dependencies plus the edges of ordered pairs
+  TimestampRule timestamp_rule_;
+  IncrementalClosure closure_;      // dependencies plus the edges of ordered pairs
   FlatRows<ExternalRead> readers_;  // by register writer: the reads that observed it
   std::set<Pair> open_;             // unordered pairs, smaller id first
   std::vector<Taken> taken_;
@@ -198,10 +198,10 @@ class CaseSearch {
 std::vector<CertifiedCase> prove_by_cases(const TransactionFacts& facts,
                                           const Subgraph& dependencies, const OrderRule& rule,
                                           const CheckOptions& options) {
-  const Subgraph split = split_moments(dependencies, rule);
+  const Subgraph split = split_read_write_nodes(dependencies, rule);
   const std::uint64_t nodes = split.graph.size();
   if (!topological_order(split.graph) || nodes * nodes / 8 > options.memory_max) return {};
-  return CaseSearch(facts, split, rule.moments, options.steps_max).run();
+  return CaseSearch(facts, split, rule.timestamp_rule, options.steps_max).run();
 }
 
 }  // namespace ordeal::checkers

@@ -26,10 +26,10 @@ class SkewSearch {
     for (std::vector<NodeId> open = {reader}; !open.empty();) {
       const NodeId node = open.back();
       open.pop_back();
-      for (const Arrow arrow : graph_.from(node)) {
-        if (arrow.kind() == EdgeKind::kGate) open.push_back(arrow.to());
-        if (arrow.kind() != EdgeKind::kRw || rank(arrow.to()) > rank(reader)) continue;
-        candidates.push_back({reader, arrow.to(), EdgeKind::kRw});
+      for (const OutEdge out_edge : graph_.from(node)) {
+        if (out_edge.kind() == EdgeKind::kGate) open.push_back(out_edge.to());
+        if (out_edge.kind() != EdgeKind::kRw || rank(out_edge.to()) > rank(reader)) continue;
+        candidates.push_back({reader, out_edge.to(), EdgeKind::kRw});
       }
     }
   }
@@ -50,8 +50,9 @@ class SkewSearch {
     for (; node != order_.end() && rank(*node) <= last; ++node) {
       const std::uint64_t mask = reached_[rank(*node)];
       if (mask == 0) continue;
-      for (const Arrow arrow : graph_.from(*node)) {
-        if (arrow.is_in(kinds_) && rank(arrow.to()) <= last) reached_[rank(arrow.to())] |= mask;
+      for (const OutEdge out_edge : graph_.from(*node)) {
+        if (out_edge.is_in(kinds_) && rank(out_edge.to()) <= last)
+          reached_[rank(out_edge.to())] |= mask;
       }
       steps_left -= std::min<std::uint64_t>(steps_left, graph_.from(*node).size());
     }

@@ -8,18 +8,18 @@ namespace {
 class RegisterReads {
  public:
   RegisterReads(const TransactionTable& table, const Semantics& semantics,
-                const SelectedFrom* selected, FindingLog& log)
+                const ParentHistory* selected, AnomalyLog& log)
       : table_(table), selected_(selected), log_(log), facts_{table}, keys_(table.key_count()) {
     // Histories recorded without timestamps start with a transaction that writes the initial
     // values.
     facts_.takes_initial_as_written =
-        selected != nullptr ? selected->whole.takes_initial_as_written
+        selected != nullptr ? selected->full.takes_initial_as_written
                             : !table.history().has_real_time() && table.duplicate_writes().empty();
     for (std::uint32_t key = 0; key < table.key_count(); ++key) {
       keys_[key].initial = semantics.initial_of(table.key_value(key));
     }
     for (WriteId id = 0; id < table.write_count(); ++id) {
-      const WriteRow& write = table.write(id);
+      const WriteRecord& write = table.write(id);
       if (write.value.is_nil() && table.is_written(id)) keys_[write.key].write_of_nil = id;
     }
   }
@@ -75,19 +75,19 @@ class RegisterReads {
         continue;
       }
       if (key.read != kNone) facts_.reads.open_row()[key.read].is_replaced = true;
-      key = {key.initial, key.write_of_nil, txn, all[at].what, true};
+      key = {key.initial, key.write_of_nil, txn, all[at].target, true};
     }
   }
 
   ExternalRead read_of(TxnId txn, std::uint32_t at) const {
     const MicroOperation& micro = table_.micro_operations(txn)[at];
     const Key& key = keys_[micro.key];
-    ExternalRead read{txn, micro.key, micro.what, at, at};
-    if (micro.what == kNone) {
+    ExternalRead read{txn, micro.key, micro.target, at, at};
+    if (micro.target == kNone) {
       read.version = key.write_of_nil;
       read.may_be_initial = true;
-    } else if (!key.initial.is_nil() && table_.write(micro.what).value == key.initial) {
-      if (!table_.is_written(micro.what)) read.version = kNone;
+    } else if (!key.initial.is_nil() && table_.write(micro.target).value == key.initial) {
+      if (!table_.is_written(micro.target)) read.version = kNone;
       read.may_be_initial = read.version == kNone || !facts_.takes_initial_as_written;
     }
     return read;
@@ -113,10 +113,10 @@ class RegisterReads {
 
   bool is_explained_outside(const ExternalRead& read) const {
     if (selected_ == nullptr) return false;
-    const auto reads = selected_->whole.reads[selected_->ids[read.txn]];
+    const auto reads = selected_->full.reads[selected_->ids[read.txn]];
     const auto same = std::ranges::find(reads, read.first_at, &ExternalRead::first_at);
     return same != reads.end() &&
-           std::ranges::any_of(selected_->whole.sources_of(*same), [&](TxnId source) {
+           std::ranges::any_of(selected_->full.sources_of(*same), [&](TxnId source) {
              return !std::ranges::binary_search(selected_->ids, source);
            });
   }
@@ -140,21 +140,21 @@ class RegisterReads {
   bool is_written_before(const ExternalRead& read) const {
     const auto before = table_.micro_operations(read.txn).first(read.first_at);
     return std::ranges::any_of(before, [&](const MicroOperation& micro) {
-      return micro.kind == MicroKind::kWrite && micro.what == read.version;
+      return micro.kind == MicroKind::kWrite && micro.target == read.version;
     });
   }
 
   const TransactionTable& table_;
-  const SelectedFrom* selected_;
-  FindingLog& log_;
+  const ParentHistory* selected_;
+  AnomalyLog& log_;
   TransactionFacts facts_;
   std::vector<Key> keys_;
 };
 
 }  // namespace
 
-TransactionFacts examine_registers(const TransactionTable& table, const Semantics& semantics,
-                                   const SelectedFrom* selected, FindingLog& log) {
+TransactionFacts analyze_registers(const TransactionTable& table, const Semantics& semantics,
+                                   const ParentHistory* selected, AnomalyLog& log) {
   return RegisterReads(table, semantics, selected, log).run();
 }
 

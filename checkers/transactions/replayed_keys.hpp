@@ -22,21 +22,21 @@ class ReplayedKeys {
   const State& operator[](std::uint32_t key) const { return states_[key]; }
 
   // Returns the state of a key, to be changed by the node at this place.
-  State& change(std::uint32_t key, std::uint32_t place) {
-    undo_log_.push_back({place, key, states_[key]});
+  State& change(std::uint32_t key, std::uint32_t position) {
+    undo_log_.push_back({position, key, states_[key]});
     return states_[key];
   }
 
   // Undoes the changes from this place on.
-  void rewind(std::uint32_t place) {
-    for (; !undo_log_.empty() && undo_log_.back().place >= place; undo_log_.pop_back()) {
+  void rewind(std::uint32_t position) {
+    for (; !undo_log_.empty() && undo_log_.back().position >= position; undo_log_.pop_back()) {
       states_[undo_log_.back().key] = undo_log_.back().before;
     }
   }
 
  private:
   struct Undo {
-    std::uint32_t place = 0;
+    std::uint32_t position = 0;
     std::uint32_t key = 0;
     State before;
   };

@@ -10,8 +10,8 @@ namespace ordeal::checkers {
 
 StaleReads::StaleReads(const TransactionFacts& facts, const OrderRule& rule,
                        const OrderSolver& solver)
-    : facts_(facts), solver_(solver), knowledge_(rule.knowledge) {
-  if (rule.sessions && knowledge_ == VisibilityRule::kAllReads) {
+    : facts_(facts), solver_(solver), visibility_(rule.visibility) {
+  if (rule.sessions && visibility_ == VisibilityRule::kAllReads) {
     own_writer_.assign(facts.reads.all().size(), kNone);
     each_read_after_own_process(facts, [&](const ExternalRead& read, TxnId writer) {
       own_writer_[facts.reads.index_of(read)] = writer;
@@ -67,16 +67,16 @@ bool StaleReads::has_sources(TxnId reader) {
 std::vector<StaleReads::Miss> StaleReads::misses(TxnId reader, std::span<const TxnId> sources) {
   const auto reads = facts_.reads[reader];
   steps_ += reads.size();
-  if (reads.empty() || knowledge_ == VisibilityRule::kNothing) return {};
+  if (reads.empty() || visibility_ == VisibilityRule::kNothing) return {};
   const std::uint32_t first = facts_.reads.index_of(reads.front());
   const auto by_key = std::span(by_key_).subspan(first, reads.size());
   const auto key_of = [&](std::uint32_t at) { return reads[at].key; };
   std::vector<Miss> all;
   const auto compare = [&](TxnId writer, std::uint32_t at, std::uint32_t known_by) {
-    if (knowledge_ == VisibilityRule::kEarlierReads &&
+    if (visibility_ == VisibilityRule::kEarlierReads &&
         reads[at].last_at <= reads[known_by].first_at)
       return;
-    if (sources[at] == kNone || solver_.place(sources[at]) < solver_.place(writer)) {
+    if (sources[at] == kNone || solver_.position(sources[at]) < solver_.position(writer)) {
       all.push_back({writer, at, known_by});
     }
   };

@@ -6,7 +6,7 @@
 
 #include "checkers/graphs/order_solver.hpp"
 #include "checkers/transactions/facts.hpp"
-#include "checkers/transactions/moments.hpp"
+#include "checkers/transactions/order_rule.hpp"
 
 namespace ordeal::checkers {
 
@@ -56,7 +56,7 @@ class StaleReads {
 
   const TransactionFacts& facts_;
   const OrderSolver& solver_;
-  VisibilityRule knowledge_;
+  VisibilityRule visibility_;
   std::vector<TxnId> own_writer_;      // by read: the latest writer of its key in its process
   std::vector<std::uint32_t> by_key_;  // the reads of each transaction, sorted by key
   std::vector<Committed> committed_;   // in commit order

@@ -68,17 +68,17 @@ TransactionTable::TransactionTable(const History& history, TxnModel model, FailM
   }
 }
 
-TransactionTable::Word TransactionTable::word_of(Value value) {
+TransactionTable::MicroName TransactionTable::micro_name_of(Value value) {
   for (const Spelling& known : spellings_) {
     if (known.text == value) return known.word;
   }
-  if (!value.is_string()) return Word::kUnknown;
+  if (!value.is_string()) return MicroName::kUnknown;
   const std::string_view text = history_->values().text_of(value);
-  Word word = Word::kUnknown;
-  if (text == "r" || text == "read") word = Word::kRead;
-  if (text == "w" || text == "write") word = Word::kWrite;
-  if (text == "append") word = Word::kAppend;
-  if (word != Word::kUnknown) spellings_.push_back({value, word});
+  MicroName word = MicroName::kUnknown;
+  if (text == "r" || text == "read") word = MicroName::kRead;
+  if (text == "w" || text == "write") word = MicroName::kWrite;
+  if (text == "append") word = MicroName::kAppend;
+  if (word != MicroName::kUnknown) spellings_.push_back({value, word});
   return word;
 }
 
@@ -113,15 +113,15 @@ bool TransactionTable::read_transaction(TxnId txn) {
 bool TransactionTable::read_micro_operation(TxnId txn, Value value, bool results_known) {
   const auto parts =
       value.is_list() ? history_->values().elements_of(value) : std::span<const Value>();
-  const Word word = parts.empty() ? Word::kUnknown : word_of(parts[0]);
-  if (word == Word::kUnknown || parts.size() < 2 || parts.size() > 3) {
+  const MicroName word = parts.empty() ? MicroName::kUnknown : micro_name_of(parts[0]);
+  if (word == MicroName::kUnknown || parts.size() < 2 || parts.size() > 3) {
     return refuse(txn,
                   "expected [\"r\" KEY RESULT], [\"w\" KEY VALUE] or [\"append\" KEY VALUE], "
                   "not " +
                       history_->value_text(value));
   }
   const bool appends = model_ == TxnModel::kListAppend;
-  if (word != Word::kRead && (word == Word::kAppend) != appends) {
+  if (word != MicroName::kRead && (word == MicroName::kAppend) != appends) {
     return refuse(txn, history_->value_text(value) + " is not a micro-operation of the model " +
                            (appends ? "list-append" : "rw-register"));
   }
@@ -129,7 +129,7 @@ bool TransactionTable::read_micro_operation(TxnId txn, Value value, bool results
   micro.key = keys_.id_of(parts[1]);
   if (micro.key == last_writer_.size()) last_writer_.push_back(kNone);
   const Value third = parts.size() == 3 ? parts[2] : Value::nil();
-  if (word != Word::kRead) {
+  if (word != MicroName::kRead) {
     read_write(txn, micro, third);
   } else if (!results_known) {
     micro.kind = MicroKind::kUnknownRead;
@@ -142,27 +142,27 @@ bool TransactionTable::read_micro_operation(TxnId txn, Value value, bool results
 
 void TransactionTable::read_write(TxnId txn, MicroOperation& micro, Value value) {
   micro.kind = MicroKind::kWrite;
-  micro.what = write_of(micro.key, value);
-  WriteRow& write = writes_[micro.what];
+  micro.target = write_of(micro.key, value);
+  WriteRecord& write = writes_[micro.target];
   // A value written again after its first writer failed is a retry, so the later writer counts.
   if (write.writer == kNone || is_failed(write.writer)) {
     write.writer = txn;
   } else if (!is_failed(txn)) {
-    duplicates_.push_back({micro.what, txn});
+    duplicates_.push_back({micro.target, txn});
   }
 }
 
 bool TransactionTable::read_result(TxnId txn, MicroOperation& micro, Value result) {
   if (result.is_nil()) return true;
   if (model_ == TxnModel::kRegister) {
-    micro.what = write_of(micro.key, result);
+    micro.target = write_of(micro.key, result);
     return true;
   }
   if (!result.is_list()) {
     return refuse(txn, "a read of a list returned " + history_->value_text(result));
   }
   if (history_->values().elements_of(result).empty()) return true;
-  micro.what = static_cast<ListId>(lists_.size());
+  micro.target = static_cast<ListId>(lists_.size());
   lists_.push_back(result);
   return true;
 }
@@ -170,7 +170,7 @@ bool TransactionTable::read_result(TxnId txn, MicroOperation& micro, Value resul
 WriteId TransactionTable::write_of(std::uint32_t key, Value value) {
   const auto next = write_count();
   const std::uint64_t hash = hash_of_write(key, value);
-  const WriteId id = write_index_.find_or_claim(hash, next, [&](std::uint32_t known) {
+  const WriteId id = write_index_.find_or_insert(hash, next, [&](std::uint32_t known) {
     return writes_[known].key == key && writes_[known].value == value;
   });
   if (id == next) {
@@ -185,7 +185,7 @@ void TransactionTable::mark_final_writes(TxnId txn) {
     const MicroOperation& micro = micro_[i];
     if (micro.kind != MicroKind::kWrite || last_writer_[micro.key] == txn) continue;
     last_writer_[micro.key] = txn;
-    if (writer(micro.what) == txn && !is_failed(txn)) final_[micro.what] = true;
+    if (writer(micro.target) == txn && !is_failed(txn)) final_[micro.target] = true;
   }
 }
 

@@ -30,17 +30,17 @@ enum class MicroKind : std::uint8_t {
   kWrite,        // a write or an append
 };
 
-// One read, write or append within a transaction. For a write, `what` is its `WriteId`. For a read,
-// it is the `WriteId` (register) or `ListId` (list-append) of the result, or `kNone` for the
+// One read, write or append within a transaction. For a write, `target` is its `WriteId`. For a
+// read, it is the `WriteId` (register) or `ListId` (list-append) of the result, or `kNone` for the
 // initial version.
 struct MicroOperation {
   std::uint32_t key = 0;
-  std::uint32_t what = kNone;
+  std::uint32_t target = kNone;
   MicroKind kind = MicroKind::kRead;
 };
 
 // One value of a key and its writer. `writer` is `kNone` if the value was read but never written.
-struct WriteRow {
+struct WriteRecord {
   TxnId writer = kNone;
   std::uint32_t key = 0;
   Value value;
@@ -81,7 +81,7 @@ class TransactionTable {
 
   Value key_value(std::uint32_t key) const { return keys_.value_of(key); }
   std::uint32_t write_count() const { return static_cast<std::uint32_t>(writes_.size()); }
-  const WriteRow& write(WriteId id) const { return writes_[id]; }
+  const WriteRecord& write(WriteId id) const { return writes_[id]; }
   TxnId writer(WriteId id) const { return writes_[id].writer; }
   // Returns true if a transaction that did not fail wrote this value.
   bool is_written(WriteId id) const {
@@ -92,7 +92,7 @@ class TransactionTable {
   // Returns the id of the write of `value` to `key`, adding one without a writer if none exists.
   WriteId write_of(std::uint32_t key, Value value);
   // These return a list that was read, as a value or as its elements.
-  // REQUIRES: `list` is the `what` of a list read, and is not `kNone`.
+  // REQUIRES: `list` is the `target` of a list read, and is not `kNone`.
   Value list_value(ListId list) const { return lists_[list]; }
   std::span<const Value> elements(ListId list) const {
     return history_->values().elements_of(lists_[list]);
@@ -115,13 +115,13 @@ class TransactionTable {
     Completion completion = Completion::kInfo;
   };
 
-  enum class Word : std::uint8_t { kUnknown, kRead, kWrite, kAppend };
+  enum class MicroName : std::uint8_t { kUnknown, kRead, kWrite, kAppend };
   struct Spelling {
     Value text;
-    Word word = Word::kUnknown;
+    MicroName word = MicroName::kUnknown;
   };
 
-  Word word_of(Value value);
+  MicroName micro_name_of(Value value);
   bool refuse(TxnId txn, const std::string& why);
   bool read_transaction(TxnId txn);
   bool read_micro_operation(TxnId txn, Value value, bool results_known);
@@ -137,7 +137,7 @@ class TransactionTable {
   std::vector<Row> rows_;
   std::vector<MicroOperation> micro_;
   std::vector<Value> lists_;
-  std::vector<WriteRow> writes_;
+  std::vector<WriteRecord> writes_;
   std::vector<bool> final_;
   std::vector<DuplicateWrite> duplicates_;
   ValueIndex keys_;

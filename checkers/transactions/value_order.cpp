@@ -13,7 +13,7 @@
 namespace ordeal::checkers {
 namespace {
 
-using Statement = OrderSolver::Statement;
+using Literal = OrderSolver::Literal;
 
 // Each transaction has either one solver node, or a read node and a write node. These are followed
 // by one node per key, which is ordered before all writers of the key.
@@ -24,11 +24,11 @@ class LazySearch final : public ValueOrderSearch {
       : facts_(facts),
         table_(facts.table),
         rule_(rule),
-        is_parallel_(rule.moments == Moments::kParallel),
-        moments_(rule.has_two_moments() ? 2 : 1),
+        is_parallel_(rule.timestamp_rule == TimestampRule::kParallel),
+        timestamp_rule_(rule.has_snapshot_point() ? 2 : 1),
         solver_(line_of(likely)),
         keys_(table_.key_count()) {
-    if (rule.knowledge != VisibilityRule::kByMoments) stale_.emplace(facts, rule, solver_);
+    if (rule.visibility != VisibilityRule::kByTimestamps) stale_.emplace(facts, rule, solver_);
     begin(versions);
   }
 
@@ -47,20 +47,21 @@ class LazySearch final : public ValueOrderSearch {
   }
 
  private:
-  static constexpr Statement kNothing = ~Statement{0};
+  static constexpr Literal kNothing = ~Literal{0};
   static constexpr std::uint64_t kWholeRounds = 4;
   static constexpr std::uint32_t kWindow = 500;  // places of the line
 
-  NodeId reading(TxnId txn) const { return moments_ * txn; }
-  NodeId writing(TxnId txn) const { return moments_ * txn + moments_ - 1; }
+  NodeId reading(TxnId txn) const { return timestamp_rule_ * txn; }
+  NodeId writing(TxnId txn) const { return timestamp_rule_ * txn + timestamp_rule_ - 1; }
   // Returns the node of `txn` before which earlier writers of its keys must have committed.
   NodeId beginning_to_write(TxnId txn) const {
-    return rule_.moments == Moments::kPrefix ? writing(txn) : reading(txn);
+    return rule_.timestamp_rule == TimestampRule::kPrefix ? writing(txn) : reading(txn);
   }
-  NodeId before_key(std::uint32_t key) const { return moments_ * table_.size() + key; }
+  NodeId before_key(std::uint32_t key) const { return timestamp_rule_ * table_.size() + key; }
   // Returns the transaction of `node`, or `kNone` for a key node or an uncommitted transaction.
   TxnId txn_of(NodeId node) const {
-    return node < before_key(0) && facts_.happened[node / moments_] ? node / moments_ : kNone;
+    return node < before_key(0) && facts_.happened[node / timestamp_rule_] ? node / timestamp_rule_
+                                                                           : kNone;
   }
 
   std::vector<TxnId> transactions_of(const std::vector<NodeId>& nodes) const {
@@ -75,16 +76,16 @@ class LazySearch final : public ValueOrderSearch {
   std::vector<NodeId> line_of(const std::vector<TxnId>& order) const {
     std::vector<NodeId> line;
     std::vector<bool> is_placed(before_key(table_.key_count()));
-    const auto place = [&](NodeId node) {
+    const auto position = [&](NodeId node) {
       if (!is_placed[node]) line.push_back(node);
       is_placed[node] = true;
     };
     for (const TxnId txn : order) {
-      for (const FinalWrite& write : facts_.writes[txn]) place(before_key(write.key));
-      place(reading(txn));
-      place(writing(txn));
+      for (const FinalWrite& write : facts_.writes[txn]) position(before_key(write.key));
+      position(reading(txn));
+      position(writing(txn));
     }
-    for (NodeId node = 0; node < is_placed.size(); ++node) place(node);
+    for (NodeId node = 0; node < is_placed.size(); ++node) position(node);
     return line;
   }
 
@@ -95,19 +96,20 @@ class LazySearch final : public ValueOrderSearch {
     for (TxnId txn = 0; txn < table_.size(); ++txn) {
       if (!facts_.happened[txn]) continue;
       members.push_back(txn);
-      if (moments_ == 2) solver_.know(reading(txn), writing(txn));
+      if (timestamp_rule_ == 2) solver_.add_known_edge(reading(txn), writing(txn));
       const TxnId earlier =
           std::exchange(latest[static_cast<std::size_t>(table_.process(txn))], txn);
-      if (rule_.sessions && earlier != kNone) solver_.know(writing(earlier), reading(txn));
+      if (rule_.sessions && earlier != kNone)
+        solver_.add_known_edge(writing(earlier), reading(txn));
     }
     const std::vector<const ExternalRead*> open = know_reads();
     if (rule_.realtime) {
       for (const auto& [first, second] : real_time_pairs(table_, members)) {
-        solver_.know(writing(members[first]), reading(members[second]));
+        solver_.add_known_edge(writing(members[first]), reading(members[second]));
       }
     }
     for (const Edge& edge : versions) {
-      solver_.know(writing(edge.from), beginning_to_write(edge.arrow.to()));
+      solver_.add_known_edge(writing(edge.from), beginning_to_write(edge.out_edge.to()));
     }
     solver_.begin();
     if (stale_) return;  // with stale reads, few reads ever need a choice of source
@@ -124,11 +126,12 @@ class LazySearch final : public ValueOrderSearch {
       if (read.may_be_initial && !rule_.allows_stale_reads()) is_read_at_first[read.key] = true;
       if (sources.size() != 1) continue;
       sources[0] == kNone ? know_initial(read)
-                          : solver_.know(writing(sources[0]), reading(read.txn));
+                          : solver_.add_known_edge(writing(sources[0]), reading(read.txn));
     }
     for (std::uint32_t key = 0; key < table_.key_count(); ++key) {
       if (!is_read_at_first[key]) continue;
-      for (const TxnId writer : facts_.writers[key]) solver_.know(before_key(key), writing(writer));
+      for (const TxnId writer : facts_.writers[key])
+        solver_.add_known_edge(before_key(key), writing(writer));
     }
     return open;
   }
@@ -137,18 +140,18 @@ class LazySearch final : public ValueOrderSearch {
   // key at the same node, it needs a separate edge to each other writer.
   void know_initial(const ExternalRead& read) {
     if (facts_.writers[read.key].empty() || rule_.allows_stale_reads()) return;
-    if (moments_ == 2 || facts_.final_write(read.txn, read.key) == kNone) {
-      return solver_.know(reading(read.txn), before_key(read.key));
+    if (timestamp_rule_ == 2 || facts_.final_write(read.txn, read.key) == kNone) {
+      return solver_.add_known_edge(reading(read.txn), before_key(read.key));
     }
     for (const TxnId other : facts_.writers[read.key]) {
-      if (other != read.txn) solver_.know(reading(read.txn), writing(other));
+      if (other != read.txn) solver_.add_known_edge(reading(read.txn), writing(other));
     }
   }
 
   // Adds clauses stating that `read` observed one of its sources, and that this source precedes it.
   void choose_source(const ExternalRead& read) {
     const std::vector<TxnId> sources = possible_sources(facts_, read);
-    std::vector<Statement>& choices = choices_[facts_.reads.index_of(read)];
+    std::vector<Literal>& choices = choices_[facts_.reads.index_of(read)];
     for (const TxnId source : sources) {
       const NodeId node = source == kNone ? before_key(read.key) : writing(source);
       choices.push_back(solver_.choice(reading(read.txn), node));
@@ -164,11 +167,11 @@ class LazySearch final : public ValueOrderSearch {
   // A backjump undoes all later decisions, however distant, so a round over the whole line keeps
   // its progress only in the first unsettled region. Hence only the first few rounds are whole.
   void repair_reads() {
-    const bool is_whole = is_parallel_ || rounds_++ < kWholeRounds;
-    next_place_ = std::min({next_place_, solver_.take_first_changed_place(), first_violation_});
+    const bool is_complete = is_parallel_ || rounds_++ < kWholeRounds;
+    next_place_ = std::min({next_place_, solver_.take_first_changed_position(), first_violation_});
     if (is_parallel_) next_place_ = 0;
     keys_.rewind(next_place_);
-    play(is_whole ? kNone : kWindow);
+    play(is_complete ? kNone : kWindow);
     is_right_ = overlapping_.empty();
     for (const auto& [first, second] : overlapping_) separate_writers(first, second);
     for (const ExternalRead* read : wrong_) explain(*read);
@@ -202,7 +205,8 @@ class LazySearch final : public ValueOrderSearch {
     for (const FinalWrite& write : facts_.writes[txn]) {
       ++played_;
       ReplayedKeys::State& key = keys_.change(write.key, next_place_);
-      if (rule_.moments == Moments::kSnapshots) hold(key.holder, txn, node == writing(txn));
+      if (rule_.timestamp_rule == TimestampRule::kSnapshots)
+        hold(key.holder, txn, node == writing(txn));
       if (node != writing(txn)) continue;
       if (is_parallel_ && key.version != kNone) next_writer_[key.index] = txn;
       key = {write.version, facts_.writes.index_of(write), key.holder};
@@ -228,22 +232,22 @@ class LazySearch final : public ValueOrderSearch {
   // Adds the clause that one of `orders` or `unless` holds, and assumes the order that changes the
   // current line least. `known` lists the endpoints of the known edges from which the clause
   // follows.
-  void keep_one(const std::vector<Statement>& orders, std::initializer_list<Statement> unless,
+  void keep_one(const std::vector<Literal>& orders, std::initializer_list<Literal> unless,
                 std::vector<NodeId> known = {}) {
     is_right_ = false;
-    std::vector<Statement> all = orders;
+    std::vector<Literal> all = orders;
     std::ranges::remove_copy(unless, std::back_inserter(all), kNothing);
     if (!solver_.require(all, std::move(known))) return;
-    if (std::ranges::any_of(all, [&](Statement each) { return solver_.holds(each); })) return;
-    const auto shortest = std::ranges::min_element(orders, {}, [&](Statement order) {
+    if (std::ranges::any_of(all, [&](Literal each) { return solver_.holds(each); })) return;
+    const auto shortest = std::ranges::min_element(orders, {}, [&](Literal order) {
       constexpr std::int64_t kFar = std::int64_t{1} << 40;
-      return solver_.is_open(order) ? solver_.detour(order) : kFar;
+      return solver_.is_open(order) ? solver_.violation_distance(order) : kFar;
     });
     if (shortest != orders.end()) solver_.suppose(*shortest);
   }
 
   bool is_before(NodeId first, NodeId second) const {
-    return solver_.place(first) < solver_.place(second);
+    return solver_.position(first) < solver_.position(second);
   }
 
   void separate_writers(TxnId a, TxnId b) {
@@ -254,7 +258,7 @@ class LazySearch final : public ValueOrderSearch {
   // The assumed source of a read. `unless` is the statement that the read has a different source.
   struct Source {
     TxnId txn = kNone;
-    Statement unless = kNothing;
+    Literal unless = kNothing;
   };
 
   // Returns the chosen source of `read`, assuming the nearest one if none is chosen yet. Returns
@@ -264,17 +268,17 @@ class LazySearch final : public ValueOrderSearch {
     if (sources.size() < 2)
       return sources.empty() ? std::nullopt : std::optional(Source{sources[0]});
     if (!choices_.contains(facts_.reads.index_of(read))) choose_source(read);
-    const std::vector<Statement>& choices = choices_.at(facts_.reads.index_of(read));
+    const std::vector<Literal>& choices = choices_.at(facts_.reads.index_of(read));
     const auto source = [&](std::size_t i) {
       return Source{sources[i], OrderSolver::negation(choices[i])};
     };
     constexpr std::int64_t kDetour = 4;  // penalty: a later writer would have to be moved
     std::optional<std::size_t> nearest;
     std::int64_t least = 0;
-    const std::int64_t here = solver_.place(reading(read.txn));
+    const std::int64_t here = solver_.position(reading(read.txn));
     for (std::size_t i = 0; i < sources.size(); ++i) {
       if (solver_.holds(choices[i])) return source(i);
-      const std::int64_t there = sources[i] == kNone ? 0 : solver_.place(writing(sources[i]));
+      const std::int64_t there = sources[i] == kNone ? 0 : solver_.position(writing(sources[i]));
       const std::int64_t distance = there < here ? here - there : kDetour * (there - here);
       if (!solver_.is_open(choices[i]) || (nearest && distance >= least)) continue;
       nearest = i;
@@ -312,7 +316,7 @@ class LazySearch final : public ValueOrderSearch {
   // read of a key that it wrote.
   void explain_stale(TxnId reader) {
     std::vector<TxnId> sources;
-    std::vector<Statement> unless;
+    std::vector<Literal> unless;
     for (const ExternalRead& read : facts_.reads[reader]) {
       const std::optional<Source> source = supposed_source(read);
       if (!source) return;
@@ -320,7 +324,7 @@ class LazySearch final : public ValueOrderSearch {
       unless.push_back(source->unless);
     }
     for (const auto& [writer, at, known_by] : stale_->misses(reader, sources)) {
-      std::vector<Statement> orders;
+      std::vector<Literal> orders;
       if (sources[at] != kNone) orders.push_back(solver_.before(writer, sources[at]));
       keep_one(orders, {unless[at], known_by == kNone ? kNothing : unless[known_by]});
     }
@@ -328,7 +332,7 @@ class LazySearch final : public ValueOrderSearch {
 
   // Adds a clause for parallel snapshot isolation, where each node is a transaction. The reader of
   // a version may follow the writer of the next version, but must not depend on it.
-  void keep_independent(const ExternalRead& read, TxnId source, Statement unless) {
+  void keep_independent(const ExternalRead& read, TxnId source, Literal unless) {
     TxnId next = kNone;
     for (const TxnId other : facts_.writers[read.key]) {
       const bool is_later = other != read.txn && (source == kNone || is_before(source, other));
@@ -338,7 +342,7 @@ class LazySearch final : public ValueOrderSearch {
     const auto came_from = dependents_of(next, read.txn);
     if (!came_from.contains(read.txn)) return;
     std::vector<NodeId> path = {read.txn};
-    std::vector<Statement> breaks;  // at least one must hold
+    std::vector<Literal> breaks;  // at least one must hold
     while (path.back() != next) {
       const auto [before, because] = came_from.at(path.back());
       if (because == kWroteOver) breaks.push_back(solver_.before(path.back(), before));
@@ -352,7 +356,7 @@ class LazySearch final : public ValueOrderSearch {
   // `dependents_of()` returns the transactions up to `last` that depend on `first`, each with the
   // edge that reaches it. `kWroteOver` labels a ww edge: a writer depends on the transaction that
   // it overwrites.
-  static constexpr Statement kWroteOver = OrderSolver::kKnown - 1;
+  static constexpr Literal kWroteOver = OrderSolver::kKnown - 1;
   std::unordered_map<NodeId, OrderSolver::Neighbour> dependents_of(TxnId first, TxnId last) {
     std::unordered_map<NodeId, OrderSolver::Neighbour> came_from;  // never iterated
     std::vector<NodeId> reached = {first};
@@ -378,11 +382,11 @@ class LazySearch final : public ValueOrderSearch {
   const TransactionTable& table_;
   OrderRule rule_;
   bool is_parallel_;
-  std::uint32_t moments_;  // nodes per transaction
+  std::uint32_t timestamp_rule_;  // nodes per transaction
   OrderSolver solver_;
-  std::optional<StaleReads> stale_;  // set unless the rule has `VisibilityRule::kByMoments`
+  std::optional<StaleReads> stale_;  // set unless the rule has `VisibilityRule::kByTimestamps`
   // By index of a read with several sources: a statement for each possible source. Only looked up.
-  std::unordered_map<std::uint32_t, std::vector<Statement>> choices_;
+  std::unordered_map<std::uint32_t, std::vector<Literal>> choices_;
   // Results of the latest replay.
   ReplayedKeys keys_;
   std::vector<TxnId> next_writer_;                    // by write index: next writer of its key

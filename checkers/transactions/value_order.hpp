@@ -8,7 +8,7 @@
 #include "checkers/options/check_options.hpp"
 #include "checkers/options/exhaustion.hpp"
 #include "checkers/transactions/facts.hpp"
-#include "checkers/transactions/moments.hpp"
+#include "checkers/transactions/order_rule.hpp"
 
 namespace ordeal::checkers {
 

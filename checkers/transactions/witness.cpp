@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <numeric>
 
-#include "checkers/core/leave_out.hpp"
+#include "checkers/core/minimize_operations.hpp"
 #include "checkers/core/stop.hpp"
 #include "checkers/transactions/proof_by_cases.hpp"
 
@@ -17,15 +17,15 @@ constexpr std::size_t kFewTransactions = 64;       // up to this size, a proof b
 
 // A subset of a history's transactions, analyzed as a history of its own.
 struct Selection {
-  Selection(const TransactionExamination& whole, const std::vector<TxnId>& ids,
+  Selection(const TransactionAnalysis& full, const std::vector<TxnId>& ids,
             const CheckOptions& options)
-      : history(whole.history().select(ids)),
-        from{whole.facts(), ids},
-        examination(history, options, whole.model(), &from) {}
+      : history(full.history().select(ids)),
+        from{full.facts(), ids},
+        analysis(history, options, full.model(), &from) {}
 
   History history;
-  SelectedFrom from;
-  TransactionExamination examination;
+  ParentHistory from;
+  TransactionAnalysis analysis;
 };
 
 // Adds the transactions that `suspects` needs to exhibit an anomaly on its own: the sources of
@@ -60,7 +60,7 @@ void add_context(const TransactionFacts& facts, bool has_no_order, std::vector<T
 // Returns a cycle class that covers the cycles of all `cases`.
 Anomaly anomaly_of(const std::vector<CertifiedCase>& cases) {
   Anomaly plain = Anomaly::kGSingle;
-  CycleVariant variant = CycleVariant::kPlain;
+  CycleVariant variant = CycleVariant::kDependenciesOnly;
   for (const CertifiedCase& each : cases) {
     const auto count = [&](Dependency kind) {
       return std::ranges::count(each.cycle, kind, &DependencyStep::kind);
@@ -74,42 +74,40 @@ Anomaly anomaly_of(const std::vector<CertifiedCase>& cases) {
 
 }  // namespace
 
-TransactionWitness shrink_to_witness(const TransactionExamination& whole, Level level,
-                                     Anomaly anomaly, std::vector<TxnId> suspects,
-                                     const CheckOptions& options) {
+TransactionWitness shrink_to_witness(const TransactionAnalysis& full, Level level, Anomaly anomaly,
+                                     std::vector<TxnId> suspects, const CheckOptions& options) {
   const bool has_no_order = anomaly == Anomaly::kNoOrder;
-  add_context(whole.facts(), has_no_order, suspects);
+  add_context(full.facts(), has_no_order, suspects);
   if (!options.shrink || (suspects.size() > kSuspectsMax && !has_no_order))
     return {std::move(suspects), false};
   CheckOptions brief = options;
   brief.steps_max = std::min(options.steps_max, kStepsPerTry);
   brief.keep_order = false;
   int tries = 0;
-  const auto shows_it = [&](const std::vector<TxnId>& ids) {
+  const auto reproduces = [&](const std::vector<TxnId>& ids) {
     ++tries;
-    const LevelOutcome evaluated =
-        Selection(whole, ids, brief).examination.checked_by(level, brief);
+    const LevelOutcome evaluated = Selection(full, ids, brief).analysis.checked_by(level, brief);
     return has_no_order ? !evaluated.core.empty() : evaluated.log.found().has(anomaly);
   };
-  if (!shows_it(suspects)) {  // the anomaly needs further transactions
-    if (whole.facts().table.size() > kSuspectsMax) return {std::move(suspects), false};
-    suspects.resize(whole.facts().table.size());
+  if (!reproduces(suspects)) {  // the anomaly needs further transactions
+    if (full.facts().table.size() > kSuspectsMax) return {std::move(suspects), false};
+    suspects.resize(full.facts().table.size());
     std::iota(suspects.begin(), suspects.end(), TxnId{0});
   }
   const auto may_try = [&] { return tries < kTriesMax && !is_stopped(); };
-  suspects = leave_out(std::move(suspects), shows_it, may_try);
+  suspects = minimize_operations(std::move(suspects), reproduces, may_try);
   return {std::move(suspects), may_try()};
 }
 
-void log_no_order(const TransactionExamination& whole, Level level,
-                  const std::vector<TxnId>& witness, const CheckOptions& options, FindingLog& log) {
-  const bool has_lists = whole.facts().has_lists();
+void log_no_order(const TransactionAnalysis& full, Level level, const std::vector<TxnId>& witness,
+                  const CheckOptions& options, AnomalyLog& log) {
+  const bool has_lists = full.facts().has_lists();
   std::vector<CertifiedCase> cases;
-  if (!whole.facts().is_ambiguous &&
+  if (!full.facts().is_ambiguous &&
       (witness.size() <= kFewTransactions || options.keep_order || has_lists)) {
-    const Selection part(whole, witness, options);
-    cases = prove_by_cases(part.examination.facts(), part.examination.dependencies(),
-                           whole.rule_for(level, whole.binds_processes(level)), options);
+    const Selection part(full, witness, options);
+    cases = prove_by_cases(part.analysis.facts(), part.analysis.dependencies(),
+                           full.rule_for(level, full.applies_process_order(level)), options);
   }
   for (CertifiedCase& each : cases) {
     each.first = witness[each.first];
@@ -117,39 +115,41 @@ void log_no_order(const TransactionExamination& whole, Level level,
     for (DependencyStep& step : each.cycle)
       step = {witness[step.from], witness[step.to], step.kind};
   }
-  Finding& finding = *log.add(has_lists && !cases.empty() ? anomaly_of(cases) : Anomaly::kNoOrder);
-  finding.transactions = witness;
-  finding.cases = std::move(cases);
+  AnomalyInstance& instance =
+      *log.add(has_lists && !cases.empty() ? anomaly_of(cases) : Anomaly::kNoOrder);
+  instance.transactions = witness;
+  instance.cases = std::move(cases);
 }
 
-std::shared_ptr<Certificate> certificate_of(const TransactionFacts& facts, const Finding& finding,
+std::shared_ptr<Certificate> certificate_of(const TransactionFacts& facts,
+                                            const AnomalyInstance& instance,
                                             std::vector<TxnId> evidence) {
   using enum Anomaly;
   auto proof = std::make_shared<Certificate>();
   // Each forced order becomes a case: in the opposite order, its reader misses a write on which it
   // depends.
-  for (const ForcedOrder& order : finding.forced) {
+  for (const ForcedOrder& order : instance.forced) {
     proof->cases.push_back({order.to, order.from, {}});
     proof->cases.push_back({0, 0, {{order.reader, order.from, Dependency::kRw}}});
     std::ranges::copy(order.path, std::back_inserter(proof->cases.back().cycle));
   }
-  if (!finding.forced.empty()) {
-    proof->cases.push_back({0, 0, finding.cycle});
-  } else if (!finding.cases.empty()) {
-    proof->cases = finding.cases;
-  } else if (finding.anomaly == kNoOrder) {
+  if (!instance.forced.empty()) {
+    proof->cases.push_back({0, 0, instance.cycle});
+  } else if (!instance.cases.empty()) {
+    proof->cases = instance.cases;
+  } else if (instance.anomaly == kNoOrder) {
     if (facts.has_lists()) return nullptr;
-    proof->part = finding.transactions;
-  } else if (!finding.cycle.empty() && !(facts.has_lists() && finding.write != kNone)) {
-    proof->cycle = finding.cycle;
+    proof->part = instance.transactions;
+  } else if (!instance.cycle.empty() && !(facts.has_lists() && instance.write != kNone)) {
+    proof->cycle = instance.cycle;
   } else if (facts.is_ambiguous &&
-             (kG1a | kG1b | kFutureRead | kGarbageRead).has(finding.anomaly)) {
-    proof->part = {finding.transactions.front()};  // no transaction can have committed that value
+             (kG1a | kG1b | kFutureRead | kGarbageRead).has(instance.anomaly)) {
+    proof->part = {instance.transactions.front()};  // no transaction can have committed that value
   } else {
-    proof->anomaly = row_of(finding.anomaly).name;
-    proof->shown_by = finding.transactions;
-    if (finding.anomaly == kDirtyUpdate)
-      proof->shown_by.resize(3, facts.longest_reader[finding.key]);
+    proof->anomaly = spec_of(instance.anomaly).name;
+    proof->shown_by = instance.transactions;
+    if (instance.anomaly == kDirtyUpdate)
+      proof->shown_by.resize(3, facts.longest_reader[instance.key]);
   }
   std::erase(evidence, kNone);
   if (facts.has_lists() && proof->anomaly.empty()) proof->evidence = std::move(evidence);

@@ -3,7 +3,7 @@
 #include <memory>
 #include <vector>
 
-#include "checkers/transactions/examination.hpp"
+#include "checkers/transactions/analysis.hpp"
 
 namespace ordeal::checkers {
 
@@ -16,20 +16,20 @@ struct TransactionWitness {
 };
 
 // Returns a witness for `anomaly` by removing unneeded transactions from `suspects`. The suspects
-// are the transactions and evidence of a `Finding`, or the `core` of a `LevelOutcome`; they may
-// be unsorted and contain duplicates.
-TransactionWitness shrink_to_witness(const TransactionExamination& whole, Level level,
-                                     Anomaly anomaly, std::vector<TxnId> suspects,
-                                     const CheckOptions& options);
+// are the transactions and evidence of a `AnomalyInstance`, or the `core` of a `LevelOutcome`; they
+// may be unsorted and contain duplicates.
+TransactionWitness shrink_to_witness(const TransactionAnalysis& full, Level level, Anomaly anomaly,
+                                     std::vector<TxnId> suspects, const CheckOptions& options);
 
 // Logs that `witness` has no valid order. Includes a proof by cases if the witness is small or
 // `CheckOptions::keep_order` is set. For lists, the anomaly is named after the cycles in the cases.
-void log_no_order(const TransactionExamination& whole, Level level,
-                  const std::vector<TxnId>& witness, const CheckOptions& options, FindingLog& log);
+void log_no_order(const TransactionAnalysis& full, Level level, const std::vector<TxnId>& witness,
+                  const CheckOptions& options, AnomalyLog& log);
 
-// Returns a certificate for `finding`, or null if there is none. `evidence` comes from the
-// `Explanation` of the finding.
-std::shared_ptr<Certificate> certificate_of(const TransactionFacts& facts, const Finding& finding,
+// Returns a certificate for `instance`, or null if there is none. `evidence` comes from the
+// `Explanation` of the anomaly.
+std::shared_ptr<Certificate> certificate_of(const TransactionFacts& facts,
+                                            const AnomalyInstance& instance,
                                             std::vector<TxnId> evidence);
 
 }  // namespace ordeal::checkers

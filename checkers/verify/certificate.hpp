@@ -65,7 +65,7 @@ struct Certificate {
 };
 
 // The size of the largest `part` whose orders the verifier enumerates.
-inline constexpr std::size_t kPartMax = 1'000;
+inline constexpr std::size_t kSubhistoryMax = 1'000;
 
 // The result of checking a certificate.
 struct Verification {

@@ -14,7 +14,7 @@
 namespace ordeal::checkers {
 
 // The statement about a history that a certificate must prove.
-struct Claim {
+struct VerdictClaim {
   std::string_view checker;  // e.g. "linearizable", "snapshot-isolation"
   std::string_view model;    // e.g. "register", "queue"
   Semantics switches;
@@ -24,7 +24,7 @@ struct Claim {
 
 // Verifies a certificate that `history` is, or is not, linearizable, using only the history and the
 // definitions. The verifier shares no code with the checker's search, decision procedures,
-// shrinking, explanations or models (plain_object.hpp redefines the models).
+// shrinking, explanations or models (reference_model.hpp redefines the models).
 //
 // For a valid verdict, it replays every order in O(n log n) time. Each operation that took effect
 // must appear exactly once, no operation that did not may appear, real-time order must be
@@ -38,7 +38,7 @@ struct Claim {
 //
 // Returns `kVerified` only if the claim is proved, `kRefused` if the certificate does not prove it,
 // and `kNotVerified` if the sub-history has too many orders to try.
-Verification verify_linearizability(const History& history, const Claim& claim,
+Verification verify_linearizability(const History& history, const VerdictClaim& claim,
                                     const Certificate& certificate);
 
 // A user-defined object model, described by callbacks because the verifier does not know its
@@ -54,8 +54,8 @@ struct CustomModel {
 // Like `verify_linearizability()`, but for a user-defined model, which replays the orders itself.
 // The orders of a sub-history are tried one by one, and the sub-history must include every relevant
 // operation that may modify its objects.
-Verification verify_own_model(const History& history, const Claim& claim,
-                              const Certificate& certificate, const CustomModel& model);
+Verification verify_custom_model(const History& history, const VerdictClaim& claim,
+                                 const Certificate& certificate, const CustomModel& model);
 
 // Verifies a certificate for an isolation level, for transactions on lists or registers. The
 // outcomes are those of `verify_linearizability()`.
@@ -72,7 +72,7 @@ Verification verify_own_model(const History& history, const Claim& claim,
 // - a proof by cases, with such a cycle in each case;
 // - a non-cycle anomaly;
 // - if values repeat, a small set of transactions whose orders are all tried.
-Verification verify_isolation(const History& history, const Claim& claim,
+Verification verify_isolation(const History& history, const VerdictClaim& claim,
                               const Certificate& certificate);
 
 // Verifies a certificate for a session model of registers: sequential consistency, the causal
@@ -93,7 +93,7 @@ Verification verify_isolation(const History& history, const Claim& claim,
 // allows, and checks that none explains it. Process order and wr dependencies within the
 // sub-history are those of the full history, so the full history has no valid order either. Reads
 // whose source may lie outside the sub-history are ignored.
-Verification verify_sessions(const History& history, const Claim& claim,
+Verification verify_sessions(const History& history, const VerdictClaim& claim,
                              const Certificate& certificate);
 
 // Verifies a certificate for sequential consistency of objects of any model, considering all
@@ -103,7 +103,7 @@ Verification verify_sessions(const History& history, const Claim& claim,
 // For an invalid verdict, it tries every such order of the sub-history and checks that none is
 // legal. Each omitted operation must be read-only, belong to another object, or write a register
 // value that no member observed.
-Verification verify_sequential_consistency(const History& history, const Claim& claim,
+Verification verify_sequential_consistency(const History& history, const VerdictClaim& claim,
                                            const Certificate& certificate);
 
 // Verifies a certificate for a workload checker: `unique-ids`, `write-skew`, `bank`, `counter`,
@@ -113,20 +113,21 @@ Verification verify_sequential_consistency(const History& history, const Claim& 
 // For a valid verdict, the history must satisfy the workload's invariants. For an invalid verdict,
 // both the history and the sub-history must violate them. The sub-history is checked on its own,
 // except for the last three workloads, which use the full history as context.
-Verification verify_workload(const History& history, const Claim& claim,
+Verification verify_workload(const History& history, const VerdictClaim& claim,
                              const Certificate& certificate);
 
 // Verifies a `Report::proof` by calling whichever function above matches the claim.
-Verification verify_proof(const History& history, const Claim& claim, const Certificate& proof);
+Verification verify_proof(const History& history, const VerdictClaim& claim,
+                          const Certificate& proof);
 
 // Returns true if the verifier has its own definition of the object model `model`. For other
-// models, use `verify_own_model()`.
-bool is_plain_object(const History& history, std::string_view model);
+// models, use `verify_custom_model()`.
+bool has_reference_model(const History& history, std::string_view model);
 
 // Returns, sorted, the operations that `certificate.part` must also contain to prove anything:
 // those that could explain one of its members.
 // REQUIRES: the part is not empty, its ids are valid and, for linearizability, it has a single key.
-std::vector<OperationId> missing_from_part(const History& history, const Claim& claim,
-                                           const Certificate& certificate);
+std::vector<OperationId> missing_from_subhistory(const History& history, const VerdictClaim& claim,
+                                                 const Certificate& certificate);
 
 }  // namespace ordeal::checkers

@@ -1,6 +1,6 @@
 #include <algorithm>
 
-#include "checkers/verify/plain_state.hpp"
+#include "checkers/verify/replay_state.hpp"
 #include "checkers/verify/verify_isolation.hpp"
 
 namespace ordeal::checkers {
@@ -9,7 +9,7 @@ namespace {
 // Checks a non-cycle anomaly against the transactions that the certificate names for it.
 class ShownAnomaly {
  public:
-  ShownAnomaly(const PlainSteps& txns, const std::vector<OperationId>& shown_by)
+  ShownAnomaly(const AccessTable& txns, const std::vector<OperationId>& shown_by)
       : txns_(txns),
         first_(shown_by.front()),
         second_(shown_by[shown_by.size() > 1 ? 1 : 0]),
@@ -17,11 +17,11 @@ class ShownAnomaly {
 
   // Returns the family of the anomaly called `name` and whether the transactions exhibit it, or
   // nullopt if the name is unknown.
-  std::optional<std::pair<PlainLevel::Family, bool>> look_for(std::string_view name) const {
-    using enum PlainLevel::Family;
-    const auto has_twice = [&](const PlainStep& read) { return txns_.shows_twice(read); };
-    const auto has_half = [&](const PlainStep& read) { return is_half(read); };
-    if (name == "own-write-missed") return {{kShape, any_value(&PlainStep::misses_own)}};
+  std::optional<std::pair<ReferenceLevel::Family, bool>> look_for(std::string_view name) const {
+    using enum ReferenceLevel::Family;
+    const auto has_twice = [&](const KeyAccess& read) { return txns_.has_duplicate_element(read); };
+    const auto has_half = [&](const KeyAccess& read) { return is_half(read); };
+    if (name == "own-write-missed") return {{kShape, any_value(&KeyAccess::misses_own)}};
     if (name == "duplicate-elements") return {{kShape, any_value(has_twice)}};
     if (name == "cyclic-versions") return {{kShape, turns_appends()}};
     if (name == "G1a") return {{kDirty, txns_.never_happened(second_) && sees_only(second_)}};
@@ -32,7 +32,8 @@ class ShownAnomaly {
     if (name == "dirty-update") return {{kDirty, builds_on_aborted()}};
     if (name == "non-monotonic-read") return {{kNonMonotonic, sees_half(true)}};
     if (name == "fractured-read") return {{kFractured, sees_half(false)}};
-    if (name == "non-repeatable-read") return {{kFractured, reads_two_ways(txns_, first_)}};
+    if (name == "non-repeatable-read")
+      return {{kFractured, has_non_repeatable_read(txns_, first_)}};
     if (name == "internal") return {{kInternal, contradicts_itself(txns_, first_)}};
     if (name == "lost-update") return {{kLostUpdate, loses_update()}};
     return std::nullopt;
@@ -53,8 +54,8 @@ class ShownAnomaly {
 
   // Returns true if the first transaction observed a write that only `writer` can have made.
   bool sees_only(OperationId writer) const {
-    return std::ranges::any_of(txns_.writes(writer), [&](const PlainStep& write) {
-      return !is_written(write.key, write.value, writer) && any_value([&](const PlainStep& read) {
+    return std::ranges::any_of(txns_.writes(writer), [&](const KeyAccess& write) {
+      return !is_written(write.key, write.value, writer) && any_value([&](const KeyAccess& read) {
         return read.key == write.key && txns_.sees(read, write.value) &&
                (txns_.are_lists() || !txns_.is_initial(read));
       });
@@ -62,33 +63,33 @@ class ShownAnomaly {
   }
 
   // Returns true if `read` observed an intermediate write of the second transaction.
-  bool is_half(const PlainStep& read) const {
-    const auto list = txns_.elements_of_others(read);
+  bool is_half(const KeyAccess& read) const {
+    const auto list = txns_.external_elements(read);
     const Value last = !txns_.are_lists() ? read.value : list.empty() ? Value() : list.back();
-    bool is_written_over = false;
+    bool updates_overwrite = false;
     bool is_theirs = false;
-    for (const PlainStep& write : txns_.writes(second_)) {
+    for (const KeyAccess& write : txns_.writes(second_)) {
       if (write.key != read.key) continue;
-      is_written_over = is_theirs;
+      updates_overwrite = is_theirs;
       is_theirs |= write.value == last;
     }
-    return first_ != second_ && is_written_over && !is_written(read.key, last, second_);
+    return first_ != second_ && updates_overwrite && !is_written(read.key, last, second_);
   }
 
   bool reads_garbage() const {
-    return any_value([&](const PlainStep& read) {
-      const auto nobody = [&](Value value) { return txns_.writers(read.key, value).empty(); };
-      if (!txns_.are_lists()) return nobody(read.value) && !txns_.is_initial(read);
-      return std::ranges::any_of(txns_.elements(read.value), nobody);
+    return any_value([&](const KeyAccess& read) {
+      const auto is_unwritten = [&](Value value) { return txns_.writers(read.key, value).empty(); };
+      if (!txns_.are_lists()) return is_unwritten(read.value) && !txns_.is_initial(read);
+      return std::ranges::any_of(txns_.elements(read.value), is_unwritten);
     });
   }
 
   bool reads_its_future() const {
-    std::vector<PlainStep> read;
-    for (const PlainStep& step : txns_.steps(first_)) {
+    std::vector<KeyAccess> read;
+    for (const KeyAccess& step : txns_.steps(first_)) {
       if (!step.writes) read.push_back(step);
       if (!step.writes || is_written(step.key, step.value, first_)) continue;
-      for (const PlainStep& earlier : read) {
+      for (const KeyAccess& earlier : read) {
         if (earlier.key == step.key && txns_.sees(earlier, step.value)) return true;
       }
     }
@@ -96,8 +97,8 @@ class ShownAnomaly {
   }
 
   bool reads_differ() const {
-    return any_value([&](const PlainStep& a) {
-      return std::ranges::any_of(txns_.reads(second_), [&](const PlainStep& b) {
+    return any_value([&](const KeyAccess& a) {
+      return std::ranges::any_of(txns_.reads(second_), [&](const KeyAccess& b) {
         const auto x = txns_.elements(a.value);
         const auto y = txns_.elements(b.value);
         const auto [end, other] = std::ranges::mismatch(x, y);
@@ -108,9 +109,9 @@ class ShownAnomaly {
 
   // Returns the transaction's last external read of `key`, or nullopt if there is none or the
   // transaction did not write the key.
-  std::optional<PlainStep> replaced(OperationId id, Value key) const {
-    std::optional<PlainStep> last;
-    for (const PlainStep& read : txns_.reads_of_others(id)) {
+  std::optional<KeyAccess> replaced(OperationId id, Value key) const {
+    std::optional<KeyAccess> last;
+    for (const KeyAccess& read : txns_.external_reads(id)) {
       if (read.key == key && read.own == 0) last = read;
     }
     return txns_.writes_key(id, key) ? last : std::nullopt;
@@ -119,10 +120,10 @@ class ShownAnomaly {
   // Returns true if both transactions read the same version of a key and both overwrote it.
   bool loses_update() const {
     return first_ != second_ &&
-           std::ranges::any_of(txns_.writes(first_), [&](const PlainStep& write) {
+           std::ranges::any_of(txns_.writes(first_), [&](const KeyAccess& write) {
              const auto one = replaced(first_, write.key);
              const auto other = replaced(second_, write.key);
-             return one && other && show_the_same(txns_, *one, *other) &&
+             return one && other && observe_same_version(txns_, *one, *other) &&
                     (txns_.are_lists() || txns_.writer(write.key, one->value));
            });
   }
@@ -131,7 +132,7 @@ class ShownAnomaly {
   // append of the first, which aborted.
   bool builds_on_aborted() const {
     if (!txns_.never_happened(first_) || txns_.never_happened(second_)) return false;
-    for (const PlainStep& read : txns_.reads_of_others(third_)) {
+    for (const KeyAccess& read : txns_.external_reads(third_)) {
       bool is_dirty = false;
       for (const Value element : txns_.elements(read.value)) {
         const auto writers = txns_.writers(read.key, element);
@@ -148,7 +149,7 @@ class ShownAnomaly {
   bool turns_appends() const {
     if (!txns_.are_lists() || txns_.never_happened(second_)) return false;
     const auto all = txns_.writes(second_);
-    return any_value([&](const PlainStep& read) {
+    return any_value([&](const KeyAccess& read) {
       const auto list = txns_.elements(read.value);
       for (std::size_t later = 0; later < all.size(); ++later) {
         const auto at = std::ranges::find(list, all[later].value);
@@ -168,20 +169,20 @@ class ShownAnomaly {
   bool sees_half(bool only_later) const {
     if (!txns_.are_lists() || first_ == second_) return false;
     bool has_seen = !only_later && sees_only(second_);
-    for (const PlainStep& read : txns_.reads_of_others(first_)) {
-      bool shows_it = false;
-      for (const PlainStep& write : txns_.writes(second_)) {
+    for (const KeyAccess& read : txns_.external_reads(first_)) {
+      bool reproduces = false;
+      for (const KeyAccess& write : txns_.writes(second_)) {
         if (write.key != read.key) continue;
         const bool is_there = txns_.sees(read, write.value);
         if (has_seen && !is_there) return true;
-        shows_it |= is_there && !is_written(write.key, write.value, second_);
+        reproduces |= is_there && !is_written(write.key, write.value, second_);
       }
-      has_seen |= shows_it;
+      has_seen |= reproduces;
     }
     return false;
   }
 
-  const PlainSteps& txns_;
+  const AccessTable& txns_;
   OperationId first_;
   OperationId second_;
   OperationId third_;
@@ -189,14 +190,14 @@ class ShownAnomaly {
 
 }  // namespace
 
-Problem problem_with_anomaly(const PlainSteps& txns, const PlainLevel& level,
-                             const Certificate& certificate) {
-  if (certificate.shown_by.empty()) return "it proves nothing";
+MaybeError check_anomaly_certificate(const AccessTable& txns, const ReferenceLevel& level,
+                                     const Certificate& certificate) {
+  if (certificate.shown_by.empty()) return "the certificate does not support the verdict";
   for (const OperationId id : certificate.shown_by)
     if (id >= txns.size()) return name(id) + " does not exist";
   const auto seen = ShownAnomaly(txns, certificate.shown_by).look_for(certificate.anomaly);
   if (!seen || !level.forbids(seen->first)) return "the level allows " + certificate.anomaly;
-  return seen->second ? Problem() : certificate.anomaly + " is not there";
+  return seen->second ? MaybeError() : certificate.anomaly + " is not there";
 }
 
 }  // namespace ordeal::checkers

@@ -9,24 +9,25 @@ namespace {
 // of the two cases must have a forbidden cycle or split into further cases.
 class ProvedCases {
  public:
-  ProvedCases(const PlainSteps& txns, const PlainLevel& level, const Certificate& certificate)
+  ProvedCases(const AccessTable& txns, const ReferenceLevel& level, const Certificate& certificate)
       : txns_(txns), level_(level), certificate_(certificate) {}
 
-  Problem verify() {
+  MaybeError verify() {
     if (auto problem = verify_next()) return problem;
-    return next_ < certificate_.cases.size() ? Problem("there are more cases") : std::nullopt;
+    return next_ < certificate_.cases.size() ? MaybeError("the proof has extra cases")
+                                             : std::nullopt;
   }
 
  private:
-  Problem verify_next() {
+  MaybeError verify_next() {
     if (next_ == certificate_.cases.size()) return "a case is missing";
     const CertifiedCase& one = certificate_.cases[next_++];
     if (!one.cycle.empty()) {
-      return problem_with_cycle(txns_, level_, one.cycle, certificate_.evidence, taken_);
+      return check_cycle_certificate(txns_, level_, one.cycle, certificate_.evidence, taken_);
     }
     for (const auto& [first, second] :
          {std::pair(one.first, one.second), std::pair(one.second, one.first)}) {
-      if (!both_write(first, second)) return "two of a case wrote no key in common";
+      if (!both_write(first, second)) return "the two writers of a case share no key";
       taken_.push_back({first, second, Dependency::kWw});
       if (auto problem = verify_next()) return problem;
       taken_.pop_back();
@@ -37,13 +38,13 @@ class ProvedCases {
   bool both_write(OperationId first, OperationId second) const {
     const bool are_two = first != second && first < txns_.size() && second < txns_.size();
     if (!are_two) return false;
-    return std::ranges::any_of(txns_.writes(first), [&](const PlainStep& write) {
+    return std::ranges::any_of(txns_.writes(first), [&](const KeyAccess& write) {
       return txns_.writes_key(second, write.key);
     });
   }
 
-  const PlainSteps& txns_;
-  const PlainLevel& level_;
+  const AccessTable& txns_;
+  const ReferenceLevel& level_;
   const Certificate& certificate_;
   std::size_t next_ = 0;
   std::vector<DependencyStep> taken_;
@@ -51,8 +52,8 @@ class ProvedCases {
 
 }  // namespace
 
-Problem problem_with_cases(const PlainSteps& txns, const PlainLevel& level,
-                           const Certificate& certificate) {
+MaybeError check_case_analysis(const AccessTable& txns, const ReferenceLevel& level,
+                               const Certificate& certificate) {
   return ProvedCases(txns, level, certificate).verify();
 }
 

@@ -1,7 +1,7 @@
 #include <algorithm>
 #include <map>
 
-#include "checkers/verify/plain_state.hpp"
+#include "checkers/verify/replay_state.hpp"
 #include "checkers/verify/verify_isolation.hpp"
 
 namespace ordeal::checkers {
@@ -19,49 +19,49 @@ constexpr std::size_t kClocksMax = 100'000'000;
 // - Causal: the transitive closure of those.
 class CommitOrder {
  public:
-  CommitOrder(const PlainSteps& txns, const PlainLevel& level)
+  CommitOrder(const AccessTable& txns, const ReferenceLevel& level)
       : txns_(txns),
         level_(level),
-        is_bound_(level.keeps_processes(txns.bind_every_level())),
-        is_atomic_(level.forbids(PlainLevel::kFractured)),
-        is_causal_(level.forbids(PlainLevel::kCausal)),
-        place_(txns.size(), kNowhere),
+        is_bound_(level.keeps_processes(txns.sessions_apply_to_all_levels())),
+        is_atomic_(level.forbids(ReferenceLevel::kFractured)),
+        is_causal_(level.forbids(ReferenceLevel::kCausal)),
+        position_(txns.size(), kNowhere),
         clocks_(is_causal_ ? txns.size() : 0) {}
 
   Verification verify(const std::vector<OperationId>& order) {
     if (clocks_.size() * process_count() > kClocksMax) {
-      return not_tried("the order is too long to look up who knows of whom");
+      return not_verified("the order is too long to compute visibility");
     }
-    Problem problem = problem_with_places(txns_.history(), order, txns_.turns(1), {is_bound_});
+    MaybeError problem = check_positions(txns_.history(), order, txns_.occurrences(1), {is_bound_});
     for (std::size_t i = 0; i < order.size() && !problem; ++i) {
       problem = commit(order[i]);
-      place_[order[i]] = i;
+      position_[order[i]] = i;
     }
-    if (!problem && txns_.are_lists()) problem = problem_with_lists(txns_, order);
+    if (!problem && txns_.are_lists()) problem = check_list_prefixes(txns_, order);
     if (problem) return refused(*problem);
     return verified_unless(
-        problem_with_contradictions(txns_, order, level_.forbids(PlainLevel::kInternal)));
+        check_internal_consistency(txns_, order, level_.forbids(ReferenceLevel::kInternal)));
   }
 
  private:
   // An external read, with the writers that it observed (`seen`); the last is its source.
   struct Look {
-    PlainStep read;
+    KeyAccess read;
     std::vector<OperationId> seen;
     std::vector<std::vector<OperationId>> older;  // alternatives to `seen`, oldest first
   };
 
   std::size_t process_count() const { return txns_.history().process_count(); }
 
-  Problem commit(OperationId id) {
+  MaybeError commit(OperationId id) {
     std::vector<Look> looks;
-    for (const PlainStep& read : txns_.reads_of_others(id)) {
+    for (const KeyAccess& read : txns_.external_reads(id)) {
       auto all = possible_sources(read);
-      if (all.empty()) return "nobody can tell whose write " + name(id) + " read";
+      if (all.empty()) return "the source of a read by " + name(id) + " is ambiguous";
       std::erase_if(all, [&](const auto& seen) {
-        return std::ranges::any_of(seen, [&](OperationId by) { return place_[by] == kNowhere; });
+        return std::ranges::any_of(seen, [&](OperationId by) { return position_[by] == kNowhere; });
       });
-      if (all.empty()) return name(id) + " comes before what it read";
+      if (all.empty()) return name(id) + " precedes a write that it read";
       looks.push_back({read, all.back(), {all.begin(), all.end() - 1}});
     }
     if (is_causal_) learn(id, looks);
@@ -71,13 +71,13 @@ class CommitOrder {
       const std::size_t by = missed_by(id, looks, i++);
       if (by == kNowhere) continue;
       if (by == looks.size() || looks[by].older.empty())
-        return name(id) + " missed what it knew of";
+        return name(id) + " missed a write that it depends on";
       looks[by].seen = looks[by].older.back();
       looks[by].older.pop_back();
       i = 0;
     }
     if (loses_update(id, looks)) return name(id) + " lost an update";
-    for (const PlainStep& write : txns_.writes(id)) {
+    for (const KeyAccess& write : txns_.writes(id)) {
       writes_[{write.key, txns_.process_of(id)}].push_back(id);
     }
     latest_[txns_.process_of(id)] = id;
@@ -86,15 +86,15 @@ class CommitOrder {
 
   // Returns the possible writer lists of `read`. There are several only for registers, at levels
   // where one transaction's observations do not constrain others.
-  std::vector<std::vector<OperationId>> possible_sources(const PlainStep& read) const {
-    if (txns_.are_lists() || is_causal_ || level_.forbids(PlainLevel::kLostUpdate)) {
+  std::vector<std::vector<OperationId>> possible_sources(const KeyAccess& read) const {
+    if (txns_.are_lists() || is_causal_ || level_.forbids(ReferenceLevel::kLostUpdate)) {
       const auto only = txns_.sources(read);
       return only ? std::vector(1, *only) : std::vector<std::vector<OperationId>>();
     }
     std::vector<std::vector<OperationId>> all;
     if (read.value.is_nil() || read.value == txns_.initial_of(read.key)) all.emplace_back();
     std::vector<OperationId> writers = txns_.writers(read.key, read.value);
-    std::ranges::sort(writers, {}, [&](OperationId writer) { return place_[writer]; });
+    std::ranges::sort(writers, {}, [&](OperationId writer) { return position_[writer]; });
     for (const OperationId writer : writers) {
       if (txns_.last_write(writer, read.key) == read.value) all.push_back({writer});
     }
@@ -121,11 +121,12 @@ class CommitOrder {
   std::size_t missed_by(OperationId id, const std::vector<Look>& looks, std::size_t at) const {
     const Look& look = looks[at];
     const auto is_newer = [&](OperationId known) {
-      return look.seen.empty() || place_[known] > place_[look.seen.back()];
+      return look.seen.empty() || position_[known] > position_[look.seen.back()];
     };
     // Unless process order applies to every level, earlier reads count only for monotonic atomic
     // view and stronger levels.
-    const bool is_free = !txns_.bind_every_level() && !level_.forbids(PlainLevel::kNonMonotonic);
+    const bool is_free =
+        !txns_.sessions_apply_to_all_levels() && !level_.forbids(ReferenceLevel::kNonMonotonic);
     const std::size_t binding = is_causal_ ? 0 : is_atomic_ ? looks.size() : is_free ? 0 : at;
     for (std::size_t i = 0; i < binding; ++i) {
       for (const OperationId writer : looks[i].seen) {
@@ -147,23 +148,23 @@ class CommitOrder {
   // Returns true if the level forbids lost updates and another transaction read and overwrote the
   // same version of a key.
   bool loses_update(OperationId id, const std::vector<Look>& looks) {
-    if (!level_.forbids(PlainLevel::kLostUpdate)) return false;
+    if (!level_.forbids(ReferenceLevel::kLostUpdate)) return false;
     std::map<Value, OperationId> versions;  // by key: the last version read
     for (const Look& look : looks) {
       const bool replaces = look.read.own == 0 && txns_.writes_key(id, look.read.key);
-      if (replaces) versions[look.read.key] = look.seen.empty() ? kNoOne : look.seen.back();
+      if (replaces) versions[look.read.key] = look.seen.empty() ? kNoWriter : look.seen.back();
     }
     return std::ranges::any_of(versions, [&](const auto& version) {
       return replacers_.emplace(version, id).first->second != id;
     });
   }
 
-  const PlainSteps& txns_;
-  const PlainLevel& level_;
+  const AccessTable& txns_;
+  const ReferenceLevel& level_;
   bool is_bound_;
   bool is_atomic_;
   bool is_causal_;
-  std::vector<std::size_t> place_;  // by transaction: index in the commit order
+  std::vector<std::size_t> position_;  // by transaction: index in the commit order
   // By key and process: the writers, in commit order.
   std::map<std::pair<Value, std::size_t>, std::vector<OperationId>> writes_;
   std::map<std::size_t, OperationId> latest_;     // by process
@@ -173,23 +174,25 @@ class CommitOrder {
 
 }  // namespace
 
-Verification verify_commit_order(const PlainSteps& txns, const PlainLevel& level,
+Verification verify_commit_order(const AccessTable& txns, const ReferenceLevel& level,
                                  const Certificate& certificate) {
-  using Moments = PlainLevel::Moments;
-  if (level.moments != Moments::kCommit && level.moments != Moments::kVersions) {
-    return refused("the level asks for more than an order of commits");
+  using TimestampRule = ReferenceLevel::TimestampRule;
+  if (level.timestamp_rule != TimestampRule::kCommit &&
+      level.timestamp_rule != TimestampRule::kVersions) {
+    return refused("a commit order does not prove this level");
   }
-  if (certificate.orders.size() != 1) return refused("it is not one order");
+  if (certificate.orders.size() != 1) return refused("expected exactly one order");
   const auto& order = certificate.orders.front();
-  if (level.moments == Moments::kVersions) {
-    const Problem problem = problem_with_versions(txns, level, order);
+  if (level.timestamp_rule == TimestampRule::kVersions) {
+    const MaybeError problem = check_version_order(txns, level, order);
     if (!problem) return verified_unless(problem);
     // If values repeat, only the read committed check can choose among sources. It is stricter, so
     // passing it suffices.
-    const Verification stronger = CommitOrder(txns, *plain_level("read-committed")).verify(order);
+    const Verification stronger =
+        CommitOrder(txns, *find_reference_level("read-committed")).verify(order);
     return stronger.outcome == Verification::Outcome::kVerified ? stronger : refused(*problem);
   }
-  const bool has_parallel_snapshots = level.cycle == PlainLevel::Cycle::kOneMiss;
+  const bool has_parallel_snapshots = level.cycle == ReferenceLevel::Cycle::kSingleAntiDependency;
   return has_parallel_snapshots ? verify_parallel_order(txns, level, order)
                                 : CommitOrder(txns, level).verify(order);
 }

@@ -9,50 +9,52 @@ namespace {
 // assumes it (`taken`).
 class ProvedCycle {
  public:
-  ProvedCycle(const PlainSteps& txns, const PlainLevel& level,
+  ProvedCycle(const AccessTable& txns, const ReferenceLevel& level,
               const std::vector<DependencyStep>& cycle, const std::vector<OperationId>& evidence,
               const std::vector<DependencyStep>& taken)
       : txns_(txns), level_(level), cycle_(cycle), taken_(taken), readers_(evidence) {
     for (const DependencyStep& step : cycle_) readers_.push_back(step.from);
   }
 
-  Problem verify() const {
+  MaybeError verify() const {
     for (const OperationId id : readers_) {
       if (id >= txns_.size()) return name(id) + " does not exist";
     }
     for (std::size_t i = 0; i < cycle_.size(); ++i) {
       const DependencyStep& step = cycle_[i];
-      if (step.to != cycle_[(i + 1) % cycle_.size()].from) return "the steps are no cycle";
+      if (step.to != cycle_[(i + 1) % cycle_.size()].from) return "the steps do not form a cycle";
       if (step.from == step.to || !txns_.happened(step.from) || !txns_.happened(step.to)) {
-        return "a step is of something that did not happen";
+        return "a step involves a transaction that did not commit";
       }
       if (!is_proved(step)) return name(step.from) + " need not come before " + name(step.to);
     }
-    return is_forbidden() ? Problem() : "the level allows such a cycle";
+    return is_forbidden() ? MaybeError() : "the level allows such a cycle";
   }
 
  private:
   using enum Dependency;
-  using Cycle = PlainLevel::Cycle;
-  using Order = PlainLevel::Order;
+  using Cycle = ReferenceLevel::Cycle;
+  using Order = ReferenceLevel::Order;
 
   bool is_forbidden() const {
     const auto count = [&](Dependency kind) {
       return std::ranges::count(cycle_, kind, &DependencyStep::kind);
     };
-    const bool is_bound = level_.keeps_processes(txns_.bind_every_level());
+    const bool is_bound = level_.keeps_processes(txns_.sessions_apply_to_all_levels());
     if (count(kRealtime) > 0 && level_.order != Order::kRealtime) return false;
     if (count(kProcess) > 0 && !is_bound) return false;
     bool is_apart = true;
     for (std::size_t i = 0; i < cycle_.size(); ++i) {
       is_apart &= cycle_[i].kind != kRw || cycle_[(i + 1) % cycle_.size()].kind != kRw;
     }
-    if (level_.moments == PlainLevel::Moments::kOverlapping && is_led_to_misses()) return true;
+    if (level_.timestamp_rule == ReferenceLevel::TimestampRule::kOverlapping && is_led_to_misses())
+      return true;
     // The reader missed a write that precedes it by wr dependencies and process order alone.
-    if (level_.forbids(PlainLevel::kCausal) && count(kRw) == 1 && count(kWw) == 0) return true;
-    if (misses_whom_it_knows()) return true;
-    const Cycle cycle = count(kRw) > 1    ? (is_apart ? Cycle::kMissesApart : Cycle::kAny)
-                        : count(kRw) == 1 ? Cycle::kOneMiss
+    if (level_.forbids(ReferenceLevel::kCausal) && count(kRw) == 1 && count(kWw) == 0) return true;
+    if (misses_visible_write()) return true;
+    const Cycle cycle = count(kRw) > 1
+                            ? (is_apart ? Cycle::kNonadjacentAntiDependencies : Cycle::kAny)
+                        : count(kRw) == 1 ? Cycle::kSingleAntiDependency
                         : count(kWr) > 0  ? Cycle::kFlow
                                           : Cycle::kWrites;
     return cycle <= level_.cycle;
@@ -70,14 +72,15 @@ class ProvedCycle {
   // For levels with stale reads: returns true if a transaction missed a write of a transaction that
   // it had already read from. For read atomic and stronger levels, any transaction that it reads
   // from, or an earlier one in its process, counts too.
-  bool misses_whom_it_knows() const {
+  bool misses_visible_write() const {
     if (cycle_.size() != 2 || level_.cycle < Cycle::kFlow) return false;
     const auto& [reader, missed, kind] = cycle_[cycle_[0].kind == kRw ? 0 : 1];
     const auto is = [&](Dependency one) { return cycle_[0].kind == one || cycle_[1].kind == one; };
-    if (level_.forbids(PlainLevel::kFractured)) return is(kRw) && (is(kWr) || is(kProcess));
-    if (!txns_.bind_every_level() && !level_.forbids(PlainLevel::kNonMonotonic)) return false;
+    if (level_.forbids(ReferenceLevel::kFractured)) return is(kRw) && (is(kWr) || is(kProcess));
+    if (!txns_.sessions_apply_to_all_levels() && !level_.forbids(ReferenceLevel::kNonMonotonic))
+      return false;
     bool is_known = false;
-    for (const PlainStep& read : txns_.reads_of_others(reader)) {
+    for (const KeyAccess& read : txns_.external_reads(reader)) {
       if (is_known && txns_.writes_key(missed, read.key) && is_replaced(read, missed)) return true;
       is_known |= txns_.writer(read.key, read.value) == missed;
     }
@@ -101,7 +104,7 @@ class ProvedCycle {
                from.complete_event < to.invoke_event;
       case kWr:
         return any_write_and_read(
-            step.from, step.to, [&](const PlainStep& write, const PlainStep& read) {
+            step.from, step.to, [&](const KeyAccess& write, const KeyAccess& read) {
               return txns_.sees(read, write.value) && is_only_writer(step.from, write);
             });
       case kWw:
@@ -109,7 +112,7 @@ class ProvedCycle {
         return txns_.are_lists() ? replaces_in_list(step) : replaces_what_it_read(step);
       case kRw:
         return any_write_and_read(step.to, step.from,
-                                  [&](const PlainStep& write, const PlainStep& read) {
+                                  [&](const KeyAccess& write, const KeyAccess& read) {
                                     return txns_.are_lists() ? !txns_.sees(read, write.value)
                                                              : is_replaced(read, step.to);
                                   });
@@ -118,22 +121,22 @@ class ProvedCycle {
   }
 
   template <class Condition>
-  static bool any_two(const std::vector<PlainStep>& some, const std::vector<PlainStep>& others,
+  static bool any_two(const std::vector<KeyAccess>& some, const std::vector<KeyAccess>& others,
                       Condition&& condition) {
-    return std::ranges::any_of(some, [&](const PlainStep& one) {
-      return std::ranges::any_of(others, [&](const PlainStep& two) { return condition(one, two); });
+    return std::ranges::any_of(some, [&](const KeyAccess& one) {
+      return std::ranges::any_of(others, [&](const KeyAccess& two) { return condition(one, two); });
     });
   }
 
   template <class Condition>
   bool any_write_and_read(OperationId writer, OperationId reader, Condition&& condition) const {
-    return any_two(txns_.writes(writer), txns_.reads_of_others(reader),
-                   [&](const PlainStep& write, const PlainStep& read) {
+    return any_two(txns_.writes(writer), txns_.external_reads(reader),
+                   [&](const KeyAccess& write, const KeyAccess& read) {
                      return read.key == write.key && condition(write, read);
                    });
   }
 
-  bool is_only_writer(OperationId id, const PlainStep& write) const {
+  bool is_only_writer(OperationId id, const KeyAccess& write) const {
     return txns_.writer(write.key, write.value) == id;
   }
 
@@ -141,9 +144,9 @@ class ProvedCycle {
   // append of `step.to` to the same key.
   bool replaces_in_list(const DependencyStep& step) const {
     return std::ranges::any_of(readers_, [&](OperationId reader) {
-      return std::ranges::any_of(txns_.reads(reader), [&](const PlainStep& read) {
+      return std::ranges::any_of(txns_.reads(reader), [&](const KeyAccess& read) {
         const auto list = txns_.elements(read.value);
-        const auto shows = [&](const PlainStep& earlier, const PlainStep& later) {
+        const auto shows = [&](const KeyAccess& earlier, const KeyAccess& later) {
           const auto at = std::ranges::find(list, earlier.value);
           return earlier.key == read.key && later.key == read.key && at != list.end() &&
                  std::find(list.begin(), at, later.value) == at &&
@@ -157,7 +160,7 @@ class ProvedCycle {
   // Whether `to` read the final version that `from` wrote to a register, and then wrote it too.
   bool replaces_what_it_read(const DependencyStep& step) const {
     return any_write_and_read(
-        step.from, step.to, [&](const PlainStep& write, const PlainStep& read) {
+        step.from, step.to, [&](const KeyAccess& write, const KeyAccess& read) {
           return txns_.last_write(step.from, read.key) == read.value && write.value == read.value &&
                  is_only_writer(step.from, write) && txns_.writes_key(step.to, read.key);
         });
@@ -166,16 +169,16 @@ class ProvedCycle {
   // Returns true if `writer` overwrote the register version that `read` observed. This holds if the
   // version is the initial one, if the writer had read or written it earlier, or if the current
   // case orders the writer after the read's source.
-  bool is_replaced(const PlainStep& read, OperationId writer) const {
+  bool is_replaced(const KeyAccess& read, OperationId writer) const {
     if (txns_.is_initial(read)) return true;
     const auto source = txns_.writer(read.key, read.value);
     if (!source) return false;  // the value does not identify a version
     if (is_taken({*source, writer, kWw})) return true;
     bool is_known = false;
-    for (const PlainStep& other : txns_.reads_of_others(writer)) {
+    for (const KeyAccess& other : txns_.external_reads(writer)) {
       is_known |= other.key == read.key && other.value == read.value;
     }
-    for (const PlainStep& write : txns_.writes(writer)) {
+    for (const KeyAccess& write : txns_.writes(writer)) {
       if (write.key != read.key) continue;
       if (is_known) return true;
       is_known = write.value == read.value;
@@ -183,8 +186,8 @@ class ProvedCycle {
     return false;
   }
 
-  const PlainSteps& txns_;
-  const PlainLevel& level_;
+  const AccessTable& txns_;
+  const ReferenceLevel& level_;
   const std::vector<DependencyStep>& cycle_;
   const std::vector<DependencyStep>& taken_;
   std::vector<OperationId> readers_;  // their list reads show the version order
@@ -192,11 +195,11 @@ class ProvedCycle {
 
 }  // namespace
 
-Problem problem_with_cycle(const PlainSteps& txns, const PlainLevel& level,
-                           const std::vector<DependencyStep>& cycle,
-                           const std::vector<OperationId>& evidence,
-                           const std::vector<DependencyStep>& taken) {
-  if (cycle.empty()) return "it proves nothing";
+MaybeError check_cycle_certificate(const AccessTable& txns, const ReferenceLevel& level,
+                                   const std::vector<DependencyStep>& cycle,
+                                   const std::vector<OperationId>& evidence,
+                                   const std::vector<DependencyStep>& taken) {
+  if (cycle.empty()) return "the certificate does not support the verdict";
   return ProvedCycle(txns, level, cycle, evidence, taken).verify();
 }
 

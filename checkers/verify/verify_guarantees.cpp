@@ -11,16 +11,16 @@ namespace {
 // Checks the session guarantees by their definitions. Each guarantee determines which writes a
 // process must know of, and the process must not read anything older. A value is older than a write
 // if it is the initial value, or if the same process wrote the value before that write.
-class PlainGuarantee {
+class ReferenceGuarantee {
  public:
-  PlainGuarantee(const PlainSteps& steps, PlainModel model)
+  ReferenceGuarantee(const AccessTable& steps, ReferenceSessionModel model)
       : steps_(steps),
         model_(model),
         done_(steps.size()),
         sessions_(steps.history().process_count()) {}
 
-  Problem problem() {
-    if (!find_what_happened()) return "nobody can tell who wrote what was read";
+  MaybeError problem() {
+    if (!find_what_happened()) return "the source of a read is ambiguous";
     std::map<std::pair<std::size_t, std::size_t>, std::size_t> series;
     for (OperationId id = 0; id < steps_.size(); ++id) {
       Done& one = done_[id];
@@ -35,8 +35,9 @@ class PlainGuarantee {
       Reader reader{std::vector<OperationId>(series.size()), std::vector<bool>(keys),
                     std::vector<OperationId>(keys), std::vector<std::size_t>(sessions_.size())};
       for (const OperationId id : session) {
-        if (done_[id].seen && !keeps(id, *done_[id].seen, reader)) return name(id) + " breaks it";
-        if (done_[id].writes && model_ == PlainModel::kReadYourWrites) learn(id, reader);
+        if (done_[id].seen && !keeps(id, *done_[id].seen, reader))
+          return name(id) + " violates the guarantee";
+        if (done_[id].writes && model_ == ReferenceSessionModel::kReadYourWrites) learn(id, reader);
       }
     }
     return std::nullopt;
@@ -62,24 +63,24 @@ class PlainGuarantee {
   bool find_what_happened() {
     std::vector<OperationId> open;
     for (OperationId id = 0; id < steps_.size(); ++id) {
-      if (steps_.operation(id).is_ok() || steps_.is_part()) open.push_back(id);
+      if (steps_.operation(id).is_ok() || steps_.is_subhistory()) open.push_back(id);
     }
     for (std::size_t i = 0; i < open.size(); ++i) {
       Done& one = done_[open[i]];
       if (std::exchange(one.has_happened, true)) continue;
-      for (const PlainStep& step : steps_.steps(open[i])) {
+      for (const KeyAccess& step : steps_.steps(open[i])) {
         one.writes = step.writes;
         if (step.writes) continue;
         one.seen = steps_.source(open[i], step);
         if (!one.seen) return false;
-        if (*one.seen != kNoOne) open.push_back(*one.seen);
+        if (*one.seen != kNoWriter) open.push_back(*one.seen);
       }
     }
     return true;
   }
 
   void learn(OperationId write, Reader& reader) const {
-    if (write == kNoOne) return;
+    if (write == kNoWriter) return;
     OperationId& end = reader.known_end[done_[write].series];
     end = std::max(end, write + 1);
     reader.knows_key[done_[write].key] = true;
@@ -87,21 +88,22 @@ class PlainGuarantee {
 
   bool keeps(OperationId read, OperationId seen, Reader& reader) const {
     const std::size_t key = done_[read].key;
-    if (seen == kNoOne) return !reader.knows_key[key];
+    if (seen == kNoWriter) return !reader.knows_key[key];
     const OperationId known_end = reader.known_end[done_[seen].series];
     if (seen + 1 < known_end) return false;
-    if (model_ == PlainModel::kMonotonicReads) {
+    if (model_ == ReferenceSessionModel::kMonotonicReads) {
       learn(seen, reader);
       const bool has_left_it = std::exchange(reader.last_seen[key], seen) != seen;
       return !has_left_it || seen + 1 != known_end;
     }
     const std::size_t writer = steps_.process_of(seen);
-    if (model_ == PlainModel::kReadYourWrites || writer == steps_.process_of(read)) return true;
+    if (model_ == ReferenceSessionModel::kReadYourWrites || writer == steps_.process_of(read))
+      return true;
     const std::vector<OperationId>& other = sessions_[writer];
     for (std::size_t& at = reader.followed[writer]; at < other.size() && other[at] <= seen; ++at) {
       const Done& before = done_[other[at]];
-      if (model_ == PlainModel::kWritesFollowReads) {
-        learn(before.seen.value_or(kNoOne), reader);
+      if (model_ == ReferenceSessionModel::kWritesFollowReads) {
+        learn(before.seen.value_or(kNoWriter), reader);
       } else if (other[at] == seen) {
         break;
       } else if (before.writes) {
@@ -111,17 +113,17 @@ class PlainGuarantee {
     return true;
   }
 
-  const PlainSteps& steps_;
-  PlainModel model_;
+  const AccessTable& steps_;
+  ReferenceSessionModel model_;
   std::vector<Done> done_;                          // by operation
   std::vector<std::vector<OperationId>> sessions_;  // by process: operations that took effect
 };
 
 }  // namespace
 
-Problem problem_with_guarantee(const PlainSteps& steps, PlainModel model) {
-  if (!is_guarantee(model)) return "that model has more to it than what one read shows";
-  return PlainGuarantee(steps, model).problem();
+MaybeError check_session_guarantee(const AccessTable& steps, ReferenceSessionModel model) {
+  if (!is_guarantee(model)) return "the model cannot be verified read by read";
+  return ReferenceGuarantee(steps, model).problem();
 }
 
 }  // namespace ordeal::checkers

@@ -1,8 +1,8 @@
 #pragma once
 
+#include "checkers/verify/access_table.hpp"
 #include "checkers/verify/certificate.hpp"
-#include "checkers/verify/plain_level.hpp"
-#include "checkers/verify/plain_steps.hpp"
+#include "checkers/verify/reference_level.hpp"
 
 namespace ordeal::checkers {
 
@@ -10,33 +10,33 @@ namespace ordeal::checkers {
 //
 // For a valid verdict, these two check an order in which the transactions take effect, and a commit
 // order, respectively.
-Problem problem_with_order(const PlainSteps& txns, const PlainLevel& level,
-                           const Certificate& certificate);
-Verification verify_commit_order(const PlainSteps& txns, const PlainLevel& level,
+MaybeError check_transaction_order(const AccessTable& txns, const ReferenceLevel& level,
+                                   const Certificate& certificate);
+Verification verify_commit_order(const AccessTable& txns, const ReferenceLevel& level,
                                  const Certificate& certificate);
 // Checks a commit order for parallel snapshot isolation. Called by `verify_commit_order()`.
-Verification verify_parallel_order(const PlainSteps& txns, const PlainLevel& level,
+Verification verify_parallel_order(const AccessTable& txns, const ReferenceLevel& level,
                                    const std::vector<OperationId>& order);
 // Checks the order in which writes take effect, for read uncommitted. Called by
 // `verify_commit_order()`.
-Problem problem_with_versions(const PlainSteps& txns, const PlainLevel& level,
-                              const std::vector<OperationId>& order);
+MaybeError check_version_order(const AccessTable& txns, const ReferenceLevel& level,
+                               const std::vector<OperationId>& order);
 // Checks that `cycle` exists and that `level` forbids it. `taken` lists the ww dependencies assumed
 // by the enclosing cases, and `evidence` lists further transactions whose list reads show the
 // version order.
-Problem problem_with_cycle(const PlainSteps& txns, const PlainLevel& level,
-                           const std::vector<DependencyStep>& cycle,
-                           const std::vector<OperationId>& evidence,
-                           const std::vector<DependencyStep>& taken);
+MaybeError check_cycle_certificate(const AccessTable& txns, const ReferenceLevel& level,
+                                   const std::vector<DependencyStep>& cycle,
+                                   const std::vector<OperationId>& evidence,
+                                   const std::vector<DependencyStep>& taken);
 // Checks the proof by cases in `certificate.cases`.
-Problem problem_with_cases(const PlainSteps& txns, const PlainLevel& level,
-                           const Certificate& certificate);
+MaybeError check_case_analysis(const AccessTable& txns, const ReferenceLevel& level,
+                               const Certificate& certificate);
 // Checks by exhaustive search that no order explains the transactions in `part`. Used when values
 // repeat.
-Verification verify_no_order(const PlainSteps& txns, const PlainLevel& level,
+Verification verify_no_order(const AccessTable& txns, const ReferenceLevel& level,
                              const std::vector<OperationId>& part);
 // Checks that the non-cycle anomaly in `certificate.anomaly` exists and that `level` forbids it.
-Problem problem_with_anomaly(const PlainSteps& txns, const PlainLevel& level,
-                             const Certificate& certificate);
+MaybeError check_anomaly_certificate(const AccessTable& txns, const ReferenceLevel& level,
+                                     const Certificate& certificate);
 
 }  // namespace ordeal::checkers

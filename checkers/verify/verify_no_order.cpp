@@ -2,7 +2,7 @@
 #include <map>
 #include <set>
 
-#include "checkers/verify/plain_state.hpp"
+#include "checkers/verify/replay_state.hpp"
 #include "checkers/verify/verify_isolation.hpp"
 
 namespace ordeal::checkers {
@@ -13,23 +13,24 @@ constexpr std::size_t kOrdersMax = 500'000;
 // Tries all orders of a small set of register transactions that a level allows. Each transaction
 // occupies either one point, or a snapshot at which it reads and a later commit at which its writes
 // take effect.
-class FewTransactions {
+class TransactionOrderSearch {
  public:
-  FewTransactions(const PlainSteps& txns, const PlainLevel& level,
-                  const std::vector<OperationId>& part)
+  TransactionOrderSearch(const AccessTable& txns, const ReferenceLevel& level,
+                         const std::vector<OperationId>& part)
       : txns_(txns),
-        has_two_moments_(level.asks_for_order() && level.moments != PlainLevel::Moments::kOne),
-        may_overlap_(level.moments == PlainLevel::Moments::kOverlapping),
-        kept_{level.keeps_processes(txns.bind_every_level()),
-              level.order == PlainLevel::Order::kRealtime} {
+        has_snapshot_point_(level.requires_order() &&
+                            level.timestamp_rule != ReferenceLevel::TimestampRule::kSinglePoint),
+        may_overlap_(level.timestamp_rule == ReferenceLevel::TimestampRule::kOverlapping),
+        kept_{level.keeps_processes(txns.sessions_apply_to_all_levels()),
+              level.order == ReferenceLevel::Order::kRealtime} {
     for (const OperationId id : part) {
       Member member{id, {}, {}};
-      for (const PlainStep& read : txns.reads_of_others(id)) {
-        if (says_something(id, read, part)) member.reads.push_back(read);
+      for (const KeyAccess& read : txns.external_reads(id)) {
+        if (is_informative_result(id, read, part)) member.reads.push_back(read);
       }
-      for (const PlainStep& write : txns.writes(id)) member.writes[write.key] = write.value;
+      for (const KeyAccess& write : txns.writes(id)) member.writes[write.key] = write.value;
       members_.push_back(std::move(member));
-      is_contradictory_ |= level.asks_for_order() && contradicts_itself(txns, id);
+      is_contradictory_ |= level.requires_order() && contradicts_itself(txns, id);
     }
     stages_.assign(members_.size(), Stage::kWaits);
   }
@@ -49,7 +50,7 @@ class FewTransactions {
           before == Stage::kHasBegun || (before == Stage::kWaits && may_begin(member));
       if (!may_go_on) continue;
       const auto held = state_;
-      const bool ends = before == Stage::kHasBegun || !has_two_moments_;
+      const bool ends = before == Stage::kHasBegun || !has_snapshot_point_;
       if (ends) {
         for (const auto& [key, value] : member.writes) state_[key] = value;
       }
@@ -67,18 +68,18 @@ class FewTransactions {
   enum class Stage : char { kWaits, kHasBegun, kIsOver };
   struct Member {
     OperationId id;
-    std::vector<PlainStep> reads;
+    std::vector<KeyAccess> reads;
     std::map<Value, Value> writes;  // final write to each key
   };
 
   // Returns true if `read` constrains the order, i.e. no transaction outside `part` can have
   // committed its value.
-  bool says_something(OperationId reader, const PlainStep& read,
-                      const std::vector<OperationId>& part) const {
+  bool is_informative_result(OperationId reader, const KeyAccess& read,
+                             const std::vector<OperationId>& part) const {
     return std::ranges::all_of(txns_.writers(read.key, read.value), [&](OperationId writer) {
       const auto writes = txns_.writes(writer);
       const auto last = std::find_if(writes.rbegin(), writes.rend(),
-                                     [&](const PlainStep& write) { return write.key == read.key; });
+                                     [&](const KeyAccess& write) { return write.key == read.key; });
       const bool left_it = last->value == read.value && !txns_.never_happened(writer);
       return !left_it || writer == reader || std::ranges::binary_search(part, writer);
     });
@@ -107,17 +108,17 @@ class FewTransactions {
                            });
       if (overlap) return false;
     }
-    return std::ranges::all_of(member.reads, [&](const PlainStep& read) {
+    return std::ranges::all_of(member.reads, [&](const KeyAccess& read) {
       const auto at = state_.find(read.key);
       if (at != state_.end()) return at->second == read.value;
       return read.value.is_nil() || read.value == txns_.initial_of(read.key);
     });
   }
 
-  const PlainSteps& txns_;
-  bool has_two_moments_;
+  const AccessTable& txns_;
+  bool has_snapshot_point_;
   bool may_overlap_;
-  KeptOrder kept_;
+  RequiredOrders kept_;
   std::vector<Member> members_;
   bool is_contradictory_ = false;  // some member is internally inconsistent
   std::vector<Stage> stages_;
@@ -128,20 +129,20 @@ class FewTransactions {
 
 }  // namespace
 
-Verification verify_no_order(const PlainSteps& txns, const PlainLevel& level,
+Verification verify_no_order(const AccessTable& txns, const ReferenceLevel& level,
                              const std::vector<OperationId>& part) {
-  if (auto problem = problem_with_members(txns.history(), part)) return refused(*problem);
+  if (auto problem = check_members(txns.history(), part)) return refused(*problem);
   // A value that was never committed cannot be read, even if the level does not require an order.
-  const bool asks_for_one =
-      level.asks_for_order() || (part.size() == 1 && level.forbids(PlainLevel::kDirty));
-  if (level.cycle == PlainLevel::Cycle::kOneMiss && !asks_for_one) {
-    return not_tried("parallel snapshots are not tried in all orders");
+  const bool needs_order =
+      level.requires_order() || (part.size() == 1 && level.forbids(ReferenceLevel::kDirty));
+  if (level.cycle == ReferenceLevel::Cycle::kSingleAntiDependency && !needs_order) {
+    return not_verified("orders are not enumerated for parallel snapshot isolation");
   }
-  if (!asks_for_one || txns.are_lists()) return refused("the level does not ask for an order");
-  FewTransactions few(txns, level, part);
-  if (few.has_order()) return refused("an order explains the part");
+  if (!needs_order || txns.are_lists()) return refused("the level does not require an order");
+  TransactionOrderSearch few(txns, level, part);
+  if (few.has_order()) return refused("the subhistory has a legal order");
   return few.were_all_tried() ? verified_unless(std::nullopt)
-                              : not_tried("the part has too many orders to try them all");
+                              : not_verified("the subhistory has too many orders to enumerate");
 }
 
 }  // namespace ordeal::checkers

@@ -2,7 +2,7 @@
 #include <map>
 #include <set>
 
-#include "checkers/verify/plain_state.hpp"
+#include "checkers/verify/replay_state.hpp"
 #include "checkers/verify/verify_isolation.hpp"
 
 namespace ordeal::checkers {
@@ -16,45 +16,45 @@ constexpr std::size_t kStepsMax = 50'000'000;
 // process order applies, on its predecessor in its process. It must miss no write of any of them.
 class ParallelOrder {
  public:
-  ParallelOrder(const PlainSteps& txns, const PlainLevel& level)
+  ParallelOrder(const AccessTable& txns, const ReferenceLevel& level)
       : txns_(txns),
-        is_bound_(level.keeps_processes(txns.bind_every_level())),
-        place_(txns.size(), kUnplaced) {}
+        is_bound_(level.keeps_processes(txns.sessions_apply_to_all_levels())),
+        position_(txns.size(), kUnplaced) {}
 
   Verification verify(const std::vector<OperationId>& order) {
-    Problem problem = problem_with_places(txns_.history(), order, txns_.turns(1), {is_bound_});
+    MaybeError problem = check_positions(txns_.history(), order, txns_.occurrences(1), {is_bound_});
     for (std::size_t i = 0; i < order.size() && !problem; ++i) {
-      place_[order[i]] = i;
+      position_[order[i]] = i;
       problem = commit(order[i]);
       if (steps_ > kStepsMax) {
-        return not_tried("the order is too long to look up who knows of whom");
+        return not_verified("the order is too long to compute visibility");
       }
     }
-    if (!problem && txns_.are_lists()) problem = problem_with_lists(txns_, order);
-    if (!problem) problem = problem_with_contradictions(txns_, order, true);
+    if (!problem && txns_.are_lists()) problem = check_list_prefixes(txns_, order);
+    if (!problem) problem = check_internal_consistency(txns_, order, true);
     return verified_unless(problem);
   }
 
  private:
-  Problem commit(OperationId id) {
+  MaybeError commit(OperationId id) {
     std::vector<OperationId>& known = known_[id];
     std::vector<OperationId> missed;  // the first overwriter of each version read
-    for (const PlainStep& read : txns_.reads_of_others(id)) {
+    for (const KeyAccess& read : txns_.external_reads(id)) {
       const auto sources = txns_.sources(read);
-      if (!sources) return "nobody can tell whose write " + name(id) + " read";
+      if (!sources) return "the source of a read by " + name(id) + " is ambiguous";
       for (const OperationId writer : *sources) {
-        const bool has_committed = writer != id && place_[writer] != kUnplaced;
-        if (!has_committed) return name(id) + " comes before what it read";
+        const bool has_committed = writer != id && position_[writer] != kUnplaced;
+        if (!has_committed) return name(id) + " precedes a write that it read";
       }
       // Later writers of the key depend on the first overwriter, so checking that one suffices.
       const auto& all = writers_[read.key];
-      const std::size_t first = sources->empty() ? 0 : place_[sources->back()] + 1;
+      const std::size_t first = sources->empty() ? 0 : position_[sources->back()] + 1;
       const auto next = std::ranges::lower_bound(
-          all, first, {}, [&](OperationId writer) { return place_[writer]; });
+          all, first, {}, [&](OperationId writer) { return position_[writer]; });
       if (next != all.end()) missed.push_back(*next);
       if (!sources->empty()) known.push_back(sources->back());
     }
-    for (const PlainStep& write : txns_.writes(id)) {
+    for (const KeyAccess& write : txns_.writes(id)) {
       std::vector<OperationId>& all = writers_[write.key];
       if (!all.empty() && all.back() != id) known.push_back(all.back());
       all.push_back(id);
@@ -63,7 +63,7 @@ class ParallelOrder {
     if (is_bound_ && latest != id) known.push_back(latest);
     latest = id;
     for (const OperationId one : missed) {
-      if (knows(id, one)) return name(id) + " missed what it knew of";
+      if (knows(id, one)) return name(id) + " missed a write that it depends on";
     }
     return std::nullopt;
   }
@@ -76,15 +76,16 @@ class ParallelOrder {
       open.pop_back();
       if (next == other) return true;
       for (const OperationId earlier : known_[next]) {
-        if (place_[earlier] >= place_[other] && met.insert(earlier).second) open.push_back(earlier);
+        if (position_[earlier] >= position_[other] && met.insert(earlier).second)
+          open.push_back(earlier);
       }
     }
     return false;
   }
 
-  const PlainSteps& txns_;
+  const AccessTable& txns_;
   bool is_bound_;
-  std::vector<std::size_t> place_;                         // index in the commit order
+  std::vector<std::size_t> position_;                      // index in the commit order
   std::map<OperationId, std::vector<OperationId>> known_;  // direct dependencies
   std::map<Value, std::vector<OperationId>> writers_;      // by key, in commit order
   std::map<std::size_t, OperationId> latest_;              // by process
@@ -93,7 +94,7 @@ class ParallelOrder {
 
 }  // namespace
 
-Verification verify_parallel_order(const PlainSteps& txns, const PlainLevel& level,
+Verification verify_parallel_order(const AccessTable& txns, const ReferenceLevel& level,
                                    const std::vector<OperationId>& order) {
   return ParallelOrder(txns, level).verify(order);
 }

@@ -5,32 +5,33 @@
 #include <set>
 #include <utility>
 
-#include "checkers/verify/plain_object.hpp"
+#include "checkers/verify/reference_model.hpp"
 #include "checkers/verify/verify.hpp"
 
 namespace ordeal::checkers {
 namespace {
 
 constexpr std::size_t kCasesMax = 4096;
-constexpr OperationId kMissing = kNoOne - 1;  // source of a value that was never written
+constexpr OperationId kMissing = kNoWriter - 1;  // source of a value that was never written
 
 // Checks a sub-history under every assignment of sources to its reads. A read counts only if all
 // its possible sources are members, and an indeterminate operation counts only if a member is
 // assumed to have observed it. Any valid order of the full history thus restricts to one of these
 // cases.
-class PartInCases {
+class SubhistoryCases {
  public:
-  PartInCases(const PlainSteps& whole, PlainModel model, const std::vector<OperationId>& part)
-      : whole_(whole), model_(model), part_(part) {}
+  SubhistoryCases(const AccessTable& full, ReferenceSessionModel model,
+                  const std::vector<OperationId>& part)
+      : full_history_(full), model_(model), part_(part) {}
 
   Verification verify() {
     std::set<OperationId> may_have;
     for (const OperationId id : part_) {
-      if (whole_.operation(id).is_ok()) may_have.insert(id);
-      for (const PlainStep& read : whole_.reads(id)) {
-        auto candidates = whole_.candidates(id, read);
+      if (full_history_.operation(id).is_ok()) may_have.insert(id);
+      for (const KeyAccess& read : full_history_.reads(id)) {
+        auto candidates = full_history_.candidates(id, read);
         const bool is_specified = std::ranges::all_of(candidates, [&](OperationId writer) {
-          return writer == kNoOne || std::ranges::binary_search(part_, writer);
+          return writer == kNoWriter || std::ranges::binary_search(part_, writer);
         });
         if (!is_specified) continue;
         may_have.insert(candidates.begin(), candidates.end());
@@ -42,8 +43,9 @@ class PartInCases {
       if (!may_have.contains(id)) return refused(name(id) + " need not have happened");
     }
     const auto is_explained = try_from(0);
-    if (!is_explained) return not_tried("the part has too many orders to try them all");
-    return verified_unless(*is_explained ? Problem("an order explains the part") : std::nullopt);
+    if (!is_explained) return not_verified("the subhistory has too many orders to enumerate");
+    return verified_unless(*is_explained ? MaybeError("the subhistory has a legal order")
+                                         : std::nullopt);
   }
 
  private:
@@ -62,7 +64,7 @@ class PartInCases {
     std::vector<OperationId> open;
     std::vector<OperationId> happened;
     for (const OperationId id : part_) {
-      if (whole_.operation(id).is_ok()) open.push_back(id);
+      if (full_history_.operation(id).is_ok()) open.push_back(id);
     }
     while (!open.empty()) {
       const OperationId id = open.back();
@@ -70,7 +72,7 @@ class PartInCases {
       if (std::ranges::find(happened, id) != happened.end()) continue;
       happened.push_back(id);
       const auto source = sources_.find(id);
-      if (source == sources_.end() || source->second == kNoOne) continue;
+      if (source == sources_.end() || source->second == kNoWriter) continue;
       if (source->second == kMissing) return false;
       open.push_back(source->second);
     }
@@ -82,14 +84,14 @@ class PartInCases {
     for (const OperationId id : happened) {
       const auto at = sources_.find(id);
       if (at == sources_.end()) continue;
-      sources[place(id)] = at->second == kNoOne ? kNoOne : place(at->second);
+      sources[place(id)] = at->second == kNoWriter ? kNoWriter : place(at->second);
     }
-    const History alone = whole_.history().select(happened);
-    return is_part_of_model(PlainSteps(alone, whole_, std::move(sources)), model_);
+    const History subhistory = full_history_.history().select(happened);
+    return subhistory_satisfies(AccessTable(subhistory, full_history_, std::move(sources)), model_);
   }
 
-  const PlainSteps& whole_;
-  PlainModel model_;
+  const AccessTable& full_history_;
+  ReferenceSessionModel model_;
   const std::vector<OperationId>& part_;
   // (read, possible sources)
   std::vector<std::pair<OperationId, std::vector<OperationId>>> choices_;
@@ -99,7 +101,7 @@ class PartInCases {
 
 }  // namespace
 
-std::optional<PlainModel> plain_model(std::string_view checker) {
+std::optional<ReferenceSessionModel> find_session_model(std::string_view checker) {
   constexpr std::string_view kNames[] = {"read-your-writes",
                                          "monotonic-reads",
                                          "monotonic-writes",
@@ -111,32 +113,35 @@ std::optional<PlainModel> plain_model(std::string_view checker) {
                                          "sequential-consistency"};
   const auto at = std::ranges::find(kNames, checker);
   if (at == std::end(kNames)) return std::nullopt;
-  return static_cast<PlainModel>(at - kNames);
+  return static_cast<ReferenceSessionModel>(at - kNames);
 }
 
-Verification verify_sessions(const History& history, const Claim& claim,
+Verification verify_sessions(const History& history, const VerdictClaim& claim,
                              const Certificate& certificate) {
-  PlainSteps steps(history, claim.switches, PlainSteps::Kind::kRegisters);
-  if (!steps.are_known()) return refused("not all operations are of registers");
-  const auto model = plain_model(claim.checker);
-  if (!model || claim.verdict == Verdict::kUnknown) return refused("it proves nothing");
+  AccessTable steps(history, claim.switches, AccessTable::Kind::kRegisters);
+  if (!steps.has_supported_operations())
+    return refused("not all operations are register operations");
+  const auto model = find_session_model(claim.checker);
+  if (!model || claim.verdict == Verdict::kUnknown)
+    return refused("the certificate does not support the verdict");
   if (claim.verdict == Verdict::kInvalid) {
     const std::vector<OperationId>& part = certificate.part;
-    if (auto problem = problem_with_members(history, part)) return refused(*problem);
-    if (part.size() > kSessionPartMax)
-      return not_tried("the part is too large to try all its orders");
-    return PartInCases(steps, *model, part).verify();
+    if (auto problem = check_members(history, part)) return refused(*problem);
+    if (part.size() > kSessionSubhistoryMax)
+      return not_verified("the subhistory is too large to enumerate its orders");
+    return SubhistoryCases(steps, *model, part).verify();
   }
-  const PlainRules rules(history, "cas-register", claim.switches);
+  const ReferenceModel rules(history, "cas-register", claim.switches);
   const auto counts = [&](const Operation& one) { return rules.shows_difference(one); };
-  if (*model == PlainModel::kSequential && std::ranges::any_of(history.operations(), counts)) {
-    return refused("it leaves out a failed cas, which tells that the value differed");
+  if (*model == ReferenceSessionModel::kSequential &&
+      std::ranges::any_of(history.operations(), counts)) {
+    return refused("the order omits a failed cas that observed a different value");
   }
-  steps.suppose(certificate.sources);
-  if (certificate.is_by_definition) return verified_unless(problem_with_guarantee(steps, *model));
+  steps.assume_sources(certificate.sources);
+  if (certificate.is_by_definition) return verified_unless(check_session_guarantee(steps, *model));
   return verified_unless(certificate.is_causal_order
-                             ? problem_with_causal_order(steps, *model, certificate)
-                             : problem_with_session_orders(steps, *model, certificate));
+                             ? check_causal_order(steps, *model, certificate)
+                             : check_session_orders(steps, *model, certificate));
 }
 
 }  // namespace ordeal::checkers

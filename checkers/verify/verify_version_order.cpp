@@ -2,7 +2,7 @@
 #include <map>
 #include <set>
 
-#include "checkers/verify/plain_state.hpp"
+#include "checkers/verify/replay_state.hpp"
 #include "checkers/verify/verify_isolation.hpp"
 
 namespace ordeal::checkers {
@@ -10,11 +10,11 @@ namespace {
 
 // Returns true if `list` contains an element that is not preceded by all its transaction's earlier
 // appends to `key`.
-bool shows_half(const PlainSteps& txns, Value key, std::span<const Value> list) {
+bool shows_half(const AccessTable& txns, Value key, std::span<const Value> list) {
   for (auto element = list.begin(); element != list.end(); ++element) {
     const auto writer = txns.writer(key, *element);
-    if (!writer || *writer == kNoOne || !txns.happened(*writer)) continue;
-    for (const PlainStep& write : txns.writes(*writer)) {
+    if (!writer || *writer == kNoWriter || !txns.happened(*writer)) continue;
+    for (const KeyAccess& write : txns.writes(*writer)) {
       if (write.key != key) continue;
       if (write.value == *element) break;
       if (std::find(list.begin(), element, write.value) == element) return true;
@@ -27,17 +27,17 @@ bool shows_half(const PlainSteps& txns, Value key, std::span<const Value> list) 
 // tie) gives the version order; without its aborted appends, it must be a prefix of the list that
 // `order` produces. If another read is incompatible with it, only the relative order of its own
 // elements is checked.
-Problem problem_with_appends(const PlainSteps& txns, const std::vector<OperationId>& order) {
-  PlainState whole(txns);
+MaybeError problem_with_appends(const AccessTable& txns, const std::vector<OperationId>& order) {
+  ReplayState full(txns);
   for (const OperationId id : order) {
-    for (const PlainStep& write : txns.writes(id)) whole.write(write);
+    for (const KeyAccess& write : txns.writes(id)) full.write(write);
   }
   std::map<Value, std::span<const Value>> longest;
   std::set<Value> are_at_odds;
   for (OperationId id = 0; id < txns.size(); ++id) {
-    for (const PlainStep& read : txns.reads(id)) {
+    for (const KeyAccess& read : txns.reads(id)) {
       const auto list = txns.elements(read.value);
-      if (txns.shows_twice(read)) return name(id) + " read an element twice";
+      if (txns.has_duplicate_element(read)) return name(id) + " read an element twice";
       auto& known = longest[read.key];
       const auto [end, other] = std::ranges::mismatch(known, list);
       if (end != known.end() && other != list.end()) are_at_odds.insert(read.key);
@@ -48,7 +48,7 @@ Problem problem_with_appends(const PlainSteps& txns, const std::vector<Operation
     const Value key = one.first;
     const auto list = one.second;
     if (shows_half(txns, key, list)) return "a list that was read shows another order";
-    std::vector<Value> all = whole.held(key);
+    std::vector<Value> all = full.held(key);
     if (are_at_odds.contains(key)) {
       std::erase_if(all, [&](Value added) { return std::ranges::find(list, added) == list.end(); });
     }
@@ -56,10 +56,10 @@ Problem problem_with_appends(const PlainSteps& txns, const std::vector<Operation
     for (const Value element : list) {
       const auto counts = [&](OperationId id) { return !txns.never_happened(id); };
       if (std::ranges::count_if(txns.writers(key, element), counts) > 1) {
-        return "nobody can tell who appended an element";
+        return "the writer of an element is ambiguous";
       }
       const auto writer = txns.writer(key, element);
-      if (writer && *writer != kNoOne) shown.push_back(element);
+      if (writer && *writer != kNoWriter) shown.push_back(element);
     }
     if (shown.size() > all.size() || !std::equal(shown.begin(), shown.end(), all.begin())) {
       return "a list that was read shows another order";
@@ -69,15 +69,16 @@ Problem problem_with_appends(const PlainSteps& txns, const std::vector<Operation
 }
 
 // Registers: a transaction that read a final version and replaced it comes after its writer.
-Problem problem_with_replacements(const PlainSteps& txns, const std::vector<OperationId>& order) {
+MaybeError problem_with_replacements(const AccessTable& txns,
+                                     const std::vector<OperationId>& order) {
   std::set<OperationId> open(order.begin(), order.end());
   for (const OperationId id : order) {
     open.erase(id);
-    for (const PlainStep& read : txns.reads_of_others(id)) {
+    for (const KeyAccess& read : txns.external_reads(id)) {
       const auto writer = txns.writer(read.key, read.value);
       if (writer && open.contains(*writer) && txns.writes_key(id, read.key) &&
           txns.last_write(*writer, read.key) == read.value) {
-        return name(id) + " comes before what it replaced";
+        return name(id) + " precedes a write that it overwrote";
       }
     }
   }
@@ -85,16 +86,16 @@ Problem problem_with_replacements(const PlainSteps& txns, const std::vector<Oper
 }
 
 // Checks that `order` includes every transaction that was read from, even if it is indeterminate.
-Problem problem_with_doubt(const PlainSteps& txns, const std::vector<OperationId>& order) {
+MaybeError problem_with_doubt(const AccessTable& txns, const std::vector<OperationId>& order) {
   const std::set<OperationId> committed(order.begin(), order.end());
   for (OperationId id = 0; id < txns.size(); ++id) {
-    for (const PlainStep& read : txns.reads(id)) {
+    for (const KeyAccess& read : txns.reads(id)) {
       const auto list = txns.elements(read.value);
       const std::vector<Value> all = txns.are_lists() ? std::vector<Value>(list.begin(), list.end())
                                                       : std::vector<Value>{read.value};
       for (const Value value : all) {
         const auto writer = txns.writer(read.key, value);
-        const bool is_left_out = writer && *writer != kNoOne && !committed.contains(*writer);
+        const bool is_left_out = writer && *writer != kNoWriter && !committed.contains(*writer);
         if (is_left_out) return name(*writer) + " is missing";
       }
     }
@@ -107,14 +108,14 @@ Problem problem_with_doubt(const PlainSteps& txns, const std::vector<OperationId
 // Read uncommitted (Adya's PL-1) requires an order of the transactions that agrees with the version
 // order of each key, as far as reads reveal it. Reads need only observe their transaction's own
 // writes.
-Problem problem_with_versions(const PlainSteps& txns, const PlainLevel& level,
-                              const std::vector<OperationId>& order) {
-  const KeptOrder kept{level.keeps_processes(txns.bind_every_level())};
-  if (auto problem = problem_with_places(txns.history(), order, txns.turns(1), kept)) {
+MaybeError check_version_order(const AccessTable& txns, const ReferenceLevel& level,
+                               const std::vector<OperationId>& order) {
+  const RequiredOrders kept{level.keeps_processes(txns.sessions_apply_to_all_levels())};
+  if (auto problem = check_positions(txns.history(), order, txns.occurrences(1), kept)) {
     return problem;
   }
   if (auto problem = problem_with_doubt(txns, order)) return problem;
-  if (auto problem = problem_with_contradictions(txns, order, false)) return problem;
+  if (auto problem = check_internal_consistency(txns, order, false)) return problem;
   if (txns.are_lists()) return problem_with_appends(txns, order);
   if (!txns.writes_follow_reads()) return std::nullopt;
   return problem_with_replacements(txns, order);

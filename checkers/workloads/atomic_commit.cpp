@@ -8,12 +8,12 @@ namespace ordeal::checkers {
 namespace {
 
 bool is_vote_or_decision(const History& history, const Operation& operation) {
-  const auto says = [&](Value value, std::string_view word, std::string_view other) {
-    return is_the_word(history, value, word) || is_the_word(history, value, other);
+  const auto is_token = [&](Value value, std::string_view word, std::string_view other) {
+    return is_string_equal(history, value, word) || is_string_equal(history, value, other);
   };
-  if (has_function(history, operation, "vote")) return says(operation.input, "yes", "no");
+  if (has_function(history, operation, "vote")) return is_token(operation.input, "yes", "no");
   return has_function(history, operation, "decide") &&
-         (!operation.is_ok() || says(operation.output, "commit", "abort"));
+         (!operation.is_ok() || is_token(operation.output, "commit", "abort"));
 }
 
 // Checks the operations of one transaction. Returns true if any process decided.
@@ -25,7 +25,7 @@ bool check_decisions(const History& history, const std::vector<OperationId>& ids
   for (const OperationId id : ids) {
     const Operation& decision = history.operation(id);
     if (!has_function(history, decision, "decide") || !decision.is_ok()) continue;
-    auto& same = is_the_word(history, decision.output, "commit") ? commit : abort;
+    auto& same = is_string_equal(history, decision.output, "commit") ? commit : abort;
     if (!same || end_of(id) < end_of(*same)) same = id;
   }
   if (!commit) return abort.has_value();
@@ -40,7 +40,7 @@ bool check_decisions(const History& history, const std::vector<OperationId>& ids
   for (const OperationId id : ids) {
     const Operation& vote = history.operation(id);
     if (!has_function(history, vote, "vote") || vote.is_fail()) continue;
-    if (is_the_word(history, vote.input, "no")) {
+    if (is_string_equal(history, vote.input, "no")) {
       check.found(kCommitDespiteNo, {*commit, id},
                   {check.text(id) + '.', committed + " all the same."});
     } else if (history.has_real_time() && vote.invoke_event > end_of(*commit)) {
@@ -64,7 +64,7 @@ Report check_atomic_commit(const History& history, const CheckOptions& options) 
   bool is_decided = false;
   check.check_each_key(
       [&](const auto& ids) { is_decided |= check_decisions(history, ids, check); });
-  return check.finish(is_decided ? "" : "nobody decided anything");
+  return check.finish(is_decided ? "" : "no decision was recorded");
 }
 
 bool fits_atomic_commit(const History& history) {

@@ -98,7 +98,7 @@ class CounterCheck : WorkloadCheck {
         certain_at_[id] = certain;
         return;
       }
-      if (Counter::tells(one) && has_learned(one)) evaluate(id, possible);
+      if (Counter::reveals_count(one) && has_learned(one)) evaluate(id, possible);
       certain.add(Counter::delta_of(one));
     });
   }
@@ -213,11 +213,11 @@ bool fits_counter(const History& history) {
   bool adds = false;
   for (const Operation& operation : history.operations()) {
     const bool is_add = operation.function != Function::kRead;
-    const bool tells = operation.is_ok() && !operation.output.is_nil();
+    const bool reveals_count = operation.is_ok() && !operation.output.is_nil();
     const bool is_number =
         operation.output.is_integer() || exceeds_64_bits(history.values(), operation.output);
     const bool tests_membership = !operation.input.is_nil() && operation.input != operation.output;
-    const bool is_unfit = tells && (is_add || !is_number || tests_membership);
+    const bool is_unfit = reveals_count && (is_add || !is_number || tests_membership);
     if (is_unfit || !reads_or_adds(operation)) return false;
     adds = adds || is_add;
   }

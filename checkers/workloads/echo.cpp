@@ -14,7 +14,7 @@ Value payload_of_response(const History& history, Value response) {
   for (const Value field : list_items(history, response)) {
     const auto pair = list_items(history, field);
     if (pair.size() != 2) continue;
-    if (is_the_word(history, pair[0], ":echo") || is_the_word(history, pair[0], "echo")) {
+    if (is_string_equal(history, pair[0], ":echo") || is_string_equal(history, pair[0], "echo")) {
       return pair[1];
     }
   }

@@ -40,9 +40,9 @@ class KafkaCheck : WorkloadCheck {
     if (!history_.operations().empty() && !fits_kafka(history_)) {
       refuse("logs have send and poll, but not " + operation_text(history_, operation(0)) +
              " (operation 0)");
-    } else if (const auto misfit = table_.misfit()) {
-      refuse(operation_text(history_, operation(*misfit)) + " (operation " +
-             std::to_string(*misfit) +
+    } else if (const auto first_malformed = table_.first_malformed()) {
+      refuse(operation_text(history_, operation(*first_malformed)) + " (operation " +
+             std::to_string(*first_malformed) +
              ") is not a list of [\"send\" key value] and [\"poll\" ...]");
     }
     if (is_refused()) return finish();
@@ -111,7 +111,7 @@ class KafkaCheck : WorkloadCheck {
                one.key);
       }
       before = &one;
-      const LogOffset first_offset = table_.place_of(one)->first;
+      const LogOffset first_offset = table_.offsets_of(one)->first;
       if (first_offset == one.offset) continue;
       const LogEntry& first = *table_.sighting_of(one, first_offset);
       report({kKafkaDuplicate,
@@ -136,13 +136,14 @@ class KafkaCheck : WorkloadCheck {
                one.key);
       }
       const LogTable::Sender* sender = table_.sender_of(one);
-      const bool is_wrong = sender == nullptr || (sender->sending == LogTable::Sending::kFailed &&
-                                                  operation(one.id).is_ok());
+      const bool is_wrong =
+          sender == nullptr ||
+          (sender->sending == LogTable::SendOutcome::kFailed && operation(one.id).is_ok());
       if (!is_wrong || !evaluated.emplace(one.key, one.value).second) continue;
       const std::string seen = process_label(one.id) + " polled " + message(one) +
                                (one.offset ? " at " + at(one) : " of " + log_of(one)) + '.';
       if (sender == nullptr) {
-        report({kKafkaUnsent, {one.id}, {seen, "Nobody ever sent it."}}, one.key);
+        report({kKafkaUnsent, {one.id}, {seen, "No operation sent it."}}, one.key);
       } else {
         report({kKafkaFailedSend,
                 {one.id, sender->id},
@@ -157,7 +158,7 @@ class KafkaCheck : WorkloadCheck {
   void check_lost() {
     std::map<Value, LogEntry> furthest;  // by key: the ok poll with the highest offset
     for (const LogEntry& poll : table_.polls()) {
-      const auto* place = table_.place_of(poll);
+      const auto* place = table_.offsets_of(poll);
       if (!place || !history_.operation(poll.id).is_ok()) continue;
       LogEntry entry = poll;
       entry.offset = place->first;
@@ -169,7 +170,7 @@ class KafkaCheck : WorkloadCheck {
     for (const LogEntry& send : table_.sends()) {
       if (!table_.is_committed(send.id) || table_.poll_of(send) != nullptr) continue;
       if (!evaluated.emplace(send.key, send.value).second) continue;
-      const auto* place = table_.place_of(send);
+      const auto* place = table_.offsets_of(send);
       const auto last = furthest.find(send.key);
       const std::string what =
           process_label(send.id) + " sent " + message(send) +
@@ -181,7 +182,7 @@ class KafkaCheck : WorkloadCheck {
             {kKafkaLostWrite,
              {last->second.id, send.id, sighting->id, beyond->id},
              {what, process_label(last->second.id) + " polled " + at(last->second) + ", beyond it.",
-              "Nobody ever polled it."}},
+              "No consumer polled it."}},
             send.key);
       } else if (operation(send.id).is_ok()) {
         unseen.emplace_back(send, what);
@@ -199,7 +200,7 @@ class KafkaCheck : WorkloadCheck {
     allow(kKafkaUnseen, polls.empty());
     lacks_final_polls_ = forbids_unseen_ && !unseen.empty() && polls.empty();
     for (const auto& [send, sent] : unseen) {
-      Occurrence shown{kKafkaUnseen, {send.id}, {sent, "Nobody ever polled it."}};
+      Occurrence shown{kKafkaUnseen, {send.id}, {sent, "No consumer polled it."}};
       if (const auto poll = polls.find(send.key); poll != polls.end()) {
         shown.operations.push_back(poll->second);
         shown.reasons.push_back(process_label(poll->second) +
@@ -224,7 +225,7 @@ class KafkaCheck : WorkloadCheck {
         move(polled[process], operation.input);
         move(sent[process], operation.input);
       }
-      if (!table_.is_of_logs(operation) || operation.is_pending()) continue;
+      if (!table_.is_kafka_operation(operation) || operation.is_pending()) continue;
       const LogOperation did = table_.of(id);
       const Positions reached = follow(did.polls, polled[process], did.rebalanced, true);
       const Positions added = follow(did.sends, sent[process], {}, false);
@@ -244,7 +245,7 @@ class KafkaCheck : WorkloadCheck {
 
   std::optional<LogOffset> offset_of(const LogEntry& entry, bool is_poll) const {
     if (entry.offset && (is_poll || table_.is_committed(entry.id))) return entry.offset;
-    const auto* place = table_.place_of(entry);
+    const auto* place = table_.offsets_of(entry);
     return place ? std::optional(place->first) : std::nullopt;
   }
 
@@ -311,12 +312,13 @@ class KafkaCheck : WorkloadCheck {
     for (const LogEntry& poll : table_.polls()) {
       const LogTable::Sender* sender = table_.sender_of(poll);
       if (sender == nullptr || !sender->is_only_one || sender->id == poll.id) continue;
-      if (sender->sending == LogTable::Sending::kFailed || !operation(poll.id).is_ok()) continue;
-      edges.push_back({sender->id, Arrow(poll.id, EdgeKind::kWr)});
+      if (sender->sending == LogTable::SendOutcome::kFailed || !operation(poll.id).is_ok())
+        continue;
+      edges.push_back({sender->id, OutEdge(poll.id, EdgeKind::kWr)});
     }
     std::vector<bool> happened;
     for (const Operation& one : history_.operations()) {
-      happened.push_back(table_.is_of_logs(one) && !one.is_fail());
+      happened.push_back(table_.is_kafka_operation(one) && !one.is_fail());
     }
     const NodeId node_count = add_order_edges(history_, happened, edges);
     for (const Subgraph& part : cyclic_parts(Digraph(node_count, edges))) {
@@ -325,14 +327,14 @@ class KafkaCheck : WorkloadCheck {
       // Every cycle contains a wr edge, since the other orders are acyclic.
       const auto polls = edges_on_cycles(part.graph, kAllEdges, bit(EdgeKind::kWr));
       const auto cycle = shortest_cycle(part.graph, polls, {kAllEdges, 0});
-      for (const DependencyStep& step : steps_between_operations(cycle, part.original, count)) {
-        report_finding(step, shown);
+      for (const DependencyStep& step : to_dependency_steps(cycle, part.original, count)) {
+        report_step(step, shown);
       }
       report(std::move(shown), Value::nil());
     }
   }
 
-  void report_finding(const DependencyStep& step, Occurrence& shown) const {
+  void report_step(const DependencyStep& step, Occurrence& shown) const {
     std::string key;
     std::string reason =
         step.kind == Dependency::kProcess

@@ -21,13 +21,14 @@ LogTable::LogTable(const History& history, FailMeaning fail) : history_(history)
     const Operation& operation = history.operation(id);
     const bool is_known = operation.is_ok() || operation.output.is_list();
     const Value parts = is_known ? operation.output : operation.input;
-    for (const Value part : elements(is_of_logs(operation) ? parts : Value::nil())) {
-      if (!read_part(id, elements(part)) && operation.is_ok() && !misfit_) misfit_ = id;
+    for (const Value part : elements(is_kafka_operation(operation) ? parts : Value::nil())) {
+      if (!read_part(id, elements(part)) && operation.is_ok() && !first_malformed_)
+        first_malformed_ = id;
     }
     ranges_.push_back({sends_.size(), polls_.size(), rebalanced_.size()});
   }
   settle_senders(fail);
-  settle_places();
+  compute_offset_ranges();
 }
 
 std::span<const Value> LogTable::elements(Value list) const { return list_items(history_, list); }
@@ -39,7 +40,7 @@ bool LogTable::is_word(Value value, std::string_view word) const {
   return text == word;
 }
 
-bool LogTable::is_of_logs(const Operation& operation) const {
+bool LogTable::is_kafka_operation(const Operation& operation) const {
   const std::string_view name = history_.function_name(operation.function);
   return name == "send" || name == "poll" || name == "txn";
 }
@@ -82,11 +83,11 @@ void LogTable::settle_senders(FailMeaning fail) {
   for (const LogEntry& send : sends_) {
     const Operation& operation = history_.operation(send.id);
     const bool never = operation.is_fail() && fail == FailMeaning::kNeverHappened;
-    const Sending sending = operation.is_ok() ? Sending::kSent
-                            : never           ? Sending::kFailed
-                                              : Sending::kMaybe;
+    const SendOutcome sending = operation.is_ok() ? SendOutcome::kSent
+                                : never           ? SendOutcome::kFailed
+                                                  : SendOutcome::kMaybe;
     const bool is_seen = polled_.contains({send.key, send.value});
-    if (sending == Sending::kSent || (sending == Sending::kMaybe && is_seen))
+    if (sending == SendOutcome::kSent || (sending == SendOutcome::kMaybe && is_seen))
       is_committed_[send.id] = true;
     const auto [known, is_first] =
         senders_.emplace(Message(send.key, send.value), Sender{send.id, sending, true});
@@ -96,7 +97,7 @@ void LogTable::settle_senders(FailMeaning fail) {
   }
 }
 
-void LogTable::settle_places() {
+void LogTable::compute_offset_ranges() {
   for (const LogEntry& send : sends_) {
     if (send.offset && is_committed_[send.id]) sightings_.push_back(send);
   }
@@ -108,7 +109,7 @@ void LogTable::settle_places() {
   });
   for (const LogEntry& one : sightings_) {
     const auto [place, is_first] =
-        places_.emplace(Message(one.key, one.value), Place{*one.offset, *one.offset});
+        offset_ranges_.emplace(Message(one.key, one.value), OffsetRange{*one.offset, *one.offset});
     if (!is_first) place->second.last = *one.offset;
   }
 }
@@ -127,8 +128,8 @@ const LogTable::Sender* LogTable::sender_of(const LogEntry& entry) const {
 
 const LogEntry* LogTable::poll_of(const LogEntry& entry) const { return known_of(polled_, entry); }
 
-const LogTable::Place* LogTable::place_of(const LogEntry& entry) const {
-  return known_of(places_, entry);
+const LogTable::OffsetRange* LogTable::offsets_of(const LogEntry& entry) const {
+  return known_of(offset_ranges_, entry);
 }
 
 const LogEntry* LogTable::sighting_of(const LogEntry& entry, LogOffset offset) const {

@@ -40,14 +40,14 @@ struct LogOperation {
 class LogTable {
  public:
   using Message = std::pair<Value, Value>;  // (key, value)
-  enum class Sending : std::uint8_t { kSent, kMaybe, kFailed };
+  enum class SendOutcome : std::uint8_t { kSent, kMaybe, kFailed };
   // An operation that sent a message. `is_only_one` is false if the message was sent repeatedly.
   struct Sender {
     OperationId id = 0;
-    Sending sending = Sending::kFailed;
+    SendOutcome sending = SendOutcome::kFailed;
     bool is_only_one = true;
   };
-  struct Place {
+  struct OffsetRange {
     LogOffset first = 0;
     LogOffset last = 0;
   };
@@ -56,10 +56,10 @@ class LogTable {
 
   // Returns the first ok operation that is not a list of sends and polls, or nullopt if there is
   // none.
-  std::optional<OperationId> misfit() const { return misfit_; }
+  std::optional<OperationId> first_malformed() const { return first_malformed_; }
 
   // Returns true for `send`, `poll` and `txn` operations.
-  bool is_of_logs(const Operation& operation) const;
+  bool is_kafka_operation(const Operation& operation) const;
   LogOperation of(OperationId id) const;
   // Returns true if the operation's sends took effect: it is ok, or an ok poll returned one of
   // them.
@@ -74,7 +74,7 @@ class LogTable {
   const LogEntry* poll_of(const LogEntry& entry) const;
   // Returns the lowest and highest offsets at which the message was observed, or null if it has no
   // known offset.
-  const Place* place_of(const LogEntry& entry) const;
+  const OffsetRange* offsets_of(const LogEntry& entry) const;
   // Returns all entries with a known offset, sorted by key, offset and operation id.
   std::span<const LogEntry> sightings() const { return sightings_; }
   // Returns an entry that shows this message at `offset`, or null if there is none.
@@ -100,19 +100,19 @@ class LogTable {
   bool read_part(OperationId id, std::span<const Value> words);
   bool read_poll(OperationId id, Value messages);
   void settle_senders(FailMeaning fail);
-  void settle_places();
+  void compute_offset_ranges();
   // Returns the first element of `sightings_` at or after (`key`, `offset`).
   std::vector<LogEntry>::const_iterator first_from(Value key, LogOffset offset) const;
 
   const History& history_;
-  std::optional<OperationId> misfit_;
+  std::optional<OperationId> first_malformed_;
   std::vector<LogEntry> sends_, polls_, sightings_;
   std::vector<Value> rebalanced_;
   std::vector<Range> ranges_ = {{0, 0, 0}};  // by operation, plus an end sentinel
   std::vector<bool> is_committed_;
   std::map<Message, Sender> senders_;
   std::map<Message, LogEntry> polled_;
-  std::map<Message, Place> places_;
+  std::map<Message, OffsetRange> offset_ranges_;
 };
 
 }  // namespace ordeal::checkers

@@ -14,7 +14,7 @@ namespace {
 // Returns true if `part` has the form [kind key ...].
 bool is_micro_operation(const History& history, Value part, std::string_view kind) {
   const auto words = list_items(history, part);
-  return words.size() >= 2 && is_the_word(history, words[0], kind);
+  return words.size() >= 2 && is_string_equal(history, words[0], kind);
 }
 
 bool is_read_or_write(const History& history, Value part) {

@@ -93,7 +93,7 @@ class QueueCheck : WorkloadCheck {
       const bool failed = !element.failed.empty();
       report(failed ? kQueueFailedElement : kQueueUnexpectedElement, element,
              {value + " came out: " + text(element.dequeues.front()) + '.',
-              failed ? "The only enqueue of it failed." : "Nobody ever tried to enqueue it."});
+              failed ? "The only enqueue of it failed." : "No operation tried to enqueue it."});
     } else if (out > in) {
       report(kQueueDuplicateElement, element,
              {value + " came out " + count_text(out, "time") + ".",

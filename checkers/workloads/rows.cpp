@@ -51,7 +51,7 @@ class CausalReverseCheck : WorkloadCheck {
 
   Report run() {
     for (const OperationId id : ids()) {
-      if (operation(id).function == Function::kWrite) note_write(id);
+      if (operation(id).function == Function::kWrite) record_write(id);
     }
     for (auto& [key, rows] : keys_) {
       std::ranges::sort(rows.acknowledged, {},
@@ -69,7 +69,7 @@ class CausalReverseCheck : WorkloadCheck {
     Ids acknowledged;  // ok writes, sorted by completion
   };
 
-  void note_write(OperationId id) {
+  void record_write(OperationId id) {
     const Operation& write = operation(id);
     Rows& rows = keys_[write.key];
     OperationId& writer = rows.writes.emplace(write.input, id).first->second;

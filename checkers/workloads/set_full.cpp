@@ -68,7 +68,7 @@ class SetCheck : WorkloadCheck {
     for (const OperationId id : ids) {
       const Operation& one = operation(id);
       if (one.function == Function::kAdd) {
-        note_add(id, elements.of(one.input));
+        record_add(id, elements.of(one.input));
       } else if (has_learned(one)) {
         if (!is_full_) reads.clear();
         reads.push_back(id);
@@ -77,20 +77,20 @@ class SetCheck : WorkloadCheck {
     OperationId previous = kNoOperationId;
     for (const OperationId id : reads) {
       for (const Value value : items(operation(id).output))
-        note_read(id, previous, elements.of(value));
+        record_read(id, previous, elements.of(value));
       previous = id;
     }
     for (const Element& element : elements.all) evaluate(element, previous);
   }
 
-  void note_add(OperationId id, Element& element) const {
+  void record_add(OperationId id, Element& element) const {
     const bool may_be_in = may_have_added(operation(id), options_.semantics);
     OperationId& first = may_be_in ? element.first_add : element.failed_add;
     first = std::min(first, id);
     if (operation(id).is_ok() && end_of(id) < end_of(element.known_add)) element.known_add = id;
   }
 
-  void note_read(OperationId id, OperationId previous, Element& element) {
+  void record_read(OperationId id, OperationId previous, Element& element) {
     if (element.last_seen == id) {
       return report(kSetDuplicateElement, element, {id},
                     {returned(id, element) + " more than once."});
@@ -109,7 +109,7 @@ class SetCheck : WorkloadCheck {
           failed ? kSetFailedElement : kSetUnexpectedElement,
           failed ? Ids{seen, element.failed_add} : Ids{seen},
           {returned(seen, element) + '.', failed ? "The only add of that element failed."
-                                                 : "Nobody ever tried to add that element."});
+                                                 : "No operation tried to add that element."});
     }
     ++attempted_;
     if (seen != kNoOperationId && element.known_add == kNoOperationId) ++recovered_;

@@ -30,9 +30,10 @@ WorkloadCheck::WorkloadCheck(const History& history, const CheckOptions& options
   for (OperationId id = 0; id < history.operations().size() && !is_refused(); ++id) {
     const Operation& other = operation(id);
     if (rules.has(history, other)) continue;
-    const bool tells = other.is_ok() && !other.output.is_nil() && other.function != Function::kTxn;
+    const bool is_informative =
+        other.is_ok() && !other.output.is_nil() && other.function != Function::kTxn;
     refuse(std::string(rules.has_text) + ", but not " + operation_text(history, other) +
-           (tells ? " -> " + short_text(history, other.output) : "") + " (operation " +
+           (is_informative ? " -> " + short_text(history, other.output) : "") + " (operation " +
            std::to_string(id) + ')');
   }
 }
@@ -102,7 +103,7 @@ Report WorkloadCheck::finish(const std::string& missing) {
   report_.evidence.insert(report_.evidence.end(), own_evidence.begin(), own_evidence.end());
   for (const Kind& kind : kinds_) {
     if (kind.count == 0) continue;
-    const CodeSpec& row = row_of_code(kind.code);
+    const CodeSpec& row = code_spec(kind.code);
     report_.anomalies.push_back({std::string(row.name), std::string(row.code),
                                  std::string(row.title), kind.count, kind.is_forbidden,
                                  kind.first.operations, kind.first.reasons, kind.first.steps});
@@ -114,7 +115,7 @@ Report WorkloadCheck::finish(const std::string& missing) {
     report_.verdict = Verdict::kUnknown;
     report_.warnings.push_back({std::string(kTooLittleEvidence), missing});
   }
-  if (!is_by_key_) report_.keys.push_back(whole_of(history_, report_, method_));
+  if (!is_by_key_) report_.keys.push_back(whole_history_report(history_, report_, method_));
   // The certificate needs no extra work: the verifier rechecks the definition and, for a violation,
   // the witness.
   if (report_.verdict != Verdict::kUnknown) {

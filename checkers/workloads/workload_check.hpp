@@ -20,7 +20,7 @@ inline std::span<const Value> list_items(const History& history, Value list) {
   return list.is_list() ? history.values().elements_of(list) : std::span<const Value>();
 }
 // Returns true if `value` is the string `word`.
-inline bool is_the_word(const History& history, Value value, std::string_view word) {
+inline bool is_string_equal(const History& history, Value value, std::string_view word) {
   return value.is_string() && history.values().text_of(value) == word;
 }
 inline bool has_function(const History& history, const Operation& one, std::string_view name) {

@@ -27,7 +27,7 @@ nav:
       - guide/07_workloads_and_sessions.md
       - guide/10_external_programs.md
       - guide/12_record_a_real_system.md
-      - ordeals/README.md
+      - guide/24_results_from_real_systems.md
       - guide/14_search_strategies.md
       - guide/23_gray_failures.md
       - reference/ci.md
@@ -36,8 +36,8 @@ nav:
       - reference/protocols.md
       - guide/16_raft_extensions.md
       - guide/15_paxos.md
-      - guide/20_coordination.md
-      - guide/18_replication.md
+      - guide/20_zookeeper.md
+      - guide/18_primary_backup.md
       - guide/22_consumer_groups.md
       - guide/05_quorums.md
       - guide/21_gossip.md

@@ -50,8 +50,8 @@ class Process final : public Client {
   Outcome write(const std::string& key, std::int64_t value);
   std::optional<Tagged> query(const std::string& key);
   bool update(const std::string& key, const Tagged& tagged);
-  template <class Question>
-  std::shared_ptr<Round<Question>> ask_majority(const Question& question);
+  template <class Request>
+  std::shared_ptr<Round<Request>> call_majority(const Request& request);
 
   sim::Node& machine_;
   const std::uint64_t number_;
@@ -59,7 +59,7 @@ class Process final : public Client {
   const ClientOptions client_;
   const std::size_t quorum_;
   sim::Duration deadline_{};
-  std::uint64_t chosen_ = 0;  // number of the last tag chosen
+  std::uint64_t last_tag_number_ = 0;  // number of the last tag chosen
 };
 
 }  // namespace ordeal::protocols::abd

@@ -9,13 +9,13 @@
 #include <string>
 #include <utility>
 
-#include "protocols/abd/facts.hpp"
+#include "protocols/abd/events.hpp"
 #include "protocols/api/protocol_spec.hpp"
-#include "protocols/api/watching.hpp"
+#include "protocols/api/world_properties.hpp"
 
 namespace ordeal::protocols::abd {
 
-class AbdProperties final : public WatchingProperties {
+class AbdProperties final : public WorldProperties {
  public:
   /// Watches the cluster's replicas and client processes. REQUIRES: they have not started yet.
   explicit AbdProperties(const Cluster& cluster);
@@ -29,15 +29,15 @@ class AbdProperties final : public WatchingProperties {
     std::map<sim::NodeId, Tag> floor;         // `finished` when each process's operation began
   };
 
-  void on_answered(const Answered& fact, sim::Node& replica);
-  void on_chose(const Chose& fact, sim::Node& process);
-  void on_finished(const Finished& fact, sim::Node& process);
+  void on_query_answered(const QueryAnswered& event, sim::Node& replica);
+  void on_tag_chosen(const TagChosen& event, sim::Node& process);
+  void on_finished(const OperationFinished& event, sim::Node& process);
 
   const std::size_t majority_;
-  std::size_t tags_never_go_back_;
+  std::size_t tags_are_monotonic_;
   std::size_t tags_are_unique_;
   std::size_t finished_is_on_majority_;
-  std::size_t later_is_not_older_;
+  std::size_t tags_follow_real_time_;
   std::size_t value_was_written_;
   std::size_t replicas_disagreed_;
   std::size_t writers_tied_;

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "protocols/abd/facts.hpp"
+#include "protocols/abd/events.hpp"
 
 namespace ordeal::protocols::abd {
 
@@ -14,26 +14,26 @@ Replica::Replica(sim::Node& node, const Rules& rules)
 // The reply may contain an unsynced value that a crash later loses. This is safe: a reader writes
 // the value back to a majority before returning it, and a writer only needs a greater tag.
 Tagged Replica::on(const Query& query, sim::NodeId) {
-  const Tagged& mine = registers_[query.key];
-  node_.note(Answered{query.key, mine.tag});
-  return mine;
+  const Tagged& stored = registers_[query.key];
+  node_.emit(QueryAnswered{query.key, stored.tag});
+  return stored;
 }
 
 Updated Replica::on(const Update& update, sim::NodeId) {
-  Tagged& mine = registers_[update.key];
-  if (update.tagged.tag > mine.tag || !rules_.newer_is_kept) {
-    mine = update.tagged;
+  Tagged& stored = registers_[update.key];
+  if (update.tagged.tag > stored.tag || !rules_.newer_is_kept) {
+    stored = update.tagged;
     file_.append(update);
     node_.reached("update_unsynced");
-  } else if (update.tagged.tag < mine.tag) {
-    node_.note(KeptNewer{update.key});
+  } else if (update.tagged.tag < stored.tag) {
+    node_.emit(StaleUpdateIgnored{update.key});
   }
   // Pitfall: read the tag before the sync. An update that arrives during the sync may not be
   // durable when it ends.
-  const Tag tag = mine.tag;
+  const Tag tag = stored.tag;
   // Sync even if nothing changed, because the update that set this tag may still be syncing.
   if (rules_.update_is_synced) file_.sync();
-  node_.note(Acknowledged{update.key, tag});
+  node_.emit(UpdateAcknowledged{update.key, tag});
   return {tag};
 }
 

@@ -18,7 +18,7 @@ const std::vector<Variant<Rules>>& variants() {
         "a writer uses a local counter instead of querying the highest tag: its write gets a stale "
         "tag and is lost"},
        &Rules::write_reads_first},
-      {{"half_is_enough",
+      {{"quorum_of_half",
         "a round ends when half of the replicas have replied: two quorums may not intersect"},
        &Rules::quorum_is_majority},
       {{"older_replaces_newer",
@@ -31,13 +31,18 @@ const std::vector<Variant<Rules>>& variants() {
   return rows;
 }
 
+std::vector<Setting> settings(Options& options) {
+  return {
+      Setting::timeout("round_timeout", options.round_timeout,
+                       "a round is retried if no majority replies within this time"),
+  };
+}
+
 }  // namespace
 
 Options options_of(const Cluster& cluster) {
-  const SettingsReader settings(cluster.settings);
-  Options options;
+  Options options = parse_settings(settings, cluster.settings);
   options.replicas = cluster.nodes;
-  options.round_timeout = settings.duration("round_timeout", options.round_timeout);
   options.rules = rules_of(variants(), cluster.variant);
   return options;
 }
@@ -49,17 +54,14 @@ ProtocolSpec spec() {
   spec.paper =
       "H. Attiya, A. Bar-Noy, D. Dolev: Sharing Memory Robustly in Message-Passing "
       "Systems, 1995";
-  spec.variants = rows_of(variants());
-  spec.settings = {
-      {"round_timeout", "timeout", "100ms",
-       "a round is retried if no majority replies within this time"},
-  };
+  spec.variants = variant_specs(variants());
+  spec.settings = setting_specs(settings);
   spec.workloads = {"register"};
-  spec.unserved = {"cas", "delete"};
+  spec.unsupported_functions = {"cas", "delete"};
   spec.roles.emplace();  // the protocol has no roles
   spec.messages = {"Query", "Tagged", "Update", "Updated"};
   spec.failpoints = {"update_unsynced"};
-  spec.serves_with = [](const Settings&, std::size_t nodes) { return nodes / 2 + 1; };
+  spec.min_healthy_nodes = [](const Settings&, std::size_t nodes) { return nodes / 2 + 1; };
   spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Replica>(options_of(cluster).rules);
   };

@@ -11,8 +11,8 @@ class Client {
  public:
   virtual ~Client() = default;
   /// Performs `operation` and returns its outcome. Blocks the calling fiber for at most the
-  /// client's timeout plus one message round trip. May return Ending::fail only if the operation
-  /// certainly did not and never will take effect.
+  /// client's timeout plus one message round trip. May return OutcomeType::fail only if the
+  /// operation certainly did not and never will take effect.
   virtual Outcome perform(const Operation& operation) = 0;
 };
 

@@ -22,10 +22,10 @@ constexpr std::array kFunctions = {
     FunctionSpec{Function::poll, "poll", OperationSyntax::key, true},
 };
 
-Outcome not_ok(Ending ending, std::string&& why, bool is_refusal = false) {
+Outcome not_ok(OutcomeType type, std::string&& reason, bool is_refusal = false) {
   Outcome outcome;
-  outcome.ending = ending;
-  outcome.error = std::move(why);
+  outcome.type = type;
+  outcome.error = std::move(reason);
   outcome.is_refusal = is_refusal;
   return outcome;
 }
@@ -34,30 +34,34 @@ Outcome not_ok(Ending ending, std::string&& why, bool is_refusal = false) {
 
 Outcome Outcome::ok(std::optional<std::int64_t> value) {
   Outcome outcome;
-  outcome.ending = Ending::ok;
+  outcome.type = OutcomeType::ok;
   outcome.value = value;
   return outcome;
 }
-Outcome Outcome::failed(std::string why) { return not_ok(Ending::fail, std::move(why)); }
-Outcome Outcome::refused(std::string why) { return not_ok(Ending::fail, std::move(why), true); }
-Outcome Outcome::in_doubt(std::string why) { return not_ok(Ending::info, std::move(why)); }
+Outcome Outcome::failed(std::string reason) { return not_ok(OutcomeType::fail, std::move(reason)); }
+Outcome Outcome::refused(std::string reason) {
+  return not_ok(OutcomeType::fail, std::move(reason), true);
+}
+Outcome Outcome::in_doubt(std::string reason) {
+  return not_ok(OutcomeType::info, std::move(reason));
+}
 
 std::span<const FunctionSpec> function_table() { return kFunctions; }
 
-FunctionSpec row_of(const Operation& operation) {
+FunctionSpec function_spec(const Operation& operation) {
   if (operation.function == Function::other) {
-    const OperationSyntax spelling =
+    const OperationSyntax syntax =
         operation.value == 0 ? OperationSyntax::key : OperationSyntax::amount;
-    return {Function::other, operation.word, spelling, true};
+    return {Function::other, operation.name, syntax, true};
   }
   return *std::ranges::find(kFunctions, operation.function, &FunctionSpec::function);
 }
 
 std::string operation_text(const Operation& operation) {
-  const FunctionSpec row = row_of(operation);
+  const FunctionSpec spec = function_spec(operation);
   const std::string value = std::to_string(operation.value);
-  const std::string text = std::string(row.word) + " " + operation.key;
-  switch (row.spelling) {
+  const std::string text = std::string(spec.name) + " " + operation.key;
+  switch (spec.syntax) {
     case OperationSyntax::key:
       break;
     case OperationSyntax::assignment:

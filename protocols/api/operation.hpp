@@ -28,7 +28,7 @@ enum class Function : std::uint8_t {
   generate,  ///< Returns a unique id.
   send,      ///< Appends a message to a log and returns its offset.
   poll,      ///< Returns the log messages after those last polled, in Outcome::parts.
-  other,     ///< A protocol-specific function, named by Operation::word.
+  other,     ///< A protocol-specific function, named by Operation::name.
 };
 BOOST_DESCRIBE_ENUM(Function, read, write, cas, add, transaction, remove, enqueue, dequeue, acquire,
                     release, generate, send, poll, other)
@@ -40,8 +40,8 @@ enum class OperationSyntax : std::uint8_t { key, assignment, swap, amount };
 /// Describes the text syntax of one Function.
 struct FunctionSpec {
   Function function;
-  std::string_view word;  ///< The keyword, e.g. "delete".
-  OperationSyntax spelling;
+  std::string_view name;  ///< The keyword, e.g. "delete".
+  OperationSyntax syntax;
   bool returns = false;  ///< True if a successful operation returns a value.
 };
 
@@ -73,33 +73,33 @@ struct Operation {
   /// The name of the node that the client must use, without failing over. If empty, the client
   /// chooses. Set by scripts.
   std::string through{};
-  std::string word{};  ///< The function's name for Function::other, e.g. "reserve".
+  std::string name{};  ///< The function's name for Function::other, e.g. "reserve".
 };
 
 /// Returns the syntax of `operation`. A protocol-specific operation is written with its value only
 /// if that is nonzero.
 /// REQUIRES: `operation` is not a transaction.
-FunctionSpec row_of(const Operation& operation);
+FunctionSpec function_spec(const Operation& operation);
 /// Formats an operation, e.g. "write x = 1203".
 /// REQUIRES: `operation` is not a transaction.
 std::string operation_text(const Operation& operation);
 
 /// The completion type, as in Jepsen. `ok`: the operation took effect. `fail`: it did not and never
 /// will. `info`: the outcome is unknown.
-enum class Ending : std::uint8_t { ok, fail, info };
+enum class OutcomeType : std::uint8_t { ok, fail, info };
 
 /// The result of one operation. The four factory functions cover the needs of most clients.
 struct Outcome {
   /// Returns an `ok` outcome: the operation took effect and returned `value`.
   static Outcome ok(std::optional<std::int64_t> value = std::nullopt);
   /// Returns a `fail` outcome: the operation was not served and will never take effect.
-  static Outcome failed(std::string why);
+  static Outcome failed(std::string reason);
   /// Returns a `fail` outcome for an operation that was served but rejected (see `is_refusal`).
-  static Outcome refused(std::string why);
+  static Outcome refused(std::string reason);
   /// Returns an `info` outcome: the operation may have taken effect, or may still do so.
-  static Outcome in_doubt(std::string why);
+  static Outcome in_doubt(std::string reason);
 
-  Ending ending = Ending::info;
+  OutcomeType type = OutcomeType::info;
   /// The result of a successful operation: a value, token, id or offset. Empty if there is none.
   std::optional<std::int64_t> value;
   std::string error;      ///< The reason if not `ok`, e.g. "timeout" or "not the expected value".

@@ -1,6 +1,6 @@
 #pragma once
 // Defines properties, which are assertions about the internal state of nodes during a run.
-// Properties observe the events that programs emit with Node::note(), and may also inspect the
+// Properties observe the events that programs emit with Node::emit(), and may also inspect the
 // programs directly. The cost of one check must not grow with the length of the run.
 
 #include <cstdint>
@@ -23,17 +23,18 @@ enum class PropertyKind : std::uint8_t { always, sometimes, eventually };
 struct Property {
   std::string name;  ///< E.g. "election-safety".
   PropertyKind kind = PropertyKind::always;
-  std::uint64_t looks = 0;   ///< Number of checks (always), or of times it held (sometimes).
-  std::uint64_t broken = 0;  ///< Number of times it was false (always, eventually).
-  std::string first_break;   ///< Describes the first violation, e.g. "n1 and n3 both lead term 4".
-  sim::Time first_break_at{};
-  std::uint64_t first_break_event = 0;  ///< Trace index of the first violation.
+  std::uint64_t checks = 0;      ///< Number of checks (always), or of times it held (sometimes).
+  std::uint64_t violations = 0;  ///< Number of times it was false (always, eventually).
+  std::string
+      first_violation;  ///< Describes the first violation, e.g. "n1 and n3 both lead term 4".
+  sim::Time first_violation_at{};
+  std::uint64_t first_violation_event = 0;  ///< Trace index of the first violation.
 
-  bool is_violated() const { return kind == PropertyKind::sometimes ? false : broken > 0; }
+  bool is_violated() const { return kind == PropertyKind::sometimes ? false : violations > 0; }
 };
 
 /// A protocol-specific diagnostic, shown in the run's report.
-struct Finding {
+struct Diagnostic {
   std::string title;               ///< E.g. "Blocked while in doubt".
   std::vector<std::string> lines;  ///< E.g. "n2 holds x and y for n1.4, in doubt since 1.2 s".
 };
@@ -43,8 +44,8 @@ enum class Determinism : std::uint8_t {
   full,  ///< Fully deterministic, on every machine.
   /// Deterministic as far as its external programs are; they act only in response to messages.
   lockstep,
-  unchecked,  ///< looks like lockstep, but the run was not repeated to confirm that
-  recorded,   ///< Timing is nondeterministic, because external programs run independently.
+  unchecked,         ///< Appears to be `lockstep`, but the run was not repeated to confirm that.
+  nondeterministic,  ///< Timing varies between runs, because external programs run independently.
 };
 
 /// The log output of one node's program.
@@ -68,7 +69,7 @@ class Properties {
   /// were healed. An update that the final reads missed then makes the run inconclusive.
   virtual bool had_time_to_converge() const { return true; }
   /// Returns additional diagnostics after the run. Most protocols have none.
-  virtual std::vector<Finding> findings() const { return {}; }
+  virtual std::vector<Diagnostic> diagnostics() const { return {}; }
   virtual Determinism determinism() const { return Determinism::full; }
   /// Returns the logs of the programs that write any.
   virtual std::vector<NodeLog> logs() const { return {}; }
@@ -76,7 +77,7 @@ class Properties {
   const std::vector<Property>& all() const { return properties_; }
 
  protected:
-  /// Declares a property and returns its index for held() and broke().
+  /// Declares a property and returns its index for held() and violated().
   std::size_t declare(std::string_view name, PropertyKind kind) {
     Property property;
     property.name = name;
@@ -85,15 +86,16 @@ class Properties {
     return properties_.size() - 1;
   }
   /// Records that the property was checked and held.
-  void held(std::size_t property) { ++properties_[property].looks; }
+  void held(std::size_t property) { ++properties_[property].checks; }
   /// Records a violation. The description, time and trace index are kept only for the first one.
-  void broke(std::size_t property, std::string what, sim::Time when, std::uint64_t event) {
-    Property& claim = properties_[property];
-    ++claim.looks;
-    if (claim.broken++ > 0) return;
-    claim.first_break = std::move(what);
-    claim.first_break_at = when;
-    claim.first_break_event = event;
+  void violated(std::size_t property, std::string description, sim::Time when,
+                std::uint64_t event) {
+    Property& entry = properties_[property];
+    ++entry.checks;
+    if (entry.violations++ > 0) return;
+    entry.first_violation = std::move(description);
+    entry.first_violation_at = when;
+    entry.first_violation_event = event;
   }
 
  private:

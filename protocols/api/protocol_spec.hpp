@@ -12,27 +12,10 @@
 
 #include "protocols/api/client.hpp"
 #include "protocols/api/property.hpp"
+#include "protocols/api/setting_spec.hpp"
 #include "sim/world.hpp"
 
 namespace ordeal::protocols {
-
-/// Protocol-specific settings from a scenario, as text, e.g. {"heartbeat", "50ms"}.
-/// ProtocolSpec::settings declares the valid names. The protocol parses and validates the values
-/// (see SettingsReader).
-using Settings = std::map<std::string, std::string>;
-
-/// Declares one setting of a protocol.
-struct SettingSpec {
-  std::string name;  ///< E.g. "election_timeout".
-  /// The type of the value, one of:
-  /// - "duration", or "durations" for a range such as 150ms..300ms;
-  /// - "timeout" or "timeouts", which are the same but must be positive;
-  /// - "count" (a positive integer) or "flag";
-  /// - a list of alternatives such as "wall|lamport".
-  std::string kind;
-  std::string default_value;  ///< The default value as text, e.g. "150ms..300ms".
-  std::string about;
-};
 
 /// Declares a broken variant: the protocol with one rule deliberately omitted.
 struct VariantSpec {
@@ -46,7 +29,7 @@ struct CommandArgSpec {
   /// The type of the value: "node" (a node name in the scenario), "text", or a list of alternatives
   /// such as "commit|abort".
   std::string kind = "text";
-  bool is_needed = true;
+  bool is_required = true;
 };
 
 /// Declares an admin command that an operator can issue outside the client workload, e.g.
@@ -55,23 +38,23 @@ struct CommandSpec {
   std::string name;
   std::string about;
   std::string example;  ///< In script syntax, e.g. "{operator: snapshot, at: n1}".
-  std::vector<CommandArgSpec> words = {};  ///< The arguments. If empty, they are not validated.
+  std::vector<CommandArgSpec> args = {};  ///< The arguments. If empty, they are not validated.
   /// True if the command changes data visible to clients. Such changes are missing from the
   /// history, so no checker can check it.
   bool changes_data = false;
 };
 
-/// An invocation of an admin command. `words` holds its arguments, e.g. {"at", "n1"}, which are
-/// validated if CommandSpec::words declares them.
+/// An invocation of an admin command. `args` holds its arguments, e.g. {"at", "n1"}, which are
+/// validated if CommandSpec::args declares them.
 struct Command {
   std::string name;
-  std::map<std::string, std::string> words;
+  std::map<std::string, std::string> args;
 };
 
 /// Message types and failpoints that occur only with a certain setting, or only after an admin
 /// command.
 struct ConditionalNames {
-  std::vector<std::string> words;
+  std::vector<std::string> names;
   /// The enabling setting, e.g. "pre_vote"; empty if an admin command is needed.
   std::string setting;
   std::string value;  ///< The enabling value, e.g. "on"; empty means any non-default value.
@@ -114,8 +97,8 @@ using StateCallback = std::function<void(const sim::Node&, std::vector<StateRow>
 
 /// A callback that adds the current event to the named cut. A cut is a set of events on different
 /// nodes that diagrams connect with a line, such as a global snapshot or the end of one transaction
-/// on all participants. `words` is an optional label for this event, e.g. "commits".
-using CutCallback = std::function<void(const std::string& cut, const std::string& words)>;
+/// on all participants. `label` is an optional text for this event, e.g. "commits".
+using CutCallback = std::function<void(const std::string& cut, const std::string& label)>;
 
 /// The options with which a Client is created.
 struct ClientOptions {
@@ -143,13 +126,13 @@ struct ProtocolSpec {
   std::string about;  ///< A one-line description.
   std::string paper;  ///< Citation of the algorithm's source.
   std::vector<VariantSpec> variants;
-  std::vector<SettingSpec> settings;
+  std::vector<SettingSpec> settings;  ///< See setting_specs() in settings.hpp.
   /// A scenario that uses a setting or variant without its prerequisite gets a warning.
   std::vector<Prerequisite> prerequisites;
   /// The workloads that the protocol's clients support, e.g. "register".
   std::vector<std::string> workloads;
   /// Functions of those workloads that the clients do not support, e.g. "cas".
-  std::vector<std::string> unserved;
+  std::vector<std::string> unsupported_functions;
   /// Maps a workload to the checker used when a scenario has no `check` key, e.g. {"set", "set"}.
   /// Needed if the protocol guarantees less than the workload's default checker requires. An empty
   /// checker name means that only the protocol's properties are checked.
@@ -161,7 +144,7 @@ struct ProtocolSpec {
   std::vector<std::string> failpoints;
   /// Message types and failpoints that random fault generators use as triggers only when they can
   /// occur.
-  std::vector<ConditionalNames> rare;
+  std::vector<ConditionalNames> conditional_names;
   /// The roles that nodes take (see Node::take_role()), used to validate the names in scripts and
   /// faults. If unset, any name is accepted.
   std::optional<std::vector<std::string>> roles;
@@ -173,16 +156,16 @@ struct ProtocolSpec {
   bool needs_fifo = false;
   /// Validates the combination of settings for a cluster of `nodes` nodes. Returns an error
   /// message, or an empty string if it is valid. If null, all combinations are valid.
-  std::function<std::string(const Settings&, std::size_t nodes)> object;
+  std::function<std::string(const Settings&, std::size_t nodes)> validate_settings;
   /// Returns the number of healthy nodes that the protocol needs to stay available. The cluster
   /// must serve requests as long as any set of that many nodes is up and connected to each other
   /// and to the clients, regardless of faults on the other nodes. If null, all nodes are needed.
-  std::function<std::size_t(const Settings&, std::size_t nodes)> serves_with;
-  /// Restricts `serves_with` for these settings. Null: no restriction.
+  std::function<std::size_t(const Settings&, std::size_t nodes)> min_healthy_nodes;
+  /// Restricts `min_healthy_nodes` for these settings. Null: no restriction.
   std::function<LeaderCondition(const Settings&)> leader_condition;
   /// Returns the program factory for `node`. Called again for each version of the program, with
   /// that version's variant and settings.
-  std::function<std::shared_ptr<const sim::Boot>(const Cluster&, sim::NodeId node)> boot;
+  std::function<std::shared_ptr<const sim::ProgramFactory>(const Cluster&, sim::NodeId node)> boot;
   /// Adds and starts auxiliary nodes, which faults do not target. Null if there are none.
   std::function<void(const Cluster&)> add_auxiliary_nodes;
   /// Creates the client for the logical process `process`, running on `machine`. Null if the
@@ -193,7 +176,7 @@ struct ProtocolSpec {
   /// Executes an admin command on a fiber of `admin`, the admin client's node. Blocks until the
   /// command has been answered or abandoned. Returns an empty string on success, or a message that
   /// explains why the command is invalid or was refused. Null if the protocol has no commands.
-  std::function<std::string(const Cluster&, sim::Node& admin, const Command&)> operate;
+  std::function<std::string(const Cluster&, sim::Node& admin, const Command&)> run_command;
   /// Creates the properties to check during a run. May be null.
   std::function<std::unique_ptr<Properties>(const Cluster&)> properties;
   /// Installs observers that report a node's state whenever it changes. Used only for diagrams. If
@@ -204,10 +187,10 @@ struct ProtocolSpec {
   std::function<void(sim::World&, const CutCallback&)> watch_cuts;
 };
 
-/// Filters `words`, a list of message types or failpoints, to those that can occur with `settings`
-/// and without admin commands (see ProtocolSpec::rare).
+/// Filters `names`, a list of message types or failpoints, to those that can occur with `settings`
+/// and without admin commands (see ProtocolSpec::conditional_names).
 std::vector<std::string> names_enabled_by(const ProtocolSpec& spec, const Settings& settings,
-                                          std::vector<std::string> words);
+                                          std::vector<std::string> names);
 
 /// Returns the protocol named `name`, or null if there is none.
 const ProtocolSpec* find_protocol(const std::vector<ProtocolSpec>& specs, const std::string& name);

@@ -1,85 +1,160 @@
 #include "protocols/api/settings.hpp"
 
+#include <algorithm>
 #include <charconv>
 
 #include "sim/core/failure.hpp"
-#include "sim/core/time.hpp"
 
 namespace ordeal::protocols {
 namespace {
 
-bool read_durations(const std::string& text, sim::Duration& least, sim::Duration& greatest) {
+// Each of these parsers returns false if `text` is invalid.
+
+bool parse_duration_setting(const std::string& text, SettingKind kind, sim::Duration& duration) {
+  if (!sim::parse_duration(text, duration)) return false;
+  const bool is_timeout = kind == SettingKind::timeout || kind == SettingKind::timeout_range;
+  return is_timeout ? duration > sim::Duration::zero() : duration >= sim::Duration::zero();
+}
+
+bool parse_range_setting(const std::string& text, SettingKind kind, sim::Distribution& range) {
   const std::size_t dots = text.find("..");
-  if (dots == std::string::npos) {
-    if (!sim::parse_duration(text, least)) return false;
-    greatest = least;
-  } else if (!sim::parse_duration(text.substr(0, dots), least) ||
-             !sim::parse_duration(text.substr(dots + 2), greatest)) {
-    return false;
-  }
-  return sim::Duration::zero() <= least && least <= greatest;
+  const std::string upper = dots == std::string::npos ? text : text.substr(dots + 2);
+  range.kind = sim::Distribution::Kind::uniform;
+  return parse_duration_setting(text.substr(0, dots), kind, range.low) &&
+         parse_duration_setting(upper, kind, range.high) && range.low <= range.high;
 }
 
-bool read_duration(const std::string& text, sim::Duration& duration) {
-  return sim::parse_duration(text, duration) && duration >= sim::Duration::zero();
-}
-
-bool read_count(const std::string& text, std::uint64_t& count) {
+bool parse_count_setting(const std::string& text, std::uint64_t& count) {
   const char* end = text.data() + text.size();
   const auto [stop, error] = std::from_chars(text.data(), end, count);
   return error == std::errc{} && stop == end && count > 0;
 }
 
+bool parse_flag_setting(const std::string& text, bool& flag) {
+  flag = text == "true";
+  return flag || text == "false";
+}
+
 }  // namespace
 
-const std::string* SettingsReader::find(const std::string& name) const {
-  const auto found = settings_.find(name);
-  return found == settings_.end() ? nullptr : &found->second;
-}
-
-sim::Duration SettingsReader::duration(const std::string& name, sim::Duration default_value) const {
-  if (const std::string* text = find(name)) {
-    sim::require(read_duration(*text, default_value),
-                 "a setting of kind duration holds a valid duration");
+bool SettingSpec::accepts(const std::string& text) const {
+  sim::Duration duration{};
+  sim::Distribution range;
+  std::uint64_t count = 0;
+  bool flag = false;
+  switch (kind) {
+    case SettingKind::duration:
+    case SettingKind::timeout:
+      return parse_duration_setting(text, kind, duration);
+    case SettingKind::duration_range:
+    case SettingKind::timeout_range:
+      return parse_range_setting(text, kind, range);
+    case SettingKind::count:
+      return parse_count_setting(text, count);
+    case SettingKind::flag:
+      return parse_flag_setting(text, flag);
+    case SettingKind::choice:
+      break;
   }
-  return default_value;
+  return std::ranges::find(choices, text) != choices.end();
 }
 
-sim::Distribution SettingsReader::durations(const std::string& name,
-                                            const sim::Distribution& default_value) const {
-  const std::string* text = find(name);
-  if (text == nullptr) return default_value;
-  sim::Duration least{};
-  sim::Duration greatest{};
-  sim::require(read_durations(*text, least, greatest), "a setting of kind durations is a range");
-  return sim::Distribution::uniform(least, greatest);
+Setting Setting::duration(std::string_view name, sim::Duration& variable, std::string_view about) {
+  return {name, SettingKind::duration, &variable, about};
 }
 
-std::uint64_t SettingsReader::count(const std::string& name, std::uint64_t default_value) const {
-  if (const std::string* text = find(name)) {
-    sim::require(read_count(*text, default_value), "a setting of kind count is a positive integer");
+Setting Setting::timeout(std::string_view name, sim::Duration& variable, std::string_view about) {
+  return {name, SettingKind::timeout, &variable, about};
+}
+
+Setting Setting::duration_range(std::string_view name, sim::Distribution& variable,
+                                std::string_view about) {
+  return {name, SettingKind::duration_range, &variable, about};
+}
+
+Setting Setting::timeout_range(std::string_view name, sim::Distribution& variable,
+                               std::string_view about) {
+  return {name, SettingKind::timeout_range, &variable, about};
+}
+
+Setting Setting::count(std::string_view name, std::uint64_t& variable, std::string_view about) {
+  return {name, SettingKind::count, &variable, about};
+}
+
+Setting Setting::flag(std::string_view name, bool& variable, std::string_view about) {
+  return {name, SettingKind::flag, &variable, about};
+}
+
+Setting Setting::on_off(std::string_view name, bool& variable, std::string_view about) {
+  return choice(name, variable, {{"off", false}, {"on", true}}, about);
+}
+
+void Setting::add_choice(std::string_view name, bool is_default) {
+  choices_.push_back(name);
+  if (is_default) default_choice_ = name;
+}
+
+std::string Setting::default_text() const {
+  switch (kind_) {
+    case SettingKind::duration:
+    case SettingKind::timeout:
+      return sim::duration_text(*static_cast<const sim::Duration*>(variable_));
+    case SettingKind::duration_range:
+    case SettingKind::timeout_range: {
+      const auto& range = *static_cast<const sim::Distribution*>(variable_);
+      sim::require(range.kind == sim::Distribution::Kind::uniform,
+                   "the default of a range setting is a uniform distribution");
+      return sim::duration_text(range.low) + ".." + sim::duration_text(range.high);
+    }
+    case SettingKind::count:
+      return std::to_string(*static_cast<const std::uint64_t*>(variable_));
+    case SettingKind::flag:
+      return *static_cast<const bool*>(variable_) ? "true" : "false";
+    case SettingKind::choice:
+      break;
   }
-  return default_value;
+  return std::string(default_choice_);
 }
 
-std::string SettingsReader::word(const std::string& name, const std::string& default_value) const {
-  const std::string* text = find(name);
-  return text == nullptr ? default_value : *text;
-}
-
-bool is_setting(const std::string& text, const std::string& kind) {
-  sim::Duration least{};
-  sim::Duration greatest{};
-  std::uint64_t number = 0;
-  if (kind == "duration") return read_duration(text, least);
-  if (kind == "timeout") return read_duration(text, least) && least > sim::Duration::zero();
-  if (kind == "durations") return read_durations(text, least, greatest);
-  if (kind == "timeouts") {
-    return read_durations(text, least, greatest) && least > sim::Duration::zero();
+bool Setting::assign(const std::string& text) const {
+  switch (kind_) {
+    case SettingKind::duration:
+    case SettingKind::timeout:
+      return parse_duration_setting(text, kind_, *static_cast<sim::Duration*>(variable_));
+    case SettingKind::duration_range:
+    case SettingKind::timeout_range:
+      return parse_range_setting(text, kind_, *static_cast<sim::Distribution*>(variable_));
+    case SettingKind::count:
+      return parse_count_setting(text, *static_cast<std::uint64_t*>(variable_));
+    case SettingKind::flag:
+      return parse_flag_setting(text, *static_cast<bool*>(variable_));
+    case SettingKind::choice:
+      break;
   }
-  if (kind == "count") return read_count(text, number);
-  return kind.find('|') != std::string::npos && text.find('|') == std::string::npos &&
-         ("|" + kind + "|").find("|" + text + "|") != std::string::npos;
+  const auto found = std::ranges::find(choices_, std::string_view(text));
+  if (found == choices_.end()) return false;
+  select_(static_cast<std::size_t>(found - choices_.begin()));
+  return true;
+}
+
+SettingSpec Setting::spec() const {
+  SettingSpec result{std::string(name_), kind_, default_text(), std::string(about_)};
+  result.choices.assign(choices_.begin(), choices_.end());
+  sim::require(result.accepts(result.default_value), "the default of a setting is a valid value");
+  return result;
+}
+
+void Setting::read(const Settings& values) const {
+  const auto found = values.find(std::string(name_));
+  if (found == values.end()) return;
+  sim::require(assign(found->second), "the value of a setting is valid for its kind");
+}
+
+std::vector<SettingSpec> setting_specs(const std::vector<Setting>& settings) {
+  std::vector<SettingSpec> specs;
+  specs.reserve(settings.size());
+  for (const Setting& setting : settings) specs.push_back(setting.spec());
+  return specs;
 }
 
 }  // namespace ordeal::protocols

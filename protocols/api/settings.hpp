@@ -1,44 +1,115 @@
 #pragma once
-// Parses the settings of a protocol. The harness has already checked their names against
-// ProtocolSpec::settings. A value that does not parse as the requested type fails a require()
-// check.
+// Declares the settings of a protocol. One table binds each setting to a member of the protocol's
+// options. Parsing, validation, the default value and the entry in `sim list protocols` all follow
+// from that table:
+//
+//   struct Options {
+//     sim::Duration heartbeat = std::chrono::milliseconds(50);
+//     Reads reads = Reads::leader;
+//   };
+//   std::vector<Setting> settings(Options& options) {
+//     return {
+//         Setting::timeout("heartbeat", options.heartbeat, "interval between heartbeats"),
+//         Setting::choice("reads", options.reads, {{"leader", Reads::leader}, {"any", Reads::any}},
+//                         "the nodes that serve reads"),
+//     };
+//   }
+//   spec.settings = setting_specs(settings);
+//   const Options options = parse_settings(settings, cluster.settings);
 
 #include <cstdint>
+#include <functional>
 #include <string>
+#include <string_view>
+#include <type_traits>
+#include <utility>
+#include <vector>
 
-#include "protocols/api/protocol_spec.hpp"
+#include "protocols/api/setting_spec.hpp"
 #include "sim/core/distribution.hpp"
+#include "sim/core/time.hpp"
 
 namespace ordeal::protocols {
 
-/// Provides typed access to Settings. Each getter returns the default, `default_value`, if the
-/// setting is absent.
-class SettingsReader {
- public:
-  /// REQUIRES: `settings` outlives the reader.
-  explicit SettingsReader(const Settings& settings) : settings_(settings) {}
-
-  /// Returns a non-negative duration such as "50ms".
-  sim::Duration duration(const std::string& name, sim::Duration default_value) const;
-  /// Returns the uniform distribution over a range such as "150ms..300ms". A single duration is
-  /// also accepted.
-  sim::Distribution durations(const std::string& name,
-                              const sim::Distribution& default_value) const;
-  /// Returns a positive integer.
-  std::uint64_t count(const std::string& name, std::uint64_t default_value) const;
-  /// Returns the text of a setting that has a list of alternatives. The value is not validated
-  /// here.
-  std::string word(const std::string& name, const std::string& default_value) const;
-
- private:
-  const std::string* find(const std::string& name) const;
-
-  const Settings& settings_;
+/// One alternative of a choice: its name in scenarios and its value.
+template <class T>
+struct Alternative {
+  std::string_view name;
+  T value;
 };
 
-/// Returns true if `text` is a valid value of type `kind`: "duration", "timeout", "durations",
-/// "timeouts", "count", or alternatives such as "one|of|these". Returns false for any other kind,
-/// including "flag". Used to validate settings before a run.
-bool is_setting(const std::string& text, const std::string& kind);
+/// A setting bound to a variable, whose initial value is the default. There is one factory for each
+/// SettingKind. A Setting refers to its variable and to all strings, which must outlive it.
+class Setting {
+ public:
+  static Setting duration(std::string_view name, sim::Duration& variable, std::string_view about);
+  static Setting timeout(std::string_view name, sim::Duration& variable, std::string_view about);
+  /// REQUIRES: `variable` is a uniform distribution. The same holds for timeout_range().
+  static Setting duration_range(std::string_view name, sim::Distribution& variable,
+                                std::string_view about);
+  static Setting timeout_range(std::string_view name, sim::Distribution& variable,
+                               std::string_view about);
+  static Setting count(std::string_view name, std::uint64_t& variable, std::string_view about);
+  static Setting flag(std::string_view name, bool& variable, std::string_view about);
+  /// Returns a choice between "off" and "on".
+  static Setting on_off(std::string_view name, bool& variable, std::string_view about);
+  /// REQUIRES: `variable` equals the value of one of `alternatives`.
+  template <class T>
+  static Setting choice(std::string_view name, T& variable,
+                        std::vector<Alternative<std::type_identity_t<T>>> alternatives,
+                        std::string_view about) {
+    Setting setting(name, SettingKind::choice, &variable, about);
+    for (const Alternative<T>& alternative : alternatives) {
+      setting.add_choice(alternative.name, alternative.value == variable);
+    }
+    setting.select_ = [&variable, list = std::move(alternatives)](std::size_t index) {
+      variable = list[index].value;
+    };
+    return setting;
+  }
+
+  /// Returns the description of this setting, with the variable's initial value as the default.
+  /// REQUIRES: read() has not been called.
+  SettingSpec spec() const;
+  /// Assigns this setting's entry in `values`, if there is one, to the variable. The scenario
+  /// parser has validated the entry; an invalid one fails a require() check.
+  void read(const Settings& values) const;
+
+ private:
+  Setting(std::string_view name, SettingKind kind, void* variable, std::string_view about)
+      : name_(name), kind_(kind), variable_(variable), about_(about) {}
+  void add_choice(std::string_view name, bool is_default);
+  std::string default_text() const;
+  bool assign(const std::string& text) const;
+
+  std::string_view name_;
+  SettingKind kind_;
+  void* variable_;  // Its type follows from `kind_`.
+  std::string_view about_;
+  // For SettingKind::choice only:
+  std::vector<std::string_view> choices_;
+  std::string_view default_choice_;
+  std::function<void(std::size_t)> select_;  // Assigns the alternative with the given index.
+};
+
+/// A function that binds the settings of a protocol to the members of its argument.
+template <class Options>
+using SettingsTable = std::vector<Setting> (*)(Options&);
+
+/// Returns the descriptions of `settings`, or of a table, for ProtocolSpec::settings.
+std::vector<SettingSpec> setting_specs(const std::vector<Setting>& settings);
+template <class Options>
+std::vector<SettingSpec> setting_specs(SettingsTable<Options> table) {
+  Options defaults{};
+  return setting_specs(table(defaults));
+}
+
+/// Returns the default options, overridden by `values`.
+template <class Options>
+Options parse_settings(SettingsTable<Options> table, const Settings& values) {
+  Options options{};
+  for (const Setting& setting : table(options)) setting.read(values);
+  return options;
+}
 
 }  // namespace ordeal::protocols

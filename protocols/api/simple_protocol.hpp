@@ -5,13 +5,13 @@
 //
 //   Outcome perform(const Request& request) {
 //     if (request.operation.function != Function::read) return Outcome::failed("reads only");
-//     const auto answer = request.ask(Get{request.operation.key});
-//     return answer ? Outcome::ok(answer->value) : Outcome::failed("timeout");
+//     const auto reply = request.call(Get{request.operation.key});
+//     return reply ? Outcome::ok(reply->value) : Outcome::failed("timeout");
 //   }
 //   ... simple_protocol<Keeper>("keeper", "a register in memory", {"register"}, &perform)
 //
 // Variants, settings and properties can be added to the returned `ProtocolSpec`. The program
-// receives the selected variant and settings through `Place`.
+// receives the selected variant and settings through `ClusterInfo`.
 
 #include <memory>
 #include <string>
@@ -37,7 +37,7 @@ struct Request {
   /// Calls the node named by `operation.through`, or the first node by default, and blocks. Returns
   /// the reply, or nullopt if there was none (see Node::call()).
   template <class M>
-  auto ask(M message) const {
+  auto call(M message) const {
     const sim::Node* through = machine.world().find(operation.through);
     return machine.call(through != nullptr ? through->id() : nodes.front(), std::move(message),
                         timeout);
@@ -45,11 +45,11 @@ struct Request {
 };
 
 /// A client function, which performs one operation and returns its outcome.
-using Perform = Outcome (*)(const Request& request);
+using ClientFunction = Outcome (*)(const Request& request);
 
 /// Information about the cluster, passed to a program whose constructor accepts it after the Node:
-///   Office(sim::Node& node, const protocols::Place& place)
-struct Place {
+///   Office(sim::Node& node, const protocols::ClusterInfo& cluster)
+struct ClusterInfo {
   std::vector<sim::NodeId> nodes;  ///< All nodes, including this one.
   std::string variant;             ///< `variant` and `settings` are copied from Cluster.
   Settings settings;
@@ -59,7 +59,7 @@ namespace simple_protocol_detail {
 
 class FunctionClient final : public Client {
  public:
-  FunctionClient(Perform function, const Cluster& cluster, sim::Node& machine, int process,
+  FunctionClient(ClientFunction function, const Cluster& cluster, sim::Node& machine, int process,
                  const ClientOptions& options)
       : perform_(function),
         nodes_(cluster.nodes),
@@ -72,7 +72,7 @@ class FunctionClient final : public Client {
   }
 
  private:
-  Perform perform_;
+  ClientFunction perform_;
   std::vector<sim::NodeId> nodes_;
   sim::Node& machine_;
   int process_;
@@ -86,14 +86,14 @@ class FunctionClient final : public Client {
 /// names the supported workloads (see `sim list workloads`).
 template <class Program>
 ProtocolSpec simple_protocol(std::string name, std::string about,
-                             std::vector<std::string> workloads, Perform perform) {
+                             std::vector<std::string> workloads, ClientFunction perform) {
   ProtocolSpec spec;
   spec.name = std::move(name);
   spec.about = std::move(about);
   spec.workloads = std::move(workloads);
   spec.boot = [](const Cluster& cluster, sim::NodeId) {
-    if constexpr (std::is_constructible_v<Program, sim::Node&, const Place&>) {
-      return sim::runs<Program>(Place{cluster.nodes, cluster.variant, cluster.settings});
+    if constexpr (std::is_constructible_v<Program, sim::Node&, const ClusterInfo&>) {
+      return sim::runs<Program>(ClusterInfo{cluster.nodes, cluster.variant, cluster.settings});
     } else {
       return sim::runs<Program>();
     }

@@ -12,17 +12,17 @@ namespace ordeal::protocols {
 /// A broken variant and the flag in `Rules` that it turns off.
 template <class Rules>
 struct Variant {
-  VariantSpec row;
+  VariantSpec spec;
   bool Rules::*rule;
 };
 
 /// Returns the descriptors of `variants`, for ProtocolSpec::variants.
 template <class Rules>
-std::vector<VariantSpec> rows_of(const std::vector<Variant<Rules>>& variants) {
-  std::vector<VariantSpec> rows;
-  rows.reserve(variants.size());
-  for (const Variant<Rules>& variant : variants) rows.push_back(variant.row);
-  return rows;
+std::vector<VariantSpec> variant_specs(const std::vector<Variant<Rules>>& variants) {
+  std::vector<VariantSpec> specs;
+  specs.reserve(variants.size());
+  for (const Variant<Rules>& variant : variants) specs.push_back(variant.spec);
+  return specs;
 }
 
 /// Returns the rules of the variant named `name`. All rules are enabled if `name` is empty (the
@@ -31,7 +31,7 @@ template <class Rules>
 Rules rules_of(const std::vector<Variant<Rules>>& variants, const std::string& name) {
   Rules rules;
   for (const Variant<Rules>& variant : variants) {
-    if (variant.row.name == name) rules.*variant.rule = false;
+    if (variant.spec.name == name) rules.*variant.rule = false;
   }
   return rules;
 }

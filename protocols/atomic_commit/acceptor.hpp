@@ -16,7 +16,7 @@ namespace ordeal::protocols::atomic_commit {
 
 /// An acceptor's durable state for one transaction. The last record written supersedes earlier
 /// ones.
-struct Accepted {
+struct AcceptorState {
   TransactionId transaction;
   std::uint64_t promised = 0;
   std::uint64_t accepted = 0;  ///< ballot of the accepted votes; <= promised
@@ -24,7 +24,7 @@ struct Accepted {
   /// above 0, and still unknown in ballot 0.
   std::vector<sim::NodeId> yes;
 };
-BOOST_DESCRIBE_STRUCT(Accepted, (), (transaction, promised, accepted, yes))
+BOOST_DESCRIBE_STRUCT(AcceptorState, (), (transaction, promised, accepted, yes))
 
 class Acceptor {
  public:
@@ -38,12 +38,12 @@ class Acceptor {
   Phase2b on(const Phase2a& request, sim::NodeId from);
 
  private:
-  void keep(const Accepted& word);
+  void persist(const AcceptorState& state);
 
   sim::Node& node_;
   const Options options_;
-  RecordFile<Accepted> file_;
-  ByTransaction<Accepted> words_;
+  RecordFile<AcceptorState> file_;
+  ByTransaction<AcceptorState> states_;
 };
 
 }  // namespace ordeal::protocols::atomic_commit

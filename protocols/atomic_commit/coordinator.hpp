@@ -9,7 +9,7 @@
 #include "protocols/api/protocol_spec.hpp"
 #include "protocols/atomic_commit/leader.hpp"
 #include "protocols/atomic_commit/options.hpp"
-#include "protocols/lib/attempts.hpp"
+#include "protocols/lib/retry_transaction.hpp"
 #include "sim/inbox.hpp"
 #include "sim/node.hpp"
 
@@ -28,9 +28,9 @@ class Coordinator final : public Client {
 
  private:
   AttemptResult attempt(const std::vector<MicroOperation>& parts, sim::Duration deadline);
-  Decision decide(Leader& leader, const Round<Prepare>& votes, const Prepare& asked,
+  Decision decide(Leader& leader, const Round<Prepare>& votes, const Prepare& prepare,
                   sim::Inbox<Phase2b>& accepted);
-  Decision commit_by_acceptors(const Prepare& asked, sim::Inbox<Phase2b>& accepted);
+  Decision commit_by_acceptors(const Prepare& prepare, sim::Inbox<Phase2b>& accepted);
   AttemptResult committed(const std::vector<MicroOperation>& parts,
                           const Round<Prepare>& votes) const;
 

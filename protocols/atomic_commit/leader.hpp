@@ -33,25 +33,25 @@ class Leader {
   /// Runs the termination protocol, which learns the outcome or decides it. Blocks.
   Decision take_over();
   /// Excludes a participant that voted no. It has already aborted and needs no further messages.
-  void leave_out(sim::NodeId participant) { std::erase(participants_, participant); }
+  void exclude(sim::NodeId participant) { std::erase(participants_, participant); }
   /// Sends Commit or Abort to all participants, without waiting. Returns `commit`.
   bool announce_outcome(bool commit);
 
  private:
-  template <class Question>
+  template <class Request>
   bool prepare(State state, std::size_t needed);
-  Decision end_by_states();
-  Decision end_by_survivors(const Round<Inquire>& answers);
-  Decision end_by_quorum(const Round<Inquire>& answers);
-  std::optional<Phase1b> ask_for_promises();
-  Decision end_by_ballot();
+  Decision terminate_by_states();
+  Decision terminate_by_survivors(const Round<Inquire>& inquiries);
+  Decision terminate_by_quorum(const Round<Inquire>& inquiries);
+  std::optional<Phase1b> run_phase_one();
+  Decision terminate_by_ballot();
 
   sim::Node& machine_;
   const Options& options_;
   const TransactionId transaction_;
   std::vector<sim::NodeId> participants_;
-  bool takes_over_ = false;
-  bool is_outbid_ = false;            // an acceptor rejected `ballot_`
+  bool is_taking_over_ = false;
+  bool is_preempted_ = false;         // an acceptor rejected `ballot_`
   std::uint64_t ballot_ = 0;          // our current ballot
   std::uint64_t highest_ballot_ = 0;  // highest reported by any acceptor
 };

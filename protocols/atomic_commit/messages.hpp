@@ -31,23 +31,23 @@ inline std::size_t hash_value(const TransactionId& id) { return id.process << 32
 
 /// Maps each transaction of a run to its state. It is never iterated, because its order is
 /// unspecified. An insertion may invalidate references to elements.
-template <class Known>
-using ByTransaction = boost::unordered_flat_map<TransactionId, Known>;
+template <class T>
+using ByTransaction = boost::unordered_flat_map<TransactionId, T>;
 
 // Voting
 
-enum class Answer : std::uint8_t {
+enum class VoteKind : std::uint8_t {
   yes,        ///< can commit or abort, and will follow the decision
   no,         ///< another transaction holds a conflicting lock
   overdrawn,  ///< an account would go below zero
 };
-BOOST_DESCRIBE_ENUM(Answer, yes, no, overdrawn)
+BOOST_DESCRIBE_ENUM(VoteKind, yes, no, overdrawn)
 
 struct Vote {
-  Answer answer = Answer::no;
-  std::vector<Value> seen;  ///< one result per read, in order
+  VoteKind kind = VoteKind::no;
+  std::vector<Value> read_results;  ///< one result per read, in order
 };
-BOOST_DESCRIBE_STRUCT(Vote, (), (answer, seen))
+BOOST_DESCRIBE_STRUCT(Vote, (), (kind, read_results))
 
 /// Asks a participant to execute `parts` and vote.
 struct Prepare {
@@ -74,9 +74,9 @@ BOOST_DESCRIBE_ENUM(State, waiting, prepared_to_commit, prepared_to_abort, commi
 /// A participant's state after it has handled a request.
 struct Standing {
   State state = State::waiting;
-  bool was_down = false;  ///< has restarted since it voted
+  bool has_restarted = false;  ///< has restarted since it voted
 };
-BOOST_DESCRIBE_STRUCT(Standing, (), (state, was_down))
+BOOST_DESCRIBE_STRUCT(Standing, (), (state, has_restarted))
 
 /// Asks for a participant's state. A participant that has not voted yet aborts.
 struct Inquire {

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "protocols/lib/owner.hpp"
+#include "protocols/lib/key_owner.hpp"
 #include "sim/core/node_id.hpp"
 #include "sim/core/time.hpp"
 
@@ -15,21 +15,22 @@ namespace ordeal::protocols::atomic_commit {
 /// Each broken variant sets one rule to false. With all true, the protocols are as published.
 struct Rules {
   // Voting
-  bool silence_is_no = true;    ///< A missing vote does not count as yes.
-  bool no_is_kept = true;       ///< A participant that has reported an abort never votes yes later.
+  bool timeout_is_no = true;    ///< A missing vote does not count as yes.
+  bool abort_is_final = true;   ///< A participant that has reported an abort never votes yes later.
   bool state_is_synced = true;  ///< A participant's state is durable before it is reported.
   // Three-phase commit
   bool all_prepare_first = true;  ///< The prepare-to-commit phase precedes any commit.
   bool survivors_decide = true;   ///< A restarted participant's state counts only if all reply.
   // Quorum commit
-  bool quorums_meet = true;       ///< Commit quorums intersect abort quorums.
-  bool side_is_kept = true;       ///< A participant prepares for only one of the two outcomes.
-  bool abort_is_prepared = true;  ///< An abort needs a quorum that is prepared to abort.
+  bool quorums_intersect = true;     ///< Commit quorums intersect abort quorums.
+  bool prepares_one_outcome = true;  ///< A participant prepares for only one of the two outcomes.
+  bool abort_is_prepared = true;     ///< An abort needs a quorum that is prepared to abort.
   // Paxos
-  bool promise_is_kept = true;     ///< An acceptor accepts no ballot below its promise.
-  bool ballot_is_unique = true;    ///< An acceptor promises each ballot only once.
-  bool accepted_is_taken = true;   ///< A new leader adopts the votes reported in phase 1.
-  bool free_vote_is_no = true;     ///< A new leader proposes no for a vote that was not reported.
+  bool promise_is_kept = true;        ///< An acceptor accepts no ballot below its promise.
+  bool ballot_is_unique = true;       ///< An acceptor promises each ballot only once.
+  bool adopts_accepted_votes = true;  ///< A new leader adopts the votes reported in phase 1.
+  bool unreported_vote_is_no =
+      true;                        ///< A new leader proposes no for a vote that was not reported.
   bool acceptor_is_synced = true;  ///< An acceptor's state is durable before it replies.
 };
 
@@ -41,37 +42,40 @@ enum class Protocol : std::uint8_t {
   paxos_commit,  ///< Paxos chooses each participant's vote
 };
 
+/// The size of a commit quorum, in participants.
+enum class CommitQuorum : std::uint8_t { one, majority, all };
+
 struct Options {
   std::vector<sim::NodeId> nodes;      ///< every node stores keys
   std::vector<sim::NodeId> acceptors;  ///< a suffix of `nodes`
   Protocol protocol = Protocol::paxos_commit;
-  /// The size of a commit quorum: "majority", "one" or "all" of the participants.
-  std::string commit_quorum = "majority";
+  std::uint64_t acceptor_count = 3;  ///< the requested size of `acceptors`
+  CommitQuorum commit_quorum = CommitQuorum::majority;
   /// A node that does not reply within this time is considered down. Must exceed two round trips
   /// plus two syncs.
-  sim::Duration answer_timeout = std::chrono::milliseconds(50);
+  sim::Duration rpc_timeout = std::chrono::milliseconds(50);
   /// The takeover timeout. A transaction's first participant takes over after this long without a
-  /// message, the second after twice as long, and so on. Must exceed three times `answer_timeout`,
+  /// message, the second after twice as long, and so on. Must exceed three times `rpc_timeout`,
   /// during which the coordinator may still decide. Also determines the client's retry backoff.
-  sim::Duration response_timeout = std::chrono::milliseconds(200);
+  sim::Duration takeover_timeout = std::chrono::milliseconds(200);
   Rules rules;
 
   /// Returns the node that stores `key`.
-  sim::NodeId owner_of(const std::string& key) const { return owner_among(nodes, key); }
+  sim::NodeId owner_of(const std::string& key) const { return owner_of_key(nodes, key); }
   bool uses_acceptors() const {
     return protocol == Protocol::consensus || protocol == Protocol::paxos_commit;
   }
   std::size_t acceptor_majority() const { return acceptors.size() / 2 + 1; }
   /// Returns the commit quorum size: how many participants must be prepared to commit before any
   /// commits.
-  std::size_t to_commit(std::size_t participants) const {
-    if (protocol == Protocol::three_phase || commit_quorum == "one") return 1;
-    return commit_quorum == "all" ? participants : participants / 2 + 1;
+  std::size_t commit_quorum_size(std::size_t participants) const {
+    if (protocol == Protocol::three_phase || commit_quorum == CommitQuorum::one) return 1;
+    return commit_quorum == CommitQuorum::all ? participants : participants / 2 + 1;
   }
   /// Returns the abort quorum size: the smallest that intersects every commit quorum.
-  std::size_t to_abort(std::size_t participants) const {
-    const std::size_t meets = participants + 1 - to_commit(participants);
-    return rules.quorums_meet || meets == 1 ? meets : meets - 1;
+  std::size_t abort_quorum_size(std::size_t participants) const {
+    const std::size_t intersecting = participants + 1 - commit_quorum_size(participants);
+    return rules.quorums_intersect || intersecting == 1 ? intersecting : intersecting - 1;
   }
 };
 

@@ -37,7 +37,7 @@ class Participant {
   /// Executes the operations and votes. Returns nullopt, so that no reply is sent, if the
   /// transaction has already ended here or this node has restarted since it voted.
   std::optional<Vote> on(const Prepare& request, sim::NodeId from);
-  Standing on(const Inquire& question, sim::NodeId from);
+  Standing on(const Inquire& request, sim::NodeId from);
   Standing on(const PrepareToCommit& request, sim::NodeId from);
   Standing on(const PrepareToAbort& request, sim::NodeId from);
   void on(const Commit& decision, sim::NodeId from);
@@ -55,22 +55,22 @@ class Participant {
     std::vector<sim::NodeId> participants;
     std::vector<std::string> reads;
     std::map<std::string, Value> writes;
-    std::vector<Value> seen;
-    bool was_down = false;
+    std::vector<Value> read_results;
+    bool has_restarted = false;
     bool is_taken_over = false;       // this node is running the termination protocol
-    sim::Duration heard{};            // time of the last message about it
+    sim::Duration last_contact{};     // time of the last message about it
     std::set<sim::NodeId> acceptors;  // acceptors that have every yes vote
   };
 
   void recover(Record record);
-  Answer perform(const Prepare& request, Branch& branch);
+  VoteKind perform(const Prepare& request, Branch& branch);
   bool lock(const TransactionId& transaction, const std::string& key, bool exclusive);
-  void ask_for_acceptance(const Prepare& request);
+  void send_vote_to_acceptors(const Prepare& request);
   Standing move(const TransactionId& transaction, State to);
-  State end_of(const TransactionId& transaction);
-  void conclude(const TransactionId& transaction);
+  State outcome_of(const TransactionId& transaction);
+  void resolve(const TransactionId& transaction);
   State settle(const TransactionId& transaction);
-  void watch_for_ever();
+  void takeover_loop();
   void take_over(const TransactionId& transaction);
 
   sim::Node& node_;

@@ -15,33 +15,33 @@ namespace {
 
 const std::vector<Variant<Rules>>& variants() {
   static const std::vector<Variant<Rules>> rows = {
-      {{"silence_is_yes",
+      {{"timeout_is_yes",
         "the coordinator counts a timeout as a yes vote: the participant may have nothing to "
         "commit"},
-       &Rules::silence_is_no},
+       &Rules::timeout_is_no},
       {{"vote_after_no",
         "a participant forgets that it aborted a transaction and votes yes when the request is "
         "repeated"},
-       &Rules::no_is_kept},
-      {{"tell_before_sync",
+       &Rules::abort_is_final},
+      {{"state_without_sync",
         "a participant reports its state before syncing it: after a crash it is in a different "
         "state"},
        &Rules::state_is_synced},
-      {{"commit_at_once",
+      {{"skip_prepare_to_commit",
         "the coordinator commits as soon as all votes are yes: participants that miss the decision "
         "take over and abort"},
        &Rules::all_prepare_first},
-      {{"trust_the_restarted",
+      {{"trust_restarted_state",
         "in three-phase commit, a restarted participant's stale state determines the outcome, "
         "which may contradict the earlier one"},
        &Rules::survivors_decide},
-      {{"quorums_miss_each_other",
+      {{"disjoint_quorums",
         "the abort quorum is one participant too small: one side commits and the other aborts"},
-       &Rules::quorums_meet},
-      {{"change_sides",
+       &Rules::quorums_intersect},
+      {{"prepare_both_outcomes",
         "a participant that is prepared to commit also prepares to abort, and counts in both "
         "quorums"},
-       &Rules::side_is_kept},
+       &Rules::prepares_one_outcome},
       {{"abort_unprepared",
         "a backup coordinator aborts without a prepare-to-abort round: another coordinator may "
         "commit"},
@@ -52,39 +52,47 @@ const std::vector<Variant<Rules>>& variants() {
       {{"share_ballots",
         "an acceptor promises the same ballot to two leaders: they get different votes chosen"},
        &Rules::ballot_is_unique},
-      {{"abort_whatever_was_accepted",
+      {{"ignore_accepted_votes",
         "a new leader proposes abort without checking which votes were accepted"},
-       &Rules::accepted_is_taken},
+       &Rules::adopts_accepted_votes},
       {{"presume_yes", "a new leader counts a vote that no acceptor reports as a yes"},
-       &Rules::free_vote_is_no},
-      {{"forgetful_acceptor", "an acceptor acknowledges votes before syncing them"},
+       &Rules::unreported_vote_is_no},
+      {{"accept_without_sync", "an acceptor acknowledges votes before syncing them"},
        &Rules::acceptor_is_synced},
   };
   return rows;
 }
 
-std::vector<SettingSpec> settings() {
+std::vector<Setting> settings(Options& options) {
   return {
-      {"protocol", "three_phase|quorum|consensus|paxos_commit", "paxos_commit",
-       "the commit protocol, which determines how participants finish without their coordinator"},
-      {"acceptors", "count", "3",
-       "number of nodes (the last ones) that store the votes of paxos_commit and the decisions of "
-       "consensus; 1: two-phase commit"},
-      {"commit_quorum", "one|majority|all", "majority",
-       "number of prepared participants in a commit quorum; an abort quorum intersects every "
-       "commit quorum"},
-      {"answer_timeout", "timeout", "50ms",
-       "timeout for a reply; must exceed two round trips and two syncs"},
-      {"patience", "timeout", "200ms",
-       "the first participant takes over after this long without progress, the second after twice "
-       "as long, and so on; must exceed three times answer_timeout"},
+      Setting::choice("protocol", options.protocol,
+                      {{"three_phase", Protocol::three_phase},
+                       {"quorum", Protocol::quorum},
+                       {"consensus", Protocol::consensus},
+                       {"paxos_commit", Protocol::paxos_commit}},
+                      "the commit protocol, which determines how participants finish without "
+                      "their coordinator"),
+      Setting::count("acceptors", options.acceptor_count,
+                     "number of nodes (the last ones) that store the votes of paxos_commit and "
+                     "the decisions of consensus; 1: two-phase commit"),
+      Setting::choice("commit_quorum", options.commit_quorum,
+                      {{"one", CommitQuorum::one},
+                       {"majority", CommitQuorum::majority},
+                       {"all", CommitQuorum::all}},
+                      "number of prepared participants in a commit quorum; an abort quorum "
+                      "intersects every commit quorum"),
+      Setting::timeout("rpc_timeout", options.rpc_timeout,
+                       "timeout for a reply; must exceed two round trips and two syncs"),
+      Setting::timeout("takeover_timeout", options.takeover_timeout,
+                       "the first participant takes over after this long without progress, the "
+                       "second after twice as long, and so on; must exceed three times "
+                       "rpc_timeout"),
   };
 }
 
-std::string object(const Settings& given, std::size_t nodes) {
-  const std::size_t acceptors =
-      SettingsReader(given).count("acceptors", std::min<std::size_t>(3, nodes));
-  if (acceptors <= nodes) return "";
+std::string validate_settings(const Settings& values, std::size_t nodes) {
+  const std::size_t acceptors = parse_settings(settings, values).acceptor_count;
+  if (acceptors <= nodes || !values.contains("acceptors")) return "";
   return "acceptors is " + std::to_string(acceptors) + ", and there are " + std::to_string(nodes) +
          (nodes == 1 ? " node" : " nodes");
 }
@@ -100,32 +108,32 @@ std::vector<StateRow> state_of(const sim::World& world, const Site& site) {
 }
 
 void watch_states(sim::World& world, const StateCallback& report_state) {
-  const auto look = [report_state, &world](const auto&, sim::Node& node) {
+  const auto report_node = [report_state, &world](const auto&, sim::Node& node) {
     if (const Site* site = node.program<Site>()) report_state(node, state_of(world, *site));
   };
-  world.watch<VotedYes>(look);
-  world.watch<Concluded>(look);
-  world.watch<Recovered>(look);
+  world.watch<VotedYes>(report_node);
+  world.watch<Resolved>(report_node);
+  world.watch<Recovered>(report_node);
 }
 
 // Groups the events that end one transaction on all nodes, for diagrams.
 void watch_cuts(sim::World& world, const CutCallback& report_state) {
-  const auto look = [report_state, &world](const auto& fact, const sim::Node&) {
-    report_state(transaction_name(world, fact.transaction), fact.commit ? "commits" : "aborts");
+  const auto report_node = [report_state, &world](const auto& event, const sim::Node&) {
+    report_state(transaction_name(world, event.transaction), event.commit ? "commits" : "aborts");
   };
-  world.watch<Decided>(look);
-  world.watch<Concluded>(look);
+  world.watch<Decided>(report_node);
+  world.watch<Resolved>(report_node);
 }
 
 std::vector<Prerequisite> prerequisites() {
   return {
-      {{"acceptors", "break_promises", "share_ballots", "abort_whatever_was_accepted",
-        "presume_yes", "forgetful_acceptor"},
+      {{"acceptors", "break_promises", "share_ballots", "ignore_accepted_votes", "presume_yes",
+        "accept_without_sync"},
        "protocol",
        "consensus|paxos_commit"},
-      {{"commit_at_once"}, "protocol", "three_phase|quorum"},
-      {{"trust_the_restarted"}, "protocol", "three_phase"},
-      {{"commit_quorum", "quorums_miss_each_other", "change_sides", "abort_unprepared"},
+      {{"skip_prepare_to_commit"}, "protocol", "three_phase|quorum"},
+      {{"trust_restarted_state"}, "protocol", "three_phase"},
+      {{"commit_quorum", "disjoint_quorums", "prepare_both_outcomes", "abort_unprepared"},
        "protocol",
        "quorum"},
   };
@@ -134,20 +142,11 @@ std::vector<Prerequisite> prerequisites() {
 }  // namespace
 
 Options options_of(const Cluster& cluster) {
-  const SettingsReader settings(cluster.settings);
-  Options options;
+  Options options = parse_settings(settings, cluster.settings);
   options.nodes = cluster.nodes;
-  const std::string protocol = settings.word("protocol", "paxos_commit");
-  options.protocol = protocol == "three_phase" ? Protocol::three_phase
-                     : protocol == "quorum"    ? Protocol::quorum
-                     : protocol == "consensus" ? Protocol::consensus
-                                               : Protocol::paxos_commit;
-  const std::size_t acceptors = std::min(settings.count("acceptors", 3), cluster.nodes.size());
+  const std::size_t acceptors = std::min(options.acceptor_count, cluster.nodes.size());
   options.acceptors.assign(cluster.nodes.end() - static_cast<std::ptrdiff_t>(acceptors),
                            cluster.nodes.end());
-  options.commit_quorum = settings.word("commit_quorum", options.commit_quorum);
-  options.answer_timeout = settings.duration("answer_timeout", options.answer_timeout);
-  options.response_timeout = settings.duration("patience", options.response_timeout);
   options.rules = rules_of(variants(), cluster.variant);
   return options;
 }
@@ -159,15 +158,15 @@ ProtocolSpec spec() {
   spec.paper =
       "D. Skeen: Nonblocking Commit Protocols, 1981, and A Quorum-Based Commit Protocol, 1982; "
       "J. Gray, L. Lamport: Consensus on Transaction Commit, 2006";
-  spec.variants = rows_of(variants());
+  spec.variants = variant_specs(variants());
   spec.prerequisites = prerequisites();
-  spec.settings = settings();
+  spec.settings = setting_specs(settings);
   spec.workloads = {"list-append", "rw-register", "bank"};
   spec.messages = {"Prepare", "Vote",  "Inquire", "Standing", "PrepareToCommit", "PrepareToAbort",
                    "Commit",  "Abort", "Phase1a", "Phase1b",  "Phase2a",         "Phase2b"};
   spec.roles = {{"participant"}};
   spec.failpoints = {"voted_yes", "all_voted_yes"};
-  spec.object = object;
+  spec.validate_settings = validate_settings;
   spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Site>(options_of(cluster));
   };

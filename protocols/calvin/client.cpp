@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <set>
 
-#include "protocols/lib/ask_until.hpp"
+#include "protocols/lib/call_with_retries.hpp"
 
 namespace ordeal::protocols::calvin {
 
@@ -20,32 +20,33 @@ Outcome CalvinClient::perform(const Operation& operation) {
   const bool only_reads = std::ranges::all_of(operation.parts, [](const MicroOperation& part) {
     return part.function == MicroFunction::read;
   });
-  Outcome outcome = only_reads && options_.reads_beside_the_log ? read_beside(operation.parts)
-                                                                : execute(operation.parts);
-  if (only_reads && outcome.ending == Ending::info) outcome.ending = Ending::fail;
+  Outcome outcome = only_reads && options_.reads_bypass_log ? snapshot_read(operation.parts)
+                                                            : execute(operation.parts);
+  if (only_reads && outcome.type == OutcomeType::info) outcome.type = OutcomeType::fail;
   return outcome;
 }
 
 Outcome CalvinClient::execute(const std::vector<MicroOperation>& parts) {
-  const auto place = ask_until(machine_, options_.sequencer, Submit{{session_, ++serial_, parts}},
-                               deadline_, options_.answer_timeout);
-  if (!place) return Outcome::in_doubt("timeout");
-  position_ = std::max(position_, place->index);
+  const auto ordered =
+      call_with_retries(machine_, options_.sequencer, Submit{{session_, ++serial_, parts}},
+                        deadline_, options_.rpc_timeout);
+  if (!ordered) return Outcome::in_doubt("timeout");
+  position_ = std::max(position_, ordered->index);
   Outcome outcome = Outcome::ok();
   outcome.parts.resize(parts.size());
   std::set<sim::NodeId> owners;
   for (const MicroOperation& part : parts) owners.insert(options_.owner_of(part.key));
   for (const sim::NodeId owner : owners) {
-    const auto executed =
-        ask_until(machine_, owner, Collect{place->index}, deadline_, 2 * options_.answer_timeout);
+    const auto executed = call_with_retries(machine_, owner, Collect{ordered->index}, deadline_,
+                                            2 * options_.rpc_timeout);
     if (!executed) return Outcome::in_doubt("timeout");
     // Possible only with the `order_without_sync` variant, in which a crashed sequencer can assign
     // the same position to a different transaction.
-    if (executed->seen.size() != parts.size())
-      return Outcome::in_doubt("another one has our place");
+    if (executed->reads.size() != parts.size())
+      return Outcome::in_doubt("the log position was reassigned");
     if (!executed->is_committed) return Outcome::refused("aborted: overdrawn");
     for (std::size_t i = 0; i < parts.size(); ++i) {
-      if (options_.owner_of(parts[i].key) == owner) outcome.parts[i] = executed->seen[i];
+      if (options_.owner_of(parts[i].key) == owner) outcome.parts[i] = executed->reads[i];
     }
   }
   return outcome;
@@ -55,18 +56,18 @@ Outcome CalvinClient::execute(const std::vector<MicroOperation>& parts) {
 // to which it has executed, and the remaining keys are read at that position. The snapshot is
 // consistent and may be stale, but it is never older than a position this client has already
 // observed.
-Outcome CalvinClient::read_beside(const std::vector<MicroOperation>& parts) {
+Outcome CalvinClient::snapshot_read(const std::vector<MicroOperation>& parts) {
   Outcome outcome = Outcome::ok();
-  Index position = options_.rules.position_is_kept ? position_ : 0;
+  Index position = options_.rules.monotonic_snapshots ? position_ : 0;
   bool is_first = true;
   for (const MicroOperation& part : parts) {
-    const auto seen =
-        ask_until(machine_, options_.owner_of(part.key), ReadAt{position, is_first, part.key},
-                  deadline_, 2 * options_.answer_timeout);
-    if (!seen) return Outcome::failed("timeout");
-    position = seen->position;
+    const auto response = call_with_retries(machine_, options_.owner_of(part.key),
+                                            ReadAt{position, is_first, part.key}, deadline_,
+                                            2 * options_.rpc_timeout);
+    if (!response) return Outcome::failed("timeout");
+    position = response->position;
     is_first = false;
-    outcome.parts.push_back(seen->value);
+    outcome.parts.push_back(response->value);
   }
   position_ = position;
   return outcome;

@@ -26,7 +26,7 @@ class CalvinClient final : public Client {
   Outcome perform(const Operation& operation) override;
 
  private:
-  Outcome read_beside(const std::vector<MicroOperation>& parts);
+  Outcome snapshot_read(const std::vector<MicroOperation>& parts);
   Outcome execute(const std::vector<MicroOperation>& parts);
 
   sim::Node& machine_;

@@ -53,6 +53,7 @@ struct Fetch {
 };
 BOOST_DESCRIBE_STRUCT(Fetch, (), (from))
 
+/// The response to `AskConsent`: `yes` if the responder's part can commit.
 struct Consent {
   bool yes = false;
 };
@@ -69,9 +70,9 @@ BOOST_DESCRIBE_STRUCT(AskConsent, (), (index))
 /// The result of a transaction at one scheduler.
 struct Executed {
   bool is_committed = false;
-  std::vector<Value> seen;  ///< one per micro-operation; empty except for reads of local keys
+  std::vector<Value> reads;  ///< one per micro-operation; empty except for reads of local keys
 };
-BOOST_DESCRIBE_STRUCT(Executed, (), (is_committed, seen))
+BOOST_DESCRIBE_STRUCT(Executed, (), (is_committed, reads))
 
 /// Sent by a client to request one scheduler's result for the transaction at `index`.
 struct Collect {

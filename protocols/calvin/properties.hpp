@@ -7,13 +7,13 @@
 #include <string>
 #include <utility>
 
-#include "protocols/api/watching.hpp"
-#include "protocols/calvin/facts.hpp"
+#include "protocols/api/world_properties.hpp"
+#include "protocols/calvin/events.hpp"
 #include "protocols/calvin/options.hpp"
 
 namespace ordeal::protocols::calvin {
 
-class CalvinProperties final : public WatchingProperties {
+class CalvinProperties final : public WorldProperties {
  public:
   /// Observes the nodes of `world`.
   /// REQUIRES: the nodes have not started yet.
@@ -24,32 +24,32 @@ class CalvinProperties final : public WatchingProperties {
  private:
   /// Liveness bound: this long after faults are healed, every scheduler must have executed all
   /// entries that were durable at the time of healing.
-  static constexpr sim::Duration kCatchUp = std::chrono::seconds(1);
+  static constexpr sim::Duration kCatchUpTimeout = std::chrono::seconds(1);
 
-  void on_finished(const Finished& fact, const sim::Node& node);
+  void on_finished(const Finished& event, const sim::Node& node);
 
   /// The transaction at a log position and its outcome, as reported by the first scheduler to
   /// finish it.
-  struct Done {
+  struct ObservedOutcome {
     std::uint64_t session = 0;
     std::uint64_t serial = 0;
     bool is_committed = false;
   };
 
   const Options options_;
-  std::map<Index, Done> done_;
-  std::map<std::pair<std::uint64_t, std::uint64_t>, Index> places_;    // by (session, serial)
-  std::map<std::pair<sim::NodeId, std::string>, Index> last_changes_;  // by (node, key)
+  std::map<Index, ObservedOutcome> outcomes_;
+  std::map<std::pair<std::uint64_t, std::uint64_t>, Index> positions_;  // by (session, serial)
+  std::map<std::pair<sim::NodeId, std::string>, Index> last_changes_;   // by (node, key)
   std::map<sim::NodeId, Index> last_finished_;
   sim::Time healed_at_{};
   Index durable_when_healed_ = 0;
 
-  const std::size_t one_order_;
-  const std::size_t one_place_;
+  const std::size_t same_log_everywhere_;
+  const std::size_t one_position_per_transaction_;
   const std::size_t all_or_nothing_;
-  const std::size_t changes_follow_the_log_;
-  const std::size_t all_catch_up_;
-  const std::size_t overtaken_;
+  const std::size_t writes_in_log_order_;
+  const std::size_t schedulers_catch_up_;
+  const std::size_t finished_out_of_order_;
   const std::size_t aborted_by_all_;
   const std::size_t log_was_replayed_;
 };

@@ -2,34 +2,33 @@
 
 #include <algorithm>
 
-#include "protocols/calvin/facts.hpp"
-#include "protocols/lib/apply_part.hpp"
+#include "protocols/calvin/events.hpp"
+#include "protocols/lib/micro_operation.hpp"
 
 namespace ordeal::protocols::calvin {
 
 Scheduler::Scheduler(sim::Node& node, const Options& options)
     : node_(node), options_(options), changed_(node) {
-  node_.note(Replays{1});
+  node_.emit(ReplayStarted{1});
 }
 
 void Scheduler::start() {
   node_.take_role("scheduler", 0);
-  pull_for_ever();
+  fetch_loop();
 }
 
-void Scheduler::pull_for_ever() {
+void Scheduler::fetch_loop() {
   while (true) {
-    const auto batch =
-        node_.call(options_.sequencer, Fetch{log_.size() + 1}, options_.answer_timeout);
+    const auto batch = node_.call(options_.sequencer, Fetch{log_.size() + 1}, options_.rpc_timeout);
     if (!batch) continue;
     for (const Entry& entry : batch->entries) {
       append(entry);
       if (log_.back().keys.empty()) continue;  // no local keys
       const Index index = log_.size();
-      if (options_.rules.locks_follow_the_log) {
-        ask_for_locks(index);
+      if (options_.rules.lock_in_log_order) {
+        request_locks(index);
       } else {
-        node_.spawn("ask", [this, index] { ask_for_locks(index); });
+        node_.spawn("request-locks", [this, index] { request_locks(index); });
       }
     }
     changed_.notify_all();
@@ -48,19 +47,19 @@ void Scheduler::append(const Entry& entry) {
 
 // Requests all locks of a transaction, and starts it if there is no conflict. Deterministic locking
 // requests locks in log order, so a transaction only ever waits for earlier transactions.
-void Scheduler::ask_for_locks(Index index) {
+void Scheduler::request_locks(Index index) {
   Execution& execution = log_[index - 1];  // stays valid when the deque grows
-  for (const Index other : under_way_) {
+  for (const Index other : in_progress_) {
     const bool conflict = std::ranges::any_of(log_[other - 1].keys, [&](const auto& theirs) {
       const auto ours = execution.keys.find(theirs.first);
       return ours != execution.keys.end() && (ours->second || theirs.second);
     });
     if (!conflict) continue;
-    ++execution.ahead;
-    log_[other - 1].behind.push_back(index);
+    ++execution.blocker_count;
+    log_[other - 1].waiters.push_back(index);
   }
-  under_way_.insert(index);
-  if (execution.ahead == 0) begin(index);
+  in_progress_.insert(index);
+  if (execution.blocker_count == 0) begin(index);
 }
 
 void Scheduler::begin(Index index) {
@@ -72,36 +71,36 @@ void Scheduler::execute(Index index) {
   const std::map<std::string, Value> changes = evaluate(execution);
   execution.is_evaluated = true;
   changed_.notify_all();
-  execution.result.is_committed = execution.can_be_done && others_consent(index);
-  Finished fact{
+  execution.result.is_committed = execution.can_commit && others_can_commit(index);
+  Finished event{
       index, execution.entry.session, execution.entry.serial, execution.result.is_committed, {}};
   for (const auto& [key, value] : changes) {
-    fact.keys.push_back(key);
+    event.keys.push_back(key);
     if (execution.result.is_committed) store_[key].emplace_back(index, value);
   }
   execution.is_finished = true;
-  under_way_.erase(index);
-  node_.note(fact);
+  in_progress_.erase(index);
+  node_.emit(event);
   changed_.notify_all();
-  for (const Index next : execution.behind) {
-    if (--log_[next - 1].ahead == 0) begin(next);
+  for (const Index next : execution.waiters) {
+    if (--log_[next - 1].blocker_count == 0) begin(next);
   }
 }
 
 // Executes the local part of a transaction without modifying the store. Records the reads and
-// `can_be_done` in `execution`, and returns the new values of the written keys.
+// `can_commit` in `execution`, and returns the new values of the written keys.
 std::map<std::string, Value> Scheduler::evaluate(Execution& execution) const {
   std::map<std::string, Value> changes;
   for (const MicroOperation& part : execution.entry.parts) {
-    Value& seen = execution.result.seen.emplace_back();
+    Value& read_value = execution.result.reads.emplace_back();
     if (options_.owner_of(part.key) != node_.id()) continue;
     const auto changed = changes.find(part.key);
     Value value = changed != changes.end() ? changed->second : value_at(part.key, log_.size());
     if (part.function == MicroFunction::read) {
-      seen = std::move(value);
+      read_value = std::move(value);
       continue;
     }
-    execution.can_be_done = apply_part(part, value) && execution.can_be_done;
+    execution.can_commit = apply_micro_operation(part, value) && execution.can_commit;
     changes[part.key] = std::move(value);
   }
   return changes;
@@ -110,16 +109,16 @@ std::map<std::string, Value> Scheduler::evaluate(Execution& execution) const {
 // Returns true if no other participant aborts the transaction. The only cause of an abort is an
 // overdrawn account, which only the account's owner can detect. Unlike a vote in two-phase commit,
 // the response is determined by the log: a node can never change it or be in doubt.
-bool Scheduler::others_consent(Index index) {
+bool Scheduler::others_can_commit(Index index) {
   std::set<sim::NodeId> others;
   for (const MicroOperation& part : log_[index - 1].entry.parts) {
     if (part.function == MicroFunction::add) others.insert(options_.owner_of(part.key));
   }
   others.erase(node_.id());
-  if (!options_.rules.all_consent) others.clear();
+  if (!options_.rules.abort_everywhere) others.clear();
   for (const sim::NodeId other : others) {
     std::optional<Consent> consent;
-    while (!consent) consent = node_.call(other, AskConsent{index}, options_.answer_timeout);
+    while (!consent) consent = node_.call(other, AskConsent{index}, options_.rpc_timeout);
     if (!consent->yes) return false;
   }
   return true;
@@ -128,33 +127,32 @@ bool Scheduler::others_consent(Index index) {
 // Request handlers
 
 // Sends no response on timeout; the caller retries.
-std::optional<Consent> Scheduler::on(const AskConsent& question, sim::NodeId) {
-  const Index index = question.index;
-  const bool is_known = changed_.wait(options_.answer_timeout, [&] {
-    return log_.size() >= index && log_[index - 1].is_evaluated;
-  });
+std::optional<Consent> Scheduler::on(const AskConsent& request, sim::NodeId) {
+  const Index index = request.index;
+  const bool is_known = changed_.wait(
+      options_.rpc_timeout, [&] { return log_.size() >= index && log_[index - 1].is_evaluated; });
   if (!is_known) return std::nullopt;
-  return Consent{log_[index - 1].can_be_done};
+  return Consent{log_[index - 1].can_commit};
 }
 
-std::optional<Executed> Scheduler::on(const Collect& question, sim::NodeId) {
-  const Index index = question.index;
+std::optional<Executed> Scheduler::on(const Collect& request, sim::NodeId) {
+  const Index index = request.index;
   const bool is_known = changed_.wait(
-      options_.answer_timeout, [&] { return log_.size() >= index && log_[index - 1].is_finished; });
+      options_.rpc_timeout, [&] { return log_.size() >= index && log_[index - 1].is_finished; });
   if (!is_known) return std::nullopt;
   return log_[index - 1].result;
 }
 
-std::optional<Seen> Scheduler::on(const ReadAt& question, sim::NodeId) {
-  if (!changed_.wait(options_.answer_timeout, [&] { return finished() >= question.position; })) {
+std::optional<Seen> Scheduler::on(const ReadAt& request, sim::NodeId) {
+  if (!changed_.wait(options_.rpc_timeout, [&] { return finished() >= request.position; })) {
     return std::nullopt;
   }
-  const Index position = question.or_later ? finished() : question.position;
-  return Seen{position, value_at(question.key, position)};
+  const Index position = request.or_later ? finished() : request.position;
+  return Seen{position, value_at(request.key, position)};
 }
 
 Index Scheduler::finished() const {
-  return under_way_.empty() ? log_.size() : *under_way_.begin() - 1;
+  return in_progress_.empty() ? log_.size() : *in_progress_.begin() - 1;
 }
 
 Value Scheduler::value_at(const std::string& key, Index position) const {

@@ -31,11 +31,11 @@ class Scheduler {
   /// Fetches log entries from the sequencer and executes them. Never returns.
   void start();
 
-  /// Each handler waits up to `answer_timeout` for execution to reach the requested position. On
+  /// Each handler waits up to `rpc_timeout` for execution to reach the requested position. On
   /// timeout it returns nullopt, and the caller retries.
-  std::optional<Consent> on(const AskConsent& question, sim::NodeId from);
-  std::optional<Executed> on(const Collect& question, sim::NodeId from);
-  std::optional<Seen> on(const ReadAt& question, sim::NodeId from);
+  std::optional<Consent> on(const AskConsent& request, sim::NodeId from);
+  std::optional<Executed> on(const Collect& request, sim::NodeId from);
+  std::optional<Seen> on(const ReadAt& request, sim::NodeId from);
 
   // Accessors for properties and diagrams
   /// Returns the highest index up to which all transactions have finished on this node.
@@ -50,27 +50,27 @@ class Scheduler {
   struct Execution {
     Entry entry;
     std::map<std::string, bool> keys;  // local keys; true if written
-    std::size_t ahead = 0;             // number of transactions it still waits for
-    std::vector<Index> behind;         // transactions waiting for its locks
-    bool is_evaluated = false;         // if true, `can_be_done` is valid for the local part
-    bool can_be_done = true;
+    std::size_t blocker_count = 0;     // number of transactions it still waits for
+    std::vector<Index> waiters;        // transactions waiting for its locks
+    bool is_evaluated = false;         // if true, `can_commit` is valid for the local part
+    bool can_commit = true;
     bool is_finished = false;
     Executed result;
   };
 
-  void pull_for_ever();
+  void fetch_loop();
   void append(const Entry& entry);
-  void ask_for_locks(Index index);
+  void request_locks(Index index);
   void begin(Index index);
   void execute(Index index);
   std::map<std::string, Value> evaluate(Execution& execution) const;
-  bool others_consent(Index index);
+  bool others_can_commit(Index index);
   Value value_at(const std::string& key, Index position) const;
 
   sim::Node& node_;
   const Options options_;
   std::deque<Execution> log_;  // log index i is at `log_[i - 1]`
-  std::set<Index> under_way_;
+  std::set<Index> in_progress_;
   std::map<std::string, std::vector<std::pair<Index, Value>>> store_;
   sim::Condition changed_;  // signaled when entries arrive, are evaluated or finish
 };

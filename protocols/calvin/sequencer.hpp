@@ -29,26 +29,26 @@ class Sequencer {
   /// Appends the transaction unless it is a duplicate, and returns its position once it is durable.
   /// Returns nullopt if the session has already submitted a later transaction.
   std::optional<Ordered> on(const Submit& request, sim::NodeId from);
-  Batch on(const Fetch& question, sim::NodeId from);
+  Batch on(const Fetch& request, sim::NodeId from);
 
   /// Returns the highest durable log index. Used by property checks.
   Index durable() const { return durable_; }
 
  private:
-  struct Place {
+  struct LastSubmission {
     std::uint64_t serial = 0;
     Index index = 0;
   };
 
-  void take(const Entry& entry);
+  void add_entry(const Entry& entry);
 
   sim::Node& node_;
   const Options options_;
   RecordFile<Entry> log_;
-  std::vector<Entry> entries_;             // log index i is at `entries_[i - 1]`
-  std::map<std::uint64_t, Place> places_;  // latest transaction of each session
+  std::vector<Entry> entries_;                                // log index i is at `entries_[i - 1]`
+  std::map<std::uint64_t, LastSubmission> last_submissions_;  // latest transaction of each session
   Index durable_ = 0;
-  sim::Condition more_;  // signaled when more entries are durable
+  sim::Condition durable_advanced_;  // signaled when more entries are durable
 };
 
 }  // namespace ordeal::protocols::calvin

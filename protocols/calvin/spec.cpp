@@ -17,27 +17,38 @@ const std::vector<Variant<Rules>>& variants() {
   static const std::vector<Variant<Rules>> rows = {
       {{"order_without_sync",
         "the sequencer sends an entry before syncing it: after a crash its log position is reused"},
-       &Rules::order_is_synced},
-      {{"place_each_copy",
+       &Rules::log_is_synced},
+      {{"sequence_duplicates",
         "a retried transaction gets a second log position: it is executed twice"},
-       &Rules::entry_has_one_place},
-      {{"first_come_first_served",
+       &Rules::deduplicate_submissions},
+      {{"lock_in_arrival_order",
         "locks are granted in arrival order, not log order: two nodes execute in different orders"},
-       &Rules::locks_follow_the_log},
-      {{"each_for_itself",
+       &Rules::lock_in_log_order},
+      {{"ignore_remote_abort",
         "a node executes its part without checking that the other nodes can execute theirs: money "
         "is created"},
-       &Rules::all_consent},
-      {{"forget_the_position",
+       &Rules::abort_everywhere},
+      {{"ignore_client_position",
         "a read that bypasses the log omits the client's last log position: it may miss the "
         "client's own write"},
-       &Rules::position_is_kept},
+       &Rules::monotonic_snapshots},
   };
   return rows;
 }
 
+std::vector<Setting> settings(Options& options) {
+  return {
+      Setting::choice("reads", options.reads_bypass_log, {{"log", false}, {"snapshot", true}},
+                      "read-only transactions are also ordered in the log, or bypass it and "
+                      "read at a position that has been executed"),
+      Setting::timeout("rpc_timeout", options.rpc_timeout,
+                       "a request is retried after this timeout; must exceed a round trip and a "
+                       "sync"),
+  };
+}
+
 std::vector<StateRow> state_of(const Scheduler& scheduler) {
-  StateRow row{"behind " + std::to_string(scheduler.finished()), {}, 0};
+  StateRow row{"executed through " + std::to_string(scheduler.finished()), {}, 0};
   for (const auto& [key, versions] : scheduler.store()) {
     row.cells.push_back(state_cell(key, versions.back().second));
   }
@@ -52,20 +63,18 @@ void watch_states(sim::World& world, const StateCallback& report_state) {
 
 // Groups each transaction's commit or abort events across all nodes, for diagrams.
 void watch_cuts(sim::World& world, const CutCallback& report_state) {
-  world.watch<Finished>([report_state](const Finished& fact, const sim::Node&) {
-    report_state("place " + std::to_string(fact.index), fact.is_committed ? "commits" : "aborts");
+  world.watch<Finished>([report_state](const Finished& event, const sim::Node&) {
+    report_state("position " + std::to_string(event.index),
+                 event.is_committed ? "commits" : "aborts");
   });
 }
 
 }  // namespace
 
 Options options_of(const Cluster& cluster) {
-  const SettingsReader settings(cluster.settings);
-  Options options;
+  Options options = parse_settings(settings, cluster.settings);
   options.sequencer = cluster.nodes.front();
   options.schedulers.assign(cluster.nodes.begin() + 1, cluster.nodes.end());
-  options.reads_beside_the_log = settings.word("reads", "log") == "beside";
-  options.answer_timeout = settings.duration("answer_timeout", options.answer_timeout);
   options.rules = rules_of(variants(), cluster.variant);
   return options;
 }
@@ -78,26 +87,21 @@ ProtocolSpec spec() {
   spec.paper =
       "A. Thomson and others: Calvin: Fast Distributed Transactions for Partitioned Database "
       "Systems, 2012";
-  spec.variants = rows_of(variants());
+  spec.variants = variant_specs(variants());
   spec.prerequisites = {
-      {{"forget_the_position"}, "reads", "beside"},
-      {{"each_for_itself"}, kNeedsWorkload, "bank"},
+      {{"ignore_client_position"}, "reads", "snapshot"},
+      {{"ignore_remote_abort"}, kNeedsWorkload, "bank"},
   };
-  spec.settings = {
-      {"reads", "log|beside", "log",
-       "read-only transactions are also ordered in the log, or bypass it and read at a position "
-       "that has been executed"},
-      {"answer_timeout", "timeout", "50ms",
-       "a request is retried after this timeout; must exceed a round trip and a sync"},
-  };
+  spec.settings = setting_specs(settings);
   spec.workloads = {"list-append", "rw-register", "bank"};
   spec.messages = {"Submit",  "Ordered", "Fetch",    "Batch",  "AskConsent",
                    "Consent", "Collect", "Executed", "ReadAt", "Seen"};
   spec.roles = {{"sequencer", "scheduler"}};
-  spec.object = [](const Settings&, std::size_t nodes) -> std::string {
+  spec.validate_settings = [](const Settings&, std::size_t nodes) -> std::string {
     return nodes < 2 ? "at least two nodes are needed: a sequencer and a scheduler" : "";
   };
-  spec.boot = [](const Cluster& cluster, sim::NodeId node) -> std::shared_ptr<const sim::Boot> {
+  spec.boot = [](const Cluster& cluster,
+                 sim::NodeId node) -> std::shared_ptr<const sim::ProgramFactory> {
     const Options options = options_of(cluster);
     if (node == options.sequencer) return sim::runs<Sequencer>(options);
     return sim::runs<Scheduler>(options);

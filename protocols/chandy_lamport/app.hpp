@@ -8,16 +8,16 @@
 //     struct State { std::int64_t balance = 100; };
 //     struct Message { std::int64_t amount = 0; };
 //     static constexpr bool is_ring = false;  // ring, or channels between all pairs
-//     static State initial(Spot);
+//     static State initial(ProcessContext);
 //     // A spontaneous step.
-//     static void act(Spot, State&, std::uint64_t choice, Outbox<Message>&);
-//     static void on(Spot, State&, const Message&, Place from, Outbox<Message>&);
+//     static void act(ProcessContext, State&, std::uint64_t choice, Outbox<Message>&);
+//     static void on(ProcessContext, State&, const Message&, ProcessId from, Outbox<Message>&);
 //     // A conserved quantity: no step changes the sum over all states and messages.
 //     static std::int64_t amount(const State&), amount(const Message&);
 //     // Optional. Describes a stable property that holds; empty if none does.
-//     static std::string stable(const Global<Transfers>&);
+//     static std::string stable_property(const GlobalView<Transfers>&);
 //     // Optional. Describes a safety violation; empty if there is none.
-//     static std::string wrong(const Global<Transfers>&);
+//     static std::string violation(const GlobalView<Transfers>&);
 //     // Optional. A condition that every process must eventually reach.
 //     static bool is_served(const State&);
 //   };
@@ -36,70 +36,71 @@
 namespace ordeal::protocols::chandy_lamport {
 
 /// A process number, starting at 1. 0 means no process.
-using Place = std::uint32_t;
+using ProcessId = std::uint32_t;
 
 /// Identifies the process that takes a step, and the size of the system.
-struct Spot {
-  Place self = 0;
-  Place count = 0;  ///< number of processes
+struct ProcessContext {
+  ProcessId self = 0;
+  ProcessId count = 0;  ///< number of processes
   /// Returns the process `steps` positions after this one, wrapping around.
-  Place after(std::uint64_t steps) const {
-    return static_cast<Place>((self - 1 + steps) % count) + 1;
+  ProcessId after(std::uint64_t steps) const {
+    return static_cast<ProcessId>((self - 1 + steps) % count) + 1;
   }
   /// Returns another process, selected by the random value `choice`. REQUIRES: count > 1.
-  Place other(std::uint64_t choice) const { return after(1 + choice % (count - 1)); }
+  ProcessId other(std::uint64_t choice) const { return after(1 + choice % (count - 1)); }
 };
 
 /// The messages that a step sends, in order.
 template <class Message>
 struct Outbox {
-  std::vector<std::pair<Place, Message>> messages;
-  void send(Place to, Message message) { messages.emplace_back(to, std::move(message)); }
+  std::vector<std::pair<ProcessId, Message>> messages;
+  void send(ProcessId to, Message message) { messages.emplace_back(to, std::move(message)); }
 };
 
 /// A global state: the state of every process and the contents of every non-empty channel. Process
 /// p is at `states[p - 1]`. Channels are keyed by (sender, receiver).
 struct GlobalState {
   std::vector<sim::Payload> states;
-  std::map<std::pair<Place, Place>, std::vector<sim::Payload>> channels;
+  std::map<std::pair<ProcessId, ProcessId>, std::vector<sim::Payload>> channels;
 };
 
 /// A typed view of a GlobalState, for the application's predicates.
 template <class App>
-struct Global {
+struct GlobalView {
   const GlobalState& state;
-  const typename App::State& of(Place place) const {
-    return state.states[place - 1].template get<typename App::State>();
+  const typename App::State& of(ProcessId process) const {
+    return state.states[process - 1].template get<typename App::State>();
   }
-  Place count() const { return static_cast<Place>(state.states.size()); }
+  ProcessId count() const { return static_cast<ProcessId>(state.states.size()); }
   bool are_channels_empty() const { return state.channels.empty(); }
 };
 
 /// The input to one step: a received message, or the random choice for a spontaneous step.
-struct Input {
-  Place from = 0;  ///< the sender; 0 for a spontaneous step
+struct StepInput {
+  ProcessId from = 0;  ///< the sender; 0 for a spontaneous step
   sim::Payload message;
   std::uint64_t choice = 0;
 };
 
 /// The result of a step: the new state and the messages sent.
-struct Effects {
+struct StepResult {
   sim::Payload state;
-  std::vector<std::pair<Place, sim::Payload>> sent;
+  std::vector<std::pair<ProcessId, sim::Payload>> sent;
 };
 
 /// A type-erased application, which operates on `sim::Payload` values.
-struct AppTable {
+struct ErasedApp {
   bool is_ring = false;
-  std::function<sim::Payload(Spot)> initial;
-  std::function<Effects(Spot, const sim::Payload& state, const Input&)> perform;
+  std::function<sim::Payload(ProcessContext)> initial;
+  std::function<StepResult(ProcessContext, const sim::Payload& state, const StepInput&)> perform;
   std::function<std::int64_t(const GlobalState&)> amount;
-  std::function<std::string(const GlobalState&)> stable;  ///< null if `App::stable` is absent
-  std::function<std::string(const GlobalState&)> wrong;   ///< null if `App::wrong` is absent
-  std::function<bool(const sim::Payload&)> is_served;     ///< null if `App::is_served` is absent
+  std::function<std::string(const GlobalState&)>
+      stable_property;  ///< null if `App::stable_property` is absent
+  std::function<std::string(const GlobalState&)> violation;  ///< null if `App::violation` is absent
+  std::function<bool(const sim::Payload&)> is_served;        ///< null if `App::is_served` is absent
 
   /// Returns true if there is a channel from `from` to `to`.
-  bool has_channel(Spot from, Place to) const {
+  bool has_channel(ProcessContext from, ProcessId to) const {
     return from.self != to && (!is_ring || from.after(1) == to);
   }
 };
@@ -111,7 +112,7 @@ std::int64_t amount_of(const GlobalState& global) {
   for (const sim::Payload& state : global.states) {
     sum += App::amount(state.get<typename App::State>());
   }
-  for (const auto& [ends, messages] : global.channels) {
+  for (const auto& [channel_id, messages] : global.channels) {
     for (const sim::Payload& message : messages) {
       sum += App::amount(message.get<typename App::Message>());
     }
@@ -121,15 +122,15 @@ std::int64_t amount_of(const GlobalState& global) {
 
 /// Executes one step of `App` from the state `before`.
 template <class App>
-Effects perform(Spot spot, const sim::Payload& before, const Input& input) {
+StepResult perform(ProcessContext context, const sim::Payload& before, const StepInput& input) {
   typename App::State state = before.get<typename App::State>();
   Outbox<typename App::Message> outbox;
   if (input.from == 0) {
-    App::act(spot, state, input.choice, outbox);
+    App::act(context, state, input.choice, outbox);
   } else {
-    App::on(spot, state, input.message.get<typename App::Message>(), input.from, outbox);
+    App::on(context, state, input.message.get<typename App::Message>(), input.from, outbox);
   }
-  Effects effects;
+  StepResult effects;
   effects.state = sim::Payload::of(std::move(state));
   for (auto& [to, message] : outbox.messages) {
     effects.sent.emplace_back(to, sim::Payload::of(std::move(message)));
@@ -139,17 +140,19 @@ Effects perform(Spot spot, const sim::Payload& before, const Input& input) {
 
 /// Returns the type-erased form of `App`.
 template <class App>
-AppTable table_of() {
-  AppTable table;
+ErasedApp erase_app_type() {
+  ErasedApp table;
   table.is_ring = App::is_ring;
-  table.initial = [](Spot spot) { return sim::Payload::of(App::initial(spot)); };
+  table.initial = [](ProcessContext context) { return sim::Payload::of(App::initial(context)); };
   table.perform = perform<App>;
   table.amount = amount_of<App>;
-  if constexpr (requires { App::stable({std::declval<const GlobalState&>()}); }) {
-    table.stable = [](const GlobalState& global) { return App::stable({global}); };
+  if constexpr (requires { App::stable_property({std::declval<const GlobalState&>()}); }) {
+    table.stable_property = [](const GlobalState& global) {
+      return App::stable_property({global});
+    };
   }
-  if constexpr (requires { App::wrong({std::declval<const GlobalState&>()}); }) {
-    table.wrong = [](const GlobalState& global) { return App::wrong({global}); };
+  if constexpr (requires { App::violation({std::declval<const GlobalState&>()}); }) {
+    table.violation = [](const GlobalState& global) { return App::violation({global}); };
   }
   if constexpr (requires { App::is_served(std::declval<const typename App::State&>()); }) {
     table.is_served = [](const sim::Payload& state) {

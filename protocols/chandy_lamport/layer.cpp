@@ -8,7 +8,8 @@ GlobalState assembled(const Options& options, const std::map<sim::NodeId, Part>&
     global.states.push_back(part.state);
     for (const Channel& channel : part.channels) {
       if (channel.messages.empty()) continue;
-      global.channels[{options.place_of(channel.from), options.place_of(node)}] = channel.messages;
+      global.channels[{options.process_of(channel.from), options.process_of(node)}] =
+          channel.messages;
     }
   }
   return global;
@@ -20,17 +21,18 @@ void Collector::on_part(const Part& part, sim::NodeId from) {
   if (parts.size() < options_.nodes.size()) return;
   const GlobalState global = assembled(options_, parts);
   parts_.erase(part.snapshot);
-  const std::string stable = options_.app.stable ? options_.app.stable(global) : "";
-  node_.note(Assembled{part.snapshot, options_.app.amount(global), stable});
+  const std::string stable_property =
+      options_.app.stable_property ? options_.app.stable_property(global) : "";
+  node_.emit(Assembled{part.snapshot, options_.app.amount(global), stable_property});
 }
 
 Recorder recorder_for(sim::Node& node, const Options& options,
                       std::function<sim::Payload()> state) {
-  const Spot here = options.spot_of(node.id());
+  const ProcessContext here = options.context_of(node.id());
   std::vector<sim::NodeId> from;
   std::vector<sim::NodeId> to;
   for (const sim::NodeId other : options.nodes) {
-    const Spot there = options.spot_of(other);
+    const ProcessContext there = options.context_of(other);
     if (options.app.has_channel(there, here.self)) from.push_back(other);
     if (options.app.has_channel(here, there.self)) to.push_back(other);
   }

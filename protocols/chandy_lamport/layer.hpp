@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "protocols/chandy_lamport/app.hpp"
-#include "protocols/chandy_lamport/facts.hpp"
+#include "protocols/chandy_lamport/events.hpp"
 #include "protocols/chandy_lamport/recorder.hpp"
 #include "sim/core/distribution.hpp"
 
@@ -17,19 +17,23 @@ namespace ordeal::protocols::chandy_lamport {
 
 struct Options {
   std::vector<sim::NodeId> nodes;  ///< process p runs on nodes[p - 1]
-  AppTable app;
-  /// The delay between a process's spontaneous steps. Empty disables them.
-  std::optional<sim::Distribution> pace;
-  /// The delay between an initiator's snapshots. Empty disables periodic snapshots.
-  std::optional<sim::Distribution> every;
-  std::size_t initiators = 1;        ///< processes 1 to `initiators` start snapshots
-  sim::Duration snapshot_timeout{};  ///< a snapshot that takes longer counts as failed
+  std::size_t app_index = 0;       ///< the position of `app` among the applications in spec.cpp
+  ErasedApp app;
+  /// The delay between a process's spontaneous steps. Zero disables them.
+  sim::Distribution step_interval =
+      sim::Distribution::uniform(std::chrono::milliseconds(1), std::chrono::milliseconds(20));
+  /// The delay between an initiator's snapshots. Zero disables periodic snapshots.
+  sim::Distribution snapshot_every =
+      sim::Distribution::uniform(std::chrono::milliseconds(100), std::chrono::milliseconds(500));
+  std::size_t initiators = 1;  ///< processes 1 to `initiators` start snapshots
+  sim::Duration snapshot_timeout =
+      std::chrono::seconds(2);  ///< a snapshot that takes longer counts as failed
   Rules rules;
 
-  Place place_of(sim::NodeId node) const { return node.value - nodes.front().value + 1; }
-  sim::NodeId node_of(Place place) const { return nodes[place - 1]; }
-  Spot spot_of(sim::NodeId node) const {
-    return {place_of(node), static_cast<Place>(nodes.size())};
+  ProcessId process_of(sim::NodeId node) const { return node.value - nodes.front().value + 1; }
+  sim::NodeId node_of(ProcessId process) const { return nodes[process - 1]; }
+  ProcessContext context_of(sim::NodeId node) const {
+    return {process_of(node), static_cast<ProcessId>(nodes.size())};
   }
 };
 
@@ -63,23 +67,25 @@ class Layer {
   Layer(sim::Node& node, const Options& options)
       : node_(node),
         options_(options),
-        spot_(options_.spot_of(node.id())),
-        state_(App::initial(spot_)),
+        context_(options_.context_of(node.id())),
+        state_(App::initial(context_)),
         recorder_(recorder_for(node, options_, [this] { return boxed(state_); })),
         collector_(node, options_) {}
 
   void start() {
-    node_.note(Started{boxed(state_)});
-    if (options_.pace) node_.spawn("program", [this] { work(); });
-    const bool is_initiator = spot_.self <= options_.initiators && options_.every;
+    node_.emit(Started{boxed(state_)});
+    if (options_.step_interval.high > sim::Duration::zero())
+      node_.spawn("program", [this] { work(); });
+    const bool is_initiator = context_.self <= options_.initiators &&
+                              options_.snapshot_every.high > sim::Duration::zero();
     if (is_initiator) node_.spawn("snapshots", [this] { take_snapshots(); });
   }
 
   void on(const Message& message, sim::NodeId from) {
     recorder_.on_message(boxed(message), from);
     Outbox<Message> outbox;
-    App::on(spot_, state_, message, options_.place_of(from), outbox);
-    node_.note(Received{from, boxed(message), boxed(state_)});
+    App::on(context_, state_, message, options_.process_of(from), outbox);
+    node_.emit(Received{from, boxed(message), boxed(state_)});
     send(outbox);
   }
   void on(const Marker& marker, sim::NodeId from) { recorder_.on_marker(marker, from); }
@@ -99,35 +105,35 @@ class Layer {
     const std::uint64_t choice = node_.draw_below("choice", 1'000'000'000);
     const std::uint64_t before = sim::hash_of(state_);
     Outbox<Message> outbox;
-    App::act(spot_, state_, choice, outbox);
+    App::act(context_, state_, choice, outbox);
     if (outbox.messages.empty() && sim::hash_of(state_) == before) return;
-    node_.note(Acted{choice, boxed(state_)});
+    node_.emit(LocalStep{choice, boxed(state_)});
     send(outbox);
   }
   void send(const Outbox<Message>& outbox) {
-    for (const auto& [place, message] : outbox.messages) {
-      const sim::NodeId to = options_.node_of(place);
-      node_.note(Sends{to, boxed(message)});
+    for (const auto& [process, message] : outbox.messages) {
+      const sim::NodeId to = options_.node_of(process);
+      node_.emit(Sending{to, boxed(message)});
       node_.send(to, message);
       recorder_.on_sent(to);
     }
   }
   [[noreturn]] void work() {
     while (true) {
-      node_.sleep(node_.draw("pace", *options_.pace));
+      node_.sleep(node_.draw("pace", options_.step_interval));
       act();
     }
   }
   [[noreturn]] void take_snapshots() {
     while (true) {
-      node_.sleep(node_.draw("every", *options_.every));
+      node_.sleep(node_.draw("every", options_.snapshot_every));
       recorder_.begin();
     }
   }
 
   sim::Node& node_;
   const Options options_;
-  const Spot spot_;
+  const ProcessContext context_;
   typename App::State state_;
   Recorder recorder_;
   Collector collector_;

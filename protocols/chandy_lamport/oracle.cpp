@@ -21,7 +21,7 @@ std::string text(const std::vector<sim::Payload>& messages) {
   return out + "]";
 }
 
-std::string text(Place place) { return "process " + std::to_string(place); }
+std::string text(ProcessId process) { return "process " + std::to_string(process); }
 
 }  // namespace
 
@@ -30,15 +30,15 @@ Oracle::Oracle(const Options& options)
       in_flight_(options.nodes.size() * options.nodes.size()),
       has_started_(options.nodes.size(), false),
       clocks_(options.nodes.size(), Clock(options.nodes.size(), 0)) {
-  const auto count = static_cast<Place>(options.nodes.size());
-  for (Place place = 1; place <= count; ++place) {
-    states_.push_back(options_.app.initial({place, count}));
+  const auto count = static_cast<ProcessId>(options.nodes.size());
+  for (ProcessId process = 1; process <= count; ++process) {
+    states_.push_back(options_.app.initial({process, count}));
   }
 }
 
 // Execution events
 
-Oracle::Step& Oracle::add_step(Step::Kind kind, Place at, const sim::Payload& state) {
+Oracle::Step& Oracle::add_step(Step::Kind kind, ProcessId at, const sim::Payload& state) {
   states_[at - 1] = state;
   Step& step = steps_.emplace_back();
   step.kind = kind;
@@ -47,27 +47,27 @@ Oracle::Step& Oracle::add_step(Step::Kind kind, Place at, const sim::Payload& st
   return step;
 }
 
-void Oracle::on_started(Place at, const sim::Payload& state) {
+void Oracle::on_started(ProcessId at, const sim::Payload& state) {
   if (has_started_[at - 1]) add_step(Step::Kind::restart, at, state);
   has_started_[at - 1] = true;
 }
 
-void Oracle::on_acted(Place at, std::uint64_t choice, const sim::Payload& state) {
+void Oracle::on_local_step(ProcessId at, std::uint64_t choice, const sim::Payload& state) {
   add_step(Step::Kind::act, at, state).choice = choice;
 }
 
-bool Oracle::on_received(Place at, Place from, const sim::Payload& message,
+bool Oracle::on_received(ProcessId at, ProcessId from, const sim::Payload& message,
                          const sim::Payload& state) {
   std::vector<MessageId>& channel = in_flight_[index_of({from, at})];
-  const auto place = std::find_if(channel.begin(), channel.end(), [&](MessageId id) {
+  const auto process = std::find_if(channel.begin(), channel.end(), [&](MessageId id) {
     return is_same(messages_[id].message, message);
   });
-  if (place == channel.end()) {
+  if (process == channel.end()) {
     states_[at - 1] = state;
     return false;
   }
-  const MessageId id = *place;
-  channel.erase(place);
+  const MessageId id = *process;
+  channel.erase(process);
   Clock& mine = clocks_[at - 1];
   const Clock& theirs = messages_[id].clock;
   std::transform(mine.begin(), mine.end(), theirs.begin(), mine.begin(),
@@ -76,7 +76,7 @@ bool Oracle::on_received(Place at, Place from, const sim::Payload& message,
   return true;
 }
 
-void Oracle::on_sends(Place from, Place to, const sim::Payload& message) {
+void Oracle::on_sending(ProcessId from, ProcessId to, const sim::Payload& message) {
   const MessageId id = messages_.size();
   const Clock& clock = clocks_[from - 1];
   messages_.push_back({{from, to}, message, clock[from - 1], clock});
@@ -86,12 +86,12 @@ void Oracle::on_sends(Place from, Place to, const sim::Payload& message) {
 
 GlobalState Oracle::now() const { return {states_, contents(in_flight_)}; }
 
-std::map<Oracle::Ends, std::vector<sim::Payload>> Oracle::contents(
+std::map<Oracle::ChannelId, std::vector<sim::Payload>> Oracle::contents(
     const InFlight& in_flight) const {
-  std::map<Ends, std::vector<sim::Payload>> channels;
+  std::map<ChannelId, std::vector<sim::Payload>> channels;
   for (std::size_t channel = 0; channel < in_flight.size(); ++channel) {
     if (in_flight[channel].empty()) continue;
-    std::vector<sim::Payload>& messages = channels[ends_of(channel)];
+    std::vector<sim::Payload>& messages = channels[channel_at(channel)];
     for (const MessageId id : in_flight[channel]) messages.push_back(messages_[id].message);
   }
   return channels;
@@ -99,17 +99,18 @@ std::map<Oracle::Ends, std::vector<sim::Payload>> Oracle::contents(
 
 // Snapshot events
 
-bool Oracle::on_recorded(Place at, SnapshotId id) {
+bool Oracle::on_recorded(ProcessId at, SnapshotId id) {
   const auto [position, is_new] = snapshots_.try_emplace(id);
   Snapshot& snapshot = position->second;
   if (is_new) {
     snapshot.first_step = steps_.size();
     snapshot.begin = {states_, in_flight_};
-    if (options_.app.stable) snapshot.stable_at_begin = options_.app.stable(now());
+    if (options_.app.stable_property)
+      snapshot.stable_at_begin = options_.app.stable_property(now());
     snapshot.cut.resize(states_.size());
     snapshot.clocks.resize(states_.size());
     snapshot.states.resize(states_.size());
-    ++under_way_;
+    ++in_progress_;
   }
   if (snapshot.cut[at - 1]) return false;
   snapshot.cut[at - 1] = clocks_[at - 1][at - 1];
@@ -118,23 +119,23 @@ bool Oracle::on_recorded(Place at, SnapshotId id) {
   return true;
 }
 
-std::optional<Judgement> Oracle::on_finished(Place at, const Finished& part) {
+std::optional<SnapshotVerdict> Oracle::on_finished(ProcessId at, const Finished& part) {
   Snapshot& snapshot = snapshots_.at(part.snapshot);
   // The process recorded twice, which on_recorded() has already reported.
   if (!snapshot.finished.insert(at).second) return std::nullopt;
   for (const Channel& channel : part.channels) {
     if (!channel.messages.empty()) {
-      snapshot.channels[{options_.place_of(channel.from), at}] = channel.messages;
+      snapshot.channels[{options_.process_of(channel.from), at}] = channel.messages;
     }
   }
   if (snapshot.finished.size() != states_.size()) return std::nullopt;
-  --under_way_;
-  const Judgement judgement = evaluate(snapshot);
-  snapshot.forget_states();
-  return judgement;
+  --in_progress_;
+  const SnapshotVerdict verdict = evaluate(snapshot);
+  snapshot.release_states();
+  return verdict;
 }
 
-void Oracle::Snapshot::forget_states() {
+void Oracle::Snapshot::release_states() {
   begin = {};
   clocks.clear();
   states.clear();
@@ -143,14 +144,14 @@ void Oracle::Snapshot::forget_states() {
 
 // Checks
 
-Judgement Oracle::evaluate(const Snapshot& snapshot) const {
-  Judgement judgement;
-  judgement.inconsistent = inconsistency(snapshot);
-  judgement.inconsistent_clocks = inconsistency_of_clocks(snapshot);
-  judgement.wrong_channel = wrong_channel(snapshot);
-  judgement.held_messages = !snapshot.channels.empty();
-  replay(snapshot, judgement);
-  return judgement;
+SnapshotVerdict Oracle::evaluate(const Snapshot& snapshot) const {
+  SnapshotVerdict verdict;
+  verdict.inconsistent = inconsistency(snapshot);
+  verdict.inconsistent_clocks = inconsistency_of_clocks(snapshot);
+  verdict.wrong_channel = wrong_channel(snapshot);
+  verdict.held_messages = !snapshot.channels.empty();
+  replay(snapshot, verdict);
+  return verdict;
 }
 
 // Checks that the cut is consistent: if f is in the cut and e happened before f, then e is in the
@@ -160,10 +161,10 @@ std::string Oracle::inconsistency(const Snapshot& snapshot) const {
   for (std::size_t i = snapshot.first_step; i < steps_.size(); ++i) {
     const Step& step = steps_[i];
     if (step.kind != Step::Kind::receive || !is_before(snapshot, step)) continue;
-    const Sent& sent = messages_[step.received];
-    if (sent.sent_as <= *snapshot.cut[sent.ends.first - 1]) continue;
+    const SentMessage& sent = messages_[step.received];
+    if (sent.sender_step <= *snapshot.cut[sent.channel_id.first - 1]) continue;
     return text(step.at) + " had received " + sent.message.text({}) + " when it recorded, and " +
-           text(sent.ends.first) + " had not sent it when it recorded";
+           text(sent.channel_id.first) + " had not sent it when it recorded";
   }
   return "";
 }
@@ -171,12 +172,12 @@ std::string Oracle::inconsistency(const Snapshot& snapshot) const {
 // Checks consistency with vector clocks: when a process records, its clock must not include a step
 // that another process took after recording.
 std::string Oracle::inconsistency_of_clocks(const Snapshot& snapshot) const {
-  for (std::size_t knower = 0; knower < states_.size(); ++knower) {
+  for (std::size_t observer = 0; observer < states_.size(); ++observer) {
     for (std::size_t other = 0; other < states_.size(); ++other) {
-      const std::uint32_t known = snapshot.clocks[knower][other];
+      const std::uint32_t known = snapshot.clocks[observer][other];
       if (known <= *snapshot.cut[other]) continue;
-      return text(static_cast<Place>(knower + 1)) + " knew of step " + std::to_string(known) +
-             " of " + text(static_cast<Place>(other + 1)) + ", which recorded after step " +
+      return text(static_cast<ProcessId>(observer + 1)) + " knew of step " + std::to_string(known) +
+             " of " + text(static_cast<ProcessId>(other + 1)) + ", which recorded after step " +
              std::to_string(*snapshot.cut[other]);
     }
   }
@@ -185,31 +186,31 @@ std::string Oracle::inconsistency_of_clocks(const Snapshot& snapshot) const {
 
 // Returns the true channel states at the cut: the messages sent before the sender recorded and not
 // received before the receiver recorded.
-Oracle::InFlight Oracle::left_by(const Snapshot& snapshot) const {
+Oracle::InFlight Oracle::in_flight_at_cut(const Snapshot& snapshot) const {
   InFlight left = snapshot.begin.in_flight;
   // Removed last, because in an inconsistent cut a receive may have no matching send.
   std::vector<MessageId> taken;
   for (std::size_t i = snapshot.first_step; i < steps_.size(); ++i) {
     const Step& step = steps_[i];
     if (!is_before(snapshot, step)) continue;
-    for (const MessageId id : step.sent) left[index_of(messages_[id].ends)].push_back(id);
+    for (const MessageId id : step.sent) left[index_of(messages_[id].channel_id)].push_back(id);
     if (step.kind == Step::Kind::receive) taken.push_back(step.received);
   }
-  for (const MessageId id : taken) std::erase(left[index_of(messages_[id].ends)], id);
+  for (const MessageId id : taken) std::erase(left[index_of(messages_[id].channel_id)], id);
   return left;
 }
 
 std::string Oracle::wrong_channel(const Snapshot& snapshot) const {
-  const InFlight left = left_by(snapshot);
+  const InFlight left = in_flight_at_cut(snapshot);
   for (std::size_t channel = 0; channel < left.size(); ++channel) {
-    const auto recorded = snapshot.channels.find(ends_of(channel));
+    const auto recorded = snapshot.channels.find(channel_at(channel));
     const bool is_empty = recorded == snapshot.channels.end();
     if (is_empty && left[channel].empty()) continue;
     std::vector<sim::Payload> held;
     for (const MessageId id : left[channel]) held.push_back(messages_[id].message);
     const std::vector<sim::Payload> messages = is_empty ? decltype(held){} : recorded->second;
     if (is_same(messages, held)) continue;
-    const auto [from, to] = ends_of(channel);
+    const auto [from, to] = channel_at(channel);
     return "for the channel from " + std::to_string(from) + " to " + std::to_string(to) + " " +
            text(messages) + " was recorded, and " + text(held) + " was in flight";
   }
@@ -219,69 +220,69 @@ std::string Oracle::wrong_channel(const Snapshot& snapshot) const {
 // Checks the paper's theorem by replay. Running all pre-recording steps first and all
 // post-recording steps afterwards, in their original order, must be a valid execution that passes
 // through the recorded state and ends in the actual state.
-void Oracle::replay(const Snapshot& snapshot, Judgement& judgement) const {
-  Instant instant = snapshot.begin;
+void Oracle::replay(const Snapshot& snapshot, SnapshotVerdict& verdict) const {
+  ReplayState replay_state = snapshot.begin;
   std::vector<const Step*> behind;
   for (std::size_t i = snapshot.first_step; i < steps_.size(); ++i) {
     if (!is_before(snapshot, steps_[i])) {
       behind.push_back(&steps_[i]);
       continue;
     }
-    judgement.was_no_instant |= !behind.empty();
-    judgement.not_reachable = perform(instant, steps_[i]);
-    if (!judgement.not_reachable.empty()) return;
+    verdict.cut_is_not_instantaneous |= !behind.empty();
+    verdict.not_reachable = perform(replay_state, steps_[i]);
+    if (!verdict.not_reachable.empty()) return;
   }
-  judgement.not_reachable = difference(instant, snapshot.states);
-  const auto channels = contents(instant.in_flight);
+  verdict.not_reachable = difference(replay_state, snapshot.states);
+  const auto channels = contents(replay_state.in_flight);
   const bool are_channels_same =
       std::equal(channels.begin(), channels.end(), snapshot.channels.begin(),
                  snapshot.channels.end(), [](const auto& a, const auto& b) {
                    return a.first == b.first && is_same(a.second, b.second);
                  });
-  if (judgement.not_reachable.empty() && !are_channels_same) {
-    judgement.not_reachable = "replaying the steps up to the cut gives different channel contents";
+  if (verdict.not_reachable.empty() && !are_channels_same) {
+    verdict.not_reachable = "replaying the steps up to the cut gives different channel contents";
   }
   for (const Step* step : behind) {
-    if (!judgement.end_not_reachable.empty()) return;
-    judgement.end_not_reachable = perform(instant, *step);
+    if (!verdict.end_not_reachable.empty()) return;
+    verdict.end_not_reachable = perform(replay_state, *step);
   }
-  if (judgement.end_not_reachable.empty()) {
-    judgement.end_not_reachable = difference(instant, states_);
+  if (verdict.end_not_reachable.empty()) {
+    verdict.end_not_reachable = difference(replay_state, states_);
   }
 }
 
-// Applies `step` to `instant` using the application's transition functions. Returns an error
+// Applies `step` to `replay_state` using the application's transition functions. Returns an error
 // message if the step cannot be taken there, or an empty string on success.
-std::string Oracle::perform(Instant& instant, const Step& step) const {
-  sim::Payload& state = instant.states[step.at - 1];
+std::string Oracle::perform(ReplayState& replay_state, const Step& step) const {
+  sim::Payload& state = replay_state.states[step.at - 1];
   if (step.kind == Step::Kind::restart) {
-    state = options_.app.initial(spot(step.at));
+    state = options_.app.initial(context(step.at));
     return "";
   }
-  Input input;
+  StepInput input;
   input.choice = step.choice;
   if (step.kind == Step::Kind::receive) {
-    const std::string problem = take(instant, step);
+    const std::string problem = take(replay_state, step);
     if (!problem.empty()) return problem;
-    input.from = messages_[step.received].ends.first;
+    input.from = messages_[step.received].channel_id.first;
     input.message = messages_[step.received].message;
   }
-  Effects effects = options_.app.perform(spot(step.at), state, input);
+  StepResult effects = options_.app.perform(context(step.at), state, input);
   state = std::move(effects.state);
   if (effects.sent.size() != step.sent.size()) {
     return text(step.at) + " sends something else at its step " + std::to_string(step.number);
   }
   for (const MessageId id : step.sent) {
-    instant.in_flight[index_of(messages_[id].ends)].push_back(id);
+    replay_state.in_flight[index_of(messages_[id].channel_id)].push_back(id);
   }
   return "";
 }
 
 // Removes the message that `step` received from the head of its channel. Returns an error message
 // if it is not at the head, or an empty string on success.
-std::string Oracle::take(Instant& instant, const Step& step) const {
-  const Sent& wanted = messages_[step.received];
-  std::vector<MessageId>& channel = instant.in_flight[index_of(wanted.ends)];
+std::string Oracle::take(ReplayState& replay_state, const Step& step) const {
+  const SentMessage& wanted = messages_[step.received];
+  std::vector<MessageId>& channel = replay_state.in_flight[index_of(wanted.channel_id)];
   if (channel.empty() || channel.front() != step.received) {
     return text(step.at) + " receives " + wanted.message.text({}) + " where it is " +
            (channel.empty() ? "not sent yet" : "not the first in its channel");
@@ -290,12 +291,12 @@ std::string Oracle::take(Instant& instant, const Step& step) const {
   return "";
 }
 
-std::string Oracle::difference(const Instant& instant,
+std::string Oracle::difference(const ReplayState& replay_state,
                                const std::vector<sim::Payload>& states) const {
   for (std::size_t i = 0; i < states.size(); ++i) {
-    if (is_same(instant.states[i], states[i])) continue;
-    return text(static_cast<Place>(i + 1)) + " reaches state " + instant.states[i].text({}) +
-           " instead of " + states[i].text({});
+    if (is_same(replay_state.states[i], states[i])) continue;
+    return text(static_cast<ProcessId>(i + 1)) + " reaches state " +
+           replay_state.states[i].text({}) + " instead of " + states[i].text({});
   }
   return "";
 }

@@ -6,7 +6,7 @@ namespace {
 GlobalState first_state(const Options& options) {
   GlobalState global;
   for (const sim::NodeId node : options.nodes) {
-    global.states.push_back(options.app.initial(options.spot_of(node)));
+    global.states.push_back(options.app.initial(options.context_of(node)));
   }
   return global;
 }
@@ -14,7 +14,7 @@ GlobalState first_state(const Options& options) {
 }  // namespace
 
 SnapshotProperties::SnapshotProperties(const Cluster& cluster, const Options& options)
-    : WatchingProperties(cluster.world),
+    : WorldProperties(cluster.world),
       options_(options),
       oracle_(options),
       amount_(options.app.amount(first_state(options))),
@@ -22,113 +22,116 @@ SnapshotProperties::SnapshotProperties(const Cluster& cluster, const Options& op
       recorded_once_(declare("recorded-once", PropertyKind::always)),
       state_is_exact_(declare("state-is-exact", PropertyKind::always)),
       cut_is_consistent_(declare("cut-is-consistent", PropertyKind::always)),
-      formulations_agree_(declare("formulations-agree", PropertyKind::always)),
+      cut_checks_agree_(declare("cut-checks-agree", PropertyKind::always)),
       channels_are_exact_(declare("channels-are-exact", PropertyKind::always)),
       start_reaches_snapshot_(declare("start-reaches-snapshot", PropertyKind::always)),
       snapshot_reaches_end_(declare("snapshot-reaches-end", PropertyKind::always)),
       amount_is_conserved_(declare("amount-is-conserved", PropertyKind::always)),
-      program_is_right_(declare("program-is-right", PropertyKind::always)),
-      detected_is_true_(declare("detected-is-true", PropertyKind::always)),
-      true_is_detected_(declare("true-is-detected", PropertyKind::always)),
+      application_is_safe_(declare("application-is-safe", PropertyKind::always)),
+      detection_is_sound_(declare("detection-is-sound", PropertyKind::always)),
+      detection_is_complete_(declare("detection-is-complete", PropertyKind::always)),
       snapshots_complete_(declare("snapshots-complete", PropertyKind::eventually)),
-      all_are_served_(declare("everybody-is-served", PropertyKind::eventually)),
+      no_starvation_(declare("no-starvation", PropertyKind::eventually)),
       channels_held_messages_(declare("channels-held-messages", PropertyKind::sometimes)),
       snapshots_overlapped_(declare("snapshots-overlapped", PropertyKind::sometimes)),
-      cut_was_no_instant_(declare("cut-was-no-instant", PropertyKind::sometimes)),
+      cut_not_instantaneous_(declare("cut-not-instantaneous", PropertyKind::sometimes)),
       stable_was_detected_(declare("stable-was-detected", PropertyKind::sometimes)) {
-  watch_program();
+  watch_application();
   watch_snapshots();
 }
 
-void SnapshotProperties::watch_program() {
-  world_.watch<Started>([this](const Started& fact, sim::Node& node) {
-    oracle_.on_started(options_.place_of(node.id()), fact.state);
+void SnapshotProperties::watch_application() {
+  world_.watch<Started>([this](const Started& event, sim::Node& node) {
+    oracle_.on_started(options_.process_of(node.id()), event.state);
   });
-  world_.watch<Acted>([this](const Acted& fact, sim::Node& node) {
-    oracle_.on_acted(options_.place_of(node.id()), fact.choice, fact.state);
-    look_at_program(options_.place_of(node.id()), fact.state);
+  world_.watch<LocalStep>([this](const LocalStep& event, sim::Node& node) {
+    oracle_.on_local_step(options_.process_of(node.id()), event.choice, event.state);
+    check_application(options_.process_of(node.id()), event.state);
   });
-  world_.watch<Received>([this](const Received& fact, sim::Node& node) {
-    const bool was_sent = oracle_.on_received(
-        options_.place_of(node.id()), options_.place_of(fact.from), fact.message, fact.state);
+  world_.watch<Received>([this](const Received& event, sim::Node& node) {
+    const bool was_sent =
+        oracle_.on_received(options_.process_of(node.id()), options_.process_of(event.from),
+                            event.message, event.state);
     expect(received_was_sent_, was_sent ? ""
-                                        : node.name() + " received " + fact.message.text({}) +
+                                        : node.name() + " received " + event.message.text({}) +
                                               ", which that channel did not hold");
-    look_at_program(options_.place_of(node.id()), fact.state);
+    check_application(options_.process_of(node.id()), event.state);
   });
-  world_.watch<Sends>([this](const Sends& fact, sim::Node& node) {
-    oracle_.on_sends(options_.place_of(node.id()), options_.place_of(fact.to), fact.message);
+  world_.watch<Sending>([this](const Sending& event, sim::Node& node) {
+    oracle_.on_sending(options_.process_of(node.id()), options_.process_of(event.to),
+                       event.message);
   });
 }
 
 // Checks the application's own properties. It is not part of the algorithm, but must also be
 // correct.
-void SnapshotProperties::look_at_program(Place place, const sim::Payload& state) {
-  if (options_.app.wrong) expect(program_is_right_, options_.app.wrong(oracle_.now()));
-  if (options_.app.is_served && options_.app.is_served(state)) served_.insert(place);
+void SnapshotProperties::check_application(ProcessId process, const sim::Payload& state) {
+  if (options_.app.violation) expect(application_is_safe_, options_.app.violation(oracle_.now()));
+  if (options_.app.is_served && options_.app.is_served(state)) served_.insert(process);
 }
 
 void SnapshotProperties::watch_snapshots() {
   world_.watch<Recorded>(
-      [this](const Recorded& fact, sim::Node& node) { on_recorded(fact, node); });
+      [this](const Recorded& event, sim::Node& node) { on_recorded(event, node); });
   world_.watch<Finished>(
-      [this](const Finished& fact, sim::Node& node) { on_finished(fact, node); });
+      [this](const Finished& event, sim::Node& node) { on_finished(event, node); });
   world_.watch<Assembled>(
-      [this](const Assembled& fact, sim::Node& node) { on_assembled(fact, node); });
+      [this](const Assembled& event, sim::Node& node) { on_assembled(event, node); });
 }
 
-void SnapshotProperties::on_recorded(const Recorded& fact, sim::Node& node) {
-  const Place place = options_.place_of(node.id());
-  begun_.try_emplace(fact.snapshot, world_.now());
-  if (oracle_.under_way() > 1) held(snapshots_overlapped_);
-  const bool is_first = oracle_.on_recorded(place, fact.snapshot);
+void SnapshotProperties::on_recorded(const Recorded& event, sim::Node& node) {
+  const ProcessId process = options_.process_of(node.id());
+  begun_.try_emplace(event.snapshot, world_.now());
+  if (oracle_.in_progress() > 1) held(snapshots_overlapped_);
+  const bool is_first = oracle_.on_recorded(process, event.snapshot);
   expect(recorded_once_, is_first ? "" : node.name() + " recorded a second time for one snapshot");
-  const sim::Payload& truth = oracle_.state_of(place);
-  const bool is_exact = truth.content_hash() == fact.state.content_hash();
+  const sim::Payload& truth = oracle_.state_of(process);
+  const bool is_exact = truth.content_hash() == event.state.content_hash();
   expect(state_is_exact_, is_exact ? ""
-                                   : node.name() + " recorded " + fact.state.text({}) +
+                                   : node.name() + " recorded " + event.state.text({}) +
                                          " and was in " + truth.text({}));
 }
 
-void SnapshotProperties::on_finished(const Finished& fact, sim::Node& node) {
-  const auto judgement = oracle_.on_finished(options_.place_of(node.id()), fact);
-  if (!judgement) return;
-  expect(cut_is_consistent_, judgement->inconsistent);
-  const bool agree = judgement->inconsistent.empty() == judgement->inconsistent_clocks.empty();
-  expect(formulations_agree_, agree ? ""
-                                    : "by the messages: \"" + judgement->inconsistent +
-                                          "\", by the clocks: \"" + judgement->inconsistent_clocks +
-                                          "\"");
-  expect(channels_are_exact_, judgement->wrong_channel);
-  expect(start_reaches_snapshot_, judgement->not_reachable);
-  if (judgement->not_reachable.empty()) {
-    expect(snapshot_reaches_end_, judgement->end_not_reachable);
+void SnapshotProperties::on_finished(const Finished& event, sim::Node& node) {
+  const auto verdict = oracle_.on_finished(options_.process_of(node.id()), event);
+  if (!verdict) return;
+  expect(cut_is_consistent_, verdict->inconsistent);
+  const bool agree = verdict->inconsistent.empty() == verdict->inconsistent_clocks.empty();
+  expect(cut_checks_agree_, agree ? ""
+                                  : "by the messages: \"" + verdict->inconsistent +
+                                        "\", by the clocks: \"" + verdict->inconsistent_clocks +
+                                        "\"");
+  expect(channels_are_exact_, verdict->wrong_channel);
+  expect(start_reaches_snapshot_, verdict->not_reachable);
+  if (verdict->not_reachable.empty()) {
+    expect(snapshot_reaches_end_, verdict->end_not_reachable);
   }
-  if (judgement->held_messages) held(channels_held_messages_);
-  if (judgement->was_no_instant) held(cut_was_no_instant_);
+  if (verdict->held_messages) held(channels_held_messages_);
+  if (verdict->cut_is_not_instantaneous) held(cut_not_instantaneous_);
 }
 
 // Checks conservation and stable property detection. A stable property that held when the snapshot
 // began must hold in the snapshot, and one that holds in the snapshot must hold now.
-void SnapshotProperties::on_assembled(const Assembled& fact, sim::Node&) {
-  begun_.erase(fact.snapshot);
-  const bool is_conserved = fact.amount == amount_;
+void SnapshotProperties::on_assembled(const Assembled& event, sim::Node&) {
+  begun_.erase(event.snapshot);
+  const bool is_conserved = event.amount == amount_;
   expect(amount_is_conserved_, is_conserved ? ""
                                             : "there were " + std::to_string(amount_) +
                                                   " at the start, and the snapshot has " +
-                                                  std::to_string(fact.amount));
-  if (!fact.stable.empty()) {
+                                                  std::to_string(event.amount));
+  if (!event.stable_property.empty()) {
     held(stable_was_detected_);
-    const bool is_true = !options_.app.stable(oracle_.now()).empty();
-    expect(detected_is_true_,
-           is_true ? "" : "the snapshot says \"" + fact.stable + "\", which is false");
+    const bool is_true = !options_.app.stable_property(oracle_.now()).empty();
+    expect(detection_is_sound_,
+           is_true ? "" : "the snapshot says \"" + event.stable_property + "\", which is false");
   }
-  const std::string& at_begin = oracle_.stable_at_begin(fact.snapshot);
+  const std::string& at_begin = oracle_.stable_at_begin(event.snapshot);
   if (at_begin.empty()) return;
-  expect(true_is_detected_, !fact.stable.empty() ? ""
-                                                 : "\"" + at_begin +
-                                                       "\" was true when the snapshot began, and "
-                                                       "the snapshot does not say so");
+  expect(detection_is_complete_, !event.stable_property.empty()
+                                     ? ""
+                                     : "\"" + at_begin +
+                                           "\" was true when the snapshot began, and "
+                                           "the snapshot does not say so");
 }
 
 // A paused node or a slow link delays markers until it is healed, so the timeout starts then.
@@ -136,18 +139,18 @@ void SnapshotProperties::finish() {
   if (world_.now() - healed_at_ < options_.snapshot_timeout) return;
   for (const auto& [snapshot, when] : begun_) {
     if (world_.now() - when < options_.snapshot_timeout) continue;
-    broke(snapshots_complete_,
-          "snapshot " + std::to_string(snapshot.number) + " of " +
-              world_.node(snapshot.initiator).name() + ", begun at " +
-              sim::seconds_text(when.time_since_epoch()) + ", is incomplete",
-          when, 0);
+    violated(snapshots_complete_,
+             "snapshot " + std::to_string(snapshot.number) + " of " +
+                 world_.node(snapshot.initiator).name() + ", begun at " +
+                 sim::seconds_text(when.time_since_epoch()) + ", is incomplete",
+             when, 0);
   }
   held(snapshots_complete_);
   if (!options_.app.is_served) return;
   for (const sim::NodeId node : options_.nodes) {
-    const bool is_served = served_.contains(options_.place_of(node));
-    expect(all_are_served_,
-           is_served ? "" : world_.node(node).name() + " never got what it was waiting for");
+    const bool is_served = served_.contains(options_.process_of(node));
+    expect(no_starvation_,
+           is_served ? "" : world_.node(node).name() + " was never served (starvation)");
   }
 }
 

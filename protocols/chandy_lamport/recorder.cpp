@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "protocols/chandy_lamport/facts.hpp"
+#include "protocols/chandy_lamport/events.hpp"
 
 namespace ordeal::protocols::chandy_lamport {
 
@@ -24,35 +24,35 @@ SnapshotId Recorder::begin() {
 // Applies the marker-sending rule: records the local state, then sends a marker on every outgoing
 // channel before any further message. This function never blocks, so no message can intervene.
 Recorder::Recordings::iterator Recorder::record(SnapshotId snapshot) {
-  const auto place = recordings_.emplace(snapshot, Recording{}).first;
-  Recording& recording = place->second;
-  if (rules_.records_anew || !recorded_) recorded_ = state_();
+  const auto entry = recordings_.emplace(snapshot, Recording{}).first;
+  Recording& recording = entry->second;
+  if (rules_.records_each_snapshot || !recorded_) recorded_ = state_();
   recording.part = {snapshot, *recorded_, {}};
-  node_.note(Recorded{snapshot, recording.part.state});
+  node_.emit(Recorded{snapshot, recording.part.state});
   for (const sim::NodeId from : from_) {
     recording.open.insert(from);
     recording.part.channels.push_back({from, {}});
   }
-  const bool is_mine = snapshot.initiator == node_.id();
-  if (!is_mine && !rules_.markers_are_forwarded) return place;
+  const bool is_initiator = snapshot.initiator == node_.id();
+  if (!is_initiator && !rules_.markers_are_forwarded) return entry;
   for (const sim::NodeId to : to_) send_marker(to, Marker{snapshot});
-  return place;
+  return entry;
 }
 
 void Recorder::on_marker(const Marker& marker, sim::NodeId from) {
-  auto place = recordings_.find(marker.snapshot);
-  if (!rules_.snapshots_are_apart) {
-    place = std::find_if(recordings_.begin(), recordings_.end(), [&](const auto& recording) {
+  auto entry = recordings_.find(marker.snapshot);
+  if (!rules_.snapshots_are_separate) {
+    entry = std::find_if(recordings_.begin(), recordings_.end(), [&](const auto& recording) {
       return recording.second.open.contains(from);
     });
   }
   // If markers are delayed or misattributed, one may arrive for a snapshot that is already complete
   // here. Ignore it; otherwise the recording would restart and markers would circulate forever.
-  if (place == recordings_.end() && finished_.contains(marker.snapshot)) return;
+  if (entry == recordings_.end() && finished_.contains(marker.snapshot)) return;
   // On the first marker, record the local state. The marker's channel is recorded as empty.
-  if (place == recordings_.end()) place = record(marker.snapshot);
-  place->second.open.erase(from);
-  finish_if_complete(place);
+  if (entry == recordings_.end()) entry = record(marker.snapshot);
+  entry->second.open.erase(from);
+  finish_if_complete(entry);
 }
 
 void Recorder::on_message(const sim::Payload& message, sim::NodeId from) {
@@ -66,23 +66,23 @@ void Recorder::on_message(const sim::Payload& message, sim::NodeId from) {
 }
 
 void Recorder::on_sent(sim::NodeId to) {
-  for (const Marker& marker : std::exchange(owed_[to], {})) node_.send(to, marker);
+  for (const Marker& marker : std::exchange(delayed_markers_[to], {})) node_.send(to, marker);
 }
 
 void Recorder::send_marker(sim::NodeId to, const Marker& marker) {
   if (rules_.marker_is_first) {
     node_.send(to, marker);
   } else {
-    owed_[to].push_back(marker);
+    delayed_markers_[to].push_back(marker);
   }
 }
 
-void Recorder::finish_if_complete(Recordings::iterator place) {
-  if (!place->second.open.empty()) return;
-  const Part part = std::move(place->second.part);
-  recordings_.erase(place);
+void Recorder::finish_if_complete(Recordings::iterator entry) {
+  if (!entry->second.open.empty()) return;
+  const Part part = std::move(entry->second.part);
+  recordings_.erase(entry);
   finished_.insert(part.snapshot);
-  node_.note(Finished{part.snapshot, part.channels});
+  node_.emit(Finished{part.snapshot, part.channels});
   node_.send(part.snapshot.initiator, part);
 }
 

@@ -20,11 +20,11 @@ namespace ordeal::protocols::chandy_lamport {
 
 /// Each broken variant sets one rule to false. With all true, the algorithm is as published.
 struct Rules {
-  bool marker_is_first = true;        ///< Markers are sent before any further message.
-  bool channels_are_recorded = true;  ///< Channel states are recorded as well as process states.
-  bool markers_are_forwarded = true;  ///< Every process sends markers when it records.
-  bool snapshots_are_apart = true;    ///< A marker applies only to the snapshot that it names.
-  bool records_anew = true;           ///< A process records its state afresh for each snapshot.
+  bool marker_is_first = true;         ///< Markers are sent before any further message.
+  bool channels_are_recorded = true;   ///< Channel states are recorded as well as process states.
+  bool markers_are_forwarded = true;   ///< Every process sends markers when it records.
+  bool snapshots_are_separate = true;  ///< A marker applies only to the snapshot that it names.
+  bool records_each_snapshot = true;   ///< A process records its state afresh for each snapshot.
 };
 
 class Recorder {
@@ -54,7 +54,7 @@ class Recorder {
 
   Recordings::iterator record(SnapshotId snapshot);
   void send_marker(sim::NodeId to, const Marker& marker);
-  void finish_if_complete(Recordings::iterator place);
+  void finish_if_complete(Recordings::iterator entry);
 
   sim::Node& node_;
   const Rules rules_;
@@ -64,8 +64,9 @@ class Recorder {
   std::uint32_t begun_ = 0;
   Recordings recordings_;  // snapshots in progress
   std::set<SnapshotId> finished_;
-  std::optional<sim::Payload> recorded_;             // the last state recorded
-  std::map<sim::NodeId, std::vector<Marker>> owed_;  // markers delayed by a broken variant
+  std::optional<sim::Payload> recorded_;  // the last state recorded
+  std::map<sim::NodeId, std::vector<Marker>>
+      delayed_markers_;  // markers delayed by a broken variant
 };
 
 }  // namespace ordeal::protocols::chandy_lamport

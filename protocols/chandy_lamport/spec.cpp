@@ -30,13 +30,13 @@ const std::vector<Variant<Rules>>& variants() {
         "initiator never record, and the other channels are never closed"},
        &Rules::markers_are_forwarded},
       {{"snapshots_mixed_up",
-        "a marker is attributed to the snapshot in progress, whatever its ID: two initiators "
+        "a marker is attributed to the snapshot in progress, regardless of its ID: two initiators "
         "corrupt each other's snapshots"},
-       &Rules::snapshots_are_apart},
+       &Rules::snapshots_are_separate},
       {{"records_once",
         "a process reuses its first recorded state in every later snapshot: stable properties that "
         "become true later are never detected"},
-       &Rules::records_anew},
+       &Rules::records_each_snapshot},
   };
   return rows;
 }
@@ -44,72 +44,79 @@ const std::vector<Variant<Rules>>& variants() {
 // A registered application, with the function that boots a snapshot layer for it.
 struct AppSpec {
   std::string name;
-  AppTable table;
-  std::shared_ptr<const sim::Boot> (*boot)(const Options&);
+  ErasedApp table;
+  std::shared_ptr<const sim::ProgramFactory> (*boot)(const Options&);
 };
 template <class App>
-AppSpec row(const std::string& name) {
-  return {name, table_of<App>(), [](const Options& options) -> std::shared_ptr<const sim::Boot> {
+AppSpec app_spec(const std::string& name) {
+  return {name, erase_app_type<App>(),
+          [](const Options& options) -> std::shared_ptr<const sim::ProgramFactory> {
             return sim::runs<Layer<App>>(options);
           }};
 }
-const AppSpec& app_of(const Cluster& cluster) {
+const std::vector<AppSpec>& apps() {
   static const std::vector<AppSpec> rows = {
-      row<Transfers>("transfers"), row<TokenRing>("token"), row<Diffusion>("work"),
-      row<Locks>("locks"),         row<Mutex>("mutex"),
+      app_spec<Transfers>("transfers"), app_spec<TokenRing>("token"), app_spec<Diffusion>("work"),
+      app_spec<Locks>("locks"),         app_spec<Mutex>("mutex"),
   };
-  const std::string name = SettingsReader(cluster.settings).word("program", "transfers");
-  const auto found = std::find_if(rows.begin(), rows.end(),
-                                  [&](const AppSpec& each) { return each.name == name; });
-  return *found;
+  return rows;
 }
 
-std::optional<sim::Distribution> unless_never(const SettingsReader& settings,
-                                              const std::string& name, sim::Duration least,
-                                              sim::Duration greatest) {
-  const auto span = settings.durations(name, sim::Distribution::uniform(least, greatest));
-  if (span == sim::Distribution::uniform({}, {})) return std::nullopt;
-  return span;
+std::vector<Alternative<std::size_t>> app_names() {
+  std::vector<Alternative<std::size_t>> names;
+  for (const AppSpec& app : apps()) names.push_back({app.name, names.size()});
+  return names;
+}
+
+std::vector<Setting> settings(Options& options) {
+  return {
+      Setting::choice("program", options.app_index, app_names(),
+                      "the application to snapshot: money transfers, a token ring, shared work "
+                      "that terminates, locks that deadlock, or Lamport's mutual exclusion"),
+      Setting::duration_range("step_interval", options.step_interval,
+                              "interval between a process's spontaneous steps; 0s: no such steps"),
+      Setting::duration_range("snapshot_every", options.snapshot_every,
+                              "interval between an initiator's snapshots; 0s: no snapshots"),
+      Setting::count("initiators", options.initiators,
+                     "number of processes that initiate snapshots, starting with n1"),
+      Setting::duration("snapshot_timeout", options.snapshot_timeout,
+                        "a snapshot started at least this long before the end of the run must "
+                        "complete (liveness)"),
+  };
 }
 
 // Runs `{operator: snapshot, at: n1}` or `{operator: move, at: n1}`. Returns an error message, or
 // an empty string on success.
-template <class Question>
-std::string ask(const Cluster& cluster, sim::Node& admin, const Command& command) {
-  const auto at = command.words.find("at");
-  sim::Node* node = at == command.words.end() ? nullptr : cluster.world.find(at->second);
+template <class AdminRequest>
+std::string call_node(const Cluster& cluster, sim::Node& admin, const Command& command) {
+  const auto at = command.args.find("at");
+  sim::Node* node = at == command.args.end() ? nullptr : cluster.world.find(at->second);
   if (node == nullptr || node->id().value >= cluster.nodes.size()) {
     return command.name + " needs a node: {operator: " + command.name + ", at: n1}";
   }
-  const auto answer = admin.call(node->id(), Question{}, std::chrono::seconds(1));
-  return answer ? "" : node->name() + " does not answer";
+  const auto reply = admin.call(node->id(), AdminRequest{}, std::chrono::seconds(1));
+  return reply ? "" : node->name() + " did not reply";
 }
 
-std::string operate(const Cluster& cluster, sim::Node& admin, const Command& command) {
-  return command.name == "snapshot" ? ask<TakeSnapshot>(cluster, admin, command)
-                                    : ask<Move>(cluster, admin, command);
+std::string run_command(const Cluster& cluster, sim::Node& admin, const Command& command) {
+  return command.name == "snapshot" ? call_node<TakeSnapshot>(cluster, admin, command)
+                                    : call_node<Move>(cluster, admin, command);
 }
 
 // Reports each snapshot's cut for diagrams: the point at which each process recorded its state.
 void watch_cuts(sim::World& world, const CutCallback& report_cut) {
-  world.watch<Recorded>([report_cut, &world](const Recorded& fact, const sim::Node&) {
-    const std::string& initiator = world.node(fact.snapshot.initiator).name();
-    report_cut("snapshot " + initiator + '/' + std::to_string(fact.snapshot.number), "");
+  world.watch<Recorded>([report_cut, &world](const Recorded& event, const sim::Node&) {
+    const std::string& initiator = world.node(event.snapshot.initiator).name();
+    report_cut("snapshot " + initiator + '/' + std::to_string(event.snapshot.number), "");
   });
 }
 
 }  // namespace
 
 Options options_of(const Cluster& cluster) {
-  using std::chrono::milliseconds;
-  const SettingsReader settings(cluster.settings);
-  Options options;
+  Options options = parse_settings(settings, cluster.settings);
   options.nodes = cluster.nodes;
-  options.app = app_of(cluster).table;
-  options.pace = unless_never(settings, "pace", milliseconds(1), milliseconds(20));
-  options.every = unless_never(settings, "snapshot_every", milliseconds(100), milliseconds(500));
-  options.initiators = settings.count("initiators", options.initiators);
-  options.snapshot_timeout = settings.duration("patience", std::chrono::seconds(2));
+  options.app = apps()[options.app_index].table;
   options.rules = rules_of(variants(), cluster.variant);
   return options;
 }
@@ -122,22 +129,11 @@ ProtocolSpec spec() {
   spec.paper =
       "K. M. Chandy, L. Lamport: Distributed Snapshots: Determining Global States of Distributed "
       "Systems, 1985";
-  spec.variants = rows_of(variants());
+  spec.variants = variant_specs(variants());
   spec.prerequisites = {
       {{"initiators"}, "snapshot_every", "!0s"},
   };
-  spec.settings = {
-      {"program", "transfers|token|work|locks|mutex", "transfers",
-       "the application to snapshot: money transfers, a token ring, shared work that terminates, "
-       "locks that deadlock, or Lamport's mutual exclusion"},
-      {"pace", "durations", "1ms..20ms",
-       "interval between a process's spontaneous steps; 0s: no such steps"},
-      {"snapshot_every", "durations", "100ms..500ms",
-       "interval between an initiator's snapshots; 0s: no snapshots"},
-      {"initiators", "count", "1", "number of processes that initiate snapshots, starting with n1"},
-      {"patience", "duration", "2s",
-       "a snapshot started at least this long before the end of the run must complete (liveness)"},
-  };
+  spec.settings = setting_specs(settings);
   spec.commands = {
       {"snapshot", "starts a snapshot at a node", "{operator: snapshot, at: n1}", {{"at", "node"}}},
       {"move",
@@ -148,19 +144,20 @@ ProtocolSpec spec() {
   spec.roles.emplace();  // the protocol has no roles
   spec.messages = {"Marker",      "Part",         "Transfer", "Token", "Work", "Timed",
                    "LockMessage", "TakeSnapshot", "Taken",    "Move",  "Moved"};
-  spec.rare = {
+  spec.conditional_names = {
       {{"Transfer"}, "program", "transfers"}, {{"Token"}, "program", "token"},
       {{"Work"}, "program", "work"},          {{"LockMessage"}, "program", "locks"},
       {{"Timed"}, "program", "mutex"},        {{"TakeSnapshot", "Taken", "Move", "Moved"}, "", ""},
   };
   spec.needs_fifo = true;
-  spec.object = [](const Settings&, std::size_t nodes) -> std::string {
+  spec.validate_settings = [](const Settings&, std::size_t nodes) -> std::string {
     return nodes < 2 ? "at least two processes are needed" : "";
   };
   spec.boot = [](const Cluster& cluster, sim::NodeId) {
-    return app_of(cluster).boot(options_of(cluster));
+    const Options options = options_of(cluster);
+    return apps()[options.app_index].boot(options);
   };
-  spec.operate = operate;
+  spec.run_command = run_command;
   spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
     return std::make_unique<SnapshotProperties>(cluster, options_of(cluster));
   };

@@ -2,12 +2,12 @@
 
 #include <algorithm>
 
-#include "protocols/consumer_group/facts.hpp"
+#include "protocols/consumer_group/events.hpp"
 
 namespace ordeal::protocols::consumer_group {
 
 void Broker::start() {
-  if (options_.rules.silent_are_expelled) group_.watch_sessions();
+  if (options_.rules.expel_on_session_timeout) group_.watch_sessions();
 }
 
 Produced Broker::on(const Produce& request, sim::NodeId) {
@@ -31,7 +31,7 @@ std::optional<Assignment> Broker::on(const JoinGroup& request, sim::NodeId) {
 }
 
 Fetched Broker::on(const Fetch& request, sim::NodeId) {
-  if (!group_.hear(request.member, request.generation)) return {.must_join = true};
+  if (!group_.record_heartbeat(request.member, request.generation)) return {.must_join = true};
   if (request.positions.empty()) return {};  // more members than partitions
   const auto lag = [&](const auto& at) { return input_.at(at.first).records.size() - at.second; };
   const auto slowest = *std::ranges::max_element(request.positions, {}, lag);
@@ -48,16 +48,16 @@ Fetched Broker::on(const Fetch& request, sim::NodeId) {
 // output is never fenced: it models an external sink that is unaware of consumer groups.
 Stored Broker::on(const Store& request, sim::NodeId from) {
   std::uint64_t& last = stored_[request.member];
-  if (options_.rules.retry_counts_once && request.sequence <= last) return {};
+  if (options_.rules.deduplicate_retries && request.sequence <= last) return {};
   const bool is_zombie = !group_.is_member(request.member, request.generation);
   if (options_.rules.commit_is_fenced && is_zombie && !request.offsets.empty()) {
-    node_.note(Fenced{request.member, request.generation});
+    node_.emit(Fenced{request.member, request.generation});
     return {.is_fenced = true};
   }
   last = request.sequence;
   for (const auto& [partition, offset] : request.offsets) input_.at(partition).committed = offset;
   for (const Record& record : request.output.records) output_[record.key].push_back(record.value);
-  if (!request.output.records.empty()) node_.note(Processed{from, request.output});
+  if (!request.output.records.empty()) node_.emit(Processed{from, request.output});
   return {};
 }
 

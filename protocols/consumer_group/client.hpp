@@ -5,7 +5,7 @@
 #include "protocols/api/protocol_spec.hpp"
 #include "protocols/consumer_group/messages.hpp"
 #include "protocols/consumer_group/options.hpp"
-#include "protocols/lib/ask_until.hpp"
+#include "protocols/lib/call_with_retries.hpp"
 
 namespace ordeal::protocols::consumer_group {
 
@@ -25,11 +25,12 @@ class Producer final : public Client {
     const sim::Duration deadline = machine_.clock().monotonic() + timeout_;
     if (operation.function == Function::add) {
       const Produce request{process_, ++sequence_, {operation.key, operation.value}};
-      const auto produced = ask_until(machine_, broker_, request, deadline, response_timeout_);
+      const auto produced =
+          call_with_retries(machine_, broker_, request, deadline, response_timeout_);
       return produced ? Outcome::ok() : Outcome::in_doubt("timeout");
     }
     const auto output =
-        ask_until(machine_, broker_, Read{operation.key}, deadline, response_timeout_);
+        call_with_retries(machine_, broker_, Read{operation.key}, deadline, response_timeout_);
     if (!output) return Outcome::failed("timeout");
     Outcome outcome = Outcome::ok();
     outcome.values = output->values;

@@ -1,11 +1,11 @@
 #include "protocols/consumer_group/consumer.hpp"
 
-#include "protocols/consumer_group/facts.hpp"
+#include "protocols/consumer_group/events.hpp"
 
 namespace ordeal::protocols::consumer_group {
 
 template <class Request>
-typename Request::Reply Consumer::ask(const Request& request) {
+typename Request::Reply Consumer::call_broker(const Request& request) {
   while (true) {
     if (auto reply = node_.call(options_.broker, request, options_.request_timeout)) return *reply;
   }
@@ -17,18 +17,19 @@ void Consumer::start() {
   self_ = {node_.id(), node_.clock().wall().time_since_epoch().count()};
   while (true) {
     node_.take_role("joining", assignment_.generation);
-    assignment_ = ask(JoinGroup{self_, assignment_.generation});
+    assignment_ = call_broker(JoinGroup{self_, assignment_.generation});
     node_.take_role("consumer", assignment_.generation);
-    node_.note(Owns{self_, assignment_});
+    node_.emit(OwnershipChanged{self_, assignment_});
     consume();
-    node_.note(Owns{self_, {assignment_.generation, {}}});
+    node_.emit(OwnershipChanged{self_, {assignment_.generation, {}}});
   }
 }
 
 // Fetches and processes batches. Returns when the consumer must rejoin the group.
 void Consumer::consume() {
   while (true) {
-    const Fetched fetched = ask(Fetch{self_, assignment_.generation, assignment_.positions});
+    const Fetched fetched =
+        call_broker(Fetch{self_, assignment_.generation, assignment_.positions});
     if (fetched.must_join) return;
     if (fetched.batch.records.empty()) {
       node_.sleep(options_.poll);
@@ -44,7 +45,7 @@ void Consumer::consume() {
 // consumer was fenced.
 bool Consumer::process(const Batch& batch) {
   Positions offsets = {{batch.partition, batch.end()}};
-  if (!options_.rules.offset_is_next) --offsets[batch.partition];
+  if (!options_.rules.commit_next_offset) --offsets[batch.partition];
   if (options_.commit == CommitPoint::before && !store({}, offsets)) return false;
   node_.sleep(options_.work * std::ssize(batch.records));
   node_.reached("output_unwritten");
@@ -55,7 +56,7 @@ bool Consumer::process(const Batch& batch) {
 }
 
 bool Consumer::store(const Batch& output, const Positions& offsets) {
-  return !ask(Store{self_, assignment_.generation, ++sequence_, output, offsets}).is_fenced;
+  return !call_broker(Store{self_, assignment_.generation, ++sequence_, output, offsets}).is_fenced;
 }
 
 }  // namespace ordeal::protocols::consumer_group

@@ -14,7 +14,7 @@
 //   properties.hpp   safety and liveness properties
 //
 // Simplifications compared with Kafka:
-// - There is a single broker, which never fails (see `partitioned_log` for replication). A
+// - There is a single broker, which never fails (see `kafka` for replication). A
 //   transaction is therefore one request and needs no transaction markers.
 // - The coordinator assigns the partitions; in Kafka, a group member does.
 // - Fetch requests double as heartbeats.
@@ -37,7 +37,7 @@ class Consumer {
   bool process(const Batch& batch);
   bool store(const Batch& output, const Positions& offsets);
   template <class Request>
-  typename Request::Reply ask(const Request& request);
+  typename Request::Reply call_broker(const Request& request);
 
   sim::Node& node_;
   const Options options_;

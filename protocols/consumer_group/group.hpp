@@ -22,7 +22,7 @@ class Group {
   /// timeout.
   bool join(const Member& member, Generation last);
   /// Records a heartbeat. Returns false if the member must rejoin.
-  bool hear(const Member& member, Generation generation);
+  bool record_heartbeat(const Member& member, Generation generation);
   /// Periodically expels members whose session has timed out. Never returns.
   void watch_sessions();
 
@@ -32,14 +32,14 @@ class Group {
   /// Returns the partitions assigned to `member`.
   /// REQUIRES: `member` belongs to `generation()`.
   const std::vector<std::uint64_t>& partitions_of(const Member& member) const {
-    return seats_.at(member).partitions;
+    return members_.at(member).partitions;
   }
 
  private:
-  struct Seat {
+  struct MemberState {
     Generation generation = 0;  // equals `generation_`, or 0 for a new member
     bool has_joined = false;    // has joined the next generation; implies `is_rebalancing_`
-    sim::Duration heard_at{};
+    sim::Duration last_heartbeat{};
     std::vector<std::uint64_t> partitions;
   };
 
@@ -47,7 +47,7 @@ class Group {
 
   sim::Node& node_;
   const Options& options_;
-  std::map<Member, Seat> seats_;
+  std::map<Member, MemberState> members_;
   Generation generation_ = 0;
   bool is_rebalancing_ = false;
   sim::Condition changed_;

@@ -22,10 +22,10 @@ using Positions = std::map<std::uint64_t, Offset>;
 /// A member id, which identifies one incarnation of a consumer.
 struct Member {
   sim::NodeId node;
-  std::int64_t born_ns = 0;  ///< start time on the consumer's wall clock
+  std::int64_t started_ns = 0;  ///< start time on the consumer's wall clock
   auto operator<=>(const Member&) const = default;
 };
-BOOST_DESCRIBE_STRUCT(Member, (), (node, born_ns))
+BOOST_DESCRIBE_STRUCT(Member, (), (node, started_ns))
 
 struct Record {
   std::string key;

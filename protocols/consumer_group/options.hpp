@@ -10,12 +10,12 @@ namespace ordeal::protocols::consumer_group {
 
 /// The correct protocol has every rule enabled. Each broken variant disables one.
 struct Rules {
-  bool rebalance_waits = true;      ///< partitions are reassigned only after all are revoked
-  bool silent_are_expelled = true;  ///< a member is removed when its session times out
-  bool commit_is_fenced = true;     ///< only members of the current generation can commit
-  bool offset_is_next = true;       ///< the committed offset is the next record to process
-  bool resumes_at_commit = true;    ///< a partition's new owner starts at the committed offset
-  bool retry_counts_once = true;    ///< a `Store` with a repeated sequence number is ignored
+  bool rebalance_waits = true;           ///< partitions are reassigned only after all are revoked
+  bool expel_on_session_timeout = true;  ///< a member is removed when its session times out
+  bool commit_is_fenced = true;          ///< only members of the current generation can commit
+  bool commit_next_offset = true;        ///< the committed offset is the next record to process
+  bool resumes_at_commit = true;         ///< a partition's new owner starts at the committed offset
+  bool deduplicate_retries = true;       ///< a `Store` with a repeated sequence number is ignored
 };
 
 /// Specifies when a consumer commits the offset of a batch, which determines the delivery

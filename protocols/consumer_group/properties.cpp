@@ -3,9 +3,9 @@
 namespace ordeal::protocols::consumer_group {
 
 GroupProperties::GroupProperties(sim::World& world, const Options& options)
-    : WatchingProperties(world),
+    : WorldProperties(world),
       options_(options),
-      one_owner_(declare("one-owner-a-partition", PropertyKind::always)),
+      one_owner_(declare("one-owner-per-partition", PropertyKind::always)),
       catches_up_(declare("group-catches-up", PropertyKind::eventually)),
       repeated_(declare("record-repeated", PropertyKind::sometimes)),
       skipped_(declare("record-skipped", PropertyKind::sometimes)),
@@ -17,42 +17,43 @@ GroupProperties::GroupProperties(sim::World& world, const Options& options)
   if (options.commit != CommitPoint::before) {
     at_least_once_ = declare("at-least-once", PropertyKind::eventually);
   }
-  world.watch<Owns>([this](const Owns& fact, sim::Node&) { on_owns(fact); });
-  world.watch<Processed>([this](const Processed& fact, sim::Node&) { on_processed(fact); });
+  world.watch<OwnershipChanged>(
+      [this](const OwnershipChanged& event, sim::Node&) { on_ownership_changed(event); });
+  world.watch<Processed>([this](const Processed& event, sim::Node&) { on_processed(event); });
   world.watch<Fenced>([this](const Fenced&, sim::Node&) { held(fenced_); });
-  world.watch<Expelled>([this](const Expelled& fact, sim::Node&) {
+  world.watch<Expelled>([this](const Expelled& event, sim::Node&) {
     held(expelled_);
-    expelled_in_[fact.member] = fact.generation;
-    owned_.erase(fact.member);
+    expelled_in_[event.member] = event.generation;
+    owned_.erase(event.member);
   });
 }
 
-void GroupProperties::on_owns(const Owns& fact) {
-  owned_.erase(fact.member);
-  if (fact.assignment.generation <= expelled_in_[fact.member]) return;  // already expelled
+void GroupProperties::on_ownership_changed(const OwnershipChanged& event) {
+  owned_.erase(event.member);
+  if (event.assignment.generation <= expelled_in_[event.member]) return;  // already expelled
   for (const auto& other : owned_) {
-    for (const auto& position : fact.assignment.positions) {
+    for (const auto& position : event.assignment.positions) {
       expect(one_owner_, !other.second.positions.contains(position.first), [&] {
-        return world_.node(fact.member.node).name() + " takes partition " +
+        return world_.node(event.member.node).name() + " takes partition " +
                std::to_string(position.first) + " in generation " +
-               std::to_string(fact.assignment.generation) + ", while " +
+               std::to_string(event.assignment.generation) + ", while " +
                world_.node(other.first.node).name() + ", a member, has it from generation " +
                std::to_string(other.second.generation);
       });
     }
   }
-  owned_[fact.member] = fact.assignment;
+  owned_[event.member] = event.assignment;
 }
 
-void GroupProperties::on_processed(const Processed& fact) {
-  for (Offset offset = fact.batch.first; offset < fact.batch.end(); ++offset) {
-    const Place place{fact.batch.partition, offset};
-    const bool is_first = processed_by_.emplace(place, fact.by).second;
+void GroupProperties::on_processed(const Processed& event) {
+  for (Offset offset = event.batch.first; offset < event.batch.end(); ++offset) {
+    const RecordId id{event.batch.partition, offset};
+    const bool is_first = processed_by_.emplace(id, event.by).second;
     if (!is_first) held(repeated_);
     if (!at_most_once_) continue;
     expect(*at_most_once_, is_first, [&] {
-      return text(place) + " was processed by " + world_.node(processed_by_.at(place)).name() +
-             ", and again by " + world_.node(fact.by).name();
+      return text(id) + " was processed by " + world_.node(processed_by_.at(id)).name() +
+             ", and again by " + world_.node(event.by).name();
     });
   }
 }
@@ -73,8 +74,8 @@ void GroupProperties::finish() {
   for (std::uint64_t i = 0; i < ends_when_healed_.size(); ++i) {
     const Offset committed = input()[i].committed;
     expect(catches_up_, committed >= ends_when_healed_[i], [&] {
-      return "the group has not got past " + text({i, committed}) +
-             ", which was there when the faults ended";
+      return "the group has not committed past " + text({i, committed}) +
+             ", which was produced before the faults ended";
     });
     for (Offset offset = 0; offset < std::min(committed, ends_when_healed_[i]); ++offset) {
       const bool is_done = processed_by_.contains({i, offset});
@@ -88,21 +89,21 @@ void GroupProperties::finish() {
   }
 }
 
-std::vector<Finding> GroupProperties::findings() const {
+std::vector<Diagnostic> GroupProperties::diagnostics() const {
   return {{"Record processing",
            {std::to_string(processed_by_.size()) + " processed, " +
-            std::to_string(all()[repeated_].looks) + " repeated, " +
-            std::to_string(all()[skipped_].looks) + " skipped"}}};
+            std::to_string(all()[repeated_].checks) + " repeated, " +
+            std::to_string(all()[skipped_].checks) + " skipped"}}};
 }
 
 const std::vector<Broker::Partition>& GroupProperties::input() const {
   return world_.node(options_.broker).program<Broker>()->input();
 }
 
-std::string GroupProperties::text(const Place& place) const {
-  const Record& record = input().at(place.first).records.at(place.second);
-  return "record " + std::to_string(record.value) + " (partition " + std::to_string(place.first) +
-         ", offset " + std::to_string(place.second) + ")";
+std::string GroupProperties::text(const RecordId& id) const {
+  const Record& record = input().at(id.first).records.at(id.second);
+  return "record " + std::to_string(record.value) + " (partition " + std::to_string(id.first) +
+         ", offset " + std::to_string(id.second) + ")";
 }
 
 }  // namespace ordeal::protocols::consumer_group

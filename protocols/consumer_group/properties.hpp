@@ -1,7 +1,7 @@
 #pragma once
 // Checks the guarantees of a consumer group.
 //
-// - `one-owner-a-partition` (always): a partition has at most one owner, not counting expelled
+// - `one-owner-per-partition` (always): a partition has at most one owner, not counting expelled
 //   consumers that still work on it.
 // - `at-most-once` (always): no record is processed twice. Not checked if offsets are committed
 //   after the output.
@@ -16,28 +16,28 @@
 #include <utility>
 #include <vector>
 
-#include "protocols/api/watching.hpp"
+#include "protocols/api/world_properties.hpp"
 #include "protocols/consumer_group/broker.hpp"
-#include "protocols/consumer_group/facts.hpp"
+#include "protocols/consumer_group/events.hpp"
 
 namespace ordeal::protocols::consumer_group {
 
-class GroupProperties final : public WatchingProperties {
+class GroupProperties final : public WorldProperties {
  public:
   GroupProperties(sim::World& world, const Options& options);
   void before_healing() override;
   void finish() override;
   bool had_time_to_converge() const override { return world_.now() >= caught_up_by_; }
   /// Reports how many records were processed, repeated and skipped.
-  std::vector<Finding> findings() const override;
+  std::vector<Diagnostic> diagnostics() const override;
 
  private:
-  using Place = std::pair<std::uint64_t, Offset>;
+  using RecordId = std::pair<std::uint64_t, Offset>;
 
-  void on_owns(const Owns& fact);
-  void on_processed(const Processed& fact);
+  void on_ownership_changed(const OwnershipChanged& event);
+  void on_processed(const Processed& event);
   const std::vector<Broker::Partition>& input() const;
-  std::string text(const Place& place) const;
+  std::string text(const RecordId& id) const;
 
   const Options options_;
   std::size_t one_owner_;
@@ -51,7 +51,7 @@ class GroupProperties final : public WatchingProperties {
 
   std::map<Member, Assignment> owned_;
   std::map<Member, Generation> expelled_in_;
-  std::map<Place, sim::NodeId> processed_by_;  // first consumer to process each record
+  std::map<RecordId, sim::NodeId> processed_by_;  // first consumer to process each record
   sim::Time caught_up_by_{};
   std::vector<Offset> ends_when_healed_;
 };

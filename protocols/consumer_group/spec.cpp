@@ -11,13 +11,13 @@ namespace {
 
 const std::vector<Variant<Rules>>& variants() {
   static const std::vector<Variant<Rules>> rows = {
-      {{"assign_at_once",
+      {{"assign_before_revoke",
         "a new member is assigned partitions that other members have not released: two consumers "
         "process one partition"},
        &Rules::rebalance_waits},
-      {{"keep_the_silent",
+      {{"no_session_timeout",
         "a crashed member is never expelled: the next rebalance waits for it forever"},
-       &Rules::silent_are_expelled},
+       &Rules::expel_on_session_timeout},
       {{"zombie_commits",
         "an expelled consumer can still commit offsets: records that its successor processed are "
         "processed again"},
@@ -25,38 +25,45 @@ const std::vector<Variant<Rules>>& variants() {
       {{"commit_last_offset",
         "the last record's offset is committed instead of the next offset: each rebalance repeats "
         "a record"},
-       &Rules::offset_is_next},
-      {{"start_at_the_end",
+       &Rules::commit_next_offset},
+      {{"start_at_log_end",
         "a partition's new owner starts at the end of the log: records that arrived during the "
         "rebalance are skipped"},
        &Rules::resumes_at_commit},
       {{"retry_stores_twice", "output whose acknowledgment was lost is resent and written twice"},
-       &Rules::retry_counts_once},
+       &Rules::deduplicate_retries},
   };
   return rows;
 }
 
-std::vector<SettingSpec> settings() {
+std::vector<Setting> settings(Options& options) {
   return {
-      {"commit", "before|after|with_output", "after",
-       "the offset is committed before a batch is processed (at most once), after its output is "
-       "written (at least once), or in one transaction with it (exactly once)"},
-      {"partitions", "count", "3",
-       "number of input partitions; a record's partition is its value modulo this number"},
-      {"batch_max", "count", "10", "maximum records per fetch (max.poll.records)"},
-      {"work", "duration", "2ms", "time that a consumer needs to process one record"},
-      {"poll", "timeout", "100ms", "polling interval of an idle consumer"},
-      {"session", "timeout", "600ms",
-       "a member that does not fetch for this long is expelled (combines session.timeout.ms and "
-       "max.poll.interval.ms)"},
-      {"request_timeout", "timeout", "100ms", "a request is retried after this timeout"},
+      Setting::choice("commit", options.commit,
+                      {{"before", CommitPoint::before},
+                       {"after", CommitPoint::after},
+                       {"with_output", CommitPoint::with_output}},
+                      "the offset is committed before a batch is processed (at most once), "
+                      "after its output is written (at least once), or in one transaction with "
+                      "it (exactly once)"),
+      Setting::count("partitions", options.partitions,
+                     "number of input partitions; a record's partition is its value modulo "
+                     "this number"),
+      Setting::count("batch_max", options.batch_max,
+                     "maximum records per fetch (max.poll.records)"),
+      Setting::duration("work", options.work, "time that a consumer needs to process one record"),
+      Setting::timeout("poll", options.poll, "polling interval of an idle consumer"),
+      Setting::timeout("session", options.session,
+                       "a member that does not fetch for this long is expelled (combines "
+                       "session.timeout.ms and max.poll.interval.ms)"),
+      Setting::timeout("request_timeout", options.request_timeout,
+                       "a request is retried after this timeout"),
   };
 }
 
 void watch_states(sim::World& world, const StateCallback& report_state) {
-  world.watch<Owns>([report_state](const Owns& fact, sim::Node& node) {
+  world.watch<OwnershipChanged>([report_state](const OwnershipChanged& event, sim::Node& node) {
     StateRow row{"partitions", {}, 0};
-    for (const auto& [partition, offset] : fact.assignment.positions) {
+    for (const auto& [partition, offset] : event.assignment.positions) {
       row.cells.push_back(std::to_string(partition));
     }
     report_state(node, {row});
@@ -66,19 +73,9 @@ void watch_states(sim::World& world, const StateCallback& report_state) {
 }  // namespace
 
 Options options_of(const Cluster& cluster) {
-  const SettingsReader settings(cluster.settings);
-  Options options;
+  Options options = parse_settings(settings, cluster.settings);
   // The broker is the first node after the consumers; `ProtocolSpec::add_auxiliary_nodes` adds it.
   options.broker = sim::NodeId{static_cast<std::uint32_t>(cluster.nodes.size())};
-  const std::string commit = settings.word("commit", "after");
-  if (commit == "before") options.commit = CommitPoint::before;
-  if (commit == "with_output") options.commit = CommitPoint::with_output;
-  options.partitions = settings.count("partitions", options.partitions);
-  options.batch_max = settings.count("batch_max", options.batch_max);
-  options.work = settings.duration("work", options.work);
-  options.poll = settings.duration("poll", options.poll);
-  options.session = settings.duration("session", options.session);
-  options.request_timeout = settings.duration("request_timeout", options.request_timeout);
   options.rules = rules_of(variants(), cluster.variant);
   return options;
 }
@@ -90,8 +87,8 @@ ProtocolSpec spec() {
   spec.paper =
       "G. Wang and others: Consistency and Completeness: Rethinking Distributed Stream Processing "
       "in Apache Kafka, 2021";
-  spec.variants = rows_of(variants());
-  spec.settings = settings();
+  spec.variants = variant_specs(variants());
+  spec.settings = setting_specs(settings);
   spec.workloads.emplace_back("set");
   // The output lags behind the input, and `commit` determines whether it may repeat or skip
   // records.
@@ -101,7 +98,7 @@ ProtocolSpec spec() {
   spec.failpoints = {"output_unwritten", "output_written"};
   spec.roles = std::vector<std::string>{"joining", "consumer"};
   spec.role_number = "generation";
-  spec.serves_with = [](const Settings&, std::size_t) { return std::size_t{1}; };
+  spec.min_healthy_nodes = [](const Settings&, std::size_t) { return std::size_t{1}; };
   spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Consumer>(options_of(cluster));
   };

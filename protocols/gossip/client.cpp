@@ -1,6 +1,6 @@
 #include "protocols/gossip/client.hpp"
 
-#include "protocols/lib/ask_until.hpp"
+#include "protocols/lib/call_with_retries.hpp"
 #include "sim/world.hpp"
 
 namespace ordeal::protocols::gossip {
@@ -36,10 +36,10 @@ Outcome GossipClient::perform(const Operation& operation) {
 }
 
 Outcome GossipClient::read(sim::NodeId node, const std::string& key) {
-  const auto shown = ask(node, Read{key});
-  if (!shown) return Outcome::failed("timeout");
-  Outcome outcome = Outcome::ok(shown->value);
-  outcome.values = shown->members;
+  const auto visible = call_replica(node, Read{key});
+  if (!visible) return Outcome::failed("timeout");
+  Outcome outcome = Outcome::ok(visible->value);
+  outcome.values = visible->members;
   // For workloads that expect a single value, pick one element deterministically, so that all
   // clients make the same choice.
   if (!outcome.values.empty()) outcome.value = outcome.values.back();
@@ -48,16 +48,16 @@ Outcome GossipClient::read(sim::NodeId node, const std::string& key) {
 
 Outcome GossipClient::update(sim::NodeId node, Action action, const Operation& operation) {
   const Update request{process_, ++requests_, action, operation.key, operation.value};
-  return ask(node, request) ? Outcome::ok() : Outcome::in_doubt("timeout");
+  return call_replica(node, request) ? Outcome::ok() : Outcome::in_doubt("timeout");
 }
 
-template <class Question>
-std::optional<typename Question::Reply> GossipClient::ask(sim::NodeId node,
-                                                          const Question& question) {
+template <class Request>
+std::optional<typename Request::Reply> GossipClient::call_replica(sim::NodeId node,
+                                                                  const Request& request) {
   const sim::Duration deadline = machine_.clock().monotonic() + client_.timeout;
   const sim::Duration response_timeout =
-      client_.retries ? 4 * options_.answer_timeout : client_.timeout;
-  return ask_until(machine_, node, question, deadline, response_timeout);
+      client_.retries ? 4 * options_.rpc_timeout : client_.timeout;
+  return call_with_retries(machine_, node, request, deadline, response_timeout);
 }
 
 }  // namespace ordeal::protocols::gossip

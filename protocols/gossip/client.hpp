@@ -26,8 +26,8 @@ class GossipClient final : public Client {
  private:
   Outcome read(sim::NodeId node, const std::string& key);
   Outcome update(sim::NodeId node, Action action, const Operation& operation);
-  template <class Question>
-  std::optional<typename Question::Reply> ask(sim::NodeId node, const Question& question);
+  template <class Request>
+  std::optional<typename Request::Reply> call_replica(sim::NodeId node, const Request& request);
 
   const Cluster& cluster_;
   sim::Node& machine_;

@@ -11,8 +11,8 @@
 #include <map>
 #include <optional>
 
-#include "protocols/gossip/arrivals.hpp"
 #include "protocols/gossip/messages.hpp"
+#include "protocols/gossip/phi_accrual.hpp"
 #include "sim/node.hpp"
 
 namespace ordeal::protocols::gossip {
@@ -21,9 +21,9 @@ class Members {
  public:
   /// An entry in the local membership list.
   struct Member {
-    Belief belief;
-    sim::Duration since{};   ///< time of the last change, on the local clock
-    std::uint64_t told = 0;  ///< times this update has been piggybacked
+    MemberStatus status;
+    sim::Duration since{};         ///< time of the last change, on the local clock
+    std::uint64_t times_sent = 0;  ///< times this update has been piggybacked
   };
 
   /// Starts with every member considered alive.
@@ -37,28 +37,28 @@ class Members {
   void on(const Heartbeat& heartbeat, sim::NodeId from);
 
   /// Returns true if this node has declared `node` dead.
-  bool holds_dead(sim::NodeId node) const {
-    return members_.at(node).belief.standing == Standing::dead;
+  bool considers_dead(sim::NodeId node) const {
+    return members_.at(node).status.state == MemberState::dead;
   }
   const std::map<sim::NodeId, Member>& members() const { return members_; }
 
  private:
-  void ping_for_ever();
-  sim::NodeId next();
+  void probe_loop();
+  sim::NodeId next_target();
   void ping(sim::NodeId target);
-  bool others_hear(sim::NodeId target);
-  void end_suspicions();
-  void hear(const News& news);
-  void learn(sim::NodeId who, Belief heard);
-  News news_for(sim::NodeId to);
-  void beat_for_ever();
-  void set_standing(sim::NodeId who, Standing standing);
+  bool probe_indirectly(sim::NodeId target);
+  void expire_suspicions();
+  void apply_updates(const MembershipUpdates& updates);
+  void apply_update(sim::NodeId member_id, MemberStatus received);
+  MembershipUpdates updates_for(sim::NodeId to);
+  void heartbeat_loop();
+  void set_state(sim::NodeId member_id, MemberState state);
 
   sim::Node& node_;
   const Options options_;
-  std::map<sim::NodeId, Member> members_;     // includes this node
-  std::size_t turn_ = 0;                      // index in `options_.nodes` of the last ping target
-  std::map<sim::NodeId, Arrivals> arrivals_;  // per peer; empty under SWIM
+  std::map<sim::NodeId, Member> members_;  // includes this node
+  std::size_t turn_ = 0;                   // index in `options_.nodes` of the last ping target
+  std::map<sim::NodeId, ArrivalWindow> arrivals_;  // per peer; empty under SWIM
 };
 
 }  // namespace ordeal::protocols::gossip

@@ -39,7 +39,7 @@ struct Update {
 };
 BOOST_DESCRIBE_STRUCT(Update, (), (process, serial, action, key, value, position))
 
-/// The client-visible value of a key at one replica.
+/// The response to `Read`: the client-visible value of a key at one replica.
 struct Shown {
   std::optional<std::int64_t> value;  ///< for a counter or a register
   std::vector<std::int64_t> members;  ///< for a set or a sequence
@@ -56,21 +56,21 @@ BOOST_DESCRIBE_STRUCT(Read, (), (key))
 
 /// A delta: the minimal CRDT state that contains one update to `key`. It is merged like a full
 /// state.
-struct Change {
+struct Delta {
   Dot dot;
   std::string key;
   Value value;
 };
-BOOST_DESCRIBE_STRUCT(Change, (), (dot, key, value))
+BOOST_DESCRIBE_STRUCT(Delta, (), (dot, key, value))
 
 /// A write-ahead log record: an update that originated at this node, and the client request that
 /// caused it.
 struct Record {
   std::uint64_t process = 0;
   std::uint64_t serial = 0;
-  Change change;
+  Delta delta;
 };
-BOOST_DESCRIBE_STRUCT(Record, (), (process, serial, change))
+BOOST_DESCRIBE_STRUCT(Record, (), (process, serial, delta))
 
 /// The response to a `Rumour`.
 struct Heard {
@@ -81,9 +81,9 @@ BOOST_DESCRIBE_STRUCT(Heard, (), (known))
 /// Pushes the sender's hot rumors, that is, the updates it is still spreading.
 struct Rumour {
   using Reply = Heard;
-  std::vector<Change> changes;
+  std::vector<Delta> deltas;
 };
-BOOST_DESCRIBE_STRUCT(Rumour, (), (changes))
+BOOST_DESCRIBE_STRUCT(Rumour, (), (deltas))
 
 /// A replica's full state, for anti-entropy. If `is_same`, the hashes matched and `store` is empty.
 struct Contents {
@@ -101,32 +101,32 @@ BOOST_DESCRIBE_STRUCT(Compare, (), (hash))
 
 // Membership
 
-enum class Standing : std::uint8_t { alive, suspect, dead };
-BOOST_DESCRIBE_ENUM(Standing, alive, suspect, dead)
+enum class MemberState : std::uint8_t { alive, suspect, dead };
+BOOST_DESCRIBE_ENUM(MemberState, alive, suspect, dead)
 
 /// A member's status as seen by one node. It merges like a CRDT: the higher incarnation number
 /// wins, and within an incarnation dead overrides suspect, which overrides alive.
-struct Belief {
+struct MemberStatus {
   std::uint64_t incarnation = 0;  ///< incremented only by the member itself
-  Standing standing = Standing::alive;
-  auto operator<=>(const Belief&) const = default;
+  MemberState state = MemberState::alive;
+  auto operator<=>(const MemberStatus&) const = default;
 };
-BOOST_DESCRIBE_STRUCT(Belief, (), (incarnation, standing))
+BOOST_DESCRIBE_STRUCT(MemberStatus, (), (incarnation, state))
 
 /// Membership updates piggybacked on pings and acks.
-using News = std::vector<std::pair<sim::NodeId, Belief>>;
+using MembershipUpdates = std::vector<std::pair<sim::NodeId, MemberStatus>>;
 
 struct Ack {
-  News news;
+  MembershipUpdates updates;
 };
-BOOST_DESCRIBE_STRUCT(Ack, (), (news))
+BOOST_DESCRIBE_STRUCT(Ack, (), (updates))
 
 /// SWIM's direct probe.
 struct Ping {
   using Reply = Ack;
-  News news;
+  MembershipUpdates updates;
 };
-BOOST_DESCRIBE_STRUCT(Ping, (), (news))
+BOOST_DESCRIBE_STRUCT(Ping, (), (updates))
 
 /// SWIM's ping-req: asks the receiver to probe `target`, which has not responded to the sender. The
 /// receiver responds only if the probe succeeds.

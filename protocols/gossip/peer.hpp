@@ -23,12 +23,12 @@
 // - A write of an unchanged value still counts as a write (unlike in Automerge).
 // - Registers resolve conflicts by timestamp (Yjs uses the writer's id).
 //
-//   value                 counter, set and register CRDTs     Shapiro et al. 2011
-//   sequence              list CRDT (RGA)                     Roh et al. 2011
-//   replica               clients, rumors, anti-entropy       Demers et al. 1987
-//   members               SWIM membership                     Das et al. 2002
-//   heartbeats, arrivals  timeout and phi accrual detectors   Hayashibara et al. 2004
-//   properties.hpp        safety and liveness properties
+//   value                    counter, set and register CRDTs     Shapiro et al. 2011
+//   sequence                 list CRDT (RGA)                     Roh et al. 2011
+//   replica                  clients, rumors, anti-entropy       Demers et al. 1987
+//   members                  SWIM membership                     Das et al. 2002
+//   heartbeats, phi_accrual  timeout and phi accrual detectors   Hayashibara et al. 2004
+//   properties.hpp           safety and liveness properties
 
 #include "protocols/gossip/members.hpp"
 #include "protocols/gossip/replica.hpp"

@@ -12,29 +12,31 @@
 #include <vector>
 
 #include "protocols/api/protocol_spec.hpp"
-#include "protocols/api/watching.hpp"
+#include "protocols/api/world_properties.hpp"
 #include "protocols/gossip/peer.hpp"
 
 namespace ordeal::protocols::gossip {
 
-class GossipProperties final : public WatchingProperties {
+class GossipProperties final : public WorldProperties {
  public:
   /// Observes the nodes of the cluster.
   /// REQUIRES: the nodes have not started yet.
   GossipProperties(const Cluster& cluster, const Options& options);
   void before_healing() override;
   void finish() override;
-  bool had_time_to_converge() const override { return world_.now() - healed_at_ >= kSettling; }
+  bool had_time_to_converge() const override {
+    return world_.now() - healed_at_ >= kConvergenceTimeout;
+  }
   /// Reports crash detection times, and how often live nodes were suspected or declared dead.
-  std::vector<Finding> findings() const override;
+  std::vector<Diagnostic> diagnostics() const override;
 
  private:
   /// Replicas must converge within this time after the last fault and the last update, which allows
   /// two anti-entropy exchanges per pair. It also bounds how long a live node may be considered
   /// dead.
-  static constexpr sim::Duration kSettling = std::chrono::seconds(3);
+  static constexpr sim::Duration kConvergenceTimeout = std::chrono::seconds(3);
   using Pair = std::pair<sim::NodeId, sim::NodeId>;  // (observer, subject)
-  struct Spans {
+  struct DurationStats {
     std::uint64_t count = 0;
     sim::Duration shortest = sim::Duration::max();
     sim::Duration longest{};
@@ -43,41 +45,41 @@ class GossipProperties final : public WatchingProperties {
 
   void watch_data();
   void watch_members();
-  void on_change(const Record& record, const sim::Node& node);
-  void check_insert(const Change& change, const sim::Node& node);
-  void on_belief(const Believes& fact, const sim::Node& node);
+  void on_update(const Record& record, const sim::Node& node);
+  void check_insert(const Delta& delta, const sim::Node& node);
+  void on_status_changed(const MemberStatusChanged& event, const sim::Node& node);
   void check_store(const sim::Node& node, const Store& store);
-  std::string describe_difference(const Store& held, const Store& expected,
+  std::string describe_difference(const Store& stored, const Store& expected,
                                   const std::string& if_extra) const;
-  std::string told(const Value& value) const;
-  std::string told(const Store& store, const std::string& key) const;
+  std::string format_value(const Value& value) const;
+  std::string format_value(const Store& store, const std::string& key) const;
   const Peer* peer(sim::NodeId node) const { return world_.node(node).program<Peer>(); }
 
   const Options options_;
-  std::size_t names_are_new_;
+  std::size_t dots_are_unique_;
   std::size_t requests_count_once_;
-  std::size_t writes_follow_what_they_saw_;
-  std::size_t nothing_kept_is_lost_;
-  std::size_t nothing_is_invented_;
+  std::size_t writes_follow_observed_state_;
+  std::size_t acknowledged_writes_survive_;
+  std::size_t no_spurious_updates_;
   std::size_t nodes_converge_;
-  std::size_t the_dead_are_found_;
-  std::size_t the_living_are_members_;
-  std::size_t comparing_brought_news_;
-  std::size_t some_node_declared_dead_;
+  std::size_t detector_completeness_;
+  std::size_t detector_accuracy_;
+  std::size_t anti_entropy_repaired_;
+  std::size_t node_declared_dead_;
   std::size_t suspicion_was_refuted_;
 
-  Store kept_;                                                  // merge of all acknowledged updates
-  Store done_;                                                  // merge of all attempted updates
-  std::map<sim::NodeId, std::uint64_t> names_;                  // last acknowledged dot per node
+  Store acknowledged_;                                          // merge of all acknowledged updates
+  Store attempted_;                                             // merge of all attempted updates
+  std::map<sim::NodeId, std::uint64_t> last_dot_;               // last acknowledged dot per node
   std::set<std::pair<std::uint64_t, std::uint64_t>> requests_;  // acknowledged (process, serial)
   sim::Time last_change_{};
 
   // time of each node's last start, crash, pause or resume
-  std::map<sim::NodeId, sim::Time> moved_;
-  std::map<Pair, std::pair<Belief, sim::Time>> beliefs_;  // latest status and its time
-  Spans found_;                                           // times from a crash to its detection
-  Spans mistaken_;               // periods in which a live node was considered dead
-  std::uint64_t suspected_ = 0;  // false suspicions of live nodes
+  std::map<sim::NodeId, sim::Time> last_transition_;
+  std::map<Pair, std::pair<MemberStatus, sim::Time>> statuses_;  // latest status and its time
+  DurationStats detection_times_;  // times from a crash to its detection
+  DurationStats false_positives_;  // periods in which a live node was considered dead
+  std::uint64_t suspected_ = 0;    // false suspicions of live nodes
   sim::Time healed_at_{};
 };
 

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "protocols/gossip/facts.hpp"
+#include "protocols/gossip/events.hpp"
 #include "protocols/gossip/members.hpp"
 #include "protocols/gossip/messages.hpp"
 #include "protocols/lib/record_file.hpp"
@@ -26,29 +26,29 @@ class Replica {
   Updated on(const Update& update, sim::NodeId from);
   Shown on(const Read& read, sim::NodeId from);
   Heard on(const Rumour& rumour, sim::NodeId from);
-  Contents on(const Compare& question, sim::NodeId from);
+  Contents on(const Compare& request, sim::NodeId from);
   void on(const Contents& theirs, sim::NodeId from);
 
   const Store& store() const { return store_; }
   DataType type() const { return options_.type; }
   /// Returns the client-visible form of `value`.
-  static Shown shown(const Value& value, DataType type);
+  static Shown visible_value(const Value& value, DataType type);
 
  private:
   /// A hot rumor: an update that this node is still spreading.
-  struct Hot {
-    Change change;
+  struct HotRumor {
+    Delta delta;
     std::uint64_t known = 0;  ///< recipients that already had it
   };
 
-  Value changed(const Update& update, const Dot& dot);
+  Value make_delta(const Update& update, const Dot& dot);
   void gossip_loop();
   void gossip_to(sim::NodeId other);
-  void begin_gossip(const Change& change);
-  void compare_for_ever();
+  void begin_gossip(const Delta& delta);
+  void anti_entropy_loop();
   void compare(sim::NodeId other);
   Contents contents();
-  void take(const Contents& theirs, sim::NodeId from);
+  void merge_contents(const Contents& theirs, sim::NodeId from);
 
   sim::Node& node_;
   const Options options_;
@@ -57,11 +57,11 @@ class Replica {
 
   // State recovered from disk after a crash
   Store store_;
-  std::uint64_t changes_ = 0;                        // number of updates made at this node
+  std::uint64_t update_count_ = 0;                   // number of updates made at this node
   std::map<std::uint64_t, std::uint64_t> requests_;  // last serial applied per process
 
   // Volatile state
-  std::vector<Hot> hot_;
+  std::vector<HotRumor> hot_rumors_;
 };
 
 }  // namespace ordeal::protocols::gossip

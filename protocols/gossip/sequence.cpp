@@ -6,16 +6,16 @@
 namespace ordeal::protocols::gossip {
 
 std::vector<Dot> in_order(const Value& sequence) {
-  std::map<Dot, std::set<std::pair<std::int64_t, Dot>>> behind;
+  std::map<Dot, std::set<std::pair<std::int64_t, Dot>>> children;
   for (const auto& [dot, anchor] : sequence.anchors)
-    behind[anchor.behind].emplace(anchor.rank, dot);
+    children[anchor.predecessor].emplace(anchor.rank, dot);
   std::vector<Dot> order;
   for (std::vector<Dot> stack = {Dot{}}; !stack.empty();) {
     const Dot dot = stack.back();
     stack.pop_back();
     const auto element = sequence.elements.find(dot);
     if (element != sequence.elements.end() && !element->second.is_removed) order.push_back(dot);
-    for (const auto& [rank, next] : behind[dot]) stack.push_back(next);
+    for (const auto& [rank, next] : children[dot]) stack.push_back(next);
   }
   return order;
 }
@@ -26,7 +26,7 @@ Anchor anchor_at(const Value& sequence, std::optional<std::uint64_t> position, c
   std::vector<Dot> left = in_order(sequence);
   if (position) left.resize(std::min(*position, left.size()));
   Anchor anchor{left.empty() ? Dot{} : left.back()};
-  if (!rules.newer_insert_is_nearer) return anchor;
+  if (!rules.newest_insert_first) return anchor;
   for (const auto& [dot, seen] : sequence.anchors)
     anchor.rank = std::max(anchor.rank, seen.rank + 1);
   return anchor;

@@ -6,11 +6,11 @@
 namespace ordeal::protocols::gossip {
 namespace {
 
-bool merge_tally(Tally& mine, const Tally& theirs, const Rules& rules) {
-  const Tally before = mine;
-  mine = rules.greater_tally_wins
-             ? Tally{std::max(mine.up, theirs.up), std::max(mine.down, theirs.down)}
-             : Tally{mine.up + theirs.up, mine.down + theirs.down};
+bool merge_counter_entry(CounterEntry& mine, const CounterEntry& theirs, const Rules& rules) {
+  const CounterEntry before = mine;
+  mine = rules.merge_counters_by_max
+             ? CounterEntry{std::max(mine.up, theirs.up), std::max(mine.down, theirs.down)}
+             : CounterEntry{mine.up + theirs.up, mine.down + theirs.down};
   return mine != before;
 }
 
@@ -28,7 +28,7 @@ void remove_by_value(std::map<Dot, Element>& elements) {
 
 std::int64_t Value::sum() const {
   std::uint64_t sum = 0;
-  for (const auto& [node, tally] : tallies) sum += tally.up - tally.down;
+  for (const auto& [node, entry] : counters) sum += entry.up - entry.down;
   return static_cast<std::int64_t>(sum);
 }
 
@@ -42,24 +42,24 @@ std::vector<std::int64_t> Value::members() const {
 
 bool merge(Value& mine, const Value& theirs, const Rules& rules) {
   bool has_grown = false;
-  for (const auto& [node, tally] : theirs.tallies) {
-    has_grown = merge_tally(mine.tallies[node], tally, rules) || has_grown;
+  for (const auto& [node, entry] : theirs.counters) {
+    has_grown = merge_counter_entry(mine.counters[node], entry, rules) || has_grown;
   }
   for (const auto& [dot, element] : theirs.elements) {
-    if (element.is_removed && !rules.removed_is_remembered) {
+    if (element.is_removed && !rules.keep_tombstones) {
       has_grown = mine.elements.erase(dot) > 0 || has_grown;
       continue;
     }
-    const auto [place, is_new] = mine.elements.try_emplace(dot, element);
-    has_grown = has_grown || is_new || (element.is_removed && !place->second.is_removed);
-    place->second.is_removed = place->second.is_removed || element.is_removed;
+    const auto [existing, is_new] = mine.elements.try_emplace(dot, element);
+    has_grown = has_grown || is_new || (element.is_removed && !existing->second.is_removed);
+    existing->second.is_removed = existing->second.is_removed || element.is_removed;
   }
   mine.anchors.insert(theirs.anchors.begin(), theirs.anchors.end());
-  if (mine.written < theirs.written) {
-    mine.written = theirs.written;
+  if (mine.register_state < theirs.register_state) {
+    mine.register_state = theirs.register_state;
     has_grown = true;
   }
-  if (!rules.removal_names_changes) remove_by_value(mine.elements);
+  if (!rules.remove_observed_tags_only) remove_by_value(mine.elements);
   return has_grown;
 }
 

@@ -29,12 +29,12 @@ BOOST_DESCRIBE_STRUCT(Dot, (), (node, count))
 
 /// One node's entry in a PN-Counter: the totals of its increments and decrements. Both only grow,
 /// and no other node changes them.
-struct Tally {
+struct CounterEntry {
   std::uint64_t up = 0;
   std::uint64_t down = 0;
-  bool operator==(const Tally&) const = default;
+  bool operator==(const CounterEntry&) const = default;
 };
-BOOST_DESCRIBE_STRUCT(Tally, (), (up, down))
+BOOST_DESCRIBE_STRUCT(CounterEntry, (), (up, down))
 
 /// An OR-Set element, tagged with the dot of the update that added it. Removal turns it into a
 /// permanent tombstone. Adding the same value again creates a new element with a new tag.
@@ -46,26 +46,26 @@ BOOST_DESCRIBE_STRUCT(Element, (), (value, is_removed))
 
 /// The immutable insertion point of an RGA element.
 struct Anchor {
-  Dot behind;             ///< left neighbor; count 0 means the head of the list
+  Dot predecessor;        ///< left neighbor; count 0 means the head of the list
   std::int64_t rank = 0;  ///< Lamport timestamp: exceeds every rank its node had seen
 };
-BOOST_DESCRIBE_STRUCT(Anchor, (), (behind, rank))
+BOOST_DESCRIBE_STRUCT(Anchor, (), (predecessor, rank))
 
 /// The state of an LWW-Register: the latest write, or a deletion if `value` is empty.
-struct Written {
-  std::int64_t stamp = 0;  ///< writer's wall clock in nanoseconds; 0 if never written
-  sim::NodeId writer;      ///< breaks timestamp ties
+struct RegisterState {
+  std::int64_t timestamp = 0;  ///< writer's wall clock in nanoseconds; 0 if never written
+  sim::NodeId writer;          ///< breaks timestamp ties
   std::optional<std::int64_t> value;
-  auto operator<=>(const Written&) const = default;
+  auto operator<=>(const RegisterState&) const = default;
 };
-BOOST_DESCRIBE_STRUCT(Written, (), (stamp, writer, value))
+BOOST_DESCRIBE_STRUCT(RegisterState, (), (timestamp, writer, value))
 
 /// The CRDT state of one key. `Options::type` determines which fields are used. A sequence is an
 /// OR-Set plus `anchors`.
 struct Value {
-  std::map<sim::NodeId, Tally> tallies;
+  std::map<sim::NodeId, CounterEntry> counters;
   std::map<Dot, Element> elements;
-  Written written;
+  RegisterState register_state;
   std::map<Dot, Anchor> anchors = {};
 
   /// Returns the value of the counter.
@@ -73,7 +73,7 @@ struct Value {
   /// Returns the distinct elements of the set in ascending order.
   std::vector<std::int64_t> members() const;
 };
-BOOST_DESCRIBE_STRUCT(Value, (), (tallies, elements, written, anchors))
+BOOST_DESCRIBE_STRUCT(Value, (), (counters, elements, register_state, anchors))
 
 using Store = std::map<std::string, Value>;
 

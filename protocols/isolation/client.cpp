@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "protocols/lib/ask_until.hpp"
+#include "protocols/lib/call_with_retries.hpp"
 #include "sim/world.hpp"
 
 namespace ordeal::protocols::isolation {
@@ -39,48 +39,49 @@ TransactionClient::TransactionClient(const Cluster& cluster, sim::Node& machine,
 
 Outcome TransactionClient::perform(const Operation& operation) {
   sim::require(operation.function == Function::transaction, "the store executes transactions");
-  return try_until_done(machine_, options_, response_timeout_, [&](sim::Duration deadline) {
+  return retry_transaction(machine_, options_, response_timeout_, [&](sim::Duration deadline) {
     deadline_ = deadline;
     return attempt(operation.parts);
   });
 }
 
 AttemptResult TransactionClient::attempt(const std::vector<MicroOperation>& parts) {
-  const std::optional<TransactionId> id = ask(Begin{seen_});
+  const std::optional<TransactionId> id = call_store(Begin{seen_});
   if (!id) return {Outcome::failed("timeout")};
   Outcome outcome = Outcome::ok();
   bool has_written = false;
   for (const MicroOperation& part : parts) {
-    const auto answer = ask_for(*id, outcome.parts.size() + 1, part);
-    if (!answer) {
+    const auto response = run_statement(*id, outcome.parts.size() + 1, part);
+    if (!response) {
       machine_.send(store_, Rollback{*id});
       return {Outcome::failed("timeout")};
     }
-    seen_ = answer->latest;
-    if (answer->status != Status::done) return refused(answer->status);
+    seen_ = response->latest;
+    if (response->status != Status::done) return refused(response->status);
     has_written = has_written || part.function != MicroFunction::read;
-    outcome.parts.push_back(answer->seen);
+    outcome.parts.push_back(response->seen);
   }
-  const auto answer = ask(Commit{*id});
-  if (!answer) return {has_written ? Outcome::in_doubt("timeout") : Outcome::failed("timeout")};
-  seen_ = answer->latest;
-  if (answer->status != Status::done) return refused(answer->status);
+  const auto response = call_store(Commit{*id});
+  if (!response) return {has_written ? Outcome::in_doubt("timeout") : Outcome::failed("timeout")};
+  seen_ = response->latest;
+  if (response->status != Status::done) return refused(response->status);
   return {std::move(outcome)};
 }
 
-std::optional<Answer> TransactionClient::ask_for(const TransactionId& id, std::uint64_t step,
-                                                 const MicroOperation& part) {
+std::optional<Answer> TransactionClient::run_statement(const TransactionId& id, std::uint64_t step,
+                                                       const MicroOperation& part) {
   while (true) {
-    const auto answer = part.function == MicroFunction::read ? ask(Read{id, step, part.key})
-                                                             : ask(Write{id, step, part});
-    if (!answer || answer->status != Status::waiting) return answer;
+    const auto response = part.function == MicroFunction::read
+                              ? call_store(Read{id, step, part.key})
+                              : call_store(Write{id, step, part});
+    if (!response || response->status != Status::waiting) return response;
   }
 }
 
 template <class M>
-std::optional<typename M::Reply> TransactionClient::ask(const M& question) {
-  return ask_until(machine_, store_, question, deadline_,
-                   options_.retries ? response_timeout_ : options_.timeout);
+std::optional<typename M::Reply> TransactionClient::call_store(const M& request) {
+  return call_with_retries(machine_, store_, request, deadline_,
+                           options_.retries ? response_timeout_ : options_.timeout);
 }
 
 }  // namespace ordeal::protocols::isolation

@@ -9,7 +9,7 @@
 #include "protocols/api/client.hpp"
 #include "protocols/api/protocol_spec.hpp"
 #include "protocols/isolation/messages.hpp"
-#include "protocols/lib/attempts.hpp"
+#include "protocols/lib/retry_transaction.hpp"
 #include "sim/node.hpp"
 
 namespace ordeal::protocols::isolation {
@@ -31,16 +31,16 @@ class TransactionClient final : public Client {
   AttemptResult attempt(const std::vector<MicroOperation>& parts);
   /// Sends a request until the store responds. Returns nullopt if the deadline passes first.
   template <class M>
-  std::optional<typename M::Reply> ask(const M& question);
-  std::optional<Answer> ask_for(const TransactionId& id, std::uint64_t step,
-                                const MicroOperation& part);
+  std::optional<typename M::Reply> call_store(const M& request);
+  std::optional<Answer> run_statement(const TransactionId& id, std::uint64_t step,
+                                      const MicroOperation& part);
 
   sim::Node& machine_;
   const sim::NodeId store_;
   const ClientOptions options_;
   const sim::Duration response_timeout_;
   sim::Duration deadline_{};  // deadline of the current operation
-  Stamp seen_ = 0;            // latest commit timestamp known to this client
+  Timestamp seen_ = 0;        // latest commit timestamp known to this client
 };
 
 }  // namespace ordeal::protocols::isolation

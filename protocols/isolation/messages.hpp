@@ -16,7 +16,7 @@ namespace ordeal::protocols::isolation {
 
 /// A commit timestamp: commits are numbered from 1 in commit order. 0 means before the first
 /// commit.
-using Stamp = std::uint64_t;
+using Timestamp = std::uint64_t;
 /// The value of a key: empty if the key is unset, one element for a register or an account, and any
 /// number of elements for a list.
 using Value = std::vector<std::int64_t>;
@@ -24,11 +24,11 @@ using Value = std::vector<std::int64_t>;
 /// Identifies a transaction. Ids are ordered by start time, so a greater id means a younger
 /// transaction.
 struct TransactionId {
-  std::uint64_t life = 0;    ///< the store's incarnation, counted on disk
-  std::uint64_t number = 0;  ///< from 1 within that incarnation
+  std::uint64_t incarnation = 0;  ///< the store's incarnation, counted on disk
+  std::uint64_t number = 0;       ///< from 1 within that incarnation
   auto operator<=>(const TransactionId&) const = default;
 };
-BOOST_DESCRIBE_STRUCT(TransactionId, (), (life, number))
+BOOST_DESCRIBE_STRUCT(TransactionId, (), (incarnation, number))
 
 /// The result of a statement or a transaction. Every value after `waiting` means that the
 /// transaction was aborted.
@@ -43,17 +43,18 @@ enum class Status : std::uint8_t {
 };
 BOOST_DESCRIBE_ENUM(Status, done, waiting, overdrawn, deadlock, conflict, pivot, unknown)
 
+/// The response to `Read`, `Write` and `Commit`.
 struct Answer {
   Status status = Status::unknown;
-  Value seen;        ///< the value read, for a read
-  Stamp latest = 0;  ///< the store's latest commit timestamp
+  Value seen;            ///< the value read, for a read
+  Timestamp latest = 0;  ///< the store's latest commit timestamp
 };
 BOOST_DESCRIBE_STRUCT(Answer, (), (status, seen, latest))
 
 /// Starts a transaction. A duplicate request starts a second transaction, which is never used.
 struct Begin {
   using Reply = TransactionId;
-  Stamp seen = 0;  ///< latest commit timestamp known to the client
+  Timestamp seen = 0;  ///< latest commit timestamp known to the client
 };
 BOOST_DESCRIBE_STRUCT(Begin, (), (seen))
 

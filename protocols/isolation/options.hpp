@@ -12,10 +12,10 @@
 namespace ordeal::protocols::isolation {
 
 /// The duration of a lock. The paper calls these none, short and long.
-enum class Held : std::uint8_t { never, for_a_moment, to_the_end };
+enum class LockDuration : std::uint8_t { never, statement, transaction };
 
 /// Selects which version of a key a transaction reads.
-enum class View : std::uint8_t {
+enum class ReadView : std::uint8_t {
   in_place,   ///< the latest version; only locks prevent dirty reads
   committed,  ///< the latest committed version
   snapshot,   ///< the latest version committed before the transaction began
@@ -33,25 +33,30 @@ enum class Validation : std::uint8_t {
 /// An isolation level, described by the concurrency control mechanisms that implement it.
 struct Isolation {
   std::string_view name;
-  Held read_rows;   ///< duration of item read locks
-  Held read_range;  ///< duration of predicate read locks, which prevent phantoms
-  View view;
+  LockDuration read_rows;   ///< duration of item read locks
+  LockDuration read_range;  ///< duration of predicate read locks, which prevent phantoms
+  ReadView view;
   Validation validation;
+
+  bool operator==(const Isolation&) const = default;
 };
 
 inline constexpr std::array kIsolations = {
-    Isolation{"read_uncommitted", Held::never, Held::never, View::in_place, Validation::none},
-    Isolation{"read_committed", Held::for_a_moment, Held::for_a_moment, View::in_place,
+    Isolation{"read_uncommitted", LockDuration::never, LockDuration::never, ReadView::in_place,
               Validation::none},
-    Isolation{"repeatable_read", Held::to_the_end, Held::for_a_moment, View::in_place,
-              Validation::none},
-    Isolation{"two_phase_locking", Held::to_the_end, Held::to_the_end, View::in_place,
-              Validation::none},
-    Isolation{"optimistic_by_version", Held::never, Held::never, View::committed,
-              Validation::versions},
-    Isolation{"optimistic_by_time", Held::never, Held::never, View::committed, Validation::times},
-    Isolation{"snapshot", Held::never, Held::never, View::snapshot, Validation::writers},
-    Isolation{"serializable_snapshot", Held::never, Held::never, View::snapshot,
+    Isolation{"read_committed", LockDuration::statement, LockDuration::statement,
+              ReadView::in_place, Validation::none},
+    Isolation{"repeatable_read", LockDuration::transaction, LockDuration::statement,
+              ReadView::in_place, Validation::none},
+    Isolation{"two_phase_locking", LockDuration::transaction, LockDuration::transaction,
+              ReadView::in_place, Validation::none},
+    Isolation{"optimistic_by_version", LockDuration::never, LockDuration::never,
+              ReadView::committed, Validation::versions},
+    Isolation{"optimistic_by_time", LockDuration::never, LockDuration::never, ReadView::committed,
+              Validation::times},
+    Isolation{"snapshot", LockDuration::never, LockDuration::never, ReadView::snapshot,
+              Validation::writers},
+    Isolation{"serializable_snapshot", LockDuration::never, LockDuration::never, ReadView::snapshot,
               Validation::pivots},
 };
 /// The default level, `two_phase_locking`.
@@ -60,31 +65,31 @@ inline constexpr Isolation kDefaultIsolation = kIsolations[3];
 /// The correct store has every rule enabled. Each broken variant disables one; `spec.cpp` describes
 /// the resulting anomaly.
 struct Rules {
-  bool writes_stay_locked = true;     ///< write locks are held until the transaction ends
-  bool circles_are_broken = true;     ///< a deadlock is broken by aborting a victim
-  bool snapshot_is_kept = true;       ///< all reads of a transaction use one snapshot
-  bool snapshot_is_latest = true;     ///< the snapshot includes all earlier commits
-  bool first_committer_wins = true;   ///< a write-write conflict aborts the later committer
-  bool past_conflicts_count = true;   ///< SSI also detects pivots that have committed
-  bool finish_counts = true;          ///< validation covers older, overlapping transactions
-  bool validation_is_commit = true;   ///< validation and commit are one atomic step
-  bool step_is_done_once = true;      ///< duplicate requests have no effect
-  bool silence_ends = true;           ///< transactions of unresponsive clients are aborted
-  bool outcome_is_remembered = true;  ///< a retried commit returns the original outcome
-  bool commit_is_synced = true;       ///< a commit is durable before it is acknowledged
-  bool reader_waits_for_disk = true;  ///< read-only transactions also wait for the sync
+  bool writes_stay_locked = true;          ///< write locks are held until the transaction ends
+  bool resolve_deadlocks = true;           ///< a deadlock is broken by aborting a victim
+  bool snapshot_is_fixed = true;           ///< all reads of a transaction use one snapshot
+  bool snapshot_is_latest = true;          ///< the snapshot includes all earlier commits
+  bool first_committer_wins = true;        ///< a write-write conflict aborts the later committer
+  bool detect_committed_pivots = true;     ///< SSI also detects pivots that have committed
+  bool validate_by_commit_time = true;     ///< validation covers older, overlapping transactions
+  bool atomic_validate_and_commit = true;  ///< validation and commit are one atomic step
+  bool deduplicate_statements = true;      ///< duplicate requests have no effect
+  bool abort_idle_transactions = true;     ///< transactions of unresponsive clients are aborted
+  bool outcome_is_remembered = true;       ///< a retried commit returns the original outcome
+  bool commit_is_synced = true;            ///< a commit is durable before it is acknowledged
+  bool reader_waits_for_disk = true;       ///< read-only transactions also wait for the sync
 };
 
 struct Options {
   Isolation isolation = kDefaultIsolation;
   /// The store responds with `Status::waiting` after a request has waited this long for a lock.
-  sim::Duration lock_patience = std::chrono::milliseconds(20);
+  sim::Duration lock_poll_timeout = std::chrono::milliseconds(20);
   /// A transaction is aborted after this long without a request from its client. Must exceed
-  /// `answer_timeout`.
-  sim::Duration silence_max = std::chrono::seconds(1);
-  /// A client retries a request after this long. Must exceed `lock_patience` plus a round trip and
-  /// a disk sync.
-  sim::Duration answer_timeout = std::chrono::milliseconds(100);
+  /// `rpc_timeout`.
+  sim::Duration idle_timeout = std::chrono::seconds(1);
+  /// A client retries a request after this long. Must exceed `lock_poll_timeout` plus a round trip
+  /// and a disk sync.
+  sim::Duration rpc_timeout = std::chrono::milliseconds(100);
   Rules rules;
 };
 

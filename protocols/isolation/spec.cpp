@@ -19,14 +19,14 @@ const std::vector<Variant<Rules>>& variants() {
         "a write lock is released right after the write: two transactions overwrite each other on "
         "different keys (dirty write)"},
        &Rules::writes_stay_locked},
-      {{"wait_in_a_circle",
+      {{"no_deadlock_detection",
         "deadlocks are not detected: the transactions wait until one of them times out"},
-       &Rules::circles_are_broken},
+       &Rules::resolve_deadlocks},
       {{"snapshot_moves",
         "a read sees the latest commit instead of the transaction's snapshot: two reads see "
         "different states"},
-       &Rules::snapshot_is_kept},
-      {{"snapshot_of_the_client",
+       &Rules::snapshot_is_fixed},
+      {{"stale_client_snapshot",
         "the snapshot is the last state that the client knew: serializable, but stale"},
        &Rules::snapshot_is_latest},
       {{"last_committer_wins",
@@ -35,37 +35,53 @@ const std::vector<Variant<Rules>>& variants() {
       {{"forget_past_conflicts",
         "only the committing transaction is checked for being a pivot: a pivot that has already "
         "committed is missed"},
-       &Rules::past_conflicts_count},
-      {{"compare_beginnings",
+       &Rules::detect_committed_pivots},
+      {{"validate_by_start_time",
         "a transaction is validated only against those that began after it: one that began earlier "
         "and committed meanwhile is missed"},
-       &Rules::finish_counts},
+       &Rules::validate_by_commit_time},
       {{"validate_then_commit",
         "validation and commit are not atomic: a commit between them invalidates the transaction"},
-       &Rules::validation_is_commit},
-      {{"repeat_steps", "a duplicated write request is executed again"}, &Rules::step_is_done_once},
-      {{"wait_for_the_silent",
+       &Rules::atomic_validate_and_commit},
+      {{"apply_duplicate_statements", "a duplicated write request is executed again"},
+       &Rules::deduplicate_statements},
+      {{"no_idle_timeout",
         "a transaction whose client is gone never times out and keeps its locks"},
-       &Rules::silence_ends},
+       &Rules::abort_idle_transactions},
       {{"forget_outcomes",
-        "a client that asks again for the outcome of a committed transaction is told that it "
+        "a client that retries the commit of a committed transaction gets the response that it "
         "aborted"},
        &Rules::outcome_is_remembered},
       {{"commit_without_sync", "a commit is acknowledged before it is synced: a crash undoes it"},
        &Rules::commit_is_synced},
-      {{"reader_trusts_memory",
+      {{"read_only_skips_sync",
         "a read-only transaction does not wait for the sync: a crash undoes data that it has read"},
        &Rules::reader_waits_for_disk},
   };
   return rows;
 }
 
-std::string names_of_isolations() {
-  std::string names;
-  for (const Isolation& isolation : kIsolations) {
-    names += (names.empty() ? "" : "|") + std::string(isolation.name);
-  }
-  return names;
+std::vector<Alternative<Isolation>> isolation_levels() {
+  std::vector<Alternative<Isolation>> levels;
+  levels.reserve(kIsolations.size());
+  for (const Isolation& level : kIsolations) levels.push_back({level.name, level});
+  return levels;
+}
+
+std::vector<Setting> settings(Options& options) {
+  return {
+      Setting::choice("isolation", options.isolation, isolation_levels(),
+                      "concurrency control: locking, with locks held longer at stricter levels, "
+                      "or lock-free execution with validation at commit"),
+      Setting::duration("lock_poll_timeout", options.lock_poll_timeout,
+                        "after this long the store replies that a transaction is still waiting "
+                        "for a lock"),
+      Setting::timeout("idle_timeout", options.idle_timeout,
+                       "a transaction is aborted when its client has been silent for this long"),
+      Setting::timeout("rpc_timeout", options.rpc_timeout,
+                       "a client retries after this timeout; must exceed lock_poll_timeout plus a "
+                       "round trip and a sync"),
+  };
 }
 
 // Returns the diagram rows: the committed values, and the pending writes of each active
@@ -79,7 +95,8 @@ std::vector<StateRow> state_of(const Store& store) {
   stored.settled = stored.cells.size();
   std::vector<StateRow> rows{stored};
   for (const auto& [id, transaction] : store.active()) {
-    StateRow row{"writes of " + std::to_string(id.life) + '.' + std::to_string(id.number), {}, 0};
+    StateRow row{
+        "writes of " + std::to_string(id.incarnation) + '.' + std::to_string(id.number), {}, 0};
     for (const auto& [key, value] : transaction.writes) row.cells.push_back(state_cell(key, value));
     if (!row.cells.empty()) rows.push_back(row);
   }
@@ -87,25 +104,23 @@ std::vector<StateRow> state_of(const Store& store) {
 }
 
 void watch_states(sim::World& world, const StateCallback& report_state) {
-  const auto look = [report_state](const auto&, sim::Node& node) {
+  const auto report = [report_state](const auto&, sim::Node& node) {
     if (const Store* store = node.program<Store>()) report_state(node, state_of(*store));
   };
-  world.watch<Committed>(look);
-  world.watch<Aborted>(look);
-  world.watch<Blocked>(look);
+  world.watch<Committed>(report);
+  world.watch<Aborted>(report);
+  world.watch<Blocked>(report);
 }
 
 std::vector<Prerequisite> prerequisites() {
   return {
-      {{"lock_patience", "unlock_after_write", "wait_in_a_circle"},
+      {{"lock_poll_timeout", "unlock_after_write", "no_deadlock_detection"},
        "isolation",
        "read_uncommitted|read_committed|repeatable_read|two_phase_locking"},
       {{"snapshot_moves", "last_committer_wins"}, "isolation", "snapshot|serializable_snapshot"},
-      {{"snapshot_of_the_client"},
-       "isolation",
-       "optimistic_by_time|snapshot|serializable_snapshot"},
+      {{"stale_client_snapshot"}, "isolation", "optimistic_by_time|snapshot|serializable_snapshot"},
       {{"forget_past_conflicts"}, "isolation", "serializable_snapshot"},
-      {{"compare_beginnings"}, "isolation", "optimistic_by_time"},
+      {{"validate_by_start_time"}, "isolation", "optimistic_by_time"},
       {{"validate_then_commit"},
        "isolation",
        "optimistic_by_version|optimistic_by_time|snapshot|serializable_snapshot"},
@@ -115,13 +130,7 @@ std::vector<Prerequisite> prerequisites() {
 }  // namespace
 
 Options options_of(const Cluster& cluster) {
-  const SettingsReader settings(cluster.settings);
-  Options options;
-  const std::string isolation = settings.word("isolation", std::string(kDefaultIsolation.name));
-  options.isolation = *std::ranges::find(kIsolations, isolation, &Isolation::name);
-  options.lock_patience = settings.duration("lock_patience", options.lock_patience);
-  options.silence_max = settings.duration("silence_max", options.silence_max);
-  options.answer_timeout = settings.duration("answer_timeout", options.answer_timeout);
+  Options options = parse_settings(settings, cluster.settings);
   options.rules = rules_of(variants(), cluster.variant);
   return options;
 }
@@ -134,24 +143,13 @@ ProtocolSpec spec() {
   spec.paper =
       "K. Eswaran and others, 1976; H. Kung, J. Robinson, 1981; H. Berenson and others, 1995; M. "
       "Cahill, U. Roehm, A. Fekete, 2008";
-  spec.variants = rows_of(variants());
+  spec.variants = variant_specs(variants());
   spec.prerequisites = prerequisites();
-  spec.settings = {
-      {"isolation", names_of_isolations(), std::string(kDefaultIsolation.name),
-       "concurrency control: locking, with locks held longer at stricter levels, or lock-free "
-       "execution with validation at commit"},
-      {"lock_patience", "duration", "20ms",
-       "after this long the store replies that a transaction is still waiting for a lock"},
-      {"silence_max", "timeout", "1s",
-       "a transaction is aborted when its client has been silent for this long"},
-      {"answer_timeout", "timeout", "100ms",
-       "a client retries after this timeout; must exceed lock_patience plus a round trip and a "
-       "sync"},
-  };
+  spec.settings = setting_specs(settings);
   spec.workloads = {"list-append", "rw-register", "bank"};
   spec.messages = {"Begin", "TransactionId", "Read", "Write", "Commit", "Answer", "Rollback"};
   spec.roles = std::vector<std::string>{};
-  spec.object = [](const Settings&, std::size_t nodes) {
+  spec.validate_settings = [](const Settings&, std::size_t nodes) {
     return nodes == 1 ? ""
                       : "the store needs exactly one node, but there are " + std::to_string(nodes);
   };
@@ -161,7 +159,7 @@ ProtocolSpec spec() {
   spec.client = [](const Cluster& cluster, sim::Node& machine, int,
                    const ClientOptions& client) -> std::unique_ptr<Client> {
     return std::make_unique<TransactionClient>(cluster, machine, client,
-                                               options_of(cluster).answer_timeout);
+                                               options_of(cluster).rpc_timeout);
   };
   spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
     return std::make_unique<IsolationProperties>(cluster.world, options_of(cluster));

@@ -3,26 +3,26 @@
 
 #include <utility>
 
-#include "protocols/isolation/facts.hpp"
-#include "protocols/lib/apply_part.hpp"
+#include "protocols/isolation/events.hpp"
+#include "protocols/lib/micro_operation.hpp"
 
 namespace ordeal::protocols::isolation {
 
 Store::Store(sim::Node& node, const Options& options)
     : node_(node), options_(options), log_(node, "log"), released_(node) {
   log_.recover([this](const Record& record) {
-    if (record.stamp == 0) {
+    if (record.timestamp == 0) {
       ++incarnation_;
       return;
     }
-    latest_ = record.stamp;
+    latest_ = record.timestamp;
     outcomes_[record.transaction] = Status::done;
     for (const auto& [key, value] : record.writes) {
       versions_.write(record.transaction, key, value);
       versions_.commit(record.transaction, key, latest_);
     }
   });
-  node_.note(Recovered{latest_});
+  node_.emit(Recovered{latest_});
   // Transaction ids include the incarnation number, so a delayed message from an earlier
   // incarnation cannot refer to a transaction of this one.
   ++incarnation_;
@@ -31,8 +31,8 @@ Store::Store(sim::Node& node, const Options& options)
 }
 
 void Store::start() {
-  if (options_.rules.silence_ends) {
-    node_.spawn("silence", [this] { give_up_the_silent_for_ever(); });
+  if (options_.rules.abort_idle_transactions) {
+    node_.spawn("idle-timeout", [this] { idle_timeout_loop(); });
   }
 }
 
@@ -40,7 +40,7 @@ TransactionId Store::on(const Begin& begin, sim::NodeId) {
   const TransactionId id{incarnation_, ++begun_};
   Transaction& transaction = active_[id];
   transaction.began = options_.rules.snapshot_is_latest ? latest_ : begin.seen;
-  transaction.heard = node_.clock().monotonic();
+  transaction.last_request_at = node_.clock().monotonic();
   return id;
 }
 
@@ -60,43 +60,43 @@ Answer Store::perform(const TransactionId& id, std::uint64_t step, const MicroOp
   const auto is_settled = [&] {
     const Transaction* transaction = find(id);
     return transaction == nullptr ||
-           (step <= transaction->last_step && options_.rules.step_is_done_once);
+           (step <= transaction->last_step && options_.rules.deduplicate_statements);
   };
-  const bool may_go_on =
-      released_.wait(options_.lock_patience, [&] { return is_settled() || lock(id, part); });
+  const bool may_proceed =
+      released_.wait(options_.lock_poll_timeout, [&] { return is_settled() || lock(id, part); });
   Transaction* transaction = find(id);
   if (transaction == nullptr) return {outcome_of(id), {}, latest_};
-  transaction->heard = node_.clock().monotonic();
-  if (!may_go_on) return {Status::waiting, {}, latest_};
+  transaction->last_request_at = node_.clock().monotonic();
+  if (!may_proceed) return {Status::waiting, {}, latest_};
   if (!is_settled()) {
     transaction->last_step = step;
-    transaction->last_answer = execute(id, part);
+    transaction->last_response = execute(id, part);
   }
-  const Answer answer = transaction->last_answer;
-  if (answer.status != Status::done) abort(id, answer.status);
-  return answer;
+  const Answer response = transaction->last_response;
+  if (response.status != Status::done) abort(id, response.status);
+  return response;
 }
 
 Answer Store::execute(const TransactionId& id, const MicroOperation& part) {
   Transaction& transaction = active_.at(id);
   Value value;
-  if (part.function != MicroFunction::write) value = see(transaction, part.key);
+  if (part.function != MicroFunction::write) value = read_visible(transaction, part.key);
   if (part.function == MicroFunction::read) return {Status::done, value, latest_};
-  if (!apply_part(part, value)) return {Status::overdrawn, {}, latest_};
-  if (options_.isolation.view == View::in_place) versions_.write(id, part.key, value);
+  if (!apply_micro_operation(part, value)) return {Status::overdrawn, {}, latest_};
+  if (options_.isolation.view == ReadView::in_place) versions_.write(id, part.key, value);
   transaction.writes[part.key] = std::move(value);
   return {Status::done, {}, latest_};
 }
 
 // Returns the value of `key` visible to `transaction`: its own write if there is one, and otherwise
 // the version selected by the isolation level.
-Value Store::see(Transaction& transaction, const std::string& key) {
-  const View view = options_.isolation.view;
+Value Store::read_visible(Transaction& transaction, const std::string& key) {
+  const ReadView view = options_.isolation.view;
   const auto own = transaction.writes.find(key);
-  if (own != transaction.writes.end() && view != View::in_place) return own->second;
-  const bool is_of_old = view == View::snapshot && options_.rules.snapshot_is_kept;
+  if (own != transaction.writes.end() && view != ReadView::in_place) return own->second;
+  const bool uses_snapshot = view == ReadView::snapshot && options_.rules.snapshot_is_fixed;
   const Version* version =
-      is_of_old ? versions_.as_of(key, transaction.began) : versions_.newest(key);
+      uses_snapshot ? versions_.as_of(key, transaction.began) : versions_.newest(key);
   if (own == transaction.writes.end()) {
     transaction.reads.try_emplace(key, version == nullptr ? 0 : version->committed);
   }
@@ -121,7 +121,7 @@ Answer Store::on(const Commit& request, sim::NodeId) {
   // durable yet.
   const bool waits = has_written || options_.rules.reader_waits_for_disk;
   if (options_.rules.commit_is_synced && waits) log_.sync();
-  node_.note(Told{id, outcome});
+  node_.emit(OutcomeReported{id, outcome});
   return {outcome, {}, latest_};
 }
 
@@ -129,29 +129,30 @@ Answer Store::on(const Commit& request, sim::NodeId) {
 // transactions can read the writes before they are durable. This is safe because their log records
 // come later, and no commit is acknowledged before both records are on disk.
 void Store::commit(const TransactionId& id) {
-  const Stamp stamp = ++latest_;
+  const Timestamp timestamp = ++latest_;
   if (const Writes& writes = active_.at(id).writes; !writes.empty()) {
-    log_.append({stamp, id, writes});
+    log_.append({timestamp, id, writes});
   }
-  if (!options_.rules.validation_is_commit) log_.sync();
+  if (!options_.rules.atomic_validate_and_commit) log_.sync();
   Transaction* transaction = find(id);
   if (transaction == nullptr) return;
-  transaction->ended = stamp;
-  Committed fact{id, transaction->began, stamp, transaction->reads, {}};
+  transaction->ended = timestamp;
+  Committed event{id, transaction->began, timestamp, transaction->reads, {}};
   for (auto& [key, value] : transaction->writes) {
-    if (options_.isolation.view != View::in_place) versions_.write(id, key, std::move(value));
-    versions_.commit(id, key, stamp);
-    fact.writes.push_back(key);
+    if (options_.isolation.view != ReadView::in_place) versions_.write(id, key, std::move(value));
+    versions_.commit(id, key, timestamp);
+    event.writes.push_back(key);
   }
-  node_.note(fact);
-  if (options_.isolation.validation != Validation::none) past_.push_back(std::move(*transaction));
+  node_.emit(event);
+  if (options_.isolation.validation != Validation::none)
+    committed_.push_back(std::move(*transaction));
   end(id, Status::done);
 }
 
-void Store::abort(const TransactionId& id, Status why) {
+void Store::abort(const TransactionId& id, Status reason) {
   for (const auto& [key, value] : active_.at(id).writes) versions_.undo(id, key);
-  node_.note(Aborted{id, why});
-  end(id, why);
+  node_.emit(Aborted{id, reason});
+  end(id, reason);
 }
 
 void Store::end(const TransactionId& id, Status outcome) {
@@ -167,15 +168,15 @@ void Store::on(const Rollback& rollback, sim::NodeId) {
 
 // Aborts idle transactions. A client may have failed permanently while other transactions wait for
 // its locks.
-void Store::give_up_the_silent_for_ever() {
+void Store::idle_timeout_loop() {
   while (true) {
-    node_.sleep(options_.silence_max / 4);
+    node_.sleep(options_.idle_timeout / 4);
     const sim::Duration now = node_.clock().monotonic();
-    std::vector<TransactionId> silent;
+    std::vector<TransactionId> idle;
     for (const auto& [id, transaction] : active_) {
-      if (now - transaction.heard > options_.silence_max) silent.push_back(id);
+      if (now - transaction.last_request_at > options_.idle_timeout) idle.push_back(id);
     }
-    for (const TransactionId& id : silent) abort(id, Status::unknown);
+    for (const TransactionId& id : idle) abort(id, Status::unknown);
   }
 }
 

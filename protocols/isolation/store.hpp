@@ -41,38 +41,38 @@ namespace ordeal::protocols::isolation {
 /// A transaction's write set: the new value of each key.
 using Writes = std::map<std::string, Value>;
 
-/// A write-ahead log record: a commit, or a restart marker if `stamp` is 0.
+/// A write-ahead log record: a commit, or a restart marker if `timestamp` is 0.
 struct Record {
-  Stamp stamp = 0;
+  Timestamp timestamp = 0;
   TransactionId transaction;
   Writes writes;
 };
-BOOST_DESCRIBE_STRUCT(Record, (), (stamp, transaction, writes))
+BOOST_DESCRIBE_STRUCT(Record, (), (timestamp, transaction, writes))
 
 /// The scope of a lock on a key: its existing rows (an item lock), or the range into which new rows
 /// can be inserted (a predicate lock).
-enum class Span : std::uint8_t { rows, range };
+enum class LockScope : std::uint8_t { rows, range };
 struct Lockable {
   std::string key;
-  Span span = Span::rows;
+  LockScope scope = LockScope::rows;
   auto operator<=>(const Lockable&) const = default;
 };
 
 /// The store's state for one transaction.
 struct Transaction {
-  Stamp began = 0;                     ///< start timestamp: the last commit before it began
-  Stamp ended = 0;                     ///< commit timestamp; 0 until it commits
-  std::map<std::string, Stamp> reads;  ///< read set: first version read per key
+  Timestamp began = 0;                     ///< start timestamp: the last commit before it began
+  Timestamp ended = 0;                     ///< commit timestamp; 0 until it commits
+  std::map<std::string, Timestamp> reads;  ///< read set: first version read per key
   Writes writes;
-  // Read-write anti-dependencies with committed concurrent transactions. `is_missed` is Cahill's
-  // inConflict: another transaction read a version that this one overwrote. `misses` is
-  // outConflict: this transaction read a version that another overwrote.
-  bool is_missed = false;
-  bool misses = false;
+  // Read-write anti-dependencies with committed concurrent transactions. `in_conflict` (Cahill's
+  // inConflict): another transaction read a version that this one overwrote. `out_conflict`
+  // (outConflict): this transaction read a version that another overwrote.
+  bool in_conflict = false;
+  bool out_conflict = false;
   // Client session state, for duplicate detection and the idle timeout.
   std::uint64_t last_step = 0;
-  Answer last_answer;
-  sim::Duration heard{};
+  Answer last_response;
+  sim::Duration last_request_at{};
 };
 
 class Store {
@@ -99,31 +99,32 @@ class Store {
  private:
   Answer perform(const TransactionId& id, std::uint64_t step, const MicroOperation& part);
   Answer execute(const TransactionId& id, const MicroOperation& part);
-  Value see(Transaction& transaction, const std::string& key);
+  Value read_visible(Transaction& transaction, const std::string& key);
   void commit(const TransactionId& id);
-  void abort(const TransactionId& id, Status why);
+  void abort(const TransactionId& id, Status reason);
   void end(const TransactionId& id, Status outcome);
   Transaction* find(const TransactionId& id);
   Status outcome_of(const TransactionId& id) const;
-  void give_up_the_silent_for_ever();
+  void idle_timeout_loop();
 
   // Locking (locking.cpp)
   bool lock(const TransactionId& id, const MicroOperation& part);
   bool acquire(const TransactionId& id, const MicroOperation& part);
-  bool acquire(const TransactionId& id, const Lockable& item, bool exclusive, Held held);
-  bool break_a_circle();
+  bool acquire(const TransactionId& id, const Lockable& item, bool exclusive,
+               LockDuration duration);
+  bool resolve_deadlock();
 
   // Validation (validation.cpp)
   Status validate(Transaction& transaction);
-  bool is_last(const std::string& key, Stamp version) const;
-  bool makes_a_pivot(Transaction& transaction);
+  bool is_latest(const std::string& key, Timestamp version) const;
+  bool creates_pivot(Transaction& transaction);
 
   sim::Node& node_;
   const Options options_;
 
   RecordFile<Record> log_;  // write-ahead log; the only persistent state
   Versions versions_;
-  Stamp latest_ = 0;
+  Timestamp latest_ = 0;
   std::uint64_t incarnation_ = 0;
 
   std::uint64_t begun_ = 0;
@@ -131,7 +132,7 @@ class Store {
   std::map<TransactionId, Status>
       // The outcomes of all ended transactions, including commits of earlier incarnations.
       outcomes_;
-  std::vector<Transaction> past_;  // committed in this incarnation, in commit order
+  std::vector<Transaction> committed_;  // committed in this incarnation, in commit order
 
   LockTable<TransactionId, Lockable> locks_;
   sim::Condition released_;  // signaled when a transaction ends

@@ -10,7 +10,7 @@ namespace {
 
 /// Returns true if the two maps have a key in common.
 template <class A, class B>
-bool meet(const std::map<std::string, A>& a, const std::map<std::string, B>& b) {
+bool keys_intersect(const std::map<std::string, A>& a, const std::map<std::string, B>& b) {
   auto left = a.begin();
   auto right = b.begin();
   while (left != a.end() && right != b.end()) {
@@ -27,10 +27,10 @@ bool meet(const std::map<std::string, A>& a, const std::map<std::string, B>& b) 
 }  // namespace
 
 Status Store::validate(Transaction& transaction) {
-  const auto no_conflict_since = [&](const auto& is_in_the_way) {
-    for (auto other = past_.rbegin(); other != past_.rend(); ++other) {
+  const auto no_conflict_since = [&](const auto& conflicts) {
+    for (auto other = committed_.rbegin(); other != committed_.rend(); ++other) {
       if (other->ended <= transaction.began) break;
-      if (is_in_the_way(*other)) return false;
+      if (conflicts(*other)) return false;
     }
     return true;
   };
@@ -38,16 +38,18 @@ Status Store::validate(Transaction& transaction) {
     case Validation::none:
       return Status::done;
     case Validation::versions:
-      return std::ranges::all_of(transaction.reads,
-                                 [&](const auto& read) { return is_last(read.first, read.second); })
+      return std::ranges::all_of(
+                 transaction.reads,
+                 [&](const auto& read) { return is_latest(read.first, read.second); })
                  ? Status::done
                  : Status::conflict;
     case Validation::times:
       // Select transactions by commit time. Checking only those that began after this one would
       // miss any that began earlier and committed while it was running.
       return no_conflict_since([&](const Transaction& other) {
-        const bool counts = options_.rules.finish_counts || other.began > transaction.began;
-        return counts && meet(other.writes, transaction.reads);
+        const bool counts =
+            options_.rules.validate_by_commit_time || other.began > transaction.began;
+        return counts && keys_intersect(other.writes, transaction.reads);
       })
                  ? Status::done
                  : Status::conflict;
@@ -56,13 +58,13 @@ Status Store::validate(Transaction& transaction) {
       break;
   }
   const bool is_first = no_conflict_since(
-      [&](const Transaction& other) { return meet(other.writes, transaction.writes); });
+      [&](const Transaction& other) { return keys_intersect(other.writes, transaction.writes); });
   if (!is_first && options_.rules.first_committer_wins) return Status::conflict;
-  const bool asks_for_pivots = options_.isolation.validation == Validation::pivots;
-  return asks_for_pivots && makes_a_pivot(transaction) ? Status::pivot : Status::done;
+  const bool checks_pivots = options_.isolation.validation == Validation::pivots;
+  return checks_pivots && creates_pivot(transaction) ? Status::pivot : Status::done;
 }
 
-bool Store::is_last(const std::string& key, Stamp version) const {
+bool Store::is_latest(const std::string& key, Timestamp version) const {
   const Version* last = versions_.newest(key);
   return version == (last == nullptr ? 0 : last->committed);
 }
@@ -79,29 +81,30 @@ bool Store::is_last(const std::string& key, Stamp version) const {
 //
 // An anti-dependency is fully known when the second of its two transactions commits, so each
 // transaction is checked only at its own commit.
-bool Store::makes_a_pivot(Transaction& transaction) {
+bool Store::creates_pivot(Transaction& transaction) {
   std::vector<Transaction*> readers;
   std::vector<Transaction*> writers;
-  for (auto other = past_.rbegin(); other != past_.rend(); ++other) {
+  for (auto other = committed_.rbegin(); other != committed_.rend(); ++other) {
     if (other->ended <= transaction.began) break;
-    if (meet(other->reads, transaction.writes)) readers.push_back(&*other);
-    if (meet(other->writes, transaction.reads)) writers.push_back(&*other);
+    if (keys_intersect(other->reads, transaction.writes)) readers.push_back(&*other);
+    if (keys_intersect(other->writes, transaction.reads)) writers.push_back(&*other);
   }
   if (!readers.empty() && !writers.empty()) return true;
   // A committed transaction can still become a pivot, but can no longer be aborted. For example, in
   // the read-only transaction anomaly, a withdrawal begins before a deposit and commits after it. A
   // reader that sees the deposit but not the withdrawal makes the committed withdrawal a pivot, so
   // the reader must abort even though it writes nothing.
-  if (options_.rules.past_conflicts_count) {
-    if (std::ranges::any_of(readers, [](const Transaction* other) { return other->is_missed; }) ||
-        std::ranges::any_of(writers, [](const Transaction* other) { return other->misses; })) {
+  if (options_.rules.detect_committed_pivots) {
+    if (std::ranges::any_of(readers, [](const Transaction* other) { return other->in_conflict; }) ||
+        std::ranges::any_of(writers,
+                            [](const Transaction* other) { return other->out_conflict; })) {
       return true;
     }
   }
-  for (Transaction* reader : readers) reader->misses = true;
-  for (Transaction* writer : writers) writer->is_missed = true;
-  transaction.is_missed = !readers.empty();
-  transaction.misses = !writers.empty();
+  for (Transaction* reader : readers) reader->out_conflict = true;
+  for (Transaction* writer : writers) writer->in_conflict = true;
+  transaction.in_conflict = !readers.empty();
+  transaction.out_conflict = !writers.empty();
   return false;
 }
 

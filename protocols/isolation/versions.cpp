@@ -5,12 +5,12 @@
 
 namespace ordeal::protocols::isolation {
 
-const Version* Versions::as_of(const std::string& key, Stamp moment) const {
+const Version* Versions::as_of(const std::string& key, Timestamp timestamp) const {
   const auto found = versions_.find(key);
   if (found == versions_.end()) return nullptr;
   const std::vector<Version>& versions = found->second;
   const auto newest = std::find_if(versions.rbegin(), versions.rend(), [&](const Version& version) {
-    return version.committed <= moment;
+    return version.committed <= timestamp;
   });
   return newest == versions.rend() ? nullptr : &*newest;
 }
@@ -21,9 +21,9 @@ void Versions::write(const TransactionId& writer, const std::string& key, Value 
   versions.back() = {kUncommitted, writer, std::move(value)};
 }
 
-void Versions::commit(const TransactionId& writer, const std::string& key, Stamp stamp) {
+void Versions::commit(const TransactionId& writer, const std::string& key, Timestamp timestamp) {
   for (Version& version : versions_[key]) {
-    if (version.writer == writer) version.committed = stamp;
+    if (version.writer == writer) version.committed = timestamp;
   }
 }
 

@@ -13,10 +13,10 @@
 namespace ordeal::protocols::isolation {
 
 /// The timestamp of an uncommitted version. It is greater than every commit timestamp.
-inline constexpr Stamp kUncommitted = std::numeric_limits<Stamp>::max();
+inline constexpr Timestamp kUncommitted = std::numeric_limits<Timestamp>::max();
 
 struct Version {
-  Stamp committed = kUncommitted;
+  Timestamp committed = kUncommitted;
   TransactionId writer;
   Value value;
 };
@@ -25,13 +25,14 @@ class Versions {
  public:
   /// Returns the latest version of `key`, committed or not, or null if there is none.
   const Version* newest(const std::string& key) const { return as_of(key, kUncommitted); }
-  /// Returns the latest version of `key` committed at or before `moment`, or null if there is none.
-  const Version* as_of(const std::string& key, Stamp moment) const;
+  /// Returns the latest version of `key` committed at or before `timestamp`, or null if there is
+  /// none.
+  const Version* as_of(const std::string& key, Timestamp timestamp) const;
   /// Adds an uncommitted version. If `writer` also wrote the latest version, that version is
   /// replaced.
   void write(const TransactionId& writer, const std::string& key, Value value);
-  /// Marks `writer`'s versions of `key` as committed at `stamp`.
-  void commit(const TransactionId& writer, const std::string& key, Stamp stamp);
+  /// Marks `writer`'s versions of `key` as committed at `timestamp`.
+  void commit(const TransactionId& writer, const std::string& key, Timestamp timestamp);
   /// Removes `writer`'s versions of `key`.
   void undo(const TransactionId& writer, const std::string& key);
 

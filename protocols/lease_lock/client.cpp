@@ -6,8 +6,8 @@ namespace ordeal::protocols::lease_lock {
 namespace {
 
 // RPC timeout; exceeds one round trip
-constexpr sim::Duration kAnswer = std::chrono::milliseconds(100);
-constexpr sim::Duration kPause = std::chrono::milliseconds(20);  // delay between retries
+constexpr sim::Duration kRequestTimeout = std::chrono::milliseconds(100);
+constexpr sim::Duration kBackoff = std::chrono::milliseconds(20);  // delay between retries
 
 }  // namespace
 
@@ -22,7 +22,8 @@ LockClient::LockClient(const Cluster& cluster, sim::Node& machine, int number,
 Outcome LockClient::perform(const Operation& operation) {
   if (operation.function == Function::acquire) return acquire(operation.key);
   if (operation.function == Function::release) return release(operation.key);
-  sim::require(operation.function == Function::write, "a lock is acquired, used and released");
+  sim::require(operation.function == Function::write,
+               "the lock client supports only acquire, write and release");
   return write(operation);
 }
 
@@ -36,16 +37,16 @@ Outcome LockClient::acquire(const std::string& lock) {
   while (true) {
     const sim::Duration now = machine_.clock().monotonic();
     const auto grant =
-        machine_.call(servers_.front(), acquire_request, std::min(kAnswer, deadline - now));
+        machine_.call(servers_.front(), acquire_request, std::min(kRequestTimeout, deadline - now));
     if (grant && grant->token != 0) {
       held_[lock] = {grant->token, now + options_.lease};
       return Outcome::ok(grant->token);
     }
     if (grant) client_.on_blocked();
     is_in_doubt = is_in_doubt || !grant;
-    const bool has_time = machine_.clock().monotonic() + kPause < deadline;
+    const bool has_time = machine_.clock().monotonic() + kBackoff < deadline;
     if (!client_.retries || !has_time) break;
-    machine_.sleep(kPause);
+    machine_.sleep(kBackoff);
   }
   return is_in_doubt ? Outcome::in_doubt("timeout") : Outcome::refused("somebody else has it");
 }
@@ -61,13 +62,13 @@ Outcome LockClient::release(const std::string& lock) {
 Outcome LockClient::write(const Operation& operation) {
   const std::string& file = operation.key;
   if (!holds(file)) return Outcome::refused("the lease has run out");
-  const sim::NodeId keeper = keeper_of(file);
-  const auto content = machine_.call(keeper, ReadFile{file}, client_.timeout);
+  const sim::NodeId file_server = file_server_of(file);
+  const auto content = machine_.call(file_server, ReadFile{file}, client_.timeout);
   if (!content) return Outcome::failed("timeout");
-  const auto written =
-      machine_.call(keeper, WriteFile{file, held_[file].token, operation.value}, client_.timeout);
+  const auto written = machine_.call(
+      file_server, WriteFile{file, held_[file].token, operation.value}, client_.timeout);
   if (!written) return Outcome::in_doubt("timeout");
-  return written->is_let_in ? Outcome::ok() : Outcome::refused("fenced off");
+  return written->is_accepted ? Outcome::ok() : Outcome::refused("fenced off");
 }
 
 bool LockClient::holds(const std::string& lock) const {
@@ -75,7 +76,7 @@ bool LockClient::holds(const std::string& lock) const {
   return held != held_.end() && machine_.clock().monotonic() < held->second.until;
 }
 
-sim::NodeId LockClient::keeper_of(const std::string& file) const {
+sim::NodeId LockClient::file_server_of(const std::string& file) const {
   return servers_[1 + sim::hash_bytes(file) % (servers_.size() - 1)];
 }
 

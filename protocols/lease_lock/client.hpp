@@ -26,7 +26,7 @@ class LockClient final : public Client {
   Outcome perform(const Operation& operation) override;
 
  private:
-  struct Held {
+  struct HeldLease {
     Token token = 0;
     sim::Duration until{};
   };
@@ -35,7 +35,7 @@ class LockClient final : public Client {
   Outcome release(const std::string& lock);
   Outcome write(const Operation& operation);
   bool holds(const std::string& lock) const;
-  sim::NodeId keeper_of(const std::string& file) const;
+  sim::NodeId file_server_of(const std::string& file) const;
 
   sim::Node& machine_;
   const std::uint64_t number_;
@@ -43,7 +43,7 @@ class LockClient final : public Client {
   const ClientOptions client_;
   const std::vector<sim::NodeId> servers_;
   std::uint64_t acquire_count_ = 0;  // serial number of the last Acquire
-  std::map<std::string, Held> held_;
+  std::map<std::string, HeldLease> held_;
 };
 
 }  // namespace ordeal::protocols::lease_lock

@@ -7,21 +7,21 @@ FileServer::FileServer(sim::Node& node, const Options& options)
   log_.recover([this](const WriteFile& written) { files_[written.file] = written; });
 }
 
-Content FileServer::on(const ReadFile& asked, sim::NodeId /*from*/) {
-  return {files_[asked.file].value};
+Content FileServer::on(const ReadFile& request, sim::NodeId /*from*/) {
+  return {files_[request.file].value};
 }
 
-Written FileServer::on(const WriteFile& asked, sim::NodeId /*from*/) {
-  const Token greatest = files_[asked.file].token;
-  if (rules_.writes_are_fenced && asked.token < greatest) {
-    node_.note(FencedOff{asked.file, asked.token, greatest});
+Written FileServer::on(const WriteFile& request, sim::NodeId /*from*/) {
+  const Token greatest = files_[request.file].token;
+  if (rules_.writes_are_fenced && request.token < greatest) {
+    node_.emit(FencedOff{request.file, request.token, greatest});
     return {false};
   }
-  files_[asked.file] = asked;
-  node_.note(LetIn{asked.file, asked.token});
-  log_.append(asked);
+  files_[request.file] = request;
+  node_.emit(WriteAccepted{request.file, request.token});
+  log_.append(request);
   if (rules_.fence_is_synced) log_.sync();
-  node_.note(Kept{asked.file, asked.token});
+  node_.emit(WriteSynced{request.file, request.token});
   return {true};
 }
 

@@ -18,9 +18,9 @@ class FileServer {
 
   FileServer(sim::Node& node, const Options& options);
 
-  Content on(const ReadFile& asked, sim::NodeId from);
+  Content on(const ReadFile& request, sim::NodeId from);
   /// Applies the write and blocks until it is durable, or rejects it if its token is stale.
-  Written on(const WriteFile& asked, sim::NodeId from);
+  Written on(const WriteFile& request, sim::NodeId from);
 
   /// Returns the last accepted write of each file. Used for diagrams.
   const std::map<std::string, WriteFile>& files() const { return files_; }

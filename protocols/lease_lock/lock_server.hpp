@@ -44,8 +44,8 @@ class LockServer {
 
   /// Grants the lock, blocking until its token is durable. Returns token 0 if the lock is
   /// unavailable.
-  Grant on(const Acquire& asked, sim::NodeId from);
-  Released on(const Release& asked, sim::NodeId from);
+  Grant on(const Acquire& request, sim::NodeId from);
+  Released on(const Release& request, sim::NodeId from);
 
  private:
   /// Blocks until `token` is durable and returns it as a grant. Returns token 0 if the lock has
@@ -65,7 +65,7 @@ class LockServer {
   RecordFile<Grant> file_;
   std::map<std::string, Lease> leases_;  // in memory only
   Token last_token_ = 0;                 // recovered from disk
-  sim::Duration silent_until_{};
+  sim::Duration no_grants_until_{};
 };
 
 }  // namespace ordeal::protocols::lease_lock

@@ -52,9 +52,9 @@ struct ReadFile {
 BOOST_DESCRIBE_STRUCT(ReadFile, (), (file))
 
 struct Written {
-  bool is_let_in = false;  ///< false if fenced off by a greater token
+  bool is_accepted = false;  ///< false if fenced off by a greater token
 };
-BOOST_DESCRIBE_STRUCT(Written, (), (is_let_in))
+BOOST_DESCRIBE_STRUCT(Written, (), (is_accepted))
 
 struct WriteFile {
   using Reply = Written;
@@ -76,25 +76,25 @@ struct Granted {
 BOOST_DESCRIBE_STRUCT(Granted, (), (lock, holder, token, from_ns, until_ns))
 
 /// The holder of `token` released the lock.
-struct GivenBack {
+struct LockReleased {
   std::string lock;
   Token token = 0;
 };
-BOOST_DESCRIBE_STRUCT(GivenBack, (), (lock, token))
+BOOST_DESCRIBE_STRUCT(LockReleased, (), (lock, token))
 
 /// A file server accepted a write. The write is not durable yet.
-struct LetIn {
+struct WriteAccepted {
   std::string file;
   Token token = 0;
 };
-BOOST_DESCRIBE_STRUCT(LetIn, (), (file, token))
+BOOST_DESCRIBE_STRUCT(WriteAccepted, (), (file, token))
 
 /// A file server made a write durable and is about to acknowledge it.
-struct Kept {
+struct WriteSynced {
   std::string file;
   Token token = 0;
 };
-BOOST_DESCRIBE_STRUCT(Kept, (), (file, token))
+BOOST_DESCRIBE_STRUCT(WriteSynced, (), (file, token))
 
 /// A file server rejected a write because it had already seen the token `greatest`.
 struct FencedOff {

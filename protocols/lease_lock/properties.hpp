@@ -7,26 +7,26 @@
 #include <string>
 
 #include "protocols/api/protocol_spec.hpp"
-#include "protocols/api/watching.hpp"
+#include "protocols/api/world_properties.hpp"
 #include "protocols/lease_lock/messages.hpp"
 
 namespace ordeal::protocols::lease_lock {
 
-class LockProperties final : public WatchingProperties {
+class LockProperties final : public WorldProperties {
  public:
   /// Watches the lock server and the file servers. REQUIRES: they have not started yet.
   explicit LockProperties(const Cluster& cluster);
 
  private:
-  void on_granted(const Granted& fact);
+  void on_granted(const Granted& event);
 
   std::size_t one_lease_at_a_time_;
-  std::size_t tokens_grow_;
+  std::size_t tokens_increase_;
   std::size_t files_are_fenced_;
   std::size_t lock_changed_hands_;
 
-  std::map<std::string, Granted> last_granted_;  // by lock
-  std::map<std::string, Token> greatest_kept_;   // by file
+  std::map<std::string, Granted> last_granted_;         // by lock
+  std::map<std::string, Token> greatest_synced_token_;  // by file
 };
 
 }  // namespace ordeal::protocols::lease_lock

@@ -32,10 +32,15 @@ const std::vector<Variant<Rules>>& variants() {
   return rows;
 }
 
+std::vector<Setting> settings(Options& options) {
+  return {
+      Setting::duration("lease", options.lease,
+                        "lease duration: a lock is released automatically after this long"),
+  };
+}
+
 Options options_of(const Cluster& cluster) {
-  const SettingsReader settings(cluster.settings);
-  Options options;
-  options.lease = settings.duration("lease", options.lease);
+  Options options = parse_settings(settings, cluster.settings);
   options.rules = rules_of(variants(), cluster.variant);
   return options;
 }
@@ -52,20 +57,20 @@ void watch_states(sim::World& world, const StateCallback& report_state) {
     }
     report_state(server, rows);
   };
-  world.watch<Granted>([=](const Granted& fact, sim::Node& server) {
-    (*holders)[fact.lock] = fact;
+  world.watch<Granted>([=](const Granted& event, sim::Node& server) {
+    (*holders)[event.lock] = event;
     report_holders(server);
   });
-  world.watch<GivenBack>([=](const GivenBack& fact, sim::Node& server) {
-    const auto held = holders->find(fact.lock);
-    if (held != holders->end() && held->second.token == fact.token) holders->erase(held);
+  world.watch<LockReleased>([=](const LockReleased& event, sim::Node& server) {
+    const auto held = holders->find(event.lock);
+    if (held != holders->end() && held->second.token == event.token) holders->erase(held);
     report_holders(server);
   });
-  world.watch<LetIn>([report_state](const LetIn&, sim::Node& node) {
-    const FileServer* keeper = node.program<FileServer>();
-    if (keeper == nullptr) return;
+  world.watch<WriteAccepted>([report_state](const WriteAccepted&, sim::Node& node) {
+    const FileServer* file_server = node.program<FileServer>();
+    if (file_server == nullptr) return;
     std::vector<StateRow> rows;
-    for (const auto& [file, last] : keeper->files()) {
+    for (const auto& [file, last] : file_server->files()) {
       rows.push_back({file, {std::to_string(last.value)}});
       rows.push_back({file + " token", {std::to_string(last.token)}});
     }
@@ -82,14 +87,13 @@ ProtocolSpec spec() {
   spec.paper =
       "C. Gray, D. Cheriton: Leases: An Efficient Fault-Tolerant Mechanism for Distributed File "
       "Cache Consistency, 1989";
-  spec.variants = rows_of(variants());
-  spec.settings = {{"lease", "duration", "1s",
-                    "lease duration: a lock is released automatically after this long"}};
+  spec.variants = variant_specs(variants());
+  spec.settings = setting_specs(settings);
   spec.workloads = {"lock"};
   spec.roles.emplace();  // the protocol has no roles
   spec.messages = {"Acquire",  "Grant",   "Release",   "Released",
                    "ReadFile", "Content", "WriteFile", "Written"};
-  spec.object = [](const Settings&, std::size_t nodes) {
+  spec.validate_settings = [](const Settings&, std::size_t nodes) {
     return nodes >= 2 ? "" : "two nodes are needed: n1 grants the locks, the others keep the files";
   };
   spec.boot = [](const Cluster& cluster, sim::NodeId node) {

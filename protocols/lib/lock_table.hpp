@@ -61,24 +61,24 @@ class LockTable {
   }
 
   /// Returns the transactions whose locks block `waiter`. Empty if it is not waiting.
-  std::vector<Transaction> in_the_way_of(const Transaction& waiter) const {
-    std::vector<Transaction> in_the_way;
+  std::vector<Transaction> blockers_of(const Transaction& waiter) const {
+    std::vector<Transaction> blockers;
     const auto request = waiting_.find(waiter);
-    if (request == waiting_.end()) return in_the_way;
+    if (request == waiting_.end()) return blockers;
     const auto lock = held_.find(request->second.item);
-    if (lock == held_.end()) return in_the_way;
+    if (lock == held_.end()) return blockers;
     for (const auto& [holder, exclusive] : lock->second) {
       if (holder != waiter && (exclusive || request->second.exclusive)) {
-        in_the_way.push_back(holder);
+        blockers.push_back(holder);
       }
     }
-    return in_the_way;
+    return blockers;
   }
   /// Returns the current wait-for graph.
   WaitsFor<Transaction> edges() const {
     WaitsFor<Transaction> edges;
     for (const auto& [waiter, request] : waiting_) {
-      for (const Transaction& holder : in_the_way_of(waiter)) edges.emplace_back(waiter, holder);
+      for (const Transaction& holder : blockers_of(waiter)) edges.emplace_back(waiter, holder);
     }
     return edges;
   }
@@ -99,17 +99,17 @@ class LockTable {
 /// the deadlock victim. Each cycle has exactly one youngest member, so transactions that examine
 /// the same graph agree on which one aborts.
 template <class Transaction>
-bool is_youngest_in_a_circle(const WaitsFor<Transaction>& edges, const Transaction& waiter) {
+bool is_deadlock_victim(const WaitsFor<Transaction>& edges, const Transaction& waiter) {
   // Depth-first search from `waiter`, passing only through older transactions.
   std::set<Transaction> reached;
-  std::vector<Transaction> ahead{waiter};
-  while (!ahead.empty()) {
-    const Transaction at = ahead.back();
-    ahead.pop_back();
-    for (const auto& [waits, holder] : edges) {
-      if (waits != at) continue;
+  std::vector<Transaction> stack{waiter};
+  while (!stack.empty()) {
+    const Transaction at = stack.back();
+    stack.pop_back();
+    for (const auto& [from, holder] : edges) {
+      if (from != at) continue;
       if (holder == waiter) return true;
-      if (holder < waiter && reached.insert(holder).second) ahead.push_back(holder);
+      if (holder < waiter && reached.insert(holder).second) stack.push_back(holder);
     }
   }
   return false;

@@ -18,30 +18,30 @@ class RecordFile {
  public:
   RecordFile(sim::Node& node, const char* name) : file_(node, name) {}
 
-  /// Calls `take` for each record written by earlier incarnations, up to the first torn or missing
-  /// one, and truncates the file there. The discarded records were never acknowledged, provided
-  /// that callers acknowledge only after sync().
-  /// REQUIRES: called once, before the first append().
+  /// Calls `on_record` for each record written by earlier incarnations, up to the first torn or
+  /// missing one, and truncates the file there. The discarded records were never acknowledged,
+  /// provided that callers acknowledge only after sync(). REQUIRES: called once, before the first
+  /// append().
   ///
   /// Each checksum also covers the previous checksum, because independent per-record checksums are
   /// not enough. Suppose that recovery truncates some records, new records of the same size are
   /// appended, and the node crashes again. If the disk keeps the new bytes but not the truncation,
   /// the truncated records reappear after the new ones, each with a valid checksum.
-  template <class Take>
-  void recover(Take take) {
+  template <class Callback>
+  void recover(Callback on_record) {
     const std::string bytes = file_.read();
     std::string_view rest = bytes;
-    std::uint64_t whole = 0;
+    std::uint64_t valid_size = 0;
     while (true) {
       Record record;
       std::uint64_t checksum = 0;
       if (!sim::decode(rest, record) || !sim::decode(rest, checksum)) break;
       if (checksum != sim::fold(checksum_, sim::hash_of(record))) break;
       checksum_ = checksum;
-      whole = bytes.size() - rest.size();
-      take(std::move(record));
+      valid_size = bytes.size() - rest.size();
+      on_record(std::move(record));
     }
-    if (whole < bytes.size()) file_.truncate(whole);
+    if (valid_size < bytes.size()) file_.truncate(valid_size);
   }
 
   /// Appends a record. It is not guaranteed to be durable until sync() returns.

@@ -2,13 +2,13 @@
 
 #include <algorithm>
 
-#include "protocols/lww_quorum/facts.hpp"
+#include "protocols/lww_quorum/events.hpp"
 #include "sim/world.hpp"
 
 namespace ordeal::protocols::lww_quorum {
 namespace {
 
-constexpr const char* kTooFew = "too few replicas answered";
+constexpr const char* kNoQuorum = "too few replicas answered";
 
 // Reconciles siblings by taking the union of their elements, as the shopping cart does.
 std::vector<std::int64_t> merged_elements(const Siblings& siblings) {
@@ -26,9 +26,9 @@ StoreClient::StoreClient(const Cluster& cluster, sim::Node& machine, int process
       machine_(machine),
       options_(options),
       client_(client),
-      precedence_{options.order, options.rules.dot_is_apart},
+      precedence_{options.order, options.rules.dot_is_separate},
       ring_(options.nodes, options.tokens, options.replicas),
-      number_(static_cast<std::uint64_t>(process)) {}
+      writer_id_(static_cast<std::uint64_t>(process)) {}
 
 Outcome StoreClient::perform(const Operation& operation) {
   if (operation.function == Function::remove) return remove(operation.key, operation.through);
@@ -37,7 +37,7 @@ Outcome StoreClient::perform(const Operation& operation) {
     case Function::read:
       return read(operation.key);
     case Function::write:
-      return put(operation.key, {operation.value}, false, knowledge_[operation.key]);
+      return put(operation.key, {operation.value}, false, contexts_[operation.key]);
     case Function::add:
       return add(operation.key, operation.value);
     default:
@@ -48,21 +48,21 @@ Outcome StoreClient::perform(const Operation& operation) {
 
 Outcome StoreClient::remove(const std::string& key, const std::string& through) {
   begin(key, through);
-  return put(key, {}, true, knowledge_[key]);
+  return put(key, {}, true, contexts_[key]);
 }
 
 // Sets the deadline and the candidate coordinators. The client knows the ring and contacts the
 // key's replicas directly; different clients start at different replicas.
 void StoreClient::begin(const std::string& key, const std::string& through) {
   deadline_ = machine_.clock().monotonic() + client_.timeout;
-  asked_ = 0;
+  coordinator_index_ = 0;
   const sim::Node* named = through.empty() ? nullptr : cluster_.world.find(through);
   if (named != nullptr) {
     coordinators_ = {named->id()};
     return;
   }
   coordinators_ = ring_.replicas_of(key);
-  const auto first = static_cast<std::ptrdiff_t>(number_ % coordinators_.size());
+  const auto first = static_cast<std::ptrdiff_t>(writer_id_ % coordinators_.size());
   std::rotate(coordinators_.begin(), coordinators_.begin() + first, coordinators_.end());
 }
 
@@ -70,40 +70,43 @@ std::optional<Siblings> StoreClient::get(const std::string& key) {
   while (true) {
     const sim::Duration left = deadline_ - machine_.clock().monotonic();
     if (left <= sim::Duration::zero()) return std::nullopt;
-    const sim::Duration response_timeout = 3 * options_.answer_timeout;
-    const auto reply = machine_.call(coordinators_[asked_], Get{key, options_.read_quorum},
-                                     client_.retries ? std::min(left, response_timeout) : left);
+    const sim::Duration response_timeout = 3 * options_.rpc_timeout;
+    const auto reply =
+        machine_.call(coordinators_[coordinator_index_], Get{key, options_.read_quorum},
+                      client_.retries ? std::min(left, response_timeout) : left);
     if (reply && reply->status == Status::ok) return reply->siblings;
     if (!client_.retries) return std::nullopt;
-    asked_ = (asked_ + 1) % coordinators_.size();
-    if (reply) machine_.sleep(options_.answer_timeout);
+    coordinator_index_ = (coordinator_index_ + 1) % coordinators_.size();
+    if (reply) machine_.sleep(options_.rpc_timeout);
   }
 }
 
 Outcome StoreClient::put(const std::string& key, std::vector<std::int64_t> elements, bool deleted,
-                         const VisibilityRule& knowledge) {
-  const Put question{
-      {number_, ++serial_}, key, std::move(elements), deleted, knowledge.context, knowledge.stamp,
-      options_.write_quorum};
-  machine_.note(Asked{key, question.id, {knowledge.writes.begin(), knowledge.writes.end()}});
-  const auto reply =
-      machine_.call(coordinators_[asked_], question, deadline_ - machine_.clock().monotonic());
+                         const KeyContext& key_context) {
+  const Put request{{writer_id_, ++serial_}, key,
+                    std::move(elements),     deleted,
+                    key_context.context,     key_context.timestamp,
+                    options_.write_quorum};
+  machine_.emit(
+      WriteInvoked{key, request.id, {key_context.writes.begin(), key_context.writes.end()}});
+  const auto reply = machine_.call(coordinators_[coordinator_index_], request,
+                                   deadline_ - machine_.clock().monotonic());
   if (!reply) return Outcome::in_doubt("timeout");
-  if (reply->status == Status::too_few) {
+  if (reply->status == Status::no_quorum) {
     const std::string why = "on " + std::to_string(reply->replicas) + " of " +
                             std::to_string(options_.write_quorum) + " replicas";
     Outcome outcome =
-        options_.rules.too_few_is_doubt ? Outcome::in_doubt(why) : Outcome::failed(why);
+        options_.rules.no_quorum_is_indeterminate ? Outcome::in_doubt(why) : Outcome::failed(why);
     outcome.served_by = served_by();
     return outcome;
   }
   // Pitfall: adding its own dot to the context would also claim the coordinator's earlier dots,
   // which the client may not have seen. The reply therefore returns all siblings, so that it has
   // seen them.
-  VisibilityRule& mine = knowledge_[key];
+  KeyContext& mine = contexts_[key];
   // The new write already follows all that the client had seen.
-  if (&knowledge == &mine) mine.writes = {question.id};
-  learn(mine, reply->siblings);
+  if (&key_context == &mine) mine.writes = {request.id};
+  observe(mine, reply->siblings);
   mine.written = reply->siblings;
   Outcome outcome = Outcome::ok();
   outcome.served_by = served_by();
@@ -112,8 +115,8 @@ Outcome StoreClient::put(const std::string& key, std::vector<std::int64_t> eleme
 
 Outcome StoreClient::read(const std::string& key) {
   const std::optional<Siblings> siblings = get(key);
-  if (!siblings) return Outcome::failed(kTooFew);
-  learn(knowledge_[key], *siblings);
+  if (!siblings) return Outcome::failed(kNoQuorum);
+  observe(contexts_[key], *siblings);
   Outcome outcome = Outcome::ok();
   outcome.served_by = served_by();
   outcome.values = merged_elements(*siblings);
@@ -126,29 +129,29 @@ Outcome StoreClient::read(const std::string& key) {
 // even if the client saw others earlier.
 Outcome StoreClient::add(const std::string& key, std::int64_t element) {
   std::optional<Siblings> siblings = get(key);
-  if (!siblings) return Outcome::failed(kTooFew);
+  if (!siblings) return Outcome::failed(kNoQuorum);
   // Pitfall: with one vector entry per client, a client's write always supersedes its earlier
   // writes. It must therefore include their elements, even if the replicas that replied lack them.
   if (options_.order == Order::clients) {
-    precedence_.merge(*siblings, knowledge_[key].written);
+    precedence_.merge(*siblings, contexts_[key].written);
   }
-  VisibilityRule seen;
-  learn(seen, *siblings);
+  KeyContext seen;
+  observe(seen, *siblings);
   std::vector<std::int64_t> elements = merged_elements(*siblings);
   elements.push_back(element);
   return put(key, std::move(elements), false, seen);
 }
 
-void StoreClient::learn(VisibilityRule& knowledge, const Siblings& siblings) {
-  include(knowledge.context, context_of(siblings));
+void StoreClient::observe(KeyContext& key_context, const Siblings& siblings) {
+  include(key_context.context, context_of(siblings));
   for (const Version& version : siblings) {
-    knowledge.stamp = std::max(knowledge.stamp, version.stamp);
-    knowledge.writes.insert(version.id);
+    key_context.timestamp = std::max(key_context.timestamp, version.timestamp);
+    key_context.writes.insert(version.id);
   }
 }
 
 std::string StoreClient::served_by() const {
-  return cluster_.world.node(coordinators_[asked_]).name() + ", coordinator";
+  return cluster_.world.node(coordinators_[coordinator_index_]).name() + ", coordinator";
 }
 
 }  // namespace ordeal::protocols::lww_quorum

@@ -37,20 +37,20 @@ class StoreClient final : public Client {
 
  private:
   /// The client's causal context for one key.
-  struct VisibilityRule {
+  struct KeyContext {
     VersionVector context;
-    std::uint64_t stamp = 0;
+    std::uint64_t timestamp = 0;
     Siblings written;          // the siblings returned by its last write
     std::set<WriteId> writes;  // for properties: its last write, and writes seen since
   };
 
   std::optional<Siblings> get(const std::string& key);
   Outcome put(const std::string& key, std::vector<std::int64_t> elements, bool deleted,
-              const VisibilityRule& knowledge);
+              const KeyContext& key_context);
   Outcome read(const std::string& key);
   Outcome add(const std::string& key, std::int64_t element);
   void begin(const std::string& key, const std::string& through);
-  static void learn(VisibilityRule& knowledge, const Siblings& siblings);
+  static void observe(KeyContext& key_context, const Siblings& siblings);
   std::string served_by() const;
 
   const Cluster& cluster_;
@@ -59,14 +59,14 @@ class StoreClient final : public Client {
   const ClientOptions client_;
   const Precedence precedence_;
   const Ring ring_;
-  const std::uint64_t number_;
+  const std::uint64_t writer_id_;
   std::uint64_t serial_ = 0;
-  std::map<std::string, VisibilityRule> knowledge_;
+  std::map<std::string, KeyContext> contexts_;
 
   // State of the current operation
   sim::Duration deadline_{};
   std::vector<sim::NodeId> coordinators_;  // candidates, in the order to try
-  std::size_t asked_ = 0;
+  std::size_t coordinator_index_ = 0;
 };
 
 }  // namespace ordeal::protocols::lww_quorum

@@ -24,10 +24,10 @@ class MerkleTree {
   void add(const std::string& key, std::uint64_t contents);
   /// Computes the hashes of the inner nodes. Call once, after the last add().
   void finish();
-  /// Returns the hash of node number `place` at `depth`.
+  /// Returns the hash of node number `index` at `depth`.
   /// REQUIRES: place < kChildren^depth, and finish() has been called.
-  std::uint64_t hash(std::size_t depth, std::uint64_t place) const {
-    return hashes_[first_of(depth) + place];
+  std::uint64_t hash(std::size_t depth, std::uint64_t index) const {
+    return hashes_[first_of(depth) + index];
   }
 
  private:

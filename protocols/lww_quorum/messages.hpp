@@ -15,9 +15,9 @@ namespace ordeal::protocols::lww_quorum {
 
 enum class Status : std::uint8_t {
   ok,
-  too_few,  ///< the quorum was not reached; a write may still take effect
+  no_quorum,  ///< the quorum was not reached; a write may still take effect
 };
-BOOST_DESCRIBE_ENUM(Status, ok, too_few)
+BOOST_DESCRIBE_ENUM(Status, ok, no_quorum)
 
 struct PutReply {
   Status status = Status::ok;
@@ -32,11 +32,11 @@ struct Put {
   std::string key;
   std::vector<std::int64_t> elements;
   bool deleted = false;
-  VersionVector context;           ///< the versions that the client has read or written
-  std::uint64_t seen_stamp = 0;    ///< the greatest timestamp that the client has seen
-  std::uint64_t write_quorum = 1;  ///< W: acknowledgments required
+  VersionVector context;             ///< the versions that the client has read or written
+  std::uint64_t seen_timestamp = 0;  ///< the greatest timestamp that the client has seen
+  std::uint64_t write_quorum = 1;    ///< W: acknowledgments required
 };
-BOOST_DESCRIBE_STRUCT(Put, (), (id, key, elements, deleted, context, seen_stamp, write_quorum))
+BOOST_DESCRIBE_STRUCT(Put, (), (id, key, elements, deleted, context, seen_timestamp, write_quorum))
 
 struct GetReply {
   Status status = Status::ok;
@@ -65,14 +65,15 @@ struct Fetch {
 };
 BOOST_DESCRIBE_STRUCT(Fetch, (), (key))
 
+/// The response to `Keep`: the versions are durable.
 struct Kept {
   bool changed = false;
 };
 BOOST_DESCRIBE_STRUCT(Kept, (), (changed))
 
-/// The reason for a Keep request. `burial` is tombstone garbage collection.
-enum class Cause : std::uint8_t { write, read_repair, handoff, burial };
-BOOST_DESCRIBE_ENUM(Cause, write, read_repair, handoff, burial)
+/// The reason for a Keep request.
+enum class Cause : std::uint8_t { write, read_repair, handoff, tombstone_gc };
+BOOST_DESCRIBE_ENUM(Cause, write, read_repair, handoff, tombstone_gc)
 
 /// Asks a replica to merge `siblings` into its own and make the result durable.
 struct Keep {
@@ -91,7 +92,7 @@ struct Forget {
 BOOST_DESCRIBE_STRUCT(Forget, (), (key, tombstones))
 
 struct Hashes {
-  std::vector<std::uint64_t> hashes;  ///< one per entry of `places`, in order
+  std::vector<std::uint64_t> hashes;  ///< one per entry of `indices`, in order
 };
 BOOST_DESCRIBE_STRUCT(Hashes, (), (hashes))
 
@@ -100,9 +101,9 @@ BOOST_DESCRIBE_STRUCT(Hashes, (), (hashes))
 struct AskHashes {
   using Reply = Hashes;
   std::uint64_t depth = 0;
-  std::vector<std::uint64_t> places;
+  std::vector<std::uint64_t> indices;
 };
-BOOST_DESCRIBE_STRUCT(AskHashes, (), (depth, places))
+BOOST_DESCRIBE_STRUCT(AskHashes, (), (depth, indices))
 
 using Contents = std::vector<std::pair<std::string, Siblings>>;
 

@@ -45,16 +45,18 @@ namespace ordeal::protocols::lww_quorum {
 
 /// Each broken variant sets one rule to false. With all true, the store is correct.
 struct Rules {
-  bool dot_is_apart = true;      ///< A version's dot is kept separate from its causal context.
+  bool dot_is_separate = true;   ///< A version's dot is kept separate from its causal context.
   bool repair_merges = true;     ///< Read repair merges, and never overwrites a newer version.
   bool acks_are_awaited = true;  ///< A write succeeds only after W acknowledgments.
-  bool keep_is_synced = true;    ///< A replica syncs before it acknowledges.
-  bool dot_is_synced = true;     ///< A version is durable locally before it is sent to other nodes.
-  bool burial_asks_all = true;   ///< Tombstones are purged only once every replica has them.
+  bool replica_syncs_before_ack = true;  ///< A replica syncs before it acknowledges.
+  bool dot_is_synced = true;  ///< A version is durable locally before it is sent to other nodes.
+  bool purge_waits_for_all = true;  ///< Tombstones are purged only once every replica has them.
   bool hints_are_delivered = true;  ///< Hints are delivered to replicas that missed a write.
-  bool all_children_differ = true;  ///< Anti-entropy visits every child of a differing tree node.
-  bool stamp_follows_read = true;   ///< A Lamport timestamp exceeds all that the client has seen.
-  bool too_few_is_doubt = true;  ///< A write that misses its quorum is reported as indeterminate.
+  bool visit_all_children = true;   ///< Anti-entropy visits every child of a differing tree node.
+  bool timestamp_exceeds_seen =
+      true;  ///< A Lamport timestamp exceeds all that the client has seen.
+  bool no_quorum_is_indeterminate =
+      true;  ///< A write that misses its quorum is reported as indeterminate.
 };
 
 /// When read repair runs: never, after the reply to the client, or before it.
@@ -69,7 +71,7 @@ struct Options {
   std::uint64_t tokens = 8;        ///< virtual nodes per node on the ring
   ReadRepair read_repair = ReadRepair::after;
   /// The timeout for a replica's reply. Must exceed one round trip plus one sync.
-  sim::Duration answer_timeout = std::chrono::milliseconds(50);
+  sim::Duration rpc_timeout = std::chrono::milliseconds(50);
   sim::Duration handoff = std::chrono::milliseconds(200);       ///< interval; zero disables hints
   sim::Duration anti_entropy = std::chrono::milliseconds(500);  ///< interval; zero disables it
   sim::Duration grace = std::chrono::seconds(10);               ///< minimum lifetime of a tombstone
@@ -92,7 +94,7 @@ class Peer {
   Fetched on(const Fetch& fetch, sim::NodeId from);
   void on(const Forget& forget, sim::NodeId from);
   // Anti-entropy requests (repair.cpp)
-  Hashes on(const AskHashes& question, sim::NodeId from);
+  Hashes on(const AskHashes& request, sim::NodeId from);
   RangesSynced on(const SyncRanges& theirs, sim::NodeId from);
 
   // Accessors for properties and tests
@@ -100,58 +102,58 @@ class Peer {
   std::size_t hint_count() const { return hints_.size(); }
 
  private:
-  using Answers = std::vector<Round<Fetch>::Answer>;
+  using Responses = std::vector<Round<Fetch>::Response>;
 
   // coordinator.cpp
-  bool is_double(const WriteId& id);
-  void number(Version& version, const Put& put);
-  Siblings newest_of(const Answers& answers) const;
-  bool repair(const std::string& key, const Siblings& newest, const Answers& answers);
+  bool is_duplicate(const WriteId& id);
+  void assign_timestamp_or_dot(Version& version, const Put& put);
+  Siblings newest_of(const Responses& responses) const;
+  bool repair(const std::string& key, const Siblings& newest, const Responses& responses);
   std::vector<sim::NodeId> others_of(const std::string& key) const;
 
   // replica.cpp
   Siblings durable(const std::string& key);
 
   // repair.cpp
-  void hand_off_for_ever();
+  void handoff_loop();
   void hand_off(sim::NodeId target);
-  void compare_for_ever();
+  void anti_entropy_loop();
   void compare_with(sim::NodeId other);
   std::optional<std::vector<std::uint64_t>> differing_ranges(sim::NodeId other,
                                                              const MerkleTree& mine);
   const MerkleTree& tree_with(sim::NodeId other);
   Contents contents_of(const std::vector<std::uint64_t>& ranges, sim::NodeId other) const;
-  void keep_all(const Contents& contents);
-  void bury_for_ever();
-  bool are_ripe(const std::string& key, const Siblings& siblings);
-  void bury(const std::string& key);
+  void merge_all(const Contents& contents);
+  void tombstone_gc_loop();
+  bool are_expired(const std::string& key, const Siblings& siblings);
+  void purge_tombstones(const std::string& key);
 
-  void remember(const Version& version);
+  void observe_version(const Version& version);
 
   sim::Node& node_;
   const Options options_;
   const Precedence precedence_;
   const Ring ring_;
 
-  // Rebuilt by remember() while the store recovers.
-  std::map<std::uint64_t, std::uint64_t> heard_;  // latest serial number per writer
-  std::uint64_t greatest_stamp_ = 0;              // maximum over all versions seen here
-  std::uint64_t dots_ = 0;                        // counter of this node's last dot
+  // Rebuilt by observe_version() while the store recovers.
+  std::map<std::uint64_t, std::uint64_t> last_serial_;  // latest serial number per writer
+  std::uint64_t max_timestamp_ = 0;                     // maximum over all versions seen here
+  std::uint64_t dots_ = 0;                              // counter of this node's last dot
   Store store_;
 
   // Volatile state
   std::uint64_t reads_ = 0;
   std::set<std::pair<sim::NodeId, std::string>> hints_;  // (replica, key) of missed writes
-  struct Grave {
+  struct PendingPurge {
     Siblings tombstones;
     sim::Duration since{};
   };
-  struct KnownTree {
+  struct CachedTree {
     std::uint64_t changes = 0;  // Store::changes() when the tree was built
     MerkleTree tree;
   };
-  std::map<sim::NodeId, KnownTree> trees_;  // per peer, over the keys shared with it
-  std::map<std::string, Grave> graves_;     // keys that hold only tombstones
+  std::map<sim::NodeId, CachedTree> trees_;             // per peer, over the keys shared with it
+  std::map<std::string, PendingPurge> pending_purges_;  // keys that hold only tombstones
 };
 
 }  // namespace ordeal::protocols::lww_quorum

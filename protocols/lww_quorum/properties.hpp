@@ -11,13 +11,13 @@
 #include <vector>
 
 #include "protocols/api/protocol_spec.hpp"
-#include "protocols/api/watching.hpp"
-#include "protocols/lww_quorum/facts.hpp"
+#include "protocols/api/world_properties.hpp"
+#include "protocols/lww_quorum/events.hpp"
 #include "protocols/lww_quorum/peer.hpp"
 
 namespace ordeal::protocols::lww_quorum {
 
-class StoreProperties final : public WatchingProperties {
+class StoreProperties final : public WorldProperties {
  public:
   /// Watches the cluster's nodes and clients. REQUIRES: they have not started yet.
   StoreProperties(const Cluster& cluster, const Options& options);
@@ -27,67 +27,67 @@ class StoreProperties final : public WatchingProperties {
 
  private:
   /// A bitset of one key's writes, indexed like `Key::writes`.
-  using Past = std::vector<std::uint64_t>;
+  using CausalPast = std::vector<std::uint64_t>;
   /// The observed state of one write, which no crash can affect.
   struct Write {
     WriteId id;
-    Past past;  // all causally preceding writes
-    bool is_numbered = false;
-    Version version;                // valid if `is_numbered`
-    std::uint64_t numbered_as = 0;  // order of creation among all versions
+    CausalPast past;  // all causally preceding writes
+    bool has_version = false;
+    Version version;                   // valid if `has_version`
+    std::uint64_t creation_order = 0;  // order of creation among all versions
   };
   struct Key {
     std::vector<Write> writes;  // in invocation order
-    std::map<WriteId, std::size_t> places;
+    std::map<WriteId, std::size_t> indices;
     std::size_t acknowledged = kNone;  // the last acknowledged write
     // The writes that each replica has acknowledged as durable, without superseded ones.
     std::map<sim::NodeId, std::set<std::size_t>> promised;
-    std::set<std::size_t> buried;  // tombstones that some replica has purged
+    std::set<std::size_t> purged;  // tombstones that some replica has purged
     std::map<sim::NodeId, std::set<std::size_t>> tombstones;  // all that each replica ever stored
   };
   static constexpr std::size_t kNone = ~std::size_t{0};
 
-  void on_asked(const Asked& fact);
-  void on_numbered(const Numbered& fact, sim::Node& node);
-  void on_acknowledged(const Acknowledged& fact, sim::Node& node);
-  void on_gathered(const ReadGathered& fact, sim::Node& node);
-  void on_gained(const Gained& fact, sim::Node& replica);
-  void on_replaced(const Replaced& fact, sim::Node& replica);
-  void on_holds(const Holds& fact, sim::Node& replica);
-  void on_forgot(const Forgot& fact, const sim::Node& replica);
-  void check_dot(const Key& key, std::size_t place);
+  void on_write_invoked(const WriteInvoked& event);
+  void on_version_created(const VersionCreated& event, sim::Node& node);
+  void on_acknowledged(const Acknowledged& event, sim::Node& node);
+  void on_read_quorum(const ReadQuorumReached& event, sim::Node& node);
+  void on_version_added(const VersionAdded& event, sim::Node& replica);
+  void on_version_replaced(const VersionReplaced& event, sim::Node& replica);
+  void on_versions_stored(const VersionsStored& event, sim::Node& replica);
+  void on_tombstones_purged(const TombstonesPurged& event, const sim::Node& replica);
+  void check_dot(const Key& key, std::size_t index);
   void check_promises(const std::string& name, sim::NodeId replica);
   void check_convergence(const std::string& name);
   void watch_sometimes();
 
   bool follows(const Key& key, std::size_t later, std::size_t earlier) const;
   bool supersedes(const Key& key, std::size_t by, std::size_t loser) const;
-  bool may_go(const Key& key, std::size_t loser, std::size_t by) const;
-  bool has_promised(const Key& key, sim::NodeId replica, std::size_t place) const;
+  bool may_discard(const Key& key, std::size_t loser, std::size_t by) const;
+  bool has_promised(const Key& key, sim::NodeId replica, std::size_t index) const;
   /// Returns the index of the write in `key.writes`, or `kNone` if no client invoked it.
-  std::size_t place_of(const Key& key, const WriteId& id) const;
-  std::string text(const Key& key, std::size_t place) const;
+  std::size_t index_of(const Key& key, const WriteId& id) const;
+  std::string text(const Key& key, std::size_t index) const;
 
   const Options options_;
   const Precedence precedence_;
   const Ring ring_;
-  std::size_t acknowledged_is_on_w_;
-  std::size_t promises_are_kept_;
+  std::size_t write_quorum_reached_;
+  std::size_t replica_acks_are_durable_;
   std::size_t siblings_are_not_lost_;
-  std::size_t newest_stamp_wins_;
-  std::size_t cause_does_not_win_;
+  std::size_t newest_timestamp_wins_;
+  std::size_t causal_order_respected_;
   std::size_t dots_are_unique_;
   std::size_t quorums_intersect_;
   std::size_t value_was_written_;
-  std::size_t keys_stay_with_theirs_;
-  std::size_t dead_stay_dead_;
+  std::size_t keys_only_on_replicas_;
+  std::size_t no_resurrection_;
   std::size_t replicas_converge_;
   std::size_t hints_are_handed_off_;
-  std::size_t siblings_met_;
+  std::size_t siblings_observed_;
 
-  sim::Time last_asked_{};
+  sim::Time last_write_at_{};
   sim::Time healed_at_{};
-  std::uint64_t numbered_ = 0;
+  std::uint64_t versions_created_ = 0;
   std::map<std::string, Key> keys_;
   std::map<Dot, WriteId> dots_;
   /// Maps each read in progress (coordinator, read number) to the last write acknowledged before it

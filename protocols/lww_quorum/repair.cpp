@@ -2,14 +2,14 @@
 // 2007, section 4.6), anti-entropy (section 4.7) and tombstone garbage collection.
 #include <algorithm>
 
-#include "protocols/lww_quorum/facts.hpp"
+#include "protocols/lww_quorum/events.hpp"
 #include "protocols/lww_quorum/peer.hpp"
 
 namespace ordeal::protocols::lww_quorum {
 
 // Hinted handoff
 
-void Peer::hand_off_for_ever() {
+void Peer::handoff_loop() {
   while (true) {
     node_.sleep(options_.handoff);
     std::vector<sim::NodeId> targets;
@@ -25,10 +25,10 @@ void Peer::hand_off(sim::NodeId target) {
   auto hint = hints_.lower_bound({target, ""});
   while (hint != hints_.end() && hint->first == target) {
     const std::string key = hint->second;
-    if (!node_.call(target, Keep{key, durable(key), Cause::handoff}, options_.answer_timeout)) {
+    if (!node_.call(target, Keep{key, durable(key), Cause::handoff}, options_.rpc_timeout)) {
       return;  // still unreachable
     }
-    node_.note(HandedOff{key, target});
+    node_.emit(HandedOff{key, target});
     hints_.erase({target, key});
     hint = hints_.upper_bound({target, key});
   }
@@ -36,7 +36,7 @@ void Peer::hand_off(sim::NodeId target) {
 
 // Anti-entropy
 
-void Peer::compare_for_ever() {
+void Peer::anti_entropy_loop() {
   while (true) {
     node_.sleep(node_.draw("anti_entropy", sim::Distribution::uniform(options_.anti_entropy / 2,
                                                                       options_.anti_entropy)));
@@ -50,52 +50,52 @@ void Peer::compare_with(sim::NodeId other) {
   const MerkleTree mine = tree_with(other);  // copied: the cached tree may change during the RPCs
   const auto ranges = differing_ranges(other, mine);
   if (!ranges) return;  // timed out
-  Compared compared{other, ranges->size(), 0, store_.all().size()};
+  AntiEntropyCompleted compared{other, ranges->size(), 0, store_.all().size()};
   if (!ranges->empty()) {
-    const SyncRanges question{*ranges, contents_of(*ranges, other)};
+    const SyncRanges request{*ranges, contents_of(*ranges, other)};
     store_.sync();
-    compared.keys_sent = question.contents.size();
-    const auto theirs = node_.call(other, question, 2 * options_.answer_timeout);
+    compared.keys_sent = request.contents.size();
+    const auto theirs = node_.call(other, request, 2 * options_.rpc_timeout);
     if (!theirs) return;
-    keep_all(theirs->contents);
+    merge_all(theirs->contents);
   }
-  node_.note(compared);
+  node_.emit(compared);
 }
 
 // Descends the Merkle tree one level per request and returns the ranges that differ. Returns
 // nullopt on timeout.
 std::optional<std::vector<std::uint64_t>> Peer::differing_ranges(sim::NodeId other,
                                                                  const MerkleTree& mine) {
-  std::vector<std::uint64_t> places{0};
+  std::vector<std::uint64_t> indices{0};
   for (std::size_t depth = 0;; ++depth) {
-    const auto theirs = node_.call(other, AskHashes{depth, places}, options_.answer_timeout);
+    const auto theirs = node_.call(other, AskHashes{depth, indices}, options_.rpc_timeout);
     if (!theirs) return std::nullopt;
     std::vector<std::uint64_t> differing;
-    for (std::size_t i = 0; i < places.size(); ++i) {
-      if (theirs->hashes[i] != mine.hash(depth, places[i])) differing.push_back(places[i]);
+    for (std::size_t i = 0; i < indices.size(); ++i) {
+      if (theirs->hashes[i] != mine.hash(depth, indices[i])) differing.push_back(indices[i]);
     }
     if (depth == MerkleTree::kDepth || differing.empty()) return differing;
-    places.clear();
-    const std::uint64_t children = options_.rules.all_children_differ ? MerkleTree::kChildren : 1;
-    for (const std::uint64_t place : differing) {
+    indices.clear();
+    const std::uint64_t children = options_.rules.visit_all_children ? MerkleTree::kChildren : 1;
+    for (const std::uint64_t index : differing) {
       for (std::uint64_t i = 0; i < children; ++i) {
-        places.push_back(place * MerkleTree::kChildren + i);
+        indices.push_back(index * MerkleTree::kChildren + i);
       }
     }
   }
 }
 
-Hashes Peer::on(const AskHashes& question, sim::NodeId from) {
+Hashes Peer::on(const AskHashes& request, sim::NodeId from) {
   const MerkleTree& mine = tree_with(from);
   Hashes hashes;
-  for (const std::uint64_t place : question.places) {
-    hashes.hashes.push_back(mine.hash(question.depth, place));
+  for (const std::uint64_t index : request.indices) {
+    hashes.hashes.push_back(mine.hash(request.depth, index));
   }
   return hashes;
 }
 
 RangesSynced Peer::on(const SyncRanges& theirs, sim::NodeId from) {
-  keep_all(theirs.contents);
+  merge_all(theirs.contents);
   const RangesSynced mine{contents_of(theirs.ranges, from)};
   store_.sync();
   return mine;
@@ -111,7 +111,7 @@ const MerkleTree& Peer::tree_with(sim::NodeId other) {
   changes = store_.changes();
   tree = MerkleTree();
   for (const auto& [key, siblings] : store_.all()) {
-    if (ring_.keeps(other, key)) tree.add(key, sim::hash_of(Fetched{siblings}));
+    if (ring_.is_replica(other, key)) tree.add(key, sim::hash_of(Fetched{siblings}));
   }
   tree.finish();
   return tree;
@@ -120,16 +120,16 @@ const MerkleTree& Peer::tree_with(sim::NodeId other) {
 Contents Peer::contents_of(const std::vector<std::uint64_t>& ranges, sim::NodeId other) const {
   Contents contents;
   for (const auto& [key, siblings] : store_.all()) {
-    const bool is_asked =
+    const bool is_requested =
         std::find(ranges.begin(), ranges.end(), MerkleTree::range_of(key)) != ranges.end();
-    if (is_asked && ring_.keeps(other, key)) contents.emplace_back(key, siblings);
+    if (is_requested && ring_.is_replica(other, key)) contents.emplace_back(key, siblings);
   }
   return contents;
 }
 
-void Peer::keep_all(const Contents& contents) {
+void Peer::merge_all(const Contents& contents) {
   for (const auto& [key, siblings] : contents) {
-    for (const Version& version : siblings) remember(version);
+    for (const Version& version : siblings) observe_version(version);
     store_.merge(key, siblings);
   }
 }
@@ -139,41 +139,42 @@ void Peer::keep_all(const Contents& contents) {
 // Periodically purges expired tombstones. If a replica still has the deleted version when the
 // tombstone is purged, that version looks like a missed write and is resurrected. The key's first
 // replica therefore writes the tombstones to every replica before it sends Forget.
-void Peer::bury_for_ever() {
+void Peer::tombstone_gc_loop() {
   while (true) {
     node_.sleep(options_.grace / 4);
-    std::vector<std::string> ripe;
+    std::vector<std::string> expired;
     for (const auto& [key, siblings] : store_.all()) {
-      if (are_ripe(key, siblings)) ripe.push_back(key);
+      if (are_expired(key, siblings)) expired.push_back(key);
     }
-    for (const std::string& key : ripe) bury(key);
+    for (const std::string& key : expired) purge_tombstones(key);
   }
 }
 
 // Returns true if this node is the key's first replica and the key has held only these tombstones
 // for the whole grace period.
-bool Peer::are_ripe(const std::string& key, const Siblings& siblings) {
+bool Peer::are_expired(const std::string& key, const Siblings& siblings) {
   const bool is_own = ring_.replicas_of(key).front() == node_.id();
   const bool is_dead = std::all_of(siblings.begin(), siblings.end(),
                                    [](const Version& version) { return version.deleted; });
   if (!is_own || !is_dead) {
-    graves_.erase(key);
+    pending_purges_.erase(key);
     return false;
   }
   const sim::Duration now = node_.clock().monotonic();
-  Grave& grave = graves_.try_emplace(key, Grave{siblings, now}).first->second;
-  if (sim::hash_of(Fetched{grave.tombstones}) != sim::hash_of(Fetched{siblings})) {
-    grave = {siblings, now};
+  PendingPurge& pending =
+      pending_purges_.try_emplace(key, PendingPurge{siblings, now}).first->second;
+  if (sim::hash_of(Fetched{pending.tombstones}) != sim::hash_of(Fetched{siblings})) {
+    pending = {siblings, now};
   }
-  return now - grave.since >= options_.grace;
+  return now - pending.since >= options_.grace;
 }
 
-void Peer::bury(const std::string& key) {
+void Peer::purge_tombstones(const std::string& key) {
   const Siblings tombstones = durable(key);
   const std::vector<sim::NodeId> others = others_of(key);
-  if (options_.rules.burial_asks_all) {
+  if (options_.rules.purge_waits_for_all) {
     const auto round =
-        ask_all(node_, others, Keep{key, tombstones, Cause::burial}, options_.answer_timeout);
+        call_all(node_, others, Keep{key, tombstones, Cause::tombstone_gc}, options_.rpc_timeout);
     if (!round->wait_for(others.size())) return;
   }
   const Forget forget{key, tombstones};

@@ -1,14 +1,14 @@
 // Handles the requests that coordinators send to a key's replicas.
-#include "protocols/lww_quorum/facts.hpp"
+#include "protocols/lww_quorum/events.hpp"
 #include "protocols/lww_quorum/peer.hpp"
 
 namespace ordeal::protocols::lww_quorum {
 
 Kept Peer::on(const Keep& keep, sim::NodeId) {
-  Holds held{keep.key, {}};
+  VersionsStored stored{keep.key, {}};
   for (const Version& version : keep.siblings) {
-    held.ids.push_back(version.id);
-    remember(version);
+    stored.ids.push_back(version.id);
+    observe_version(version);
   }
   if (keep.cause == Cause::read_repair && !options_.rules.repair_merges) {
     store_.overwrite(keep.key, keep.siblings);
@@ -17,13 +17,13 @@ Kept Peer::on(const Keep& keep, sim::NodeId) {
   }
   // Sync even if nothing changed, because an earlier request for the same version may still be
   // syncing.
-  if (options_.rules.keep_is_synced) store_.sync();
-  node_.note(held);
+  if (options_.rules.replica_syncs_before_ack) store_.sync();
+  node_.emit(stored);
   return {};
 }
 
 Fetched Peer::on(const Fetch& fetch, sim::NodeId) {
-  node_.note(Answered{fetch.key});
+  node_.emit(FetchServed{fetch.key});
   return {durable(fetch.key)};
 }
 
@@ -41,7 +41,7 @@ Siblings Peer::durable(const std::string& key) {
 // written since the request was sent.
 void Peer::on(const Forget& forget, sim::NodeId) {
   if (sim::hash_of(Fetched{store_.at(forget.key)}) == sim::hash_of(Fetched{forget.tombstones})) {
-    store_.forget(forget.key);
+    store_.purge(forget.key);
   }
 }
 

@@ -22,11 +22,11 @@ class Ring {
   /// Returns the key's preference list: its distinct replicas in ring order.
   const std::vector<sim::NodeId>& replicas_of(const std::string& key) const;
   /// Returns true if `node` is a replica of `key`.
-  bool keeps(sim::NodeId node, const std::string& key) const;
+  bool is_replica(sim::NodeId node, const std::string& key) const;
 
  private:
-  std::vector<std::pair<std::uint64_t, sim::NodeId>> places_;  // sorted by hash
-  std::vector<std::vector<sim::NodeId>> replicas_;             // preference list for each position
+  std::vector<std::pair<std::uint64_t, sim::NodeId>> positions_;  // sorted by hash
+  std::vector<std::vector<sim::NodeId>> replicas_;  // preference list for each position
 };
 
 }  // namespace ordeal::protocols::lww_quorum

@@ -3,15 +3,15 @@
 #include <algorithm>
 #include <utility>
 
-#include "protocols/lww_quorum/facts.hpp"
+#include "protocols/lww_quorum/events.hpp"
 
 namespace ordeal::protocols::lww_quorum {
 
 Store::Store(sim::Node& node, const Precedence& precedence,
-             const std::function<void(const Version&)>& remember)
+             const std::function<void(const Version&)>& observe_version)
     : node_(node), precedence_(precedence), file_(node, "store") {
   file_.recover([&](Record record) {
-    for (const Version& version : record.siblings) remember(version);
+    for (const Version& version : record.siblings) observe_version(version);
     if (record.siblings.empty()) {
       keys_.erase(record.key);
     } else {
@@ -38,12 +38,12 @@ void Store::merge(const std::string& key, const Siblings& incoming) {
   const Siblings before = mine;
   const bool changed =
       precedence_.merge(mine, incoming, [&](const Version& by, const Version& loser) {
-        node_.note(Replaced{key, by.id, loser.id});
+        node_.emit(VersionReplaced{key, by.id, loser.id});
       });
   if (!changed) return;
   for (const Version& version : mine) {
-    const auto is_it = [&](const Version& other) { return precedence_.are_same(version, other); };
-    if (std::none_of(before.begin(), before.end(), is_it)) node_.note(Gained{key, version});
+    const auto is_same = [&](const Version& other) { return precedence_.are_same(version, other); };
+    if (std::none_of(before.begin(), before.end(), is_same)) node_.emit(VersionAdded{key, version});
   }
   write(key, mine);
 }
@@ -53,16 +53,16 @@ void Store::overwrite(const std::string& key, const Siblings& siblings) {
   if (!siblings.empty()) {
     for (const Version& version : mine) {
       const bool stays = siblings.front().id == version.id;
-      if (!stays) node_.note(Replaced{key, siblings.front().id, version.id});
+      if (!stays) node_.emit(VersionReplaced{key, siblings.front().id, version.id});
     }
   }
   mine = siblings;
   write(key, mine);
 }
 
-void Store::forget(const std::string& key) {
+void Store::purge(const std::string& key) {
   if (keys_.erase(key) == 0) return;
-  node_.note(Forgot{key});
+  node_.emit(TombstonesPurged{key});
   write(key, {});
 }
 

@@ -23,10 +23,10 @@ BOOST_DESCRIBE_STRUCT(Record, (), (key, siblings))
 
 class Store {
  public:
-  /// Recovers the store from disk. Calls `remember` for every version in the file, including
+  /// Recovers the store from disk. Calls `observe_version` for every version in the file, including
   /// superseded ones.
   Store(sim::Node& node, const Precedence& precedence,
-        const std::function<void(const Version&)>& remember);
+        const std::function<void(const Version&)>& observe_version);
 
   /// Returns the siblings of `key`, or an empty list. The reference is valid until the key changes.
   const Siblings& at(const std::string& key) const;
@@ -39,7 +39,7 @@ class Store {
   /// Replaces the key's siblings unconditionally, even if they are newer. Used by a broken variant.
   void overwrite(const std::string& key, const Siblings& siblings);
   /// Removes the key without leaving a tombstone.
-  void forget(const std::string& key);
+  void purge(const std::string& key);
   /// Blocks until all changes made before the call are durable.
   void sync() { file_.sync(); }
 

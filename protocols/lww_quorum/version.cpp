@@ -33,20 +33,22 @@ VersionVector context_of(const Siblings& siblings) {
 }
 
 bool Precedence::are_same(const Version& a, const Version& b) const {
-  return is_by_stamp() ? a.stamp == b.stamp && a.id == b.id : a.dot == b.dot;
+  return is_by_timestamp() ? a.timestamp == b.timestamp && a.id == b.id : a.dot == b.dot;
 }
 
 bool Precedence::replaces(const Version& newer, const Version& older) const {
-  if (is_by_stamp()) return std::tie(newer.stamp, newer.id) > std::tie(older.stamp, older.id);
-  if (dot_is_apart) return covers(newer.context, older.dot);
+  if (is_by_timestamp())
+    return std::tie(newer.timestamp, newer.id) > std::tie(older.timestamp, older.id);
+  if (dot_is_separate) return covers(newer.context, older.dot);
   return covers(context_of({newer}), older.dot);
 }
 
-bool Precedence::merge(Siblings& mine, const Siblings& incoming, const Replaced& replaced) const {
+bool Precedence::merge(Siblings& mine, const Siblings& incoming,
+                       const ReplacedCallback& replaced) const {
   bool changed = false;
   for (const Version& version : incoming) {
-    const auto is_it = [&](const Version& other) { return are_same(version, other); };
-    if (std::any_of(mine.begin(), mine.end(), is_it)) continue;
+    const auto is_same = [&](const Version& other) { return are_same(version, other); };
+    if (std::any_of(mine.begin(), mine.end(), is_same)) continue;
     const auto better = std::find_if(
         mine.begin(), mine.end(), [&](const Version& other) { return replaces(other, version); });
     if (better != mine.end()) {
@@ -58,10 +60,10 @@ bool Precedence::merge(Siblings& mine, const Siblings& incoming, const Replaced&
       if (replaced) replaced(version, other);
       return true;
     });
-    const auto place =
+    const auto position =
         std::lower_bound(mine.begin(), mine.end(), version,
                          [](const Version& a, const Version& b) { return a.id < b.id; });
-    mine.insert(place, version);
+    mine.insert(position, version);
     changed = true;
   }
   return changed;

@@ -53,16 +53,16 @@ struct WriteId {
 };
 BOOST_DESCRIBE_STRUCT(WriteId, (), (writer, serial))
 
-/// The result of one write. Either `stamp` or `dot` is used, depending on the Order.
+/// The result of one write. Either `timestamp` or `dot` is used, depending on the Order.
 struct Version {
   WriteId id;
   std::vector<std::int64_t> elements;  ///< the client's value; opaque to the store
   bool deleted = false;                ///< true for a tombstone
-  std::uint64_t stamp = 0;             ///< timestamp assigned by the coordinator
+  std::uint64_t timestamp = 0;         ///< timestamp assigned by the coordinator
   Dot dot;                             ///< identifies this write; not covered by `context`
   VersionVector context;               ///< the writes that the writer had seen
 };
-BOOST_DESCRIBE_STRUCT(Version, (), (id, elements, deleted, stamp, dot, context))
+BOOST_DESCRIBE_STRUCT(Version, (), (id, elements, deleted, timestamp, dot, context))
 
 /// The concurrent versions of a key, sorted by id. Siblings are always sent together, so a node
 /// that knows (B,2) also has (B,1) or a version that supersedes it. This is why a context needs
@@ -78,17 +78,18 @@ struct Precedence {
   /// If false (a broken variant), the dot is folded into the context, as in per-server version
   /// vectors without dots. {B: 2} then supersedes {B: 1} even if its writer had not seen that
   /// version.
-  bool dot_is_apart = true;
+  bool dot_is_separate = true;
 
-  bool is_by_stamp() const { return order == Order::wall || order == Order::lamport; }
+  bool is_by_timestamp() const { return order == Order::wall || order == Order::lamport; }
   bool are_same(const Version& a, const Version& b) const;
   /// Returns true if `newer` supersedes `older`.
   bool replaces(const Version& newer, const Version& older) const;
   /// Called for each discarded version, with the version that supersedes it.
-  using Replaced = std::function<void(const Version& by, const Version& loser)>;
+  using ReplacedCallback = std::function<void(const Version& by, const Version& loser)>;
   /// Merges `incoming` into `mine` and returns true if `mine` changed. Merging is idempotent, and
   /// the result does not depend on the order in which siblings arrive.
-  bool merge(Siblings& mine, const Siblings& incoming, const Replaced& replaced = nullptr) const;
+  bool merge(Siblings& mine, const Siblings& incoming,
+             const ReplacedCallback& replaced = nullptr) const;
 };
 
 }  // namespace ordeal::protocols::lww_quorum

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "protocols/paxos/facts.hpp"
+#include "protocols/paxos/events.hpp"
 
 namespace ordeal::protocols::paxos {
 
@@ -27,7 +27,7 @@ Promise Acceptor::on(const Prepare& request) {
     if (accepted(i) != nullptr) promise.accepted.push_back(accepted_[i]);
   }
   if (rules_.promise_is_synced) file_.sync();
-  node_.note(Promised{request.ballot});
+  node_.emit(Promised{request.ballot});
   return promise;
 }
 
@@ -36,18 +36,18 @@ Promise Acceptor::on(const Prepare& request) {
 Accepted Acceptor::on(const Accept& request) {
   if (request.ballot < promised_ && rules_.promise_is_kept) return {promised_};
   if (request.decrees.empty()) return {request.ballot};
-  node_.note(Accepting{request.ballot});
+  node_.emit(Accepting{request.ballot});
   accept(request);
   file_.append(request);
   node_.reached("vote_unsynced");
   if (rules_.vote_is_synced) file_.sync();
-  for (const Decree& decree : request.decrees) node_.note(Voted{request.ballot, decree.instance});
+  for (const Decree& decree : request.decrees) node_.emit(Voted{request.ballot, decree.instance});
   return {request.ballot};
 }
 
 const Proposal* Acceptor::accepted(Instance instance) const {
-  const bool is_there = instance < accepted_.size() && accepted_[instance].ballot != Ballot{};
-  return is_there ? &accepted_[instance] : nullptr;
+  const bool has_accepted = instance < accepted_.size() && accepted_[instance].ballot != Ballot{};
+  return has_accepted ? &accepted_[instance] : nullptr;
 }
 
 void Acceptor::accept(const Accept& request) {

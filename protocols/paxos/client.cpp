@@ -16,7 +16,7 @@ PaxosClient::PaxosClient(const Cluster& cluster, sim::Node& machine, int process
       session_(static_cast<std::uint64_t>(process) + 1) {}
 
 Outcome PaxosClient::perform(const Operation& operation) {
-  static constexpr sim::Duration kRetreat = std::chrono::milliseconds(10);
+  static constexpr sim::Duration kBackoff = std::chrono::milliseconds(10);
   const Command command{session_,      ++serial_,       operation.function,
                         operation.key, operation.value, operation.expected};
   const sim::Node* through = machine_.world().find(operation.through);
@@ -33,20 +33,20 @@ Outcome PaxosClient::perform(const Operation& operation) {
     // The command may have taken effect, so sending it again counts as a retry.
     if (!is_refused && !options_.retries) break;
     choose_next(reply ? &*reply : nullptr);
-    if (reply) machine_.sleep(kRetreat);
+    if (reply) machine_.sleep(kBackoff);
   }
   return operation.function == Function::read ? Outcome::failed("timeout")
                                               : Outcome::in_doubt("timeout");
 }
 
-// Switches to the leader named in `refusal`, or to the next server if no other server is named.
-// `refusal` is null after a timeout.
-void PaxosClient::choose_next(const ClientReply* refusal) {
-  const auto hint = refusal != nullptr && refusal->leader
-                        ? std::ranges::find(servers_, *refusal->leader)
+// Switches to the leader named in `rejection`, or to the next server if no other server is named.
+// `rejection` is null after a timeout.
+void PaxosClient::choose_next(const ClientReply* rejection) {
+  const auto hint = rejection != nullptr && rejection->leader
+                        ? std::ranges::find(servers_, *rejection->leader)
                         : servers_.end();
-  const auto place = static_cast<std::size_t>(hint - servers_.begin());
-  target_ = hint == servers_.end() || place == target_ ? (target_ + 1) % servers_.size() : place;
+  const auto hinted = static_cast<std::size_t>(hint - servers_.begin());
+  target_ = hint == servers_.end() || hinted == target_ ? (target_ + 1) % servers_.size() : hinted;
 }
 
 Outcome PaxosClient::outcome_of(const ClientReply& reply) const {

@@ -25,7 +25,7 @@ class PaxosClient final : public Client {
   Outcome perform(const Operation& operation) override;
 
  private:
-  void choose_next(const ClientReply* refusal);
+  void choose_next(const ClientReply* rejection);
   Outcome outcome_of(const ClientReply& reply) const;
 
   sim::Node& machine_;

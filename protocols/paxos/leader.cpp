@@ -3,7 +3,7 @@
 // only for progress: two leaders preempt each other but cannot violate safety.
 #include <algorithm>
 
-#include "protocols/paxos/facts.hpp"
+#include "protocols/paxos/events.hpp"
 #include "protocols/paxos/paxos.hpp"
 
 namespace ordeal::protocols::paxos {
@@ -35,7 +35,7 @@ void Paxos::become_acceptor() {
 void Paxos::become_proposer() {
   role_ = Role::proposer;
   leader_.reset();
-  ballot_ = {++highest_number_, options_.rules.ballot_is_own ? node_.id() : sim::NodeId{}};
+  ballot_ = {++highest_number_, options_.rules.ballot_is_unique ? node_.id() : sim::NodeId{}};
   node_.take_role("proposer", ballot_.number);
 }
 
@@ -48,76 +48,76 @@ void Paxos::become_leader(const std::vector<Decree>& unfinished) {
   const auto is_no_op = [](const Decree& decree) { return !decree.command; };
   const auto filled = std::ranges::count_if(unfinished, is_no_op);
   node_.take_role("leader", ballot_.number);
-  node_.note(Led{ballot_, unfinished.size(), static_cast<std::uint64_t>(filled)});
+  node_.emit(BecameLeader{ballot_, unfinished.size(), static_cast<std::uint64_t>(filled)});
   progress_.notify_all();
   if (!unfinished.empty()) {
     node_.spawn("finish", [this, unfinished, ballot = ballot_] { propose(ballot, unfinished); });
   }
   for (const sim::NodeId server : others_) {
-    node_.spawn("inform", [this, server, ballot = ballot_] { inform(server, ballot); });
+    node_.spawn("inform", [this, server, ballot = ballot_] { send_chosen_loop(server, ballot); });
   }
 }
 
 // Records that some server has started or promised `ballot`. Steps down if it is higher than ours.
-void Paxos::hear_of(const Ballot& ballot) {
+void Paxos::observe_ballot(const Ballot& ballot) {
   highest_number_ = std::max(highest_number_, ballot.number);
   if (role_ == Role::acceptor || ballot <= ballot_) return;
-  node_.note(Outranked{ballot});
+  node_.emit(Preempted{ballot});
   become_acceptor();
 }
 
-void Paxos::hear_from(sim::NodeId proposer) {
+void Paxos::on_proposer_contact(sim::NodeId proposer) {
   leader_ = proposer;
-  heard_at_ = node_.clock().monotonic();
+  last_contact_ = node_.clock().monotonic();
 }
 
 Promise Paxos::on(const Prepare& request, sim::NodeId from) {
   if (!lease_.allows(from)) return {};
-  hear_of(request.ballot);
+  observe_ballot(request.ballot);
   const Promise promise = acceptor_.on(request);
-  if (promise.promised == request.ballot) hear_from(from);
+  if (promise.promised == request.ballot) on_proposer_contact(from);
   return promise;
 }
 
 Accepted Paxos::on(const Accept& request, sim::NodeId from) {
-  hear_of(request.ballot);
-  const Accepted answer = acceptor_.on(request);
-  if (answer.promised == request.ballot) hear_from(from);
-  return answer;
+  observe_ballot(request.ballot);
+  const Accepted response = acceptor_.on(request);
+  if (response.promised == request.ballot) on_proposer_contact(from);
+  return response;
 }
 
 // Sends `server` periodic heartbeats that carry the chosen commands it lacks and renew the lease.
 // Runs in one fiber per server while we lead `ballot`.
-void Paxos::inform(sim::NodeId server, const Ballot& ballot) {
+void Paxos::send_chosen_loop(sim::NodeId server, const Ballot& ballot) {
   Instance next = learner_.applied() + 1;
   while (leads(ballot)) {
-    const sim::Duration asked_at = node_.clock().monotonic();
-    const Learn news{ballot, learner_.applied_from(next)};
-    const auto reply = node_.call(server, news, options_.round_timeout);
+    const sim::Duration sent_at = node_.clock().monotonic();
+    const Learn request{ballot, learner_.applied_from(next)};
+    const auto reply = node_.call(server, request, options_.round_timeout);
     if (!leads(ballot)) return;
     if (!reply) continue;
-    if (reply->promised > ballot) return hear_of(reply->promised);
+    if (reply->promised > ballot) return observe_ballot(reply->promised);
     next = reply->through + 1;
-    lease_.on_granted(server, asked_at);
+    lease_.on_granted(server, sent_at);
     node_.sleep(options_.heartbeat);
   }
 }
 
 // Learns the chosen commands regardless of the sender's ballot, since a chosen value never changes.
 // Recognizes the sender as leader only if no higher ballot has been promised.
-Learned Paxos::on(const Learn& news, sim::NodeId from) {
-  learner_.learn(news.chosen);
+Learned Paxos::on(const Learn& request, sim::NodeId from) {
+  learner_.learn(request.chosen);
   progress_.notify_all();
-  hear_of(news.ballot);
-  if (news.ballot >= acceptor_.promised()) {
-    hear_from(from);
+  observe_ballot(request.ballot);
+  if (request.ballot >= acceptor_.promised()) {
+    on_proposer_contact(from);
     lease_.grant(from);
   }
   return {acceptor_.promised(), learner_.applied()};
 }
 
 void Paxos::restart_leader_timer() {
-  heard_at_ = node_.clock().monotonic();
+  last_contact_ = node_.clock().monotonic();
   leader_timeout_ = node_.draw("leader_timeout", options_.leader_timeout);
   wait_for_leader(leader_timeout_);
 }
@@ -127,9 +127,9 @@ void Paxos::wait_for_leader(sim::Duration span) {
 }
 
 // Starts phase 1 if the timeout has really elapsed. Messages from the leader only update
-// `heard_at_`, because resetting a timer for each would cost more than the message itself.
+// `last_contact_`, because resetting a timer for each would cost more than the message itself.
 void Paxos::on_leader_timeout() {
-  const sim::Duration left = heard_at_ + leader_timeout_ - node_.clock().monotonic();
+  const sim::Duration left = last_contact_ + leader_timeout_ - node_.clock().monotonic();
   if (role_ == Role::acceptor && left > sim::Duration::zero()) return wait_for_leader(left);
   restart_leader_timer();
   if (role_ == Role::acceptor && lease_.allows(node_.id())) prepare();

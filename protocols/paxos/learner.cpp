@@ -1,20 +1,20 @@
 #include "protocols/paxos/learner.hpp"
 
-#include "protocols/paxos/facts.hpp"
+#include "protocols/paxos/events.hpp"
 #include "sim/core/bytes.hpp"
 
 namespace ordeal::protocols::paxos {
 
 void Learner::learn(const std::vector<Decree>& chosen) {
   for (const Decree& decree : chosen) {
-    if (decree.instance > applied()) ahead_.emplace(decree.instance, decree);
+    if (decree.instance > applied()) buffered_.emplace(decree.instance, decree);
   }
   const Instance first = applied() + 1;
-  while (!ahead_.empty() && ahead_.begin()->first == applied() + 1) {
-    apply(ahead_.begin()->second);
-    ahead_.erase(ahead_.begin());
+  while (!buffered_.empty() && buffered_.begin()->first == applied() + 1) {
+    apply(buffered_.begin()->second);
+    buffered_.erase(buffered_.begin());
   }
-  if (applied() >= first) node_.note(Applied{first, applied()});
+  if (applied() >= first) node_.emit(Applied{first, applied()});
 }
 
 std::vector<Decree> Learner::applied_from(Instance first) const {
@@ -46,7 +46,7 @@ void Learner::apply(const Decree& decree) {
   const Command& command = *decree.command;
   Session& session = sessions_[command.session];
   if (command.serial <= session.serial && rules_.retry_applies_once) {
-    return node_.note(Deduplicated{command.session, command.serial});
+    return node_.emit(Deduplicated{command.session, command.serial});
   }
   session = {command.serial, change(command)};
 }

@@ -56,7 +56,7 @@ class Learner {
   sim::Node& node_;
   const Rules rules_;
   std::vector<Decree> log_;                  // applied decrees by instance; [0] is a placeholder
-  std::map<Instance, Decree> ahead_;         // chosen, but waiting for an earlier instance
+  std::map<Instance, Decree> buffered_;      // chosen, but waiting for an earlier instance
   std::vector<std::uint64_t> fingerprints_;  // by instance
   boost::unordered_flat_map<std::string, std::int64_t> values_;  // order must not be relied on
   boost::unordered_flat_map<std::uint64_t, Session> sessions_;   // order must not be relied on

@@ -16,10 +16,10 @@ namespace ordeal::protocols::paxos {
 /// Holds both sides of the lease on one server: the grant it has given and those it has received.
 class Lease {
  public:
-  /// `length` is the lease duration; zero disables leases. `needed` is the number of grants
+  /// `length` is the lease duration; zero disables leases. `grants_needed` is the number of grants
   /// required, counting the holder itself, and must be large enough to intersect every phase 1
   /// quorum.
-  Lease(sim::Node& node, const Rules& rules, sim::Duration length, std::size_t needed);
+  Lease(sim::Node& node, const Rules& rules, sim::Duration length, std::size_t grants_needed);
 
   // Grantor side
   /// Returns true if this server may make a promise to `proposer` now.
@@ -30,16 +30,16 @@ class Lease {
   // Leader side
   /// Discards the grants received under an earlier ballot.
   void begin() { granted_.clear(); }
-  /// Records a grant from `server`. The grant counts from `asked_at`, when the request was sent,
+  /// Records a grant from `server`. The grant counts from `sent_at`, when the request was sent,
   /// because the reply may have been delayed.
-  void on_granted(sim::NodeId server, sim::Duration asked_at);
+  void on_granted(sim::NodeId server, sim::Duration sent_at);
   /// Returns true if enough grants are still valid for the leader to serve local reads.
   bool is_held() const;
 
  private:
   struct Grant {
     sim::NodeId server;
-    sim::Duration asked_at;
+    sim::Duration sent_at;
   };
 
   sim::Duration now() const { return node_.clock().monotonic(); }
@@ -47,10 +47,10 @@ class Lease {
   sim::Node& node_;
   const Rules rules_;
   const sim::Duration length_;
-  const std::size_t needed_;
+  const std::size_t grants_needed_;
 
   sim::NodeId holder_ = sim::kNoNode;
-  sim::Duration until_{};  // expiry of our grant to `holder_`
+  sim::Duration grant_expiry_{};  // expiry of our grant to `holder_`
   std::vector<Grant> granted_;
 };
 

@@ -33,9 +33,9 @@ enum class Status : std::uint8_t {
   ok,
   mismatch,    ///< a cas found a different value; it has not taken effect and never will
   not_leader,  ///< the server is not the leader; retry at `leader`
-  outranked,   ///< preempted by a higher ballot; the command may still be chosen
+  preempted,   ///< preempted by a higher ballot; the command may still be chosen
 };
-BOOST_DESCRIBE_ENUM(Status, ok, mismatch, not_leader, outranked)
+BOOST_DESCRIBE_ENUM(Status, ok, mismatch, not_leader, preempted)
 
 struct ClientReply {
   Status status = Status::ok;

@@ -17,7 +17,7 @@
 //   service.cpp   client requests
 //   lease.cpp     master lease, for reads without a quorum
 //
-// A single instance is the Synod algorithm of the paper's section 2. With `proposers: anybody`,
+// A single instance is the Synod algorithm of the paper's section 2. With `proposers: any`,
 // every server that a client contacts runs both phases, which leads to dueling proposers.
 //
 // Other fibers run whenever a fiber blocks. After every wait, code must check that its ballot is
@@ -55,7 +55,7 @@ struct Options {
   sim::Duration round_timeout = std::chrono::milliseconds(50);  ///< retry a request after this
   sim::Duration response_timeout{};  ///< client's timeout for one server, before it tries another
   /// The random backoff of a preempted proposer before it retries.
-  sim::Distribution pause =
+  sim::Distribution backoff =
       sim::Distribution::uniform(sim::Duration::zero(), std::chrono::milliseconds(50));
   sim::Duration lease{};  ///< lease duration; zero disables leases
   Rules rules;
@@ -75,7 +75,7 @@ class Paxos {
 
   Promise on(const Prepare& request, sim::NodeId from);
   Accepted on(const Accept& request, sim::NodeId from);
-  Learned on(const Learn& news, sim::NodeId from);
+  Learned on(const Learn& request, sim::NodeId from);
   ClientReply on(const Command& command, sim::NodeId from);
 
   // Accessors for properties and diagrams
@@ -92,7 +92,7 @@ class Paxos {
 
   // Phases 1 and 2 (proposer.cpp)
   void prepare();
-  bool is_granted(const Ballot& ballot, const Round<Prepare>& promises);
+  bool has_promise_quorum(const Ballot& ballot, const Round<Prepare>& promises);
   std::vector<Decree> decrees_to_finish(Instance first, const Round<Prepare>& promises);
   void propose(const Ballot& ballot, const std::vector<Decree>& decrees);
   bool is_accepted(const Ballot& ballot, const std::vector<Decree>& decrees);
@@ -103,9 +103,9 @@ class Paxos {
   void become_acceptor();
   void become_proposer();
   void become_leader(const std::vector<Decree>& unfinished);
-  void hear_of(const Ballot& ballot);
-  void hear_from(sim::NodeId proposer);
-  void inform(sim::NodeId server, const Ballot& ballot);
+  void observe_ballot(const Ballot& ballot);
+  void on_proposer_contact(sim::NodeId proposer);
+  void send_chosen_loop(sim::NodeId server, const Ballot& ballot);
   void restart_leader_timer();
   void wait_for_leader(sim::Duration span);
   void on_leader_timeout();
@@ -127,7 +127,7 @@ class Paxos {
   Ballot ballot_;                      // our ballot, as proposer or leader
   std::uint64_t highest_number_ = 0;   // highest ballot number seen
   std::optional<sim::NodeId> leader_;  // the presumed leader
-  sim::Duration heard_at_{};           // last message from a leader or proposer
+  sim::Duration last_contact_{};       // last message from a leader or proposer
   sim::Duration leader_timeout_{};
 
   // Leader state

@@ -10,13 +10,13 @@
 #include <string>
 #include <vector>
 
-#include "protocols/api/watching.hpp"
-#include "protocols/paxos/facts.hpp"
+#include "protocols/api/world_properties.hpp"
+#include "protocols/paxos/events.hpp"
 #include "protocols/paxos/paxos.hpp"
 
 namespace ordeal::protocols::paxos {
 
-class PaxosProperties final : public WatchingProperties {
+class PaxosProperties final : public WorldProperties {
  public:
   /// Watches the servers of `world`. REQUIRES: the servers have not started yet.
   PaxosProperties(sim::World& world, std::size_t accept_quorum);
@@ -25,60 +25,60 @@ class PaxosProperties final : public WatchingProperties {
 
  private:
   /// After this long without faults, every server must have learned all earlier chosen values.
-  static constexpr sim::Duration kCatchUp = std::chrono::seconds(2);
+  static constexpr sim::Duration kCatchUpTimeout = std::chrono::seconds(2);
 
   /// One ballot's proposal for an instance, and the acceptors that accepted it.
-  struct Bid {
+  struct ProposalVotes {
     Proposal proposal;
     std::vector<sim::NodeId> voters;
   };
-  struct Decision {
-    std::vector<Bid> bids;
+  struct InstanceState {
+    std::vector<ProposalVotes> proposals;
     std::optional<Proposal> chosen;  // the first proposal that a quorum accepted
     std::uint64_t fingerprint = 0;   // from the first server to apply this instance
   };
   /// The promises and acceptances that an acceptor has reported.
-  struct Word {
+  struct AcceptorHistory {
     Ballot promised;
     Ballot voted;
-    Instance voted_for = 0;  // highest instance accepted
+    Instance voted_instance = 0;  // highest instance accepted
   };
 
-  void on_began(const Began& fact, sim::Node& node);
-  void on_promised(const Promised& fact, sim::Node& node);
-  void on_accepting(const Accepting& fact, sim::Node& node);
-  void on_proposed(const Proposed& fact, sim::Node& node);
-  void on_voted(const Voted& fact, sim::Node& node);
-  void on_applied(const Applied& fact, sim::Node& node);
+  void on_ballot_started(const BallotStarted& event, sim::Node& node);
+  void on_promised(const Promised& event, sim::Node& node);
+  void on_accepting(const Accepting& event, sim::Node& node);
+  void on_proposed(const Proposed& event, sim::Node& node);
+  void on_voted(const Voted& event, sim::Node& node);
+  void on_applied(const Applied& event, sim::Node& node);
 
-  void choose(Decision& decision, const Bid& bid);
-  void check_later_bid(const Proposal& chosen, const Proposal& later);
-  Decision& decision_of(Instance instance);
+  void choose(InstanceState& state, const ProposalVotes& votes);
+  void check_later_proposal(const Proposal& chosen, const Proposal& later);
+  InstanceState& state_of_instance(Instance instance);
   std::string text(const Ballot& ballot) const;
   std::string text(const Proposal& proposal) const;
   static const Paxos& server(const sim::Node& node) { return *node.program<Paxos>(); }
 
   const std::size_t accept_quorum_;
   std::size_t one_value_is_chosen_;
-  std::size_t chosen_value_stays_;
-  std::size_t value_was_asked_for_;
+  std::size_t chosen_value_is_stable_;
+  std::size_t value_was_requested_;
   std::size_t ballots_are_unique_;
   std::size_t promises_are_kept_;
   std::size_t votes_are_remembered_;
   std::size_t chosen_is_applied_;
   std::size_t states_agree_;
-  std::size_t all_learn_;
+  std::size_t all_nodes_learn_;
   std::size_t leader_changed_;
-  std::size_t proposer_outranked_;
-  std::size_t value_taken_over_;
+  std::size_t proposer_preempted_;
+  std::size_t value_adopted_;
   std::size_t gap_filled_;
   std::size_t command_chosen_twice_;
   std::size_t read_under_lease_;
 
-  boost::unordered_flat_set<std::uint64_t> asked_;  // hashes of the commands received
-  std::map<Ballot, sim::NodeId> begun_;
-  std::map<sim::NodeId, Word> words_;
-  std::vector<Decision> decisions_;  // by instance
+  boost::unordered_flat_set<std::uint64_t> requested_;  // hashes of the commands received
+  std::map<Ballot, sim::NodeId> ballot_owners_;
+  std::map<sim::NodeId, AcceptorHistory> acceptors_;
+  std::vector<InstanceState> instances_;  // by instance
   Instance last_chosen_ = 0;
   sim::Time healed_at_;
   Instance chosen_when_healed_ = 0;

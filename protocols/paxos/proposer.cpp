@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <map>
 
-#include "protocols/paxos/facts.hpp"
+#include "protocols/paxos/events.hpp"
 #include "protocols/paxos/paxos.hpp"
 
 namespace ordeal::protocols::paxos {
@@ -17,19 +17,19 @@ void Paxos::prepare() {
   // could reuse the ballot for a different value after a crash.
   const Promise own = acceptor_.on(request);
   if (!prepares(ballot)) return;
-  node_.note(Began{ballot});
-  const auto round = ask_all(node_, others_, request, options_.round_timeout);
+  node_.emit(BallotStarted{ballot});
+  const auto round = call_all(node_, others_, request, options_.round_timeout);
   round->add(node_.id(), own);
   const bool is_quorum = round->wait_for(options_.prepare_quorum);
   if (!prepares(ballot)) return;
-  if (!is_quorum || !is_granted(ballot, *round)) return become_acceptor();
+  if (!is_quorum || !has_promise_quorum(ballot, *round)) return become_acceptor();
   become_leader(decrees_to_finish(request.first, *round));
 }
 
-bool Paxos::is_granted(const Ballot& ballot, const Round<Prepare>& promises) {
-  for (const auto& answer : promises.answers()) {
-    hear_of(answer.reply.promised);
-    if (answer.reply.promised != ballot) return false;
+bool Paxos::has_promise_quorum(const Ballot& ballot, const Round<Prepare>& promises) {
+  for (const auto& response : promises.responses()) {
+    observe_ballot(response.reply.promised);
+    if (response.reply.promised != ballot) return false;
   }
   return true;
 }
@@ -39,11 +39,11 @@ bool Paxos::is_granted(const Ballot& ballot, const Round<Prepare>& promises) {
 // that value.
 std::vector<Decree> Paxos::decrees_to_finish(Instance first, const Round<Prepare>& promises) {
   std::map<Instance, Proposal> latest;
-  for (const auto& answer : promises.answers()) {
-    if (!options_.rules.accepted_is_taken) break;
-    for (const Proposal& accepted : answer.reply.accepted) {
+  for (const auto& response : promises.responses()) {
+    if (!options_.rules.adopts_accepted_value) break;
+    for (const Proposal& accepted : response.reply.accepted) {
       Proposal& known = latest.try_emplace(accepted.decree.instance, accepted).first->second;
-      if (accepted.ballot > known.ballot && options_.rules.latest_is_taken) known = accepted;
+      if (accepted.ballot > known.ballot && options_.rules.adopts_highest_ballot) known = accepted;
     }
   }
   std::vector<Decree> decrees;
@@ -61,7 +61,7 @@ std::vector<Decree> Paxos::decrees_to_finish(Instance first, const Round<Prepare
 // Runs phase 2 and blocks until `decrees` are chosen or we no longer lead `ballot`. Retries after a
 // timeout, because some acceptors may have accepted them and later instances depend on them.
 void Paxos::propose(const Ballot& ballot, const std::vector<Decree>& decrees) {
-  for (const Decree& decree : decrees) node_.note(Proposed{{ballot, decree}});
+  for (const Decree& decree : decrees) node_.emit(Proposed{{ballot, decree}});
   while (leads(ballot)) {
     if (!is_accepted(ballot, decrees)) continue;
     node_.reached("chosen");
@@ -75,13 +75,13 @@ void Paxos::propose(const Ballot& ballot, const std::vector<Decree>& decrees) {
 // confirms that a quorum has promised no higher ballot. Blocks.
 bool Paxos::is_accepted(const Ballot& ballot, const std::vector<Decree>& decrees) {
   const Accept request{ballot, decrees};
-  const auto round = ask_all(node_, others_, request, options_.round_timeout);
+  const auto round = call_all(node_, others_, request, options_.round_timeout);
   round->add(node_.id(), acceptor_.on(request));
   if (!round->wait_for(options_.accept_quorum)) return false;
-  const auto is_no = [&](const auto& answer) { return answer.reply.promised != ballot; };
-  const auto no = std::ranges::find_if(round->answers(), is_no);
-  if (no == round->answers().end()) return true;
-  hear_of(no->reply.promised);
+  const auto is_no = [&](const auto& response) { return response.reply.promised != ballot; };
+  const auto no = std::ranges::find_if(round->responses(), is_no);
+  if (no == round->responses().end()) return true;
+  observe_ballot(no->reply.promised);
   return false;
 }
 

@@ -11,13 +11,13 @@ struct Rules {
   bool vote_is_synced = true;     ///< An accepted proposal is durable before it is acknowledged.
 
   // Proposer (section 2.2)
-  bool ballot_is_own = true;  ///< No two proposers use the same ballot.
+  bool ballot_is_unique = true;  ///< No two proposers use the same ballot.
   /// A proposer adopts a value reported in phase 1 instead of its own.
-  bool accepted_is_taken = true;
+  bool adopts_accepted_value = true;
   /// Among reported values, it adopts the one with the highest ballot.
-  bool latest_is_taken = true;
-  bool quorums_meet = true;  ///< Phase 1 quorums intersect phase 2 quorums.
-  bool loser_pauses = true;  ///< A preempted proposer backs off for a random time.
+  bool adopts_highest_ballot = true;
+  bool quorums_intersect = true;    ///< Phase 1 quorums intersect phase 2 quorums.
+  bool preempted_backs_off = true;  ///< A preempted proposer backs off for a random time.
 
   // Multiple instances (section 3)
   bool gap_is_filled = true;       ///< A new leader fills gaps with no-ops.
@@ -27,7 +27,7 @@ struct Rules {
   bool read_needs_quorum = true;  ///< A leader without a lease confirms its ballot before a read.
   bool lease_is_kept = true;      ///< A server makes no promise to another proposer during a lease.
   /// A restarted server waits out any lease that it may have granted.
-  bool lease_is_feared = true;
+  bool restart_waits_for_lease = true;
 };
 
 }  // namespace ordeal::protocols::paxos

@@ -1,6 +1,6 @@
 // Handles client requests (Lamport 2001, section 3). The server replies to a command once it has
 // been chosen for an instance and all instances up to that one have been applied.
-#include "protocols/paxos/facts.hpp"
+#include "protocols/paxos/events.hpp"
 #include "protocols/paxos/paxos.hpp"
 
 namespace ordeal::protocols::paxos {
@@ -9,19 +9,19 @@ namespace ordeal::protocols::paxos {
 // before its phase 2. No deterministic rule can guarantee progress (Fischer, Lynch and Paterson,
 // 1985), but random backoff soon ends the duel.
 ClientReply Paxos::on(const Command& command, sim::NodeId) {
-  node_.note(Asked{command});
+  node_.emit(CommandReceived{command});
   const sim::Duration deadline = node_.clock().monotonic() + options_.response_timeout;
   while (options_.any_node_proposes && node_.clock().monotonic() < deadline) {
     if (role_ == Role::acceptor && lease_.allows(node_.id())) prepare();
     progress_.wait([&] { return role_ != Role::proposer; });
-    if (const auto answer = serve(command)) return *answer;
+    if (const auto response = serve(command)) return *response;
     // A server that still leads was not preempted. The request is a delayed duplicate whose result
     // is no longer stored.
-    const bool pauses = options_.rules.loser_pauses || role_ == Role::leader;
-    if (pauses) node_.sleep(node_.draw("pause", options_.pause));
+    const bool pauses = options_.rules.preempted_backs_off || role_ == Role::leader;
+    if (pauses) node_.sleep(node_.draw("pause", options_.backoff));
   }
   if (role_ != Role::leader) return {Status::not_leader, {}, ballot_, leader_};
-  return serve(command).value_or(reply({Status::outranked, {}}));
+  return serve(command).value_or(reply({Status::preempted, {}}));
 }
 
 // Gets `command` chosen and applied, and returns the reply. Returns nullopt if this server is not
@@ -52,7 +52,7 @@ std::optional<ClientReply> Paxos::serve_read(const std::string& key) {
   progress_.wait([&] { return !leads(ballot) || learner_.applied() >= unfinished_through_; });
   if (!leads(ballot)) return std::nullopt;
   if (lease_.is_held()) {
-    node_.note(ReadUnderLease{key});
+    node_.emit(ReadUnderLease{key});
   } else if (options_.rules.read_needs_quorum && !is_accepted(ballot, {})) {
     return std::nullopt;
   }

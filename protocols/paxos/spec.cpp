@@ -25,21 +25,21 @@ const std::vector<Variant<Rules>>& variants() {
        &Rules::vote_is_synced},
       {{"shared_ballots",
         "ballots do not include the proposer's ID: two proposers get promises for the same ballot"},
-       &Rules::ballot_is_own},
-      {{"own_value_first",
+       &Rules::ballot_is_unique},
+      {{"ignore_accepted_values",
         "a proposer proposes its own value and ignores accepted values: two values are chosen"},
-       &Rules::accepted_is_taken},
+       &Rules::adopts_accepted_value},
       {{"any_accepted_value",
         "a proposer adopts the first accepted value reported instead of the one with the highest "
         "ballot: an older value replaces the chosen one"},
-       &Rules::latest_is_taken},
-      {{"quorums_miss_each_other",
+       &Rules::adopts_highest_ballot},
+      {{"disjoint_quorums",
         "the phase 1 quorum is one too small: a new proposer may miss the chosen value"},
-       &Rules::quorums_meet},
-      {{"duel_without_pause",
+       &Rules::quorums_intersect},
+      {{"duel_without_backoff",
         "a preempted proposer retries without backoff: two proposers can duel forever (livelock)"},
-       &Rules::loser_pauses},
-      {{"gaps_stay_open",
+       &Rules::preempted_backs_off},
+      {{"gaps_not_filled",
         "a new leader does not fill gaps with no-ops: all later commands are blocked"},
        &Rules::gap_is_filled},
       {{"retry_applies_twice",
@@ -56,9 +56,48 @@ const std::vector<Variant<Rules>>& variants() {
       {{"restart_forgets_lease",
         "a restarted server forgets the lease that it granted and promises to a new leader "
         "immediately"},
-       &Rules::lease_is_feared},
+       &Rules::restart_waits_for_lease},
   };
   return rows;
+}
+
+// The value of Options::accept_quorum that stands for a majority until options_of() resolves it.
+constexpr std::size_t kMajority = 0;
+
+std::vector<Setting> settings(Options& options) {
+  return {
+      Setting::choice("proposers", options.any_node_proposes, {{"leader", false}, {"any", true}},
+                      "which server proposes: a distinguished leader, or any server that a "
+                      "client contacts"),
+      Setting::choice("accept_quorum", options.accept_quorum,
+                      {{"majority", kMajority},
+                       {"1", 1},
+                       {"2", 2},
+                       {"3", 3},
+                       {"4", 4},
+                       {"5", 5},
+                       {"6", 6},
+                       {"7", 7},
+                       {"8", 8},
+                       {"9", 9}},
+                      "size of the phase 2 (accept) quorum; the phase 1 quorum is sized to "
+                      "intersect it"),
+      Setting::timeout_range("leader_timeout", options.leader_timeout,
+                             "a server tries to become leader after this long without hearing from "
+                             "one; randomized each time"),
+      Setting::timeout("heartbeat", options.heartbeat,
+                       "interval between the leader's heartbeats, which announce the chosen "
+                       "instances"),
+      Setting::timeout("round_timeout", options.round_timeout,
+                       "a request is retried if no quorum replies within this time; must exceed "
+                       "a round trip and a sync"),
+      Setting::duration_range(
+          "backoff", options.backoff,
+          "with proposers: any, the backoff before a preempted proposer retries"),
+      Setting::duration("lease", options.lease,
+                        "duration of the lease under which the leader serves reads locally; 0ms: "
+                        "no lease"),
+  };
 }
 
 /// The quorum sizes for phase 1 and phase 2, chosen so that the two always intersect.
@@ -67,23 +106,21 @@ struct Quorums {
   std::size_t accept;
 };
 
-Quorums quorums_of(const Settings& settings, std::size_t nodes) {
-  const std::string accept = SettingsReader(settings).word("accept_quorum", "majority");
-  if (accept == "majority") return {nodes / 2 + 1, nodes / 2 + 1};
-  const std::size_t count = std::stoul(accept);
+Quorums quorums_of(const Settings& values, std::size_t nodes) {
+  const std::size_t count = parse_settings(settings, values).accept_quorum;
+  if (count == kMajority) return {nodes / 2 + 1, nodes / 2 + 1};
   return {nodes + 1 - std::min(count, nodes), count};
 }
 
-std::string object(const Settings& given, std::size_t nodes) {
-  const SettingsReader settings(given);
-  const std::size_t quorum = quorums_of(given, nodes).accept;
+std::string validate_settings(const Settings& values, std::size_t nodes) {
+  const Options options = parse_settings(settings, values);
+  const std::size_t quorum = quorums_of(values, nodes).accept;
   if (quorum > nodes) {
     return "accept_quorum is " + std::to_string(quorum) + ", and there are " +
            std::to_string(nodes) + (nodes == 1 ? " node" : " nodes");
   }
-  const Options defaults;
-  const sim::Duration lease = settings.duration("lease", defaults.lease);
-  const sim::Duration heartbeat = settings.duration("heartbeat", defaults.heartbeat);
+  const sim::Duration lease = options.lease;
+  const sim::Duration heartbeat = options.heartbeat;
   if (lease == sim::Duration::zero() || lease > 2 * heartbeat) return "";
   return "lease must be longer than two heartbeats, or it expires before it is renewed";
 }
@@ -104,32 +141,25 @@ std::vector<StateRow> state_of(const Paxos& server) {
 }
 
 void watch_states(sim::World& world, const StateCallback& report_state) {
-  const auto look = [report_state](const auto&, sim::Node& node) {
+  const auto report_node = [report_state](const auto&, sim::Node& node) {
     if (const Paxos* server = node.program<Paxos>()) report_state(node, state_of(*server));
   };
-  world.watch<Voted>(look);
-  world.watch<Applied>(look);
+  world.watch<Voted>(report_node);
+  world.watch<Applied>(report_node);
 }
 
 }  // namespace
 
 Options options_of(const Cluster& cluster) {
-  const SettingsReader settings(cluster.settings);
-  Options options;
+  Options options = parse_settings(settings, cluster.settings);
   options.rules = rules_of(variants(), cluster.variant);
   options.servers = cluster.nodes;
   const Quorums quorums = quorums_of(cluster.settings, cluster.nodes.size());
-  options.prepare_quorum = quorums.prepare - (options.rules.quorums_meet ? 0 : 1);
+  options.prepare_quorum = quorums.prepare - (options.rules.quorums_intersect ? 0 : 1);
   options.accept_quorum = quorums.accept;
-  options.any_node_proposes = settings.word("proposers", "leader") == "anybody";
-  options.leader_timeout = settings.durations("leader_timeout", options.leader_timeout);
-  options.heartbeat = settings.duration("heartbeat", options.heartbeat);
-  options.round_timeout = settings.duration("round_timeout", options.round_timeout);
   // A request to a leader takes two round trips: client to leader, and leader to acceptors. Dueling
   // proposers need more.
   options.response_timeout = (options.any_node_proposes ? 10 : 2) * options.round_timeout;
-  options.pause = settings.durations("pause", options.pause);
-  options.lease = settings.duration("lease", options.lease);
   return options;
 }
 
@@ -138,39 +168,22 @@ ProtocolSpec spec() {
   spec.name = "paxos";
   spec.about = "Multi-Paxos: a replicated key-value store with one consensus instance per command";
   spec.paper = "L. Lamport: Paxos Made Simple, 2001";
-  spec.variants = rows_of(variants());
+  spec.variants = variant_specs(variants());
   spec.prerequisites = {
-      {{"pause", "duel_without_pause"}, "proposers", "anybody"},
+      {{"backoff", "duel_without_backoff"}, "proposers", "any"},
       {{"promise_during_lease", "restart_forgets_lease"}, "lease", "!0s"},
   };
-  spec.settings = {
-      {"proposers", "leader|anybody", "leader",
-       "which server proposes: a distinguished leader, or any server that a client contacts"},
-      {"accept_quorum", "majority|1|2|3|4|5|6|7|8|9", "majority",
-       "size of the phase 2 (accept) quorum; the phase 1 quorum is sized to intersect it"},
-      {"leader_timeout", "timeouts", "250ms..500ms",
-       "a server tries to become leader after this long without hearing from one; randomized each "
-       "time"},
-      {"heartbeat", "timeout", "100ms",
-       "interval between the leader's heartbeats, which announce the chosen instances"},
-      {"round_timeout", "timeout", "50ms",
-       "a request is retried if no quorum replies within this time; must exceed a round trip and a "
-       "sync"},
-      {"pause", "durations", "0ms..50ms",
-       "with proposers: anybody, the backoff before a preempted proposer retries"},
-      {"lease", "duration", "0ms",
-       "duration of the lease under which the leader serves reads locally; 0ms: no lease"},
-  };
+  spec.settings = setting_specs(settings);
   spec.workloads = {"register"};
   spec.messages = {"Prepare", "Promise", "Accept",  "Accepted",
                    "Learn",   "Learned", "Command", "ClientReply"};
   spec.roles = {{"acceptor", "proposer", "leader"}};
   spec.failpoints = {"promise_unsynced", "vote_unsynced", "chosen"};
   spec.role_number = "ballot";
-  spec.object = object;
+  spec.validate_settings = validate_settings;
   spec.leader_condition = [](const Settings&) { return LeaderCondition{{"proposer", "leader"}}; };
-  spec.serves_with = [](const Settings& given, std::size_t nodes) {
-    const Quorums quorums = quorums_of(given, nodes);
+  spec.min_healthy_nodes = [](const Settings& values, std::size_t nodes) {
+    const Quorums quorums = quorums_of(values, nodes);
     return std::max(quorums.prepare, quorums.accept);
   };
   spec.boot = [](const Cluster& cluster, sim::NodeId) {

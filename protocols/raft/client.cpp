@@ -19,16 +19,17 @@ RaftClient::RaftClient(const Cluster& cluster, sim::Node& machine, int process,
 }
 
 Outcome RaftClient::perform(const Operation& operation) {
-  turn_to(operation.through);
+  select_server(operation.through);
   const bool is_read = operation.function == Function::read;
   const std::size_t leader = target_;
-  const bool stays_home = is_read && retry_policy_.reads_anywhere && !is_bound_;
-  if (stays_home) target_ = home_;
-  const auto reply = is_read ? ask(Read{operation.key})
-                             : ask(Command{session_, ++serial_, operation.function, operation.key,
-                                           operation.value, operation.expected});
+  const bool reads_from_home = is_read && retry_policy_.read_from_home_server && !is_pinned_;
+  if (reads_from_home) target_ = home_;
+  const auto reply =
+      is_read ? send_request(Read{operation.key})
+              : send_request(Command{session_, ++serial_, operation.function, operation.key,
+                                     operation.value, operation.expected});
   const std::string server = reply ? served_by(*reply) : "";
-  if (stays_home) target_ = leader;
+  if (reads_from_home) target_ = leader;
   if (!reply) return is_read ? Outcome::failed("timeout") : Outcome::in_doubt("timeout");
   Outcome outcome = reply->status == Status::mismatch ? Outcome::refused("not the expected value")
                                                       : Outcome::ok(reply->value);
@@ -36,25 +37,25 @@ Outcome RaftClient::perform(const Operation& operation) {
   return outcome;
 }
 
-// Pins the operation to the server called `named`. If there is no such server, unpins it and keeps
-// the previous target.
-void RaftClient::turn_to(const std::string& named) {
-  const auto found = std::find(names_.begin(), names_.end(), named);
-  is_bound_ = found != names_.end();
-  if (is_bound_) target_ = static_cast<std::size_t>(found - names_.begin());
+// Pins the operation to the server called `server_name`. If there is no such server, unpins it and
+// keeps the previous target.
+void RaftClient::select_server(const std::string& server_name) {
+  const auto found = std::find(names_.begin(), names_.end(), server_name);
+  is_pinned_ = found != names_.end();
+  if (is_pinned_) target_ = static_cast<std::size_t>(found - names_.begin());
 }
 
 // Sends `message` until a server handles it. Returns the reply and leaves `target_` at that server.
 // Returns nullopt on timeout, or after an indeterminate attempt if retries are disabled.
 template <class Message>
-std::optional<ClientReply> RaftClient::ask(const Message& message) {
+std::optional<ClientReply> RaftClient::send_request(const Message& message) {
   const sim::Duration deadline = machine_.clock().monotonic() + options_.timeout;
   bool redirected = false;
   while (true) {
     const sim::Duration left = deadline - machine_.clock().monotonic();
     if (left <= sim::Duration::zero()) return std::nullopt;
     const auto reply =
-        machine_.call(servers_[target_], message, std::min(left, retry_policy_.answer));
+        machine_.call(servers_[target_], message, std::min(left, retry_policy_.request_timeout));
     if (!reply || reply->status == Status::deposed) {
       // The request may have taken effect, so sending it again counts as a retry.
       if (!options_.retries) return std::nullopt;
@@ -63,19 +64,20 @@ std::optional<ClientReply> RaftClient::ask(const Message& message) {
       // Follow a hint immediately, but back off after two hints in a row: two servers may each
       // believe that the other is the leader.
       redirected = redirect(*reply) && !redirected;
-      if (!redirected) machine_.sleep(retry_policy_.retreat);
+      if (!redirected) machine_.sleep(retry_policy_.backoff);
     } else {
       return reply;
     }
   }
 }
 
-// Switches to the leader named in `refusal` and returns true. If the reply names no other server,
+// Switches to the leader named in `rejection` and returns true. If the reply names no other server,
 // moves on to the next server and returns false. A pinned operation keeps its target.
-bool RaftClient::redirect(const ClientReply& refusal) {
-  if (is_bound_) return false;
-  const auto hint = refusal.leader ? std::find(servers_.begin(), servers_.end(), *refusal.leader)
-                                   : servers_.end();
+bool RaftClient::redirect(const ClientReply& rejection) {
+  if (is_pinned_) return false;
+  const auto hint = rejection.leader
+                        ? std::find(servers_.begin(), servers_.end(), *rejection.leader)
+                        : servers_.end();
   if (hint == servers_.end() || *hint == servers_[target_]) {
     try_next_server();
     return false;
@@ -85,7 +87,7 @@ bool RaftClient::redirect(const ClientReply& refusal) {
 }
 
 void RaftClient::try_next_server() {
-  if (!is_bound_) target_ = (target_ + 1) % servers_.size();
+  if (!is_pinned_) target_ = (target_ + 1) % servers_.size();
 }
 
 std::string RaftClient::served_by(const ClientReply& reply) const {

@@ -19,9 +19,9 @@ class RaftClient final : public Client {
  public:
   /// Timeouts and read routing.
   struct RetryPolicy {
-    sim::Duration answer;         ///< timeout for one request to one server
-    sim::Duration retreat;        ///< backoff before a retry while no leader is known
-    bool reads_anywhere = false;  ///< send reads to the client's home server, leader or not
+    sim::Duration request_timeout;       ///< timeout for one request to one server
+    sim::Duration backoff;               ///< backoff before a retry while no leader is known
+    bool read_from_home_server = false;  ///< send reads to the client's home server, leader or not
   };
 
   /// `process` identifies the client's session and must be unique within the run.
@@ -41,9 +41,9 @@ class RaftClient final : public Client {
 
  private:
   template <class Message>
-  std::optional<ClientReply> ask(const Message& message);
-  void turn_to(const std::string& named);
-  bool redirect(const ClientReply& refusal);
+  std::optional<ClientReply> send_request(const Message& message);
+  void select_server(const std::string& server_name);
+  bool redirect(const ClientReply& rejection);
   void try_next_server();
   std::string served_by(const ClientReply& reply) const;
 
@@ -54,7 +54,7 @@ class RaftClient final : public Client {
   std::vector<std::string> names_;  // parallel to `servers_`
   std::size_t target_;              // index of the server to contact next
   std::size_t home_;                // index of the home server, for follower reads
-  bool is_bound_ = false;           // the current operation is pinned to `target_`
+  bool is_pinned_ = false;          // the current operation is pinned to `target_`
   std::uint64_t session_;
   std::uint64_t serial_ = 0;
 };

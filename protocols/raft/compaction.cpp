@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "protocols/raft/facts.hpp"
+#include "protocols/raft/events.hpp"
 #include "protocols/raft/raft.hpp"
 
 namespace ordeal::protocols::raft {
@@ -12,8 +12,8 @@ namespace ordeal::protocols::raft {
 
 void Raft::take_snapshot_when_due() {
   const LogIndex covered = snapshot_file_.covers().last.index;
-  if (takes_snapshot_ || last_applied_ < covered + options_.snapshot_every) return;
-  takes_snapshot_ = true;
+  if (is_taking_snapshot_ || last_applied_ < covered + options_.snapshot_every) return;
+  is_taking_snapshot_ = true;
   node_.spawn("take_snapshot", [this] { take_snapshot(); });
 }
 
@@ -21,20 +21,20 @@ void Raft::take_snapshot_when_due() {
 // slightly can then catch up from the log and needs no snapshot.
 void Raft::take_snapshot() {
   // False only if a broken variant has lost applied entries.
-  const bool is_there = last_applied_ <= log_.last_index();
+  const bool is_in_log = last_applied_ <= log_.last_index();
   // A snapshot cannot store a joint configuration.
-  if (!is_there || members_.is_joint_at(last_applied_)) {
-    takes_snapshot_ = false;
+  if (!is_in_log || members_.is_joint_at(last_applied_)) {
+    is_taking_snapshot_ = false;
     return;
   }
   const LogIndex before = snapshot_file_.covers().last.index;
   Snapshot snapshot{log_.prefix(last_applied_), members_.at(last_applied_), machine_.state()};
   if (!options_.rules.snapshot_holds_sessions) snapshot.machine.sessions.clear();
   snapshot_file_.save(snapshot);
-  log_.forget_through(before);
-  node_.note(Forgotten{log_.before_first()});
+  log_.compact_through(before);
+  node_.emit(Compacted{log_.before_first()});
   node_.reached("snapshot_taken");
-  takes_snapshot_ = false;
+  is_taking_snapshot_ = false;
 }
 
 // Sending snapshots (leader)
@@ -43,21 +43,22 @@ void Raft::take_snapshot() {
 // snapshot, even if a newer one is taken in the meantime.
 void Raft::send_snapshot(Follower& follower, Term term) {
   const std::shared_ptr<const std::string> bytes = snapshot_file_.bytes();
-  sim::require(bytes != nullptr, "a snapshot covers what a follower lacks and the log has not");
+  sim::require(bytes != nullptr,
+               "a snapshot must cover the compacted entries that a follower lacks");
   const Position last = snapshot_file_.covers().last;
   std::uint64_t sent = 0;
   while (leads(term)) {
-    const Question asked = question();
-    const std::string piece = bytes->substr(sent, options_.piece_max);
-    const bool is_last = sent + piece.size() == bytes->size();
-    const InstallSnapshot request{term,   node_.id(), last, sent, {piece.begin(), piece.end()},
+    const RequestStamp stamp = request_stamp();
+    const std::string chunk = bytes->substr(sent, options_.snapshot_chunk_max);
+    const bool is_last = sent + chunk.size() == bytes->size();
+    const InstallSnapshot request{term,   node_.id(), last, sent, {chunk.begin(), chunk.end()},
                                   is_last};
     const auto reply = node_.call(follower.id, request, options_.rpc_timeout);
     if (!leads(term)) return;
     if (!reply && sent == 0) return;
     if (!reply) continue;
     if (reply->term > term) return become_follower(reply->term);
-    note_answer(follower, asked);
+    record_ack(follower, stamp);
     progress_.notify_all();
     if (reply->is_installed) {
       follower.match_index = last.index;
@@ -72,11 +73,11 @@ void Raft::send_snapshot(Follower& follower, Term term) {
 
 InstallSnapshotReply Raft::on(const InstallSnapshot& request, sim::NodeId) {
   if (request.term < current_term()) return {current_term(), false, 0};
-  hear_leader(request.term, request.leader);
+  on_leader_contact(request.term, request.leader);
   if (request.last != incoming_.last) incoming_ = {request.last, {}};
   // Chunks may be duplicated, delayed or reordered. Accept only the next one.
   if (request.offset == incoming_.bytes.size()) {
-    incoming_.bytes.append(request.piece.begin(), request.piece.end());
+    incoming_.bytes.append(request.chunk.begin(), request.chunk.end());
     if (request.is_last) install(Snapshot::of(std::exchange(incoming_.bytes, {})));
   }
   sync_vote();
@@ -95,15 +96,15 @@ void Raft::install(const Snapshot& snapshot) {
     if (last.index > commit_index_) commit_and_apply(last.index);
     return;
   }
-  log_.restart_behind(snapshot.covers);
+  log_.reset_to_snapshot(snapshot.covers);
   machine_.restore(snapshot.machine);
   members_ = {last.index, snapshot.members};
-  count_members();
+  refresh_voter_status();
   last_applied_ = commit_index_ = last.index;
   progress_.notify_all();
-  node_.note(Forgotten{last.index});
-  node_.note(Installed{last.index});
-  node_.note(Committed{last.index, current_term()});
+  node_.emit(Compacted{last.index});
+  node_.emit(SnapshotInstalled{last.index});
+  node_.emit(Committed{last.index, current_term()});
 }
 
 }  // namespace ordeal::protocols::raft

@@ -9,16 +9,17 @@
 namespace ordeal::protocols::raft {
 
 ClientReply Raft::on(const ReplaceMember& request, sim::NodeId) {
-  if (role_ != Role::leader || hands_over_) return reply(Status::not_leader);
+  if (role_ != Role::leader || is_transferring_) return reply(Status::not_leader);
   const Term term = current_term();
-  if (!members_settle(term, request.by)) return reply(Status::deposed);
-  const bool is_there = members_.has(request.by);
-  if (is_there && !members_.has(request.server)) return reply(Status::ok);  // duplicate request
-  if (is_there || !members_.has(request.server)) return reply(Status::mismatch);
-  append({term, Command{.session = kOwnSession,
+  if (!wait_until_change_is_allowed(term, request.replacement)) return reply(Status::deposed);
+  const bool is_already_member = members_.has(request.replacement);
+  if (is_already_member && !members_.has(request.server))
+    return reply(Status::ok);  // duplicate request
+  if (is_already_member || !members_.has(request.server)) return reply(Status::mismatch);
+  append({term, Command{.session = kConfigurationSession,
                         .function = Function::cas,
                         .key = {},
-                        .value = static_cast<std::int64_t>(request.by.value),
+                        .value = static_cast<std::int64_t>(request.replacement.value),
                         .expected = static_cast<std::int64_t>(request.server.value)}});
   return end_joint_change(term);
 }

@@ -7,51 +7,51 @@
 namespace ordeal::protocols::raft {
 namespace {
 
-std::uint64_t checksum_after(std::uint64_t before, const Entry& entry) {
-  return sim::fold(before, sim::hash_of(entry));
+std::uint64_t checksum_after(std::uint64_t base, const Entry& entry) {
+  return sim::fold(base, sim::hash_of(entry));
 }
 
 // Encodes the file header: a zero byte, which cannot be an entry's term, followed by the prefix
 // that precedes the file's records. The file that starts at index 1 has no header.
-void encode_beginning(std::string& out, const Prefix& beginning) {
-  if (beginning == Prefix{}) return;
+void encode_header(std::string& out, const Prefix& header) {
+  if (header == Prefix{}) return;
   out += '\0';
-  sim::encode(out, beginning);
+  sim::encode(out, header);
 }
-bool decode_beginning(std::string_view& in, Prefix& beginning) {
-  beginning = {};
+bool decode_header(std::string_view& in, Prefix& header) {
+  header = {};
   if (in.empty() || in.front() != '\0') return !in.empty();
   in.remove_prefix(1);
-  return sim::decode(in, beginning);
+  return sim::decode(in, header);
 }
 
 }  // namespace
 
 Log::Log(sim::Node& node, const Prefix& snapshot)
     : files_{StableFile(node, "log"), StableFile(node, "log.2")} {
-  std::array<Row, 2> rows = {recover(files_[0]), recover(files_[1])};
+  std::array<FileContents, 2> rows = {recover(files_[0]), recover(files_[1])};
   const auto is_older = [&](std::size_t a, std::size_t b) {
     return !rows[a].records.empty() &&
-           (rows[b].records.empty() || rows[a].before.last.index < rows[b].before.last.index);
+           (rows[b].records.empty() || rows[a].base.last.index < rows[b].base.last.index);
   };
   std::size_t older = is_older(1, 0) ? 1 : 0;
   // Pitfall: a crash while the other file was being emptied and reused may leave a mix of its old
   // and new contents. If the later file starts within the snapshot, the other file is not needed.
-  const Row& later = rows[1 - older];
-  if (!later.records.empty() && later.before.last.index <= snapshot.last.index) {
+  const FileContents& later = rows[1 - older];
+  if (!later.records.empty() && later.base.last.index <= snapshot.last.index) {
     files_[older].truncate(0);
     rows[older] = {};
     older = 1 - older;
   }
   const std::size_t newer = 1 - older;
-  const Prefix& first = rows[older].records.empty() ? snapshot : rows[older].before;
-  records_.restart(first.last.index, {{first.last.term, std::nullopt}, first.checksum});
-  take(older, rows[older]);
+  const Prefix& first = rows[older].records.empty() ? snapshot : rows[older].base;
+  records_.reset(first.last.index, {{first.last.term, std::nullopt}, first.checksum});
+  adopt_file(older, rows[older]);
   // Pitfall: the newer file may be stale. It may predate a truncation of the older file, if the
   // crash lost its own truncation.
   if (!rows[newer].records.empty()) {
-    if (rows[newer].before == prefix(last_index())) {
-      take(newer, rows[newer]);
+    if (rows[newer].base == prefix(last_index())) {
+      adopt_file(newer, rows[newer]);
     } else {
       files_[newer].truncate(0);
     }
@@ -59,7 +59,7 @@ Log::Log(sim::Node& node, const Prefix& snapshot)
   const LogIndex covered = snapshot.last.index;
   const bool holds_snapshot =
       before_first() <= covered && covered <= last_index() && prefix(covered) == snapshot;
-  if (!holds_snapshot) restart_behind(snapshot);
+  if (!holds_snapshot) reset_to_snapshot(snapshot);
 }
 
 // Reads the valid records of `file` and truncates the file after the last one.
@@ -67,29 +67,29 @@ Log::Log(sim::Node& node, const Prefix& snapshot)
 // Pitfall: independent per-entry checksums are not enough. Suppose a follower truncates its log,
 // appends records of the same size and crashes, and the disk persists the appended bytes but not
 // the truncation. The deleted records then reappear after the new ones, each with a valid checksum.
-Log::Row Log::recover(StableFile& file) {
+Log::FileContents Log::recover(StableFile& file) {
   const std::string bytes = file.read();
   std::string_view rest = bytes;
-  Row row;
-  if (!decode_beginning(rest, row.before)) rest = {};
-  std::uint64_t checksum = row.before.checksum;
-  std::uint64_t whole = 0;
+  FileContents contents;
+  if (!decode_header(rest, contents.base)) rest = {};
+  std::uint64_t checksum = contents.base.checksum;
+  std::uint64_t valid_bytes = 0;
   while (true) {
     Record record;
-    const bool is_whole = sim::decode(rest, record.entry) && sim::decode(rest, record.checksum);
-    if (!is_whole || record.checksum != checksum_after(checksum, record.entry)) break;
+    const bool is_complete = sim::decode(rest, record.entry) && sim::decode(rest, record.checksum);
+    if (!is_complete || record.checksum != checksum_after(checksum, record.entry)) break;
     checksum = record.checksum;
-    record.end = whole = bytes.size() - rest.size();
-    row.records.push_back(std::move(record));
+    record.end = valid_bytes = bytes.size() - rest.size();
+    contents.records.push_back(std::move(record));
   }
-  if (whole < bytes.size()) file.truncate(whole);
-  return row;
+  if (valid_bytes < bytes.size()) file.truncate(valid_bytes);
+  return contents;
 }
 
-void Log::take(std::size_t file, Row& row) {
+void Log::adopt_file(std::size_t file, FileContents& contents) {
   newer_ = file;
-  begins_after_[file] = last_index();
-  for (Record& record : row.records) records_.push_back(std::move(record));
+  file_base_index_[file] = last_index();
+  for (Record& record : contents.records) records_.push_back(std::move(record));
 }
 
 LogIndex Log::first_of_term_at(LogIndex index) const {
@@ -98,14 +98,14 @@ LogIndex Log::first_of_term_at(LogIndex index) const {
 }
 
 void Log::append(const Entry& entry) {
-  written_.clear();
+  encode_buffer_.clear();
   add_record(entry);
-  files_[newer_].append(written_);
+  files_[newer_].append(encode_buffer_);
 }
 
-Log::Stored Log::store(LogIndex previous, const std::vector<Entry>& entries) {
-  Stored stored;
-  written_.clear();
+Log::StoreResult Log::store(LogIndex previous, const std::vector<Entry>& entries) {
+  StoreResult stored;
+  encode_buffer_.clear();
   for (std::size_t i = 0; i < entries.size(); ++i) {
     const LogIndex index = previous + 1 + i;
     if (has({entries[i].term, index})) continue;
@@ -116,29 +116,29 @@ Log::Stored Log::store(LogIndex previous, const std::vector<Entry>& entries) {
     if (stored.appended_from == 0) stored.appended_from = index;
     add_record(entries[i]);
   }
-  if (stored.appended_from != 0) files_[newer_].append(written_);
+  if (stored.appended_from != 0) files_[newer_].append(encode_buffer_);
   return stored;
 }
 
 void Log::add_record(const Entry& entry) {
-  const bool is_first = last_index() == begins_after_[newer_];
+  const bool is_first = last_index() == file_base_index_[newer_];
   const std::uint64_t begin = is_first ? 0 : records_.back().end;
   const std::uint64_t checksum = checksum_after(records_.back().checksum, entry);
-  const std::size_t before = written_.size();
-  if (is_first) encode_beginning(written_, prefix(last_index()));
-  sim::encode(written_, entry);
-  sim::encode(written_, checksum);
-  const std::uint64_t end = begin + written_.size() - before;
+  const std::size_t base = encode_buffer_.size();
+  if (is_first) encode_header(encode_buffer_, prefix(last_index()));
+  sim::encode(encode_buffer_, entry);
+  sim::encode(encode_buffer_, checksum);
+  const std::uint64_t end = begin + encode_buffer_.size() - base;
   records_.push_back({entry, checksum, end, files_[newer_].changes() + 1});
 }
 
 void Log::truncate_from(LogIndex index) {
-  records_.end_at(index - 1);
-  if (last_index() < begins_after_[newer_]) {  // truncating into the older file
+  records_.resize_to(index - 1);
+  if (last_index() < file_base_index_[newer_]) {  // truncating into the older file
     files_[newer_].truncate(0);
     newer_ = 1 - newer_;
   }
-  files_[newer_].truncate(last_index() == begins_after_[newer_] ? 0 : records_.back().end);
+  files_[newer_].truncate(last_index() == file_base_index_[newer_] ? 0 : records_.back().end);
 }
 
 bool Log::try_sync() {
@@ -151,21 +151,21 @@ bool Log::try_sync() {
   return false;
 }
 
-void Log::forget_through(LogIndex index) {
-  records_.forget_before(index);
-  const bool older_is_needed = begins_after_[newer_] > before_first();
-  if (!older_is_needed && last_index() > begins_after_[newer_]) begin_file(1 - newer_);
+void Log::compact_through(LogIndex index) {
+  records_.discard_before(index);
+  const bool older_is_needed = file_base_index_[newer_] > before_first();
+  if (!older_is_needed && last_index() > file_base_index_[newer_]) begin_file(1 - newer_);
 }
 
-void Log::restart_behind(const Prefix& snapshot) {
-  records_.restart(snapshot.last.index, {{snapshot.last.term, std::nullopt}, snapshot.checksum});
+void Log::reset_to_snapshot(const Prefix& snapshot) {
+  records_.reset(snapshot.last.index, {{snapshot.last.term, std::nullopt}, snapshot.checksum});
   begin_file(1 - newer_);
   begin_file(1 - newer_);
 }
 
 void Log::begin_file(std::size_t file) {
   newer_ = file;
-  begins_after_[file] = last_index();
+  file_base_index_[file] = last_index();
   if (files_[file].size() > 0) files_[file].truncate(0);
 }
 

@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "protocols/lib/stable_file.hpp"
-#include "protocols/raft/by_index.hpp"
+#include "protocols/raft/indexed_deque.hpp"
 #include "protocols/raft/messages.hpp"
 
 namespace ordeal::protocols::raft {
@@ -51,14 +51,14 @@ class Log {
   /// Returns true if all entries up to and including `index` are certain to survive a crash. Used
   /// by properties.
   bool is_durable(LogIndex index) const {
-    return index <= last_index() && file_of(index).is_durable(records_[index].written_by);
+    return index <= last_index() && file_of(index).is_durable(records_[index].write_number);
   }
 
   /// Appends `entry`. The entry is not durable until sync().
   void append(const Entry& entry);
 
   /// The changes that store() made.
-  struct Stored {
+  struct StoreResult {
     LogIndex truncated_from = 0;  ///< first index removed, or 0 if none
     LogIndex appended_from = 0;   ///< first index appended, or 0 if none
   };
@@ -66,7 +66,7 @@ class Log {
   /// that are already present, deletes the first conflicting entry and all that follow it, and
   /// appends the rest. Never truncates without a conflict, because the request may be an old one
   /// that newer requests have overtaken. The changes are not durable until sync().
-  Stored store(LogIndex previous, const std::vector<Entry>& entries);
+  StoreResult store(LogIndex previous, const std::vector<Entry>& entries);
 
   /// Blocks until all changes made before the call are durable.
   void sync() {
@@ -79,39 +79,39 @@ class Log {
 
   /// Discards the entries up to and including `index`.
   /// REQUIRES: a durable snapshot covers them.
-  void forget_through(LogIndex index);
+  void compact_through(LogIndex index);
   /// Discards all entries and continues the log after `snapshot`.
   /// REQUIRES: the snapshot is durable.
-  void restart_behind(const Prefix& snapshot);
+  void reset_to_snapshot(const Prefix& snapshot);
 
  private:
   struct Record {
     Entry entry;
     std::uint64_t checksum = 0;
-    std::uint64_t end = 0;         // end offset in its file
-    std::uint64_t written_by = 0;  // the file's change number; 0 if recovered from disk
+    std::uint64_t end = 0;           // end offset in its file
+    std::uint64_t write_number = 0;  // the file's change number; 0 if recovered from disk
   };
 
   /// The decoded contents of one log file.
-  struct Row {
-    Prefix before;
+  struct FileContents {
+    Prefix base;
     std::vector<Record> records;
   };
 
-  static Row recover(StableFile& file);
-  void take(std::size_t file, Row& row);
+  static FileContents recover(StableFile& file);
+  void adopt_file(std::size_t file, FileContents& contents);
   void add_record(const Entry& entry);
   void truncate_from(LogIndex index);
   void begin_file(std::size_t file);
   const StableFile& file_of(LogIndex index) const {
-    return files_[index > begins_after_[newer_] ? newer_ : 1 - newer_];
+    return files_[index > file_base_index_[newer_] ? newer_ : 1 - newer_];
   }
 
-  std::array<StableFile, 2> files_;         // each holds a Prefix, then records
-  std::array<LogIndex, 2> begins_after_{};  // last index of each file's Prefix
-  std::size_t newer_ = 0;                   // the file that receives appends
-  ByIndex<Record> records_;
-  std::string written_;  // scratch buffer for encoded records
+  std::array<StableFile, 2> files_;            // each holds a Prefix, then records
+  std::array<LogIndex, 2> file_base_index_{};  // last index of each file's Prefix
+  std::size_t newer_ = 0;                      // the file that receives appends
+  IndexedDeque<Record> records_;
+  std::string encode_buffer_;  // scratch buffer for encoded records
 };
 
 }  // namespace ordeal::protocols::raft

@@ -32,11 +32,11 @@ bool Membership::is_majority(const Members& servers) const {
   return is_majority_of(members(), servers) && (!is_joint() || is_majority_of(outgoing(), servers));
 }
 
-bool Membership::may_stand(sim::NodeId server, LogIndex commit_index) const {
+bool Membership::may_campaign(sim::NodeId server, LogIndex commit_index) const {
   return has(server) || holds(outgoing(), server) || holds(at(commit_index), server);
 }
 
-void Membership::change(LogIndex index, const Entry& entry, bool jointly) {
+void Membership::change(LogIndex index, const Entry& entry, bool use_joint_consensus) {
   const Command& command = *entry.command;
   if (is_joint()) {  // the repeated command is the C_new entry
     configurations_.push_back({index, members(), {}});
@@ -49,7 +49,7 @@ void Membership::change(LogIndex index, const Entry& entry, bool jointly) {
   if (replaces) std::erase(changed, sim::NodeId{static_cast<std::uint32_t>(command.expected)});
   if (command.function != Function::remove) changed.push_back(server);
   configurations_.push_back(
-      {index, std::move(changed), replaces && jointly ? members() : Members{}});
+      {index, std::move(changed), replaces && use_joint_consensus ? members() : Members{}});
 }
 
 bool Membership::truncate_from(LogIndex index) {

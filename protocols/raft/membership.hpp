@@ -11,8 +11,8 @@
 namespace ordeal::protocols::raft {
 
 /// Returns true if `entry` is a configuration change.
-inline bool changes_members(const Entry& entry) {
-  return entry.command && entry.command->session == kOwnSession;
+inline bool is_configuration_change(const Entry& entry) {
+  return entry.command && entry.command->session == kConfigurationSession;
 }
 
 /// The sequence of configurations in a server's log. A configuration takes effect as soon as its
@@ -37,7 +37,7 @@ class Membership {
   bool is_majority(const Members& servers) const;
   /// Returns true if `server` may start an election. A server that is being removed may do so until
   /// its removal is committed, because the cluster may still need it. A learner may not.
-  bool may_stand(sim::NodeId server, LogIndex commit_index) const;
+  bool may_campaign(sim::NodeId server, LogIndex commit_index) const;
   /// Returns the log index of the latest configuration.
   LogIndex changed_at() const { return configurations_.back().since; }
 
@@ -46,10 +46,10 @@ class Membership {
   const Members& at(LogIndex index) const { return configuration_at(index).members; }
   bool is_joint_at(LogIndex index) const { return !configuration_at(index).outgoing.empty(); }
 
-  /// Applies the configuration change `entry`, stored at `index`. If `jointly` is true, a
-  /// replacement enters a joint configuration, which the next change ends.
-  /// REQUIRES: changes_members(entry), and `index` follows all earlier changes.
-  void change(LogIndex index, const Entry& entry, bool jointly);
+  /// Applies the configuration change `entry`, stored at `index`. If `use_joint_consensus` is true,
+  /// a replacement enters a joint configuration, which the next change ends. REQUIRES:
+  /// is_configuration_change(entry), and `index` follows all earlier changes.
+  void change(LogIndex index, const Entry& entry, bool use_joint_consensus);
   /// Rolls back the configurations at `index` and above. Returns true if there were any.
   bool truncate_from(LogIndex index);
 

@@ -68,7 +68,7 @@ BOOST_DESCRIBE_STRUCT(Command, (), (session, serial, function, key, value, expec
 
 /// The session reserved for configuration changes. Its commands add or remove the server whose id
 /// is `value`. A cas replaces the member `expected` with the server `value`.
-inline constexpr std::uint64_t kOwnSession = 0;
+inline constexpr std::uint64_t kConfigurationSession = 0;
 
 /// Reads the value of a key without appending a log entry.
 struct Read {
@@ -94,13 +94,14 @@ struct ChangeMembers {
 };
 BOOST_DESCRIBE_STRUCT(ChangeMembers, (), (function, server))
 
-/// Admin request to replace the member `server` with `by` in a single change (joint consensus).
+/// Admin request to replace the member `server` with `replacement` in a single change (joint
+/// consensus).
 struct ReplaceMember {
   using Reply = ClientReply;
   sim::NodeId server;
-  sim::NodeId by;
+  sim::NodeId replacement;
 };
-BOOST_DESCRIBE_STRUCT(ReplaceMember, (), (server, by))
+BOOST_DESCRIBE_STRUCT(ReplaceMember, (), (server, replacement))
 
 // RPCs between servers
 
@@ -197,10 +198,10 @@ struct InstallSnapshot {
   Term term = 0;
   sim::NodeId leader;
   Position last;             ///< lastIncludedTerm and lastIncludedIndex
-  std::uint64_t offset = 0;  ///< byte offset of `piece` in the snapshot
-  std::vector<std::uint8_t> piece;
+  std::uint64_t offset = 0;  ///< byte offset of `chunk` in the snapshot
+  std::vector<std::uint8_t> chunk;
   bool is_last = false;
 };
-BOOST_DESCRIBE_STRUCT(InstallSnapshot, (), (term, leader, last, offset, piece, is_last))
+BOOST_DESCRIBE_STRUCT(InstallSnapshot, (), (term, leader, last, offset, chunk, is_last))
 
 }  // namespace ordeal::protocols::raft

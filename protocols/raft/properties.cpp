@@ -10,7 +10,7 @@ std::string number(std::uint64_t value) { return std::to_string(value); }
 }  // namespace
 
 RaftProperties::RaftProperties(sim::World& world, const Options& options)
-    : WatchingProperties(world),
+    : WorldProperties(world),
       one_vote_per_term_(declare("one-vote-per-term", PropertyKind::always)),
       election_safety_(declare("election-safety", PropertyKind::always)),
       leader_append_only_(declare("leader-append-only", PropertyKind::always)),
@@ -18,7 +18,7 @@ RaftProperties::RaftProperties(sim::World& world, const Options& options)
       leader_completeness_(declare("leader-completeness", PropertyKind::always)),
       state_machine_safety_(declare("state-machine-safety", PropertyKind::always)),
       committed_is_on_majority_(declare("committed-is-on-majority", PropertyKind::always)),
-      all_catch_up_(declare("everybody-catches-up", PropertyKind::eventually)),
+      replicas_catch_up_(declare("replicas-catch-up", PropertyKind::eventually)),
       leader_elected_(declare("leader-elected", PropertyKind::sometimes)),
       entry_committed_(declare("entry-committed", PropertyKind::sometimes)),
       leadership_changed_(declare("leadership-changed", PropertyKind::sometimes)),
@@ -26,8 +26,8 @@ RaftProperties::RaftProperties(sim::World& world, const Options& options)
       retry_deduplicated_(declare("retry-deduplicated", PropertyKind::sometimes)),
       snapshot_installed_(declare("snapshot-installed", PropertyKind::sometimes)) {
   if (options.pre_vote) {
-    no_election_without_need_ = declare("no-election-without-need", PropertyKind::always);
-    world.watch_machines([this](sim::NodeId id) { woke_at_[id] = world_.now(); });
+    no_disruptive_election_ = declare("no-disruptive-election", PropertyKind::always);
+    world.watch_lifecycle([this](sim::NodeId id) { woke_at_[id] = world_.now(); });
   }
   if (options.check_quorum) {
     leader_has_majority_ = declare("leader-has-majority", PropertyKind::always);
@@ -35,56 +35,58 @@ RaftProperties::RaftProperties(sim::World& world, const Options& options)
   if (options.leases) {
     lease_excludes_others_ = declare("lease-excludes-others", PropertyKind::always);
   }
-  world.watch<Voted>([this](const Voted& fact, sim::Node& node) { on_voted(fact, node); });
-  world.watch<Canvassed>(
-      [this](const Canvassed& fact, sim::Node& node) { on_canvassed(fact, node); });
+  world.watch<Voted>([this](const Voted& event, sim::Node& node) { on_voted(event, node); });
+  world.watch<WonPreVote>(
+      [this](const WonPreVote& event, sim::Node& node) { on_won_pre_vote(event, node); });
   world.watch<BecameLeader>(
-      [this](const BecameLeader& fact, sim::Node& node) { on_became_leader(fact, node); });
+      [this](const BecameLeader& event, sim::Node& node) { on_became_leader(event, node); });
   world.watch<Truncated>(
-      [this](const Truncated& fact, sim::Node& node) { on_truncated(fact, node); });
-  world.watch<Appended>([this](const Appended& fact, sim::Node& node) { on_appended(fact, node); });
+      [this](const Truncated& event, sim::Node& node) { on_truncated(event, node); });
+  world.watch<Appended>(
+      [this](const Appended& event, sim::Node& node) { on_appended(event, node); });
   world.watch<Committed>(
-      [this](const Committed& fact, sim::Node& node) { on_committed(fact, node); });
+      [this](const Committed& event, sim::Node& node) { on_committed(event, node); });
   world.watch<Deduplicated>([this](const Deduplicated&, sim::Node&) { held(retry_deduplicated_); });
-  world.watch<Installed>([this](const Installed&, sim::Node&) { held(snapshot_installed_); });
-  world.watch<Forgotten>(
-      [this](const Forgotten& fact, sim::Node& node) { on_forgotten(fact, node); });
+  world.watch<SnapshotInstalled>(
+      [this](const SnapshotInstalled&, sim::Node&) { held(snapshot_installed_); });
+  world.watch<Compacted>(
+      [this](const Compacted& event, sim::Node& node) { on_compacted(event, node); });
 }
 
 // Checks that a server votes for at most one candidate per term, even across crashes. Election
 // Safety depends on this.
-void RaftProperties::on_voted(const Voted& fact, sim::Node& node) {
-  Voted& latest = votes_.try_emplace(node.id(), fact).first->second;
+void RaftProperties::on_voted(const Voted& event, sim::Node& node) {
+  Voted& latest = votes_.try_emplace(node.id(), event).first->second;
   // Ignore a vote whose sync finished after that of a later term's vote.
-  if (fact.term < latest.term) return;
-  expect(one_vote_per_term_, latest.term != fact.term || latest.candidate == fact.candidate, [&] {
+  if (event.term < latest.term) return;
+  expect(one_vote_per_term_, latest.term != event.term || latest.candidate == event.candidate, [&] {
     return node.name() + " voted for " + world_.node(latest.candidate).name() + " and for " +
-           world_.node(fact.candidate).name() + " in term " + number(fact.term);
+           world_.node(event.candidate).name() + " in term " + number(event.term);
   });
-  latest = fact;
+  latest = event;
 }
 
 // Checks that a pre-vote did not succeed while a majority was hearing from a leader. A server must
 // have rejected the pre-vote if it last heard from a leader before the pre-vote began and still
 // within the minimum election timeout. Clocks may run at 0.5 to 1.5 times real speed, so the
 // comparison with the candidate's measured duration uses a factor of 3.
-void RaftProperties::on_canvassed(const Canvassed& fact, const sim::Node& node) {
-  if (!no_election_without_need_) return;
-  // The candidate's clock may have stopped during a pause, so `fact.took` may be too small.
-  if (world_.now() - woke_at_[node.id()] <= 2 * fact.took) return;
+void RaftProperties::on_won_pre_vote(const WonPreVote& event, const sim::Node& node) {
+  if (!no_disruptive_election_) return;
+  // The candidate's clock may have stopped during a pause, so `event.duration` may be too small.
+  if (world_.now() - woke_at_[node.id()] <= 2 * event.duration) return;
   const Raft& candidate = raft(node);
-  const auto said_no = [&](sim::NodeId id) {
+  const auto would_reject = [&](sim::NodeId id) {
     const Raft* server = world_.node(id).program<Raft>();
     return id != node.id() && server != nullptr && server->role() != Role::leader &&
-           server->silence() > 3 * fact.took &&
-           server->silence() < server->options().election_timeout.low;
+           server->time_since_contact() > 3 * event.duration &&
+           server->time_since_contact() < server->options().election_timeout.low;
   };
   const std::vector<sim::NodeId>& servers = candidate.membership().members();
   const auto count =
-      static_cast<std::size_t>(std::count_if(servers.begin(), servers.end(), said_no));
-  expect(*no_election_without_need_, count < servers.size() - servers.size() / 2, [&] {
-    return node.name() + " stands for election in term " + number(fact.term) + ", though " +
-           number(count) + " of " + number(servers.size()) + " servers hear a leader";
+      static_cast<std::size_t>(std::count_if(servers.begin(), servers.end(), would_reject));
+  expect(*no_disruptive_election_, count < servers.size() - servers.size() / 2, [&] {
+    return node.name() + " starts an election in term " + number(event.term) + ", though " +
+           number(count) + " of " + number(servers.size()) + " servers have a live leader";
   });
 }
 
@@ -100,14 +102,16 @@ void RaftProperties::check_leaders() {
         server != nullptr && server->role() == Role::leader && !world_.is_paused(node.id());
     // This server runs a version without check quorum.
     if (leads && !server->options().check_quorum) continue;
-    if (!leads || server->silence() <= server->options().election_timeout.high) {
-      unheard_since_.erase(node.id());
+    if (!leads || server->time_since_contact() <= server->options().election_timeout.high) {
+      without_majority_since_.erase(node.id());
       continue;
     }
-    const sim::Time since = unheard_since_.try_emplace(node.id(), world_.now()).first->second;
-    const bool is_short = world_.now() - since <= 2 * server->options().heartbeat;
-    expect(*leader_has_majority_, is_short, [&] {
-      const auto waited = std::chrono::duration_cast<std::chrono::milliseconds>(server->silence());
+    const sim::Time since =
+        without_majority_since_.try_emplace(node.id(), world_.now()).first->second;
+    const bool is_within_limit = world_.now() - since <= 2 * server->options().heartbeat;
+    expect(*leader_has_majority_, is_within_limit, [&] {
+      const auto waited =
+          std::chrono::duration_cast<std::chrono::milliseconds>(server->time_since_contact());
       return node.name() + " leads term " + number(server->current_term()) +
              ", and no majority has answered it for " + sim::duration_text(waited);
     });
@@ -115,19 +119,19 @@ void RaftProperties::check_leaders() {
 }
 
 // Election Safety: at most one leader can be elected in a given term.
-void RaftProperties::on_became_leader(const BecameLeader& fact, sim::Node& node) {
+void RaftProperties::on_became_leader(const BecameLeader& event, sim::Node& node) {
   held(leader_elected_);
-  if (!leaderships_.empty() && !leaderships_.contains(fact.term)) held(leadership_changed_);
+  if (!leaderships_.empty() && !leaderships_.contains(event.term)) held(leadership_changed_);
   Leadership& leadership =
-      leaderships_.try_emplace(fact.term, Leadership{node.id(), 0}).first->second;
+      leaderships_.try_emplace(event.term, Leadership{node.id(), 0}).first->second;
   expect(election_safety_, leadership.leader == node.id(), [&] {
     return world_.node(leadership.leader).name() + " and " + node.name() + " both lead term " +
-           number(fact.term);
+           number(event.term);
   });
-  leadership = {node.id(), fact.last_index};
-  check_completeness(raft(node).log(), fact.term, node);
+  leadership = {node.id(), event.last_index};
+  check_completeness(raft(node).log(), event.term, node);
   check_leaders();
-  if (lease_excludes_others_) check_leases(node, fact.term);
+  if (lease_excludes_others_) check_leases(node, event.term);
 }
 
 // Checks that no leader is elected while another still holds a read lease (dissertation, section
@@ -139,7 +143,7 @@ void RaftProperties::check_leases(const sim::Node& elected, Term term) {
     if (server == nullptr || node.id() == elected.id() || world_.is_paused(node.id())) continue;
     // The votes arrived late, and this server is already in a later term.
     if (server->current_term() > term) continue;
-    expect(*lease_excludes_others_, !server->reads_by_lease(), [&] {
+    expect(*lease_excludes_others_, !server->can_read_under_lease(), [&] {
       return elected.name() + " leads term " + number(term) + ", while " + node.name() +
              ", leader of term " + number(server->current_term()) +
              ", still serves reads under its lease";
@@ -152,15 +156,16 @@ void RaftProperties::check_leases(const sim::Node& elected, Term term) {
 void RaftProperties::check_completeness(const Log& log, Term term, const sim::Node& node) {
   // Binary search for the last entry committed before `term`; commit terms increase along the
   // shadow log. If votes were delayed, a later term may already have committed entries.
-  LogIndex last = shadow_.first();
-  for (LogIndex end = shadow_.last() + 1; end - last > 1;) {
+  LogIndex last = committed_log_.first();
+  for (LogIndex end = committed_log_.last() + 1; end - last > 1;) {
     const LogIndex middle = last + (end - last) / 2;
-    (shadow_[middle].committed_in < term ? last : end) = middle;
+    (committed_log_[middle].committed_in < term ? last : end) = middle;
   }
-  expect(leader_completeness_, agrees(log, last), [&] {
+  expect(leader_completeness_, matches_committed_log(log, last), [&] {
     LogIndex missing = std::min(last, log.last_index() + 1);
-    while (missing > shadow_.first() + 1 && !agrees(log, missing - 1)) --missing;
-    const Shadow& entry = shadow_[missing];
+    while (missing > committed_log_.first() + 1 && !matches_committed_log(log, missing - 1))
+      --missing;
+    const CommittedEntry& entry = committed_log_[missing];
     return node.name() + " leads term " + number(term) + " without the entry of term " +
            number(entry.term) + " at index " + number(missing) + ", which " +
            world_.node(entry.committed_by).name() + " committed in term " +
@@ -170,48 +175,48 @@ void RaftProperties::check_completeness(const Log& log, Term term, const sim::No
 
 // Leader Append-Only: a leader never overwrites or deletes entries in its log; it only appends new
 // entries.
-void RaftProperties::on_truncated(const Truncated& fact, sim::Node& node) {
+void RaftProperties::on_truncated(const Truncated& event, sim::Node& node) {
   held(suffix_truncated_);
   check_majority();
   expect(leader_append_only_, raft(node).role() != Role::leader, [&] {
     return node.name() + ", leader of term " + number(raft(node).current_term()) +
-           ", removed its entries from index " + number(fact.from);
+           ", removed its entries from index " + number(event.from);
   });
 }
 
-void RaftProperties::on_appended(const Appended& fact, sim::Node& node) {
+void RaftProperties::on_appended(const Appended& event, sim::Node& node) {
   const Raft& server = raft(node);
   if (server.role() == Role::leader) {
     LogIndex& last_index = leaderships_[server.current_term()].last_index;
-    expect(leader_append_only_, fact.first == last_index + 1, [&] {
+    expect(leader_append_only_, event.first == last_index + 1, [&] {
       return node.name() + ", leader of term " + number(server.current_term()) +
-             ", wrote at index " + number(fact.first) + " after " + number(last_index);
+             ", wrote at index " + number(event.first) + " after " + number(last_index);
     });
-    last_index = fact.last;
+    last_index = event.last;
   }
-  for (LogIndex i = fact.first; i <= fact.last; ++i) check_matching(server.log(), i, node);
+  for (LogIndex i = event.first; i <= event.last; ++i) check_matching(server.log(), i, node);
 }
 
 // Returns true if `log` matches the shadow log up to `index`. If either has compacted that index,
 // compares at the first index that both retain.
-bool RaftProperties::agrees(const Log& log, LogIndex index) const {
-  const LogIndex at = std::max({index, log.before_first(), shadow_.first()});
+bool RaftProperties::matches_committed_log(const Log& log, LogIndex index) const {
+  const LogIndex at = std::max({index, log.before_first(), committed_log_.first()});
   // Pitfall: once a broken variant has diverged, a snapshot may be ahead of the shadow log.
-  return at <= std::min(log.last_index(), shadow_.last()) &&
-         log.checksum(at) == shadow_[at].checksum;
+  return at <= std::min(log.last_index(), committed_log_.last()) &&
+         log.checksum(at) == committed_log_[at].checksum;
 }
 
 // Log Matching: if two logs contain an entry with the same index and term, they are identical up to
 // that index.
 void RaftProperties::check_matching(const Log& log, LogIndex index, const sim::Node& node) {
-  const Seen now{log.term_at(index), log.checksum(index)};
-  if (index > first_seen_.last()) first_seen_.end_at(index);
-  Seen& first = first_seen_[index];
+  const ObservedEntry now{log.term_at(index), log.checksum(index)};
+  if (index > first_seen_.last()) first_seen_.resize_to(index);
+  ObservedEntry& first = first_seen_[index];
   if (first.term == 0) first = now;
   const std::uint64_t seen =
       first.term == now.term
           ? first.checksum
-          : seen_later_.try_emplace({index, now.term}, now.checksum).first->second;
+          : conflicting_entries_.try_emplace({index, now.term}, now.checksum).first->second;
   expect(log_matching_, seen == now.checksum, [&] {
     return node.name() + " has an entry of term " + number(now.term) + " at index " +
            number(index) + ", as another log has, but they differ there or before";
@@ -220,31 +225,32 @@ void RaftProperties::check_matching(const Log& log, LogIndex index, const sim::N
 
 // State Machine Safety: if a server has applied an entry at an index, no other server ever applies
 // a different entry at that index.
-void RaftProperties::on_committed(const Committed& fact, sim::Node& node) {
+void RaftProperties::on_committed(const Committed& event, sim::Node& node) {
   const Raft& server = raft(node);
   const Log& log = server.log();
   held(entry_committed_);
-  if (fact.through < shadow_.first()) {
-    return expect(state_machine_safety_,
-                  node.name() + " went back to index " + number(fact.through) +
-                      ", after every server had a snapshot up to index " + number(shadow_.first()));
+  if (event.through < committed_log_.first()) {
+    return expect(state_machine_safety_, node.name() + " went back to index " +
+                                             number(event.through) +
+                                             ", after every server had a snapshot up to index " +
+                                             number(committed_log_.first()));
   }
-  const LogIndex known = std::min(fact.through, shadow_.last());
-  const bool is_same = agrees(log, known);
+  const LogIndex known = std::min(event.through, committed_log_.last());
+  const bool is_same = matches_committed_log(log, known);
   expect(state_machine_safety_, is_same, [&] {
     return node.name() + " applied entries up to index " + number(known) +
            " that are not the committed ones (committed by term " +
-           number(shadow_[known].committed_in) + ")";
+           number(committed_log_[known].committed_in) + ")";
   });
   if (!is_same) return;
-  if (fact.through > known) {
-    remember(log, fact, node);
+  if (event.through > known) {
+    record_commit(log, event, node);
     check_majority();
     check_newest_leader();
   }
   const std::uint64_t fingerprint = server.machine().fingerprint();
-  expect(state_machine_safety_, fingerprint == shadow_[fact.through].fingerprint, [&] {
-    return node.name() + " applied the entries up to index " + number(fact.through) +
+  expect(state_machine_safety_, fingerprint == committed_log_[event.through].fingerprint, [&] {
+    return node.name() + " applied the entries up to index " + number(event.through) +
            " and is not in the state that they produce";
   });
 }
@@ -252,10 +258,11 @@ void RaftProperties::on_committed(const Committed& fact, sim::Node& node) {
 // Checks that committed entries remain durable on a majority (section 5.3). A server that is down
 // cannot be inspected and is assumed to have them.
 void RaftProperties::check_majority() {
-  const LogIndex last = shadow_.last();
+  const LogIndex last = committed_log_.last();
   const auto has_all = [&](sim::NodeId id) {
     const Raft* server = world_.node(id).program<Raft>();
-    return server == nullptr || (server->is_durable(last) && agrees(server->log(), last));
+    return server == nullptr ||
+           (server->is_durable(last) && matches_committed_log(server->log(), last));
   };
   const auto expect_majority = [&](const std::vector<sim::NodeId>& members) {
     const auto count =
@@ -282,18 +289,18 @@ void RaftProperties::check_newest_leader() {
 void RaftProperties::before_healing() {
   check_leaders();
   healed_at_ = world_.now();
-  committed_when_healed_ = shadow_.last();
+  committed_when_healed_ = committed_log_.last();
 }
 
 // Checks that every running server has caught up. Skipped unless the run leaves enough time for an
 // election after the faults are healed.
 void RaftProperties::finish() {
-  if (world_.now() - healed_at_ < kCatchUp) return;
+  if (world_.now() - healed_at_ < kCatchUpTimeout) return;
   for (std::uint32_t i = 0; i < world_.node_count(); ++i) {
     const sim::Node& node = world_.node(sim::NodeId{i});
     const Raft* server = node.program<Raft>();
     if (server == nullptr) continue;
-    expect(all_catch_up_, server->commit_index() >= committed_when_healed_, [&] {
+    expect(replicas_catch_up_, server->commit_index() >= committed_when_healed_, [&] {
       return node.name() + " has applied entries up to index " + number(server->commit_index()) +
              ", and those up to index " + number(committed_when_healed_) +
              " were committed before the faults were healed";
@@ -302,24 +309,24 @@ void RaftProperties::finish() {
 }
 
 // Discards the shadow entries that every server has compacted, to bound memory in long runs.
-void RaftProperties::on_forgotten(const Forgotten& fact, const sim::Node& node) {
+void RaftProperties::on_compacted(const Compacted& event, const sim::Node& node) {
   check_majority();
-  forgotten_[node.id()] = fact.through;
-  LogIndex by_all = fact.through;
+  compacted_through_[node.id()] = event.through;
+  LogIndex by_all = event.through;
   for (const sim::NodeId server : raft(node).servers()) {
-    by_all = std::min(by_all, forgotten_[server]);
+    by_all = std::min(by_all, compacted_through_[server]);
   }
-  shadow_.forget_before(by_all);
-  first_seen_.forget_before(by_all);
+  committed_log_.discard_before(by_all);
+  first_seen_.discard_before(by_all);
 }
 
-void RaftProperties::remember(const Log& log, const Committed& fact, const sim::Node& node) {
+void RaftProperties::record_commit(const Log& log, const Committed& event, const sim::Node& node) {
   members_ = raft(node).membership().members();
   outgoing_ = raft(node).membership().outgoing();
-  for (LogIndex i = shadow_.last() + 1; i <= fact.through; ++i) {
-    if (const auto& command = log[i].command) shadow_machine_.apply(*command);
-    shadow_.push_back(
-        {log.checksum(i), log.term_at(i), fact.term, node.id(), shadow_machine_.fingerprint()});
+  for (LogIndex i = committed_log_.last() + 1; i <= event.through; ++i) {
+    if (const auto& command = log[i].command) reference_machine_.apply(*command);
+    committed_log_.push_back(
+        {log.checksum(i), log.term_at(i), event.term, node.id(), reference_machine_.fingerprint()});
   }
 }
 

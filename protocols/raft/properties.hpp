@@ -10,14 +10,14 @@
 #include <utility>
 #include <vector>
 
-#include "protocols/api/watching.hpp"
-#include "protocols/raft/by_index.hpp"
-#include "protocols/raft/facts.hpp"
+#include "protocols/api/world_properties.hpp"
+#include "protocols/raft/events.hpp"
+#include "protocols/raft/indexed_deque.hpp"
 #include "protocols/raft/raft.hpp"
 
 namespace ordeal::protocols::raft {
 
-class RaftProperties final : public WatchingProperties {
+class RaftProperties final : public WorldProperties {
  public:
   /// Watches the servers of `world` and declares the properties that apply under `options`.
   /// REQUIRES: the servers have not started yet.
@@ -27,10 +27,10 @@ class RaftProperties final : public WatchingProperties {
 
  private:
   /// After this long without faults, every server must have applied all earlier commits.
-  static constexpr sim::Duration kCatchUp = std::chrono::seconds(2);
+  static constexpr sim::Duration kCatchUpTimeout = std::chrono::seconds(2);
 
   /// One committed entry in the shadow log.
-  struct Shadow {
+  struct CommittedEntry {
     std::uint64_t checksum = 0;     // log checksum up to this entry
     Term term = 0;                  // the entry's term
     Term committed_in = 0;          // term of the first server to report the commit
@@ -42,27 +42,27 @@ class RaftProperties final : public WatchingProperties {
     LogIndex last_index;  // last index seen in the leader's log
   };
   /// The term and log checksum first observed at an index.
-  struct Seen {
+  struct ObservedEntry {
     Term term = 0;
     std::uint64_t checksum = 0;
   };
 
-  void on_voted(const Voted& fact, sim::Node& node);
-  void on_canvassed(const Canvassed& fact, const sim::Node& node);
-  void on_became_leader(const BecameLeader& fact, sim::Node& node);
-  void on_truncated(const Truncated& fact, sim::Node& node);
-  void on_appended(const Appended& fact, sim::Node& node);
-  void on_committed(const Committed& fact, sim::Node& node);
-  void on_forgotten(const Forgotten& fact, const sim::Node& node);
+  void on_voted(const Voted& event, sim::Node& node);
+  void on_won_pre_vote(const WonPreVote& event, const sim::Node& node);
+  void on_became_leader(const BecameLeader& event, sim::Node& node);
+  void on_truncated(const Truncated& event, sim::Node& node);
+  void on_appended(const Appended& event, sim::Node& node);
+  void on_committed(const Committed& event, sim::Node& node);
+  void on_compacted(const Compacted& event, const sim::Node& node);
 
-  bool agrees(const Log& log, LogIndex index) const;
+  bool matches_committed_log(const Log& log, LogIndex index) const;
   void check_matching(const Log& log, LogIndex index, const sim::Node& node);
   void check_completeness(const Log& log, Term term, const sim::Node& node);
   void check_majority();
   void check_leaders();
   void check_leases(const sim::Node& elected, Term term);
   void check_newest_leader();
-  void remember(const Log& log, const Committed& fact, const sim::Node& node);
+  void record_commit(const Log& log, const Committed& event, const sim::Node& node);
   static const Raft& raft(const sim::Node& node) { return *node.program<Raft>(); }
 
   std::size_t one_vote_per_term_;
@@ -72,10 +72,10 @@ class RaftProperties final : public WatchingProperties {
   std::size_t leader_completeness_;
   std::size_t state_machine_safety_;
   std::size_t committed_is_on_majority_;
-  std::optional<std::size_t> no_election_without_need_;  // only with pre-vote
-  std::optional<std::size_t> leader_has_majority_;       // only with check quorum
-  std::optional<std::size_t> lease_excludes_others_;     // only with leases
-  std::size_t all_catch_up_;
+  std::optional<std::size_t> no_disruptive_election_;  // only with pre-vote
+  std::optional<std::size_t> leader_has_majority_;     // only with check quorum
+  std::optional<std::size_t> lease_excludes_others_;   // only with leases
+  std::size_t replicas_catch_up_;
   std::size_t leader_elected_;
   std::size_t entry_committed_;
   std::size_t leadership_changed_;
@@ -85,15 +85,15 @@ class RaftProperties final : public WatchingProperties {
 
   std::map<sim::NodeId, Voted> votes_;  // each server's latest vote
   // When each leader was first seen without a majority.
-  std::map<sim::NodeId, sim::Time> unheard_since_;
+  std::map<sim::NodeId, sim::Time> without_majority_since_;
   std::map<sim::NodeId, sim::Time> woke_at_;  // last start or resume from a pause
   std::map<Term, Leadership> leaderships_;
-  std::map<sim::NodeId, LogIndex> forgotten_;  // last compacted index per server
-  ByIndex<Seen> first_seen_;
+  std::map<sim::NodeId, LogIndex> compacted_through_;  // last compacted index per server
+  IndexedDeque<ObservedEntry> first_seen_;
   // Checksums of entries whose term differs from the first term seen at their index.
-  std::map<std::pair<LogIndex, Term>, std::uint64_t> seen_later_;
-  ByIndex<Shadow> shadow_;  // committed entries that some log may still hold
-  StateMachine shadow_machine_;
+  std::map<std::pair<LogIndex, Term>, std::uint64_t> conflicting_entries_;
+  IndexedDeque<CommittedEntry> committed_log_;  // committed entries that some log may still hold
+  StateMachine reference_machine_;
   std::vector<sim::NodeId> members_;   // a majority must store all committed entries
   std::vector<sim::NodeId> outgoing_;  // likewise for C_old during joint consensus
   sim::Time healed_at_;

@@ -2,7 +2,7 @@
 // and 5.4.1).
 #include "protocols/raft/raft.hpp"
 
-#include "protocols/raft/facts.hpp"
+#include "protocols/raft/events.hpp"
 
 namespace ordeal::protocols::raft {
 
@@ -25,16 +25,18 @@ Raft::Raft(sim::Node& node, const Options& options)
     machine_.restore(snapshot.machine);
     members_ = {last_applied_, snapshot.members};
   }
-  for (LogIndex i = last_applied_ + 1; i <= log_.last_index(); ++i) note_members(i, log_[i]);
-  count_members();
+  for (LogIndex i = last_applied_ + 1; i <= log_.last_index(); ++i)
+    apply_configuration_entry(i, log_[i]);
+  refresh_voter_status();
 }
 
 void Raft::start() {
   node_.take_role("follower", current_term());
   // Pitfall: just before the crash, this server may have acknowledged a leader whose lease relies
   // on it not voting. Assume that it did.
-  const bool is_careful = options_.rules.lease_outlives_restart;
-  leader_heard_at_ = lease_clock() - (is_careful ? sim::Duration{} : options_.election_timeout.low);
+  const bool assumes_recent_leader = options_.rules.lease_survives_restart;
+  last_leader_contact_ =
+      lease_clock() - (assumes_recent_leader ? sim::Duration{} : options_.election_timeout.low);
   restart_election_timer();
 }
 
@@ -53,7 +55,7 @@ void Raft::become_follower(Term term) {
   restart_election_timer();
 }
 
-void Raft::become_candidate(Election why) {
+void Raft::become_candidate(ElectionReason reason) {
   role_ = Role::candidate;
   leader_.reset();
   vote_.enter(current_term() + 1);
@@ -63,19 +65,20 @@ void Raft::become_candidate(Election why) {
   restart_election_timer();
   sync_vote();
   if (!is_candidate_in(term)) return;
-  node_.note(Voted{term, node_.id()});
+  node_.emit(Voted{term, node_.id()});
   votes_ = {node_.id()};
   if (members_.is_majority(votes_)) return become_leader();
   for (const Follower& voter : followers_) {
-    if (!voter.seat.has_vote()) continue;
-    node_.spawn("request_vote", [this, id = voter.id, term, why] { request_vote(id, term, why); });
+    if (!voter.voter_status.has_vote()) continue;
+    node_.spawn("request_vote",
+                [this, id = voter.id, term, reason] { request_vote(id, term, reason); });
   }
 }
 
-void Raft::request_vote(sim::NodeId voter, Term term, Election why) {
+void Raft::request_vote(sim::NodeId voter, Term term, ElectionReason reason) {
   const RequestVote request{term, node_.id(), log_.last()};
   while (is_candidate_in(term)) {
-    const auto vote = why == Election::by_order
+    const auto vote = reason == ElectionReason::by_transfer
                           ? node_.call(voter, RequestVoteByOrder{request}, options_.rpc_timeout)
                           : node_.call(voter, request, options_.rpc_timeout);
     if (!vote) continue;
@@ -89,7 +92,7 @@ void Raft::request_vote(sim::NodeId voter, Term term, Election why) {
 }
 
 Vote Raft::on(const RequestVote& request, sim::NodeId) {
-  if (!options_.leases || !hears_leader()) return cast_vote(request);
+  if (!options_.leases || !has_recent_leader()) return cast_vote(request);
   sync_vote();
   return {current_term(), false};
 }
@@ -100,13 +103,13 @@ Vote Raft::cast_vote(const RequestVote& request) {
   const bool up_to_date = request.last >= log_.last() || !options_.rules.vote_needs_log_check;
   const bool granted = request.term == current_term() && has_vote && up_to_date;
   if (granted) {
-    heard_at_ = node_.clock().monotonic();
+    election_timer_start_ = node_.clock().monotonic();
     if (!vote_.voted_for()) vote_.vote(request.candidate);
     node_.reached("vote_cast_unsynced");
   }
   sync_vote();
   if (granted) {
-    node_.note(Voted{request.term, request.candidate});
+    node_.emit(Voted{request.term, request.candidate});
     node_.reached("vote_granted");
   }
   // The vote remains cast in the request's term. If a later term began during the sync, the reply
@@ -127,21 +130,22 @@ void Raft::become_leader() {
   for (Follower& follower : followers_) {
     follower = {.id = follower.id,
                 .next_index = log_.last_index() + 1,
-                .asked_at = question().asked_at,
-                .seat = follower.seat};
+                .sent_at = request_stamp().sent_at,
+                .voter_status = follower.voter_status};
   }
   own_match_index_ = 0;
-  round_ = 0;
-  hands_over_ = lease_is_given_up_ = false;
+  read_round_ = 0;
+  is_transferring_ = lease_is_revoked_ = false;
   const Term term = current_term();
   node_.take_role("leader", term);
-  node_.note(BecameLeader{term, log_.last_index()});
+  node_.emit(BecameLeader{term, log_.last_index()});
   append({term, std::nullopt});
   no_op_index_ = log_.last_index();
   for (Follower& follower : followers_) {
     node_.spawn("replicate", [this, &follower, term] { replicate(follower, term); });
     for (std::uint64_t i = 1; i < options_.pipeline; ++i) {
-      node_.spawn("replicate ahead", [this, &follower, term] { replicate_ahead(follower, term); });
+      node_.spawn("replicate ahead",
+                  [this, &follower, term] { replicate_pipelined(follower, term); });
     }
   }
   node_.spawn("sync_own_log", [this, term] { sync_own_log(term); });
@@ -149,13 +153,13 @@ void Raft::become_leader() {
     node_.spawn("end_joint_change", [this, term] { end_joint_change(term); });
   }
   if (options_.check_quorum && options_.rules.leader_needs_majority) {
-    node_.spawn("watch_majority", [this, term] { watch_majority(term); });
+    node_.spawn("watch_majority", [this, term] { check_quorum_loop(term); });
   }
 }
 
 void Raft::restart_election_timer() {
   node_.cancel(election_timer_);
-  heard_at_ = node_.clock().monotonic();
+  election_timer_start_ = node_.clock().monotonic();
   election_timeout_ = node_.draw("election_timeout", options_.election_timeout);
   wait_for_election(election_timeout_);
 }
@@ -164,15 +168,15 @@ void Raft::wait_for_election(sim::Duration span) {
   election_timer_ = node_.after(span, [this] { on_election_timeout(); });
 }
 
-// Starts an election if the timeout has really elapsed. Heartbeats only update `heard_at_`, because
-// resetting a timer for each would cost more than the heartbeat itself. Instead, the timer fires
-// about once per timeout and is set again for the remaining time.
+// Starts an election if the timeout has really elapsed. Heartbeats only update
+// `election_timer_start_`, because resetting a timer for each would cost more than the heartbeat
+// itself. Instead, the timer fires about once per timeout and is set again for the remaining time.
 void Raft::on_election_timeout() {
-  const sim::Duration left = heard_at_ + election_timeout_ - node_.clock().monotonic();
+  const sim::Duration left = election_timer_start_ + election_timeout_ - node_.clock().monotonic();
   if (left > sim::Duration::zero()) return wait_for_election(left);
-  if (!members_.may_stand(node_.id(), commit_index_)) return restart_election_timer();
-  if (options_.pre_vote) return canvass();
-  become_candidate(Election::by_timeout);
+  if (!members_.may_campaign(node_.id(), commit_index_)) return restart_election_timer();
+  if (options_.pre_vote) return run_pre_vote();
+  become_candidate(ElectionReason::by_timeout);
 }
 
 }  // namespace ordeal::protocols::raft

@@ -11,16 +11,16 @@
 //
 // Not implemented: joint changes of several members at once, and session expiry.
 //
-//   raft.cpp             roles and elections
-//   replication.cpp      log replication and commitment
-//   steady_leader.cpp    pre-vote and check quorum
-//   compaction.cpp       snapshots
-//   service.cpp          client commands
-//   reads.cpp            read index and leases
-//   transfer.cpp         leadership transfer
-//   member_changes.cpp   single-server membership changes
-//   joint_consensus.cpp  replacing a member by joint consensus
-//   properties.hpp       safety and liveness properties
+//   raft.cpp                roles and elections
+//   replication.cpp         log replication and commitment
+//   leader_stability.cpp    pre-vote and check quorum
+//   compaction.cpp          snapshots
+//   service.cpp             client commands
+//   reads.cpp               read index and leases
+//   transfer.cpp            leadership transfer
+//   membership_changes.cpp  single-server membership changes
+//   joint_consensus.cpp     replacing a member by joint consensus
+//   properties.hpp          safety and liveness properties
 //
 // Other fibers run whenever a fiber blocks. After every wait for the disk or an RPC, code must
 // therefore check that its role and term still hold, for example with `leads(term)`.
@@ -52,7 +52,7 @@ struct Rules {
   bool read_needs_own_commit = true;
   bool vote_is_synced = true;  ///< The term and vote are durable before the server reveals them.
   /// `match_index` advances only when the follower acknowledges the entries.
-  bool match_needs_answer = true;
+  bool match_needs_ack = true;
   /// Only entries of the current term are committed by counting replicas.
   bool commit_needs_own_term = true;
   /// A server denies its vote to a candidate whose log is less up-to-date.
@@ -62,13 +62,13 @@ struct Rules {
   /// Installing a snapshot that matches the log retains the entries after it.
   bool snapshot_keeps_newer_entries = true;
   /// A server that has recently heard from a leader rejects pre-votes.
-  bool pre_vote_needs_silence = true;
+  bool pre_vote_needs_no_leader = true;
   /// With check quorum, a leader steps down when no majority responds.
   bool leader_needs_majority = true;
   /// A heartbeat reply confirms only reads that arrived before the heartbeat was sent.
-  bool answer_confirms_earlier_reads = true;
+  bool reply_confirms_only_earlier_reads = true;
   /// A restarted server assumes that it heard from a leader just before it crashed.
-  bool lease_outlives_restart = true;
+  bool lease_survives_restart = true;
   /// Leases are measured by the monotonic clock, not the wall clock.
   bool lease_is_monotonic = true;
   /// A leader changes the configuration only after it commits an entry of its term.
@@ -78,7 +78,7 @@ struct Rules {
   bool lease_ends_with_transfer = true;   ///< A leader gives up its lease when it sends TimeoutNow.
   bool entry_is_synced = true;            ///< A follower syncs entries before it acknowledges them.
   /// A position in the compacted prefix passes the AppendEntries consistency check.
-  bool forgotten_is_no_conflict = true;
+  bool compacted_entries_match = true;
   bool write_error_is_fatal = true;  ///< A leader does not continue after a disk write error.
 };
 
@@ -86,7 +86,8 @@ struct Rules {
 struct Options {
   /// All servers, including learners.
   std::vector<sim::NodeId> servers;
-  std::vector<sim::NodeId> members;  ///< initial voting members; empty means all servers
+  std::vector<sim::NodeId> members;   ///< initial voting members; empty means all servers
+  std::uint64_t member_count = 1000;  ///< the requested size of `members`
   /// A server starts an election if it hears from no leader for this long. Should be well above
   /// `heartbeat` plus one round trip.
   sim::Distribution election_timeout =
@@ -96,18 +97,19 @@ struct Options {
   std::uint64_t batch_max = 64;                               ///< max entries per AppendEntries
   std::uint64_t pipeline = 1;  ///< max AppendEntries in flight to a follower that keeps up
   std::uint64_t snapshot_every = 1'000'000'000;  ///< applied entries between snapshots
-  std::uint64_t piece_max = 65'536;              ///< max bytes per InstallSnapshot
+  std::uint64_t snapshot_chunk_max = 65'536;     ///< max bytes per InstallSnapshot
   bool pre_vote = false;                         ///< run a pre-vote before each election
   bool check_quorum = false;                     ///< a leader steps down if no majority responds
   bool follower_reads = false;                   ///< followers also serve reads
   bool leases = false;             ///< a leader that holds a lease serves reads without heartbeats
   std::uint64_t drift_max = 1000;  ///< assumed bound on clock drift for leases, in ppm
+  bool uses_joint_consensus = true;  ///< for the replace command; otherwise two single changes
   Rules rules;
 };
 
 enum class Role : std::uint8_t { follower, candidate, leader };
 /// The reason for an election: an election timeout, or TimeoutNow from the leader.
-enum class Election : std::uint8_t { by_timeout, by_order };
+enum class ElectionReason : std::uint8_t { by_timeout, by_transfer };
 
 /// One Raft server. Each `on` overload handles one message type and may block its fiber.
 class Raft {
@@ -124,7 +126,7 @@ class Raft {
   Vote on(const RequestVote& request, sim::NodeId from);
   Vote on(const RequestPreVote& request, sim::NodeId from);
   Vote on(const RequestVoteByOrder& request, sim::NodeId from);
-  void on(const TimeoutNow& order, sim::NodeId from);
+  void on(const TimeoutNow& timeout_now, sim::NodeId from);
   AppendEntriesReply on(const AppendEntries& request, sim::NodeId from);
   InstallSnapshotReply on(const InstallSnapshot& request, sim::NodeId from);
   ReadIndexReply on(const ReadIndex& request, sim::NodeId from);
@@ -151,18 +153,18 @@ class Raft {
   const Options& options() const { return options_; }
   /// Returns the time, by the local clock, since this server last heard from a leader. On a leader,
   /// returns the time since it sent the latest request that a majority has acknowledged.
-  sim::Duration silence() const {
-    return lease_clock() - (role_ == Role::leader ? heard_by_majority() : leader_heard_at_);
+  sim::Duration time_since_contact() const {
+    return lease_clock() - (role_ == Role::leader ? last_majority_contact() : last_leader_contact_);
   }
   /// Returns true if this server would serve a read under its lease, without contacting other
   /// servers. False until an entry of its term is committed.
-  bool reads_by_lease() const {
+  bool can_read_under_lease() const {
     return role_ == Role::leader && commit_index_ >= no_op_index_ && has_lease();
   }
 
  private:
   /// The configurations in which a server votes.
-  struct Seat {
+  struct VoterStatus {
     bool is_member = true;
     bool is_outgoing = false;  // member of C_old during joint consensus
     bool has_vote() const { return is_member || is_outgoing; }
@@ -170,12 +172,12 @@ class Raft {
   /// The leader's state for one other server.
   struct Follower {
     sim::NodeId id;
-    LogIndex next_index = 1;      // the next entry to send
-    LogIndex match_index = 0;     // last index known durable there; < next_index
-    std::uint64_t confirmed = 0;  // latest read round that it acknowledged
-    std::uint64_t asked_at = 0;   // send time of the latest request that it acknowledged
-    bool keeps_up = false;        // the latest AppendEntries to complete succeeded
-    Seat seat = {};
+    LogIndex next_index = 1;            // the next entry to send
+    LogIndex match_index = 0;           // last index known durable there; < next_index
+    std::uint64_t confirmed_round = 0;  // latest read round that it acknowledged
+    std::uint64_t sent_at = 0;          // send time of the latest request that it acknowledged
+    bool is_keeping_up = false;         // the latest AppendEntries to complete succeeded
+    VoterStatus voter_status = {};
     void send_from(LogIndex index) {
       next_index = index;
       match_index = std::min(match_index, index - 1);
@@ -183,9 +185,9 @@ class Raft {
   };
   /// The read round and the time at which a request is sent. A reply confirms leadership as of this
   /// point, not as of its arrival.
-  struct Question {
+  struct RequestStamp {
     std::uint64_t round;
-    std::uint64_t asked_at;  // by lease_clock(), in nanoseconds
+    std::uint64_t sent_at;  // by lease_clock(), in nanoseconds
   };
   /// A client command that has been appended but not yet committed.
   struct Proposal {
@@ -199,38 +201,38 @@ class Raft {
     return role_ == Role::candidate && current_term() == term;
   }
   void become_follower(Term term);
-  void become_candidate(Election why);
+  void become_candidate(ElectionReason reason);
   void become_leader();
-  void request_vote(sim::NodeId voter, Term term, Election why);
+  void request_vote(sim::NodeId voter, Term term, ElectionReason reason);
   Vote cast_vote(const RequestVote& request);
   void sync_vote();
   void restart_election_timer();
   void wait_for_election(sim::Duration span);
   void on_election_timeout();
 
-  // Pre-vote and check quorum (steady_leader.cpp)
-  void canvass();
-  bool hears_leader() const;
-  void watch_majority(Term term);
-  sim::Duration heard_by_majority() const;
+  // Pre-vote and check quorum (leader_stability.cpp)
+  void run_pre_vote();
+  bool has_recent_leader() const;
+  void check_quorum_loop(Term term);
+  sim::Duration last_majority_contact() const;
 
   // Log replication (replication.cpp)
   void append(const Entry& entry);
   void replicate(Follower& follower, Term term);
-  void replicate_ahead(Follower& follower, Term term);
+  void replicate_pipelined(Follower& follower, Term term);
   bool send_entries(Follower& follower, Term term);
   bool lacks_entries(const Follower& follower) const {
     return follower.next_index <= log_.last_index();
   }
   void sync_own_log(Term term);
-  void take_back_from(LogIndex index);
+  void truncate_from(LogIndex index);
   AppendEntries next_entries_for(const Follower& follower) const;
   void advance_commit_index();
   void commit_and_apply(LogIndex through);
-  std::uint64_t reached_by_majority(std::uint64_t Follower::*progress, std::uint64_t own) const;
-  void hear_leader(Term term, sim::NodeId leader);
+  std::uint64_t majority_value(std::uint64_t Follower::*progress, std::uint64_t own) const;
+  void on_leader_contact(Term term, sim::NodeId leader);
   LogIndex store(const AppendEntries& request);
-  LogIndex where_to_try_next(const Position& previous) const;
+  LogIndex conflict_hint(const Position& previous) const;
 
   // Snapshots (compaction.cpp)
   void take_snapshot_when_due();
@@ -239,22 +241,22 @@ class Raft {
   void install(const Snapshot& snapshot);
 
   // Reads (reads.cpp)
-  ReadIndexReply ask_for_read_index();
+  ReadIndexReply request_read_index();
   ReadIndexReply read_index();
-  Question question() const;
-  void note_answer(Follower& follower, const Question& question);
+  RequestStamp request_stamp() const;
+  void record_ack(Follower& follower, const RequestStamp& stamp);
   bool has_lease() const;
   sim::Duration lease_clock() const;
 
-  // Membership changes (member_changes.cpp, joint_consensus.cpp)
-  void note_members(LogIndex index, const Entry& entry) {
-    if (!changes_members(entry)) return;
+  // Membership changes (membership_changes.cpp, joint_consensus.cpp)
+  void apply_configuration_entry(LogIndex index, const Entry& entry) {
+    if (!is_configuration_change(entry)) return;
     members_.change(index, entry, options_.rules.replacement_is_joint);
-    count_members();
+    refresh_voter_status();
   }
-  void count_members();
+  void refresh_voter_status();
   void step_down_if_removed();
-  bool members_settle(Term term, sim::NodeId newcomer);
+  bool wait_until_change_is_allowed(Term term, sim::NodeId new_member);
   ClientReply end_joint_change(Term term);
 
   // Client commands (service.cpp)
@@ -268,8 +270,8 @@ class Raft {
   VoteFile vote_;
   SnapshotFile snapshot_file_;
   Log log_;
-  Membership members_;  // derived from the snapshot and the log
-  Seat seat_;           // this server's place in `members_`
+  Membership members_;        // derived from the snapshot and the log
+  VoterStatus voter_status_;  // this server's place in `members_`
 
   // Volatile state on all servers
   Role role_ = Role::follower;
@@ -279,10 +281,10 @@ class Raft {
   StateMachine machine_;
   sim::Timer election_timer_;
   sim::Duration election_timeout_{};
-  sim::Duration heard_at_{};         // start of the current election timeout
-  sim::Duration leader_heard_at_{};  // last message from a leader, by lease_clock()
+  sim::Duration election_timer_start_{};  // start of the current election timeout
+  sim::Duration last_leader_contact_{};   // last message from a leader, by lease_clock()
 
-  bool takes_snapshot_ = false;
+  bool is_taking_snapshot_ = false;
   struct {
     Position last;
     std::string bytes;  // received so far
@@ -297,9 +299,9 @@ class Raft {
   LogIndex own_match_index_ = 0;  // last index known to be durable locally
   // Incremented by each read that needs heartbeats. A reply confirms the rounds that began before
   // its request was sent.
-  std::uint64_t round_ = 0;
-  bool hands_over_ = false;         // a leadership transfer is in progress
-  bool lease_is_given_up_ = false;  // stays set for the rest of the term
+  std::uint64_t read_round_ = 0;
+  bool is_transferring_ = false;    // a leadership transfer is in progress
+  bool lease_is_revoked_ = false;   // stays set for the rest of the term
   std::deque<Proposal> proposals_;  // ordered by index
   // Signaled when there is something to send or sync, and on loss of leadership.
   sim::Condition work_;

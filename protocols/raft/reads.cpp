@@ -7,21 +7,21 @@ namespace ordeal::protocols::raft {
 // Serves a linearizable read. The read needs no log entry, but it must observe every entry
 // committed before it began, and this server may be behind or may have been deposed.
 ClientReply Raft::on(const Read& read, sim::NodeId) {
-  const bool asks_leader = options_.follower_reads && role_ != Role::leader && leader_;
-  const ReadIndexReply permission = asks_leader ? ask_for_read_index() : read_index();
-  if (permission.status != Status::ok) return reply(permission.status);
-  const bool is_there = progress_.wait(options_.election_timeout.low,
-                                       [&] { return last_applied_ >= permission.index; });
+  const bool forwards_to_leader = options_.follower_reads && role_ != Role::leader && leader_;
+  const ReadIndexReply read_index_reply = forwards_to_leader ? request_read_index() : read_index();
+  if (read_index_reply.status != Status::ok) return reply(read_index_reply.status);
+  const bool is_applied = progress_.wait(options_.election_timeout.low,
+                                         [&] { return last_applied_ >= read_index_reply.index; });
   // Probably partitioned; the client should try another server.
-  if (!is_there) return reply(Status::deposed);
+  if (!is_applied) return reply(Status::deposed);
   return reply(Status::ok, machine_.read(read.key));
 }
 
 ReadIndexReply Raft::on(const ReadIndex&, sim::NodeId) { return read_index(); }
 
-ReadIndexReply Raft::ask_for_read_index() {
-  const auto answer = node_.call(*leader_, ReadIndex{current_term()}, 2 * options_.rpc_timeout);
-  return answer.value_or(ReadIndexReply{Status::deposed, 0});
+ReadIndexReply Raft::request_read_index() {
+  const auto response = node_.call(*leader_, ReadIndex{current_term()}, 2 * options_.rpc_timeout);
+  return response.value_or(ReadIndexReply{Status::deposed, 0});
 }
 
 // Returns the read index, which covers every entry committed before the call. Blocks until
@@ -39,10 +39,11 @@ ReadIndexReply Raft::read_index() {
   // leader had committed more when they were sent, and say nothing about later times.
   const LogIndex index = commit_index_;
   if (options_.rules.read_needs_heartbeat && !has_lease()) {
-    const std::uint64_t round = ++round_;
+    const std::uint64_t round = ++read_round_;
     work_.notify_all();
-    progress_.wait(
-        [&] { return !leads(term) || reached_by_majority(&Follower::confirmed, round_) >= round; });
+    progress_.wait([&] {
+      return !leads(term) || majority_value(&Follower::confirmed_round, read_round_) >= round;
+    });
     if (!leads(term)) return {Status::deposed, 0};
   }
   return {Status::ok, index};
@@ -50,27 +51,27 @@ ReadIndexReply Raft::read_index() {
 
 // Records a reply from `follower`. The reply confirms our leadership only as of the time the
 // request was sent. Ignores a reply to an earlier round than the one already confirmed.
-void Raft::note_answer(Follower& follower, const Question& question) {
-  if (question.round < follower.confirmed) return;
-  const bool counts_from_question = options_.rules.answer_confirms_earlier_reads;
-  follower.confirmed = counts_from_question ? question.round : round_;
-  follower.asked_at = question.asked_at;
+void Raft::record_ack(Follower& follower, const RequestStamp& stamp) {
+  if (stamp.round < follower.confirmed_round) return;
+  const bool uses_send_round = options_.rules.reply_confirms_only_earlier_reads;
+  follower.confirmed_round = uses_send_round ? stamp.round : read_round_;
+  follower.sent_at = stamp.sent_at;
 }
 
-Raft::Question Raft::question() const {
-  return {round_, static_cast<std::uint64_t>(lease_clock().count())};
+Raft::RequestStamp Raft::request_stamp() const {
+  return {read_round_, static_cast<std::uint64_t>(lease_clock().count())};
 }
 
 // Returns true if the leader's lease is valid. A server that has heard from us votes for no other
 // candidate within the minimum election timeout, by its own clock. The lease is shortened for the
 // worst case, in which its clock runs fast and ours slow.
 bool Raft::has_lease() const {
-  if (!options_.leases || lease_is_given_up_) return false;
+  if (!options_.leases || lease_is_revoked_) return false;
   constexpr std::int64_t kMillion = 1'000'000;
   const auto drift = static_cast<std::int64_t>(options_.drift_max);
   const sim::Duration span =
       options_.election_timeout.low / (kMillion + drift) * (kMillion - drift);
-  return lease_clock() - heard_by_majority() < span;
+  return lease_clock() - last_majority_contact() < span;
 }
 
 // Returns the time by which leases are measured. Pitfall: if the wall clock is used and is set

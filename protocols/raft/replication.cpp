@@ -4,7 +4,7 @@
 #include <functional>
 #include <utility>
 
-#include "protocols/raft/facts.hpp"
+#include "protocols/raft/events.hpp"
 #include "protocols/raft/raft.hpp"
 
 namespace ordeal::protocols::raft {
@@ -13,8 +13,8 @@ namespace ordeal::protocols::raft {
 
 void Raft::append(const Entry& entry) {
   log_.append(entry);
-  note_members(log_.last_index(), entry);
-  node_.note(Appended{log_.last_index(), log_.last_index()});
+  apply_configuration_entry(log_.last_index(), entry);
+  node_.emit(Appended{log_.last_index(), log_.last_index()});
   node_.reached("entry_appended_unsynced");
   work_.notify_all();
 }
@@ -30,7 +30,7 @@ void Raft::replicate(Follower& follower, Term term) {
     }
     if (!send_entries(follower, term)) continue;
     work_.wait(options_.heartbeat, [&] {
-      return !leads(term) || lacks_entries(follower) || follower.confirmed < round_;
+      return !leads(term) || lacks_entries(follower) || follower.confirmed_round < read_round_;
     });
   }
 }
@@ -38,10 +38,11 @@ void Raft::replicate(Follower& follower, Term term) {
 // Implements pipelining (dissertation, section 10.2.2). Each additional fiber keeps one more
 // request in flight. The fiber idles while the follower is not keeping up, because it would only
 // resend the same entries.
-void Raft::replicate_ahead(Follower& follower, Term term) {
+void Raft::replicate_pipelined(Follower& follower, Term term) {
   while (leads(term)) {
     work_.wait([&] {
-      const bool takes_entries = follower.keeps_up && follower.next_index > log_.before_first();
+      const bool takes_entries =
+          follower.is_keeping_up && follower.next_index > log_.before_first();
       return !leads(term) || (takes_entries && lacks_entries(follower));
     });
     if (leads(term)) send_entries(follower, term);
@@ -52,15 +53,15 @@ void Raft::replicate_ahead(Follower& follower, Term term) {
 // server still leads `term`.
 bool Raft::send_entries(Follower& follower, Term term) {
   sim::require(follower.match_index < follower.next_index, "match_index < next_index");
-  const Question asked = question();
+  const RequestStamp stamp = request_stamp();
   AppendEntries request = next_entries_for(follower);
   const LogIndex first = follower.next_index;
   follower.next_index += request.entries.size();
-  if (!options_.rules.match_needs_answer) follower.match_index = follower.next_index - 1;
+  if (!options_.rules.match_needs_ack) follower.match_index = follower.next_index - 1;
   const auto reply = node_.call(follower.id, std::move(request), options_.rpc_timeout);
   if (!leads(term)) return false;
-  const bool kept_up = std::exchange(follower.keeps_up, reply && reply->success);
-  if (follower.keeps_up && !kept_up && options_.pipeline > 1) work_.notify_all();
+  const bool was_keeping_up = std::exchange(follower.is_keeping_up, reply && reply->success);
+  if (follower.is_keeping_up && !was_keeping_up && options_.pipeline > 1) work_.notify_all();
   if (!reply) {
     follower.send_from(std::min(follower.next_index, first));
     return false;
@@ -69,8 +70,8 @@ bool Raft::send_entries(Follower& follower, Term term) {
     become_follower(reply->term);
     return false;
   }
-  note_answer(follower, asked);
-  // The reply can point past our log only after take_back_from().
+  record_ack(follower, stamp);
+  // The reply can point past our log only after truncate_from().
   const LogIndex next = std::min(reply->next, log_.last_index() + 1);
   if (reply->success) {  // replies may arrive out of order
     follower.next_index = std::max(follower.next_index, next);
@@ -107,7 +108,7 @@ void Raft::sync_own_log(Term term) {
     if (options_.rules.write_error_is_fatal) {
       log_.sync();
     } else if (!log_.try_sync()) {
-      take_back_from(log_.last_index() + 1);
+      truncate_from(log_.last_index() + 1);
       continue;
     }
     // Pitfall: if a new leader truncated our log during the sync, `covered` refers to other
@@ -122,14 +123,14 @@ void Raft::sync_own_log(Term term) {
 // Abandons the entries from `index` on after a disk error. Only a broken variant does this. It is
 // unsafe because followers may already have these entries, and new entries will reuse the same
 // indexes in the same term.
-void Raft::take_back_from(LogIndex index) {
+void Raft::truncate_from(LogIndex index) {
   for (Follower& follower : followers_) follower.send_from(std::min(follower.next_index, index));
   while (!proposals_.empty() && proposals_.back().index >= index) {
     proposals_.back().result->set(Status::deposed);
     proposals_.pop_back();
   }
-  if (members_.truncate_from(index)) count_members();
-  node_.note(Truncated{index});
+  if (members_.truncate_from(index)) refresh_voter_status();
+  node_.emit(Truncated{index});
 }
 
 // Commits the highest index stored on a majority, if its entry is from the current term.
@@ -139,7 +140,7 @@ void Raft::take_back_from(LogIndex index) {
 // it (figure 8). The entry is committed indirectly with the first entry of the current term, after
 // which no such server can win an election.
 void Raft::advance_commit_index() {
-  const LogIndex agreed = reached_by_majority(&Follower::match_index, own_match_index_);
+  const LogIndex agreed = majority_value(&Follower::match_index, own_match_index_);
   if (agreed <= commit_index_) return;
   if (options_.rules.commit_needs_own_term && log_.term_at(agreed) != current_term()) return;
   commit_and_apply(agreed);
@@ -149,21 +150,20 @@ void Raft::advance_commit_index() {
 
 // Returns the greatest value that a majority has reached, using `own` for this server and the field
 // `progress` for followers. During joint consensus, both majorities must have reached it.
-std::uint64_t Raft::reached_by_majority(std::uint64_t Follower::*progress,
-                                        std::uint64_t own) const {
-  const auto reached_by = [&](const Membership::Members& servers, bool Seat::*counts) {
+std::uint64_t Raft::majority_value(std::uint64_t Follower::*progress, std::uint64_t own) const {
+  const auto reached_by = [&](const Membership::Members& servers, bool VoterStatus::*counts) {
     boost::container::small_vector<std::uint64_t, 16> values;
-    if (seat_.*counts) values.push_back(own);
+    if (voter_status_.*counts) values.push_back(own);
     for (const Follower& follower : followers_) {
-      if (follower.seat.*counts) values.push_back(follower.*progress);
+      if (follower.voter_status.*counts) values.push_back(follower.*progress);
     }
     const auto median = values.begin() + static_cast<std::ptrdiff_t>(servers.size() / 2);
     std::nth_element(values.begin(), median, values.end(), std::greater<>());
     return *median;
   };
-  const std::uint64_t reached = reached_by(members_.members(), &Seat::is_member);
+  const std::uint64_t reached = reached_by(members_.members(), &VoterStatus::is_member);
   return members_.is_joint()
-             ? std::min(reached, reached_by(members_.outgoing(), &Seat::is_outgoing))
+             ? std::min(reached, reached_by(members_.outgoing(), &VoterStatus::is_outgoing))
              : reached;
 }
 
@@ -172,14 +172,14 @@ std::uint64_t Raft::reached_by_majority(std::uint64_t Follower::*progress,
 AppendEntriesReply Raft::on(const AppendEntries& request, sim::NodeId) {
   AppendEntriesReply reply{request.term, false, 0};
   if (request.term >= current_term()) {
-    hear_leader(request.term, request.leader);
-    const bool is_forgotten = request.previous.index < log_.before_first();
-    if (is_forgotten && !options_.rules.forgotten_is_no_conflict) {
-      log_.restart_behind(snapshot_file_.covers());
-      node_.note(Truncated{log_.last_index() + 1});
+    on_leader_contact(request.term, request.leader);
+    const bool is_compacted = request.previous.index < log_.before_first();
+    if (is_compacted && !options_.rules.compacted_entries_match) {
+      log_.reset_to_snapshot(snapshot_file_.covers());
+      node_.emit(Truncated{log_.last_index() + 1});
     }
     reply.success = log_.has(request.previous);
-    reply.next = reply.success ? store(request) : where_to_try_next(request.previous);
+    reply.next = reply.success ? store(request) : conflict_hint(request.previous);
   }
   sync_vote();
   if (options_.rules.entry_is_synced) log_.sync();
@@ -191,26 +191,26 @@ AppendEntriesReply Raft::on(const AppendEntries& request, sim::NodeId) {
 
 // Records a message from `leader` and postpones the next election.
 // REQUIRES: term >= current_term().
-void Raft::hear_leader(Term term, sim::NodeId leader) {
+void Raft::on_leader_contact(Term term, sim::NodeId leader) {
   if (term > current_term() || role_ != Role::follower) become_follower(term);
   leader_ = leader;
-  heard_at_ = node_.clock().monotonic();
-  leader_heard_at_ = lease_clock();
+  election_timer_start_ = node_.clock().monotonic();
+  last_leader_contact_ = lease_clock();
 }
 
 // Stores the request's entries, without syncing, and advances the commit index. Returns the index
 // after the last of them.
 LogIndex Raft::store(const AppendEntries& request) {
-  const Log::Stored stored = log_.store(request.previous.index, request.entries);
+  const Log::StoreResult stored = log_.store(request.previous.index, request.entries);
   if (stored.truncated_from != 0) {
-    if (members_.truncate_from(stored.truncated_from)) count_members();
-    node_.note(Truncated{stored.truncated_from});
+    if (members_.truncate_from(stored.truncated_from)) refresh_voter_status();
+    node_.emit(Truncated{stored.truncated_from});
   }
   if (stored.appended_from != 0) {
     for (LogIndex i = stored.appended_from; i <= log_.last_index(); ++i) {
-      note_members(i, request.entries[i - request.previous.index - 1]);
+      apply_configuration_entry(i, request.entries[i - request.previous.index - 1]);
     }
-    node_.note(Appended{stored.appended_from, log_.last_index()});
+    node_.emit(Appended{stored.appended_from, log_.last_index()});
     node_.reached("entry_appended_unsynced");
   }
   // Entries after the last new one may be left over from an old leader. They must not be committed,
@@ -223,7 +223,7 @@ LogIndex Raft::store(const AppendEntries& request) {
 
 // Returns the index that the leader should try after a failed consistency check. Skips the whole
 // conflicting term at once (end of section 5.3).
-LogIndex Raft::where_to_try_next(const Position& previous) const {
+LogIndex Raft::conflict_hint(const Position& previous) const {
   if (previous.index > log_.last_index()) return log_.last_index() + 1;
   return log_.first_of_term_at(previous.index);
 }
@@ -235,8 +235,8 @@ void Raft::commit_and_apply(LogIndex through) {
   while (last_applied_ < commit_index_) {
     Status status = Status::ok;
     if (const auto& command = log_[++last_applied_].command) {
-      const StateMachine::Applied applied = machine_.apply(*command);
-      if (applied.repeated) node_.note(Deduplicated{command->session, command->serial});
+      const StateMachine::ApplyResult applied = machine_.apply(*command);
+      if (applied.is_duplicate) node_.emit(Deduplicated{command->session, command->serial});
       status = applied.status;
     }
     if (!proposals_.empty() && proposals_.front().index == last_applied_) {
@@ -244,7 +244,7 @@ void Raft::commit_and_apply(LogIndex through) {
       proposals_.pop_front();
     }
   }
-  node_.note(Committed{commit_index_, current_term()});
+  node_.emit(Committed{commit_index_, current_term()});
   progress_.notify_all();
   take_snapshot_when_due();
 }

@@ -4,7 +4,7 @@
 namespace ordeal::protocols::raft {
 
 ClientReply Raft::on(const Command& command, sim::NodeId) {
-  if (role_ != Role::leader || hands_over_) return reply(Status::not_leader);
+  if (role_ != Role::leader || is_transferring_) return reply(Status::not_leader);
   return propose(command);
 }
 

@@ -9,7 +9,7 @@ namespace ordeal::protocols::raft {
 namespace {
 
 constexpr const char* kName = "snapshot";
-constexpr const char* kDraft = "snapshot.new";
+constexpr const char* kTemporaryName = "snapshot.new";
 
 }  // namespace
 
@@ -22,7 +22,7 @@ std::string Snapshot::bytes() const {
 Snapshot Snapshot::of(const std::string& bytes) {
   std::string_view rest = bytes;
   Snapshot snapshot;
-  sim::require(sim::decode(rest, snapshot), "a snapshot is read as it was written");
+  sim::require(sim::decode(rest, snapshot), "a serialized snapshot must be decodable");
   return snapshot;
 }
 
@@ -36,10 +36,10 @@ void SnapshotFile::save(const Snapshot& snapshot) {
   auto bytes = std::make_shared<const std::string>(snapshot.bytes());
   const std::lock_guard alone(saving_);
   if (snapshot.covers.last.index <= covers_.last.index) return;
-  disk_.truncate(kDraft, 0);
-  disk_.write(kDraft, 0, *bytes);
-  disk_.sync(kDraft);
-  disk_.rename(kDraft, kName);
+  disk_.truncate(kTemporaryName, 0);
+  disk_.write(kTemporaryName, 0, *bytes);
+  disk_.sync(kTemporaryName);
+  disk_.rename(kTemporaryName, kName);
   // Make the rename durable. Otherwise a crash could restore the old snapshot after the log entries
   // that follow it have been discarded.
   disk_.sync(kName);

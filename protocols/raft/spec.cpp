@@ -11,6 +11,47 @@
 namespace ordeal::protocols::raft {
 namespace {
 
+std::vector<Setting> settings(Options& options) {
+  return {
+      Setting::timeout_range("election_timeout", options.election_timeout,
+                             "a server starts an election after this long without hearing from a "
+                             "leader; randomized each time"),
+      Setting::timeout("heartbeat", options.heartbeat,
+                       "interval between an idle leader's heartbeats"),
+      Setting::timeout("rpc_timeout", options.rpc_timeout,
+                       "timeout before a request is retried; must exceed a round trip and a sync"),
+      Setting::count("batch_max", options.batch_max, "maximum log entries per message"),
+      Setting::count("pipeline", options.pipeline,
+                     "maximum AppendEntries messages in flight to an up-to-date follower "
+                     "(pipelining)"),
+      Setting::count("snapshot_every", options.snapshot_every,
+                     "a server takes a snapshot after applying this many entries since the "
+                     "last one, and discards the entries before that one; by default never"),
+      Setting::count("snapshot_chunk_max", options.snapshot_chunk_max,
+                     "maximum snapshot bytes per message"),
+      Setting::count("members", options.member_count,
+                     "number of nodes (the first ones) that are initially voters; the rest are "
+                     "learners and can be added"),
+      Setting::choice("replacement", options.uses_joint_consensus,
+                      {{"joint", true}, {"one_by_one", false}},
+                      "the replace command uses joint consensus, or adds one member and then "
+                      "removes one"),
+      Setting::on_off("pre_vote", options.pre_vote,
+                      "PreVote: a server starts an election only if a majority has not heard "
+                      "from a leader"),
+      Setting::on_off("check_quorum", options.check_quorum,
+                      "CheckQuorum: a leader steps down if no majority replies within an "
+                      "election timeout"),
+      Setting::on_off("follower_reads", options.follower_reads,
+                      "followers serve reads after getting a read index from the leader"),
+      Setting::on_off("leases", options.leases,
+                      "a leader serves reads locally while its lease guarantees that no other "
+                      "leader exists"),
+      Setting::count("drift_max", options.drift_max,
+                     "with leases: maximum clock drift in parts per million"),
+  };
+}
+
 // Returns the terms of the last log entries for display, with committed entries marked as settled.
 std::vector<StateRow> state_of(const Raft& server) {
   constexpr LogIndex kShown = 16;
@@ -26,18 +67,18 @@ std::vector<StateRow> state_of(const Raft& server) {
 }
 
 void watch_states(sim::World& world, const StateCallback& report_state) {
-  const auto look = [report_state](const auto&, sim::Node& node) {
+  const auto report_node = [report_state](const auto&, sim::Node& node) {
     if (const Raft* server = node.program<Raft>()) report_state(node, state_of(*server));
   };
-  world.watch<Appended>(look);
-  world.watch<Truncated>(look);
-  world.watch<Committed>(look);
+  world.watch<Appended>(report_node);
+  world.watch<Truncated>(report_node);
+  world.watch<Committed>(report_node);
 }
 
 // Sends the admin request `admin_request` to each server in turn, since the leader is unknown.
 // Returns true on the first `ok`, or false after five rounds.
 template <class AdminRequest>
-bool ask_leader(const Cluster& cluster, sim::Node& admin, const AdminRequest& admin_request) {
+bool call_leader(const Cluster& cluster, sim::Node& admin, const AdminRequest& admin_request) {
   for (int attempt = 0; attempt < 5; ++attempt) {
     for (const sim::NodeId server : cluster.nodes) {
       const auto reply = admin.call(server, admin_request, std::chrono::seconds(1));
@@ -50,73 +91,42 @@ bool ask_leader(const Cluster& cluster, sim::Node& admin, const AdminRequest& ad
 
 // Replaces `server` with `by`, either by joint consensus or by two single-server changes.
 bool replace(const Cluster& cluster, sim::Node& admin, sim::NodeId server, sim::NodeId by) {
-  const bool is_joint = SettingsReader(cluster.settings).word("replacement", "joint") == "joint";
-  if (is_joint) return ask_leader(cluster, admin, ReplaceMember{server, by});
-  return ask_leader(cluster, admin, ChangeMembers{Function::add, by}) &&
-         ask_leader(cluster, admin, ChangeMembers{Function::remove, server});
+  const bool is_joint = parse_settings(settings, cluster.settings).uses_joint_consensus;
+  if (is_joint) return call_leader(cluster, admin, ReplaceMember{server, by});
+  return call_leader(cluster, admin, ChangeMembers{Function::add, by}) &&
+         call_leader(cluster, admin, ChangeMembers{Function::remove, server});
 }
 
-std::string operate(const Cluster& cluster, sim::Node& admin, const protocols::Command& command) {
+std::string run_command(const Cluster& cluster, sim::Node& admin,
+                        const protocols::Command& command) {
   const auto server = [&](const char* word) {
-    return cluster.world.find(command.words.at(word))->id();
+    return cluster.world.find(command.args.at(word))->id();
   };
   bool is_done = false;
   if (command.name == "transfer") {
-    is_done = ask_leader(cluster, admin, TransferLeadership{server("to")});
+    is_done = call_leader(cluster, admin, TransferLeadership{server("to")});
   } else if (command.name == "replace") {
     is_done = replace(cluster, admin, server("server"), server("by"));
   } else {
     const Function change = command.name == "add" ? Function::add : Function::remove;
-    is_done = ask_leader(cluster, admin, ChangeMembers{change, server("server")});
+    is_done = call_leader(cluster, admin, ChangeMembers{change, server("server")});
   }
   return is_done ? "" : "no leader completed the command: " + command.name;
 }
 
-std::vector<SettingSpec> settings() {
-  return {
-      {"election_timeout", "timeouts", "150ms..300ms",
-       "a server starts an election after this long without hearing from a leader; randomized each "
-       "time"},
-      {"heartbeat", "timeout", "50ms", "interval between an idle leader's heartbeats"},
-      {"rpc_timeout", "timeout", "50ms",
-       "a request is retried after this timeout; must exceed a round trip and a sync"},
-      {"batch_max", "count", "64", "maximum log entries per message"},
-      {"pipeline", "count", "1",
-       "maximum AppendEntries messages in flight to an up-to-date follower (pipelining)"},
-      {"snapshot_every", "count", "1000000000",
-       "a server takes a snapshot after applying this many entries since the last one, and "
-       "discards the entries before that one; by default never"},
-      {"piece_max", "count", "65536", "maximum snapshot bytes per message"},
-      {"members", "count", "1000",
-       "number of nodes (the first ones) that are initially voters; the rest are learners and can "
-       "be added"},
-      {"replacement", "joint|one_by_one", "joint",
-       "the replace command uses joint consensus, or adds one member and then removes one"},
-      {"pre_vote", "off|on", "off",
-       "PreVote: a server starts an election only if a majority has not heard from a leader"},
-      {"check_quorum", "off|on", "off",
-       "CheckQuorum: a leader steps down if no majority replies within an election timeout"},
-      {"follower_reads", "off|on", "off",
-       "followers serve reads after getting a read index from the leader"},
-      {"leases", "off|on", "off",
-       "a leader serves reads locally while its lease guarantees that no other leader exists"},
-      {"drift_max", "count", "1000", "with leases: maximum clock drift in parts per million"},
-  };
-}
-
 // Returns the smallest number of healthy nodes that always includes a majority of the members.
-std::size_t serves_with(const Settings& given, std::size_t nodes) {
-  const std::uint64_t members = SettingsReader(given).count("members", nodes);
+std::size_t min_healthy_nodes(const Settings& values, std::size_t nodes) {
+  const std::uint64_t members = parse_settings(settings, values).member_count;
   return nodes - (std::min<std::uint64_t>(members, nodes) - 1) / 2;
 }
 
 // Without pre-vote, a candidate that cannot win still deposes every leader. Partial connectivity
 // needs check-quorum as well (Howard and Abraham, "Raft does not Guarantee Liveness in the face of
 // Network Faults", 2020).
-LeaderCondition leader_condition(const Settings& given) {
-  const SettingsReader settings(given);
-  if (settings.word("pre_vote", "off") == "off") return {{"candidate", "leader"}};
-  return {{"leader"}, settings.word("check_quorum", "off") == "on"};
+LeaderCondition leader_condition(const Settings& values) {
+  const Options options = parse_settings(settings, values);
+  if (!options.pre_vote) return {{"candidate", "leader"}};
+  return {{"leader"}, options.check_quorum};
 }
 
 std::vector<CommandSpec> commands() {
@@ -161,8 +171,8 @@ std::unique_ptr<Client> client_of(const Cluster& cluster, sim::Node& machine, in
 
 std::vector<Prerequisite> prerequisites() {
   return {
-      {{"piece_max", "snapshot_forgets_sessions", "snapshot_cuts_newer_entries",
-        "forgotten_is_a_conflict"},
+      {{"snapshot_chunk_max", "snapshot_forgets_sessions", "snapshot_discards_newer_entries",
+        "compacted_entry_conflicts"},
        "snapshot_every",
        ""},
       {{"pre_vote_despite_leader"}, "pre_vote", "on"},
@@ -172,35 +182,23 @@ std::vector<Prerequisite> prerequisites() {
        "on"},
       {{"lease_kept_in_transfer"}, kNeedsCommand, "transfer"},
       {{"members_change_before_own_commit"}, kNeedsCommand, "add|remove|replace"},
-      {{"replacement", "replacement_at_once", "joint_change_ends_uncommitted"},
+      {{"replacement", "replace_without_joint_consensus", "joint_change_ends_uncommitted"},
        kNeedsCommand,
        "replace"},
-      {{"replacement_at_once", "joint_change_ends_uncommitted"}, "replacement", "joint"},
+      {{"replace_without_joint_consensus", "joint_change_ends_uncommitted"},
+       "replacement",
+       "joint"},
   };
 }
 
 }  // namespace
 
 Options options_of(const Cluster& cluster) {
-  const SettingsReader settings(cluster.settings);
-  Options options;
+  Options options = parse_settings(settings, cluster.settings);
   options.servers = cluster.nodes;
-  const std::uint64_t members = settings.count("members", cluster.nodes.size());
-  const auto count = std::min<std::uint64_t>(members, cluster.nodes.size());
+  const auto count = std::min<std::uint64_t>(options.member_count, cluster.nodes.size());
   options.members.assign(cluster.nodes.begin(),
                          cluster.nodes.begin() + static_cast<std::ptrdiff_t>(count));
-  options.election_timeout = settings.durations("election_timeout", options.election_timeout);
-  options.heartbeat = settings.duration("heartbeat", options.heartbeat);
-  options.rpc_timeout = settings.duration("rpc_timeout", options.rpc_timeout);
-  options.batch_max = settings.count("batch_max", options.batch_max);
-  options.pipeline = settings.count("pipeline", options.pipeline);
-  options.snapshot_every = settings.count("snapshot_every", options.snapshot_every);
-  options.piece_max = settings.count("piece_max", options.piece_max);
-  options.pre_vote = settings.word("pre_vote", "off") == "on";
-  options.check_quorum = settings.word("check_quorum", "off") == "on";
-  options.follower_reads = settings.word("follower_reads", "off") == "on";
-  options.leases = settings.word("leases", "off") == "on";
-  options.drift_max = settings.count("drift_max", options.drift_max);
   options.rules = rules_of(variants(), cluster.variant);
   return options;
 }
@@ -211,16 +209,16 @@ ProtocolSpec spec() {
   spec.about =
       "Raft: a replicated key-value store with an elected leader and a log on every server";
   spec.paper = "D. Ongaro, J. Ousterhout: In Search of an Understandable Consensus Algorithm, 2014";
-  spec.variants = rows_of(variants());
+  spec.variants = variant_specs(variants());
   spec.prerequisites = prerequisites();
-  spec.settings = settings();
+  spec.settings = setting_specs(settings);
   spec.workloads = {"register"};
   spec.messages = messages();
   spec.roles = {{"follower", "candidate", "leader"}};
   spec.failpoints = {"entry_appended_unsynced", "committed_before_reply",
                      "vote_cast_unsynced",      "vote_granted",
                      "snapshot_taken",          "leadership_offered"};
-  spec.rare = {
+  spec.conditional_names = {
       {{"RequestPreVote"}, "pre_vote", "on"},
       {{"InstallSnapshot", "InstallSnapshotReply", "snapshot_taken"}, "snapshot_every", ""},
       {{"ReadIndex", "ReadIndexReply"}, "follower_reads", "on"},
@@ -229,13 +227,13 @@ ProtocolSpec spec() {
   };
   spec.commands = commands();
   spec.role_number = "term";
-  spec.serves_with = serves_with;
+  spec.min_healthy_nodes = min_healthy_nodes;
   spec.leader_condition = leader_condition;
   spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Raft>(options_of(cluster));
   };
   spec.client = client_of;
-  spec.operate = operate;
+  spec.run_command = run_command;
   spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
     return std::make_unique<RaftProperties>(cluster.world, options_of(cluster));
   };

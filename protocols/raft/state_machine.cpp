@@ -2,8 +2,8 @@
 
 namespace ordeal::protocols::raft {
 
-StateMachine::Applied StateMachine::apply(const Command& command) {
-  if (command.session == kOwnSession) return {};  // a configuration change
+StateMachine::ApplyResult StateMachine::apply(const Command& command) {
+  if (command.session == kConfigurationSession) return {};  // a configuration change
   Session& session = sessions_[command.session];
   // A smaller serial number is a delayed copy of a command that the client has abandoned. It must
   // not take effect after later commands, and its result is never read.

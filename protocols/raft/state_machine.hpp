@@ -34,12 +34,12 @@ class StateMachine {
   /// again.
   explicit StateMachine(bool applies_once = true) : applies_once_(applies_once) {}
 
-  struct Applied {
+  struct ApplyResult {
     Status status = Status::ok;  ///< `ok` or `mismatch`
-    bool repeated = false;       ///< a duplicate; the status is from the session table
+    bool is_duplicate = false;   ///< a duplicate; the status is from the session table
   };
   /// Applies `command` unless it is a duplicate. Configuration changes have no effect.
-  Applied apply(const Command& command);
+  ApplyResult apply(const Command& command);
 
   /// Returns the value of `key`. Empty if the key was never written or has been removed.
   std::optional<std::int64_t> read(const std::string& key) const;

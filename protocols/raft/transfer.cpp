@@ -10,29 +10,30 @@ namespace ordeal::protocols::raft {
 ClientReply Raft::on(const TransferLeadership& request, sim::NodeId) {
   const auto target = std::find_if(followers_.begin(), followers_.end(),
                                    [&](const Follower& f) { return f.id == request.to; });
-  if (role_ != Role::leader || hands_over_) return reply(Status::not_leader);
+  if (role_ != Role::leader || is_transferring_) return reply(Status::not_leader);
   if (target == followers_.end()) return reply(Status::ok);  // the target is this server
-  if (!target->seat.is_member) return reply(Status::mismatch);
+  if (!target->voter_status.is_member) return reply(Status::mismatch);
   const Term term = current_term();
-  hands_over_ = true;  // Reject new commands during the transfer, or the target may never catch up.
+  is_transferring_ =
+      true;  // Reject new commands during the transfer, or the target may never catch up.
   progress_.wait(options_.election_timeout.high,
                  [&] { return !leads(term) || target->match_index == log_.last_index(); });
   if (leads(term) && target->match_index == log_.last_index()) {
     // Pitfall: servers vote for the target even if they have just heard from us, so our lease is no
     // longer safe. This holds even if the transfer fails, because TimeoutNow may arrive late.
-    if (options_.rules.lease_ends_with_transfer) lease_is_given_up_ = true;
+    if (options_.rules.lease_ends_with_transfer) lease_is_revoked_ = true;
     node_.send(target->id, TimeoutNow{term});
     node_.reached("leadership_offered");
     progress_.wait(options_.election_timeout.high, [&] { return !leads(term); });
   }
   if (!leads(term)) return reply(Status::ok);
-  hands_over_ = false;
+  is_transferring_ = false;
   return reply(Status::deposed);  // the transfer timed out; this server is still leader
 }
 
-void Raft::on(const TimeoutNow& order, sim::NodeId) {
-  if (order.term == current_term() && role_ == Role::follower) {
-    become_candidate(Election::by_order);
+void Raft::on(const TimeoutNow& timeout_now, sim::NodeId) {
+  if (timeout_now.term == current_term() && role_ == Role::follower) {
+    become_candidate(ElectionReason::by_transfer);
   }
 }
 

@@ -5,7 +5,7 @@
 namespace ordeal::protocols::raft {
 namespace {
 
-std::vector<Variant<Rules>> variants_of_the_paper() {
+std::vector<Variant<Rules>> paper_variants() {
   return {
       {{"read_without_heartbeat",
         "a leader serves reads without confirming its leadership with a majority: a deposed leader "
@@ -19,10 +19,10 @@ std::vector<Variant<Rules>> variants_of_the_paper() {
         "term and vote are sent before they are synced: after a crash the server votes again, and "
         "a term has two leaders"},
        &Rules::vote_is_synced},
-      {{"sent_counts_as_stored",
+      {{"match_without_ack",
         "a leader counts entries as replicated once they are sent: a committed entry may be on its "
         "disk only, and the next leader may lack it"},
-       &Rules::match_needs_answer},
+       &Rules::match_needs_ack},
       {{"commit_counts_old_terms",
         "entries of earlier terms are committed by counting replicas: an entry on a majority can "
         "still be overwritten (Raft paper, figure 8)"},
@@ -36,31 +36,31 @@ std::vector<Variant<Rules>> variants_of_the_paper() {
   };
 }
 
-std::vector<Variant<Rules>> variants_of_later_chapters() {
+std::vector<Variant<Rules>> dissertation_variants() {
   return {
       {{"snapshot_forgets_sessions",
         "a snapshot omits the session table: a server that installs it applies a retried command "
         "twice"},
        &Rules::snapshot_holds_sessions},
-      {{"snapshot_cuts_newer_entries",
+      {{"snapshot_discards_newer_entries",
         "a server that installs a snapshot discards its whole log: acknowledged entries after the "
         "snapshot are lost"},
        &Rules::snapshot_keeps_newer_entries},
       {{"pre_vote_despite_leader",
         "a server grants a pre-vote while it hears from a leader: a server returning from a "
         "partition deposes a healthy leader"},
-       &Rules::pre_vote_needs_silence},
+       &Rules::pre_vote_needs_no_leader},
       {{"leader_without_majority",
         "a leader does not step down when no majority replies: its clients wait in vain"},
        &Rules::leader_needs_majority},
-      {{"read_confirmed_by_late_answer",
+      {{"read_confirmed_by_stale_reply",
         "a heartbeat reply confirms reads that arrived after the heartbeat was sent: a leader "
         "deposed meanwhile returns stale values"},
-       &Rules::answer_confirms_earlier_reads},
+       &Rules::reply_confirms_only_earlier_reads},
       {{"lease_ignores_restart",
         "a restarted server votes immediately, although the leader's lease depends on it not "
         "voting"},
-       &Rules::lease_outlives_restart},
+       &Rules::lease_survives_restart},
       {{"lease_by_wall_clock",
         "leases are measured by the wall clock: if it is set back, the leader uses its lease after "
         "it has expired for the others"},
@@ -72,13 +72,13 @@ std::vector<Variant<Rules>> variants_of_later_chapters() {
   };
 }
 
-std::vector<Variant<Rules>> variants_of_membership() {
+std::vector<Variant<Rules>> membership_variants() {
   return {
       {{"members_change_before_own_commit",
         "a new leader changes the membership before committing an entry of its term: with its "
         "predecessor's pending change, two majorities may be disjoint"},
        &Rules::change_needs_own_commit},
-      {{"replacement_at_once",
+      {{"replace_without_joint_consensus",
         "a member is replaced in one step, without joint consensus: majorities of the old and new "
         "configurations may be disjoint"},
        &Rules::replacement_is_joint},
@@ -90,17 +90,17 @@ std::vector<Variant<Rules>> variants_of_membership() {
 }
 
 // Returns the variants modeled on real incidents. Each has a report in scenarios/incidents/.
-std::vector<Variant<Rules>> variants_of_the_wild() {
+std::vector<Variant<Rules>> incident_variants() {
   return {
       {{"entry_without_sync",
         "a follower acknowledges entries before syncing them: after a crash, committed entries are "
         "on too few servers"},
        &Rules::entry_is_synced},
-      {{"forgotten_is_a_conflict",
+      {{"compacted_entry_conflicts",
         "compacted entries are treated as a log conflict: a delayed message makes a follower "
         "remove acknowledged entries"},
-       &Rules::forgotten_is_no_conflict},
-      {{"write_error_is_survived",
+       &Rules::compacted_entries_match},
+      {{"write_error_ignored",
         "a leader drops entries that it fails to write and remains leader: a follower keeps such "
         "an entry and mistakes it for the next one at that index"},
        &Rules::write_error_is_fatal},
@@ -111,10 +111,10 @@ std::vector<Variant<Rules>> variants_of_the_wild() {
 
 const std::vector<Variant<Rules>>& variants() {
   static const std::vector<Variant<Rules>> rows = [] {
-    std::vector<Variant<Rules>> all = variants_of_the_paper();
-    for (Variant<Rules>& variant : variants_of_later_chapters()) all.push_back(std::move(variant));
-    for (Variant<Rules>& variant : variants_of_membership()) all.push_back(std::move(variant));
-    for (Variant<Rules>& variant : variants_of_the_wild()) all.push_back(std::move(variant));
+    std::vector<Variant<Rules>> all = paper_variants();
+    for (Variant<Rules>& variant : dissertation_variants()) all.push_back(std::move(variant));
+    for (Variant<Rules>& variant : membership_variants()) all.push_back(std::move(variant));
+    for (Variant<Rules>& variant : incident_variants()) all.push_back(std::move(variant));
     return all;
   }();
   return rows;

@@ -8,7 +8,7 @@ VoteFile::VoteFile(sim::Node& node) : file_(node, "vote") {
   const std::string bytes = file_.read();
   std::string_view rest = bytes;
   if (bytes.empty()) return;  // nothing saved yet
-  sim::require(sim::decode(rest, saved_), "a server that cannot know its vote does not start");
+  sim::require(sim::decode(rest, saved_), "the vote file must be readable at startup");
 }
 
 void VoteFile::save(const TermAndVote& saved) {

@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "protocols/two_phase_commit/facts.hpp"
+#include "protocols/two_phase_commit/events.hpp"
 #include "sim/world.hpp"
 
 namespace ordeal::protocols::two_phase_commit {
@@ -23,8 +23,8 @@ std::string transaction_name(const sim::World& world, const TransactionId& trans
 class BlockingWindows {
  public:
   /// Shorter periods are normal operation and are not reported.
-  static constexpr sim::Duration kShortest = std::chrono::milliseconds(200);
-  static constexpr std::size_t kMost = 5;  ///< max periods reported
+  static constexpr sim::Duration kMinDuration = std::chrono::milliseconds(200);
+  static constexpr std::size_t kMaxReported = 5;  ///< max periods reported
 
   /// Watches the nodes of `world`. REQUIRES: the nodes have not started yet.
   explicit BlockingWindows(sim::World& world);
@@ -35,32 +35,32 @@ class BlockingWindows {
   std::vector<std::string> lines() const;
 
  private:
-  using Place = std::pair<sim::NodeId, TransactionId>;  // participant and transaction
+  using BranchId = std::pair<sim::NodeId, TransactionId>;  // participant and transaction
   struct Waiter {
     TransactionId transaction;
     std::string key;
     sim::Time since;
   };
   struct Window {
-    Place place;
+    BranchId branch;
     sim::Time since;
     sim::Time until;
-    std::optional<By> by;  // empty while still in doubt
+    std::optional<OutcomeSource> source;  // empty while still in doubt
     std::set<std::string> keys;
     std::vector<Waiter> waiters;
   };
 
-  void on_locked(const Locked& fact, const sim::Node& node);
-  void on_blocked(const Blocked& fact, const sim::Node& node);
-  void on_concluded(const Concluded& fact, const sim::Node& node);
-  void on_recovered(const Recovered& fact, const sim::Node& node);
-  void open(const Place& place);
-  static void keep(std::vector<Window>& windows, Window window);
+  void on_locked(const Locked& event, const sim::Node& node);
+  void on_blocked(const Blocked& event, const sim::Node& node);
+  void on_resolved(const Resolved& event, const sim::Node& node);
+  void on_recovered(const Recovered& event, const sim::Node& node);
+  void open(const BranchId& branch);
+  static void keep_if_longest(std::vector<Window>& windows, Window window);
   void describe_window(const Window& window, std::vector<std::string>& lines) const;
 
   sim::World& world_;
-  std::map<Place, std::set<std::string>> locked_;  // write-locked keys
-  std::map<Place, Window> open_;
+  std::map<BranchId, std::set<std::string>> locked_;  // write-locked keys
+  std::map<BranchId, Window> open_;
   std::vector<Window> longest_;  // longest periods that have ended
 };
 

@@ -8,15 +8,15 @@
 namespace ordeal::protocols::two_phase_commit {
 namespace {
 
-const char* why(Finish finish) {
-  switch (finish) {
-    case Finish::committed:
+const char* why(ExecutionStatus status) {
+  switch (status) {
+    case ExecutionStatus::committed:
       return "";
-    case Finish::overdrawn:
+    case ExecutionStatus::overdrawn:
       return "aborted: overdrawn";
-    case Finish::refused:
+    case ExecutionStatus::refused:
       return "aborted: a participant refused";
-    case Finish::silence:
+    case ExecutionStatus::timeout:
       return "aborted: a participant was silent";
   }
   return "";
@@ -36,9 +36,9 @@ TransactionClient::TransactionClient(const Cluster& cluster, sim::Node& machine,
       target_(process_ % coordinators_.size()) {}
 
 Outcome TransactionClient::perform(const Operation& operation) {
-  sim::require(operation.function == Function::transaction, "the store executes transactions");
-  return try_until_done(machine_, options_, response_timeout_,
-                        [&](sim::Duration deadline) { return attempt(operation, deadline); });
+  sim::require(operation.function == Function::transaction, "the store supports only transactions");
+  return retry_transaction(machine_, options_, response_timeout_,
+                           [&](sim::Duration deadline) { return attempt(operation, deadline); });
 }
 
 AttemptResult TransactionClient::attempt(const Operation& operation, sim::Duration deadline) {
@@ -53,14 +53,14 @@ AttemptResult TransactionClient::attempt(const Operation& operation, sim::Durati
         [](const MicroOperation& part) { return part.function == MicroFunction::read; });
     return {only_reads ? Outcome::failed("timeout") : Outcome::in_doubt("timeout")};
   }
-  Outcome outcome = Outcome::failed(why(executed->finish));
+  Outcome outcome = Outcome::failed(why(executed->status));
   outcome.served_by = cluster_.world.node(transaction->coordinator).name() + ", coordinator";
-  outcome.is_refusal = executed->finish == Finish::overdrawn;
-  if (executed->finish != Finish::committed) {
-    return {std::move(outcome), executed->finish != Finish::overdrawn};
+  outcome.is_refusal = executed->status == ExecutionStatus::overdrawn;
+  if (executed->status != ExecutionStatus::committed) {
+    return {std::move(outcome), executed->status != ExecutionStatus::overdrawn};
   }
-  outcome.ending = Ending::ok;
-  outcome.parts = executed->seen;
+  outcome.type = OutcomeType::ok;
+  outcome.parts = executed->read_results;
   return {std::move(outcome)};
 }
 

@@ -9,7 +9,7 @@
 
 #include "protocols/api/client.hpp"
 #include "protocols/api/protocol_spec.hpp"
-#include "protocols/lib/attempts.hpp"
+#include "protocols/lib/retry_transaction.hpp"
 #include "protocols/two_phase_commit/messages.hpp"
 #include "sim/node.hpp"
 

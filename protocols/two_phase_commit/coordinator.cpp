@@ -11,7 +11,7 @@ namespace ordeal::protocols::two_phase_commit {
 // after a restart, would run as a second transaction with the same effects.
 TransactionId Site::on(const Begin&, sim::NodeId) {
   const TransactionId transaction{node_.clock().wall().time_since_epoch().count(), node_.id(),
-                                  wal_.life(), ++begun_count_};
+                                  wal_.incarnation(), ++begun_count_};
   begun_.insert(transaction);
   return transaction;
 }
@@ -24,35 +24,35 @@ std::optional<Executed> Site::on(const Execute& execute, sim::NodeId) {
     attempt.transaction = on(Begin{}, node_.id());
   }
   attempt.parts = execute.parts;
-  attempt.seen.resize(execute.parts.size());
+  attempt.read_results.resize(execute.parts.size());
   active_.insert(attempt.transaction);
-  std::optional<Finish> trouble = work(attempt);
-  if (!trouble) {
-    node_.note(LockPoint{attempt.transaction, attempt.parts, attempt.seen});
-    trouble = gather_votes(attempt);
+  std::optional<ExecutionStatus> failure = work(attempt);
+  if (!failure) {
+    node_.emit(LockPoint{attempt.transaction, attempt.parts, attempt.read_results});
+    failure = gather_votes(attempt);
   }
-  if (trouble) {
+  if (failure) {
     decide_abort(attempt);
-    return Executed{*trouble, {}};
+    return Executed{*failure, {}};
   }
   decide_commit(attempt);
-  return Executed{Finish::committed, attempt.seen};
+  return Executed{ExecutionStatus::committed, attempt.read_results};
 }
 
 // Executes all micro-operations. Returns nullopt on success, with all locks held, or else the
 // reason to abort.
-std::optional<Finish> Site::work(Attempt& attempt) {
+std::optional<ExecutionStatus> Site::work(Attempt& attempt) {
   std::uint64_t step = 0;
-  for (const std::size_t place : order_of(attempt.parts)) {
-    if (const auto trouble = work(attempt, place, ++step)) return trouble;
+  for (const std::size_t index : order_of(attempt.parts)) {
+    if (const auto failure = work(attempt, index, ++step)) return failure;
   }
   return std::nullopt;
 }
 
-// Executes the micro-operation at index `place` on the participant that owns its key. Keeps polling
+// Executes the micro-operation at index `index` on the participant that owns its key. Keeps polling
 // while the participant reports that it is waiting for the lock.
-std::optional<Finish> Site::work(Attempt& attempt, std::size_t place, std::uint64_t step) {
-  const MicroOperation& part = attempt.parts[place];
+std::optional<ExecutionStatus> Site::work(Attempt& attempt, std::size_t index, std::uint64_t step) {
+  const MicroOperation& part = attempt.parts[index];
   const sim::NodeId owner = options_.owner_of(part.key);
   if (std::find(attempt.participants.begin(), attempt.participants.end(), owner) ==
       attempt.participants.end()) {
@@ -66,26 +66,26 @@ std::optional<Finish> Site::work(Attempt& attempt, std::size_t place, std::uint6
       std::find(attempt.writers.begin(), attempt.writers.end(), owner) == attempt.writers.end()) {
     attempt.writers.push_back(owner);
   }
-  Work question{attempt.transaction, 0, step, false, part};
+  Work request{attempt.transaction, 0, step, false, part};
   // Pitfall: ordered locking must take each lock in its final mode. Upgrading a read lock could
   // deadlock with another transaction that is upgrading the same lock.
-  question.exclusive = writes && options_.deadlocks == Deadlocks::ordered;
+  request.exclusive = writes && options_.deadlocks == Deadlocks::ordered;
   while (true) {
-    question.branch = attempt.branches[owner];
-    const auto answer = node_.call(owner, question, options_.answer_timeout);
-    if (!answer) return Finish::silence;
-    if (answer->progress == Progress::overdrawn) return Finish::overdrawn;
-    if (answer->progress == Progress::refused) return Finish::refused;
-    attempt.branches[owner] = answer->branch;
-    attempt.seen[place] = answer->seen;
-    if (answer->progress == Progress::done) return std::nullopt;
+    request.branch = attempt.branches[owner];
+    const auto response = node_.call(owner, request, options_.rpc_timeout);
+    if (!response) return ExecutionStatus::timeout;
+    if (response->progress == WorkStatus::overdrawn) return ExecutionStatus::overdrawn;
+    if (response->progress == WorkStatus::refused) return ExecutionStatus::refused;
+    attempt.branches[owner] = response->branch;
+    attempt.read_results[index] = response->read_results;
+    if (response->progress == WorkStatus::done) return std::nullopt;
   }
 }
 
 // Returns the indexes of `parts` in execution order. Operations on the same key keep their order.
 std::vector<std::size_t> Site::order_of(const std::vector<MicroOperation>& parts) const {
   std::vector<std::size_t> order(parts.size());
-  for (std::size_t place = 0; place < order.size(); ++place) order[place] = place;
+  for (std::size_t index = 0; index < order.size(); ++index) order[index] = index;
   if (options_.deadlocks == Deadlocks::ordered) {
     std::stable_sort(order.begin(), order.end(),
                      [&](std::size_t a, std::size_t b) { return parts[a].key < parts[b].key; });
@@ -95,32 +95,33 @@ std::vector<std::size_t> Site::order_of(const std::vector<MicroOperation>& parts
 
 // Runs phase 1. Returns nullopt if all participants voted yes and log space for the commit is
 // reserved, or else the reason to abort.
-std::optional<Finish> Site::gather_votes(Attempt& attempt) {
-  const std::uint64_t places = attempt.writers.empty() ? 0 : 2;  // commit and end records
-  if (!wal_.reserve(places)) return Finish::refused;
-  const std::optional<Finish> trouble = ask_for_votes(attempt);
-  if (trouble && options_.rules.places_are_returned) wal_.release(places);
-  return trouble;
+std::optional<ExecutionStatus> Site::gather_votes(Attempt& attempt) {
+  const std::uint64_t records = attempt.writers.empty() ? 0 : 2;  // commit and end records
+  if (!wal_.reserve(records)) return ExecutionStatus::refused;
+  const std::optional<ExecutionStatus> failure = request_votes(attempt);
+  if (failure && options_.rules.abort_releases_log_space) wal_.release(records);
+  return failure;
 }
 
-std::optional<Finish> Site::ask_for_votes(Attempt& attempt) {
+std::optional<ExecutionStatus> Site::request_votes(Attempt& attempt) {
   auto round = std::make_shared<Round<Prepare>>(node_);
   for (const sim::NodeId participant : attempt.participants) {
     const std::uint64_t branch = attempt.branches[participant];
-    round->ask({participant}, Prepare{attempt.transaction, branch, attempt.writers},
-               options_.answer_timeout);
+    round->call({participant}, Prepare{attempt.transaction, branch, attempt.writers},
+                options_.rpc_timeout);
   }
   round->wait_for_all();
   bool is_refused = false;
-  for (const auto& answer : round->answers()) {
-    if (answer.reply.yes) {
-      attempt.yes.push_back(answer.from);
+  for (const auto& response : round->responses()) {
+    if (response.reply.yes) {
+      attempt.yes.push_back(response.from);
     } else {
       is_refused = true;
     }
   }
-  if (is_refused) return Finish::refused;
-  if (!round->silent().empty() && options_.rules.silence_is_no) return Finish::silence;
+  if (is_refused) return ExecutionStatus::refused;
+  if (!round->unresponsive().empty() && options_.rules.timeout_is_no)
+    return ExecutionStatus::timeout;
   node_.reached("all_voted_yes");
   return std::nullopt;
 }
@@ -134,15 +135,15 @@ void Site::decide_commit(const Attempt& attempt) {
     // Pitfall: the commit point is the sync. Until then, inquiries must be answered with
     // `undecided`.
     if (options_.rules.decision_is_synced) wal_.sync();
-    if (options_.rules.remembers_until_done) {
+    if (options_.rules.remembers_until_acked) {
       decided_[transaction] = {attempt.writers.begin(), attempt.writers.end()};
     }
   }
   active_.erase(transaction);
-  node_.note(Decided{transaction, true, attempt.participants, attempt.writers, attempt.yes});
+  node_.emit(Decided{transaction, true, attempt.participants, attempt.writers, attempt.yes});
   node_.reached("decided");
-  if (options_.rules.remembers_until_done) {
-    gossip_loop(transaction, attempt.writers);
+  if (options_.rules.remembers_until_acked) {
+    announce_commit(transaction, attempt.writers);
   } else {
     for (const sim::NodeId writer : attempt.writers) node_.send(writer, Commit{transaction});
   }
@@ -151,17 +152,17 @@ void Site::decide_commit(const Attempt& attempt) {
 // Sends Abort once, without logging it. A participant that misses it will inquire.
 void Site::decide_abort(const Attempt& attempt) {
   active_.erase(attempt.transaction);
-  node_.note(
+  node_.emit(
       Decided{attempt.transaction, false, attempt.participants, attempt.writers, attempt.yes});
   for (const sim::NodeId participant : attempt.participants) {
     node_.send(participant, Abort{attempt.transaction});
   }
 }
 
-void Site::gossip_loop(const TransactionId& transaction, std::vector<sim::NodeId> writers) {
+void Site::announce_commit(const TransactionId& transaction, std::vector<sim::NodeId> writers) {
   for (const sim::NodeId writer : writers) {
     node_.spawn("commit", [this, transaction, writer] {
-      while (!node_.call(writer, Commit{transaction}, options_.answer_timeout)) {
+      while (!node_.call(writer, Commit{transaction}, options_.rpc_timeout)) {
       }
       forget(transaction, writer);
     });
@@ -171,7 +172,7 @@ void Site::gossip_loop(const TransactionId& transaction, std::vector<sim::NodeId
 void Site::forget(const TransactionId& transaction, sim::NodeId writer) {
   std::set<sim::NodeId>& waiting = decided_[transaction];
   waiting.erase(writer);
-  if (!waiting.empty() || !options_.rules.forgets_when_done) return;
+  if (!waiting.empty() || !options_.rules.forgets_when_acked) return;
   decided_.erase(transaction);
   wal_.append({RecordKind::ended, transaction, 0, {}, {}});
 }

@@ -21,13 +21,13 @@ namespace ordeal::protocols::two_phase_commit {
 /// greater id is the younger transaction. Clock errors can make the order unfair, but it is always
 /// total.
 struct TransactionId {
-  std::int64_t born_ns = 0;
+  std::int64_t start_ns = 0;
   sim::NodeId coordinator;
-  std::uint64_t life = 0;    ///< the coordinator's incarnation number, kept on disk
-  std::uint64_t number = 0;  ///< sequence number in that incarnation, from 1
+  std::uint64_t incarnation = 0;  ///< the coordinator's incarnation number, kept on disk
+  std::uint64_t number = 0;       ///< sequence number in that incarnation, from 1
   auto operator<=>(const TransactionId&) const = default;
 };
-BOOST_DESCRIBE_STRUCT(TransactionId, (), (born_ns, coordinator, life, number))
+BOOST_DESCRIBE_STRUCT(TransactionId, (), (start_ns, coordinator, incarnation, number))
 
 /// The value of a key: empty if unset, one element for a register or account, any number for a
 /// list.
@@ -47,19 +47,19 @@ struct Begin {
 BOOST_DESCRIBE_STRUCT(Begin, (), (process))
 
 /// The outcome of a transaction, with the reason if it aborted.
-enum class Finish : std::uint8_t {
+enum class ExecutionStatus : std::uint8_t {
   committed,
   overdrawn,  ///< an account would have gone below zero
   refused,    ///< aborted by a deadlock, a wound, a crash or a full disk
-  silence,    ///< a participant did not reply in time
+  timeout,    ///< a participant did not reply in time
 };
-BOOST_DESCRIBE_ENUM(Finish, committed, overdrawn, refused, silence)
+BOOST_DESCRIBE_ENUM(ExecutionStatus, committed, overdrawn, refused, timeout)
 
 struct Executed {
-  Finish finish = Finish::silence;
-  std::vector<Value> seen;  ///< read results by micro-operation; only if committed
+  ExecutionStatus status = ExecutionStatus::timeout;
+  std::vector<Value> read_results;  ///< read results by micro-operation; only if committed
 };
-BOOST_DESCRIBE_STRUCT(Executed, (), (finish, seen))
+BOOST_DESCRIBE_STRUCT(Executed, (), (status, read_results))
 
 /// Asks the coordinator to execute `parts` and commit. A duplicate request gets no reply.
 struct Execute {
@@ -72,20 +72,20 @@ BOOST_DESCRIBE_STRUCT(Execute, (), (transaction, parts))
 // Execution and locking
 
 /// The result of a Work request.
-enum class Progress : std::uint8_t {
+enum class WorkStatus : std::uint8_t {
   done,
   waiting,    ///< blocked on a lock; send the request again
   overdrawn,  ///< the operation is impossible; the branch was aborted
   refused,    ///< the branch was aborted or never existed
 };
-BOOST_DESCRIBE_ENUM(Progress, done, waiting, overdrawn, refused)
+BOOST_DESCRIBE_ENUM(WorkStatus, done, waiting, overdrawn, refused)
 
 struct Worked {
-  Progress progress = Progress::refused;
+  WorkStatus progress = WorkStatus::refused;
   std::uint64_t branch = 0;
-  Value seen;
+  Value read_results;
 };
-BOOST_DESCRIBE_STRUCT(Worked, (), (progress, branch, seen))
+BOOST_DESCRIBE_STRUCT(Worked, (), (progress, branch, read_results))
 
 /// Sends one micro-operation to the participant that owns its key.
 struct Work {
@@ -107,9 +107,9 @@ BOOST_DESCRIBE_STRUCT(Waits, (), (edges))
 /// Requests a participant's wait-for edges, for deadlock detection.
 struct WhoWaits {
   using Reply = Waits;
-  sim::NodeId asker;
+  sim::NodeId sender;
 };
-BOOST_DESCRIBE_STRUCT(WhoWaits, (), (asker))
+BOOST_DESCRIBE_STRUCT(WhoWaits, (), (sender))
 
 // Commit protocol
 
@@ -150,13 +150,13 @@ BOOST_DESCRIBE_STRUCT(Abort, (), (transaction))
 // Termination protocol
 
 /// The outcome of a transaction, as far as the replying node knows.
-enum class Fate : std::uint8_t { undecided, committed, aborted };
-BOOST_DESCRIBE_ENUM(Fate, undecided, committed, aborted)
+enum class TransactionOutcome : std::uint8_t { undecided, committed, aborted };
+BOOST_DESCRIBE_ENUM(TransactionOutcome, undecided, committed, aborted)
 
 struct Known {
-  Fate fate = Fate::undecided;
+  TransactionOutcome outcome = TransactionOutcome::undecided;
 };
-BOOST_DESCRIBE_STRUCT(Known, (), (fate))
+BOOST_DESCRIBE_STRUCT(Known, (), (outcome))
 
 /// Asks the coordinator, or another participant, for the outcome of a transaction.
 struct Inquire {

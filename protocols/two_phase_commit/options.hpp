@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "protocols/lib/owner.hpp"
+#include "protocols/lib/key_owner.hpp"
 #include "sim/core/node_id.hpp"
 #include "sim/core/time.hpp"
 
@@ -14,13 +14,15 @@ namespace ordeal::protocols::two_phase_commit {
 /// Each broken variant sets one rule to false. With all true, the protocol is correct.
 struct Rules {
   // Coordinator
-  bool executes_once = true;         ///< A duplicate Execute is ignored.
-  bool silence_is_no = true;         ///< A missing vote counts as no.
-  bool decision_is_synced = true;    ///< The commit record is durable before Commit is sent.
-  bool remembers_until_done = true;  ///< A commit is remembered until every writer acknowledges it.
-  bool forgets_when_done = true;  ///< A commit is forgotten once every writer has acknowledged it.
-  bool unknown_was_aborted = true;  ///< An unknown transaction is presumed to have aborted.
-  bool places_are_returned = true;  ///< An abort releases the log space reserved for the commit.
+  bool executes_once = true;       ///< A duplicate Execute is ignored.
+  bool timeout_is_no = true;       ///< A missing vote counts as no.
+  bool decision_is_synced = true;  ///< The commit record is durable before Commit is sent.
+  bool remembers_until_acked =
+      true;                        ///< A commit is remembered until every writer acknowledges it.
+  bool forgets_when_acked = true;  ///< A commit is forgotten once every writer has acknowledged it.
+  bool presumes_abort = true;      ///< An unknown transaction is presumed to have aborted.
+  bool abort_releases_log_space =
+      true;  ///< An abort releases the log space reserved for the commit.
   // Participant
   bool reads_are_locked = true;  ///< Reads take locks.
   /// A participant votes yes only for the branch that did the work, not for a branch created by a
@@ -31,8 +33,9 @@ struct Rules {
   bool in_doubt_keeps_locks = true;  ///< Write locks are held from the vote until the outcome.
   bool restart_keeps_locks = true;   ///< Recovery reacquires the locks of in-doubt transactions.
   bool space_is_reserved = true;     ///< A yes vote reserves log space for the outcome.
-  bool yes_is_kept = true;           ///< A participant never aborts unilaterally after voting yes.
-  bool peers_must_know = true;  ///< A participant stays in doubt if its peers are also in doubt.
+  bool no_unilateral_abort = true;   ///< A participant never aborts unilaterally after voting yes.
+  bool blocks_if_peers_in_doubt =
+      true;  ///< A participant stays in doubt if its peers are also in doubt.
   bool deadlocks_are_broken = true;  ///< One transaction in each deadlock cycle is aborted.
 };
 
@@ -47,20 +50,22 @@ struct Options {
   std::vector<sim::NodeId> coordinators;
   std::vector<sim::NodeId> participants;
   Deadlocks deadlocks = Deadlocks::detection;
-  bool asks_peers = true;  ///< cooperative termination: also ask the other participants
-  /// The RPC timeout. Must exceed `lock_patience` plus one round trip and one sync.
-  sim::Duration answer_timeout = std::chrono::milliseconds(100);
+  bool uses_cooperative_termination =
+      true;  ///< cooperative termination: also ask the other participants
+  /// The RPC timeout. Must exceed `lock_poll_timeout` plus one round trip and one sync.
+  sim::Duration rpc_timeout = std::chrono::milliseconds(100);
   /// How long a participant waits for a lock before it replies `waiting`.
-  sim::Duration lock_patience = std::chrono::milliseconds(20);
+  sim::Duration lock_poll_timeout = std::chrono::milliseconds(20);
   /// The interval between deadlock detection rounds.
   sim::Duration deadlock_interval = std::chrono::milliseconds(50);
   /// A participant inquires about a transaction after hearing nothing about it for this long.
   sim::Duration inquiry_interval = std::chrono::milliseconds(200);
-  std::uint64_t log_max = 1'000'000'000;  ///< capacity of a node's log, in records
+  std::uint64_t log_max = 1'000'000'000;   ///< capacity of a node's log, in records
+  bool has_dedicated_coordinator = false;  ///< the first node only coordinates
   Rules rules;
 
   /// Returns the participant that stores `key`.
-  sim::NodeId owner_of(const std::string& key) const { return owner_among(participants, key); }
+  sim::NodeId owner_of(const std::string& key) const { return owner_of_key(participants, key); }
 };
 
 }  // namespace ordeal::protocols::two_phase_commit

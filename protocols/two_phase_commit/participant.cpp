@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "protocols/lib/apply_part.hpp"
+#include "protocols/lib/micro_operation.hpp"
 #include "protocols/two_phase_commit/site.hpp"
 
 namespace ordeal::protocols::two_phase_commit {
@@ -11,15 +11,15 @@ namespace ordeal::protocols::two_phase_commit {
 Site::Site(sim::Node& node, const Options& options)
     : node_(node), options_(options), wal_(node, options.log_max), released_(node) {
   wal_.recover([this](const Record& record) { recover(record); });
-  Recovered fact{wal_.life(), in_doubt(), {}};
-  for (const auto& [transaction, writers] : decided_) fact.unfinished.push_back(transaction);
-  node_.note(fact);
-  wal_.claim(fact.in_doubt.size() + fact.unfinished.size());
+  Recovered event{wal_.incarnation(), in_doubt(), {}};
+  for (const auto& [transaction, writers] : decided_) event.unfinished.push_back(transaction);
+  node_.emit(event);
+  wal_.force_reserve(event.in_doubt.size() + event.unfinished.size());
   if (!options_.rules.restart_keeps_locks) return;
   for (const auto& [transaction, branch] : branches_) {
     for (const auto& [key, value] : branch.writes) {
       locks_.acquire(transaction, key, true);
-      node_.note(Locked{transaction, key, true});
+      node_.emit(Locked{transaction, key, true});
     }
   }
 }
@@ -27,7 +27,7 @@ Site::Site(sim::Node& node, const Options& options)
 void Site::recover(const Record& record) {
   const TransactionId& transaction = record.transaction;
   switch (record.kind) {
-    case RecordKind::life:
+    case RecordKind::incarnation:
       break;
     case RecordKind::prepared: {
       Branch& branch = branches_[transaction];
@@ -56,13 +56,13 @@ void Site::recover(const Record& record) {
 void Site::start() {
   const bool coordinates = std::find(options_.coordinators.begin(), options_.coordinators.end(),
                                      node_.id()) != options_.coordinators.end();
-  node_.take_role(coordinates ? "coordinator" : "participant", wal_.life());
+  node_.take_role(coordinates ? "coordinator" : "participant", wal_.incarnation());
   for (const auto& [transaction, writers] : decided_) {
-    gossip_loop(transaction, {writers.begin(), writers.end()});
+    announce_commit(transaction, {writers.begin(), writers.end()});
   }
-  node_.spawn("inquiries", [this] { watch_for_ever(); });
+  node_.spawn("inquiries", [this] { inquiry_loop(); });
   if (options_.deadlocks == Deadlocks::detection && options_.rules.deadlocks_are_broken) {
-    node_.spawn("deadlocks", [this] { break_circles_for_ever(); });
+    node_.spawn("deadlocks", [this] { deadlock_detection_loop(); });
   }
 }
 
@@ -70,20 +70,21 @@ void Site::start() {
 
 Worked Site::on(const Work& work, sim::NodeId) {
   const std::uint64_t branch = work.branch != 0 ? work.branch : begin_branch(work.transaction);
-  const auto is_gone = [&] { return !is_at_work(work.transaction, branch); };
+  const auto is_gone = [&] { return !is_executing(work.transaction, branch); };
   const bool is_granted =
-      released_.wait(options_.lock_patience, [&] { return is_gone() || lock(work); });
-  if (is_gone()) return {Progress::refused, branch, {}};
-  Branch& mine = branches_.at(work.transaction);
-  mine.heard = node_.clock().monotonic();
-  if (!is_granted) return {Progress::waiting, branch, {}};
-  if (work.step > mine.last_step) {  // otherwise a duplicate
-    mine.last_step = work.step;
-    mine.last_answer = perform(work);
+      released_.wait(options_.lock_poll_timeout, [&] { return is_gone() || lock(work); });
+  if (is_gone()) return {WorkStatus::refused, branch, {}};
+  Branch& current = branches_.at(work.transaction);
+  current.last_contact = node_.clock().monotonic();
+  if (!is_granted) return {WorkStatus::waiting, branch, {}};
+  if (work.step > current.last_step) {  // otherwise a duplicate
+    current.last_step = work.step;
+    current.last_reply = perform(work);
   }
-  const Worked answer = mine.last_answer;
-  if (answer.progress != Progress::done) conclude(work.transaction, false, By::alone);
-  return answer;
+  const Worked response = current.last_reply;
+  if (response.progress != WorkStatus::done)
+    resolve(work.transaction, false, OutcomeSource::unilateral);
+  return response;
 }
 
 // Returns the number of the transaction's branch, creating the branch if needed.
@@ -94,13 +95,13 @@ Worked Site::on(const Work& work, sim::NodeId) {
 std::uint64_t Site::begin_branch(const TransactionId& transaction) {
   Branch& branch = branches_[transaction];
   if (branch.number == 0) {
-    branch.number = (wal_.life() << 32U) + ++branch_count_;
-    branch.heard = node_.clock().monotonic();
+    branch.number = (wal_.incarnation() << 32U) + ++branch_count_;
+    branch.last_contact = node_.clock().monotonic();
   }
   return branch.number;
 }
 
-bool Site::is_at_work(const TransactionId& transaction, std::uint64_t branch) const {
+bool Site::is_executing(const TransactionId& transaction, std::uint64_t branch) const {
   const auto found = branches_.find(transaction);
   return found != branches_.end() && found->second.number == branch && !found->second.is_prepared;
 }
@@ -112,20 +113,20 @@ bool Site::lock(const Work& work) {
   if (!exclusive && !options_.rules.reads_are_locked) return true;
   const std::string& key = work.part.key;
   if (!locks_.acquire(work.transaction, key, exclusive)) {
-    const std::vector<TransactionId> holders = locks_.in_the_way_of(work.transaction);
-    std::vector<TransactionId>& noted = branches_.at(work.transaction).blocked_by;
-    if (holders != noted) node_.note(Blocked{work.transaction, key, holders});
-    noted = holders;
+    const std::vector<TransactionId> holders = locks_.blockers_of(work.transaction);
+    std::vector<TransactionId>& reported = branches_.at(work.transaction).blocked_by;
+    if (holders != reported) node_.emit(Blocked{work.transaction, key, holders});
+    reported = holders;
     if (options_.deadlocks != Deadlocks::wound_wait) return false;
     for (const TransactionId& holder : holders) {
       if (work.transaction < holder && !branches_.at(holder).is_prepared) {
-        node_.note(Victim{holder});
-        conclude(holder, false, By::alone);
+        node_.emit(DeadlockVictim{holder});
+        resolve(holder, false, OutcomeSource::unilateral);
       }
     }
     if (!locks_.acquire(work.transaction, key, exclusive)) return false;
   }
-  node_.note(Locked{work.transaction, key, exclusive});
+  node_.emit(Locked{work.transaction, key, exclusive});
   return true;
 }
 
@@ -137,10 +138,10 @@ Worked Site::perform(const Work& work) {
   Value value = written != branch.writes.end() ? written->second
                 : stored != store_.end()       ? stored->second
                                                : Value{};
-  if (work.part.function == MicroFunction::read) return {Progress::done, branch.number, value};
-  const bool can_be_done = apply_part(work.part, value);
+  if (work.part.function == MicroFunction::read) return {WorkStatus::done, branch.number, value};
+  const bool can_be_done = apply_micro_operation(work.part, value);
   branch.writes[key] = value;
-  return {can_be_done ? Progress::done : Progress::overdrawn, branch.number, {}};
+  return {can_be_done ? WorkStatus::done : WorkStatus::overdrawn, branch.number, {}};
 }
 
 // Commit protocol
@@ -156,9 +157,9 @@ Vote Site::on(const Prepare& request, sim::NodeId) {
     if (options_.rules.vote_is_synced) wal_.sync();
     yes = find(transaction) != nullptr;  // it may have aborted during the sync
   } else if (is_known) {
-    conclude(transaction, false, By::alone);  // read-only, or the log is full
+    resolve(transaction, false, OutcomeSource::unilateral);  // read-only, or the log is full
   }
-  node_.note(Voted{transaction, yes, is_writer});
+  node_.emit(Voted{transaction, yes, is_writer});
   if (yes && is_writer) node_.reached("voted_yes");
   return {yes};
 }
@@ -178,27 +179,29 @@ bool Site::prepare(Branch& branch, const Prepare& request) {
   } else {
     locks_.release(request.transaction);
   }
-  node_.note(Unlocked{request.transaction, options_.rules.in_doubt_keeps_locks});
+  node_.emit(Unlocked{request.transaction, options_.rules.in_doubt_keeps_locks});
   released_.notify_all();
   return true;
 }
 
 Acknowledged Site::on(const Commit& commit, sim::NodeId) {
-  conclude(commit.transaction, true, By::told);
+  resolve(commit.transaction, true, OutcomeSource::coordinator);
   // Sync even for a duplicate, because the handler of the first copy may still be syncing.
   if (options_.rules.commit_is_synced) wal_.sync();
-  node_.note(Done{commit.transaction});
+  node_.emit(CommitAcknowledged{commit.transaction});
   return {commit.transaction};
 }
 
-void Site::on(const Abort& abort, sim::NodeId) { conclude(abort.transaction, false, By::told); }
+void Site::on(const Abort& abort, sim::NodeId) {
+  resolve(abort.transaction, false, OutcomeSource::coordinator);
+}
 
-void Site::conclude(const TransactionId& transaction, bool commit, By by) {
+void Site::resolve(const TransactionId& transaction, bool commit, OutcomeSource source) {
   const auto found = branches_.find(transaction);
   if (found == branches_.end()) {
     const auto outcome = outcomes_.find(transaction);
     if (outcome != outcomes_.end() && outcome->second != commit) {
-      node_.note(HeuristicDamage{transaction});
+      node_.emit(HeuristicDamage{transaction});
     }
     return;
   }
@@ -207,19 +210,19 @@ void Site::conclude(const TransactionId& transaction, bool commit, By by) {
   const Branch branch = std::move(found->second);
   branches_.erase(found);
   if (branch.is_prepared) {
-    const bool has_place = options_.rules.space_is_reserved || wal_.reserve(1);
-    commit = commit && has_place;
-    if (has_place) {
+    const bool has_space = options_.rules.space_is_reserved || wal_.reserve(1);
+    commit = commit && has_space;
+    if (has_space) {
       wal_.append({commit ? RecordKind::committed : RecordKind::aborted, transaction, 0, {}, {}});
     }
     outcomes_[transaction] = commit;
     if (commit) {
       for (const auto& [key, value] : branch.writes) store_[key] = value;
     }
-    node_.note(Concluded{transaction, commit, by});
+    node_.emit(Resolved{transaction, commit, source});
   }
   locks_.release(transaction);
-  node_.note(Unlocked{transaction, false});
+  node_.emit(Unlocked{transaction, false});
   released_.notify_all();
   if (branch.is_prepared && commit) node_.reached("committed");
 }
@@ -239,7 +242,7 @@ std::vector<TransactionId> Site::in_doubt() const {
 
 // Each in-doubt transaction needs space for its outcome, and each commit decision for its end
 // record.
-bool Site::has_its_places() const {
+bool Site::reservations_are_exact() const {
   return !active_.empty() || wal_.reserved() == in_doubt().size() + decided_.size();
 }
 

@@ -2,14 +2,14 @@
 
 #include <algorithm>
 
-#include "protocols/lib/apply_part.hpp"
 #include "protocols/lib/lock_table.hpp"
+#include "protocols/lib/micro_operation.hpp"
 #include "protocols/two_phase_commit/site.hpp"
 
 namespace ordeal::protocols::two_phase_commit {
 namespace {
 
-const char* word(bool commit) { return commit ? "committed" : "aborted"; }
+const char* outcome_text(bool commit) { return commit ? "committed" : "aborted"; }
 
 std::string text(const Value& value) {
   std::string words = "[";
@@ -22,30 +22,30 @@ std::string text(const Value& value) {
 }  // namespace
 
 CommitProperties::CommitProperties(const Cluster& cluster, const Options& options)
-    : WatchingProperties(cluster.world),
+    : WorldProperties(cluster.world),
       options_(options),
       blocking_(cluster.world),
       agreement_(declare("agreement", PropertyKind::always)),
       no_reversal_(declare("no-reversal", PropertyKind::always)),
       commit_needs_every_yes_(declare("commit-needs-every-yes", PropertyKind::always)),
       all_yes_commits_(declare("all-yes-commits", PropertyKind::always)),
-      all_decide_(declare("everybody-decides", PropertyKind::eventually)),
+      all_nodes_decide_(declare("all-nodes-decide", PropertyKind::eventually)),
       locks_exclude_(declare("locks-exclude", PropertyKind::always)),
       serial_at_lock_point_(declare("serial-at-lock-point", PropertyKind::always)),
-      done_is_done_(declare("done-is-done", PropertyKind::always)),
-      stores_have_what_was_committed_(
-          declare("stores-have-what-was-committed", PropertyKind::eventually)),
-      damage_is_the_operators_(declare("damage-is-the-operators", PropertyKind::always)),
-      no_circle_lasts_(declare("no-circle-lasts", PropertyKind::eventually)),
+      ack_implies_commit_(declare("ack-implies-commit", PropertyKind::always)),
+      stores_match_commits_(declare("stores-match-commits", PropertyKind::eventually)),
+      damage_needs_heuristic_decision_(
+          declare("damage-needs-heuristic-decision", PropertyKind::always)),
+      deadlocks_are_resolved_(declare("deadlocks-are-resolved", PropertyKind::eventually)),
       commits_are_forgotten_(declare("commits-are-forgotten", PropertyKind::eventually)),
-      places_are_given_back_(declare("places-are-given-back", PropertyKind::eventually)),
-      committed_over_many_(declare("committed-over-many", PropertyKind::sometimes)),
-      aborted_by_a_no_(declare("aborted-by-a-no", PropertyKind::sometimes)),
-      in_doubt_over_a_restart_(declare("in-doubt-over-a-restart", PropertyKind::sometimes)),
+      log_space_is_released_(declare("log-space-is-released", PropertyKind::eventually)),
+      multi_node_commit_(declare("multi-node-commit", PropertyKind::sometimes)),
+      aborted_by_no_vote_(declare("aborted-by-no-vote", PropertyKind::sometimes)),
+      in_doubt_across_restart_(declare("in-doubt-across-restart", PropertyKind::sometimes)),
       coordinator_resumed_(declare("coordinator-resumed", PropertyKind::sometimes)),
-      learned_by_asking_(declare("learned-by-asking", PropertyKind::sometimes)),
+      learned_by_inquiry_(declare("learned-by-inquiry", PropertyKind::sometimes)),
       learned_from_a_peer_(declare("learned-from-a-peer", PropertyKind::sometimes)),
-      waited_for_in_doubt_(declare("waited-for-who-is-in-doubt", PropertyKind::sometimes)),
+      blocked_by_in_doubt_(declare("blocked-by-in-doubt", PropertyKind::sometimes)),
       deadlock_was_broken_(declare("deadlock-was-broken", PropertyKind::sometimes)),
       heuristic_damage_(declare("heuristic-damage", PropertyKind::sometimes)) {
   watch_commitment();
@@ -53,44 +53,45 @@ CommitProperties::CommitProperties(const Cluster& cluster, const Options& option
 }
 
 void CommitProperties::watch_commitment() {
-  world_.watch<Voted>([this](const Voted& fact, sim::Node& node) { on_voted(fact, node); });
-  world_.watch<Decided>([this](const Decided& fact, sim::Node& node) { on_decided(fact, node); });
-  world_.watch<Concluded>(
-      [this](const Concluded& fact, sim::Node& node) { on_concluded(fact, node); });
+  world_.watch<Voted>([this](const Voted& event, sim::Node& node) { on_voted(event, node); });
+  world_.watch<Decided>([this](const Decided& event, sim::Node& node) { on_decided(event, node); });
+  world_.watch<Resolved>(
+      [this](const Resolved& event, sim::Node& node) { on_resolved(event, node); });
   world_.watch<Recovered>(
-      [this](const Recovered& fact, sim::Node& node) { on_recovered(fact, node); });
-  world_.watch<Done>([this](const Done& fact, sim::Node& node) {
-    const Shadow& its = transactions_[fact.transaction];
-    const auto outcome = its.outcomes.find(node.id());
-    expect(done_is_done_, outcome != its.outcomes.end() && outcome->second, [&] {
-      return node.name() + " says that " + name(fact.transaction) +
-             " is committed there, and it never was";
+      [this](const Recovered& event, sim::Node& node) { on_recovered(event, node); });
+  world_.watch<CommitAcknowledged>([this](const CommitAcknowledged& event, sim::Node& node) {
+    const TransactionState& state = transactions_[event.transaction];
+    const auto outcome = state.outcomes.find(node.id());
+    expect(ack_implies_commit_, outcome != state.outcomes.end() && outcome->second, [&] {
+      return node.name() + " says that " + name(event.transaction) +
+             " is committed there, but never committed it";
     });
   });
-  world_.watch<HeuristicDamage>([this](const HeuristicDamage& fact, sim::Node& node) {
+  world_.watch<HeuristicDamage>([this](const HeuristicDamage& event, sim::Node& node) {
     held(heuristic_damage_);
-    expect(damage_is_the_operators_, transactions_[fact.transaction].forced.contains(node.id()),
-           [&] {
-             return node.name() + " has ended " + name(fact.transaction) +
+    expect(damage_needs_heuristic_decision_,
+           transactions_[event.transaction].forced.contains(node.id()), [&] {
+             return node.name() + " has ended " + name(event.transaction) +
                     " differently from its coordinator, without an operator command";
            });
   });
 }
 
 void CommitProperties::watch_locks() {
-  world_.watch<LockPoint>([this](const LockPoint& fact, sim::Node&) { on_lock_point(fact); });
-  world_.watch<Locked>([this](const Locked& fact, sim::Node& node) { on_locked(fact, node); });
+  world_.watch<LockPoint>([this](const LockPoint& event, sim::Node&) { on_lock_point(event); });
+  world_.watch<Locked>([this](const Locked& event, sim::Node& node) { on_locked(event, node); });
   world_.watch<Unlocked>(
-      [this](const Unlocked& fact, sim::Node& node) { on_unlocked(fact, node); });
-  world_.watch<Blocked>([this](const Blocked& fact, sim::Node& node) {
-    for (const TransactionId& holder : fact.holders) {
-      if (transactions_[holder].in_doubt.contains(node.id())) held(waited_for_in_doubt_);
+      [this](const Unlocked& event, sim::Node& node) { on_unlocked(event, node); });
+  world_.watch<Blocked>([this](const Blocked& event, sim::Node& node) {
+    for (const TransactionId& holder : event.holders) {
+      if (transactions_[holder].in_doubt.contains(node.id())) held(blocked_by_in_doubt_);
     }
   });
-  world_.watch<Victim>([this](const Victim&, sim::Node&) { held(deadlock_was_broken_); });
+  world_.watch<DeadlockVictim>(
+      [this](const DeadlockVictim&, sim::Node&) { held(deadlock_was_broken_); });
 }
 
-std::vector<Finding> CommitProperties::findings() const {
+std::vector<Diagnostic> CommitProperties::diagnostics() const {
   std::vector<std::string> lines = blocking_.lines();
   if (lines.empty()) return {};
   return {{"Blocked while in doubt", std::move(lines)}};
@@ -102,89 +103,90 @@ std::string CommitProperties::name(const TransactionId& transaction) const {
 
 // Atomic commitment
 
-void CommitProperties::on_voted(const Voted& fact, const sim::Node& node) {
-  Shadow& its = transactions_[fact.transaction];
+void CommitProperties::on_voted(const Voted& event, const sim::Node& node) {
+  TransactionState& state = transactions_[event.transaction];
   // Keep the first vote: a duplicate Prepare may find no branch and get a no.
-  its.votes.emplace(node.id(), fact.yes);
-  if (fact.yes && fact.is_writer && !its.outcomes.contains(node.id())) {
-    its.in_doubt.insert(node.id());
+  state.votes.emplace(node.id(), event.yes);
+  if (event.yes && event.is_writer && !state.outcomes.contains(node.id())) {
+    state.in_doubt.insert(node.id());
   }
 }
 
-void CommitProperties::on_decided(const Decided& fact, const sim::Node& node) {
-  Shadow& its = transactions_[fact.transaction];
-  if (!fact.commit) {
-    its.decision = false;
+void CommitProperties::on_decided(const Decided& event, const sim::Node& node) {
+  TransactionState& state = transactions_[event.transaction];
+  if (!event.commit) {
+    state.decision = false;
     // AC4. A late vote counts as a failure, so only the votes received in time are considered.
     const bool all_said_yes =
-        !fact.participants.empty() && fact.yes.size() == fact.participants.size();
+        !event.participants.empty() && event.yes.size() == event.participants.size();
     expect(all_yes_commits_, !all_said_yes, [&] {
-      return node.name() + " aborts " + name(fact.transaction) +
+      return node.name() + " aborts " + name(event.transaction) +
              ", although every participant voted yes";
     });
-    if (std::any_of(its.votes.begin(), its.votes.end(), [](const auto& v) { return !v.second; })) {
-      held(aborted_by_a_no_);
+    if (std::any_of(state.votes.begin(), state.votes.end(),
+                    [](const auto& v) { return !v.second; })) {
+      held(aborted_by_no_vote_);
     }
     return;
   }
-  for (const sim::NodeId participant : fact.participants) {
-    const auto vote = its.votes.find(participant);
-    expect(commit_needs_every_yes_, vote != its.votes.end() && vote->second, [&] {
-      return node.name() + " commits " + name(fact.transaction) + " without a yes vote from " +
+  for (const sim::NodeId participant : event.participants) {
+    const auto vote = state.votes.find(participant);
+    expect(commit_needs_every_yes_, vote != state.votes.end() && vote->second, [&] {
+      return node.name() + " commits " + name(event.transaction) + " without a yes vote from " +
              world_.node(participant).name();
     });
   }
-  commit(fact.transaction);
-  if (fact.writers.size() > 1) held(committed_over_many_);
+  commit(event.transaction);
+  if (event.writers.size() > 1) held(multi_node_commit_);
 }
 
 void CommitProperties::commit(const TransactionId& transaction) {
-  Shadow& its = transactions_[transaction];
-  its.decision = true;
-  expect(serial_at_lock_point_, its.disagreement.empty(),
-         [&] { return name(transaction) + its.disagreement; });
-  for (const MicroOperation& part : its.parts) {
-    if (part.function != MicroFunction::read) apply_part(part, store_[part.key]);
+  TransactionState& state = transactions_[transaction];
+  state.decision = true;
+  expect(serial_at_lock_point_, state.read_error.empty(),
+         [&] { return name(transaction) + state.read_error; });
+  for (const MicroOperation& part : state.parts) {
+    if (part.function != MicroFunction::read) apply_micro_operation(part, store_[part.key]);
   }
 }
 
 // Checks AC1 (agreement, including with the coordinator's decision) and AC2 (no reversal).
-void CommitProperties::on_concluded(const Concluded& fact, const sim::Node& node) {
-  Shadow& its = transactions_[fact.transaction];
-  its.in_doubt.erase(node.id());
-  const bool earlier = its.outcomes.emplace(node.id(), fact.commit).first->second;
-  expect(no_reversal_, earlier == fact.commit, [&] {
-    return node.name() + " has " + word(fact.commit) + " " + name(fact.transaction) +
-           ", which it had " + word(earlier) + " before";
+void CommitProperties::on_resolved(const Resolved& event, const sim::Node& node) {
+  TransactionState& state = transactions_[event.transaction];
+  state.in_doubt.erase(node.id());
+  const bool earlier = state.outcomes.emplace(node.id(), event.commit).first->second;
+  expect(no_reversal_, earlier == event.commit, [&] {
+    return node.name() + " has " + outcome_text(event.commit) + " " + name(event.transaction) +
+           ", which it had " + outcome_text(earlier) + " before";
   });
-  for (const auto& [other, outcome] : its.outcomes) {
-    expect(agreement_, outcome == fact.commit, [&, who = other] {
-      return node.name() + " has " + word(fact.commit) + " " + name(fact.transaction) + ", and " +
-             world_.node(who).name() + " has " + word(!fact.commit) + " it";
+  for (const auto& [other, outcome] : state.outcomes) {
+    expect(agreement_, outcome == event.commit, [&, subject = other] {
+      return node.name() + " has " + outcome_text(event.commit) + " " + name(event.transaction) +
+             ", and " + world_.node(subject).name() + " has " + outcome_text(!event.commit) + " it";
     });
   }
-  expect(agreement_, !fact.commit || its.decision == true, [&] {
-    return node.name() + " has committed " + name(fact.transaction) +
+  expect(agreement_, !event.commit || state.decision == true, [&] {
+    return node.name() + " has committed " + name(event.transaction) +
            ", and its coordinator did not decide so";
   });
-  expect(agreement_, fact.commit || its.decision != true, [&] {
-    return node.name() + " has aborted " + name(fact.transaction) +
+  expect(agreement_, event.commit || state.decision != true, [&] {
+    return node.name() + " has aborted " + name(event.transaction) +
            ", and its coordinator decided to commit";
   });
-  if (fact.by == By::command) its.forced.insert(node.id());
-  if (fact.by == By::asked) held(learned_by_asking_);
-  if (fact.by == By::peer) held(learned_from_a_peer_);
+  if (event.source == OutcomeSource::heuristic) state.forced.insert(node.id());
+  if (event.source == OutcomeSource::inquiry) held(learned_by_inquiry_);
+  if (event.source == OutcomeSource::peer) held(learned_from_a_peer_);
 }
 
-void CommitProperties::on_recovered(const Recovered& fact, const sim::Node& node) {
+void CommitProperties::on_recovered(const Recovered& event, const sim::Node& node) {
   locks_.erase(node.id());
-  for (const TransactionId& transaction : fact.in_doubt) {
+  for (const TransactionId& transaction : event.in_doubt) {
     // The prepare record may have reached the disk before the vote was sent.
-    Shadow& its = transactions_[transaction];
-    its.in_doubt.insert(node.id());
-    held(in_doubt_over_a_restart_);
+    TransactionState& state = transactions_[transaction];
+    state.in_doubt.insert(node.id());
+    held(in_doubt_across_restart_);
   }
-  for (const TransactionId& transaction : fact.unfinished) {
+  for (const TransactionId& transaction : event.unfinished) {
     held(coordinator_resumed_);
     // The commit record reached the disk before the crash, but was never announced.
     if (!transactions_[transaction].decision) commit(transaction);
@@ -193,42 +195,42 @@ void CommitProperties::on_recovered(const Recovered& fact, const sim::Node& node
 
 // Locks and reads
 
-void CommitProperties::on_locked(const Locked& fact, const sim::Node& node) {
-  std::map<TransactionId, bool>& holders = locks_[node.id()][fact.key];
+void CommitProperties::on_locked(const Locked& event, const sim::Node& node) {
+  std::map<TransactionId, bool>& holders = locks_[node.id()][event.key];
   for (const auto& [other, exclusive] : holders) {
-    expect(locks_exclude_, other == fact.transaction || !(exclusive || fact.exclusive),
-           [&, who = other] {
-             return node.name() + " locks " + fact.key + " for " + name(fact.transaction) +
-                    " and " + name(who) + " at the same time";
+    expect(locks_exclude_, other == event.transaction || !(exclusive || event.exclusive),
+           [&, subject = other] {
+             return node.name() + " locks " + event.key + " for " + name(event.transaction) +
+                    " and " + name(subject) + " at the same time";
            });
   }
-  holders[fact.transaction] = holders[fact.transaction] || fact.exclusive;
+  holders[event.transaction] = holders[event.transaction] || event.exclusive;
 }
 
-void CommitProperties::on_unlocked(const Unlocked& fact, const sim::Node& node) {
+void CommitProperties::on_unlocked(const Unlocked& event, const sim::Node& node) {
   for (auto& [key, holders] : locks_[node.id()]) {
-    const auto holder = holders.find(fact.transaction);
-    if (holder != holders.end() && !(fact.only_reads && holder->second)) holders.erase(holder);
+    const auto holder = holders.find(event.transaction);
+    if (holder != holders.end() && !(event.only_reads && holder->second)) holders.erase(holder);
   }
 }
 
 // Compares the transaction's reads with the committed state. All locks are held at the lock point,
 // so the two must match, and cannot change before the decision. The order of lock points is the
 // serialization order.
-void CommitProperties::on_lock_point(const LockPoint& fact) {
-  Shadow& its = transactions_[fact.transaction];
-  its.parts = fact.parts;
+void CommitProperties::on_lock_point(const LockPoint& event) {
+  TransactionState& state = transactions_[event.transaction];
+  state.parts = event.parts;
   std::map<std::string, Value> own;
-  for (std::size_t i = 0; i < fact.parts.size(); ++i) {
-    const MicroOperation& part = fact.parts[i];
+  for (std::size_t i = 0; i < event.parts.size(); ++i) {
+    const MicroOperation& part = event.parts[i];
     if (part.function != MicroFunction::read) {
-      apply_part(part, own.try_emplace(part.key, now(part.key)).first->second);
+      apply_micro_operation(part, own.try_emplace(part.key, now(part.key)).first->second);
       continue;
     }
     const auto written = own.find(part.key);
     const Value& value = written != own.end() ? written->second : now(part.key);
-    if (fact.seen[i] != value) {
-      its.disagreement = " read " + part.key + " = " + text(fact.seen[i]) +
+    if (event.read_results[i] != value) {
+      state.read_error = " read " + part.key + " = " + text(event.read_results[i]) +
                          " where the order of lock points has " + text(value);
     }
   }
@@ -245,30 +247,30 @@ const Value& CommitProperties::now(const std::string& key) const {
 // Checks AC5: once all failures are repaired, no participant remains in doubt. Transactions that
 // have not prepared may still be running.
 void CommitProperties::finish() {
-  if (healed_at_ && world_.now() - *healed_at_ < kSettling) return;
-  for (const auto& [transaction, its] : transactions_) {
-    for (const sim::NodeId node : its.in_doubt) {
-      expect(all_decide_, false, [&, who = node, id = transaction] {
-        return world_.node(who).name() + " is still in doubt about " + name(id);
+  if (healed_at_ && world_.now() - *healed_at_ < kRecoveryTime) return;
+  for (const auto& [transaction, state] : transactions_) {
+    for (const sim::NodeId node : state.in_doubt) {
+      expect(all_nodes_decide_, false, [&, subject = node, id = transaction] {
+        return world_.node(subject).name() + " is still in doubt about " + name(id);
       });
     }
   }
-  held(all_decide_);
+  held(all_nodes_decide_);
   compare_stores();
-  look_for_lasting_circles();
-  look_at_sites();
+  check_no_lasting_deadlock();
+  check_sites();
 }
 
 void CommitProperties::before_healing() {
   healed_at_ = world_.now();
-  for (const auto& [transaction, its] : transactions_) {
-    if (its.decision == true) committed_when_healed_.insert(transaction);
+  for (const auto& [transaction, state] : transactions_) {
+    if (state.decision == true) committed_when_healed_.insert(transaction);
   }
 }
 
 // Checks for leaks. Never forgetting a commit, or never releasing reserved log space, is safe but
 // eventually exhausts memory or the log.
-void CommitProperties::look_at_sites() {
+void CommitProperties::check_sites() {
   for (std::uint32_t i = 0; i < world_.node_count(); ++i) {
     const sim::Node& node = world_.node(sim::NodeId{i});
     const Site* site = node.program<Site>();
@@ -280,7 +282,7 @@ void CommitProperties::look_at_sites() {
       });
     }
     if (!options_.rules.space_is_reserved) continue;
-    expect(places_are_given_back_, site->has_its_places(), [&] {
+    expect(log_space_is_released_, site->reservations_are_exact(), [&] {
       return node.name() +
              " has reserved a different amount of log space than its pending records need";
     });
@@ -294,27 +296,27 @@ void CommitProperties::compare_stores() {
     if (site == nullptr) continue;
     const auto found = site->store().find(key);
     const Value has = found == site->store().end() ? Value{} : found->second;
-    expect(stores_have_what_was_committed_, has == value, [&, what = key, want = value] {
+    expect(stores_match_commits_, has == value, [&, what = key, want = value] {
       return owner.name() + " has " + what + " = " + text(has) + ", and " + text(want) +
              " was committed";
     });
   }
 }
 
-void CommitProperties::look_for_lasting_circles() {
+void CommitProperties::check_no_lasting_deadlock() {
   Edges edges;
   for (const sim::NodeId node : options_.participants) {
     if (const Site* site = world_.node(node).program<Site>()) {
-      const Edges its = site->waits();
-      edges.insert(edges.end(), its.begin(), its.end());
+      const Edges state = site->waits();
+      edges.insert(edges.end(), state.begin(), state.end());
     }
   }
   for (const auto& [waiter, holder] : edges) {
-    expect(no_circle_lasts_, !is_youngest_in_a_circle(edges, waiter), [&, who = waiter] {
-      return name(who) + " waits for itself: a deadlock that is never resolved";
+    expect(deadlocks_are_resolved_, !is_deadlock_victim(edges, waiter), [&, subject = waiter] {
+      return name(subject) + " waits for itself: a deadlock that is never resolved";
     });
   }
-  held(no_circle_lasts_);
+  held(deadlocks_are_resolved_);
 }
 
 }  // namespace ordeal::protocols::two_phase_commit

@@ -40,7 +40,7 @@
 
 #include "protocols/lib/lock_table.hpp"
 #include "protocols/lib/round.hpp"
-#include "protocols/two_phase_commit/facts.hpp"
+#include "protocols/two_phase_commit/events.hpp"
 #include "protocols/two_phase_commit/messages.hpp"
 #include "protocols/two_phase_commit/options.hpp"
 #include "protocols/two_phase_commit/wal.hpp"
@@ -71,7 +71,7 @@ class Site {
 
   // Termination and deadlocks (termination.cpp)
   Known on(const Inquire& inquire, sim::NodeId from);
-  Waits on(const WhoWaits& question, sim::NodeId from);
+  Waits on(const WhoWaits& request, sim::NodeId from);
   Forced on(const Force& force, sim::NodeId from);
 
   // Accessors for properties and tests
@@ -87,14 +87,14 @@ class Site {
   }
   /// Returns true if the reserved log space is exactly what pending outcome and end records need.
   /// Always true while this node is coordinating a transaction, whose reservation may be temporary.
-  bool has_its_places() const;
+  bool reservations_are_exact() const;
 
  private:
   /// The coordinator's state for a transaction, until the decision.
   struct Attempt {
     TransactionId transaction;
     std::vector<MicroOperation> parts;
-    std::vector<Value> seen;                        // read results by micro-operation
+    std::vector<Value> read_results;                // read results by micro-operation
     std::map<sim::NodeId, std::uint64_t> branches;  // branch number at each participant
     std::vector<sim::NodeId> participants;          // nodes that were sent work
     std::vector<sim::NodeId> writers;               // participants with writes to commit
@@ -105,44 +105,44 @@ class Site {
   struct Branch {
     std::uint64_t number = 0;
     std::uint64_t last_step = 0;
-    Worked last_answer;
+    Worked last_reply;
     Writes writes;
     std::vector<sim::NodeId> writers;  // all writers of the transaction, from Prepare
     bool is_prepared = false;
-    bool is_asking = false;
-    sim::Duration heard{};  // last contact, by the monotonic clock
+    bool is_inquiring = false;
+    sim::Duration last_contact{};  // last contact, by the monotonic clock
     std::vector<TransactionId> blocked_by;
   };
 
   // Coordinator (coordinator.cpp)
-  std::optional<Finish> work(Attempt& attempt);
-  std::optional<Finish> work(Attempt& attempt, std::size_t place, std::uint64_t step);
+  std::optional<ExecutionStatus> work(Attempt& attempt);
+  std::optional<ExecutionStatus> work(Attempt& attempt, std::size_t index, std::uint64_t step);
   std::vector<std::size_t> order_of(const std::vector<MicroOperation>& parts) const;
-  std::optional<Finish> gather_votes(Attempt& attempt);
-  std::optional<Finish> ask_for_votes(Attempt& attempt);
+  std::optional<ExecutionStatus> gather_votes(Attempt& attempt);
+  std::optional<ExecutionStatus> request_votes(Attempt& attempt);
   void decide_commit(const Attempt& attempt);
   void decide_abort(const Attempt& attempt);
-  void gossip_loop(const TransactionId& transaction, std::vector<sim::NodeId> writers);
+  void announce_commit(const TransactionId& transaction, std::vector<sim::NodeId> writers);
   void forget(const TransactionId& transaction, sim::NodeId writer);
 
   // Participant (participant.cpp)
   void recover(const Record& record);
   std::uint64_t begin_branch(const TransactionId& transaction);
-  bool is_at_work(const TransactionId& transaction, std::uint64_t branch) const;
+  bool is_executing(const TransactionId& transaction, std::uint64_t branch) const;
   bool lock(const Work& work);
   Worked perform(const Work& work);
   bool prepare(Branch& branch, const Prepare& request);
   /// Ends the transaction's branch, if any, and releases its locks. Only a prepared branch can
   /// commit. Logs the outcome of a prepared branch but does not sync.
-  void conclude(const TransactionId& transaction, bool commit, By by);
+  void resolve(const TransactionId& transaction, bool commit, OutcomeSource source);
 
   // Termination and deadlocks (termination.cpp)
-  void watch_for_ever();
-  void break_circles_for_ever();
+  void inquiry_loop();
+  void deadlock_detection_loop();
   void inquire(const TransactionId& transaction);
-  void ask_peers(const TransactionId& transaction);
-  Fate known_as_coordinator(const TransactionId& transaction) const;
-  Fate known_as_participant(const TransactionId& transaction);
+  void inquire_of_peers(const TransactionId& transaction);
+  TransactionOutcome outcome_as_coordinator(const TransactionId& transaction) const;
+  TransactionOutcome outcome_as_participant(const TransactionId& transaction);
   Branch* find(const TransactionId& transaction);
 
   sim::Node& node_;

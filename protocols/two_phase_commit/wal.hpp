@@ -12,19 +12,19 @@ namespace ordeal::protocols::two_phase_commit {
 
 /// The log record types. A forced record is synced before the node acts on it.
 enum class RecordKind : std::uint8_t {
-  life,       ///< A new incarnation starts. Forced.
-  prepared,   ///< The participant can commit or abort, and will follow the decision. Forced.
-  committed,  ///< The participant committed. Forced before the acknowledgment.
+  incarnation,  ///< A new incarnation starts. Forced.
+  prepared,     ///< The participant can commit or abort, and will follow the decision. Forced.
+  committed,    ///< The participant committed. Forced before the acknowledgment.
   aborted,  ///< The participant aborted. Not forced: if it is lost, the participant inquires again.
   /// The coordinator decided to commit. Forced before Commit is sent. Abort decisions are not
   /// logged.
   decided,
   ended,  ///< All writers acknowledged the commit. Not forced: if it is lost, Commit is resent.
 };
-BOOST_DESCRIBE_ENUM(RecordKind, life, prepared, committed, aborted, decided, ended)
+BOOST_DESCRIBE_ENUM(RecordKind, incarnation, prepared, committed, aborted, decided, ended)
 
 struct Record {
-  RecordKind kind = RecordKind::life;
+  RecordKind kind = RecordKind::incarnation;
   TransactionId transaction;
   std::uint64_t branch = 0;          ///< for `prepared`
   std::vector<sim::NodeId> writers;  ///< for `prepared` and `decided`
@@ -35,20 +35,20 @@ BOOST_DESCRIBE_STRUCT(Record, (), (kind, transaction, branch, writers, writes))
 /// An append-only log of bounded size, in which space must be reserved before it is used.
 class Wal {
  public:
-  /// `records_max` is the capacity in records, excluding `life` records. Written plus reserved
-  /// records never exceed it, across all incarnations, except through claim().
+  /// `records_max` is the capacity in records, excluding `incarnation` records. Written plus
+  /// reserved records never exceed it, across all incarnations, except through force_reserve().
   Wal(sim::Node& node, std::uint64_t records_max) : file_(node, "wal"), records_max_(records_max) {}
 
-  /// Calls `take` for each record of earlier incarnations, in order, then starts a new incarnation.
-  /// REQUIRES: called once, before any other method.
-  template <class Take>
-  void recover(Take take) {
+  /// Calls `visit` for each record of earlier incarnations, in order, then starts a new
+  /// incarnation. REQUIRES: called once, before any other method.
+  template <class Visitor>
+  void recover(Visitor visit) {
     file_.recover([&](Record record) {
-      if (record.kind == RecordKind::life) {
+      if (record.kind == RecordKind::incarnation) {
         ++incarnation_;
       } else {
         ++count_;
-        take(std::move(record));
+        visit(std::move(record));
       }
     });
     ++incarnation_;
@@ -57,7 +57,7 @@ class Wal {
   }
 
   /// Returns the node's incarnation number, starting at 1.
-  std::uint64_t life() const { return incarnation_; }
+  std::uint64_t incarnation() const { return incarnation_; }
 
   /// Reserves space for `records` records. Returns false, and reserves nothing, if they do not fit.
   bool reserve(std::uint64_t records) {
@@ -66,7 +66,7 @@ class Wal {
     return true;
   }
   /// Reserves space without checking the capacity. Used to restore reservations after recovery.
-  void claim(std::uint64_t records) { reserved_ += records; }
+  void force_reserve(std::uint64_t records) { reserved_ += records; }
   /// Releases reserved space that is no longer needed.
   void release(std::uint64_t records) { reserved_ -= records; }
 

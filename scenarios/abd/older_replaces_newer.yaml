@@ -10,7 +10,7 @@ network: {latency: 1ms..20ms, reorder: 20%}
 workload: {kind: register, rate: 10/s, keys: 1, mix: {read: 50%, write: 50%, cas: 0%}}
 time: {run: 5s, recover: 1s}
 check:
-  - invariant: tags-never-go-back
+  - invariant: tags-are-monotonic
   - linearizable
-expect: {violation: tags-never-go-back}
+expect: {violation: tags-are-monotonic}
 seeds: 1..5

@@ -11,7 +11,7 @@ time: {run: 5s, recover: 1s}
 faults:
   - {every: 50ms..300ms, random: [crash], lasts: 20ms..100ms, max_down: minority}
 check:
-  - invariant: tags-never-go-back
+  - invariant: tags-are-monotonic
   - linearizable
-expect: {violation: tags-never-go-back}
+expect: {violation: tags-are-monotonic}
 seeds: 1..20

@@ -8,5 +8,5 @@ nodes: {count: 3, run: abd, variant: write_without_read}
 clients: {count: 3, timeout: 1s}
 workload: {kind: register, rate: 10/s, keys: 1, mix: {read: 50%, write: 50%, cas: 0%}}
 time: {run: 3s, recover: 1s}
-expect: {violation: later-is-not-older}
+expect: {violation: tags-follow-real-time}
 seeds: 1..5

@@ -2,7 +2,7 @@
 sim: 1
 scenario: abort_unprepared
 about: >-
-  Same steps as two_take_over. The broken variant omits the rule that an abort requires a quorum of
+  Same steps as two_takeovers. The broken variant omits the rule that an abort requires a quorum of
   participants that are prepared to abort.
 nodes:
   count: 3

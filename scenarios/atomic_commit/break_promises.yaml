@@ -17,7 +17,7 @@ faults:
     random: [partition, isolate, one_way, crash, pause, clock, slow, loss, duplicate, reorder]
     lasts: 200ms..2s
     max_down: all
-    aim: moments
+    timing: triggers
   - {every: 500ms..2s, random: [crash, pause, isolate], among: clients, lasts: 200ms..2s}
 check:
   - invariant: agreement

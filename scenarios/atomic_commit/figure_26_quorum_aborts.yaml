@@ -26,7 +26,7 @@ steps:
 check:
   - strict-serializable
   - invariants
-  - invariant: abort-was-found
-  - invariant: somebody-was-blocked
+  - invariant: takeover-aborted
+  - invariant: participant-blocked
 expect: pass
 seeds: 1..10

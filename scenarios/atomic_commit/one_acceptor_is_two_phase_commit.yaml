@@ -12,7 +12,7 @@ time: {run: 20s, recover: 3s}
 steps:
   - {wait: 1s}
   - {begin: [write x = 1, write y = 2, write z = 3], client: c1}
-  - {until: {mark: voted_yes, nth: 3}}
+  - {until: {failpoint: voted_yes, nth: 3}}
   - {crash: n4, id: acceptor}
   - {wait: 3s}
   - {perform: [read x], client: c2, result: fail}
@@ -23,6 +23,6 @@ steps:
 check:
   - strict-serializable
   - invariants
-  - invariant: somebody-was-blocked
+  - invariant: participant-blocked
 expect: pass
 seeds: 1..10

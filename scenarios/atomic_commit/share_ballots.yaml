@@ -4,7 +4,7 @@ scenario: share_ballots
 about: >-
   The broken variant omits the rule that an acceptor promises each ballot only once. n1 learns of
   both votes, and n2 learns only of its own vote.
-nodes: {count: 4, run: atomic_commit, variant: share_ballots, settings: {answer_timeout: 1s}}
+nodes: {count: 4, run: atomic_commit, variant: share_ballots, settings: {rpc_timeout: 1s}}
 clients: {count: 2, timeout: 10s, retries: false}
 workload: {kind: rw-register}
 time: {run: 20s, recover: 3s}
@@ -16,7 +16,7 @@ steps:
   - {drop: Phase1b, from: n3, to: n2}
   - {drop: Abort, from: n2, to: n1}
   - {begin: [write x = 1, write y = 2], client: c1}
-  - {until: {mark: voted_yes, nth: 2}}
+  - {until: {failpoint: voted_yes, nth: 2}}
   - {crash: c1}
   - {wait: 50ms}
   - {end: vote_to_n2}

@@ -21,6 +21,6 @@ steps:
 check:
   - strict-serializable
   - invariants
-  - invariant: commit-was-found
+  - invariant: takeover-committed
 expect: pass
 seeds: 1..10

@@ -9,7 +9,7 @@ nodes:
   count: 3
   run: atomic_commit
   variant: vote_after_no
-  settings: {protocol: three_phase, answer_timeout: 5s}
+  settings: {protocol: three_phase, rpc_timeout: 5s}
 clients: {count: 2, timeout: 10s, retries: false}
 workload: {kind: rw-register}
 time: {run: 20s, recover: 3s}

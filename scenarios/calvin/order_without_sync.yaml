@@ -10,6 +10,6 @@ faults:
 workload: {kind: list-append, rate: 20/s}
 time: {run: 5s, recover: 2s}
 check:
-  - invariant: one-order
-expect: {violation: one-order}
+  - invariant: same-log-everywhere
+expect: {violation: same-log-everywhere}
 seeds: 1..20

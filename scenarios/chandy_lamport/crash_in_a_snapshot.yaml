@@ -7,7 +7,7 @@ about: >-
 nodes:
   count: 4
   run: chandy_lamport
-  settings: {program: token, pace: 1ms..20ms, snapshot_every: 20ms..100ms}
+  settings: {program: token, step_interval: 1ms..20ms, snapshot_every: 20ms..100ms}
 network: {latency: 1ms..20ms, fifo: true}
 time: {run: 3s, recover: 3s}
 faults:

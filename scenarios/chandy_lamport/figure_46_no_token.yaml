@@ -9,7 +9,7 @@ nodes:
   count: 2
   run: chandy_lamport
   variant: channels_not_recorded
-  settings: {program: token, pace: 0s, snapshot_every: 0s}
+  settings: {program: token, step_interval: 0s, snapshot_every: 0s}
 network: {latency: 1ms..10ms, fifo: true}
 time: {run: 10s, recover: 3s}
 steps:

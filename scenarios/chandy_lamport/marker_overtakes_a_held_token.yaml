@@ -7,7 +7,7 @@ about: >-
 nodes:
   count: 2
   run: chandy_lamport
-  settings: {program: token, pace: 0s, snapshot_every: 0s}
+  settings: {program: token, step_interval: 0s, snapshot_every: 0s}
 network: {latency: 1ms..10ms, fifo: false}
 time: {run: 10s, recover: 3s}
 steps:

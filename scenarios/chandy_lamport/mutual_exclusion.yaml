@@ -7,7 +7,7 @@ about: >-
 nodes:
   count: 4
   run: chandy_lamport
-  settings: {program: mutex, pace: 1ms..10ms}
+  settings: {program: mutex, step_interval: 1ms..10ms}
 network: {latency: 1ms..20ms, fifo: true}
 time: {run: 4s, recover: 3s}
 faults:

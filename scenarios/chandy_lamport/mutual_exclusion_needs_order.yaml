@@ -7,8 +7,8 @@ about: >-
 nodes:
   count: 4
   run: chandy_lamport
-  settings: {program: mutex, pace: 1ms..10ms, snapshot_every: 0s}
+  settings: {program: mutex, step_interval: 1ms..10ms, snapshot_every: 0s}
 network: {latency: 1ms..40ms, fifo: false}
 time: {run: 3s, recover: 1s}
-expect: {violation: program-is-right}
+expect: {violation: application-is-safe}
 seeds: 1..5

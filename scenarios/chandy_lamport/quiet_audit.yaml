@@ -10,6 +10,6 @@ time: {run: 5s, recover: 3s}
 check:
   - invariants
   - invariant: channels-held-messages
-  - invariant: cut-was-no-instant
+  - invariant: cut-not-instantaneous
 expect: pass
 seeds: 1..5

@@ -7,7 +7,7 @@ about: >-
 nodes:
   count: 3
   run: chandy_lamport
-  settings: {program: token, pace: 1ms..20ms, initiators: 2, snapshot_every: 50ms..200ms}
+  settings: {program: token, step_interval: 1ms..20ms, initiators: 2, snapshot_every: 50ms..200ms}
 network: {latency: 1ms..10ms, fifo: true}
 time: {run: 5s, recover: 3s}
 check:

@@ -14,6 +14,6 @@ time: {run: 3s, recover: 3s}
 check:
   - invariants
   - invariant: stable-was-detected
-  - invariant: true-is-detected
+  - invariant: detection-is-complete
 expect: pass
 seeds: 1..10

@@ -10,7 +10,7 @@ time: {run: 8s, recover: 4s}
 steps:
   - {wait: 1s}
   - {begin: add x 3, client: c1}
-  - {until: {mark: output_unwritten, node: n1}}
+  - {until: {failpoint: output_unwritten, node: n1}}
   - {pause: n1, resume_after: 1500ms}
   - {await: c1}
   - {wait: 2s}

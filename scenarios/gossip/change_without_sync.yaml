@@ -15,6 +15,6 @@ steps:
   - {perform: add x 1, client: c2, through: n1}
   - {wait: 4s}
 check:
-  - invariant: names-are-new
-expect: {violation: names-are-new}
+  - invariant: dots-are-unique
+expect: {violation: dots-are-unique}
 seeds: 1..10

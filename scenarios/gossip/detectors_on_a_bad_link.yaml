@@ -13,6 +13,6 @@ faults:
   - {at: 60s, crash: n3}
 check:
   - invariants
-  - invariant: somebody-was-held-dead
+  - invariant: node-declared-dead
 expect: pass
 seeds: 1..10

@@ -9,5 +9,5 @@ faults:
   - {at: 92s, crash: n3}
 check:
   - invariants
-expect: {violation: the-dead-are-found}
+expect: {violation: detector-completeness}
 seeds: 1..10

@@ -10,6 +10,6 @@ time: {run: 2s, recover: 4s}
 steps:
   - {perform: add x 1, client: c1}
 check:
-  - invariant: nothing-is-invented
-expect: {violation: nothing-is-invented}
+  - invariant: no-spurious-updates
+expect: {violation: no-spurious-updates}
 seeds: 1..10

@@ -2,8 +2,8 @@
 sim: 1
 scenario: remove_by_value
 about: >-
-  Compare put_in_again. The broken variant omits the rule that a remove names the additions that it
-  deletes.
+  Compare add_wins_over_concurrent_remove. The broken variant omits the rule that a remove names the
+  additions that it deletes.
 nodes: {count: 3, run: gossip, variant: remove_by_value, settings: {type: set}}
 clients: {count: 2, timeout: 1s}
 workload: {kind: set}
@@ -18,6 +18,6 @@ steps:
   - {wait: 3s}
   - {perform: read cart, client: c2, through: n2, result: []}
 check:
-  - invariant: nothing-is-invented
-expect: {violation: nothing-is-invented}
+  - invariant: no-spurious-updates
+expect: {violation: no-spurious-updates}
 seeds: 1..10

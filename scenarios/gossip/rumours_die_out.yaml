@@ -4,11 +4,11 @@ scenario: rumours_die_out
 about: >-
   The protocol is unmodified. Rumour mongering is fast but guarantees nothing, so it needs
   anti-entropy as a backup (Demers et al. 1987, section 1.4). Anti-entropy is disabled here.
-nodes: {count: 8, run: gossip, settings: {anti_entropy: 0s, interest: 1}}
+nodes: {count: 8, run: gossip, settings: {anti_entropy: 0s, rumor_stop_count: 1}}
 clients: {count: 4, timeout: 1s}
 workload: {kind: counter, rate: 5/s, final_reads: all}
 time: {run: 3s, recover: 8s}
 check:
-  - invariant: nothing-kept-is-lost
-expect: {violation: nothing-kept-is-lost}
+  - invariant: acknowledged-writes-survive
+expect: {violation: acknowledged-writes-survive}
 seeds: 1..10

@@ -15,6 +15,6 @@ time: {run: 60s, recover: 0s}
 faults:
   - {at: 10s, crash: all, one_by_one: 15s, restart_as: quiet, restart_after: 100ms}
 check:
-  - invariant: somebody-was-held-dead
+  - invariant: node-declared-dead
 expect: pass
 seeds: 1..10

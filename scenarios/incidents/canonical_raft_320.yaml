@@ -7,7 +7,7 @@ about: >-
   leader, and reuses the index and term for the next entry. A follower that has the first entry
   cannot distinguish the two, so it keeps and applies the first. Since the fix, a leader steps down
   when a write fails. Reported as github.com/canonical/raft/issues/320.
-nodes: {count: 3, run: raft, variant: write_error_is_survived}
+nodes: {count: 3, run: raft, variant: write_error_ignored}
 clients: {count: 4, timeout: 500ms}
 workload: {kind: register, rate: 20/s, keys: 1}
 time: {run: 10s, recover: 2s}

@@ -10,7 +10,7 @@ about: >-
 nodes:
   count: 3
   run: raft
-  variant: read_confirmed_by_late_answer
+  variant: read_confirmed_by_stale_reply
   settings: {rpc_timeout: 1s}
 clients: {count: 8, timeout: 150ms}
 workload: {kind: register, rate: 20/s, keys: 1, mix: {read: 60%, write: 40%, cas: 0%}}

@@ -10,7 +10,7 @@ about: >-
 nodes:
   count: 3
   run: raft
-  variant: forgotten_is_a_conflict
+  variant: compacted_entry_conflicts
   settings: {snapshot_every: 5}
 clients: {count: 4, timeout: 1s}
 network: {duplicate: 2%, reorder: 5%, reorder_by: 0s..300ms}

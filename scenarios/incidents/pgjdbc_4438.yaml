@@ -9,12 +9,12 @@ about: >-
   aborted, so one server aborts a transaction that another has committed. A coordinator must
   remember a commit until all participants acknowledge it. Reported as
   github.com/pgjdbc/pgjdbc/issues/4438.
-nodes: {count: 3, run: two_phase_commit, variant: forget_at_once}
+nodes: {count: 3, run: two_phase_commit, variant: forget_before_ack}
 clients: {count: 4, timeout: 1s}
 workload: {kind: bank, rate: 20/s}
 time: {run: 10s, recover: 4s}
 faults:
-  - {every: 500ms..2s, random: [crash, isolate], lasts: 100ms..1s, aim: moments}
+  - {every: 500ms..2s, random: [crash, isolate], lasts: 100ms..1s, timing: triggers}
 check:
   - invariants
 expect: violation

@@ -10,14 +10,14 @@ about: >-
 nodes:
   count: 3
   run: lww_quorum
-  variant: buried_too_soon
+  variant: purge_tombstones_early
   settings: {grace: 1s, anti_entropy: 0s, read_repair: none}
 clients: {count: 4, timeout: 1s}
 workload: {kind: register, rate: 5/s, keys: 6, mix: {read: 40%, write: 30%, cas: 0%, delete: 30%}}
 time: {run: 15s, recover: 5s}
 faults:
-  - {every: 200ms..1s, random: [crash, isolate, pause], lasts: 1s..5s, aim: moments}
+  - {every: 200ms..1s, random: [crash, isolate, pause], lasts: 1s..5s, timing: triggers}
 check:
-  - invariant: dead-stay-dead
-expect: {violation: dead-stay-dead}
+  - invariant: no-resurrection
+expect: {violation: no-resurrection}
 seeds: 1..1000

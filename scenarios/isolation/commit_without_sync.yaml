@@ -14,6 +14,6 @@ faults:
 workload: {kind: list-append, rate: 30/s}
 time: {run: 5s, recover: 1s}
 check:
-  - invariant: what-was-told-stays
-expect: {violation: what-was-told-stays}
+  - invariant: acknowledged-commits-survive
+expect: {violation: acknowledged-commits-survive}
 seeds: 1..20

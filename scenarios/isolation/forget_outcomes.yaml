@@ -14,6 +14,6 @@ network: {loss: 3%}
 workload: {kind: list-append, rate: 30/s}
 time: {run: 5s, recover: 1s}
 check:
-  - invariant: who-committed-hears-so
-expect: {violation: who-committed-hears-so}
+  - invariant: commit-is-reported
+expect: {violation: commit-is-reported}
 seeds: 1..20

@@ -2,7 +2,7 @@
 sim: 1
 scenario: reader_waits_for_the_disk
 about: >-
-  Same faults as reader_trusts_memory, with the correct protocol: a read-only transaction also waits
+  Same faults as read_only_skips_sync, with the correct protocol: a read-only transaction also waits
   until the data that it read is synced.
 nodes: {count: 1, run: isolation}
 clients: {count: 4, timeout: 2s}
@@ -12,6 +12,6 @@ faults:
 workload: {kind: list-append, rate: 30/s}
 time: {run: 5s, recover: 1s}
 check:
-  - invariant: what-was-told-stays
+  - invariant: acknowledged-commits-survive
 expect: pass
 seeds: 1..20

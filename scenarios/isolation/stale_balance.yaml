@@ -8,7 +8,7 @@ about: >-
 nodes:
   count: 1
   run: isolation
-  variant: snapshot_of_the_client
+  variant: stale_client_snapshot
   settings: {isolation: serializable_snapshot}
 clients: {count: 2, timeout: 10s, retries: false}
 workload: {kind: rw-register}

@@ -14,6 +14,6 @@ clients: {count: 4, timeout: 2s}
 workload: {kind: list-append, rate: 30/s}
 time: {run: 5s, recover: 1s}
 check:
-  - invariant: one-moment-is-seen
-expect: {violation: one-moment-is-seen}
+  - invariant: consistent-reads
+expect: {violation: consistent-reads}
 seeds: 1..20

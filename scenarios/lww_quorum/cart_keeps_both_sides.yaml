@@ -21,6 +21,6 @@ steps:
   - {perform: read cart, client: c3, through: n2, result: [1, 2, 3]}
 check:
   - invariants
-  - invariant: siblings-met
+  - invariant: siblings-observed
 expect: pass
 seeds: 1..10

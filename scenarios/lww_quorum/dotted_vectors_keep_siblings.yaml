@@ -12,6 +12,6 @@ faults:
   - {at: 3s, partition: [[n1], [n2, n3]], heal_after: 3s}
 check:
   - invariants
-  - invariant: siblings-met
+  - invariant: siblings-observed
 expect: pass
 seeds: 1..10

@@ -6,7 +6,7 @@ about: >-
   client reports a failure, but a reader finds the value on the one replica that has it. See Raptis,
   Distributed Systems for Practitioners, figure 61.
 nodes:
-  {count: 3, run: lww_quorum, variant: too_few_is_failure, settings: {read_repair: before}}
+  {count: 3, run: lww_quorum, variant: no_quorum_is_failure, settings: {read_repair: before}}
 clients: {count: 3, timeout: 1s}
 workload: {kind: register, rate: 10/s, keys: 1, mix: {read: 60%, write: 40%, cas: 0%}}
 time: {run: 6s, recover: 2s}

@@ -8,8 +8,8 @@ about: >-
 nodes:
   count: 3
   run: lww_quorum
-  variant: too_few_is_failure
-  settings: {read_repair: before, anti_entropy: 0s, handoff: 0s, answer_timeout: 100ms}
+  variant: no_quorum_is_failure
+  settings: {read_repair: before, anti_entropy: 0s, handoff: 0s, rpc_timeout: 100ms}
 clients: {count: 3, timeout: 20s, retries: false}
 time: {run: 20s, recover: 1s}
 steps:

@@ -8,7 +8,7 @@ about: >-
 nodes:
   count: 3
   run: lww_quorum
-  settings: {read_repair: none, anti_entropy: 0s, handoff: 0s, answer_timeout: 100ms}
+  settings: {read_repair: none, anti_entropy: 0s, handoff: 0s, rpc_timeout: 100ms}
 clients: {count: 3, timeout: 20s, retries: false}
 time: {run: 20s, recover: 1s}
 steps:

@@ -12,6 +12,6 @@ time: {run: 5s, recover: 1s}
 faults:
   - {at: 1s, reorder: 20%, by: 0s..40ms, links: all, for: 3s}
 check:
-  - invariant: newest-stamp-wins
-expect: {violation: newest-stamp-wins}
+  - invariant: newest-timestamp-wins
+expect: {violation: newest-timestamp-wins}
 seeds: 1..20

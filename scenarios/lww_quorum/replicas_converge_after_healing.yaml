@@ -14,6 +14,6 @@ faults:
   - {at: 6s, partition: [[n1, n3, c1], [n2, n4, c2, c3], [n5, c4, c5]], heal_after: 3s}
 check:
   - invariants
-  - invariant: siblings-met
+  - invariant: siblings-observed
 expect: pass
 seeds: 1..10

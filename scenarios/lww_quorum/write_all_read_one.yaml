@@ -12,7 +12,7 @@ faults:
   - {at: 3s, isolate: n3, heal_after: 4s}
 check:
   - invariant: quorums-intersect
-  - invariant: acknowledged-is-on-w
+  - invariant: write-quorum-reached
   - invariant: replicas-converge
 expect: pass
 seeds: 1..10

@@ -10,7 +10,7 @@ nodes:
   count: 5
   run: paxos
   settings:
-    {proposers: anybody, leader_timeout: 1h, heartbeat: 1h, round_timeout: 1m, pause: 10s}
+    {proposers: any, leader_timeout: 1h, heartbeat: 1h, round_timeout: 1m, backoff: 10s}
 clients: {count: 6, timeout: 5m}
 time: {run: 10m, recover: 0s}
 steps:
@@ -18,27 +18,27 @@ steps:
   - {drop: Accept, nth: all, id: lost}
   - {partition: [[n1, n2, n3], [n4, n5]], id: cut1}
   - {begin: cas x 0 -> 1, client: c1, through: n1}
-  - {until: {mark: vote_unsynced, node: n1}}
+  - {until: {failpoint: vote_unsynced, node: n1}}
   - {wait: 100ms}
   - {end: cut1}
   - {partition: [[n2, n3, n4], [n1, n5]], id: cut2}
   - {begin: cas x 0 -> 2, client: c2, through: n2}
-  - {until: {mark: vote_unsynced, node: n2}}
+  - {until: {failpoint: vote_unsynced, node: n2}}
   - {wait: 100ms}
   - {end: cut2}
   - {partition: [[n3, n4, n5], [n1, n2]], id: cut3}
   - {begin: cas x 0 -> 3, client: c3, through: n3}
-  - {until: {mark: vote_unsynced, node: n3}}
+  - {until: {failpoint: vote_unsynced, node: n3}}
   - {wait: 100ms}
   - {end: cut3}
   - {partition: [[n1, n4, n5], [n2, n3]], id: cut4}
   - {begin: cas x 0 -> 4, client: c4, through: n4}
-  - {until: {mark: vote_unsynced, node: n4}}
+  - {until: {failpoint: vote_unsynced, node: n4}}
   - {wait: 100ms}
   - {end: cut4}
   - {partition: [[n1, n2, n5], [n3, n4]], id: cut5}
   - {begin: cas x 0 -> 5, client: c5, through: n5}
-  - {until: {mark: vote_unsynced, node: n5}}
+  - {until: {failpoint: vote_unsynced, node: n5}}
   - {wait: 100ms}
   - {end: cut5}
   - {end: lost}

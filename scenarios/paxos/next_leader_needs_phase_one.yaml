@@ -15,7 +15,7 @@ steps:
   - {drop: Prepare, from: n1, nth: all, id: not_needed}
   - {perform: write x = 2, client: c1, through: n1}
   - {begin: write x = 3, client: c2, through: n1}
-  - {until: {mark: chosen, node: n1}}
+  - {until: {failpoint: chosen, node: n1}}
   - {crash: n1, disk: lose-unsynced}
   - {perform: read x, client: c3, result: 3}
 check:

@@ -3,7 +3,7 @@ sim: 1
 scenario: retry_applies_twice
 about: >-
   The broken variant omits the rule that a server remembers the last command of each client.
-nodes: {count: 3, run: paxos, variant: retry_applies_twice, settings: {proposers: anybody}}
+nodes: {count: 3, run: paxos, variant: retry_applies_twice, settings: {proposers: any}}
 clients: {count: 5, timeout: 3s}
 network: {loss: 15%}
 workload: {kind: register, rate: 12/s, keys: 1, mix: {read: 50%, write: 50%, cas: 0%}}

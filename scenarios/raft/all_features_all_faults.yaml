@@ -4,14 +4,14 @@ scenario: all_features_all_faults
 about: >-
   The faults include crashes, slow nodes, pauses, message corruption and bandwidth limits. The seed
   selects the settings. Leases are excluded because they do not tolerate these clock faults (see
-  leases_outlive_what_they_bear). See Raptis, Distributed Systems for Practitioners, on failure
+  leases_tolerate_bounded_drift). See Raptis, Distributed Systems for Practitioners, on failure
   models.
 nodes:
   count: 5
   run: raft
   settings:
     snapshot_every: [10, 1000]
-    piece_max: 100
+    snapshot_chunk_max: 100
     pipeline: [1, 4]
     pre_vote: [off, on]
     check_quorum: [off, on]
@@ -25,7 +25,7 @@ faults:
     random: [partition, crash, pause, clock, slow, loss, duplicate, reorder, stall, write_error]
     lasts: 300ms..3s
     max_down: minority
-    aim: moments
+    timing: triggers
   - {every: 2s..12s, slow_node: any, by: 100us..5ms, for: 1s}
   - {every: 2s..12s, throttle: 10kB/s, touching: leader, for: 1s}
   - {every: 2s..12s, corrupt: 10%, checksum: true, for: 1s}

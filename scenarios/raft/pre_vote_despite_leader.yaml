@@ -16,6 +16,6 @@ time: {run: 10s, recover: 1s}
 faults:
   - {every: 300ms..800ms, random: [isolate], lasts: 200ms..500ms, max_down: minority}
 check:
-  - invariant: no-election-without-need
-expect: {violation: no-election-without-need}
+  - invariant: no-disruptive-election
+expect: {violation: no-disruptive-election}
 seeds: 1..20

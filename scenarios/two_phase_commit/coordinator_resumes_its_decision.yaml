@@ -4,14 +4,14 @@ scenario: coordinator_resumes_its_decision
 about: >-
   The decision is synced to the write-ahead log before any participant is notified. See Raptis,
   Distributed Systems for Practitioners, section on two-phase commit.
-nodes: {count: 3, run: two_phase_commit, settings: {roles: apart}}
+nodes: {count: 3, run: two_phase_commit, settings: {roles: separate}}
 clients: {count: 2, timeout: 1s}
 workload: {kind: rw-register}
 time: {run: 20s, recover: 2s}
 steps:
   - {wait: 1s}
   - {begin: [write x = 1, write y = 2], client: c1}
-  - {until: {mark: decided, node: n1}}
+  - {until: {failpoint: decided, node: n1}}
   - {crash: n1, disk: lose-unsynced, id: down}
   - {await: c1, result: {info: timeout}}
   - {end: down}

@@ -5,7 +5,11 @@ about: >-
   The broken variant omits the rule that the commit record is synced before it is announced. One
   participant has committed. Another missed the message and asks the restarted coordinator, which
   has no record of the transaction.
-nodes: {count: 3, run: two_phase_commit, variant: decision_without_sync, settings: {roles: apart}}
+nodes:
+  count: 3
+  run: two_phase_commit
+  variant: decision_without_sync
+  settings: {roles: separate}
 clients: {count: 3, timeout: 1s}
 network: {loss: 5%}
 workload: {kind: list-append, rate: 10/s}

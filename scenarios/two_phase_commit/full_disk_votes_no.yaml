@@ -14,6 +14,6 @@ faults:
 check:
   - strict-serializable
   - invariants
-  - invariant: aborted-by-a-no
+  - invariant: aborted-by-no-vote
 expect: pass
 seeds: 1..20

@@ -8,7 +8,7 @@ about: >-
 nodes:
   count: 3
   run: two_phase_commit
-  settings: {roles: apart, answer_timeout: 5s, deadlocks: wound_wait}
+  settings: {roles: separate, rpc_timeout: 5s, deadlocks: wound_wait}
 clients: {count: 2, timeout: 10s, retries: false}
 workload: {kind: rw-register}
 time: {run: 20s, recover: 2s}

@@ -4,7 +4,7 @@ scenario: operator_decides_before_the_vote
 about: >-
   n3 is about to vote yes, and the operator aborts the transaction during its half-second sync. The
   yes vote has not been sent, so n3 can still vote no, and all nodes abort.
-nodes: {count: 3, run: two_phase_commit, settings: {roles: apart, answer_timeout: 5s}}
+nodes: {count: 3, run: two_phase_commit, settings: {roles: separate, rpc_timeout: 5s}}
 clients: {count: 2, timeout: 10s, retries: false}
 disk: {sync: 500ms}
 workload: {kind: rw-register}

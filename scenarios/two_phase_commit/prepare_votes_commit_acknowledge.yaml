@@ -5,7 +5,7 @@ about: >-
   n1 is the coordinator, n2 stores x, and n3 stores y. The coordinator decides after both have voted
   yes, and the decision is final before any participant learns of it. See Raptis, Distributed
   Systems for Practitioners, figure 24.
-nodes: {count: 3, run: two_phase_commit, settings: {roles: apart}}
+nodes: {count: 3, run: two_phase_commit, settings: {roles: separate}}
 clients: {count: 2, timeout: 10s}
 workload: {kind: rw-register}
 time: {run: 20s, recover: 2s}
@@ -14,7 +14,7 @@ steps:
   - {hold: Commit, from: n1, id: decision}
   - {begin: [write x = 1, write y = 2], client: c1}
   - {until: {delivered: Prepare, nth: 2}}
-  - {until: {mark: all_voted_yes, node: n1}}
+  - {until: {failpoint: all_voted_yes, node: n1}}
   - {until: {held: Commit, nth: 2}}
   - {await: c1}
   - {deliver: Commit, to: n2}

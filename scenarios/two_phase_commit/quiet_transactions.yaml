@@ -11,7 +11,7 @@ time: {run: 10s, recover: 2s}
 check:
   - strict-serializable
   - invariants
-  - invariant: committed-over-many
+  - invariant: multi-node-commit
   - available: {at_least: 99%}
 expect: pass
 seeds: 1..5

@@ -6,7 +6,7 @@ about: >-
   in doubt. Only n2 has received the commit, and it crashes together with the coordinator. The
   others take over and abort. See Raptis, Distributed Systems for Practitioners, on coordinator
   takeover in two-phase commit.
-nodes: {count: 4, run: two_phase_commit, variant: take_over_by_guess, settings: {roles: apart}}
+nodes: {count: 4, run: two_phase_commit, variant: take_over_by_guess, settings: {roles: separate}}
 clients: {count: 2, timeout: 1s}
 workload: {kind: rw-register}
 time: {run: 20s, recover: 2s}

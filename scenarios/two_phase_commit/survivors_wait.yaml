@@ -5,7 +5,7 @@ about: >-
   All remaining participants are in doubt, so they cannot decide. They learn the outcome when a node
   that knows it restarts. See Raptis, Distributed Systems for Practitioners, on coordinator takeover
   in two-phase commit.
-nodes: {count: 4, run: two_phase_commit, settings: {roles: apart}}
+nodes: {count: 4, run: two_phase_commit, settings: {roles: separate}}
 clients: {count: 2, timeout: 1s}
 workload: {kind: rw-register}
 time: {run: 20s, recover: 2s}
@@ -26,4 +26,4 @@ check:
   - invariants
   - invariant: learned-from-a-peer
 expect: pass
-luck: none
+randomness: none

@@ -11,6 +11,6 @@ time: {run: 8s, recover: 2s}
 faults:
   - {every: 10ms..100ms, random: [crash], lasts: 1ms..50ms, max_down: minority}
 check:
-  - invariant: done-is-done
-expect: {violation: done-is-done}
+  - invariant: ack-implies-commit
+expect: {violation: ack-implies-commit}
 seeds: 1..50

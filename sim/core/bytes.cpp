@@ -33,7 +33,7 @@ std::string NodeNames::of(NodeId node) const {
   return "#" + std::to_string(node.value);
 }
 
-void add_word(std::string& out, std::string_view word, NodeNames names) {
+void add_identifier(std::string& out, std::string_view word, NodeNames names) {
   if (names.is_json) return add_quoted(out, word, names);
   out += word;
 }

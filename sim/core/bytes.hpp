@@ -95,10 +95,10 @@ template <class T>
     }
     return true;
   } else {
-    bool whole = true;
-    for_each_member(value,
-                    [&](std::string_view, auto& field) { whole = whole && decode(in, field); });
-    return whole;
+    bool is_valid = true;
+    for_each_member(
+        value, [&](std::string_view, auto& field) { is_valid = is_valid && decode(in, field); });
+    return is_valid;
   }
 }
 

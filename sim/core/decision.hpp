@@ -100,8 +100,8 @@ enum class Randomness : std::uint8_t {
 struct DecisionRecord {
   std::string name;
   std::string value;
-  /// True if the value came from an override, or if an answer_by() byte made it differ from the
-  /// seed's value.
+  /// True if the value came from an override, or if an use_input_bytes() byte made it differ from
+  /// the seed's value.
   bool overridden = false;
 };
 
@@ -113,7 +113,7 @@ struct BadOverride {
 };
 
 /// Computes the decisions of one run. Owns its overrides. Values do not depend on time or, except
-/// after answer_by(), on the order of the calls.
+/// after use_input_bytes(), on the order of the calls.
 class Decisions {
  public:
   explicit Decisions(std::uint64_t seed, const Overrides& overrides = {},
@@ -128,7 +128,7 @@ class Decisions {
   /// that an unlikely event does not happen. The seed provides the low-order bits of these
   /// decisions, and all decisions after the bytes run out.
   /// REQUIRES: `bytes` stays valid until it has been consumed.
-  void answer_by(std::span<const std::uint8_t> bytes);
+  void use_input_bytes(std::span<const std::uint8_t> bytes);
 
   /// Returns the 64 uniformly distributed bits for `name`. Unlike the typed methods below, ignores
   /// overrides and Randomness::none.
@@ -138,27 +138,27 @@ class Decisions {
   /// name as a string; it is called only when the string is needed.
   template <class Text>
   bool chance(Name name, Probability probability, const Text& text) {
-    if (plain_) [[likely]]
+    if (fast_path_) [[likely]]
       return probability.holds(bits(name));
-    if (is_quiet(name)) return draw_randomly(name, probability);
-    return chance_slowly(name, probability, text());
+    if (needs_no_text(name)) return draw_randomly(name, probability);
+    return chance_slow_path(name, probability, text());
   }
   /// Returns a sample from `distribution`.
   template <class Text>
   Duration duration(Name name, const Distribution& distribution, const Text& text) {
-    if (plain_) [[likely]]
+    if (fast_path_) [[likely]]
       return distribution.sample(bits(name));
-    if (is_quiet(name)) return draw_randomly(name, distribution);
-    return duration_slowly(name, distribution, text());
+    if (needs_no_text(name)) return draw_randomly(name, distribution);
+    return duration_slow_path(name, distribution, text());
   }
   /// Returns a uniform integer in [0, count). An override outside that range is reported by bad().
   /// REQUIRES: count > 0.
   template <class Text>
   std::uint64_t index(Name name, std::uint64_t count, const Text& text) {
-    if (plain_) [[likely]]
+    if (fast_path_) [[likely]]
       return below(bits(name), count);
-    if (is_quiet(name)) return draw_randomly(name, count);
-    return index_slowly(name, count, text());
+    if (needs_no_text(name)) return draw_randomly(name, count);
+    return index_slow_path(name, count, text());
   }
   /// Returns the index of one of `choices`. Listings and overrides use the text of the choice, not
   /// its index.
@@ -169,11 +169,11 @@ class Decisions {
   /// decisions, because an override may force them.
   bool has_overrides() const { return !overrides_.empty(); }
   /// Returns true if every decision can currently be computed by hashing alone (the fast path).
-  bool plain() const { return plain_; }
+  bool is_fast_path() const { return fast_path_; }
 
-  /// Starts recording decisions. asked() returns them in the order they were made.
-  void listen();
-  const std::vector<DecisionRecord>& asked() const { return asked_; }
+  /// Starts recording decisions. records() returns them in the order they were made.
+  void start_recording();
+  const std::vector<DecisionRecord>& records() const { return records_; }
 
   /// Returns the sorted names of the overrides that no decision has used so far. They are probably
   /// misspelled, or the run no longer reaches them.
@@ -182,32 +182,32 @@ class Decisions {
   const std::vector<BadOverride>& bad() const { return bad_; }
 
  private:
-  struct Given {
+  struct OverrideEntry {
     std::string name;
     std::string value;
     bool used = false;
   };
 
   /// Returns true if the decision is neither overridden nor being recorded.
-  bool is_quiet(Name name) const { return !listening_ && !overrides_.contains(name.key()); }
-  void note_plainness() {
-    plain_ =
-        overrides_.empty() && randomness_ == Randomness::drawn && !listening_ && answers_.empty();
+  bool needs_no_text(Name name) const { return !recording_ && !overrides_.contains(name.key()); }
+  void update_fast_path() {
+    fast_path_ = overrides_.empty() && randomness_ == Randomness::drawn && !recording_ &&
+                 input_bytes_.empty();
   }
   // Computes a decision that has no override: from the next input byte if one is left, otherwise
   // from the seed.
   bool draw_randomly(Name name, Probability probability) {
-    if (answers_.empty() || !probability.is_open()) return by_seed(name, probability);
-    return probability.holds(~next_answer(name));
+    if (input_bytes_.empty() || !probability.is_uncertain()) return by_seed(name, probability);
+    return probability.holds(~next_input_bits(name));
   }
   Duration draw_randomly(Name name, const Distribution& distribution) {
-    const bool is_open = distribution.kind != Distribution::Kind::constant;
-    if (answers_.empty() || !is_open) return by_seed(name, distribution);
-    return distribution.sample(next_answer(name));
+    const bool is_uncertain = distribution.kind != Distribution::Kind::constant;
+    if (input_bytes_.empty() || !is_uncertain) return by_seed(name, distribution);
+    return distribution.sample(next_input_bits(name));
   }
   std::uint64_t draw_randomly(Name name, std::uint64_t count) {
-    if (answers_.empty() || count == 1) return by_seed(name, count);
-    return below(next_answer(name), count);
+    if (input_bytes_.empty() || count == 1) return by_seed(name, count);
+    return below(next_input_bits(name), count);
   }
   bool by_seed(Name name, Probability probability) const {
     return randomness_ == Randomness::none ? probability.is_likely()
@@ -220,22 +220,22 @@ class Decisions {
   std::uint64_t by_seed(Name name, std::uint64_t count) const {
     return randomness_ == Randomness::none ? 0 : below(bits(name), count);
   }
-  std::uint64_t next_answer(Name name);
-  bool chance_slowly(Name name, Probability probability, std::string text);
-  Duration duration_slowly(Name name, const Distribution& distribution, std::string text);
-  std::uint64_t index_slowly(Name name, std::uint64_t count, std::string text);
-  const std::string* given(Name name);
-  void refuse(const std::string& name, const std::string& value, std::string expected);
-  void note(std::string name, std::string value, bool overridden);
+  std::uint64_t next_input_bits(Name name);
+  bool chance_slow_path(Name name, Probability probability, std::string text);
+  Duration duration_slow_path(Name name, const Distribution& distribution, std::string text);
+  std::uint64_t index_slow_path(Name name, std::uint64_t count, std::string text);
+  const std::string* find_override(Name name);
+  void reject_override(const std::string& name, const std::string& value, std::string expected);
+  void record_decision(std::string name, std::string value, bool overridden);
 
   std::uint64_t seed_ = 0;
   std::uint64_t seed_key_ = 0;
   Randomness randomness_ = Randomness::drawn;
-  bool plain_ = true;
-  bool listening_ = false;
-  std::span<const std::uint8_t> answers_;  // Input bytes not yet consumed.
-  std::map<std::uint64_t, Given> overrides_;
-  std::vector<DecisionRecord> asked_;
+  bool fast_path_ = true;
+  bool recording_ = false;
+  std::span<const std::uint8_t> input_bytes_;  // Input bytes not yet consumed.
+  std::map<std::uint64_t, OverrideEntry> overrides_;
+  std::vector<DecisionRecord> records_;
   std::vector<BadOverride> bad_;
 };
 

@@ -80,25 +80,26 @@ struct IsDuration<std::chrono::duration<R, P>> : std::true_type {};
 /// and trace event must be.
 template <class T>
 constexpr bool require_described() {
-  static_assert(Described<T>,
-                "messages and notes must be described structs: write BOOST_DESCRIBE_STRUCT(Name, "
-                "(), (its, fields)) after the struct");
+  static_assert(
+      Described<T>,
+      "messages and trace events must be described structs: write BOOST_DESCRIBE_STRUCT(Name, "
+      "(), (its, fields)) after the struct");
   return Described<T>;
 }
 
 /// True if the description of T lists every field of T.
 template <class T>
-inline constexpr bool is_wholly_described =
+inline constexpr bool is_fully_described =
     boost::mp11::mp_size<Members<T>>::value == boost::pfr::tuple_size_v<T>;
 
 /// Calls visit(name, field) for each field of a described struct, in the order of the description.
 template <class T, class Visit>
 requires Described<std::remove_const_t<T>>
 constexpr void for_each_member(T& value, Visit&& visit) {
-  using Plain = std::remove_const_t<T>;
-  static_assert(is_wholly_described<Plain>,
+  using Struct = std::remove_const_t<T>;
+  static_assert(is_fully_described<Struct>,
                 "a field of this struct is missing from its BOOST_DESCRIBE_STRUCT");
-  boost::mp11::mp_for_each<Members<Plain>>(
+  boost::mp11::mp_for_each<Members<Struct>>(
       [&](auto member) { visit(std::string_view(member.name), value.*member.pointer); });
 }
 
@@ -149,7 +150,7 @@ struct NodeNames {
 };
 
 /// Appends an identifier, which is quoted only in JSON.
-void add_word(std::string& out, std::string_view word, NodeNames names);
+void add_identifier(std::string& out, std::string_view word, NodeNames names);
 /// Appends a string in quotation marks. Special characters are escaped only in JSON.
 void add_quoted(std::string& out, std::string_view text, NodeNames names);
 
@@ -165,12 +166,12 @@ void add_to_text(std::string& out, const T& value, NodeNames names = {}) {
     out += std::to_string(value);
   } else if constexpr (std::is_enum_v<T>) {
     if constexpr (boost::describe::has_describe_enumerators<T>::value) {
-      add_word(out, boost::describe::enum_to_string(value, "?"), names);
+      add_identifier(out, boost::describe::enum_to_string(value, "?"), names);
     } else {
       out += std::to_string(static_cast<std::int64_t>(value));
     }
   } else if constexpr (std::is_same_v<T, NodeId>) {
-    add_word(out, names.of(value), names);
+    add_identifier(out, names.of(value), names);
   } else if constexpr (std::is_same_v<T, std::string>) {
     add_quoted(out, value, names);
   } else if constexpr (IsDuration<T>::value) {
@@ -195,12 +196,12 @@ void add_to_text(std::string& out, const T& value, NodeNames names = {}) {
     out += ']';
   } else {
     out += names.is_json ? "{\"type\": " : "";
-    add_word(out, type_name<T>(), names);
+    add_identifier(out, type_name<T>(), names);
     out += names.is_json ? "" : "{";
     const char* separator = names.is_json ? ", " : "";
     for_each_member(value, [&](std::string_view name, const auto& field) {
       out += separator;
-      add_word(out, name, names);
+      add_identifier(out, name, names);
       out += ": ";
       add_to_text(out, field, names);
       separator = ", ";

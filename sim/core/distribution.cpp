@@ -96,9 +96,9 @@ Duration scaled(std::uint64_t factor_q32, Duration unit) {
 std::uint64_t minus_ln_q32(std::uint64_t x) {
   const int zeros = std::countl_zero(x);
   const std::uint64_t ln_mantissa = ln_q63(x << zeros);
-  const uint128 whole = static_cast<uint128>(static_cast<unsigned>(zeros) + 1) * kLn2Q63;
-  if (ln_mantissa >= whole) return 0;  // Rounding error when x is close to 2^64.
-  return static_cast<std::uint64_t>((whole - ln_mantissa) >> 31);
+  const uint128 integer_part = static_cast<uint128>(static_cast<unsigned>(zeros) + 1) * kLn2Q63;
+  if (ln_mantissa >= integer_part) return 0;  // Rounding error when x is close to 2^64.
+  return static_cast<std::uint64_t>((integer_part - ln_mantissa) >> 31);
 }
 
 std::uint64_t exp_q32(std::int64_t x) {
@@ -137,7 +137,7 @@ std::int64_t normal_q32(std::uint64_t bits) {
   return quarter == 1 || quarter == 2 ? -size : size;
 }
 
-Duration Distribution::sample_slowly(std::uint64_t bits) const {
+Duration Distribution::sample_slow_path(std::uint64_t bits) const {
   switch (kind) {
     case Kind::constant:
       return low;

@@ -25,7 +25,7 @@ struct Probability {
   constexpr bool holds(std::uint64_t bits) const { return (bits >> 32) < per_2_32; }
   constexpr bool is_never() const { return per_2_32 == 0; }
   /// Returns true if the probability is strictly between 0 and 1.
-  constexpr bool is_open() const { return !is_never() && per_2_32 >> 32 == 0; }
+  constexpr bool is_uncertain() const { return !is_never() && per_2_32 >> 32 == 0; }
   bool operator==(const Probability&) const = default;
   /// Returns true if the probability is greater than 1/2.
   constexpr bool is_likely() const { return per_2_32 > std::uint64_t{1} << 31; }
@@ -59,7 +59,7 @@ struct Distribution {
   /// times the mean.
   Duration sample(std::uint64_t bits) const {
     if (kind == Kind::uniform) return uniform_sample(bits);  // The common case is inline.
-    return sample_slowly(bits);
+    return sample_slow_path(bits);
   }
 
   /// Returns the value used when randomness is disabled (Randomness::none): the midpoint of a
@@ -78,7 +78,7 @@ struct Distribution {
     const auto offset = static_cast<std::uint64_t>((static_cast<uint128>(bits) * width) >> 64);
     return low + Duration{static_cast<std::int64_t>(offset)};
   }
-  Duration sample_slowly(std::uint64_t bits) const;
+  Duration sample_slow_path(std::uint64_t bits) const;
 };
 
 /// Maps 64 uniform random bits to an integer in [0, count), with a bias below count / 2^64.

@@ -107,9 +107,9 @@ bool EventQueue::take_out(EventHandle handle, Event& taken) {
   return true;
 }
 
-void EventQueue::put_back(EventHandle handle, Time when, std::uint32_t extra) {
+void EventQueue::put_back(EventHandle handle, Time when, std::uint32_t release_order) {
   if (find(handle) == nullptr) return;
-  event(handle.slot).extra = extra;
+  event(handle.slot).release_order = release_order;
   insert({when.time_since_epoch().count(), handle.slot, handle.generation});
 }
 

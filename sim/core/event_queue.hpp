@@ -37,11 +37,11 @@ struct EventType {
   std::uint64_t (*rank)(Kernel& kernel, const Event& event);
   /// True if the due time is measured on the node's clock, so that the event must be rescheduled
   /// when the clock's rate changes.
-  bool by_clock = false;
+  bool uses_node_clock = false;
   /// Called when the event comes due at a paused or slow node. Returns true if the event reaches
   /// the node and should be held there. Returns false if the event is lost, in which case the
   /// callee has released its resources. A null pointer means always true.
-  bool (*reaches)(Kernel& kernel, Event& event) = nullptr;
+  bool (*reaches_node)(Kernel& kernel, Event& event) = nullptr;
 };
 
 /// A pending event. It is trivially copyable and occupies one cache line.
@@ -59,7 +59,7 @@ struct alignas(64) Event {
   std::uint32_t generation = 0;
   /// Nonzero if the event was held at a paused or slow node and then released; gives its position
   /// in the release order.
-  std::uint32_t extra = 0;
+  std::uint32_t release_order = 0;
   /// Data whose meaning is defined by the event type.
   std::array<std::uint64_t, 3> words{};
 };
@@ -93,7 +93,7 @@ class EventQueue {
     stored.cause = pushed.cause;
     stored.node = pushed.node;
     stored.incarnation = pushed.incarnation;
-    stored.extra = pushed.extra;
+    stored.release_order = pushed.release_order;
     stored.words = pushed.words;
     if (stored.generation == 0) stored.generation = 1;
     ++live_;
@@ -119,9 +119,9 @@ class EventQueue {
   /// Removes an event that was set aside and copies it to `taken`. Returns false if the event no
   /// longer exists.
   bool take_out(EventHandle handle, Event& taken);
-  /// Schedules an event that was set aside at `when` and sets its `extra` field. Does nothing if
-  /// the event no longer exists.
-  void put_back(EventHandle handle, Time when, std::uint32_t extra);
+  /// Schedules an event that was set aside at `when` and sets its `release_order` field. Does
+  /// nothing if the event no longer exists.
+  void put_back(EventHandle handle, Time when, std::uint32_t release_order);
 
   /// Returns the handles of all scheduled events for which chosen(event) is true, in unspecified
   /// order. Takes linear time.

@@ -6,7 +6,7 @@ namespace ordeal::sim {
 
 const char* failure_kind_text(FailureKind kind) {
   switch (kind) {
-    case FailureKind::never_ends:
+    case FailureKind::event_limit:
       return "never ends";
     case FailureKind::livelock:
       return "livelock";

@@ -14,7 +14,7 @@ namespace ordeal::sim {
 
 /// The reason a run was aborted.
 enum class FailureKind : std::uint8_t {
-  never_ends,      ///< The run exceeded its total event limit.
+  event_limit,     ///< The run exceeded its total event limit.
   livelock,        ///< Too many events fired without time advancing.
   stack_overflow,  ///< A fiber overflowed its stack.
   contract,        ///< A require() check failed.

@@ -46,10 +46,10 @@ class Fiber {
   /// Names the current task in diagnostics, e.g. "append_entries" or "election timer".
   std::string_view label;
   std::uint32_t node = 0;
-  std::uint32_t number = 0;     ///< Sequence number of the task on its node; stable across replays.
-  std::uint32_t waits = 0;      ///< Wait counter, used to ignore wake-ups for an earlier wait.
-  std::uint64_t wake_word = 0;  ///< Value passed to the fiber when it is woken.
-  Fiber* previous = nullptr;    ///< Links the fibers of one incarnation in start order.
+  std::uint32_t number = 0;  ///< Sequence number of the task on its node; stable across replays.
+  std::uint32_t waits = 0;   ///< Wait counter, used to ignore wake-ups for an earlier wait.
+  std::uint64_t wake_value = 0;  ///< Value passed to the fiber when it is woken.
+  Fiber* previous = nullptr;     ///< Links the fibers of one incarnation in start order.
   Fiber* next = nullptr;
 
   /// Returns true if the fiber was killed and its stack is being unwound. It may then neither block

@@ -6,7 +6,7 @@
 #include <memory>
 #include <utility>
 
-#include "sim/core/small_blocks.hpp"
+#include "sim/core/pool_allocated.hpp"
 
 namespace ordeal::sim {
 namespace {
@@ -24,7 +24,7 @@ void discard_nothing(Event&) {}
 // Returns the rank of an event numbered by a per-node counter, using a decision such as
 // `n2/timer/17/order`.
 std::uint64_t rank_by_number(Kernel& kernel, const Event& event, NamePart what) {
-  if (event.extra != 0) return Kernel::kHeldRanks + event.extra;
+  if (event.release_order != 0) return Kernel::kHeldRanks + event.release_order;
   const Machine& machine = kernel.machine(NodeId{event.node});
   return kernel.rank(machine.root / what / event.number, [&] {
     return machine.name + "/" + std::string(what.text) + "/" + std::to_string(event.number);
@@ -39,8 +39,8 @@ const EventType kHubTask = {[](Kernel& kernel, Event& event) {
                             discard_task, [](Kernel&, const Event& event) { return event.number; }};
 
 // Spawned fibers
-struct Spawned : InSmallBlocks {
-  Spawned(Task begun, std::string_view called) : task(std::move(begun)), label(called) {}
+struct Spawned : PoolAllocated {
+  Spawned(Task begun, std::string_view name) : task(std::move(begun)), label(name) {}
   Task task;
   std::string_view label;
 };
@@ -64,14 +64,14 @@ Waiter waiter_of(const Event& event) {
 const EventType kWake = {
     [](Kernel& kernel, Event& event) {
       kernel.begin_step(EventKind::wake, event, kNoNode, event.number);
-      kernel.wake_now(waiter_of(event), Woken::called);
+      kernel.wake_now(waiter_of(event), WakeReason::notified);
     },
     discard_nothing,
     [](Kernel& kernel, const Event& event) { return rank_by_number(kernel, event, "wake"); }};
 const EventType kWaitEnd = {
     [](Kernel& kernel, Event& event) {
       kernel.begin_step(EventKind::timer, event, kNoNode, event.number);
-      kernel.wake_now(waiter_of(event), Woken::timed_out);
+      kernel.wake_now(waiter_of(event), WakeReason::timed_out);
     },
     discard_nothing,
     [](Kernel& kernel, const Event& event) { return rank_by_number(kernel, event, "timer"); },
@@ -109,7 +109,8 @@ Kernel::~Kernel() { end(); }
 std::uint64_t Kernel::record_labelled(EventKind kind, NodeId node, NodeId peer,
                                       std::uint64_t detail, std::string_view label,
                                       std::uint64_t label_hash) {
-  const std::uint64_t index = trace_.add(kind, now_, here_, node, peer, fold(detail, label_hash));
+  const std::uint64_t index =
+      trace_.add(kind, now_, current_event_, node, peer, fold(detail, label_hash));
   trace_.label_last(label, detail);
   return index;
 }
@@ -142,7 +143,7 @@ void Kernel::enter(NodeId node, std::string_view label, Fiber& fiber) {
   fiber.node = node.value;
   fiber.number = ++machine(node).tasks;
   link(fiber);
-  ready_.push_back({&fiber, ++fiber.waits, here_});
+  ready_.push_back({&fiber, ++fiber.waits, current_event_});
 }
 
 // Resumes all ready fibers. This is the only place that does so. It iterates by index because a
@@ -152,7 +153,7 @@ void Kernel::enter(NodeId node, std::string_view label, Fiber& fiber) {
   for (std::size_t i = 0; i < ready_.size(); ++i) {
     const Ready ready = ready_[i];
     if (ready.fiber->waits != ready.wait) continue;
-    here_ = ready.here;
+    current_event_ = ready.current_event;
     last_fiber_ = ready.fiber;
     std::exception_ptr failure;
     if (fibers_.resume(*ready.fiber, failure)) {
@@ -231,7 +232,7 @@ void Kernel::in_hub(Task action) {
     if (machines_[self.fiber->node].paused) {
       wake_soon(self);  // The wake-up is held until the node resumes.
     } else {
-      wake_now(self, Woken::called);
+      wake_now(self, WakeReason::notified);
     }
   };
   block();
@@ -246,12 +247,12 @@ void Kernel::in_hub(Task action) {
     now_ = when;
     taken_at_instant_ = 0;
   } else if (++taken_at_instant_ > limits_.events_per_instant_max) {
-    failure_ = endless(FailureKind::livelock, std::to_string(limits_.events_per_instant_max) +
-                                                  " events without time advancing");
+    failure_ = limit_failure(FailureKind::livelock, std::to_string(limits_.events_per_instant_max) +
+                                                        " events without time advancing");
   }
   if (++taken_ > limits_.events_max) {
-    failure_ = endless(FailureKind::never_ends,
-                       "more than " + std::to_string(limits_.events_max) + " events");
+    failure_ = limit_failure(FailureKind::event_limit,
+                             "more than " + std::to_string(limits_.events_max) + " events");
   }
   if (failure_) [[unlikely]] {
     event.type->discard(event);
@@ -263,7 +264,7 @@ void Kernel::in_hub(Task action) {
       event.type->discard(event);
       return true;
     }
-    if (owner.paused || (owner.slowness && event.extra == 0)) {
+    if (owner.paused || (owner.slowness && event.release_order == 0)) {
       hold(when, event);
       return true;
     }
@@ -278,13 +279,13 @@ void Kernel::in_hub(Task action) {
 }
 
 // Runs fibers that became ready outside of any event.
-void Kernel::run_what_is_ready() {
+void Kernel::run_ready_fibers() {
   if (!ready_.empty() && !stopped_ && !failure_) run_ready();
 }
 
 bool Kernel::step() {
   const StickyFlagsSet flags;
-  run_what_is_ready();
+  run_ready_fibers();
   return take_event();
 }
 
@@ -292,11 +293,11 @@ bool Kernel::run_until(Time until) {
   Event horizon;
   horizon.type = &kHorizon;
   horizon.node = kNoNode.value;
-  horizon.extra = 1;
+  horizon.release_order = 1;
   const EventHandle handle = schedule(until, horizon);
   at_horizon_ = false;
   const StickyFlagsSet flags;
-  run_what_is_ready();
+  run_ready_fibers();
   while (!at_horizon_ && take_event()) {
   }
   if (!at_horizon_) queue_.cancel(handle);
@@ -305,20 +306,20 @@ bool Kernel::run_until(Time until) {
 
 void Kernel::fail(FailureKind kind, std::string message) {
   if (!failure_) {
-    failure_ = place(kind, std::move(message));
+    failure_ = describe_failure(kind, std::move(message));
     record_failure();
   }
   if (fibers_.running() != nullptr) block();
 }
 
-Failure Kernel::place(FailureKind kind, std::string message) const {
+Failure Kernel::describe_failure(FailureKind kind, std::string message) const {
   const Fiber* fiber = fibers_.running();
   Failure failure;
   failure.kind = kind;
   failure.message = std::move(message);
   failure.node = fiber != nullptr ? names_[fiber->node] : "the world";
   failure.fiber = fiber_text(fiber);
-  failure.event = here_;
+  failure.event = current_event_;
   failure.seed = decisions_.seed();
   failure.time = now_;
   return failure;
@@ -326,8 +327,8 @@ Failure Kernel::place(FailureKind kind, std::string message) const {
 
 // Builds the Failure for an exceeded event limit. No fiber is running at that point, so it names
 // the last one that ran.
-Failure Kernel::endless(FailureKind kind, std::string message) const {
-  Failure failure = place(kind, std::move(message));
+Failure Kernel::limit_failure(FailureKind kind, std::string message) const {
+  Failure failure = describe_failure(kind, std::move(message));
   if (last_fiber_ != nullptr) {
     failure.node = names_[last_fiber_->node];
     failure.fiber = fiber_text(last_fiber_);
@@ -351,7 +352,7 @@ void Kernel::fail_with(std::exception_ptr failure, const Fiber* fiber) {
     message = exception.what();
   } catch (...) {
   }
-  failure_ = place(kind, message);
+  failure_ = describe_failure(kind, message);
   if (fiber != nullptr) failure_->node = names_[fiber->node];
   failure_->fiber = fiber_text(fiber);
   record_failure();

@@ -59,8 +59,8 @@ struct Machine {
   /// Events that came due while the node was paused or busy, oldest first.
   std::vector<Held> held;
   struct Slowness {
-    Distribution each;  ///< Processing time per event.
-    std::string name;   ///< The k-th processing time is the decision `<name>/k`.
+    Distribution processing_time;  ///< Processing time per event.
+    std::string name;              ///< The k-th processing time is the decision `<name>/k`.
     std::uint64_t turns = 0;
     EventHandle next_turn = {};
   };
@@ -74,7 +74,7 @@ struct Waiter {
 };
 
 /// The reason block() returned.
-enum class Woken : std::uint64_t { called = 0, timed_out = 1 };
+enum class WakeReason : std::uint64_t { notified = 0, timed_out = 1 };
 
 class World;
 
@@ -89,7 +89,7 @@ class Kernel {
 
   Time now() const { return now_; }
   /// Returns a reference to the current time that stays valid as time advances. Used by Clock.
-  const Time& now_address() const { return now_; }
+  const Time& now_reference() const { return now_; }
   Decisions& decisions() { return decisions_; }
   std::uint64_t seed() const { return decisions_.seed(); }
   Trace& trace() { return trace_; }
@@ -108,11 +108,11 @@ class Kernel {
   const std::string& name_of(NodeId node) const { return names_[node.value]; }
 
   /// Ends the node's current incarnation. Unwinds its fibers in start order, discards its pending
-  /// timers and spawned tasks with their captures, and then calls `forget`, which destroys the
-  /// program. Until this returns, is_ending() is true and calls that destructors make into the
+  /// timers and spawned tasks with their captures, and then calls `destroy_program`, which destroys
+  /// the program. Until this returns, is_ending() is true and calls that destructors make into the
   /// simulator have no effect.
   /// REQUIRES: called from the hub.
-  void end_incarnation(NodeId node, Task forget = {});
+  void end_incarnation(NodeId node, Task destroy_program = {});
   bool is_ending() const { return ending_; }
   /// Ends the incarnations of all nodes and discards all events. is_ending() remains true
   /// afterwards.
@@ -120,20 +120,21 @@ class Kernel {
   void end();
   /// Called in place of blocking while an incarnation is ending. Does nothing in a destructor
   /// during unwinding. Throws FiberKilled again if the fiber has swallowed it.
-  void refuse_wait() const {
+  void abort_wait() const {
     if (fibers_.running() != nullptr) fibers_.leave();
   }
 
   /// Discards the events held for a node that has crashed.
   void drop_held(NodeId node);
   /// Reschedules the events held while the node was paused to fire now, in the order given by
-  /// `waking`. `frozen` is how long the node's clock was stopped; events timed by that clock are
-  /// postponed by this amount.
-  void release_held(NodeId node, Duration frozen = {}, ResumeOrder waking = ResumeOrder::in_order);
-  /// Makes each event of the node take a processing time sampled from `each`, while later events
-  /// queue behind it. `name` is the prefix of these decisions.
-  /// REQUIRES: the node is not already slow.
-  void slow_down(NodeId node, const Distribution& each, std::string name);
+  /// `resume_order`. `frozen` is how long the node's clock was stopped; events timed by that clock
+  /// are postponed by this amount.
+  void release_held(NodeId node, Duration frozen = {},
+                    ResumeOrder resume_order = ResumeOrder::in_order);
+  /// Makes each event of the node take a processing time sampled from `processing_time`, while
+  /// later events queue behind it. `name` is the prefix of these decisions. REQUIRES: the node is
+  /// not already slow.
+  void slow_down(NodeId node, const Distribution& processing_time, std::string name);
   /// Undoes slow_down(). The backlog of events fires now, unless the node is paused.
   /// REQUIRES: the node is slow.
   void speed_up(NodeId node);
@@ -142,7 +143,7 @@ class Kernel {
   /// Appends a trace event caused by the current event, and returns its index.
   std::uint64_t record(EventKind kind, NodeId node, NodeId peer = kNoNode,
                        std::uint64_t detail = 0) {
-    return trace_.add(kind, now_, here_, node, peer, detail);
+    return trace_.add(kind, now_, current_event_, node, peer, detail);
   }
   /// Like record() above, with a label that is hashed into the digest and stored with the event.
   std::uint64_t record(EventKind kind, NodeId node, NodeId peer, std::uint64_t detail,
@@ -157,14 +158,15 @@ class Kernel {
   /// Appends `event` to the trace and makes it the current event, and thus the cause of subsequent
   /// ones. Called from EventType::fire.
   void begin_step(EventKind kind, const Event& event, NodeId peer, std::uint64_t detail) {
-    here_ = trace_.add(kind, now_, event.cause, NodeId{event.node}, peer, detail);
+    current_event_ = trace_.add(kind, now_, event.cause, NodeId{event.node}, peer, detail);
   }
   /// Returns the trace index of the current event.
-  std::uint64_t here() const { return here_; }
+  std::uint64_t current_event() const { return current_event_; }
 
-  /// Schedules `event` at `when`, with here() as its cause. A time in the past is treated as now.
+  /// Schedules `event` at `when`, with current_event() as its cause. A time in the past is treated
+  /// as now.
   EventHandle schedule(Time when, Event event) {
-    event.cause = here_;
+    event.cause = current_event_;
     return queue_.push(when < now_ ? now_ : when, event);
   }
   bool cancel(EventHandle handle) { return queue_.cancel(handle); }
@@ -180,7 +182,7 @@ class Kernel {
                                             [&] { return text() + "/order"; });
   }
   /// Ranks fall into three bands, from first to last: harness tasks, by sequence number; events
-  /// held during a pause, in arrival order (Event::extra); and ranks chosen by decisions.
+  /// held during a pause, in arrival order (Event::release_order); and ranks chosen by decisions.
   static constexpr std::uint64_t kHeldRanks = std::uint64_t{1} << 32;
   static constexpr std::uint64_t kDecidedRanks = std::uint64_t{1} << 33;
 
@@ -203,28 +205,28 @@ class Kernel {
     return {fibers_.running(), fibers_.running()->waits};
   }
   /// Parks the calling fiber until it is woken, and returns the reason. If a killed fiber is being
-  /// unwound, returns Woken::timed_out immediately, so that a destructor may block safely.
-  Woken block() {
+  /// unwound, returns WakeReason::timed_out immediately, so that a destructor may block safely.
+  WakeReason block() {
     Fiber& fiber = *fibers_.running();
     if (fiber.is_ending() && std::uncaught_exceptions() > 0) [[unlikely]]
-      return Woken::timed_out;
+      return WakeReason::timed_out;
     fibers_.park();
     if (fiber.is_ending()) [[unlikely]]
-      return Woken::timed_out;
-    return static_cast<Woken>(fiber.wake_word);
+      return WakeReason::timed_out;
+    return static_cast<WakeReason>(fiber.wake_value);
   }
   /// Resumes the fiber within the current step, as soon as the hub finishes its current work. Does
   /// nothing if that wait has already ended.
   /// REQUIRES: called from the hub.
-  void wake_now(Waiter waiter, Woken why) {
+  void wake_now(Waiter waiter, WakeReason why) {
     if (waiter.fiber->waits != waiter.wait) return;
-    waiter.fiber->wake_word = static_cast<std::uint64_t>(why);
-    ready_.push_back({waiter.fiber, ++waiter.fiber->waits, here_});
+    waiter.fiber->wake_value = static_cast<std::uint64_t>(why);
+    ready_.push_back({waiter.fiber, ++waiter.fiber->waits, current_event_});
   }
   /// Resumes the fiber in a separate event at the current time. May be called from the hub or a
   /// fiber.
   void wake_soon(Waiter waiter);
-  /// Schedules a timeout that resumes the fiber at `when` with Woken::timed_out.
+  /// Schedules a timeout that resumes the fiber at `when` with WakeReason::timed_out.
   EventHandle wake_at(Time when, Waiter waiter);
   /// Runs `action` in the hub. May be called from the hub or a fiber. Does not return if the action
   /// ends the calling fiber's incarnation.
@@ -255,7 +257,7 @@ class Kernel {
   const std::optional<Failure>& failure() const { return failure_; }
   /// Returns a Failure that describes the current position in the run, without aborting it.
   /// Intended for external reporters such as a watchdog or crash handler.
-  Failure place(FailureKind kind, std::string message) const;
+  Failure describe_failure(FailureKind kind, std::string message) const;
 
  private:
   /// A fiber to be resumed within the current step. The entry is stale if `wait` no longer equals
@@ -263,7 +265,7 @@ class Kernel {
   struct Ready {
     Fiber* fiber;
     std::uint32_t wait;
-    std::uint64_t here;
+    std::uint64_t current_event;
   };
 
   std::uint64_t record_labelled(EventKind kind, NodeId node, NodeId peer, std::uint64_t detail,
@@ -271,7 +273,7 @@ class Kernel {
   void enter(NodeId node, std::string_view label, Fiber& fiber);
   bool take_event();
   void run_ready();
-  void run_what_is_ready();
+  void run_ready_fibers();
   void finish_fiber(Fiber& fiber, std::exception_ptr failure);
   void run_hub_action();
   void hold(Time when, Event& event);
@@ -281,14 +283,14 @@ class Kernel {
   void unlink(Fiber& fiber);
   void fail_with(std::exception_ptr failure, const Fiber* fiber);
   void record_failure();
-  Failure endless(FailureKind kind, std::string message) const;
+  Failure limit_failure(FailureKind kind, std::string message) const;
   static std::string fiber_text(const Fiber* fiber);
 
   Decisions decisions_;
   Trace trace_;
   Limits limits_;
   Time now_{};
-  std::uint64_t here_ = 0;
+  std::uint64_t current_event_ = 0;
   std::uint64_t taken_ = 0;
   std::uint64_t taken_at_instant_ = 0;
   std::uint64_t hub_tasks_ = 0;

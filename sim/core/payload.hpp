@@ -10,7 +10,7 @@
 #include <utility>
 
 #include "sim/core/described.hpp"
-#include "sim/core/small_blocks.hpp"
+#include "sim/core/pool_allocated.hpp"
 #include "sim/core/wire.hpp"
 
 namespace ordeal::sim {
@@ -25,23 +25,23 @@ struct PayloadType {
   std::uint64_t name_hash;  ///< hash_bytes(name)
   void (*destroy)(void* box);
   void (*add_text)(std::string& out, const void* box, NodeNames names);
-  Payload (*passed_over)(Wire& wire, const Payload& message);
+  Payload (*transmit)(Wire& wire, const Payload& message);
   /// The type used for dispatch to handlers and inboxes. It is normally this type itself. If a
   /// harness names messages at run time (payload_type_named()), it is the type of the boxed C++
   /// value.
-  const PayloadType* known_as;
+  const PayloadType* dispatch_type;
 };
 
 namespace payload_detail {
 
 struct Box {
   const PayloadType* type;
-  std::uint32_t holders;
+  std::uint32_t ref_count;
   std::uint64_t content_hash;
 };
 
 template <class T>
-struct BoxOf : Box, InSmallBlocks {
+struct BoxOf : Box, PoolAllocated {
   static_assert(alignof(T) <= alignof(std::max_align_t));
   T value;
   BoxOf(const PayloadType* box_type, T&& contents)
@@ -49,7 +49,7 @@ struct BoxOf : Box, InSmallBlocks {
 };
 
 template <class T>
-[[gnu::cold]] Payload passed_over(Wire& wire, const Payload& message);
+[[gnu::cold]] Payload transmit(Wire& wire, const Payload& message);
 
 }  // namespace payload_detail
 
@@ -62,7 +62,7 @@ inline constexpr PayloadType payload_type{
     [](std::string& out, const void* box, NodeNames names) {
       add_to_text(out, static_cast<const payload_detail::BoxOf<T>*>(box)->value, names);
     },
-    &payload_detail::passed_over<T>,
+    &payload_detail::transmit<T>,
     &payload_type<T>};
 
 /// Returns a PayloadType that boxes values of T under a custom name. Decisions, faults and traces
@@ -70,8 +70,8 @@ inline constexpr PayloadType payload_type{
 template <class T>
 constexpr PayloadType payload_type_named(std::string_view name,
                                          void (*add_text)(std::string&, const void*, NodeNames),
-                                         Payload (*passed_over)(Wire&, const Payload&)) {
-  return {name, hash_bytes(name), payload_type<T>.destroy, add_text, passed_over, &payload_type<T>};
+                                         Payload (*transmit)(Wire&, const Payload&)) {
+  return {name, hash_bytes(name), payload_type<T>.destroy, add_text, transmit, &payload_type<T>};
 }
 
 /// A reference-counted pointer to an immutable boxed value; null by default. Not thread-safe.
@@ -90,7 +90,7 @@ class Payload {
     return Payload(new payload_detail::BoxOf<T>(&type, std::move(value)));
   }
   Payload(const Payload& other) : box_(other.box_) {
-    if (box_ != nullptr) ++box_->holders;
+    if (box_ != nullptr) ++box_->ref_count;
   }
   Payload(Payload&& other) noexcept : box_(std::exchange(other.box_, nullptr)) {}
   Payload& operator=(Payload other) noexcept {
@@ -98,7 +98,7 @@ class Payload {
     return *this;
   }
   ~Payload() {
-    if (box_ != nullptr && --box_->holders == 0) box_->type->destroy(box_);
+    if (box_ != nullptr && --box_->ref_count == 0) box_->type->destroy(box_);
   }
 
   explicit operator bool() const { return box_ != nullptr; }
@@ -108,7 +108,7 @@ class Payload {
   /// REQUIRES: the payload is not null.
   template <class T>
   bool holds() const {
-    return box_->type->known_as == &payload_type<T>;
+    return box_->type->dispatch_type == &payload_type<T>;
   }
   /// Returns the boxed value.
   /// REQUIRES: holds<T>().
@@ -126,7 +126,7 @@ class Payload {
   /// Passes a copy of the value through `wire`, which measures it and may flip a bit, and returns
   /// the copy.
   /// REQUIRES: the payload is not null.
-  Payload passed_over(Wire& wire) const { return box_->type->passed_over(wire, *this); }
+  Payload transmit(Wire& wire) const { return box_->type->transmit(wire, *this); }
 
   /// Gives up ownership of the reference and returns it as an integer that an Event can carry. The
   /// integer must be passed to adopt() exactly once.
@@ -142,9 +142,9 @@ class Payload {
 };
 
 template <class T>
-Payload payload_detail::passed_over(Wire& wire, const Payload& message) {
+Payload payload_detail::transmit(Wire& wire, const Payload& message) {
   T copy = message.get<T>();
-  pass_over(wire, {}, copy);
+  transmit_field(wire, {}, copy);
   return Payload::of(std::move(copy));
 }
 

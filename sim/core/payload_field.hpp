@@ -18,8 +18,8 @@ inline void add_to_hash(Hasher& hasher, const Payload& value) {
 inline void add_to_text(std::string& out, const Payload& value, NodeNames names = {}) {
   out += value ? value.text(names) : names.is_json ? "null" : "nil";
 }
-inline void pass_over(Wire& wire, std::string_view /*name*/, Payload& value) {
-  if (value) value = value.passed_over(wire);
+inline void transmit_field(Wire& wire, std::string_view /*name*/, Payload& value) {
+  if (value) value = value.transmit(wire);
 }
 
 }  // namespace ordeal::sim

@@ -32,12 +32,12 @@ class Task {
   }
   ~Task() { reset(); }
 
-  explicit operator bool() const { return ways_ != nullptr; }
+  explicit operator bool() const { return vtable_ != nullptr; }
   /// REQUIRES: the task is not empty.
-  void operator()() { ways_->call(storage_); }
+  void operator()() { vtable_->call(storage_); }
   void reset() {
-    const Ways* ways = std::exchange(ways_, nullptr);
-    if (ways != nullptr && ways->destroy != nullptr) ways->destroy(storage_);
+    const Vtable* vtable = std::exchange(vtable_, nullptr);
+    if (vtable != nullptr && vtable->destroy != nullptr) vtable->destroy(storage_);
   }
   /// Replaces the stored callable by constructing `callable` in place, which avoids the moves of
   /// passing a Task by value.
@@ -54,62 +54,63 @@ class Task {
  private:
   /// The operations for one callable type. A null `move` means copy the bytes; a null `destroy`
   /// means there is nothing to destroy.
-  struct Ways {
+  struct Vtable {
     void (*call)(void* storage);
     void (*move)(void* to, void* from);
     void (*destroy)(void* storage);
   };
 
-  template <class Plain>
-  static constexpr bool fits =
-      sizeof(Plain) <= kInlineSize &&
-      alignof(Plain) <= alignof(std::max_align_t) && std::is_nothrow_move_constructible_v<Plain>;
+  template <class Callable>
+  static constexpr bool fits = sizeof(Callable) <= kInlineSize &&
+                               alignof(Callable) <= alignof(std::max_align_t) &&
+                               std::is_nothrow_move_constructible_v<Callable>;
 
-  template <class Plain>
-  static Plain& callable(void* storage) {
-    if constexpr (fits<Plain>)
-      return *std::launder(static_cast<Plain*>(storage));
+  template <class Callable>
+  static Callable& callable(void* storage) {
+    if constexpr (fits<Callable>)
+      return *std::launder(static_cast<Callable*>(storage));
     else
-      return **static_cast<Plain**>(storage);
+      return **static_cast<Callable**>(storage);
   }
 
-  template <class Plain>
+  template <class Callable>
   static void call(void* storage) {
-    callable<Plain>(storage)();
+    callable<Callable>(storage)();
   }
-  template <class Plain>
+  template <class Callable>
   static void move(void* to, void* from) {
-    new (to) Plain(std::move(callable<Plain>(from)));
-    callable<Plain>(from).~Plain();
+    new (to) Callable(std::move(callable<Callable>(from)));
+    callable<Callable>(from).~Callable();
   }
-  template <class Plain>
+  template <class Callable>
   static void destroy(void* storage) {
-    if constexpr (fits<Plain>)
-      callable<Plain>(storage).~Plain();
+    if constexpr (fits<Callable>)
+      callable<Callable>(storage).~Callable();
     else
-      delete &callable<Plain>(storage);
+      delete &callable<Callable>(storage);
   }
 
-  template <class Plain>
-  static constexpr Ways ways_of{
-      &call<Plain>, fits<Plain> && !std::is_trivially_copyable_v<Plain> ? &move<Plain> : nullptr,
-      fits<Plain>&& std::is_trivially_destructible_v<Plain> ? nullptr : &destroy<Plain>};
+  template <class Callable>
+  static constexpr Vtable vtable_for{
+      &call<Callable>,
+      fits<Callable> && !std::is_trivially_copyable_v<Callable> ? &move<Callable> : nullptr,
+      fits<Callable>&& std::is_trivially_destructible_v<Callable> ? nullptr : &destroy<Callable>};
 
   template <class F>
   void make(F&& callable) {
-    using Plain = std::remove_cvref_t<F>;
-    if constexpr (fits<Plain>) {
-      new (storage_) Plain(std::forward<F>(callable));
+    using Callable = std::remove_cvref_t<F>;
+    if constexpr (fits<Callable>) {
+      new (storage_) Callable(std::forward<F>(callable));
     } else {
-      *reinterpret_cast<Plain**>(storage_) = new Plain(std::forward<F>(callable));
+      *reinterpret_cast<Callable**>(storage_) = new Callable(std::forward<F>(callable));
     }
-    ways_ = &ways_of<Plain>;
+    vtable_ = &vtable_for<Callable>;
   }
   void take(Task& other) {
-    ways_ = std::exchange(other.ways_, nullptr);
-    if (ways_ == nullptr) return;
-    if (ways_->move != nullptr) {
-      ways_->move(storage_, other.storage_);
+    vtable_ = std::exchange(other.vtable_, nullptr);
+    if (vtable_ == nullptr) return;
+    if (vtable_->move != nullptr) {
+      vtable_->move(storage_, other.storage_);
     } else {
       std::memcpy(storage_, other.storage_, kInlineSize);
     }
@@ -117,7 +118,7 @@ class Task {
 
   // Zeroed because take() may copy all of it.
   alignas(std::max_align_t) std::byte storage_[kInlineSize]{};
-  const Ways* ways_ = nullptr;
+  const Vtable* vtable_ = nullptr;
 };
 
 }  // namespace ordeal::sim

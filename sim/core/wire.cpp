@@ -4,7 +4,7 @@
 
 namespace ordeal::sim {
 
-std::uint64_t Wire::pass_number(std::string_view field, std::uint64_t value, unsigned bits) {
+std::uint64_t Wire::transmit_number(std::string_view field, std::uint64_t value, unsigned bits) {
   ++size_;
   for (std::uint64_t rest = value; rest >= 0x80; rest >>= 7) ++size_;
   if (!field_.empty() && field != field_) return value;

@@ -26,9 +26,9 @@ class Wire {
 
   /// Adds the encoded size of `value` and returns the value as received. Only its lowest `bits`
   /// bits can flip.
-  std::uint64_t pass_number(std::string_view field, std::uint64_t value, unsigned bits = 8);
+  std::uint64_t transmit_number(std::string_view field, std::uint64_t value, unsigned bits = 8);
   /// Adds `count` bytes that cannot be corrupted.
-  void pass_bytes(std::uint64_t count) { size_ += count; }
+  void transmit_bytes(std::uint64_t count) { size_ += count; }
 
   /// Returns the number of bytes that encode() would have written so far.
   std::uint64_t size() const { return size_; }
@@ -48,31 +48,32 @@ class Wire {
 /// Passes `value` through `wire` and updates it in place to the value as received. Const values
 /// only contribute to the size.
 template <class Field>
-[[gnu::cold]] void pass_over(Wire& wire, std::string_view name, Field& value) {
+[[gnu::cold]] void transmit_field(Wire& wire, std::string_view name, Field& value) {
   using namespace described_detail;
   using T = std::remove_const_t<Field>;
   if constexpr (std::is_integral_v<T> && !std::is_const_v<Field>) {
     const unsigned bits = std::is_same_v<T, bool> ? 1 : 8;
-    value = static_cast<T>(wire.pass_number(name, static_cast<std::uint64_t>(value), bits));
+    value = static_cast<T>(wire.transmit_number(name, static_cast<std::uint64_t>(value), bits));
   } else if constexpr (std::is_integral_v<T> || std::is_enum_v<T>) {
-    wire.pass_number(name, static_cast<std::uint64_t>(value), 0);
+    wire.transmit_number(name, static_cast<std::uint64_t>(value), 0);
   } else if constexpr (std::is_same_v<T, NodeId>) {
-    wire.pass_number(name, value.value, 0);
+    wire.transmit_number(name, value.value, 0);
   } else if constexpr (IsDuration<T>::value) {
-    wire.pass_number(name, static_cast<std::uint64_t>(value.count()), 0);
+    wire.transmit_number(name, static_cast<std::uint64_t>(value.count()), 0);
   } else if constexpr (std::is_same_v<T, std::string> || std::is_same_v<T, std::vector<bool>>) {
-    wire.pass_bytes(wire.pass_number(name, value.size(), 0));
+    wire.transmit_bytes(wire.transmit_number(name, value.size(), 0));
   } else if constexpr (IsOptional<T>::value) {
-    wire.pass_bytes(1);
-    if (value) pass_over(wire, name, *value);
+    wire.transmit_bytes(1);
+    if (value) transmit_field(wire, name, *value);
   } else if constexpr (IsPair<T>::value) {
-    pass_over(wire, name, value.first);
-    pass_over(wire, name, value.second);
+    transmit_field(wire, name, value.first);
+    transmit_field(wire, name, value.second);
   } else if constexpr (IsVector<T>::value || IsMap<T>::value) {
-    wire.pass_number(name, value.size(), 0);
-    for (auto& element : value) pass_over(wire, name, element);
+    wire.transmit_number(name, value.size(), 0);
+    for (auto& element : value) transmit_field(wire, name, element);
   } else {
-    for_each_member(value, [&](std::string_view own, auto& field) { pass_over(wire, own, field); });
+    for_each_member(value,
+                    [&](std::string_view own, auto& field) { transmit_field(wire, own, field); });
   }
 }
 

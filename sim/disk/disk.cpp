@@ -97,7 +97,7 @@ void Disk::sync(const std::string& name) {
 
 bool Disk::try_sync(const std::string& name) {
   if (kernel_.is_ending()) {
-    kernel_.refuse_wait();
+    kernel_.abort_wait();
     return true;
   }
   const std::shared_ptr<File> file = open(name);
@@ -109,13 +109,13 @@ bool Disk::try_sync(const std::string& name) {
       [&] { return kernel_.name_of(node_) + "/disk/sync/" + std::to_string(number) + "/delay"; });
   kernel_.wake_at(kernel_.now() + latency, kernel_.waiter());
   kernel_.block();
-  while (!kernel_.is_ending() && has(SyncFaults::Kind::stalls, name)) {
+  while (!kernel_.is_ending() && has(SyncFault::Kind::stalls, name)) {
     ++disrupted_syncs_[name];
     stalled_.push_back(kernel_.waiter());
     kernel_.block();
   }
   if (kernel_.is_ending()) return true;
-  if (has(SyncFaults::Kind::fails, name)) {
+  if (has(SyncFault::Kind::fails, name)) {
     ++disrupted_syncs_[name];
     kernel_.record(EventKind::disk, node_, kNoNode, fold(number, hash_bytes(name)), kFailed);
     file->pending.clear();
@@ -135,16 +135,17 @@ bool Disk::try_sync(const std::string& name) {
   return true;
 }
 
-bool Disk::has(SyncFaults::Kind kind, const std::string& name) const {
-  return std::any_of(troubles_.begin(), troubles_.end(), [&](const SyncFaults& trouble) {
-    return trouble.kind == kind && (trouble.file.empty() || trouble.file == name);
-  });
+bool Disk::has(SyncFault::Kind kind, const std::string& name) const {
+  return std::any_of(
+      active_faults_.begin(), active_faults_.end(), [&](const SyncFault& sync_fault) {
+        return sync_fault.kind == kind && (sync_fault.file.empty() || sync_fault.file == name);
+      });
 }
 
-void Disk::end(const SyncFaults& trouble) {
-  const auto found = std::find(troubles_.begin(), troubles_.end(), trouble);
-  require(found != troubles_.end(), "a disk fault must begin before it ends");
-  troubles_.erase(found);
+void Disk::end(const SyncFault& sync_fault) {
+  const auto found = std::find(active_faults_.begin(), active_faults_.end(), sync_fault);
+  require(found != active_faults_.end(), "a disk fault must begin before it ends");
+  active_faults_.erase(found);
   for (const Waiter& waiter : std::exchange(stalled_, {})) kernel_.wake_soon(waiter);
 }
 
@@ -156,7 +157,7 @@ std::uint64_t Disk::disrupted_syncs(const std::string& name) const {
   return total;
 }
 
-bool Disk::has_ended_incarnation() const {
+bool Disk::crashed_by_failed_sync() const {
   const Machine& machine = kernel_.machine(node_);
   return !machine.up && ended_incarnation_ == machine.incarnation && ended_incarnation_ != 0;
 }

@@ -28,7 +28,7 @@ enum class UnsyncedWrites : std::uint8_t {
 };
 
 /// A disk fault that affects syncs while it is active.
-struct SyncFaults {
+struct SyncFault {
   enum class Kind : std::uint8_t {
     stalls,  ///< Syncs block until the fault ends.
     fails,   ///< Syncs fail, and their data does not reach the disk.
@@ -36,7 +36,7 @@ struct SyncFaults {
   Kind kind = Kind::stalls;
   std::string file;  ///< The affected file, or empty for all files.
 
-  bool operator==(const SyncFaults&) const = default;
+  bool operator==(const SyncFault&) const = default;
 };
 
 /// Disk parameters, shared by all nodes of a World.
@@ -88,12 +88,12 @@ class Disk {
   // For fault injection
   static constexpr std::uint64_t kSector = 512;  ///< The unit of atomic writes, in bytes.
   /// Activates a disk fault until the matching call to end().
-  void begin(const SyncFaults& trouble) { troubles_.push_back(trouble); }
+  void begin(const SyncFault& sync_fault) { active_faults_.push_back(sync_fault); }
   /// Deactivates a disk fault and resumes the syncs that it stalled.
-  /// REQUIRES: begin() was called with an equal `trouble`.
-  void end(const SyncFaults& trouble);
+  /// REQUIRES: begin() was called with an equal `sync_fault`.
+  void end(const SyncFault& sync_fault);
   /// Returns true if the node is down because a failed sync crashed it.
-  bool has_ended_incarnation() const;
+  bool crashed_by_failed_sync() const;
   /// Returns the names of the files that contain durable data.
   std::vector<std::string> files() const;
   /// Returns the size in bytes of the file's durable contents.
@@ -131,7 +131,7 @@ class Disk {
   };
 
   const std::shared_ptr<File>& open(const std::string& name);
-  bool has(SyncFaults::Kind kind, const std::string& name) const;
+  bool has(SyncFault::Kind kind, const std::string& name) const;
   void change(const std::string& name, File& file, Change&& change);
   static void apply(std::string& content, const Change& change);
   bool keeps(std::uint64_t number, UnsyncedWrites rule);
@@ -147,7 +147,7 @@ class Disk {
   // Caches the most recently opened entry of files_, which is usually the next one too.
   decltype(files_)::value_type* opened_ = nullptr;
   std::vector<Rename> renames_;
-  std::vector<SyncFaults> troubles_;
+  std::vector<SyncFault> active_faults_;
   std::map<std::string, std::uint64_t> disrupted_syncs_;  // by file name
   mutable std::map<std::string, std::uint64_t> reads_;    // by file name
   std::vector<Waiter> stalled_;

@@ -11,18 +11,18 @@ class ActiveRules final : public ActiveFault {
   ActiveRules(std::vector<LinkRule> rules, Victims victims)
       : rules_(std::move(rules)), victims_(std::move(victims)) {}
   Victims victims() const override { return victims_; }
-  void begin(FaultContext& stage) override {
+  void begin(FaultContext& context) override {
     for (LinkRule& rule : rules_) {
-      handles_.push_back(stage.world().network().add_rule(std::move(rule)));
+      handles_.push_back(context.world().network().add_rule(std::move(rule)));
     }
   }
-  bool has_acted(const FaultContext& stage) const override {
+  bool has_acted(const FaultContext& context) const override {
     return std::ranges::any_of(handles_, [&](std::uint32_t handle) {
-      return stage.world().network().rule_has_acted(handle);
+      return context.world().network().rule_has_acted(handle);
     });
   }
-  void end(FaultContext& stage) override {
-    for (const std::uint32_t handle : handles_) stage.world().network().lift_rule(handle);
+  void end(FaultContext& context) override {
+    for (const std::uint32_t handle : handles_) context.world().network().remove_rule(handle);
   }
 
  private:

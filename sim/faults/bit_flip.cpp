@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/faults/words.hpp"
+#include "sim/faults/fault_text.hpp"
 
 namespace ordeal::sim {
 namespace {
@@ -12,13 +12,13 @@ class ActiveBitFlip final : public ActiveFault {
   ActiveBitFlip(NodeId victim, std::string file, std::uint64_t bit)
       : victim_(victim), file_(std::move(file)), bit_(bit) {}
   Victims victims() const override { return {{victim_}, {}}; }
-  void begin(FaultContext& stage) override {
-    Disk& disk = stage.world().node(victim_).disk();
+  void begin(FaultContext& context) override {
+    Disk& disk = context.world().node(victim_).disk();
     disk.flip(file_, bit_);
     reads_before_ = disk.read_count(file_);
   }
-  bool has_acted(const FaultContext& stage) const override {
-    return stage.world().node(victim_).disk().read_count(file_) > reads_before_;
+  bool has_acted(const FaultContext& context) const override {
+    return context.world().node(victim_).disk().read_count(file_) > reads_before_;
   }
   void end(FaultContext&) override {}
   bool lasts() const override { return false; }
@@ -32,22 +32,22 @@ class ActiveBitFlip final : public ActiveFault {
 
 }  // namespace
 
-FaultFields BitFlip::words() const {
-  FaultFields words = {{"bit_flip", target_text(target_)}};
-  if (!file_.empty()) words.push_back({"file", file_});
-  return words;
+FaultFields BitFlip::fields() const {
+  FaultFields fields = {{"bit_flip", target_text(target_)}};
+  if (!file_.empty()) fields.push_back({"file", file_});
+  return fields;
 }
 
-std::unique_ptr<ActiveFault> BitFlip::aim(FaultContext& stage, const std::string& name,
-                                          std::string& text) const {
-  const std::vector<NodeId> victims = stage.resolve(target_, name);
-  text = "a bit on the disk of " + target_phrase(target_) + ": nobody fits";
+std::unique_ptr<ActiveFault> BitFlip::prepare(FaultContext& context, const std::string& name,
+                                              std::string& text) const {
+  const std::vector<NodeId> victims = context.resolve(target_, name);
+  text = "a bit on the disk of " + target_phrase(target_) + ": no matching node";
   if (victims.empty()) return nullptr;
-  Node& victim = stage.world().node(victims.front());
+  Node& victim = context.world().node(victims.front());
   std::vector<std::string> files = victim.disk().files();
   if (!file_.empty()) std::erase_if(files, [&](const std::string& file) { return file != file_; });
   if (files.empty()) return nullptr;
-  Decisions& decisions = stage.world().decisions();
+  Decisions& decisions = context.world().decisions();
   const std::string which = name + "/file";
   const std::string file = files[decisions.choice(Name::parse(which), files, which)];
   const std::string place = name + "/bit";
@@ -56,6 +56,25 @@ std::unique_ptr<ActiveFault> BitFlip::aim(FaultContext& stage, const std::string
   text =
       "bit " + std::to_string(bit) + " of " + file + " on the disk of " + victim.name() + " flips";
   return std::make_unique<ActiveBitFlip>(victim.id(), file, bit);
+}
+
+FaultSpec bit_flip_spec() {
+  return {
+      .kind = "bit_flip",
+      .about = "permanently flips one bit on a disk",
+      .example = "bit_flip: n1, file: log",
+      .options = {{.key = "file", .type = ParameterType::text, .description = "a file on a disk"}},
+      .make = [](const FaultArguments& arguments) -> FaultPointer {
+        return std::make_shared<BitFlip>(arguments.value<Target>(),
+                                         arguments.option<std::string>("file").value_or(""));
+      },
+      .draw = [](FaultDraw& draw) -> FaultPointer {
+        return std::make_shared<BitFlip>(draw.choose_target());
+      },
+      .is_drawn_by_default = false,
+      .facility = Facility::disk,
+      .idle_reason = IdleReason::file_not_read,
+  };
 }
 
 }  // namespace ordeal::sim

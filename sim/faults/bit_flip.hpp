@@ -5,7 +5,7 @@
 #include <string>
 #include <utility>
 
-#include "sim/faults/fault.hpp"
+#include "sim/faults/fault_spec.hpp"
 
 namespace ordeal::sim {
 
@@ -16,14 +16,17 @@ class BitFlip final : public Fault {
   explicit BitFlip(Target target, std::string file = "")
       : target_(std::move(target)), file_(std::move(file)) {}
   std::string kind() const override { return "bit_flip"; }
-  FaultFields words() const override;
+  FaultFields fields() const override;
   /// Returns null if no node matches the target or its disk has no durable data in the file.
-  std::unique_ptr<ActiveFault> aim(FaultContext& stage, const std::string& name,
-                                   std::string& text) const override;
+  std::unique_ptr<ActiveFault> prepare(FaultContext& context, const std::string& name,
+                                       std::string& text) const override;
 
  private:
   Target target_;
   std::string file_;
 };
+
+/// Returns the declaration of the fault kind `bit_flip`.
+FaultSpec bit_flip_spec();
 
 }  // namespace ordeal::sim

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "sim/clock/clock.hpp"
-#include "sim/faults/fault.hpp"
+#include "sim/faults/fault_spec.hpp"
 
 namespace ordeal::sim {
 
@@ -20,14 +20,17 @@ class ClockFault final : public Fault {
   ClockFault(Target target, std::int64_t drift_ppm, Duration step)
       : target_(std::move(target)), drift_ppm_(drift_ppm), step_(step) {}
   std::string kind() const override { return "clock"; }
-  FaultFields words() const override;
-  std::unique_ptr<ActiveFault> aim(FaultContext& stage, const std::string& name,
-                                   std::string& text) const override;
+  FaultFields fields() const override;
+  std::unique_ptr<ActiveFault> prepare(FaultContext& context, const std::string& name,
+                                       std::string& text) const override;
 
  private:
   Target target_;
   std::int64_t drift_ppm_;
   Duration step_;
 };
+
+/// Returns the declaration of the fault kind `clock`.
+FaultSpec clock_spec();
 
 }  // namespace ordeal::sim

@@ -7,30 +7,57 @@
 #include <string>
 #include <utility>
 
+#include "sim/faults/fault_text.hpp"
 #include "sim/faults/links.hpp"
-#include "sim/faults/words.hpp"
 
 namespace ordeal::sim {
 
-class Corrupt final : public LinkDisturbance {
+class Corrupt final : public LinkFault {
  public:
-  Corrupt(Corruption how, Links links) : LinkDisturbance(std::move(links)), how_(std::move(how)) {}
+  Corrupt(Corruption corruption, Links links)
+      : LinkFault(std::move(links)), corruption_(std::move(corruption)) {}
   std::string kind() const override { return "corrupt"; }
 
  private:
-  FaultFields own_words() const override {
-    FaultFields words = {{"corrupt", percent_text(how_.share)},
-                         {"checksum", how_.has_checksum ? "true" : "false"}};
-    if (!how_.field.empty()) words.push_back({"field", how_.field});
-    return words;
+  FaultFields own_fields() const override {
+    FaultFields fields = {{"corrupt", percent_text(corruption_.share)},
+                          {"checksum", corruption_.has_checksum ? "true" : "false"}};
+    if (!corruption_.field.empty()) fields.push_back({"field", corruption_.field});
+    return fields;
   }
-  std::string phrase() const override {
-    return "corrupt " + (how_.field.empty() ? "" : how_.field + " in ") + percent_text(how_.share) +
-           (how_.has_checksum ? "" : " without a checksum");
+  std::string description() const override {
+    return "corrupt " + (corruption_.field.empty() ? "" : corruption_.field + " in ") +
+           percent_text(corruption_.share) +
+           (corruption_.has_checksum ? "" : " without a checksum");
   }
-  void disturb(LinkRule& rule) const override { rule.corruption = how_; }
+  void apply_to(LinkRule& rule) const override { rule.corruption = corruption_; }
 
-  Corruption how_;
+  Corruption corruption_;
 };
+
+/// Returns the declaration of the fault kind `corrupt`.
+inline FaultSpec corrupt_spec() {
+  return {
+      .kind = "corrupt",
+      .about = "flips a bit in a message; with a checksum, the message is dropped",
+      .example = "corrupt: 1%, checksum: false, field: value, links: all, for: 5s",
+      .value_type = ParameterType::probability,
+      .options = {{.key = "checksum",
+                   .type = ParameterType::boolean,
+                   .required_as_in = "{corrupt: 1%, checksum: false}",
+                   .skipped_after_error = true},
+                  {.key = "field",
+                   .type = ParameterType::name,
+                   .description = "a field of messages"}},
+      .selects_links = true,
+      .make = [](const FaultArguments& arguments) -> FaultPointer {
+        const Corruption corruption{arguments.value<Probability>(),
+                                    arguments.option<bool>("checksum").value(),
+                                    arguments.option<std::string>("field").value_or("")};
+        return std::make_shared<Corrupt>(corruption, arguments.links);
+      },
+      .gray_failure = GrayFailure::degradation,
+  };
+}
 
 }  // namespace ordeal::sim

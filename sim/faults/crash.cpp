@@ -1,77 +1,106 @@
 #include "sim/faults/crash.hpp"
 
-#include "sim/faults/words.hpp"
+#include "sim/faults/fault_text.hpp"
 
 namespace ordeal::sim {
 namespace {
 
 class ActiveCrash final : public ActiveFault {
  public:
-  ActiveCrash(std::vector<NodeId> victims, UnsyncedWrites rule, AfterCrash after)
-      : victims_(std::move(victims)), rule_(rule), after_(std::move(after)) {}
+  ActiveCrash(std::vector<NodeId> victims, UnsyncedWrites rule, CrashOptions options)
+      : victims_(std::move(victims)), rule_(rule), options_(std::move(options)) {}
   Victims victims() const override { return {victims_, {}}; }
-  void begin(FaultContext& stage) override {
+  void begin(FaultContext& context) override {
     for (const NodeId victim : victims_) {
-      stage.world().crash(victim, rule_);
-      stage.world().kernel().machine(victim).refuses_calls = after_.refuses_calls;
-      stage.world().install(victim, after_.version);
+      context.world().crash(victim, rule_);
+      context.world().kernel().machine(victim).refuses_calls = options_.refuses_calls;
+      context.world().install(victim, options_.version);
     }
   }
-  void end(FaultContext& stage) override {
-    for (const NodeId victim : victims_) stage.world().start(victim);
+  void end(FaultContext& context) override {
+    for (const NodeId victim : victims_) context.world().start(victim);
   }
 
  private:
   std::vector<NodeId> victims_;
   UnsyncedWrites rule_;
-  AfterCrash after_;
+  CrashOptions options_;
 };
+
+// Returns the scenario keywords for UnsyncedWrites, in enumerator order.
+std::vector<std::string> unsynced_writes_names() {
+  return {"random", "lose-unsynced", "keep-unsynced", "tear-unsynced", "wipe"};
+}
 
 }  // namespace
 
 std::string unsynced_writes_text(UnsyncedWrites rule) {
-  switch (rule) {
-    case UnsyncedWrites::random:
-      return "random";
-    case UnsyncedWrites::lose:
-      return "lose-unsynced";
-    case UnsyncedWrites::keep:
-      return "keep-unsynced";
-    case UnsyncedWrites::tear:
-      return "tear-unsynced";
-    case UnsyncedWrites::wipe:
-      return "wipe";
-  }
-  return "";
+  return unsynced_writes_names()[static_cast<std::size_t>(rule)];
 }
 
-FaultFields Crash::words() const {
-  FaultFields words = {{"crash", target_text(target_)}, {"disk", unsynced_writes_text(rule_)}};
-  if (after_.refuses_calls) words.push_back({"calls", "refused"});
-  if (!after_.version.empty()) words.push_back({"restart_as", after_.version});
-  return words;
+FaultFields Crash::fields() const {
+  FaultFields fields = {{"crash", target_text(target_)}, {"disk", unsynced_writes_text(rule_)}};
+  if (options_.refuses_calls) fields.push_back({"calls", "refused"});
+  if (!options_.version.empty()) fields.push_back({"restart_as", options_.version});
+  return fields;
 }
 
-std::unique_ptr<ActiveFault> Crash::aim(FaultContext& stage, const std::string& name,
-                                        std::string& text) const {
-  const std::vector<NodeId> meant = stage.resolve(target_, name);
+std::unique_ptr<ActiveFault> Crash::prepare(FaultContext& context, const std::string& name,
+                                            std::string& text) const {
+  const std::vector<NodeId> matched = context.resolve(target_, name);
   std::vector<NodeId> victims;
-  for (const NodeId node : meant) {
+  for (const NodeId node : matched) {
     // An upgrade also applies to a node that is already down.
-    if (stage.world().is_up(node) || !after_.version.empty()) victims.push_back(node);
+    if (context.world().is_up(node) || !options_.version.empty()) victims.push_back(node);
   }
   if (victims.empty()) {
-    text = "crash " + target_phrase(target_) + (meant.empty() ? ": nobody fits" : ": down already");
+    text = "crash " + target_phrase(target_) +
+           (matched.empty() ? ": no matching node" : ": down already");
     return nullptr;
   }
-  text = "crash " + stage.text(victims);
+  text = "crash " + context.text(victims);
   if (rule_ == UnsyncedWrites::lose) text += ", unsynced writes lost";
   if (rule_ == UnsyncedWrites::keep) text += ", unsynced writes kept";
   if (rule_ == UnsyncedWrites::tear) text += ", unsynced writes torn";
   if (rule_ == UnsyncedWrites::wipe) text += ", with an empty disk afterwards";
-  if (after_.refuses_calls) text += ", calls refused";
-  if (!after_.version.empty()) text += ", into version " + after_.version;
-  return std::make_unique<ActiveCrash>(std::move(victims), rule_, after_);
+  if (options_.refuses_calls) text += ", calls refused";
+  if (!options_.version.empty()) text += ", into version " + options_.version;
+  return std::make_unique<ActiveCrash>(std::move(victims), rule_, options_);
+}
+
+FaultSpec crash_spec() {
+  return {
+      .kind = "crash",
+      .about =
+          "cuts power to nodes, which may lose unsynced writes; a crashed client sends no "
+          "requests until it restarts",
+      .example = "crash: n5, restart_after: 2s, disk: lose-unsynced",
+      .lasts_key = "restart_after",
+      .heal_verb = "restarted",
+      .options = {{.key = "disk",
+                   .type = ParameterType::choice,
+                   .description = "\"disk\" of a crash",
+                   .choices = unsynced_writes_names(),
+                   .facility = Facility::disk,
+                   .facility_choices = {"lose-unsynced", "tear-unsynced", "wipe"}},
+                  {.key = "calls",
+                   .type = ParameterType::choice,
+                   .choices = {"unanswered", "refused"},
+                   .facility = Facility::calls,
+                   .facility_choices = {"refused"}},
+                  {.key = "restart_as", .type = ParameterType::version}},
+      .make = [](const FaultArguments& arguments) -> FaultPointer {
+        return std::make_shared<Crash>(
+            arguments.value<Target>(), arguments.choice<UnsyncedWrites>("disk"),
+            CrashOptions{arguments.choice<bool>("calls"),
+                         arguments.option<std::string>("restart_as").value_or("")});
+      },
+      .draw = [](FaultDraw& draw) -> FaultPointer {
+        const std::optional<Target> target = draw.take_down_one(Unavailability::stopped);
+        return target ? std::make_shared<Crash>(*target) : nullptr;
+      },
+      .substitute = Substitute::crash,
+  };
 }
 
 }  // namespace ordeal::sim

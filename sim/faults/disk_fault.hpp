@@ -6,23 +6,29 @@
 #include <utility>
 
 #include "sim/disk/disk.hpp"
-#include "sim/faults/fault.hpp"
+#include "sim/faults/fault_spec.hpp"
 
 namespace ordeal::sim {
 
 class DiskFault final : public Fault {
  public:
-  DiskFault(Target target, SyncFaults trouble)
-      : target_(std::move(target)), trouble_(std::move(trouble)) {}
+  DiskFault(Target target, SyncFault sync_fault)
+      : target_(std::move(target)), sync_fault_(std::move(sync_fault)) {}
   /// Returns "stall" or "write_error".
   std::string kind() const override;
-  FaultFields words() const override;
-  std::unique_ptr<ActiveFault> aim(FaultContext& stage, const std::string& name,
-                                   std::string& text) const override;
+  FaultFields fields() const override;
+  std::unique_ptr<ActiveFault> prepare(FaultContext& context, const std::string& name,
+                                       std::string& text) const override;
 
  private:
   Target target_;
-  SyncFaults trouble_;
+  SyncFault sync_fault_;
 };
+
+/// Returns the declaration of the fault kind `stall`.
+FaultSpec stall_spec();
+
+/// Returns the declaration of the fault kind `write_error`.
+FaultSpec write_error_spec();
 
 }  // namespace ordeal::sim

@@ -5,22 +5,41 @@
 #include <string>
 #include <utility>
 
+#include "sim/faults/fault_text.hpp"
 #include "sim/faults/links.hpp"
-#include "sim/faults/words.hpp"
 
 namespace ordeal::sim {
 
-class Duplicate final : public LinkDisturbance {
+class Duplicate final : public LinkFault {
  public:
-  Duplicate(Probability share, Links links) : LinkDisturbance(std::move(links)), share_(share) {}
+  Duplicate(Probability share, Links links) : LinkFault(std::move(links)), share_(share) {}
   std::string kind() const override { return "duplicate"; }
 
  private:
-  FaultFields own_words() const override { return {{"duplicate", percent_text(share_)}}; }
-  std::string phrase() const override { return "duplicate " + percent_text(share_); }
-  void disturb(LinkRule& rule) const override { rule.duplicate = share_; }
+  FaultFields own_fields() const override { return {{"duplicate", percent_text(share_)}}; }
+  std::string description() const override { return "duplicate " + percent_text(share_); }
+  void apply_to(LinkRule& rule) const override { rule.duplicate = share_; }
 
   Probability share_;
 };
+
+/// Returns the declaration of the fault kind `duplicate`.
+inline FaultSpec duplicate_spec() {
+  return {
+      .kind = "duplicate",
+      .about = "delivers messages twice",
+      .example = "duplicate: 20%, links: all, for: 5s",
+      .value_type = ParameterType::probability,
+      .selects_links = true,
+      .make = [](const FaultArguments& arguments) -> FaultPointer {
+        return std::make_shared<Duplicate>(arguments.value<Probability>(), arguments.links);
+      },
+      .draw = [](FaultDraw& draw) -> FaultPointer {
+        const Links links = draw_links(draw);
+        return std::make_shared<Duplicate>(draw_share(draw), links);
+      },
+      .substitute = Substitute::duplicate,
+  };
+}
 
 }  // namespace ordeal::sim

@@ -1,8 +1,8 @@
 #pragma once
-// Defines the interface of injectable faults. Each kind of fault has its own file in this directory
-// and an entry in registry.cpp. The fault plan (plan.hpp) decides when a fault occurs, the Fault
-// specifies its effect, and the World applies it. A Fault is plain data that refers to nodes by
-// name, so one plan can be used for any number of runs.
+// Defines the interface of injectable faults. Each kind of fault has its own file in this
+// directory, with a FaultSpec that registry.cpp lists. The fault plan (plan.hpp) decides when a
+// fault occurs, the Fault specifies its effect, and the World applies it. A Fault is plain data
+// that refers to nodes by name, so one plan can be used for any number of runs.
 
 #include <memory>
 #include <string>
@@ -26,7 +26,7 @@ struct Target {
     any,       ///< One node, chosen by the decision `<fault>/target`.
     minority,  ///< A largest minority, chosen by the decisions `<fault>/target/1`, `/2`, and so on.
     all,       ///< All nodes.
-    /// The node that triggered the fault (see Moment). Behaves like `any` if the fault began
+    /// The node that triggered the fault (see Trigger). Behaves like `any` if the fault began
     /// without a trigger.
     trigger_node,
   };
@@ -35,6 +35,21 @@ struct Target {
 
   static Target of_node(std::string name) { return {Kind::node, std::move(name)}; }
   static Target of_role(std::string role) { return {Kind::role, std::move(role)}; }
+};
+
+/// Selects all links, the links to and from a target, or one link in one direction.
+struct Links {
+  enum class Kind : std::uint8_t { all, touching, one };
+  Kind kind = Kind::all;
+  Target target;     ///< Used by Kind::touching.
+  std::string from;  ///< `from` and `to` name nodes or clients for Kind::one.
+  std::string to;
+
+  static Links all() { return {}; }
+  static Links touching(Target target) { return {Kind::touching, std::move(target), {}, {}}; }
+  static Links one(std::string from, std::string to) {
+    return {Kind::one, {}, std::move(from), std::move(to)};
+  }
 };
 
 /// The environment in which faults are applied: a World and the nodes that may be targeted.
@@ -49,8 +64,8 @@ class FaultContext {
   /// there is no leader or no node has that name. `fault` is the fault's name, used as the prefix
   /// of any decisions.
   std::vector<NodeId> resolve(const Target& target, const std::string& fault) const;
-  /// Returns a copy of this stage in which `Target::Kind::trigger_node` resolves to `node`.
-  FaultContext at_moment_of(NodeId node) const;
+  /// Returns a copy of this context in which `Target::Kind::trigger_node` resolves to `node`.
+  FaultContext with_trigger_node(NodeId node) const;
   /// Returns the ids of the named nodes or clients, sorted. Unknown names are skipped.
   std::vector<NodeId> find(const std::vector<std::string>& names) const;
   /// Returns the members of nodes() that are not in `nodes`.
@@ -80,16 +95,16 @@ class ActiveFault {
   /// Returns the affected nodes and links. Called before begin().
   virtual Victims victims() const = 0;
   /// Injects the fault. Called once, right after the fault's trace event is recorded.
-  virtual void begin(FaultContext& stage) = 0;
+  virtual void begin(FaultContext& context) = 0;
   /// Heals the fault, e.g. restores links or restarts or resumes nodes. Called at most once, after
   /// begin().
-  virtual void end(FaultContext& stage) = 0;
+  virtual void end(FaultContext& context) = 0;
   /// Returns true if the fault persists until end(), or false for a one-time effect such as a clock
   /// step.
   virtual bool lasts() const { return true; }
   /// Returns true if the fault has changed anything since begin(). For example, a partition has not
   /// if no message tried to cross it. Must not change the world. REQUIRES: end() was not called.
-  virtual bool has_acted(const FaultContext& /*stage*/) const { return true; }
+  virtual bool has_acted(const FaultContext& /*context*/) const { return true; }
 };
 
 /// A fault in scenario syntax, as key-value pairs: {"crash", "n5"}, {"disk", "lose-unsynced"}.
@@ -104,13 +119,15 @@ class Fault {
   virtual std::string kind() const = 0;
   /// Returns all parameters except the start time and duration. Parsing them as part of a scenario
   /// yields an equal fault.
-  virtual FaultFields words() const = 0;
+  virtual FaultFields fields() const = 0;
   /// Resolves the fault's targets in the current state, without injecting it. `name` (e.g.
   /// "faults/2") is the prefix of its decisions. Sets `text` to a description with resolved
   /// targets, e.g. "partition {n1 n2} | {n3}". If there is nothing to affect, returns null and sets
   /// `text` to the reason.
-  virtual std::unique_ptr<ActiveFault> aim(FaultContext& stage, const std::string& name,
-                                           std::string& text) const = 0;
+  virtual std::unique_ptr<ActiveFault> prepare(FaultContext& context, const std::string& name,
+                                               std::string& text) const = 0;
 };
+
+using FaultPointer = std::shared_ptr<const Fault>;
 
 }  // namespace ordeal::sim

@@ -5,7 +5,7 @@
 #include <string>
 #include <utility>
 
-#include "sim/faults/fault.hpp"
+#include "sim/faults/fault_spec.hpp"
 
 namespace ordeal::sim {
 
@@ -13,12 +13,15 @@ class Isolate final : public Fault {
  public:
   explicit Isolate(Target target) : target_(std::move(target)) {}
   std::string kind() const override { return "isolate"; }
-  FaultFields words() const override;
-  std::unique_ptr<ActiveFault> aim(FaultContext& stage, const std::string& name,
-                                   std::string& text) const override;
+  FaultFields fields() const override;
+  std::unique_ptr<ActiveFault> prepare(FaultContext& context, const std::string& name,
+                                       std::string& text) const override;
 
  private:
   Target target_;
 };
+
+/// Returns the declaration of the fault kind `isolate`.
+FaultSpec isolate_spec();
 
 }  // namespace ordeal::sim

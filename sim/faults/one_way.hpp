@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/faults/fault.hpp"
+#include "sim/faults/fault_spec.hpp"
 
 namespace ordeal::sim {
 
@@ -17,13 +17,16 @@ class OneWay final : public Fault {
   OneWay(std::vector<std::string> from, std::vector<std::string> to)
       : from_(std::move(from)), to_(std::move(to)) {}
   std::string kind() const override { return "one_way"; }
-  FaultFields words() const override;
-  std::unique_ptr<ActiveFault> aim(FaultContext& stage, const std::string& name,
-                                   std::string& text) const override;
+  FaultFields fields() const override;
+  std::unique_ptr<ActiveFault> prepare(FaultContext& context, const std::string& name,
+                                       std::string& text) const override;
 
  private:
   std::vector<std::string> from_;
   std::vector<std::string> to_;
 };
+
+/// Returns the declaration of the fault kind `one_way`.
+FaultSpec one_way_spec();
 
 }  // namespace ordeal::sim

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/faults/fault.hpp"
+#include "sim/faults/fault_spec.hpp"
 
 namespace ordeal::sim {
 
@@ -20,12 +20,15 @@ class Partition final : public Fault {
   /// REQUIRES: there are 2 to kGroupsMax groups, and they are disjoint.
   explicit Partition(std::vector<std::vector<std::string>> groups) : groups_(std::move(groups)) {}
   std::string kind() const override { return "partition"; }
-  FaultFields words() const override;
-  std::unique_ptr<ActiveFault> aim(FaultContext& stage, const std::string& name,
-                                   std::string& text) const override;
+  FaultFields fields() const override;
+  std::unique_ptr<ActiveFault> prepare(FaultContext& context, const std::string& name,
+                                       std::string& text) const override;
 
  private:
   std::vector<std::vector<std::string>> groups_;
 };
+
+/// Returns the declaration of the fault kind `partition`.
+FaultSpec partition_spec();
 
 }  // namespace ordeal::sim

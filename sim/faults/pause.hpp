@@ -9,29 +9,32 @@
 #include <utility>
 #include <vector>
 
-#include "sim/faults/fault.hpp"
+#include "sim/faults/fault_spec.hpp"
 
 namespace ordeal::sim {
 
 class Pause final : public Fault {
  public:
   explicit Pause(Target target, ClocksInPause clocks = ClocksInPause::run,
-                 ResumeOrder waking = ResumeOrder::in_order)
-      : target_(std::move(target)), clocks_(clocks), waking_(waking) {}
+                 ResumeOrder resume_order = ResumeOrder::in_order)
+      : target_(std::move(target)), clocks_(clocks), resume_order_(resume_order) {}
   std::string kind() const override { return "pause"; }
-  FaultFields words() const override;
+  FaultFields fields() const override;
   /// Returns null if no node matches the target or all targets are already down or paused.
-  std::unique_ptr<ActiveFault> aim(FaultContext& stage, const std::string& name,
-                                   std::string& text) const override;
+  std::unique_ptr<ActiveFault> prepare(FaultContext& context, const std::string& name,
+                                       std::string& text) const override;
 
  private:
   Target target_;
   ClocksInPause clocks_;
-  ResumeOrder waking_;
+  ResumeOrder resume_order_;
 };
 
-/// Returns the scenario keywords for Waking, in enumerator order: "in-order", "timers-first",
+/// Returns the scenario keywords for ResumeOrder, in enumerator order: "in-order", "timers-first",
 /// "messages-first".
-std::vector<std::string> waking_words();
+std::vector<std::string> resume_order_names();
+
+/// Returns the declaration of the fault kind `pause`.
+FaultSpec pause_spec();
 
 }  // namespace ordeal::sim

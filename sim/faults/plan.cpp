@@ -23,7 +23,7 @@ const EventType kFaultDue = {
 }  // namespace
 
 FaultDriver::FaultDriver(World& world, std::vector<NodeId> nodes, std::vector<PlannedFault> plan)
-    : stage_(world, std::move(nodes)), plan_(std::move(plan)) {
+    : context_(world, std::move(nodes)), plan_(std::move(plan)) {
   std::set<std::string> ids;
   for (const PlannedFault& planned : plan_) {
     require(ids.insert(planned.id).second, "planned faults must have unique ids");
@@ -33,7 +33,7 @@ FaultDriver::FaultDriver(World& world, std::vector<NodeId> nodes, std::vector<Pl
 void FaultDriver::arm() {
   for (std::size_t i = 0; i < plan_.size(); ++i) {
     if (plan_[i].at) {
-      schedule(*plan_[i].at, plan_[i].moment ? Act::await : Act::begin, i, 0);
+      schedule(*plan_[i].at, plan_[i].trigger ? Act::await : Act::begin, i, 0);
     } else {
       awaiting_.push_back({i});
     }
@@ -44,28 +44,28 @@ void FaultDriver::arm() {
 // Installs watchers only for the trigger kinds that the plan uses, because a watcher adds a cost to
 // every message or failpoint.
 void FaultDriver::watch() {
-  using Kind = Moment::Kind;
+  using Kind = Trigger::Kind;
   const auto is_new = [this](Kind kind) {
     return std::ranges::any_of(plan_,
                                [kind](const PlannedFault& planned) {
-                                 return planned.moment && planned.moment->kind == kind;
+                                 return planned.trigger && planned.trigger->kind == kind;
                                }) &&
            watched_.insert(kind).second;
   };
-  World& world = stage_.world();
+  World& world = context_.world();
   if (is_new(Kind::failpoint)) {
     world.watch_failpoints([this](std::string_view failpoint, NodeId node) {
-      on_moment(Kind::failpoint, failpoint, node);
+      on_trigger(Kind::failpoint, failpoint, node);
     });
   }
   if (is_new(Kind::role)) {
-    world.watch_roles([this](const Node& node) { on_moment(Kind::role, node.role(), node.id()); });
+    world.watch_roles([this](const Node& node) { on_trigger(Kind::role, node.role(), node.id()); });
   }
   const auto watch_messages = [&](Kind kind, MessagePhase wanted) {
     world.network().watch_messages(
-        [=, this](MessagePhase moment, std::string_view type, NodeId from, NodeId to) {
-          if (moment != wanted || from == to) return;
-          on_moment(kind, type, kind == Kind::sent ? from : to);
+        [=, this](MessagePhase phase, std::string_view type, NodeId from, NodeId to) {
+          if (phase != wanted || from == to) return;
+          on_trigger(kind, type, kind == Kind::sent ? from : to);
         });
   };
   if (is_new(Kind::sent)) {
@@ -76,26 +76,27 @@ void FaultDriver::watch() {
 }
 
 void FaultDriver::schedule(Time when, Act act, std::size_t planned, std::uint64_t cause) {
-  const Time due = std::max(when, stage_.world().now());
+  const Time due = std::max(when, context_.world().now());
   due_.insert({due, act, planned});
   Event event;
   event.type = &kFaultDue;
   event.node = kNoNode.value;
   event.cause = cause;
   event.words[0] = reinterpret_cast<std::uintptr_t>(this);
-  stage_.world().kernel().queue().push(due, event);
+  context_.world().kernel().queue().push(due, event);
 }
 
 void FaultDriver::act_on_due() {
-  if (due_.empty() || std::get<Time>(*due_.begin()) > stage_.world().now()) return;
+  if (due_.empty() || std::get<Time>(*due_.begin()) > context_.world().now()) return;
   const auto [when, act, planned] = *due_.begin();
   due_.erase(due_.begin());
   switch (act) {
     case Act::end:
       return end(planned);
     case Act::begin: {
-      const auto whose = whose_.find(planned);
-      return begin(planned, false, 0, whose == whose_.end() ? kNoNode : whose->second);
+      const auto fired_by = trigger_nodes_.find(planned);
+      return begin(planned, false, 0,
+                   fired_by == trigger_nodes_.end() ? kNoNode : fired_by->second);
     }
     case Act::await:
       awaiting_.push_back({planned});
@@ -112,26 +113,27 @@ void FaultDriver::act_on_due() {
   }
 }
 
-bool FaultDriver::is_moment_of(const Moment& moment, NodeId node) const {
-  if (!moment.node.empty()) return moment.node == stage_.world().node(node).name();
-  return std::ranges::find(stage_.nodes(), node) != stage_.nodes().end();
+bool FaultDriver::watches_node(const Trigger& trigger, NodeId node) const {
+  if (!trigger.node.empty()) return trigger.node == context_.world().node(node).name();
+  return std::ranges::find(context_.nodes(), node) != context_.nodes().end();
 }
 
-void FaultDriver::on_moment(Moment::Kind kind, std::string_view name, NodeId node) {
-  std::vector<std::size_t> come;
+void FaultDriver::on_trigger(Trigger::Kind kind, std::string_view name, NodeId node) {
+  std::vector<std::size_t> fired;
   std::erase_if(awaiting_, [&](Awaiting& awaiting) {
-    const Moment& moment = *plan_[awaiting.planned].moment;
-    if (moment.kind != kind || (moment.name != name && moment.name != "all")) return false;
-    if (!is_moment_of(moment, node) || ++awaiting.seen < moment.count) return false;
-    come.push_back(awaiting.planned);
+    const Trigger& trigger = *plan_[awaiting.planned].trigger;
+    if (trigger.kind != kind || (trigger.name != name && trigger.name != "all")) return false;
+    if (!watches_node(trigger, node) || ++awaiting.seen < trigger.count) return false;
+    fired.push_back(awaiting.planned);
     return true;
   });
-  for (const std::size_t planned : come) {
-    if (kind == Moment::Kind::failpoint) {
+  for (const std::size_t planned : fired) {
+    if (kind == Trigger::Kind::failpoint) {
       begin(planned, true, 0, node);
     } else {  // These watchers may not modify the world, so defer the fault to its own event.
-      whose_[planned] = node;
-      schedule(stage_.world().now(), Act::begin, planned, stage_.world().kernel().here());
+      trigger_nodes_[planned] = node;
+      schedule(context_.world().now(), Act::begin, planned,
+               context_.world().kernel().current_event());
     }
   }
 }
@@ -139,21 +141,21 @@ void FaultDriver::on_moment(Moment::Kind kind, std::string_view name, NodeId nod
 // Records a fault event and makes it the current event, and thus the cause of the fault's effects.
 // Returns its trace index.
 std::uint64_t FaultDriver::trace_fault(const std::string& text, std::uint64_t cause) {
-  Kernel& kernel = stage_.world().kernel();
+  Kernel& kernel = context_.world().kernel();
   Event event;
   event.node = kNoNode.value;
   event.cause = cause;
   kernel.begin_step(EventKind::fault, event, kNoNode, hash_bytes(text));
   kernel.trace().label_last(text);
-  return kernel.here();
+  return kernel.current_event();
 }
 
-void FaultDriver::begin(std::size_t index, bool in_a_step, std::uint64_t cause,
+void FaultDriver::begin(std::size_t index, bool mid_event, std::uint64_t cause,
                         NodeId trigger_node) {
   const PlannedFault& planned = plan_[index];
   const std::string name = planned.name();
-  World& world = stage_.world();
-  if (over_) return;
+  World& world = context_.world();
+  if (stopped_) return;
   if (!world.decisions().chance(Name::parse(name) / kHappens, kAlways,
                                 [&] { return name + "/happens"; })) {
     disabled_.insert(planned.id);
@@ -163,60 +165,60 @@ void FaultDriver::begin(std::size_t index, bool in_a_step, std::uint64_t cause,
   record.id = planned.id;
   record.kind = planned.fault->kind();
   record.began = world.now();
-  const FaultSpec* row = find_fault(record.kind);
-  record.heal_verb = row != nullptr ? row->heal_verb : "ended";
-  FaultContext stage = stage_.at_moment_of(trigger_node);
-  std::unique_ptr<ActiveFault> active = planned.fault->aim(stage, name, record.text);
+  const FaultSpec* spec = find_fault(record.kind);
+  record.heal_verb = spec != nullptr ? spec->heal_verb : "ended";
+  FaultContext context = context_.with_trigger_node(trigger_node);
+  std::unique_ptr<ActiveFault> active = planned.fault->prepare(context, name, record.text);
   record.affected_any_node = record.has_acted = active != nullptr;
   if (active) record.victims = active->victims();
   // Within a step, do not make the fault the current event: the fiber continues afterwards, and its
   // actions are not caused by the fault.
   record.began_event =
-      in_a_step ? world.kernel().record(EventKind::fault, kNoNode, kNoNode, 0, record.text)
+      mid_event ? world.kernel().record(EventKind::fault, kNoNode, kNoNode, 0, record.text)
                 : trace_fault(record.text, cause);
   records_.push_back(record);
   if (!active) return;
-  active->begin(stage_);
+  active->begin(context_);
   if (!active->lasts()) {
     permanent_.push_back({index, records_.size() - 1, std::move(active)});
     return;
   }
-  lasting_.push_back({index, records_.size() - 1, std::move(active)});
+  active_.push_back({index, records_.size() - 1, std::move(active)});
   if (planned.lasts) {
     schedule(world.now() + *planned.lasts, Act::end, index, record.began_event);
   }
 }
 
 void FaultDriver::end(std::size_t planned) {
-  const auto found = std::find_if(lasting_.begin(), lasting_.end(), [&](const Lasting& lasting) {
-    return lasting.planned == planned;
+  const auto found = std::find_if(active_.begin(), active_.end(), [&](const Injected& injected) {
+    return injected.planned == planned;
   });
-  if (found == lasting_.end()) return;
-  const Lasting lasting = std::move(*found);
-  lasting_.erase(found);
-  FaultRecord& record = records_[lasting.record];
-  record.ended = stage_.world().now();
-  record.has_acted = lasting.fault->has_acted(stage_);
+  if (found == active_.end()) return;
+  const Injected injected = std::move(*found);
+  active_.erase(found);
+  FaultRecord& record = records_[injected.record];
+  record.ended = context_.world().now();
+  record.has_acted = injected.fault->has_acted(context_);
   record.ended_event = trace_fault(record.text + ": " + record.heal_verb, record.began_event);
-  lasting.fault->end(stage_);
+  injected.fault->end(context_);
 }
 
-void FaultDriver::inject_fault(PlannedFault unplanned, bool in_a_step) {
+void FaultDriver::inject_fault(PlannedFault unplanned, bool mid_event) {
   for (const PlannedFault& planned : plan_) {
     require(planned.id != unplanned.id, "planned faults must have unique ids");
   }
   plan_.push_back(std::move(unplanned));
-  begin(plan_.size() - 1, in_a_step, stage_.world().kernel().here(), kNoNode);
+  begin(plan_.size() - 1, mid_event, context_.world().kernel().current_event(), kNoNode);
 }
 
 void FaultDriver::redraw(std::vector<PlannedFault> drawn) {
   std::erase_if(due_, [this](const Due& due) {
     const PlannedFault& planned = plan_[std::get<2>(due)];
-    return planned.is_drawn && std::get<Act>(due) == (planned.moment ? Act::await : Act::begin);
+    return planned.is_drawn && std::get<Act>(due) == (planned.trigger ? Act::await : Act::begin);
   });
   for (PlannedFault& planned : drawn) {
     plan_.push_back(std::move(planned));
-    const Act act = plan_.back().moment ? Act::await : Act::begin;
+    const Act act = plan_.back().trigger ? Act::await : Act::begin;
     schedule(*plan_.back().at, act, plan_.size() - 1, 0);
   }
   watch();
@@ -229,17 +231,17 @@ void FaultDriver::heal_fault(std::string_view id) {
 }
 
 void FaultDriver::update_effects() {
-  for (const std::vector<Lasting>* faults : {&lasting_, &permanent_}) {
-    for (const Lasting& each : *faults) {
-      records_[each.record].has_acted = each.fault->has_acted(stage_);
+  for (const std::vector<Injected>* faults : {&active_, &permanent_}) {
+    for (const Injected& each : *faults) {
+      records_[each.record].has_acted = each.fault->has_acted(context_);
     }
   }
 }
 
 void FaultDriver::end_all() {
-  over_ = true;
+  stopped_ = true;
   due_.clear();
-  while (!lasting_.empty()) end(lasting_.front().planned);
+  while (!active_.empty()) end(active_.front().planned);
 }
 
 }  // namespace ordeal::sim

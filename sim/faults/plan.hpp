@@ -19,7 +19,7 @@
 #include <vector>
 
 #include "sim/faults/fault.hpp"
-#include "sim/faults/moment.hpp"
+#include "sim/faults/trigger.hpp"
 
 namespace ordeal::sim {
 
@@ -28,9 +28,9 @@ struct PlannedFault {
   /// "2" for the scenario's second fault, "3/4" for the fourth fault of generator 3, or a name
   /// given in the scenario.
   std::string id;
-  /// The start time or, if `moment` is set, the time at which that trigger is armed.
+  /// The start time or, if `trigger` is set, the time at which that trigger is armed.
   std::optional<Time> at;
-  std::optional<Moment> moment;
+  std::optional<Trigger> trigger;
   /// How long to wait for the trigger before starting without it.
   std::optional<Duration> trigger_timeout;
   /// The duration. If empty, the fault lasts until it is ended explicitly, e.g. by end_all().
@@ -75,10 +75,10 @@ class FaultDriver {
   /// Heals all active faults now and prevents any more from starting. Used for the recovery phase
   /// of a run.
   void end_all();
-  /// Injects an unplanned fault now, ignoring its start time and trigger. Set `in_a_step` if a node
+  /// Injects an unplanned fault now, ignoring its start time and trigger. Set `mid_event` if a node
   /// is in the middle of handling an event and will continue afterwards.
   /// REQUIRES: the fault's id is not in use.
-  void inject_fault(PlannedFault unplanned, bool in_a_step);
+  void inject_fault(PlannedFault unplanned, bool mid_event);
   /// Cancels the generated faults that are scheduled for later and schedules `drawn` instead.
   void redraw(std::vector<PlannedFault> drawn);
   /// Heals the fault with the given id now. Does nothing if it is not active.
@@ -100,7 +100,7 @@ class FaultDriver {
   enum class Act : std::uint8_t { end, begin, await, trigger_timed_out };
   using Due = std::tuple<Time, Act, std::size_t>;  // The last element is an index into plan_.
 
-  struct Lasting {
+  struct Injected {
     std::size_t planned;
     std::size_t record;
     std::unique_ptr<ActiveFault> fault;
@@ -108,13 +108,13 @@ class FaultDriver {
 
   void schedule(Time when, Act act, std::size_t planned, std::uint64_t cause);
   void watch();
-  bool is_moment_of(const Moment& moment, NodeId node) const;
-  void on_moment(Moment::Kind kind, std::string_view name, NodeId node);
-  void begin(std::size_t index, bool in_a_step, std::uint64_t cause, NodeId trigger_node);
+  bool watches_node(const Trigger& trigger, NodeId node) const;
+  void on_trigger(Trigger::Kind kind, std::string_view name, NodeId node);
+  void begin(std::size_t index, bool mid_event, std::uint64_t cause, NodeId trigger_node);
   void end(std::size_t planned);
   std::uint64_t trace_fault(const std::string& text, std::uint64_t cause);
 
-  FaultContext stage_;
+  FaultContext context_;
   std::vector<PlannedFault> plan_;
   // A fault that is waiting for its trigger.
   struct Awaiting {
@@ -122,14 +122,15 @@ class FaultDriver {
     std::uint64_t seen = 0;
   };
   std::vector<Awaiting> awaiting_;
-  std::set<Moment::Kind> watched_;
-  std::map<std::size_t, NodeId> whose_;  // The node that fired each trigger, by index into plan_.
+  std::set<Trigger::Kind> watched_;
+  std::map<std::size_t, NodeId>
+      trigger_nodes_;  // The node that fired each trigger, by index into plan_.
   std::set<Due> due_;
-  std::vector<Lasting> lasting_;    // Active faults, in start order.
-  std::vector<Lasting> permanent_;  // never ended; kept for update_effects()
+  std::vector<Injected> active_;     // Active faults, in start order.
+  std::vector<Injected> permanent_;  // never ended; kept for update_effects()
   std::set<std::string> disabled_;
   std::vector<FaultRecord> records_;
-  bool over_ = false;
+  bool stopped_ = false;
 };
 
 }  // namespace ordeal::sim

@@ -5,20 +5,7 @@
 #include <optional>
 #include <utility>
 
-#include "sim/faults/bit_flip.hpp"
-#include "sim/faults/clock_fault.hpp"
-#include "sim/faults/crash.hpp"
-#include "sim/faults/disk_fault.hpp"
-#include "sim/faults/duplicate.hpp"
-#include "sim/faults/isolate.hpp"
-#include "sim/faults/loss.hpp"
-#include "sim/faults/one_way.hpp"
-#include "sim/faults/partition.hpp"
-#include "sim/faults/pause.hpp"
 #include "sim/faults/registry.hpp"
-#include "sim/faults/reorder.hpp"
-#include "sim/faults/ring.hpp"
-#include "sim/faults/slow.hpp"
 #include "sim/faults/swarm.hpp"
 
 namespace ordeal::sim {
@@ -35,12 +22,12 @@ struct Outage {
 };
 
 // Generates the k-th fault of one generator.
-class Draw {
+class Draw final : public FaultDraw {
  public:
-  Draw(Decisions& decisions, const Names& nodes, std::vector<Outage>& outages,
+  Draw(Decisions& decisions, const Names& all_nodes, std::vector<Outage>& outages,
        const RandomFaults& generator, std::uint64_t k)
       : decisions_(decisions),
-        nodes_(generator.among.empty() ? nodes : generator.among),
+        nodes_(generator.among.empty() ? all_nodes : generator.among),
         outages_(outages),
         generator_(generator),
         id_(generator.id + "/" + std::to_string(k)),
@@ -50,23 +37,23 @@ class Draw {
 
   Duration gap() {
     if (has_fixed_gap()) return *generator_.first;
-    return duration("gap", generator_.every_least, generator_.every_greatest);
+    return duration("gap", generator_.every_min, generator_.every_max);
   }
   bool has_fixed_gap() const { return is_first_ && generator_.first.has_value(); }
   // Returns a gap conditioned on being longer than `passed`.
   Duration gap_beyond(Duration passed) {
-    return duration("gap/beyond", passed + Duration{1}, generator_.every_greatest);
+    return duration("gap/beyond", passed + Duration{1}, generator_.every_max);
   }
 
   // Returns the fault. If it has no allowed target, appends it to `skipped` and returns nothing.
   std::optional<PlannedFault> fault_at(Time at, std::vector<SkippedFault>& skipped) {
     begin_ = at;
     const std::string kind = choose("kind", generator_.kinds);
-    lasts_ = duration("lasts", generator_.lasts_least, generator_.lasts_greatest);
+    lasts_ = duration("lasts", generator_.lasts_min, generator_.lasts_max);
     PlannedFault planned;
-    if (!generator_.moments.empty()) {
-      planned.moment = choose_moment();
-      planned.trigger_timeout = trigger_timeout_ = generator_.every_greatest;
+    if (!generator_.triggers.empty()) {
+      planned.trigger = choose_trigger();
+      planned.trigger_timeout = trigger_timeout_ = generator_.every_max;
       targets_trigger_node_ = generator_.among.empty();
     }
     planned.id = id_;
@@ -81,34 +68,34 @@ class Draw {
       skipped.push_back({generator_.id, kind, has_too_few_nodes_ ? too_few_nodes : limit});
       return std::nullopt;
     }
-    if (planned.moment) planned.moment->node = victim_;
+    if (planned.trigger) planned.trigger->node = victim_;
     return planned;
   }
 
  private:
   // Decisions
-  std::string choose(const std::string& purpose, const Names& choices) {
+  std::size_t choose_index(const std::string& purpose, const Names& choices) override {
     const std::string name = name_ + "/" + purpose;
-    return choices[decisions_.choice(Name::parse(name), choices, name)];
+    return decisions_.choice(Name::parse(name), choices, name);
   }
-  std::size_t choose_node(const std::string& purpose) {
+  std::size_t index(const std::string& purpose, std::size_t count) override {
     const std::string name = name_ + "/" + purpose;
-    return decisions_.choice(Name::parse(name), nodes_, name);
+    return decisions_.index(Name::parse(name), count, [&] { return name; });
   }
-  Duration duration(const std::string& purpose, Duration least, Duration greatest) {
+  Duration duration(const std::string& purpose, Duration least, Duration greatest) override {
     const std::string name = name_ + "/" + purpose;
     return decisions_.duration(Name::parse(name), Distribution::uniform(least, greatest),
                                [&] { return name; });
   }
 
-  Moment choose_moment() {
+  Trigger choose_trigger() {
     Names texts;
-    for (const Moment& moment : generator_.moments) {
-      const auto [what, which] = moment_words(moment).front();
-      texts.push_back(what + " " + which);
+    for (const Trigger& trigger : generator_.triggers) {
+      const auto [key, value] = trigger_fields(trigger).front();
+      texts.push_back(key + " " + value);
     }
     const std::string name = name_ + "/moment";
-    return generator_.moments[decisions_.choice(Name::parse(name), texts, name)];
+    return generator_.triggers[decisions_.choice(Name::parse(name), texts, name)];
   }
 
   // Choosing the nodes to make unavailable
@@ -132,11 +119,11 @@ class Draw {
   }
   // Chooses up to `count` distinct nodes and records their outages. Returns their indices in
   // ascending order.
-  std::vector<std::size_t> take_out(std::size_t count, bool stops) {
+  std::vector<std::size_t> take_down(std::size_t count, bool stops) {
     std::vector<std::size_t> chosen;
     for (std::size_t i = 0; i < count; ++i) {
       const std::string purpose = count == 1 ? "target" : "target/" + std::to_string(i + 1);
-      const std::size_t drawn = choose_node(purpose);
+      const std::size_t drawn = choose_index(purpose, nodes_);
       for (std::size_t step = 0; step < nodes_.size(); ++step) {
         const std::size_t node = (drawn + step) % nodes_.size();
         if (!is_allowed(node, chosen, stops)) continue;
@@ -151,14 +138,15 @@ class Draw {
     std::sort(chosen.begin(), chosen.end());
     return chosen;
   }
-  std::optional<Target> take_out_one(bool stops) {
-    if (targets_trigger_node_) return take_out_trigger_node(stops);
-    const std::vector<std::size_t> chosen = take_out(1, stops);
+  std::optional<Target> take_down_one(Unavailability how) override {
+    const bool stops = how == Unavailability::stopped;
+    if (targets_trigger_node_) return take_down_trigger_node(stops);
+    const std::vector<std::size_t> chosen = take_down(1, stops);
     if (chosen.empty()) return std::nullopt;
     return Target::of_node(victim_);
   }
   // The triggering node is not known in advance, so count it as one more unavailable node.
-  std::optional<Target> take_out_trigger_node(bool stops) {
+  std::optional<Target> take_down_trigger_node(bool stops) {
     for (std::size_t node = 0; node < nodes_.size(); ++node) {
       if (!is_allowed(node, {}, stops)) continue;
       outages_.push_back({"", begin_, latest_end(), stops});
@@ -166,132 +154,31 @@ class Draw {
     }
     return std::nullopt;
   }
-  // Chooses the target of a fault that leaves the node available.
-  Target choose_target() {
+  Target choose_target() override {
     if (targets_trigger_node_) return {Target::Kind::trigger_node, ""};
-    victim_ = nodes_[choose_node("target")];
+    victim_ = nodes_[choose_index("target", nodes_)];
     return Target::of_node(victim_);
   }
-  // Returns the names of the chosen nodes and the names of the rest.
-  std::pair<Names, Names> split(const std::vector<std::size_t>& chosen) const {
-    std::pair<Names, Names> sides;
+  Split disconnect(std::size_t count) override {
+    const std::vector<std::size_t> chosen = take_down(count, false);
+    Split sides;
     for (std::size_t i = 0; i < nodes_.size(); ++i) {
       const bool is_chosen = std::find(chosen.begin(), chosen.end(), i) != chosen.end();
-      (is_chosen ? sides.first : sides.second).push_back(nodes_[i]);
+      (is_chosen ? sides.chosen : sides.rest).push_back(nodes_[i]);
     }
     return sides;
   }
-
-  // Fault kinds
-  std::shared_ptr<const Fault> make(const std::string& kind) {
-    if (kind == "partition") {
-      return make_cut(choose("shape", {"partition", "isolate", "one_way", "ring"}));
-    }
-    if (kind == "split") return make_cut("partition");
-    if (kind == "isolate" || kind == "one_way" || kind == "ring") return make_cut(kind);
-    if (kind == "crash") {
-      const std::optional<Target> target = take_out_one(true);
-      if (!target) return nullptr;
-      return std::make_shared<Crash>(*target);
-    }
-    if (kind == "pause") return make_pause();
-    if (kind == "clock") return make_clock();
-    if (kind == "bit_flip") return std::make_shared<BitFlip>(choose_target());
-    if (kind == "stall" || kind == "write_error") return make_disk_fault(kind);
-    return make_disturbance(kind);
+  const Names& nodes() const override { return nodes_; }
+  bool require_nodes(std::size_t count) override {
+    has_too_few_nodes_ = nodes_.size() < count;
+    return !has_too_few_nodes_;
   }
+  bool uses_triggers() const override { return generator_.uses_triggers; }
 
-  // The wake-up order is chosen only if the clocks keep running, because timers of a frozen clock
-  // are not overdue. It is also chosen only if `aims` is set, so that other generators keep
-  // producing the same plans for existing seeds.
-  std::shared_ptr<const Fault> make_pause() {
-    const bool run = choose("clocks", {"run", "freeze"}) == "run";
-    const std::optional<Target> target = take_out_one(true);
-    if (!target) return nullptr;
-    if (!run) return std::make_shared<Pause>(*target, ClocksInPause::freeze);
-    const std::string name = name_ + "/wakes";
-    const std::size_t waking =
-        generator_.aims ? decisions_.choice(Name::parse(name), waking_words(), name) : 0;
-    return std::make_shared<Pause>(*target, ClocksInPause::run, static_cast<ResumeOrder>(waking));
-  }
-
-  std::shared_ptr<const Fault> make_disk_fault(const std::string& kind) {
-    const std::optional<Target> target = take_out_one(true);
-    if (!target) return nullptr;
-    using enum SyncFaults::Kind;
-    return std::make_shared<DiskFault>(*target, SyncFaults{kind == "stall" ? stalls : fails, ""});
-  }
-
-  std::shared_ptr<const Fault> make_cut(const std::string& shape) {
-    has_too_few_nodes_ = nodes_.size() < (shape == "ring" ? 3U : 2U);
-    if (has_too_few_nodes_) return nullptr;
-    if (shape == "ring") return make_ring();
-    if (shape == "isolate") {
-      const std::optional<Target> target = take_out_one(false);
-      if (!target) return nullptr;
-      return std::make_shared<Isolate>(*target);
-    }
-    if (shape == "one_way") {
-      const bool mute = choose("direction", {"out", "in"}) == "out";
-      const std::vector<std::size_t> chosen = take_out(1, false);
-      if (chosen.empty()) return nullptr;
-      auto [one, rest] = split(chosen);
-      return std::make_shared<OneWay>(mute ? one : rest, mute ? rest : one);
-    }
-    const std::size_t most = std::max<std::size_t>(1, (nodes_.size() - 1) / 2);
-    const std::string size = name_ + "/size";
-    const std::size_t count = 1 + decisions_.index(Name::parse(size), most, [&] { return size; });
-    const std::vector<std::size_t> chosen = take_out(count, false);
-    if (chosen.empty() || chosen.size() == nodes_.size()) return nullptr;
-    auto [smaller, greater] = split(chosen);
-    return std::make_shared<Partition>(std::vector<Names>{smaller, greater});
-  }
-
-  std::shared_ptr<const Fault> make_ring() {
-    Names left = nodes_;
-    Names order;
-    while (!left.empty()) {
-      order.push_back(choose("ring/" + std::to_string(order.size() + 1), left));
-      std::erase(left, order.back());
-    }
-    return std::make_shared<Ring>(std::move(order));
-  }
-
-  std::shared_ptr<const Fault> make_clock() {
-    const Target target = choose_target();
-    const bool back = choose("direction", {"forward", "back"}) == "back";
-    if (choose("clock", {"drift", "step"}) == "step") {
-      const Duration step =
-          duration("step", std::chrono::milliseconds(1), std::chrono::seconds(10));
-      return std::make_shared<ClockFault>(target, 0, back ? -step : step);
-    }
-    // Drift rates range from a poor quartz crystal to a badly broken clock.
-    const std::string ppm = choose("drift", {"100", "1000", "10000", "100000"});
-    std::int64_t drift = 1;
-    for (std::size_t zeros = 1; zeros < ppm.size(); ++zeros) drift *= 10;
-    return std::make_shared<ClockFault>(target, back ? -drift : drift, Duration{});
-  }
-
-  std::shared_ptr<const Fault> make_disturbance(const std::string& kind) {
-    Links links = Links::all();
-    if (choose("links", {"all", "touching"}) == "touching") {
-      links = Links::touching(choose_target());
-    }
-    if (kind == "slow") {
-      const Duration most =
-          duration("by", std::chrono::milliseconds(1), std::chrono::milliseconds(500));
-      return std::make_shared<Slow>(Distribution::uniform({}, most), links);
-    }
-    const std::string percent = choose("share", {"5%", "20%", "50%"});
-    const Probability share = Probability::per_million(percent == "5%"    ? 50'000
-                                                       : percent == "20%" ? 200'000
-                                                                          : 500'000);
-    if (kind == "loss") return std::make_shared<Loss>(share, links);
-    if (kind == "duplicate") return std::make_shared<Duplicate>(share, links);
-    require(kind == "reorder", "a generator may draw only registered fault kinds");
-    const Duration most =
-        duration("by", std::chrono::milliseconds(1), std::chrono::milliseconds(100));
-    return std::make_shared<Reorder>(share, Distribution::uniform({}, most), links);
+  FaultPointer make(const std::string& kind) {
+    const DrawFault draw = find_fault_draw(kind);
+    require(draw != nullptr, "a generator may draw only registered fault kinds");
+    return draw(*this);
   }
 
   Decisions& decisions_;
@@ -318,11 +205,11 @@ class Generators {
       : decisions_(decisions), nodes_(nodes), end_(Time{} + run_time), drawn_(generators.size()) {
     require(!nodes.empty(), "faults need nodes");
     for (const RandomFaults& generator : generators) {
-      require(!generator.kinds.empty() && generator.every_least > Duration::zero() &&
-                  generator.every_greatest >= generator.every_least &&
-                  generator.lasts_greatest >= generator.lasts_least,
+      require(!generator.kinds.empty() && generator.every_min > Duration::zero() &&
+                  generator.every_max >= generator.every_min &&
+                  generator.lasts_max >= generator.lasts_min,
               "a generator needs fault kinds, a positive interval, and ranges with min <= max");
-      generators_.push_back(with_character(decisions, generator));
+      generators_.push_back(specialize_for_run(decisions, generator));
     }
   }
 

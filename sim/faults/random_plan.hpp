@@ -4,9 +4,9 @@
 // them, or `faults/<id>/<k>/happens`, leaves all other decisions unchanged. The result is as
 // explicit as a scripted plan, with named nodes and absolute times.
 //
-// If `aims` is set, the generator uses event-triggered injection: most faults begin when a node
-// sends a message of some type, takes a role or reaches a failpoint, and most of them target that
-// node. Such a generator also varies its configuration per run with the decisions
+// If `uses_triggers` is set, the generator uses event-triggered injection: most faults begin when a
+// node sends a message of some type, takes a role or reaches a failpoint, and most of them target
+// that node. Such a generator also varies its configuration per run with the decisions
 // `faults/<id>/kinds` and `/pace`. It uses a few fault kinds or all of them, at 1, 4 or 16 times
 // the configured rate (swarm testing: A. Groce et al., 2012).
 
@@ -26,19 +26,19 @@ namespace ordeal::sim {
 struct RandomFaults {
   std::string id;
   /// Minimum time between the starts of consecutive faults; must be positive.
-  Duration every_least{};
-  Duration every_greatest{};
+  Duration every_min{};
+  Duration every_max{};
   std::vector<std::string> kinds;  ///< Kinds from fault_table(), each equally likely.
-  Duration lasts_least{};
-  Duration lasts_greatest{};
+  Duration lasts_min{};
+  Duration lasts_max{};
   /// The nodes that may be targeted; empty means all cluster nodes.
   std::vector<std::string> among;
   /// If true, at most a minority of the nodes is unavailable at any time.
   bool minority_down = true;
   /// Enables event-triggered injection and swarm testing.
-  bool aims = false;
-  /// The triggers to choose from if `aims` is set; they match any node.
-  std::vector<Moment> moments;
+  bool uses_triggers = false;
+  /// The triggers to choose from if `uses_triggers` is set; they match any node.
+  std::vector<Trigger> triggers;
   /// If set, this fault is injected repeatedly and only its timing is random. It is treated like a
   /// scripted fault: the nodes it makes unavailable are not counted. A duration of zero means until
   /// the end of the run.
@@ -58,20 +58,18 @@ struct SkippedFault {
   Reason reason = Reason::too_many_down;
 };
 
-/// The faults that begin before `run_time`, in the order of generators and then of time.
+/// Returns the faults that begin before `run_time`, ordered by generator and then by time. A fault
+/// whose trigger does not fire within the generator's longest gap begins without it.
 ///
-/// A fault whose moment does not come begins without it, after the longest gap there may be.
+/// According to the planned times, a node is unavailable while it is crashed, paused, isolated, on
+/// the smaller side of a partition, or cut off in one direction. If the drawn target is not
+/// allowed, the next allowed one in the order of `nodes` replaces it. If none is allowed, the fault
+/// is omitted, and listed in `skipped` unless that is null. A node is never crashed or paused by
+/// two faults at once. Later generators take the faults of earlier ones into account. Scripted
+/// faults are ignored, so that adding one changes no generated fault. A generator with `among`
+/// counts only the outages of those nodes.
 ///
-/// Out of service, by their planned times, are nodes that are crashed, paused, isolated, on the
-/// smaller side of a partition, or deaf or mute by a one-way cut. Where the target that was drawn
-/// is not allowed, the next one that is, in the order of `nodes`, stands in for it; where none is,
-/// the fault is left out, and listed in `skipped` unless that is null. A node is never crashed or
-/// paused twice at once. Later generators mind the faults of earlier ones; nobody minds scripted
-/// faults, so that adding one moves nothing.
-///
-/// A generator that names whom its faults befall minds what befalls those, and nobody else.
-///
-/// Requires valid generators, with different ids, and nodes' names that differ.
+/// REQUIRES: the generators are valid and have unique ids, and the node names are unique.
 std::vector<PlannedFault> draw_faults(Decisions& decisions, const std::vector<std::string>& nodes,
                                       const std::vector<RandomFaults>& generators,
                                       Duration run_time,

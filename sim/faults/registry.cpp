@@ -2,68 +2,60 @@
 
 #include <array>
 
+#include "sim/faults/bit_flip.hpp"
+#include "sim/faults/clock_fault.hpp"
+#include "sim/faults/corrupt.hpp"
+#include "sim/faults/crash.hpp"
+#include "sim/faults/disk_fault.hpp"
+#include "sim/faults/duplicate.hpp"
+#include "sim/faults/isolate.hpp"
+#include "sim/faults/loss.hpp"
+#include "sim/faults/message_faults.hpp"
+#include "sim/faults/one_way.hpp"
+#include "sim/faults/partition.hpp"
+#include "sim/faults/pause.hpp"
+#include "sim/faults/reorder.hpp"
+#include "sim/faults/ring.hpp"
+#include "sim/faults/slow.hpp"
+#include "sim/faults/slow_node.hpp"
+#include "sim/faults/throttle.hpp"
+
 namespace ordeal::sim {
-namespace {
 
-constexpr std::array kFaults = {
-    FaultSpec{"partition", "heal_after", "healed", "splits the network into groups",
-              "partition: [[n1, n2], [n3, n4, n5]], heal_after: 8s"},
-    FaultSpec{"isolate", "heal_after", "healed",
-              "cuts nodes off from all other nodes, but not from clients; cuts a client off from "
-              "all nodes",
-              "isolate: leader, heal_after: 8s"},
-    FaultSpec{"one_way", "heal_after", "healed", "drops messages in one direction only",
-              "one_way: {from: [n1], to: [n2, n3]}, heal_after: 8s"},
-    FaultSpec{"ring", "heal_after", "healed", "each node sees a different majority",
-              "ring: [n1, n2, n3, n4, n5], heal_after: 8s"},
-    FaultSpec{"crash", "restart_after", "restarted",
-              "cuts power to nodes, which may lose unsynced writes; a crashed client sends no "
-              "requests until it restarts",
-              "crash: n5, restart_after: 2s, disk: lose-unsynced"},
-    FaultSpec{"pause", "resume_after", "resumed",
-              "suspends nodes or clients without notifying them",
-              "pause: leader, resume_after: 3s, clocks: run"},
-    FaultSpec{"slow", "for", "ended", "delays messages",
-              "slow: 20ms..200ms, touching: n1, for: 5s"},
-    FaultSpec{"loss", "for", "ended", "drops messages at random", "loss: 20%, links: all, for: 5s"},
-    FaultSpec{"duplicate", "for", "ended", "delivers messages twice",
-              "duplicate: 20%, links: all, for: 5s"},
-    FaultSpec{"reorder", "for", "ended", "delivers messages out of order",
-              "reorder: 20%, by: 0s..50ms, link: n1>n3, for: 5s"},
-    FaultSpec{"clock", "for", "ended", "makes a clock drift or jump",
-              "clock: n1, drift: 200ppm, step: -5s, for: 5s"},
-    FaultSpec{"stall", "for", "ended", "blocks syncs on a disk, or of one file",
-              "stall: n1, file: log, for: 2s", Drawn::by_name},
-    FaultSpec{"write_error", "for", "ended",
-              "simulates a full or failed disk: the node stops at its next sync and restarts when "
-              "the disk recovers",
-              "write_error: n1, for: 2s", Drawn::by_name},
-    FaultSpec{"bit_flip", "for", "ended", "permanently flips one bit on a disk",
-              "bit_flip: n1, file: log", Drawn::by_name},
-    FaultSpec{"slow_node", "for", "ended",
-              "adds processing time to each event of a node, so work queues up",
-              "slow_node: n1, by: 1ms..5ms, for: 5s", Drawn::no},
-    FaultSpec{"throttle", "for", "ended",
-              "limits each node's outgoing bandwidth and queues the excess",
-              "throttle: 20kB/s, touching: n1, for: 5s", Drawn::no},
-    FaultSpec{"corrupt", "for", "ended",
-              "flips a bit in a message; with a checksum, the message is dropped",
-              "corrupt: 1%, checksum: false, field: value, links: all, for: 5s", Drawn::no},
-    FaultSpec{"hold", "release_after", "released",
-              "holds messages of one type just before delivery: all, or the nth",
-              "hold: AppendEntries, from: n1, to: n3, nth: all, release_after: 2s", Drawn::no},
-    FaultSpec{"drop", "for", "ended",
-              "drops messages of one type just before delivery: the nth, or all",
-              "drop: RequestVote, from: n1, to: n3, nth: 1, for: 5s", Drawn::no},
-};
-
-}  // namespace
-
-std::span<const FaultSpec> fault_table() { return kFaults; }
+std::span<const FaultSpec> fault_table() {
+  // The order determines which kind a seed draws for `random: all`, so append new kinds at the end.
+  static const std::array table = {
+      partition_spec(), isolate_spec(), one_way_spec(),     ring_spec(),      crash_spec(),
+      pause_spec(),     slow_spec(),    loss_spec(),        duplicate_spec(), reorder_spec(),
+      clock_spec(),     stall_spec(),   write_error_spec(), bit_flip_spec(),  slow_node_spec(),
+      throttle_spec(),  corrupt_spec(), hold_spec(),        drop_spec(),
+  };
+  return table;
+}
 
 const FaultSpec* find_fault(std::string_view kind) {
-  for (const FaultSpec& row : kFaults) {
-    if (row.kind == kind) return &row;
+  for (const FaultSpec& spec : fault_table()) {
+    if (spec.kind == kind) return &spec;
+  }
+  return nullptr;
+}
+
+std::vector<std::string> random_fault_kinds(bool only_default) {
+  std::vector<std::string> kinds;
+  for (const FaultSpec& spec : fault_table()) {
+    if (spec.draw == nullptr || (only_default && !spec.is_drawn_by_default)) continue;
+    kinds.emplace_back(spec.kind);
+  }
+  for (const FaultSpec& spec : fault_table()) {
+    if (!only_default && !spec.alias.empty()) kinds.emplace_back(spec.alias);
+  }
+  return kinds;
+}
+
+DrawFault find_fault_draw(std::string_view name) {
+  for (const FaultSpec& spec : fault_table()) {
+    if (spec.kind == name) return spec.draw;
+    if (spec.alias == name) return spec.draw_alias;
   }
   return nullptr;
 }

@@ -3,18 +3,18 @@
 #include <algorithm>
 
 #include "sim/faults/active_rules.hpp"
-#include "sim/faults/words.hpp"
+#include "sim/faults/fault_text.hpp"
 
 namespace ordeal::sim {
 
-FaultFields Ring::words() const { return {{"ring", names_text(order_)}}; }
+FaultFields Ring::fields() const { return {{"ring", names_text(order_)}}; }
 
-std::unique_ptr<ActiveFault> Ring::aim(FaultContext& stage, const std::string& name,
-                                       std::string& text) const {
+std::unique_ptr<ActiveFault> Ring::prepare(FaultContext& context, const std::string& name,
+                                           std::string& text) const {
   std::vector<NodeId> ring;
   text = "ring";
   for (const std::string& node : order_) {
-    const std::vector<NodeId> found = stage.find({node});
+    const std::vector<NodeId> found = context.find({node});
     ring.insert(ring.end(), found.begin(), found.end());
     text += (ring.size() == 1 ? " " : "-") + node;
   }
@@ -33,6 +33,31 @@ std::unique_ptr<ActiveFault> Ring::aim(FaultContext& stage, const std::string& n
     if (!lost.empty()) rules.push_back(cut_rule(name, LinkSet::between({{ring[i]}, lost})));
   }
   return active_rules(std::move(rules));
+}
+
+FaultSpec ring_spec() {
+  return {
+      .kind = "ring",
+      .about = "each node sees a different majority",
+      .example = "ring: [n1, n2, n3, n4, n5], heal_after: 8s",
+      .lasts_key = "heal_after",
+      .heal_verb = "healed",
+      .value_type = ParameterType::ring,
+      .make = [](const FaultArguments& arguments) -> FaultPointer {
+        return std::make_shared<Ring>(arguments.value<NodeGroups>().front());
+      },
+      .draw = [](FaultDraw& draw) -> FaultPointer {
+        if (!draw.require_nodes(3)) return nullptr;
+        std::vector<std::string> left = draw.nodes();
+        std::vector<std::string> order;
+        while (!left.empty()) {
+          order.push_back(draw.choose("ring/" + std::to_string(order.size() + 1), left));
+          std::erase(left, order.back());
+        }
+        return std::make_shared<Ring>(std::move(order));
+      },
+      .gray_failure = GrayFailure::partial_cut,
+  };
 }
 
 }  // namespace ordeal::sim

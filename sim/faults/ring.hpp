@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/faults/fault.hpp"
+#include "sim/faults/fault_spec.hpp"
 
 namespace ordeal::sim {
 
@@ -18,12 +18,15 @@ class Ring final : public Fault {
   /// REQUIRES: at least three nodes.
   explicit Ring(std::vector<std::string> order) : order_(std::move(order)) {}
   std::string kind() const override { return "ring"; }
-  FaultFields words() const override;
-  std::unique_ptr<ActiveFault> aim(FaultContext& stage, const std::string& name,
-                                   std::string& text) const override;
+  FaultFields fields() const override;
+  std::unique_ptr<ActiveFault> prepare(FaultContext& context, const std::string& name,
+                                       std::string& text) const override;
 
  private:
   std::vector<std::string> order_;
 };
+
+/// Returns the declaration of the fault kind `ring`.
+FaultSpec ring_spec();
 
 }  // namespace ordeal::sim

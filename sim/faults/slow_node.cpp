@@ -2,54 +2,72 @@
 
 #include <algorithm>
 
-#include "sim/faults/words.hpp"
+#include "sim/faults/fault_text.hpp"
 
 namespace ordeal::sim {
 namespace {
 
 class ActiveSlowNode final : public ActiveFault {
  public:
-  ActiveSlowNode(std::vector<NodeId> victims, Distribution each, std::string name)
-      : victims_(std::move(victims)), each_(each), name_(std::move(name)) {}
+  ActiveSlowNode(std::vector<NodeId> victims, Distribution processing_time, std::string name)
+      : victims_(std::move(victims)), processing_time_(processing_time), name_(std::move(name)) {}
   Victims victims() const override { return {victims_, {}}; }
-  void begin(FaultContext& stage) override {
-    Kernel& kernel = stage.world().kernel();
+  void begin(FaultContext& context) override {
+    Kernel& kernel = context.world().kernel();
     for (const NodeId node : victims_) {
-      kernel.slow_down(node, each_, name_ + "/" + kernel.name_of(node));
+      kernel.slow_down(node, processing_time_, name_ + "/" + kernel.name_of(node));
     }
   }
-  bool has_acted(const FaultContext& stage) const override {
+  bool has_acted(const FaultContext& context) const override {
     return std::ranges::any_of(victims_, [&](NodeId node) {
-      return stage.world().kernel().machine(node).slowness->turns > 0;
+      return context.world().kernel().machine(node).slowness->turns > 0;
     });
   }
-  void end(FaultContext& stage) override {
-    for (const NodeId node : victims_) stage.world().kernel().speed_up(node);
+  void end(FaultContext& context) override {
+    for (const NodeId node : victims_) context.world().kernel().speed_up(node);
   }
 
  private:
   std::vector<NodeId> victims_;
-  Distribution each_;
+  Distribution processing_time_;
   std::string name_;
 };
 
 }  // namespace
 
-FaultFields SlowNode::words() const {
-  return {{"slow_node", target_text(target_)}, {"by", distribution_text(each_)}};
+FaultFields SlowNode::fields() const {
+  return {{"slow_node", target_text(target_)}, {"by", distribution_text(processing_time_)}};
 }
 
-std::unique_ptr<ActiveFault> SlowNode::aim(FaultContext& stage, const std::string& name,
-                                           std::string& text) const {
-  std::vector<NodeId> victims = stage.resolve(target_, name);
+std::unique_ptr<ActiveFault> SlowNode::prepare(FaultContext& context, const std::string& name,
+                                               std::string& text) const {
+  std::vector<NodeId> victims = context.resolve(target_, name);
   text = "slow down " + target_phrase(target_) +
-         (victims.empty() ? ": nobody fits" : ": slow already");
+         (victims.empty() ? ": no matching node" : ": slow already");
   std::erase_if(victims, [&](NodeId node) {
-    return stage.world().kernel().machine(node).slowness != nullptr;
+    return context.world().kernel().machine(node).slowness != nullptr;
   });
   if (victims.empty()) return nullptr;
-  text = "slow down " + stage.text(victims) + " by " + distribution_text(each_) + " an event";
-  return std::make_unique<ActiveSlowNode>(std::move(victims), each_, name);
+  text = "slow down " + context.text(victims) + " by " + distribution_text(processing_time_) +
+         " an event";
+  return std::make_unique<ActiveSlowNode>(std::move(victims), processing_time_, name);
+}
+
+FaultSpec slow_node_spec() {
+  return {
+      .kind = "slow_node",
+      .about = "adds processing time to each event of a node, so work queues up",
+      .example = "slow_node: n1, by: 1ms..5ms, for: 5s",
+      .options = {{.key = "by",
+                   .type = ParameterType::distribution,
+                   .required_as_in = "{slow_node: n1, by: 1ms..5ms}"}},
+      .make = [](const FaultArguments& arguments) -> FaultPointer {
+        return std::make_shared<SlowNode>(arguments.value<Target>(),
+                                          arguments.option<Distribution>("by").value());
+      },
+      .idle_reason = IdleReason::no_event,
+      .gray_failure = GrayFailure::degradation,
+  };
 }
 
 }  // namespace ordeal::sim

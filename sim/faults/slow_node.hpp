@@ -7,22 +7,26 @@
 #include <string>
 #include <utility>
 
-#include "sim/faults/fault.hpp"
+#include "sim/faults/fault_spec.hpp"
 
 namespace ordeal::sim {
 
 class SlowNode final : public Fault {
  public:
-  SlowNode(Target target, Distribution each) : target_(std::move(target)), each_(each) {}
+  SlowNode(Target target, Distribution processing_time)
+      : target_(std::move(target)), processing_time_(processing_time) {}
   std::string kind() const override { return "slow_node"; }
-  FaultFields words() const override;
+  FaultFields fields() const override;
   /// Returns null if no node matches the target or all targets are already slow.
-  std::unique_ptr<ActiveFault> aim(FaultContext& stage, const std::string& name,
-                                   std::string& text) const override;
+  std::unique_ptr<ActiveFault> prepare(FaultContext& context, const std::string& name,
+                                       std::string& text) const override;
 
  private:
   Target target_;
-  Distribution each_;
+  Distribution processing_time_;
 };
+
+/// Returns the declaration of the fault kind `slow_node`.
+FaultSpec slow_node_spec();
 
 }  // namespace ordeal::sim

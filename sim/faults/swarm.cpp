@@ -5,8 +5,8 @@
 
 namespace ordeal::sim {
 
-RandomFaults with_character(Decisions& decisions, RandomFaults generator) {
-  if (!generator.aims) return generator;
+RandomFaults specialize_for_run(Decisions& decisions, RandomFaults generator) {
+  if (!generator.uses_triggers) return generator;
   const std::string name = "faults/" + generator.id + "/";
   const auto choose = [&](const std::string& purpose, const std::vector<std::string>& choices) {
     return decisions.choice(Name::parse(name + purpose), choices, name + purpose);
@@ -21,8 +21,8 @@ RandomFaults with_character(Decisions& decisions, RandomFaults generator) {
   if (few != 0) generator.kinds = kinds;
   constexpr std::array<std::int64_t, 3> kPaces = {1, 4, 16};
   const std::int64_t pace = kPaces[choose("pace", {"1", "4", "16"})];
-  for (Duration RandomFaults::*span : {&RandomFaults::every_least, &RandomFaults::every_greatest,
-                                       &RandomFaults::lasts_least, &RandomFaults::lasts_greatest}) {
+  for (Duration RandomFaults::*span : {&RandomFaults::every_min, &RandomFaults::every_max,
+                                       &RandomFaults::lasts_min, &RandomFaults::lasts_max}) {
     generator.*span = std::max(generator.*span / pace, Duration{1});
   }
   return generator;

@@ -8,8 +8,8 @@
 namespace ordeal::sim {
 
 /// Returns `generator` specialized for one run: the decision `faults/<id>/kinds` may restrict it to
-/// a few fault kinds, and `faults/<id>/pace` may speed it up. Returns it unchanged unless `aims` is
-/// set.
-RandomFaults with_character(Decisions& decisions, RandomFaults generator);
+/// a few fault kinds, and `faults/<id>/pace` may speed it up. Returns it unchanged unless
+/// `uses_triggers` is set.
+RandomFaults specialize_for_run(Decisions& decisions, RandomFaults generator);
 
 }  // namespace ordeal::sim

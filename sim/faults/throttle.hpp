@@ -12,11 +12,11 @@
 
 namespace ordeal::sim {
 
-class Throttle final : public LinkDisturbance {
+class Throttle final : public LinkFault {
  public:
   /// REQUIRES: bytes_per_second > 0.
   Throttle(std::uint64_t bytes_per_second, Links links)
-      : LinkDisturbance(std::move(links)), bytes_per_second_(bytes_per_second) {}
+      : LinkFault(std::move(links)), bytes_per_second_(bytes_per_second) {}
   std::string kind() const override { return "throttle"; }
 
  private:
@@ -25,11 +25,26 @@ class Throttle final : public LinkDisturbance {
     if (bytes_per_second_ % 1024 == 0) return std::to_string(bytes_per_second_ / 1024) + "KiB/s";
     return std::to_string(bytes_per_second_) + "B/s";
   }
-  FaultFields own_words() const override { return {{"throttle", rate()}}; }
-  std::string phrase() const override { return "throttle to " + rate(); }
-  void disturb(LinkRule& rule) const override { rule.bytes_per_second = bytes_per_second_; }
+  FaultFields own_fields() const override { return {{"throttle", rate()}}; }
+  std::string description() const override { return "throttle to " + rate(); }
+  void apply_to(LinkRule& rule) const override { rule.bytes_per_second = bytes_per_second_; }
 
   std::uint64_t bytes_per_second_;
 };
+
+/// Returns the declaration of the fault kind `throttle`.
+inline FaultSpec throttle_spec() {
+  return {
+      .kind = "throttle",
+      .about = "limits each node's outgoing bandwidth and queues the excess",
+      .example = "throttle: 20kB/s, touching: n1, for: 5s",
+      .value_type = ParameterType::bandwidth,
+      .selects_links = true,
+      .make = [](const FaultArguments& arguments) -> FaultPointer {
+        return std::make_shared<Throttle>(arguments.value<std::uint64_t>(), arguments.links);
+      },
+      .gray_failure = GrayFailure::degradation,
+  };
+}
 
 }  // namespace ordeal::sim

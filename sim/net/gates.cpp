@@ -74,7 +74,7 @@ GateAction Gates::action_for(std::string_view type, NodeId from, NodeId to) {
   return is_behind ? GateAction::hold : GateAction::pass;
 }
 
-bool Gates::is_foremost(std::size_t index) const {
+bool Gates::is_releasable(std::size_t index) const {
   if (!fifo_) return true;
   const Event& event = held_[index].event;
   return std::none_of(
@@ -83,8 +83,10 @@ bool Gates::is_foremost(std::size_t index) const {
       });
 }
 
-bool Gates::is_meant(std::size_t index, const MessagePattern& pattern, Waiting which) const {
-  return matches(pattern, held_[index].event) && (which == Waiting::all || is_foremost(index));
+bool Gates::is_selected(std::size_t index, const MessagePattern& pattern,
+                        HeldSelection which) const {
+  return matches(pattern, held_[index].event) &&
+         (which == HeldSelection::all || is_releasable(index));
 }
 
 // Removes messages one at a time, because each removal may unblock a later message.
@@ -102,22 +104,23 @@ std::vector<Event> Gates::take_where(const Chosen& chosen) {
   return taken;
 }
 
-std::uint64_t Gates::held_count(const MessagePattern& pattern, Waiting which) const {
+std::uint64_t Gates::held_count(const MessagePattern& pattern, HeldSelection which) const {
   std::uint64_t count = 0;
   for (std::size_t i = 0; i < held_.size(); ++i) {
-    if (is_meant(i, pattern, which)) ++count;
+    if (is_selected(i, pattern, which)) ++count;
   }
   return count;
 }
 
-std::vector<Event> Gates::take(const MessagePattern& pattern, Waiting which, std::uint64_t nth) {
+std::vector<Event> Gates::take(const MessagePattern& pattern, HeldSelection which,
+                               std::uint64_t nth) {
   std::uint64_t seen = 0;
   return take_where(
-      [&](std::size_t i) { return is_meant(i, pattern, which) && (nth == 0 || ++seen == nth); });
+      [&](std::size_t i) { return is_selected(i, pattern, which) && (nth == 0 || ++seen == nth); });
 }
 
 std::vector<Event> Gates::take_unblocked() {
-  return take_where([&](std::size_t i) { return held_[i].gate == 0 && is_foremost(i); });
+  return take_where([&](std::size_t i) { return held_[i].gate == 0 && is_releasable(i); });
 }
 
 std::vector<std::string> Gates::held_texts(NodeNames names) const {

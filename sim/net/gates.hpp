@@ -30,11 +30,11 @@ struct MessagePattern {
 };
 
 /// The action that a gate applies to an arriving message.
-enum class GateAction : std::uint8_t { pass, hold, lose };
+enum class GateAction : std::uint8_t { pass, hold, drop };
 
 /// Selects all held messages, or only those that could be released now. On a FIFO link, only the
 /// oldest held message can be released.
-enum class Waiting : std::uint8_t { all, foremost };
+enum class HeldSelection : std::uint8_t { all, releasable };
 
 /// The gates of one network and the message events held at them, which this class owns.
 class Gates {
@@ -62,9 +62,9 @@ class Gates {
   void hold(const Event& event) { held_.push_back({event, matched_gate_}); }
 
   /// Returns the number of held messages that match.
-  std::uint64_t held_count(const MessagePattern& pattern, Waiting which) const;
+  std::uint64_t held_count(const MessagePattern& pattern, HeldSelection which) const;
   /// Removes and returns the nth matching held message, or all of them if `nth` is 0.
-  std::vector<Event> take(const MessagePattern& pattern, Waiting which, std::uint64_t nth);
+  std::vector<Event> take(const MessagePattern& pattern, HeldSelection which, std::uint64_t nth);
   /// Removes and returns the messages that were blocked only by earlier messages that are now gone.
   std::vector<Event> take_unblocked();
   /// Returns a description of each held message, e.g. "Keep n1>n3", in arrival order.
@@ -83,8 +83,8 @@ class Gates {
     Event event;
     std::uint32_t gate;  // 0 if only blocked by earlier messages.
   };
-  bool is_foremost(std::size_t index) const;
-  bool is_meant(std::size_t index, const MessagePattern& pattern, Waiting which) const;
+  bool is_releasable(std::size_t index) const;
+  bool is_selected(std::size_t index, const MessagePattern& pattern, HeldSelection which) const;
   template <class Chosen>
   std::vector<Event> take_where(const Chosen& chosen);
 

@@ -20,14 +20,14 @@ constexpr NamePart kCorrupted = "corrupted";
 constexpr std::uint64_t kHeaderBytes = 40;               // IPv4 and TCP headers.
 constexpr Duration kQueueMax = std::chrono::seconds(1);  // Maximum backlog on a throttled link.
 
-// In a message event, the words hold the payload, the sender and the call tag, and `extra` is set
-// when the message is released after a pause. The upper half of the sender word is 0 until a gate
-// releases the message, and then holds the release sequence number.
-std::uint64_t let_through_number(const Event& event) { return event.words[1] >> 32; }
+// In a message event, the words hold the payload, the sender and the call tag, and `release_order`
+// is set when the message is released after a pause. The upper half of the sender word is 0 until a
+// gate releases the message, and then holds the release sequence number.
+std::uint64_t release_number(const Event& event) { return event.words[1] >> 32; }
 // Messages released from gates arrive in release order, after simultaneous harness tasks and before
 // all other events.
-constexpr std::uint64_t kLetThroughRanks = std::uint64_t{1} << 31;
-static_assert(kLetThroughRanks < Kernel::kHeldRanks);
+constexpr std::uint64_t kReleasedRanks = std::uint64_t{1} << 31;
+static_assert(kReleasedRanks < Kernel::kHeldRanks);
 
 Network& network_of(Kernel& kernel) { return kernel.world->network(); }
 
@@ -35,7 +35,7 @@ const EventType kMessage = {
     [](Kernel& kernel, Event& event) { network_of(kernel).arrive(event); },
     [](Event& event) { Payload::adopt(event.words[0]); },
     [](Kernel& kernel, const Event& event) { return network_of(kernel).rank(event); }, false,
-    [](Kernel& kernel, Event& event) { return network_of(kernel).reaches(event); }};
+    [](Kernel& kernel, Event& event) { return network_of(kernel).reaches_node(event); }};
 
 std::uint64_t record_sending(Kernel& kernel, NodeId from, NodeId to, const Payload& message,
                              Name name) {
@@ -48,13 +48,13 @@ std::uint64_t record_sending(Kernel& kernel, NodeId from, NodeId to, const Paylo
 // Returns the number of flippable bits in fields named `field`, or in all fields if it is empty.
 std::uint64_t flippable_bits(const Payload& message, std::string_view field) {
   Wire wire(field);
-  message.passed_over(wire);
+  message.transmit(wire);
   return wire.bit_count();
 }
 
-void notify_watchers(const std::vector<Network::MessageWatch>& watches, MessagePhase moment,
+void notify_watchers(const std::vector<Network::MessageWatch>& watches, MessagePhase phase,
                      std::string_view type, NodeId from, NodeId to) {
-  for (const Network::MessageWatch& watch : watches) watch(moment, type, from, to);
+  for (const Network::MessageWatch& watch : watches) watch(phase, type, from, to);
 }
 }  // namespace
 
@@ -85,8 +85,8 @@ void Network::send(NodeId from, NodeId to, Payload&& message, CallTag call) {
   const std::uint64_t cause = record_sending(kernel_, from, to, message, name);
   notify_watchers(watches_, MessagePhase::sent, type.name, from, to);
   if (from == to) {
-    const Time at_once = in_turn(from, to, kernel_.now());
-    return deliver_at(at_once, from, to, k, std::move(message), call, cause);
+    const Time arrival = fifo_arrival_time(from, to, kernel_.now());
+    return deliver_at(arrival, from, to, k, std::move(message), call, cause);
   }
   Decisions& decisions = kernel_.decisions();
   const auto text = [&](const char* purpose) {
@@ -94,10 +94,10 @@ void Network::send(NodeId from, NodeId to, Payload&& message, CallTag call) {
   };
   const Duration delay =
       decisions.duration(name / kDelay, options_.latency, [&] { return text("delay"); });
-  Fate fate;
+  RuleEffects effects;
   if (!rules_.empty()) {
-    fate = fate_by_rules(name, from, to, message, k);
-    if (fate.lost != nullptr) return drop(from, to, message, cause, fate.lost);
+    effects = apply_rules(name, from, to, message, k);
+    if (effects.lost != nullptr) return drop(from, to, message, cause, effects.lost);
   }
   // Evaluate the decision even at zero probability if there are overrides, because `blame` uses
   // them to drop individual messages.
@@ -107,103 +107,106 @@ void Network::send(NodeId from, NodeId to, Payload&& message, CallTag call) {
   }
   if (!options_.reorder.is_never() &&
       decisions.chance(name / kReordered, options_.reorder, [&] { return text("reordered"); })) {
-    fate.held +=
+    effects.held +=
         decisions.duration(name / kHeld, options_.reorder_by, [&] { return text("held"); });
   }
   if (!options_.duplicate.is_never()) {
-    fate.twice |= decisions.chance(name / kDuplicated, options_.duplicate,
-                                   [&] { return text("duplicated"); });
+    effects.is_duplicated |= decisions.chance(name / kDuplicated, options_.duplicate,
+                                              [&] { return text("duplicated"); });
   }
-  const Time soonest = kernel_.now() + fate.slowed;
-  if (fate.twice) {
+  const Time soonest = kernel_.now() + effects.slowed;
+  if (effects.is_duplicated) {
     const Duration copy_delay = decisions.duration(name / kCopy / kDelay, options_.latency,
                                                    [&] { return text("copy/delay"); });
-    deliver_at(in_turn(from, to, soonest + copy_delay), from, to, k, Payload(message), call, cause);
+    deliver_at(fifo_arrival_time(from, to, soonest + copy_delay), from, to, k, Payload(message),
+               call, cause);
   }
-  const Time when = in_turn(from, to, soonest + delay + fate.held);
+  const Time when = fifo_arrival_time(from, to, soonest + delay + effects.held);
   deliver_at(when, from, to, k, std::move(message), call, cause);
 }
 
 // Returns the delivery time of a message whose sampled arrival time is `when`. On a FIFO link, it
 // is later than that of all earlier messages.
-Time Network::in_turn(NodeId from, NodeId to, Time when) {
+Time Network::fifo_arrival_time(NodeId from, NodeId to, Time when) {
   if (!options_.fifo) return when;
   Time& latest = latest_[mix(static_cast<std::uint64_t>(from.value) << 32 | to.value)];
   return latest = std::max(when, latest + Duration{1});
 }
 
-Network::Fate Network::fate_by_rules(Name root, NodeId from, NodeId to, Payload& message,
-                                     std::uint64_t k) {
+Network::RuleEffects Network::apply_rules(Name root, NodeId from, NodeId to, Payload& message,
+                                          std::uint64_t k) {
   Decisions& decisions = kernel_.decisions();
-  Fate fate;
+  RuleEffects effects;
   for (ActiveRule& active : rules_) {
     const LinkRule& rule = active.rule;
     if (!rule.links.contains(from, to)) continue;
-    const Duration delay_before = fate.held + fate.slowed;
+    const Duration delay_before = effects.held + effects.slowed;
     const Name name = root / std::string_view(rule.name);
     const auto text = [&](const char* purpose) {
       return message_text(from, to, message.type().name, k) + "/" + rule.name + "/" + purpose;
     };
     if (rule.cut) {
-      fate.lost = "cut";
+      effects.lost = "cut";
       active.has_acted = true;
     }
     if (!rule.loss.is_never() &&
         decisions.chance(name / kLost, rule.loss, [&] { return text("lost"); })) {
-      fate.lost = "lost";
+      effects.lost = "lost";
       active.has_acted = true;
     }
     if (!rule.duplicate.is_never() &&
         decisions.chance(name / kDuplicated, rule.duplicate, [&] { return text("duplicated"); })) {
-      fate.twice = active.has_acted = true;
+      effects.is_duplicated = active.has_acted = true;
     }
     if (!rule.reorder.is_never() &&
         decisions.chance(name / kReordered, rule.reorder, [&] { return text("reordered"); })) {
-      fate.held += decisions.duration(name / kHeld, rule.reorder_by, [&] { return text("held"); });
+      effects.held +=
+          decisions.duration(name / kHeld, rule.reorder_by, [&] { return text("held"); });
     }
     if (rule.extra_delay != Distribution::constant({})) {
-      fate.slowed +=
+      effects.slowed +=
           decisions.duration(name / kDelay, rule.extra_delay, [&] { return text("delay"); });
     }
-    if (rule.bytes_per_second != 0) throttle(active, from, message, fate);
+    if (rule.bytes_per_second != 0) throttle(active, from, message, effects);
     if (!rule.corruption.share.is_never() &&
         decisions.chance(name / kCorrupted, rule.corruption.share,
                          [&] { return text("corrupted"); })) {
-      active.has_acted |= corrupt(rule.corruption, text("bit"), message, fate);
+      active.has_acted |= corrupt(rule.corruption, text("bit"), message, effects);
     }
-    active.has_acted |= fate.held + fate.slowed != delay_before;
+    active.has_acted |= effects.held + effects.slowed != delay_before;
   }
-  return fate;
+  return effects;
 }
 
 // Queues the message behind the sender's earlier ones. Its transmission time is proportional to its
 // size.
-void Network::throttle(ActiveRule& active, NodeId from, const Payload& message, Fate& fate) {
+void Network::throttle(ActiveRule& active, NodeId from, const Payload& message,
+                       RuleEffects& effects) {
   Time& busy_until = active.busy_until[from];
   if (busy_until > kernel_.now() + kQueueMax) {
-    fate.lost = "congested";
+    effects.lost = "congested";
     return;
   }
   Wire wire;
-  message.passed_over(wire);
+  message.transmit(wire);
   const std::uint64_t span_ns =
       (kHeaderBytes + wire.size()) * 1'000'000'000 / active.rule.bytes_per_second;
   busy_until = std::max(busy_until, kernel_.now()) + Duration(span_ns);
-  fate.slowed += busy_until - kernel_.now();
+  effects.slowed += busy_until - kernel_.now();
 }
 
 // Returns true if it changed or dropped the message.
 bool Network::corrupt(const Corruption& corruption, const std::string& decision, Payload& message,
-                      Fate& fate) {
+                      RuleEffects& effects) {
   const std::uint64_t bits = flippable_bits(message, corruption.field);
-  if (bits == 0 || fate.lost != nullptr) return false;
+  if (bits == 0 || effects.lost != nullptr) return false;
   if (corruption.has_checksum) {
-    fate.lost = "bad checksum";
+    effects.lost = "bad checksum";
     return true;
   }
   const auto text = [&] { return decision; };
   Wire broken(corruption.field, kernel_.decisions().index(Name::parse(decision), bits, text));
-  message = message.passed_over(broken);
+  message = message.transmit(broken);
   kernel_.record(EventKind::fault, kNoNode, kNoNode, 0,
                  "corrupt " + std::string(message.type().name) + ": " + broken.damage());
   return true;
@@ -216,7 +219,7 @@ void Network::deliver_at(Time when, NodeId from, NodeId to, std::uint64_t number
   event.number = number;
   event.cause = cause;
   event.node = to.value;
-  event.words = {message.release(), from.value, call.word};
+  event.words = {message.release(), from.value, call.id};
   kernel_.queue().push(when, event);
 }
 
@@ -227,7 +230,7 @@ void Network::drop(NodeId from, NodeId to, const Payload& message, std::uint64_t
   kernel_.trace().attach_last(message);
 }
 
-bool Network::reaches(Event& event) {
+bool Network::reaches_node(Event& event) {
   const NodeId from = sender_of(event);
   const NodeId to{event.node};
   if (gates_) [[unlikely]] {
@@ -236,13 +239,13 @@ bool Network::reaches(Event& event) {
   const bool up = kernel_.machine(to).up;
   // A message held at a paused node (extra != 0) has already left the link.
   const bool cut = options_.in_flight == InFlightAtCut::lost && !rules_.empty() && from != to &&
-                   event.extra == 0 && is_cut(from, to);
+                   event.release_order == 0 && is_cut(from, to);
   if (up && !cut) return true;
   for (ActiveRule& active : rules_) {
     active.has_acted |= up && active.rule.cut && active.rule.links.contains(from, to);
   }
   const CallTag call{event.words[2]};
-  if (kernel_.machine(to).refuses_calls && !cut && call.word != 0 && !call.is_reply()) {
+  if (kernel_.machine(to).refuses_calls && !cut && call.id != 0 && !call.is_reply()) {
     refuse(event);
     return false;
   }
@@ -261,7 +264,7 @@ void Network::refuse(const Event& event) {
 }
 
 void Network::arrive(Event& event) {
-  if (!reaches(event)) return;
+  if (!reaches_node(event)) return;
   Payload message = Payload::adopt(event.words[0]);
   const NodeId from = sender_of(event);
   const NodeId to{event.node};
@@ -272,8 +275,8 @@ void Network::arrive(Event& event) {
 }
 
 std::uint64_t Network::rank(const Event& event) {
-  if (event.extra != 0) return Kernel::kHeldRanks + event.extra;
-  if (let_through_number(event) != 0) return kLetThroughRanks + let_through_number(event);
+  if (event.release_order != 0) return Kernel::kHeldRanks + event.release_order;
+  if (release_number(event) != 0) return kReleasedRanks + release_number(event);
   Payload message = Payload::adopt(event.words[0]);
   const PayloadType& type = message.type();
   message.release();
@@ -287,11 +290,11 @@ bool Network::stays_at_gate(Event& event) {
   const NodeId from = sender_of(event);
   const NodeId to{event.node};
   // Messages held at a paused node or already released by a gate are past the gates.
-  if (from == to || event.extra != 0 || let_through_number(event) != 0) return false;
+  if (from == to || event.release_order != 0 || release_number(event) != 0) return false;
   Payload message = Payload::adopt(event.words[0]);
   const std::string_view type = message.type().name;
   const GateAction act = gates_->action_for(type, from, to);
-  if (act == GateAction::lose) {
+  if (act == GateAction::drop) {
     drop(from, to, message, event.cause, "dropped");
     return true;
   }
@@ -308,7 +311,7 @@ bool Network::stays_at_gate(Event& event) {
 
 void Network::arrive_now(const std::vector<Event>& events) {
   for (Event event : events) {
-    event.words[1] |= std::uint64_t{++let_through_} << 32;
+    event.words[1] |= std::uint64_t{++released_count_} << 32;
     kernel_.queue().push(kernel_.now(), event);
   }
 }
@@ -322,19 +325,19 @@ void Network::open_gate(std::uint32_t gate) {
   if (gates_) arrive_now(gates_->open(gate));
 }
 
-std::uint64_t Network::held_count(const MessagePattern& pattern, Waiting which) const {
+std::uint64_t Network::held_count(const MessagePattern& pattern, HeldSelection which) const {
   return gates_ ? gates_->held_count(pattern, which) : 0;
 }
 
-void Network::let_through(const MessagePattern& pattern, std::uint64_t nth) {
+void Network::release_held(const MessagePattern& pattern, std::uint64_t nth) {
   if (!gates_) return;
-  arrive_now(gates_->take(pattern, Waiting::foremost, nth));
+  arrive_now(gates_->take(pattern, HeldSelection::releasable, nth));
   arrive_now(gates_->take_unblocked());
 }
 
-void Network::lose_held(const MessagePattern& pattern, std::uint64_t nth) {
+void Network::drop_held(const MessagePattern& pattern, std::uint64_t nth) {
   if (!gates_) return;
-  for (const Event& event : gates_->take(pattern, Waiting::all, nth)) {
+  for (const Event& event : gates_->take(pattern, HeldSelection::all, nth)) {
     drop(sender_of(event), NodeId{event.node}, Payload::adopt(event.words[0]), event.cause,
          "dropped");
   }
@@ -350,7 +353,7 @@ std::uint32_t Network::add_rule(LinkRule rule) {
   return last_handle_;
 }
 
-void Network::lift_rule(std::uint32_t handle) {
+void Network::remove_rule(std::uint32_t handle) {
   std::erase_if(rules_, [&](const ActiveRule& active) { return active.handle == handle; });
 }
 

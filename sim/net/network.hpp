@@ -44,11 +44,11 @@ struct NetworkOptions {
   bool operator==(const NetworkOptions&) const = default;
 };
 
-/// Identifies the RPC that a request or reply belongs to. `word` is 0 for a one-way message.
+/// Identifies the RPC that a request or reply belongs to. `id` is 0 for a one-way message.
 struct CallTag {
   static constexpr std::uint64_t kReplyBit = std::uint64_t{1} << 63;
-  std::uint64_t word = 0;
-  bool is_reply() const { return (word & kReplyBit) != 0; }
+  std::uint64_t id = 0;
+  bool is_reply() const { return (id & kReplyBit) != 0; }
 };
 
 /// The reply to a call whose receiver is down and refuses calls (see Machine::refuses_calls).
@@ -68,10 +68,10 @@ class Network {
   /// network.
   void send(NodeId from, NodeId to, Payload&& message, CallTag call);
 
-  /// Installs a rule and returns a handle for lift_rule(). Rules may overlap; each is removed only
-  /// by its own handle.
+  /// Installs a rule and returns a handle for remove_rule(). Rules may overlap; each is removed
+  /// only by its own handle.
   std::uint32_t add_rule(LinkRule rule);
-  void lift_rule(std::uint32_t handle);
+  void remove_rule(std::uint32_t handle);
   /// Returns true if the rule is still in force and has dropped, delayed, duplicated or corrupted a
   /// message.
   bool rule_has_acted(std::uint32_t handle) const;
@@ -88,12 +88,12 @@ class Network {
   /// See Gates::has_acted().
   bool gate_has_acted(std::uint32_t gate) const { return gates_ && gates_->has_acted(gate); }
   /// Returns the number of held messages that match.
-  std::uint64_t held_count(const MessagePattern& pattern, Waiting which) const;
+  std::uint64_t held_count(const MessagePattern& pattern, HeldSelection which) const;
   /// Releases the nth matching message among those that can be released, or all of them if `nth` is
   /// 0. They arrive now, before any randomly ordered events due at the same time.
-  void let_through(const MessagePattern& pattern, std::uint64_t nth);
+  void release_held(const MessagePattern& pattern, std::uint64_t nth);
   /// Drops the nth matching held message, or all of them if `nth` is 0.
-  void lose_held(const MessagePattern& pattern, std::uint64_t nth);
+  void drop_held(const MessagePattern& pattern, std::uint64_t nth);
   /// Returns a description of each held message, e.g. "Keep n1>n3", in arrival order.
   std::vector<std::string> held_texts() const;
   /// A callback for watch_messages(), invoked during the event that sends, holds or delivers a
@@ -111,7 +111,7 @@ class Network {
   /// Returns true if the message reaches its receiver. Otherwise consumes the message and returns
   /// false: a gate held or dropped it, the receiver is down, or the link is cut at the time of
   /// arrival.
-  bool reaches(Event& event);
+  bool reaches_node(Event& event);
   std::uint64_t rank(const Event& event);
 
  private:
@@ -119,11 +119,11 @@ class Network {
     Name name;
     std::uint64_t sent = 0;
   };
-  struct Fate {                  // The combined effect of the rules on one message.
+  struct RuleEffects {           // The combined effect of the rules on one message.
     const char* lost = nullptr;  // The reason for the drop, or null.
     Duration held{};             // Reordering delay; not applied to a duplicate.
     Duration slowed{};           // Extra delay, also applied to a duplicate.
-    bool twice = false;
+    bool is_duplicated = false;
   };
   struct ActiveRule {
     std::uint32_t handle;
@@ -137,15 +137,15 @@ class Network {
     std::size_t operator()(std::uint64_t key) const { return key; }
   };
 
-  Time in_turn(NodeId from, NodeId to, Time when);
+  Time fifo_arrival_time(NodeId from, NodeId to, Time when);
   Channel& channel(NodeId from, NodeId to, const PayloadType& type);
   bool stays_at_gate(Event& event);
   void arrive_now(const std::vector<Event>& events);
   std::string message_text(NodeId from, NodeId to, std::string_view type, std::uint64_t k) const;
-  Fate fate_by_rules(Name root, NodeId from, NodeId to, Payload& message, std::uint64_t k);
-  void throttle(ActiveRule& active, NodeId from, const Payload& message, Fate& fate);
+  RuleEffects apply_rules(Name root, NodeId from, NodeId to, Payload& message, std::uint64_t k);
+  void throttle(ActiveRule& active, NodeId from, const Payload& message, RuleEffects& effects);
   bool corrupt(const Corruption& corruption, const std::string& decision, Payload& message,
-               Fate& fate);
+               RuleEffects& effects);
   void refuse(const Event& event);
   void deliver_at(Time when, NodeId from, NodeId to, std::uint64_t number, Payload&& message,
                   CallTag call, std::uint64_t cause);
@@ -159,8 +159,8 @@ class Network {
   boost::unordered_flat_map<std::uint64_t, Channel, Identity> channels_;  // Never iterated.
   // Latest delivery time per link, for FIFO. Never iterated.
   boost::unordered_flat_map<std::uint64_t, Time, Identity> latest_;
-  std::unique_ptr<Gates> gates_;   // Null until the first close_gate().
-  std::uint32_t let_through_ = 0;  // Number of messages released so far; orders their arrival.
+  std::unique_ptr<Gates> gates_;      // Null until the first close_gate().
+  std::uint32_t released_count_ = 0;  // Number of messages released so far; orders their arrival.
   std::vector<MessageWatch> watches_;
   bool interrupts_senders_ = false;
 };

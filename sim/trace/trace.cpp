@@ -6,7 +6,7 @@ namespace ordeal::sim {
 
 std::string_view kind_text(EventKind kind) {
   static constexpr std::array<std::string_view, 18> names = {
-      "start", "send",      "deliver", "drop",  "timer", "wake",   "disk",    "note", "mark",
+      "start", "send",      "deliver", "drop",  "timer", "wake",   "disk",    "emit", "failpoint",
       "role",  "operation", "fault",   "crash", "pause", "resume", "failure", "hold", "step"};
   return names[static_cast<std::size_t>(kind)];
 }

@@ -31,7 +31,7 @@ enum class EventKind : std::uint8_t {
   timer,      ///< A timer, sleep or timeout of `node` expires.
   wake,       ///< A fiber of `node` resumes, or a spawned fiber starts.
   disk,       ///< An operation on the disk of `node`; `label` names it.
-  note,       ///< Protocol code emitted an event (Node::note()).
+  emit,       ///< Protocol code emitted an event (Node::emit()).
   failpoint,  ///< A failpoint was reached (Node::reached()).
   role,       ///< `node` took the role `label`; `detail` is the term, ballot or view.
   operation,  ///< A client operation began or ended; see `payload`.

@@ -23,7 +23,7 @@ struct Limit {
   std::string name;
   std::string unit;
   std::function<double()> work;  ///< Returns the amount of work done.
-  std::string aim;               ///< Target, as a fraction of the baseline.
+  std::string target;            ///< Target, as a fraction of the baseline.
 };
 
 /// Collects measurements in order and prints each one as it is added.
@@ -54,11 +54,11 @@ class Table {
 };
 
 // Baselines, defined in limits.cpp.
-Limit limit_of_ring(const std::string& aim);
-Limit limit_of_ping_pong(const std::string& aim);
-Limit limit_of_timers(const std::string& aim);
-Limit limit_of_spawn(const std::string& aim);
-Limit limit_of_switch(const std::string& aim);
+Limit limit_of_ring(const std::string& target);
+Limit limit_of_ping_pong(const std::string& target);
+Limit limit_of_timers(const std::string& target);
+Limit limit_of_spawn(const std::string& target);
+Limit limit_of_switch(const std::string& target);
 
 /// Returns the current resident memory of this process, in bytes.
 double resident_bytes();

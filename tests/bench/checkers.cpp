@@ -40,9 +40,9 @@ std::array<Report, 3> checked_at_three_levels(const HistoryFile& file) {
   options.semantics = file.semantics;
   options.model = "rw-register";
   checkers::HistoryChecker history_checker(*file.history, std::move(options));
-  return {history_checker.ask(*checkers::find_checker("read-committed")),
-          history_checker.ask(*checkers::find_checker("read-atomic")),
-          history_checker.ask(*checkers::find_checker("causal"))};
+  return {history_checker.check(*checkers::find_checker("read-committed")),
+          history_checker.check(*checkers::find_checker("read-atomic")),
+          history_checker.check(*checkers::find_checker("causal"))};
 }
 
 void measure_file(Table& table, const std::string& name, const std::string& text,
@@ -56,7 +56,7 @@ void measure_file(Table& table, const std::string& name, const std::string& text
     peak = std::max(peak, peak_bytes());
     return report.verdict == (is_valid ? Verdict::kValid : Verdict::kInvalid);
   });
-  table.add(name + "/memory", (peak - before) / 1e6, "MB", "beside the file; aim 1500");
+  table.add(name + "/memory", (peak - before) / 1e6, "MB", "beside the file; target 1500");
 }
 
 void measure_lists(Table& table) {
@@ -66,15 +66,15 @@ void measure_lists(Table& table) {
     std::vector<std::string> planted;
   };
   const std::array jobs = {
-      Job{"judge/list-append/1M/good", "Elle 53 + 30 s, 7900 MB; aim 3", {}},
-      Job{"judge/list-append/1M/G1c",
-          "Elle 117 + 30 s; aim 3",
+      Job{"check/list-append/1M/good", "Elle 53 + 30 s, 7900 MB; target 3", {}},
+      Job{"check/list-append/1M/G1c",
+          "Elle 117 + 30 s; target 3",
           {"append a 1, r b [1]", "append b 1, r a [1]"}},
-      Job{"judge/list-append/1M/G-single",
-          "Elle 113 + 30 s; aim 3",
+      Job{"check/list-append/1M/G-single",
+          "Elle 113 + 30 s; target 3",
           {"append a 1, append b 1", "append a 2, r b []", "r a [1 2]"}},
-      Job{"judge/list-append/1M/G2",
-          "Elle 301 + 30 s; aim 3",
+      Job{"check/list-append/1M/G2",
+          "Elle 301 + 30 s; target 3",
           {"append a 1, r b []", "append b 1, r a []"}},
   };
   for (const Job& job : jobs) {
@@ -97,8 +97,8 @@ void measure_component(Table& table) {
   file.history = TransactionGenerator(shape, 7).run();
   for (const std::string_view level : {"strict-serializable", "serializable"}) {
     Report report;
-    table.seconds("judge/one component of 20,000/" + std::string(level),
-                  "Elle: cycle-search timeout; aim 0.2", [&] {
+    table.seconds("check/one component of 20,000/" + std::string(level),
+                  "Elle: cycle-search timeout; target 0.2", [&] {
                     report = evaluated(file, level, "list-append");
                     return report.verdict == Verdict::kInvalid && !report.exhausted;
                   });
@@ -130,10 +130,10 @@ void measure_many(Table& table) {
     }
     return all_right;
   };
-  const char* beside = "AWDIT 113 s for 6,729 recorded ones, a process each; aim 5";
-  table.seconds("judge/6729 made histories, three levels/text of Plume", beside,
+  const char* beside = "AWDIT 113 s for 6,729 recorded ones, a process each; target 5";
+  table.seconds("check/6729 generated histories, three levels/text of Plume", beside,
                 [&] { return all_valid(as_plume); });
-  table.seconds("judge/6729 made histories, three levels/EDN", beside,
+  table.seconds("check/6729 generated histories, three levels/EDN", beside,
                 [&] { return all_valid(as_edn); });
 }
 
@@ -147,10 +147,10 @@ void measure_recorded(Table& table) {
     texts.emplace_back(std::istreambuf_iterator<char>(file), std::istreambuf_iterator<char>());
   }
   if (texts.empty()) return;
-  table.seconds("judge/recorded, three levels",
+  table.seconds("check/recorded, three levels",
                 std::to_string(texts.size()) +
                     " over and over, 6,729 in all; AWDIT 113 s for as "
-                    "many others, a process each; aim 5",
+                    "many others, a process each; target 5",
                 [&] {
                   bool all_checked = true;
                   for (std::size_t i = 0; i < kHistories; ++i) {
@@ -168,7 +168,7 @@ void measure_recorded(Table& table) {
 void measure_recorded_component(Table& table) {
   for (const std::string& path : recorded_files("elle")) {
     if (path.find("scc") == std::string::npos) continue;
-    table.seconds("judge/recorded component", "Elle: cycle-search timeout; aim 0.2", [&] {
+    table.seconds("check/recorded component", "Elle: cycle-search timeout; target 0.2", [&] {
       std::ifstream file(path, std::ios::binary);
       const Report report = evaluated(checkers::read_history(file), "strict-serializable", "");
       return report.verdict == Verdict::kInvalid && !report.exhausted;

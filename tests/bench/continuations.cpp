@@ -26,8 +26,8 @@ const protocols::ProtocolSpec& raft() {
 double in_place(sim::Duration before) {
   constexpr int kTries = 5'000;
   const tools::Expectation any_violation{true, false, ""};
-  const auto shares = tools::failing_shares(checked_raft(5, before + 1s), raft(), {}, any_violation,
-                                            {sim::Time{} + before}, {kTries, 1});
+  const auto shares = tools::measure_failure_rates(
+      checked_raft(5, before + 1s), raft(), {}, any_violation, {sim::Time{} + before}, {kTries, 1});
   sim::require(shares[0].continued == kTries && shares[0].failed + shares[0].broken == 0,
                "every continuation of Raft passes");
   return kTries;
@@ -40,7 +40,7 @@ double forked(sim::Duration before) {
   const tools::Scenario scenario = checked_raft(5, before + 1s);
   const tools::RunOptions options;
   tools::OngoingRun run(scenario, raft(), options);
-  run.go_to(sim::Time{} + before);
+  run.advance_to(sim::Time{} + before);
   for (std::uint64_t seed = 1; seed <= kFewTries; ++seed) {
     const pid_t process = ::fork();
     if (process == 0) {
@@ -61,7 +61,7 @@ double run_again(sim::Duration before) {
   options.stacks = &stacks;
   for (std::uint64_t seed = 1; seed <= kFewTries; ++seed) {
     tools::OngoingRun run(scenario, raft(), options);
-    run.go_to(sim::Time{} + before);
+    run.advance_to(sim::Time{} + before);
     run.change_seed(seed);
     sim::require(run.finish().verdict == tools::RunVerdict::pass, "it passes");
   }
@@ -74,8 +74,8 @@ void bench_continuations(Table& table) {
   for (const sim::Duration before : {1s, 10s}) {
     const std::string name = "continue_raft_after_" + sim::duration_text(before);
     table.rate(
-        name, "a second", "one core; aim 5 k; moonpool 7.6 k toys on two",
-        [&] { return in_place(before); }, limit_of_ring("aim 5 k of 21 M hops: 0.00024"));
+        name, "a second", "one core; target 5 k; moonpool 7.6 k toys on two",
+        [&] { return in_place(before); }, limit_of_ring("target 5 k of 21 M hops: 0.00024"));
     table.rate(name + "_forked", "a second", "a process for each", [&] { return forked(before); });
     table.rate(name + "_run_again", "a second", "from the beginning each time",
                [&] { return run_again(before); });

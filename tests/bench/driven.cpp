@@ -31,8 +31,8 @@ double run_many(const char* scenario) {
 }  // namespace
 
 void bench_driven(Table& table) {
-  table.rate("driven_raft", "runs/s", "aim 2 k; 3 nodes, 2 s, random faults",
-             [] { return run_many("docs/example/fuzz/short.yaml"); });
+  table.rate("driven_raft", "runs/s", "target 2 k; 3 nodes, 2 s, random faults",
+             [] { return run_many("tools/templates/fuzz/short.yaml"); });
 }
 
 }  // namespace ordeal::bench

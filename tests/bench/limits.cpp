@@ -159,18 +159,20 @@ double switches() {
 
 }  // namespace
 
-Limit limit_of_ring(const std::string& aim) { return {"bare fiber loop", "hops/s", ring, aim}; }
-Limit limit_of_ping_pong(const std::string& aim) {
-  return {"bare fiber loop, no timeout", "round trips/s", ping_pong, aim};
+Limit limit_of_ring(const std::string& target) {
+  return {"bare fiber loop", "hops/s", ring, target};
 }
-Limit limit_of_timers(const std::string& aim) {
-  return {"bare binary heap, cancelled by a flag", "timers/s", timers, aim};
+Limit limit_of_ping_pong(const std::string& target) {
+  return {"bare fiber loop, no timeout", "round trips/s", ping_pong, target};
 }
-Limit limit_of_spawn(const std::string& aim) {
-  return {"bare fiber loop, a pooled stack each", "tasks/s", spawns, aim};
+Limit limit_of_timers(const std::string& target) {
+  return {"bare binary heap, cancelled by a flag", "timers/s", timers, target};
 }
-Limit limit_of_switch(const std::string& aim) {
-  return {"boost::context alone", "switches/s", switches, aim};
+Limit limit_of_spawn(const std::string& target) {
+  return {"bare fiber loop, a pooled stack each", "tasks/s", spawns, target};
+}
+Limit limit_of_switch(const std::string& target) {
+  return {"boost::context alone", "switches/s", switches, target};
 }
 
 }  // namespace ordeal::bench

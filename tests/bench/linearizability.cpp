@@ -12,7 +12,7 @@
 #include "checkers/linearizability/linearizable.hpp"
 #include "tests/bench/bench.hpp"
 #include "tests/bench/object_history.hpp"
-#include "tools/report/html/page.hpp"
+#include "tools/report/html/history_report.hpp"
 
 namespace ordeal::bench {
 namespace {
@@ -36,23 +36,23 @@ void measure(Table& table, const std::string& name, const Workload& workload,
 }
 
 // Measures checking plus rendering the diagram, without file I/O.
-void measure_picture(Table& table, const std::string& name, const Workload& workload,
+void measure_diagram(Table& table, const std::string& name, const Workload& workload,
                      const std::string& beside) {
   const History history = object_history(workload);
   CheckOptions options;
   options.model = workload.model;
   options.keep_order = true;
   constexpr int kTimes = 5;
-  tools::PictureSize size;
+  tools::DiagramSize size;
   std::size_t bytes = 0;
   const double begin = processor_seconds();
   for (int i = 0; i < kTimes; ++i) {
     const Report report = check_linearizable(history, options);
-    bytes = tools::picture_page({"history", "jsonl", {{history, report}}}, size).size();
+    bytes = tools::history_report_html({"history", "jsonl", {{history, report}}}, size).size();
   }
   const double seconds = (processor_seconds() - begin) / kTimes;
-  table.add("linearizability/" + name + "/with picture", seconds * 1e3, "ms", beside);
-  table.add("linearizability/" + name + "/picture", static_cast<double>(bytes), "bytes",
+  table.add("linearizability/" + name + "/with diagram", seconds * 1e3, "ms", beside);
+  table.add("linearizability/" + name + "/diagram", static_cast<double>(bytes), "bytes",
             std::to_string(size.drawn) + " operations drawn");
 }
 
@@ -73,9 +73,9 @@ void measure_containers(Table& table) {
   for (std::size_t i = 0; i < kContainers.size(); ++i) {
     Workload workload = workload_of(kContainers[i], 1'000'000);
     const std::string name = std::string(kContainers[i]) + "/1M/20";
-    measure(table, name, workload, std::string(peers[i]) + "; aim 1000");
+    measure(table, name, workload, std::string(peers[i]) + "; target 1000");
     workload.crash_per_mille = 1;
-    measure(table, name + "/crashed", workload, "PolyLin: complete operations only; aim 1000");
+    measure(table, name + "/crashed", workload, "PolyLin: complete operations only; target 1000");
   }
 }
 
@@ -120,37 +120,38 @@ void measure_growth(Table& table) {
 void bench_linearizability(Table& table) {
   for (const std::uint64_t clients : {20u, 50u}) {
     measure(table, "register/10k/" + std::to_string(clients), {.clients = clients},
-            "Porcupine: out of memory; aim 10");
+            "Porcupine: out of memory; target 10");
   }
-  measure(table, "register/100k/5", {.operations = 100'000}, "Porcupine 3941; aim 100");
+  measure(table, "register/100k/5", {.operations = 100'000}, "Porcupine 3941; target 100");
   measure(table, "register/100k/5/stale", {.operations = 100'000, .stale = true},
-          "Porcupine 12979; aim 100");
+          "Porcupine 12979; target 100");
   for (const std::uint64_t clients : {5u, 20u, 50u}) {
     measure(table, "register/1M/" + std::to_string(clients) + "/crashed",
             {.operations = 1'000'000, .clients = clients, .crash_per_mille = 1},
-            "Porcupine: out of memory; aim 1000");
+            "Porcupine: out of memory; target 1000");
   }
   measure(table, "register/1M/1000 keys", {.operations = 1'000'000, .clients = 20, .keys = 1000},
-          "Porcupine 2551; aim 500");
+          "Porcupine 2551; target 500");
   measure_containers(table);
   measure(table, "kv/2k/50 clients",
           {.model = "kv", .operations = 2'000, .clients = 50, .keys = 10},
-          "Porcupine 189 for one recorded; aim 10");
+          "Porcupine 189 for one recorded; target 10");
   measure(table, "kv/2k/50 clients/stale",
           {.model = "kv", .operations = 2'000, .clients = 50, .keys = 10, .stale = true},
-          "Porcupine 24, with its picture 120086; aim 10");
-  measure_picture(table, "kv/2k/50 clients",
-                  {.model = "kv", .operations = 2'000, .clients = 50, .keys = 10}, "aim 10");
-  measure_picture(table, "kv/2k/50 clients/stale",
+          "Porcupine 24, with its diagram 120086; target 10");
+  measure_diagram(table, "kv/2k/50 clients",
+                  {.model = "kv", .operations = 2'000, .clients = 50, .keys = 10}, "target 10");
+  measure_diagram(table, "kv/2k/50 clients/stale",
                   {.model = "kv", .operations = 2'000, .clients = 50, .keys = 10, .stale = true},
-                  "Porcupine 120086, 13.7 GB for one recorded; aim 10");
-  measure_picture(table, "register/1M/20 clients", {.operations = 1'000'000, .clients = 20},
+                  "Porcupine 120086, 13.7 GB for one recorded; target 10");
+  measure_diagram(table, "register/1M/20 clients", {.operations = 1'000'000, .clients = 20},
                   "none; the verdict and a look at all");
   measure(table, "kv/100k/50 clients",
           {.model = "kv", .operations = 100'000, .clients = 50, .keys = 500}, "none");
   measure_growth(table);
-  measure_recorded(table, "etcd", "cas-register", "Porcupine 504 for 102, worst 185; aim 50 and 5");
-  measure_recorded(table, "kv", "kv", "Porcupine 189 and 24 for c50; aim 10 each");
+  measure_recorded(table, "etcd", "cas-register",
+                   "Porcupine 504 for 102, worst 185; target 50 and 5");
+  measure_recorded(table, "kv", "kv", "Porcupine 189 and 24 for c50; target 10 each");
 }
 
 }  // namespace ordeal::bench

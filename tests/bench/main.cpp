@@ -57,7 +57,7 @@ double Table::rate(const std::string& name, const std::string& unit, const std::
   const double median = median_of(rates);
   add(name, median, unit, beside);
   add(name + "_limit", median_of(limits), limit.unit, limit.name);
-  add(name + "_to_limit", median_of(ratios), "of the limit", limit.aim);
+  add(name + "_to_limit", median_of(ratios), "of the limit", limit.target);
   return median;
 }
 
@@ -165,7 +165,7 @@ constexpr Group kGroups[] = {{"kernel", bench_kernel},
                              {"linearizability", bench_linearizability},
                              {"transactions", bench_transactions},
                              {"sessions", bench_sessions},
-                             {"judge", bench_checkers}};
+                             {"check", bench_checkers}};
 
 int run(const std::vector<std::string>& words) {
   std::string json_file;

@@ -82,13 +82,13 @@ class Gossiper {
     if (knows_) return;
     knows_ = true;
     ++informed_;
-    tell();
+    spread();
   }
-  void tell() {
+  void spread() {
     for (int i = 0; i < 2; ++i) {
       node_.send(NodeId{static_cast<std::uint32_t>(node_.draw_below("peer", nodes_))}, Rumour{7});
     }
-    if (++rounds_ < 10) node_.after(100ms, [this] { tell(); });
+    if (++rounds_ < 10) node_.after(100ms, [this] { spread(); });
   }
 
   sim::Node& node_;
@@ -129,14 +129,15 @@ Pair gossip(std::uint32_t nodes) {
 }  // namespace
 
 void bench_memory(Table& table) {
-  table.add("fiber_resident", apart(parked_fibers).first, "bytes", "aim 6 KB; bare pool 4.1 KB");
-  table.add("node_resident", apart(idle_nodes).first, "bytes", "aim 1.5 KB, no fiber of its own");
+  table.add("fiber_resident", apart(parked_fibers).first, "bytes", "target 6 KB; bare pool 4.1 KB");
+  table.add("node_resident", apart(idle_nodes).first, "bytes",
+            "target 1.5 KB, no fiber of its own");
   for (const std::uint32_t nodes : {kCrowd, 10 * kCrowd}) {
     const Pair crowd = apart([nodes] { return gossip(nodes); });
     const std::string name = "gossip_" + std::to_string(nodes) + "_nodes";
-    table.add(name, crowd.first, "s", nodes == kCrowd ? "aim 5" : "aim 60");
+    table.add(name, crowd.first, "s", nodes == kCrowd ? "target 5" : "target 60");
     table.add(name + "_resident", crowd.second / 1e6, "MB",
-              nodes == kCrowd ? "aim 170" : "aim 2000");
+              nodes == kCrowd ? "target 170" : "target 2000");
   }
 }
 

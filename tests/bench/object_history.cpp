@@ -159,7 +159,7 @@ class Generator {
   }
 
   void complete(Client& client) {
-    Conclusion conclusion{.process = Value::integer(client.name), .output = client.result};
+    CompletionEvent conclusion{.process = Value::integer(client.name), .output = client.result};
     client.stage = 0;
     if (client.is_update && below(1000) < workload_.crash_per_mille) {
       conclusion.completion = Completion::kInfo;

@@ -59,7 +59,7 @@ class RaftWorld {
     for (std::int64_t value = 1;; ++value) {
       const protocols::Outcome outcome =
           client.perform({protocols::Function::write, "x", value, 0});
-      if (outcome.ending == protocols::Ending::ok) ++committed_;
+      if (outcome.type == protocols::OutcomeType::ok) ++committed_;
     }
   }
 
@@ -106,36 +106,37 @@ void weigh_entries(Table& table) {
 void bench_raft(Table& table) {
   // Compare with the bare ring baseline, because the ratio is insensitive to changes in host speed.
   table.rate(
-      "raft_idle", "simulated s/s", "aim 15 k; etcd 11.4 k, canonical/raft 9 k",
+      "raft_idle", "simulated s/s", "target 15 k; etcd 11.4 k, canonical/raft 9 k",
       [] {
         RaftWorld world(0);
         world.run_for(20'000s);
         return simulated_seconds(20'000s);
       },
-      limit_of_ring("aim 15 k of 21 M hops: 0.0007"));
+      limit_of_ring("target 15 k of 21 M hops: 0.0007"));
   table.rate(
-      "raft_closed", "committed ops/s", "aim 150 k; etcd 78 k, canonical/raft 238 k (80-entry log)",
+      "raft_closed", "committed ops/s",
+      "target 150 k; etcd 78 k, canonical/raft 238 k (80-entry log)",
       [] {
         RaftWorld world(1);
         return world.run_for(200s);
       },
-      limit_of_ring("aim 150 k of 21 M hops: 0.0071"));
+      limit_of_ring("target 150 k of 21 M hops: 0.0071"));
   table.rate("raft_closed_short_log", "committed ops/s",
-             "aim 1.3 of canonical/raft, both with 80 entries", [] {
+             "target 1.3 of canonical/raft, both with 80 entries", [] {
                RaftWorld world(1, {{"snapshot_every", "80"}});
                double committed = 0;
                while (committed < 50'000) committed += world.run_for(1s);
                return committed;
              });
   table.rate(
-      "raft_16_in_flight", "committed ops/s", "aim 300 k; etcd 128 k, canonical/raft 167 k",
+      "raft_16_in_flight", "committed ops/s", "target 300 k; etcd 128 k, canonical/raft 167 k",
       [] {
         RaftWorld world(16);
         return world.run_for(40s);
       },
-      limit_of_ring("aim 0.02"));
+      limit_of_ring("target 0.02"));
   weigh_entries(table);
-  table.rate("raft_3_nodes_10_s_checked", "seeds/s", "aim 400", seeds);
+  table.rate("raft_3_nodes_10_s_checked", "seeds/s", "target 400", seeds);
 }
 
 }  // namespace ordeal::bench

@@ -78,8 +78,8 @@ void measure(Table& table, const std::string& name, const std::string& text,
 }  // namespace
 
 void bench_readers(Table& table) {
-  measure(table, "read jsonl, register", register_events(), "Porcupine 5.5 s; aim 1");
-  measure(table, "read EDN, list-append", append_events(), "Elle 30 s; aim 1.5");
+  measure(table, "read jsonl, register", register_events(), "Porcupine 5.5 s; target 1");
+  measure(table, "read EDN, list-append", append_events(), "Elle 30 s; target 1.5");
 }
 
 }  // namespace ordeal::bench

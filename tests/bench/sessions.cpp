@@ -26,7 +26,7 @@ void bench_sessions(Table& table) {
                checkers::Verdict::kValid;
       });
       options.keep_order = true;
-      table.seconds(row + "/verified", "aim 1.2 of the verdict alone", [&] {
+      table.seconds(row + "/verified", "target 1.2 of the verdict alone", [&] {
         const checkers::Report report = checkers::find_checker(name)->check(history, options);
         return checkers::certify(history, options, report).verification.outcome ==
                checkers::Verification::Outcome::kVerified;

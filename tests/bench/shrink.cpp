@@ -17,7 +17,7 @@
 namespace ordeal::bench {
 namespace {
 
-constexpr tools::Trials::Limits kLimits = {2, 100'000'000};  // Same as `sim shrink` here.
+constexpr tools::CandidateRunner::Limits kLimits = {2, 100'000'000};  // Same as `sim shrink` here.
 
 struct Small {
   double seconds = 0;
@@ -83,12 +83,13 @@ void bench_shrink(Table& table) {
   }
   if (all.empty()) return;
   const auto minimal = std::ranges::count_if(all, &Small::is_minimal);
-  table.add("shrink_median_time", median(all, &Small::seconds), "s", "aim 5; a peer 22 to 40");
-  table.add("shrink_median_faults", median(all, &Small::faults), "faults", "aim 1; a peer 1 to 6");
+  table.add("shrink_median_time", median(all, &Small::seconds), "s", "target 5; a peer 22 to 40");
+  table.add("shrink_median_faults", median(all, &Small::faults), "faults",
+            "target 1; a peer 1 to 6");
   table.add("shrink_median_operations", median(all, &Small::operations), "steps",
-            "aim 8; a peer 1 to 140");
+            "target 8; a peer 1 to 140");
   table.add("shrink_minimal", static_cast<double>(minimal) / failures, "of all",
-            "aim 1; a peer 0.5");
+            "target 1; a peer 0.5");
 }
 
 }  // namespace ordeal::bench

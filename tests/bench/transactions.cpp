@@ -49,11 +49,11 @@ void measure(Table& table, const Job& job, std::uint32_t transactions, bool regi
 constexpr Level kStrict = Level::kStrictSerializable;
 
 void measure_lists(Table& table) {
-  measure(table, {"list_append_100k", "Elle 4.2 s warm; aim 0.2", kStrict, {}}, 100'000, false);
+  measure(table, {"list_append_100k", "Elle 4.2 s warm; target 0.2", kStrict, {}}, 100'000, false);
   table.add("list_append_100k_peak", peak_resident_bytes() / 1e6, "MB",
-            "history included; Elle 2400; aim 200");
+            "history included; Elle 2400; target 200");
   const Job lists[] = {
-      {"list_append_1m", "Elle 53 s at best; aim 3 with reading", kStrict, {}},
+      {"list_append_1m", "Elle 53 s at best; target 3 with reading", kStrict, {}},
       {"list_append_1m_g1c",
        "Elle 117 s",
        kStrict,
@@ -72,7 +72,7 @@ void measure_lists(Table& table) {
   };
   for (const Job& job : lists) measure(table, job, 1'000'000, false);
   table.add("list_append_1m_peak", peak_resident_bytes() / 1e6, "MB",
-            "history included; Elle 7900; aim 1500");
+            "history included; Elle 7900; target 1500");
 }
 
 // The largest history has ten million micro-operations.

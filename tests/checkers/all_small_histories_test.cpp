@@ -12,7 +12,7 @@
 
 #include "checkers/registry/registry.hpp"
 #include "checkers/sessions/sequential_objects.hpp"
-#include "checkers/verify/plain_object.hpp"
+#include "checkers/verify/reference_model.hpp"
 #include "tests/checkers/interleave.hpp"
 
 namespace ordeal::checkers::testing {
@@ -123,24 +123,25 @@ Value value_of(ValuePool& pool, std::string_view text) {
 class AllOrders {
  public:
   enum class Keep { kRealTime, kProcesses };
-  AllOrders(const History& history, const PlainRules& rules, Keep keep)
+  AllOrders(const History& history, const ReferenceModel& rules, Keep keep)
       : operations_(history.operations()), rules_(rules), keep_(keep) {}
 
-  bool has_one_that_fits() const { return goes_on(0, PlainObject(rules_, KeyId{})); }
+  bool has_one_that_fits() const { return has_next(0, ReferenceObject(rules_, KeyId{})); }
 
  private:
-  bool goes_on(std::uint32_t gone, const PlainObject& object) const {
+  bool has_next(std::uint32_t gone, const ReferenceObject& object) const {
     bool is_done = true;
     for (std::size_t i = 0; i < operations_.size(); ++i) {
-      is_done = is_done && (has(gone, i) || rules_.fate(operations_[i]) != Fate::kHappened);
+      is_done = is_done &&
+                (has(gone, i) || rules_.effect_status(operations_[i]) != EffectStatus::kHappened);
     }
     if (is_done) return true;
     for (std::size_t i = 0; i < operations_.size(); ++i) {
-      if (has(gone, i) || rules_.fate(operations_[i]) == Fate::kSaysNothing) continue;
+      if (has(gone, i) || rules_.effect_status(operations_[i]) == EffectStatus::kIgnored) continue;
       std::uint32_t after = gone | (1U << i);
-      PlainObject next = object;
+      ReferenceObject next = object;
       if (may_come(gone, i, after) && next.perform(rules_, operations_[i]) &&
-          goes_on(after, next)) {
+          has_next(after, next)) {
         return true;
       }
     }
@@ -154,7 +155,7 @@ class AllOrders {
     for (std::size_t j = 0; j < operations_.size(); ++j) {
       const Operation& other = operations_[j];
       if (j == i || has(gone, j)) continue;
-      const bool must = rules_.fate(other) == Fate::kHappened;
+      const bool must = rules_.effect_status(other) == EffectStatus::kHappened;
       if (keep_ == Keep::kRealTime) {
         if (must && other.complete_event < operation.invoke_event) return false;
       } else if (j < i && other.process == operation.process) {
@@ -168,7 +169,7 @@ class AllOrders {
   static bool has(std::uint32_t set, std::size_t i) { return (set >> i & 1) != 0; }
 
   std::span<const Operation> operations_;
-  const PlainRules& rules_;
+  const ReferenceModel& rules_;
   Keep keep_;
 };
 
@@ -261,7 +262,7 @@ class AllHistories {
     const History made = history();
     Semantics semantics;
     semantics.values = &made.values();
-    const PlainRules rules(made, alphabet_.model, semantics);
+    const ReferenceModel rules(made, alphabet_.model, semantics);
     CheckOptions options;
     options.model = alphabet_.model;
     options.shrink = false;

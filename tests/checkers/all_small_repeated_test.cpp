@@ -38,7 +38,7 @@ constexpr Kind kKinds[] = {{Function::kRead, 1},
 
 class AllRepeated {
  public:
-  AllRepeated(std::size_t count, std::span<const Kind> kinds) : asked_(count), kinds_(kinds) {}
+  AllRepeated(std::size_t count, std::span<const Kind> kinds) : planned_(count), kinds_(kinds) {}
 
   std::uint64_t run() {
     choose(0, 0);
@@ -46,21 +46,22 @@ class AllRepeated {
   }
 
  private:
-  struct Asked {
+  struct PlannedOperation {
     std::int64_t process = 0;
     Kind kind = {};
   };
 
   void choose(std::size_t at, std::int64_t processes) {
-    if (at == asked_.size()) return evaluate();
+    if (at == planned_.size()) return evaluate();
     for (std::int64_t process = 0; process <= std::min<std::int64_t>(processes, 2); ++process) {
-      const bool is_retired = std::any_of(
-          asked_.begin(), asked_.begin() + static_cast<std::ptrdiff_t>(at), [&](const Asked& one) {
-            return one.process == process && one.kind.completion == Completion::kInfo;
-          });
+      const bool is_retired =
+          std::any_of(planned_.begin(), planned_.begin() + static_cast<std::ptrdiff_t>(at),
+                      [&](const PlannedOperation& one) {
+                        return one.process == process && one.kind.completion == Completion::kInfo;
+                      });
       if (is_retired) continue;
       for (const Kind& kind : kinds_) {
-        asked_[at] = {process, kind};
+        planned_[at] = {process, kind};
         choose(at + 1, std::max(processes, process + 1));
       }
     }
@@ -72,13 +73,13 @@ class AllRepeated {
 
   History history() const {
     HistoryBuilder builder;
-    for (const auto& [process, kind] : asked_) {
+    for (const auto& [process, kind] : planned_) {
       Invocation invocation{.process = Value::integer(process)};
       invocation.function = kind.function;
       if (kind.function != Function::kRead) invocation.input = value_of(kind.value);
       if (kind.function == Function::kCas) invocation.expected = value_of(kind.expected);
       builder.invoke(invocation);
-      Conclusion end;
+      CompletionEvent end;
       end.process = invocation.process;
       end.completion = kind.completion;
       if (kind.function == Function::kRead) end.output = value_of(kind.value);
@@ -106,7 +107,7 @@ class AllRepeated {
     }
   }
 
-  std::vector<Asked> asked_;
+  std::vector<PlannedOperation> planned_;
   std::span<const Kind> kinds_;
   std::uint64_t evaluated_ = 0;
 };

@@ -90,7 +90,7 @@ class AllSessions {
       invocation.key = builder.values().string(one.is_of_first_key ? "x" : "y");
       if (!one.is_read) invocation.input = Value::integer(static_cast<std::int64_t>(i) + 1);
       builder.invoke(invocation);
-      Conclusion conclusion{.process = invocation.process, .completion = one.completion};
+      CompletionEvent conclusion{.process = invocation.process, .completion = one.completion};
       conclusion.output = invocation.input;
       if (one.read > 0) conclusion.output = Value::integer(static_cast<std::int64_t>(one.read));
       builder.complete(conclusion);

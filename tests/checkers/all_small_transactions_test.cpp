@@ -120,14 +120,14 @@ class AllTransactions {
   // completing in index order.
   void choose_order() {
     Order one_by_one;
-    Order at_once;
+    Order overlapping;
     for (std::size_t i = 0; i < txns_.size(); ++i) {
       one_by_one.insert(one_by_one.end(), 2, i);
-      at_once.push_back(i);
+      overlapping.push_back(i);
     }
-    for (std::size_t i = 0; i < txns_.size(); ++i) at_once.push_back(i);
+    for (std::size_t i = 0; i < txns_.size(); ++i) overlapping.push_back(i);
     evaluate(one_by_one, {0, 1, 2});
-    evaluate(at_once, {0, 1, 2});
+    evaluate(overlapping, {0, 1, 2});
     if (txns_[0].completion != Completion::kInfo) evaluate(one_by_one, {0, 0, 1});
   }
 
@@ -148,8 +148,10 @@ class AllTransactions {
     }
     if (!registers_) compare(evaluate, "monotonic-atomic-view", &weak_list_oracle_accepts);
     // These two levels differ only in predicate reads.
-    const auto says = [&](const char* level) { return evaluate.ask(*find_checker(level)).verdict; };
-    REQUIRE(says("consistent-view") == says("parallel-snapshot-isolation"));
+    const auto verdict_of = [&](const char* level) {
+      return evaluate.check(*find_checker(level)).verdict;
+    };
+    REQUIRE(verdict_of("consistent-view") == verdict_of("parallel-snapshot-isolation"));
   }
 
   // Returns true if a transaction reads its own writes. At levels that allow lost updates, the
@@ -169,7 +171,7 @@ class AllTransactions {
 
   void compare(HistoryChecker& evaluate, const char* level,
                bool (*by)(const History&, const std::string&)) {
-    const Report report = evaluate.ask(*find_checker(level));
+    const Report report = evaluate.check(*find_checker(level));
     const bool accepts = by(evaluate.history(), level);
     if (report.verdict == (accepts ? Verdict::kValid : Verdict::kInvalid)) return;
     // No transaction succeeded, so there is nothing to check.
@@ -195,7 +197,7 @@ class AllTransactions {
                         .input = list_of(builder.values(), txns_[i], false)});
         continue;
       }
-      Conclusion conclusion{.process = process, .completion = txns_[i].completion};
+      CompletionEvent conclusion{.process = process, .completion = txns_[i].completion};
       if (conclusion.completion == Completion::kOk) {
         conclusion.output = list_of(builder.values(), txns_[i], true);
       }

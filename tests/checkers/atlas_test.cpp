@@ -84,14 +84,14 @@ class Enumeration {
     std::uint64_t allowed = 0;
     for (const char* like : {"causal", "transactional-causal"}) {
       if (std::ranges::find(models_, like) == models_.end()) continue;
-      const HistoryFile file = history_of(written_for(like, lanes));
+      const HistoryFile file = history_of(lanes_for_model(like, lanes));
       CheckOptions options;
       options.semantics = file.semantics;
       options.shrink = false;
       HistoryChecker history_checker(*file.history, options);
       for (std::size_t i = 0; i < models_.size(); ++i) {
         if (is_level(models_[i]) != is_level(like)) continue;
-        const Verdict verdict = history_checker.ask(*checkers_[i]).verdict;
+        const Verdict verdict = history_checker.check(*checkers_[i]).verdict;
         if (verdict == Verdict::kUnknown) FAIL(std::string(models_[i]), " of ", lanes);
         if (verdict == Verdict::kValid) allowed |= std::uint64_t{1} << i;
       }
@@ -128,7 +128,7 @@ void check_pairs(const Enumeration& all, Of of) {
 }
 
 void check_surprises(const Enumeration& all) {
-  for (const AtlasNonImplication& surprise : atlas_surprises()) {
+  for (const AtlasNonImplication& surprise : atlas_non_implications()) {
     if (std::ranges::find(all.models(), surprise.missed) == all.models().end()) continue;
     CAPTURE(surprise.missed);
     CHECK(all.agrees(&surprise.history, all.size_between(surprise.together, surprise.missed)));
@@ -177,7 +177,7 @@ TEST_CASE("the lattice has all unrefuted implications except those about predica
 }
 
 TEST_CASE("each listed non-implication between models has a valid counterexample") {
-  for (const AtlasNonImplication& surprise : atlas_surprises()) {
+  for (const AtlasNonImplication& surprise : atlas_non_implications()) {
     CAPTURE(surprise.history.lanes);
     for (const std::string_view model : surprise.together) {
       CAPTURE(model);
@@ -190,10 +190,10 @@ TEST_CASE("each listed non-implication between models has a valid counterexample
 TEST_CASE("causal selects transactional-causal for a history of transactions") {
   const AtlasHistory* history = smallest_between("causal", "transactional-causal");
   REQUIRE(history != nullptr);
-  const HistoryFile file = history_of(written_for("transactional-causal", history->lanes));
+  const HistoryFile file = history_of(lanes_for_model("transactional-causal", history->lanes));
   CheckOptions options;
   options.semantics = file.semantics;
-  const Report report = HistoryChecker(*file.history, options).ask(*find_checker("causal"));
+  const Report report = HistoryChecker(*file.history, options).check(*find_checker("causal"));
   CHECK(report.checker == "transactional-causal");
   CHECK(report.verdict == Verdict::kInvalid);
 }

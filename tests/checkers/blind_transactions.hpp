@@ -57,7 +57,7 @@ class BlindTransactions {
     const bool is_old = rng_.chance(shape_.old_percent);
     const std::uint64_t snapshot = is_old ? rng_.below(shape_.snapshot_age_max + 1) : 0;
     State now = past_.back();
-    std::vector<Value> asked;
+    std::vector<Value> requested;
     std::vector<std::int64_t> keys;
     const std::uint64_t length = 1 + rng_.below(shape_.length_max);
     for (std::uint64_t i = 0; i < length; ++i) {
@@ -69,7 +69,7 @@ class BlindTransactions {
       const State& seen = past_[past_.size() - 1 - std::min<std::size_t>(age, past_.size() - 1)];
       if (!reads) now[key] = ++last_value_;
       const std::int64_t value = reads ? seen[key] : now[key];
-      asked.push_back(micro(reads, key, reads ? Value::nil() : Value::integer(value)));
+      requested.push_back(micro(reads, key, reads ? Value::nil() : Value::integer(value)));
       open_[process].push_back(
           micro(reads, key, value == 0 ? Value::nil() : Value::integer(value)));
     }
@@ -77,7 +77,7 @@ class BlindTransactions {
     builder_.invoke({.time_ns = ++now_,
                      .process = Value::integer(static_cast<std::int64_t>(process)),
                      .function = Function::kTxn,
-                     .input = builder_.values().list(asked)});
+                     .input = builder_.values().list(requested)});
   }
 
   Value micro(bool reads, std::uint64_t key, Value third) {
@@ -121,11 +121,11 @@ inline History any_reads_of_any_writes(const ChoiceShape& shape, std::uint64_t s
   Splitmix rng(seed);
   HistoryBuilder builder;
   std::vector<std::vector<std::int64_t>> written(shape.keys);  // indexed by key
-  std::vector<Value> answers;
+  std::vector<Value> responses;
   for (std::uint32_t i = 0; i < shape.writers + shape.readers; ++i) {
     const bool writes = i < shape.writers;
-    std::vector<Value> asked;
-    std::vector<Value> answered;
+    std::vector<Value> requested;
+    std::vector<Value> responded;
     std::set<std::uint64_t> keys;
     for (std::uint32_t j = 0; j < (writes ? shape.written : shape.read); ++j) {
       const std::uint64_t key = rng.below(shape.keys);
@@ -134,20 +134,21 @@ inline History any_reads_of_any_writes(const ChoiceShape& shape, std::uint64_t s
       const std::int64_t value = writes ? i + 1 : written[key][rng.below(written[key].size())];
       const Value name = builder.values().string(writes ? "w" : "r");
       const Value of_key = Value::integer(static_cast<std::int64_t>(key));
-      const Value answer[] = {name, of_key, Value::integer(value)};
-      const Value ask[] = {name, of_key, writes ? Value::integer(value) : Value::nil()};
-      asked.push_back(builder.values().list(ask));
-      answered.push_back(builder.values().list(answer));
+      const Value response[] = {name, of_key, Value::integer(value)};
+      const Value request_parts[] = {name, of_key, writes ? Value::integer(value) : Value::nil()};
+      requested.push_back(builder.values().list(request_parts));
+      responded.push_back(builder.values().list(response));
     }
     builder.invoke({.time_ns = i + 1,
                     .process = Value::integer(i),
                     .function = Function::kTxn,
-                    .input = builder.values().list(asked)});
-    answers.push_back(builder.values().list(answered));
+                    .input = builder.values().list(requested)});
+    responses.push_back(builder.values().list(responded));
   }
-  for (std::uint32_t i = 0; i < answers.size(); ++i) {
-    builder.complete(
-        {.time_ns = std::int64_t{1} << 20 | i, .process = Value::integer(i), .output = answers[i]});
+  for (std::uint32_t i = 0; i < responses.size(); ++i) {
+    builder.complete({.time_ns = std::int64_t{1} << 20 | i,
+                      .process = Value::integer(i),
+                      .output = responses[i]});
   }
   return builder.finish();
 }

@@ -11,8 +11,8 @@
 #include "checkers/core/stop.hpp"
 #include "checkers/linearizability/configuration_cache.hpp"
 #include "checkers/linearizability/model_spec.hpp"
-#include "checkers/registry/border.hpp"
 #include "checkers/registry/checker_names.hpp"
+#include "checkers/registry/model_bounds.hpp"
 #include "checkers/registry/registry.hpp"
 #include "tests/checkers/history_text.hpp"
 #include "tests/checkers/splitmix.hpp"
@@ -32,9 +32,9 @@ History hard_history() {
   std::vector<Client> clients(50);
   Value held;
   for (std::size_t begun = 0; begun < 20'000;) {
-    const std::size_t who = rng.below(clients.size());
-    const Value process = Value::integer(static_cast<std::int64_t>(who));
-    Client& client = clients[who];
+    const std::size_t client_index = rng.below(clients.size());
+    const Value process = Value::integer(static_cast<std::int64_t>(client_index));
+    Client& client = clients[client_index];
     if (!client.open) {
       const Value value = Value::integer(static_cast<std::int64_t>(rng.below(100)));
       const bool reads = rng.below(2) == 0;
@@ -99,10 +99,10 @@ TEST_CASE("a cancelled check returns unknown with time as the reason") {
   CHECK(patient.verdict == Verdict::kUnknown);
   REQUIRE(patient.exhausted);
   CHECK(patient.exhausted->setting == "budget");
-  const std::uint64_t asked_max = 3;
-  std::uint64_t asked = 0;
+  const std::uint64_t requests_max = 3;
+  std::uint64_t requested = 0;
   {
-    const StopWhen stop([&] { return ++asked > asked_max; });
+    const StopWhen stop([&] { return ++requested > requests_max; });
     const Report report = evaluated(history, "linearizable");
     CHECK(report.verdict == Verdict::kUnknown);
     REQUIRE(report.exhausted);
@@ -111,7 +111,7 @@ TEST_CASE("a cancelled check returns unknown with time as the reason") {
     CHECK(report.exhausted->advice.find("gets past operation") != std::string::npos);
     CHECK(is_stopped());
   }
-  CHECK(asked == asked_max + 1);
+  CHECK(requested == requests_max + 1);
   CHECK_FALSE(is_stopped());
   CHECK(evaluated(history, "linearizable", options).exhausted->setting == "budget");
 }
@@ -120,16 +120,16 @@ TEST_CASE("cancellation never causes a wrong verdict, at worst a larger witness"
   const History stale = history_of("1 write 1 0 1\n2 write 2 2 3\n3 write 3 0 3\n1 read 1 4 5\n");
   for (std::uint64_t poll_budget = 0; poll_budget < 20; ++poll_budget) {
     CAPTURE(poll_budget);
-    std::uint64_t asked = 0;
-    const StopWhen stop([&] { return asked++ >= poll_budget; });
+    std::uint64_t requested = 0;
+    const StopWhen stop([&] { return requested++ >= poll_budget; });
     for (const CheckerSpec& checker : checkers()) {
       CAPTURE(checker.name);
       if (!checker.fits(stale)) continue;
       HistoryChecker history_checker(stale, {});
-      Report report = history_checker.ask(checker);
+      Report report = history_checker.check(checker);
       const Verdict truth = checker.name == "linearizable" ? Verdict::kInvalid : Verdict::kValid;
       CHECK((report.verdict == truth || report.verdict == Verdict::kUnknown));
-      complete_border(history_checker, {}, report);
+      find_model_bounds(history_checker, {}, report);
     }
   }
 }

@@ -23,7 +23,7 @@ struct Write {
 };
 
 struct Copy {
-  Clock heard;
+  Clock clock_entry;
   std::size_t lamport = 0;
   std::vector<std::pair<Stamp, Value>> held;  // indexed by key
   std::vector<Write> early;
@@ -49,7 +49,7 @@ const std::map<std::string_view, std::vector<Step>> kPlanted = {
       {1, true, 1, 3},
       {2, false, 1, 3},
       {2, false, 0, 1}}},
-    {"circle", {{0, false, 0, 1}, {0, true, 1, 2}, {1, false, 1, 2}, {1, true, 0, 1}}},
+    {"cycle", {{0, false, 0, 1}, {0, true, 1, 2}, {1, false, 1, 2}, {1, true, 0, 1}}},
     {"causal",
      {{0, true, 0, 1},
       {1, false, 0, 1},
@@ -79,23 +79,24 @@ class Copies {
   Copies(std::uint64_t seed, const CopiesPlan& plan)
       : rng_(seed), plan_(plan), copies_(plan.copies), is_busy_(plan.processes) {
     for (Copy& copy : copies_) {
-      copy.heard.resize(plan.copies);
+      copy.clock_entry.resize(plan.copies);
       copy.held.resize(plan.keys);
     }
     if (!plan.planted.empty()) steps_ = kPlanted.at(plan.planted);
   }
 
   History run() {
-    while (asked_ < plan_.operations) {
+    while (invoked_count_ < plan_.operations) {
       ++now_;
       deliver();
       const std::size_t process = rng_.below(plan_.processes);
       if (is_busy_[process]) {
         end(process);
-      } else if (next_ < steps_.size() && asked_ > plan_.operations / 2 && rng_.chance(20)) {
+      } else if (next_ < steps_.size() && invoked_count_ > plan_.operations / 2 &&
+                 rng_.chance(20)) {
         plant(steps_[next_++]);
       } else {
-        ask(process);
+        invoke_next(process);
       }
     }
     for (std::size_t process = 0; process < plan_.processes; ++process) end(process);
@@ -119,15 +120,15 @@ class Copies {
 
   bool may_take(const Copy& copy, const Write& write) const {
     for (std::size_t i = 0; i < plan_.copies; ++i) {
-      if (i == write.copy && copy.heard[i] + 1 != write.after[i]) return false;
-      const bool waits = i != write.copy && copy.heard[i] < write.after[i];
+      if (i == write.copy && copy.clock_entry[i] + 1 != write.after[i]) return false;
+      const bool waits = i != write.copy && copy.clock_entry[i] < write.after[i];
       if (waits && plan_.delivery != Delivery::kInOrder) return false;
     }
     return true;
   }
 
   void take(Copy& copy, const Write& write) {
-    copy.heard[write.copy] = write.after[write.copy];
+    copy.clock_entry[write.copy] = write.after[write.copy];
     copy.lamport = std::max(copy.lamport, write.stamp.first);
     const bool wins =
         plan_.delivery != Delivery::kLatestWins || copy.held[write.key].first < write.stamp;
@@ -135,14 +136,14 @@ class Copies {
   }
 
   void begin(std::size_t process, bool writes, std::size_t key, Value value) {
-    Invocation asked{.process = Value::integer(static_cast<std::int64_t>(process))};
-    asked.key = builder_.values().string("k" + std::to_string(key));
-    asked.function = writes ? Function::kWrite : Function::kRead;
-    if (writes) asked.input = value;
-    builder_.invoke(asked);
-    ends_[process] = {.process = asked.process, .output = writes ? Value::nil() : value};
+    Invocation requested{.process = Value::integer(static_cast<std::int64_t>(process))};
+    requested.key = builder_.values().string("k" + std::to_string(key));
+    requested.function = writes ? Function::kWrite : Function::kRead;
+    if (writes) requested.input = value;
+    builder_.invoke(requested);
+    ends_[process] = {.process = requested.process, .output = writes ? Value::nil() : value};
     is_busy_[process] = true;
-    ++asked_;
+    ++invoked_count_;
   }
 
   void end(std::size_t process) {
@@ -150,15 +151,15 @@ class Copies {
     is_busy_[process] = false;
   }
 
-  void ask(std::size_t process) {
+  void invoke_next(std::size_t process) {
     const std::size_t key = rng_.below(plan_.keys);
     Copy& copy = copies_[process % plan_.copies];
     if (rng_.chance(50)) return begin(process, false, key, copy.held[key].second);
-    const std::uint64_t number = plan_.values == 0 ? asked_ : rng_.below(plan_.values);
+    const std::uint64_t number = plan_.values == 0 ? invoked_count_ : rng_.below(plan_.values);
     const Value value = Value::integer(static_cast<std::int64_t>(number));
     const std::size_t self = process % plan_.copies;
-    ++copy.heard[self];
-    const Write write{self, copy.heard, key, value, {++copy.lamport, self}};
+    ++copy.clock_entry[self];
+    const Write write{self, copy.clock_entry, key, value, {++copy.lamport, self}};
     copy.held[key] = {write.stamp, value};
     for (std::size_t to = 0; to < plan_.copies; ++to) {
       if (to != self) on_the_way_.emplace(now_ + rng_.below(plan_.delay + 1), std::pair(to, write));
@@ -177,11 +178,11 @@ class Copies {
   HistoryBuilder builder_;
   std::vector<Copy> copies_;
   std::multimap<std::uint64_t, std::pair<std::size_t, Write>> on_the_way_;
-  std::map<std::size_t, Conclusion> ends_;
+  std::map<std::size_t, CompletionEvent> ends_;
   std::vector<bool> is_busy_;
   std::vector<Step> steps_;
   std::size_t next_ = 0;
-  std::size_t asked_ = 0;
+  std::size_t invoked_count_ = 0;
   std::uint64_t now_ = 0;
 };
 

@@ -26,7 +26,7 @@ struct CopiesPlan {
   // for none. One of:
   // - The name of the model to violate: `read-your-writes`, `monotonic-reads`, `monotonic-writes`,
   //   `writes-follow-reads`, `causal`, `causal-convergence` or `causal-memory`.
-  // - `circle`: a cycle in the causal order.
+  // - `cycle`: a cycle in the causal order.
   // - `older`: a violation of monotonic reads in which the value read has two possible writes.
   std::string_view planted;
 };

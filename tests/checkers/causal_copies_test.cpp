@@ -36,7 +36,7 @@ TEST_CASE("causal replicas: planted anomalies are found and have small witnesses
       {"monotonic-reads", {"monotonic-reads", "pram", "causal", "causal-memory"}},
       {"monotonic-writes", {"monotonic-writes", "pram", "causal", "causal-convergence"}},
       {"writes-follow-reads", {"writes-follow-reads", "causal", "causal-memory"}},
-      {"circle", {"causal", "causal-memory", "causal-convergence"}},
+      {"cycle", {"causal", "causal-memory", "causal-convergence"}},
       {"causal", {"causal", "causal-memory", "causal-convergence"}},
       {"causal-convergence", {"causal-convergence"}},
       {"causal-memory", {"causal-memory", "pram", "causal-convergence"}},

@@ -61,9 +61,9 @@ class Tampering {
         if (order[i] >= times.size() || times[order[i]]++ > 0) return false;
         const Operation& operation = history_.operation(order[i]);
         if (operation.key != history_.operation(order.front()).key) return false;
-        if (part_of(order[i]) == Part::kNone || says_nothing(order[i])) return false;
+        if (part_of(order[i]) == Participation::kNone || is_uninformative(order[i])) return false;
         for (std::size_t j = 0; j < i; ++j) {
-          if (part_of(order[i]) == Part::kRequired &&
+          if (part_of(order[i]) == Participation::kRequired &&
               operation.complete_event < history_.operation(order[j]).invoke_event) {
             return false;
           }
@@ -76,7 +76,7 @@ class Tampering {
       }
     }
     for (OperationId id = 0; id < times.size(); ++id) {
-      if (times[id] == 0 && part_of(id) == Part::kRequired) return false;
+      if (times[id] == 0 && part_of(id) == Participation::kRequired) return false;
     }
     return true;
   }
@@ -156,7 +156,7 @@ class Tampering {
                       [&](OperationId id) { return history_.operation(id).key != key; });
       }
       if (rng.chance(50)) {
-        const auto missing = missing_from_part(history_, claim_, certificate);
+        const auto missing = missing_from_subhistory(history_, claim_, certificate);
         certificate.part.insert(certificate.part.end(), missing.begin(), missing.end());
         std::ranges::sort(certificate.part);
       }
@@ -165,19 +165,20 @@ class Tampering {
   }
 
  private:
-  Part part_of(OperationId id) const {
+  Participation part_of(OperationId id) const {
     return model_.part(history_.operation(id), options_.semantics);
   }
 
   // Returns true for an indeterminate read, which the verifier does not allow in an order.
-  bool says_nothing(OperationId id) const {
-    return part_of(id) == Part::kOptional && history_.operation(id).function == Function::kRead;
+  bool is_uninformative(OperationId id) const {
+    return part_of(id) == Participation::kOptional &&
+           history_.operation(id).function == Function::kRead;
   }
 
   const History& history_;
   const CheckOptions& options_;
   const ModelSpec& model_;
-  Claim claim_;
+  VerdictClaim claim_;
 };
 
 }  // namespace
@@ -243,7 +244,7 @@ TEST_CASE("a certificate that is too large to check is reported as unverified") 
   const History history = builder.finish();
   Certificate part;
   for (OperationId id = 0; id < 25; ++id) part.part.push_back(id);
-  const Claim claim{"linearizable", "counter", {}, Verdict::kInvalid};
+  const VerdictClaim claim{"linearizable", "counter", {}, Verdict::kInvalid};
   CHECK(verify_linearizability(history, claim, part).outcome == Outcome::kNotVerified);
 }
 
@@ -279,7 +280,7 @@ TEST_CASE("a low counter read after 3,000 additions is verified by summing them"
     CHECK_MESSAGE(made.verification.outcome == Outcome::kVerified, made.verification.why);
     // The certificate must be rejected once an operation is removed or the history is cut short.
     if (report.verdict == Verdict::kValid) continue;
-    Claim claim{"linearizable", "counter", options.semantics, Verdict::kInvalid};
+    VerdictClaim claim{"linearizable", "counter", options.semantics, Verdict::kInvalid};
     Certificate less = made.certificate;
     less.part.erase(less.part.begin());
     CHECK(verify_linearizability(history, claim, less).outcome == Outcome::kRefused);

@@ -41,7 +41,7 @@ TEST_CASE("the cache subsumes configurations that used more optional operations,
   CHECK(cache.size() == 3);
 }
 
-TEST_CASE("a full cache says so") {
+TEST_CASE("a full cache returns kFull") {
   ConfigurationCache cache(0, 0, 1000);
   Visit latest = Visit::kNew;
   std::uint32_t kept = 0;

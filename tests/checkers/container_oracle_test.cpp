@@ -128,7 +128,7 @@ History draw_history(const Draw& draw, Splitmix& random) {
       take_effect(draw.kind, *current, inside, open[client]);
       continue;
     }
-    Conclusion conclusion{.process = process};
+    CompletionEvent conclusion{.process = process};
     if (random.chance(draw.doubt_percent)) {
       conclusion.completion = Completion::kInfo;
     } else {

@@ -23,12 +23,14 @@ class RandomReplicas {
 
   History history() {
     return interleave(
-        rng_, 3, 3 + rng_.below(7), [&](HistoryBuilder&) { return ask(); },
-        [&](HistoryBuilder& builder, const Invocation& asked) { return answer(builder, asked); });
+        rng_, 3, 3 + rng_.below(7), [&](HistoryBuilder&) { return next_invocation(); },
+        [&](HistoryBuilder& builder, const Invocation& requested) {
+          return response(builder, requested);
+        });
   }
 
  private:
-  Invocation ask() {
+  Invocation next_invocation() {
     Invocation invocation;
     invocation.key = Value::integer(static_cast<std::int64_t>(rng_.below(2)));
     if (rng_.chance(65)) return invocation;
@@ -37,12 +39,12 @@ class RandomReplicas {
     return invocation;
   }
 
-  Conclusion answer(HistoryBuilder& builder, const Invocation& asked) {
-    Conclusion end;
+  CompletionEvent response(HistoryBuilder& builder, const Invocation& requested) {
+    CompletionEvent end;
     const std::uint64_t fate = rng_.below(12);
     if (fate == 0) end.completion = Completion::kInfo;
     if (fate == 1) end.completion = Completion::kFail;
-    if (end.completion != Completion::kOk || asked.function != Function::kRead) return end;
+    if (end.completion != Completion::kOk || requested.function != Function::kRead) return end;
     const auto number = Value::integer(static_cast<std::int64_t>(rng_.chance(80) ? 1 : 2));
     end.output = rng_.chance(5) ? Value::nil() : number;
     if (kind_ != Kind::kSet) return end;

@@ -65,11 +65,12 @@ std::string problem_with_models(const History& history, CheckOptions options) {
     if (checker == nullptr || !checker->fits(history)) continue;
     if (!options.model.empty() && std::ranges::count(checker->models(), options.model) == 0)
       continue;
-    const Report report = history_checker.ask(*checker);
-    const Verification said = certify(history_checker, report).verification;
+    const Report report = history_checker.check(*checker);
+    const Verification summary = certify(history_checker, report).verification;
     std::string problem = contradiction_in(report);
-    if (said.outcome == Verification::Outcome::kRefused) problem = said.why;
-    if (quick.ask(*checker).verdict != report.verdict) problem = "another verdict without a proof";
+    if (summary.outcome == Verification::Outcome::kRefused) problem = summary.why;
+    if (quick.check(*checker).verdict != report.verdict)
+      problem = "another verdict without a proof";
     if (!problem.empty()) return report.checker + ": " + problem + ';' + switches_in(report);
     if (report.verdict == Verdict::kValid) valid.push_back(report);
     if (report.verdict == Verdict::kInvalid) invalid.push_back(report);
@@ -142,9 +143,9 @@ TEST_CASE("regressions from irregular histories: each certificate is verified") 
                               "read-atomic", "serializable"}) {
       const Report report = find_checker(level)->check(history, options);
       if (report.verdict == Verdict::kUnknown && report.checker == "read-atomic") continue;
-      const Verification said = certify(history, options, report).verification;
-      CHECK_MESSAGE(said.outcome == Verification::Outcome::kVerified,
-                    report.checker << ": " << said.why);
+      const Verification summary = certify(history, options, report).verification;
+      CHECK_MESSAGE(summary.outcome == Verification::Outcome::kVerified,
+                    report.checker << ": " << summary.why);
     }
   }
 }

@@ -14,7 +14,7 @@
 namespace ordeal::checkers::testing {
 namespace {
 
-struct Told {
+struct Expectation {
   const char* history;  // numbers are treated as strings
   std::string_view code;
   std::vector<OperationId> witness;
@@ -34,7 +34,7 @@ std::string lines(const std::vector<std::string>& sentences) {
   return text;
 }
 
-const Told kTold[] = {
+const Expectation kExpectations[] = {
     {"1 append 1 0 1\n"
      "2 read 12 2 3\n",
      kUnwrittenValue,
@@ -61,10 +61,10 @@ const Told kTold[] = {
      {0, 1, 2},
      2,
      "The read of x by c2 returned \"12\" (5.000).\n"
-     "write x = 2 by c1 leaves nothing of what was there before it.\n"},
+     "write x = 2 by c1 replaces the entire previous string.\n"},
     {"1 append 1 0 1\n"
      "2 read 11 2 3\n",
-     kElementTwice,
+     kElementDuplicated,
      {0, 1},
      1,
      "The read of x by c2 returned \"11\" (3.000).\n"
@@ -113,7 +113,7 @@ const Told kTold[] = {
      "The read of x by c3 was over (2.000) before the read of x by c4 began (3.000).\n"
      "The read of x by c4 returned \"1\" (4.000).\n"
      "The read of x by c3 returned \"12\" (2.000).\n"
-     "The one text grew into the other, so it had to be read before that.\n"},
+     "The shorter string grew into the longer, so it had to be read first.\n"},
     {"1 write 1 0 1\n"
      "1 append 2 2 3\n"
      "3 read 1 5 6\n",
@@ -128,7 +128,7 @@ const Told kTold[] = {
     {"1 append 1 0 1\n"
      "1 append 2 2 3\n"
      "2 read 21 4 5\n",
-     kOutOfTurn,
+     kElementOutOfOrder,
      {0, 1, 2},
      2,
      "append x 1 by c1 was over (1.000) before append x 2 by c1 began (2.000).\n"
@@ -149,7 +149,7 @@ const Told kTold[] = {
      1,
      "append x 1 by c1 was over (1.000) before the read of x by c2 began (2.000).\n"
      "The read of x by c2 returned \"\" (3.000).\n"
-     "That is what was there before any put, and append x 1 by c1 is not in it.\n"},
+     "That was the string before any put, and append x 1 by c1 is not in it.\n"},
     {"1 write 1 0 20\n"
      "3 read 1 1 2\n"
      "2 write 2 3 4\n"
@@ -170,7 +170,7 @@ const Told kTold[] = {
      "4 read 2 4 8\n"
      "5 read 1 10 16\n"
      "6 read 2 15 20\n",
-     kValueCameBack,
+     kValueReappeared,
      {0, 1, 2, 3, 4, 5},
      5,
      "The read of x by c4 was over (8.000) before the read of x by c5 began (10.000).\n"
@@ -187,7 +187,7 @@ const Told kTold[] = {
      "4 read 1 4 8\n"
      "5 read 2 10 16\n"
      "6 read 1 15 20\n",
-     kValueCameBack,
+     kValueReappeared,
      {0, 1, 2, 3, 4, 5},
      5,
      "The read of x by c4 was over (8.000) before the read of x by c5 began (10.000).\n"
@@ -210,7 +210,7 @@ const Told kTold[] = {
      "The read of x by c4 was over (7.000) before the read of x by c6 began (10.000).\n"
      "The read of x by c6 returned \"1\" (11.000).\n"
      "The read of x by c4 returned \"12\" (7.000).\n"
-     "The one text grew into the other, so it had to be read before that.\n"},
+     "The shorter string grew into the longer, so it had to be read first.\n"},
     {"1 write 1 0 9\n"
      "2 read 1 1 2\n"
      "3 read nil 3 4\n",
@@ -220,7 +220,7 @@ const Told kTold[] = {
      "The read of x by c2 was over (2.000) before the read of x by c3 began (3.000).\n"
      "The read of x by c3 returned \"\" (4.000).\n"
      "The read of x by c2 returned \"1\" (2.000).\n"
-     "That is what was there before any put, and what the read of x by c2 returned is not in "
+     "That was the string before any put, and the text that the read of x by c2 returned is not in "
      "it.\n"},
     {"1 write 1 0 1\n"
      "1 append 2 2 3\n"
@@ -239,14 +239,14 @@ const Told kTold[] = {
 }  // namespace
 
 TEST_CASE("strings: each kind of violation has its code, witness, culprit and reasons") {
-  for (const Told& told : kTold) {
-    CAPTURE(told.history);
-    const Report report = check_string(history_of(told.history));
+  for (const Expectation& expectation : kExpectations) {
+    CAPTURE(expectation.history);
+    const Report report = check_string(history_of(expectation.history));
     CHECK(report.verdict == Verdict::kInvalid);
-    CHECK(report.code == told.code);
-    CHECK(report.witness == told.witness);
-    CHECK(report.culprit == told.culprit);
-    CHECK(lines(report.reasons) == told.reasons);
+    CHECK(report.code == expectation.code);
+    CHECK(report.witness == expectation.witness);
+    CHECK(report.culprit == expectation.culprit);
+    CHECK(lines(report.reasons) == expectation.reasons);
     CHECK(report.keys.front().method == "decided");
   }
 }

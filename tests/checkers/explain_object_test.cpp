@@ -42,17 +42,17 @@ TEST_CASE("a value that violates the model alone is the whole witness") {
       builder.complete({.process = Value::integer(client), .output = Value::nil()});
     }
   }
-  const auto at_once = [&](Function function, Value input, Value output) {
+  const auto overlapping = [&](Function function, Value input, Value output) {
     invoke(9, function, input);
     builder.complete({.process = Value::integer(9), .output = output});
   };
-  at_once(Function::kEnqueue, Value::integer(99), Value::integer(99));
+  overlapping(Function::kEnqueue, Value::integer(99), Value::integer(99));
   for (std::int64_t round = 0; round < 119; ++round) invoke(100 + round, Function::kDequeue, {});
   for (std::int64_t round = 0; round < 119; ++round) {
     builder.complete({.process = Value::integer(100 + round), .output = Value::integer(round % 3)});
   }
-  at_once(Function::kDequeue, Value::nil(), Value::integer(99));
-  at_once(Function::kDequeue, Value::nil(), Value::integer(99));
+  overlapping(Function::kDequeue, Value::nil(), Value::integer(99));
+  overlapping(Function::kDequeue, Value::nil(), Value::integer(99));
   CheckOptions options;
   options.model = "queue";
   const Report report = check_linearizable(builder.finish(), options);

@@ -32,7 +32,7 @@ const Foreign kForeign[] = {
      "0 :invoke :add 0\n0 :ok :add 0\n"
      "3 :invoke :read nil\n2 :invoke :read nil\n3 :ok :read #{}\n2 :ok :read #{0}\n"},
     // The tests of Knossos name their clients :a and :b.
-    {"clients with keywords for names are judged", "linearizable", Verdict::kInvalid, "LIN002",
+    {"clients with keywords for names are checked", "linearizable", Verdict::kInvalid, "LIN002",
      "{:process :b, :type :invoke, :f :write, :value 1}\n"
      "{:process :b, :type :ok, :f :write, :value 1}\n"
      "{:process :a, :type :invoke, :f :read, :value nil}\n"
@@ -52,10 +52,10 @@ const Foreign kForeign[] = {
     {"and of one that is only asked not to make anything up", "queue", Verdict::kInvalid, "QUE004",
      "0 :invoke :enqueue 1\n0 :ok :enqueue 1\n1 :invoke :dequeue nil\n1 :ok :dequeue 1\n"
      "1 :invoke :dequeue nil\n1 :ok :dequeue 1\n"},
-    {"what came out and nobody ever put in", "total-queue", Verdict::kInvalid, "QUE002",
+    {"a dequeued element that was never enqueued", "total-queue", Verdict::kInvalid, "QUE002",
      "1 :invoke :dequeue nil\n1 :ok :dequeue 1\n"},
     // Maelstrom's broadcast: messages are elements of a set that every node must learn.
-    {"a message that was broadcast and that nobody knows", "set-full", Verdict::kInvalid, "SET001",
+    {"a message that was broadcast and that no node has", "set-full", Verdict::kInvalid, "SET001",
      "{:index 0 :process 0 :type :invoke :f :broadcast :value 1}"
      "{:index 1 :process 0 :type :ok :f :broadcast :value 1}"
      "{:index 2 :process 1 :type :invoke :f :read :value nil}"
@@ -71,7 +71,7 @@ const Foreign kForeign[] = {
      "0 :invoke :read nil\n0 :ok :read :b\n"},
     // Jepsen's Kafka workload: polls count even in aborted transactions, and an indeterminate
     // transaction counts as committed if any of its messages was polled.
-    {"two messages at one offset, one of a send in doubt that nobody polled", "kafka",
+    {"two messages at one offset, one of a send in doubt that was never polled", "kafka",
      Verdict::kValid, "",
      "0 :invoke :send [[:send :x 1] [:send :y 1]]\n0 :info :send [[:send :x [0 1]] [:send :y 1]]\n"
      "1 :invoke :send [[:send :x 2]]\n1 :ok :send [[:send :x [0 2]]]\n"
@@ -96,16 +96,16 @@ const Foreign kForeign[] = {
      "{\"index\":1,\"time\":0,\"process\":0,\"type\":\"ok\",\"f\":\"send\",\"value\":"
      "[[\"send\",1,[0,7]]]}\n"},
     // The multi-register of Knossos: values may be written repeatedly.
-    {"who wrote what cannot be told, and the registers as a whole explain it",
+    {"writers are ambiguous, but the multi-register model explains the reads",
      "strict-serializable", Verdict::kValid, "",
      "0 :invoke :txn [[:write :x 1] [:write :y 1]]\n1 :invoke :txn [[:write :x 1]]\n"
      "0 :ok :txn [[:write :x 1] [:write :y 1]]\n1 :ok :txn [[:write :x 1]]\n"
      "1 :invoke :txn [[:read :x nil] [:read :y nil]]\n1 :ok :txn [[:read :x 1] [:read :y 1]]\n"},
-    {"what was there at first is written again", "strict-serializable", Verdict::kValid, "",
+    {"the initial value is written again", "strict-serializable", Verdict::kValid, "",
      "0 :invoke :txn [[:w :x 1]]\n0 :ok :txn [[:w :x 1]]\n"
      "0 :invoke :txn [[:w :x nil]]\n0 :ok :txn [[:w :x nil]]\n"
      "1 :invoke :txn [[:r :x nil]]\n1 :ok :txn [[:r :x nil]]\n"},
-    {"a list to which nobody appended", "strict-serializable", Verdict::kValid, "",
+    {"a list without appends", "strict-serializable", Verdict::kValid, "",
      "0 :invoke :txn [[:r :x nil]]\n0 :ok :txn [[:r :x []]]\n"},
     {"what is of the strongest level is of the others", "snapshot-isolation", Verdict::kValid, "",
      "0 :invoke :txn [[:w :x 1]]\n0 :ok :txn [[:w :x 1]]\n"
@@ -123,8 +123,7 @@ const Foreign kForeign[] = {
      "0 :invoke :txn [[:r :x nil]]\n0 :ok :txn [[:r :x 1]]\n"},
     // Early Jepsen logs follow Porcupine's interpretation of the etcd logs. Other logs follow
     // Jepsen's semantics.
-    {"a cas that failed says that the value was another", "linearizable", Verdict::kInvalid,
-     "LIN000",
+    {"a failed cas shows that the value differed", "linearizable", Verdict::kInvalid, "LIN000",
      "INFO  jepsen.util - 0\t:invoke\t:write\t1\nINFO  jepsen.util - 0\t:ok\t:write\t1\n"
      "INFO  jepsen.util - 0\t:invoke\t:cas\t[1 2]\nINFO  jepsen.util - 0\t:fail\t:cas\t[1 2]\n"},
     {"a cas that failed says nothing more", "linearizable", Verdict::kValid, "",
@@ -145,13 +144,12 @@ const Foreign kForeign[] = {
      "1 :invoke :txn [[:poll]]\n1 :fail :txn [[:poll {:x [[1 2]]}]]\n"
      "1 :invoke :txn [[:poll]]\n1 :info :txn [[:poll {:x [[2 3]]}]]\n"
      "2 :invoke :txn [[:poll]]\n2 :ok :txn [[:poll {:x [[0 1] [1 2] [2 3]]}]]\n"},
-    {"who is assigned the same log again goes on where it was", "kafka", Verdict::kInvalid,
-     "KFK006",
+    {"a consumer that is reassigned its log keeps its offset", "kafka", Verdict::kInvalid, "KFK006",
      "0 :invoke :send [[:send :x 1]]\n0 :ok :send [[:send :x [0 1]]]\n"
      "1 :invoke :poll [[:poll]]\n1 :ok :poll [[:poll {:x [[0 1]]}]]\n"
      "1 :invoke :assign [:x :y]\n1 :ok :assign [:x :y]\n"
      "1 :invoke :poll [[:poll]]\n1 :ok :poll [[:poll {:x [[0 1]]}]]\n"},
-    {"who was assigned another in between does not", "kafka", Verdict::kValid, "",
+    {"a consumer that had another log in between does not", "kafka", Verdict::kValid, "",
      "0 :invoke :send [[:send :x 1]]\n0 :ok :send [[:send :x [0 1]]]\n"
      "1 :invoke :poll [[:poll]]\n1 :ok :poll [[:poll {:x [[0 1]]}]]\n"
      "1 :invoke :assign [:y]\n1 :ok :assign [:y]\n"

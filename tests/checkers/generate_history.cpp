@@ -105,7 +105,7 @@ class Driver {
   }
 
   void complete(Client& client) {
-    Conclusion conclusion{.time_ns = now_ns_, .process = Value::integer(client.process)};
+    CompletionEvent conclusion{.time_ns = now_ns_, .process = Value::integer(client.process)};
     if (client.will_be_in_doubt) {
       conclusion.completion = Completion::kInfo;
       conclusion.error = "timed out";

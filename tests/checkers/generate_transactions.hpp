@@ -139,7 +139,7 @@ class TransactionGenerator {
 
   void complete(Client& client) {
     client.is_busy = false;
-    Conclusion conclusion{.time_ns = ++now_, .process = Value::integer(client.process)};
+    CompletionEvent conclusion{.time_ns = ++now_, .process = Value::integer(client.process)};
     if (client.fails) {
       conclusion.completion = Completion::kFail;
     } else if (rng_.chance(shape_.info_percent)) {

@@ -82,9 +82,9 @@ bool try_orders(std::span<const Operation> operations, Kind kind, ValuePool& poo
     if (placed[i] || operation.is_fail() || operation.invoke_event > first_end) continue;
     const std::vector<Value> before = inside;
     const Value result = result_of(kind, operation, inside, pool);
-    const bool told =
+    const bool reported =
         operation.is_ok() && !operation.output.is_nil() && operation.function != Function::kAppend;
-    if (!told || result == operation.output) {
+    if (!reported || result == operation.output) {
       placed[i] = true;
       if (try_orders(operations, kind, pool, placed, inside)) return true;
       placed[i] = false;
@@ -107,8 +107,8 @@ struct Draw {
   std::uint64_t wrong_percent = 0;  // results that are wrong
   std::uint64_t doubt_percent = 0;
   std::uint64_t fail_percent = 0;
-  std::uint64_t told_percent = 0;   // updates that return a result
-  std::uint64_t other_percent = 0;  // updates with a different step or a reused value
+  std::uint64_t reported_percent = 0;  // updates that return a result
+  std::uint64_t other_percent = 0;     // updates with a different step or a reused value
   std::uint64_t elements = 3;
   std::int64_t step = 1;
 };
@@ -139,7 +139,7 @@ class HistoryDraw {
         take_effect(client, *open);
         continue;
       }
-      Conclusion conclusion{.process = process};
+      CompletionEvent conclusion{.process = process};
       if (random_.chance(draw_.doubt_percent)) {
         conclusion.completion = Completion::kInfo;
         names[client] = next_name++;
@@ -147,7 +147,7 @@ class HistoryDraw {
         conclusion.completion = Completion::kFail;
       } else {
         if (!done_[client]) take_effect(client, *open);
-        conclusion.output = told(client, *open);
+        conclusion.output = reported(client, *open);
       }
       REQUIRE_FALSE(builder_.complete(conclusion));
     }
@@ -160,9 +160,9 @@ class HistoryDraw {
     done_[client] = true;
   }
 
-  Value told(std::uint64_t client, const Operation& operation) {
+  Value reported(std::uint64_t client, const Operation& operation) {
     const bool reads = operation.function == Function::kRead;
-    if (!reads && !random_.chance(draw_.told_percent)) return Value::nil();
+    if (!reads && !random_.chance(draw_.reported_percent)) return Value::nil();
     if (!random_.chance(draw_.wrong_percent)) return results_[client];
     if (draw_.kind == Kind::kElementSet) return Value::integer(results_[client].as_integer() ^ 1);
     if (draw_.kind == Kind::kCounter) {
@@ -232,8 +232,8 @@ Draw draw_settings(Kind kind, Splitmix& random) {
   draw.wrong_percent = random.chance(75) ? 50 : 0;
   draw.doubt_percent = random.chance(40) ? 20 : 0;
   draw.fail_percent = kind == Kind::kText && random.chance(30) ? 30 : 0;
-  const bool tells = kind != Kind::kList && kind != Kind::kText;
-  draw.told_percent = tells && random.chance(30) ? 50 : 0;
+  const bool reveals_count = kind != Kind::kList && kind != Kind::kText;
+  draw.reported_percent = reveals_count && random.chance(30) ? 50 : 0;
   draw.other_percent = random.chance(10) ? 30 : 0;
   draw.elements = 1 + random.below(4);
   draw.step = random.chance(80) ? 1 : -3;
@@ -314,7 +314,7 @@ TEST_CASE("counters: decider, search, orders and witnesses agree with brute forc
   compare(Kind::kCounter, 90);
 }
 
-TEST_CASE("sets read whole: decider, search, orders and witnesses agree with brute force") {
+TEST_CASE("reads of the entire set: decider, search, orders and witnesses agree with brute force") {
   compare(Kind::kWholeSet, 90);
 }
 

@@ -11,7 +11,7 @@
 namespace ordeal::checkers::testing {
 
 TEST_CASE("the search and the verifiers use the same sentinel for no operation") {
-  CHECK(kNoOperationId == kNoOne);
+  CHECK(kNoOperationId == kNoWriter);
 }
 
 }  // namespace ordeal::checkers::testing

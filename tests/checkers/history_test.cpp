@@ -152,7 +152,7 @@ TEST_CASE("every kind of value and text round-trips through a file") {
   check_equal(history, read_back(written(history)));
 }
 
-TEST_CASE("a selection keeps its event numbers and says that it is one") {
+TEST_CASE("a selection keeps its event numbers and is marked as partial") {
   const History history = history_of("1 write 3  0 1\n 2 read 3  2 3\n 3 write 4  4 5\n");
   const std::vector<OperationId> ids = {2, 0, 2};
   const History chosen = history.select(ids);

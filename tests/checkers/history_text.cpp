@@ -22,7 +22,7 @@ void parse_line(const std::string& line, HistoryBuilder& builder, std::vector<Ev
   std::string outcome;
   if (!(words >> process >> function)) return;
   Invocation invocation;
-  Conclusion conclusion;
+  CompletionEvent conclusion;
   const auto colon = function.find(':');
   invocation.key =
       builder.values().string(colon == std::string::npos ? "x" : function.substr(colon + 1));

@@ -12,8 +12,8 @@
 
 namespace ordeal::checkers::testing {
 
-History interleave(Splitmix& rng, std::size_t clients, std::size_t operations, const Ask& ask,
-                   const Answer& answer) {
+History interleave(Splitmix& rng, std::size_t clients, std::size_t operations,
+                   const MakeInvocation& next_invocation, const MakeCompletion& response) {
   struct Client {
     std::int64_t process = 0;
     std::optional<Invocation> open;
@@ -28,7 +28,7 @@ History interleave(Splitmix& rng, std::size_t clients, std::size_t operations, c
   while (invoked < operations || open > 0) {
     Client& client = all[rng.below(clients)];
     if (client.open) {
-      Conclusion conclusion = answer(builder, *client.open);
+      CompletionEvent conclusion = response(builder, *client.open);
       conclusion.time_ns = ++now;
       conclusion.process = Value::integer(client.process);
       builder.complete(conclusion);
@@ -36,7 +36,7 @@ History interleave(Splitmix& rng, std::size_t clients, std::size_t operations, c
       client.open.reset();
       --open;
     } else if (invoked < operations) {
-      client.open = ask(builder);
+      client.open = next_invocation(builder);
       client.open->time_ns = ++now;
       client.open->process = Value::integer(client.process);
       builder.invoke(*client.open);
@@ -87,7 +87,8 @@ std::string problem_with_workload(const History& history, const CheckOptions& op
   if (report.verdict == Verdict::kUnknown) return {};
   const Certification made = certify(history, options, report);
   if (made.verification.outcome != Outcome::kVerified) return made.verification.why;
-  Claim claim{report.checker, report.model, options.semantics, report.verdict, options.total};
+  VerdictClaim claim{report.checker, report.model, options.semantics, report.verdict,
+                     options.total};
   const auto is_accepted = [&](const Certificate& certificate) {
     return verify_workload(history, claim, certificate).outcome == Outcome::kVerified;
   };
@@ -103,7 +104,8 @@ std::string problem_with_workload(const History& history, const CheckOptions& op
   }
   Certificate more = made.certificate;
   more.part.push_back(static_cast<OperationId>(history.operations().size()));
-  if (report.verdict == Verdict::kInvalid && is_accepted(more)) return "a part of nobody will do";
+  if (report.verdict == Verdict::kInvalid && is_accepted(more))
+    return "an invalid subhistory was accepted";
   claim.verdict = report.verdict == Verdict::kValid ? Verdict::kInvalid : Verdict::kValid;
   for (OperationId id = 0; id < history.operations().size(); ++id) more.part.push_back(id);
   std::erase(more.part, static_cast<OperationId>(history.operations().size()));

@@ -15,14 +15,14 @@ namespace ordeal::checkers::testing {
 
 // Callbacks that produce a client's next invocation and its completion. interleave() fills in the
 // time and the process.
-using Ask = std::function<Invocation(HistoryBuilder&)>;
-using Answer = std::function<Conclusion(HistoryBuilder&, const Invocation&)>;
+using MakeInvocation = std::function<Invocation(HistoryBuilder&)>;
+using MakeCompletion = std::function<CompletionEvent(HistoryBuilder&, const Invocation&)>;
 
 // Returns a history in which clients invoke and complete operations in random order until
 // `operations` have been invoked. A client with an indeterminate operation is replaced by a new
-// process. `answer` is called when an operation completes.
-History interleave(Splitmix& rng, std::size_t clients, std::size_t operations, const Ask& ask,
-                   const Answer& answer);
+// process. `response` is called when an operation completes.
+History interleave(Splitmix& rng, std::size_t clients, std::size_t operations,
+                   const MakeInvocation& next_invocation, const MakeCompletion& response);
 
 // Parses a sequential history with one operation per line: PROCESS F KEY INPUT OUTPUT OUTCOME.
 // Fields are EDN, with `_` for spaces. KEY may be nil. OUTCOME is ok, fail, info, or "-" for no

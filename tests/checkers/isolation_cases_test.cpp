@@ -122,7 +122,7 @@ bool is_found_in_large(std::uint64_t seed, const std::vector<Level>& levels) {
   if (of_small.verdict != Verdict::kInvalid || of_small.witness.size() < 6) return false;
   const History large = planted(lines_of(small, of_small.witness), seed);
   for (const Level level : levels) {
-    CAPTURE(row_of(level).name);
+    CAPTURE(spec_of(level).name);
     const Report report = check_level(large, options, level);
     REQUIRE(report.verdict == Verdict::kInvalid);
     CHECK(report.witness_is_minimal);

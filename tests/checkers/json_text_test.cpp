@@ -26,7 +26,7 @@ TEST_CASE("hand-built JSON text equals the output of a JSON library") {
   }
 }
 
-TEST_CASE("a line of our own format is JSON if, and only if, a JSON library says so") {
+TEST_CASE("a line of our own format is JSON exactly if a JSON library accepts it") {
   const std::string good =
       R"({"index":0,"time":0,"process":-1,"type":"invoke","f":"write","value":["a\u00e9\n",[]],)"
       R"( "other" : {"b\"":[true,false,null,-0.5e+1,0,{}],"c":"\ud83d\ude00)"

@@ -24,9 +24,9 @@ namespace fs = std::filesystem;
 
 // The cases in which our verdict differs from Elle's, with the reason.
 const std::map<std::string, const char*> kDisagreements = {
-    {"rw-053.edn", "a read returns 2, which nobody wrote: garbage-read; Elle does not look"},
-    {"rw-069.edn", "reads return 1, which nobody wrote: garbage-read; Elle does not look"},
-    {"rw-073.edn", "reads return 1, which nobody wrote: garbage-read; Elle does not look"},
+    {"rw-053.edn", "a read returns 2, which was never written: garbage-read; Elle does not look"},
+    {"rw-069.edn", "reads return 1, which was never written: garbage-read; Elle does not look"},
+    {"rw-073.edn", "reads return 1, which was never written: garbage-read; Elle does not look"},
     {"rw-067.edn", "asked for G2 alone; what is there is G1c, which rules out more"},
 };
 
@@ -129,11 +129,11 @@ TEST_CASE("Elle's cases: the same anomalies are found, apart from listed differe
     }
     if (row.valid == ":unknown") CHECK(report.verdict == Verdict::kUnknown);
     if (row.valid == "false") CHECK(report.verdict == Verdict::kInvalid);
-    const auto asked = row.options.find(":anomalies");
-    if (row.valid == "true" && asked == std::string::npos) {
+    const auto requested = row.options.find(":anomalies");
+    if (row.valid == "true" && requested == std::string::npos) {
       CHECK(report.verdict == Verdict::kValid);
     } else if (row.valid == "true") {
-      CHECK(!shows(report, names_in(row.options.substr(asked + 10)).front()));
+      CHECK(!shows(report, names_in(row.options.substr(requested + 10)).front()));
     }
   }
 }

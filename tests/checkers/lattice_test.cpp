@@ -9,7 +9,7 @@
 #include <map>
 #include <string>
 
-#include "checkers/registry/border.hpp"
+#include "checkers/registry/model_bounds.hpp"
 #include "checkers/registry/registry.hpp"
 #include "tests/checkers/generate_history.hpp"
 #include "tests/checkers/history_text.hpp"
@@ -66,7 +66,7 @@ Names sorted(Names names) {
 
 // Checks that the strongest satisfied and weakest violated models, computed from any one model's
 // report, match the result of checking every model.
-void check_border(const History& history, const std::map<std::string_view, Report>& reports) {
+void check_bounds(const History& history, const std::map<std::string_view, Report>& reports) {
   std::vector<std::string_view> valid;
   std::vector<std::string_view> invalid;
   for (const auto& [name, report] : reports) {
@@ -81,7 +81,7 @@ void check_border(const History& history, const std::map<std::string_view, Repor
     CAPTURE(name);
     Report completed = report;
     HistoryChecker history_checker(history, {});
-    complete_border(history_checker, {}, completed);
+    find_model_bounds(history_checker, {}, completed);
     CHECK(sorted(completed.models_satisfied) == strongest);
     CHECK(sorted(completed.models_violated) == weakest);
     CHECK(completed.models_undecided.empty());
@@ -182,7 +182,7 @@ TEST_CASE("transactions: a history valid under a model is valid under weaker mod
       const History history = SmallTransactions(seed, registers).history();
       const auto reports = run_all_checkers(history);
       pairs += obeys_the_lattice(reports);
-      if (seed % 4 == 0) check_border(history, reports);
+      if (seed % 4 == 0) check_bounds(history, reports);
     }
     CHECK(pairs > 10'000);
   }
@@ -203,7 +203,7 @@ TEST_CASE("single objects: a history valid under a model is valid under weaker m
     if (std::ranges::none_of(history.operations(), &Operation::is_ok)) continue;
     const auto reports = run_all_checkers(history);
     obeys_the_lattice(reports);
-    check_border(history, reports);
+    check_bounds(history, reports);
     // For single-operation transactions, strict serializability is equivalent to linearizability.
     const Verdict strict =
         find_checker("strict-serializable")->check(as_transactions(history), {}).verdict;
@@ -219,14 +219,14 @@ TEST_CASE("a long history is rechecked only on request") {
   CHECK(report.verdict == Verdict::kValid);
   Report near = report;
   HistoryChecker history_checker(history, {});
-  complete_border(history_checker, {.operations_max = 1}, near);
+  find_model_bounds(history_checker, {.operations_max = 1}, near);
   CHECK(near.models_satisfied ==
         Names{"transactional-causal", "update-atomic", "cursor-stability"});
   CHECK(near.models_violated == Names{"repeatable-read"});
   CHECK(std::ranges::count(near.models_undecided, "snapshot-isolation") == 1);
   CHECK(std::ranges::count(near.models_undecided, "read-committed") == 0);
   Report far = report;
-  complete_border(history_checker, {}, far);
+  find_model_bounds(history_checker, {}, far);
   CHECK(far.models_satisfied == Names{"strong-snapshot-isolation"});
   CHECK(far.models_violated == Names{"repeatable-read"});
   CHECK(far.models_undecided.empty());
@@ -236,49 +236,49 @@ TEST_CASE("the lattice reports nothing without a known verdict") {
   const History failed = transactions_of("1 0 1 fail: w x 1\n");
   Report report = find_checker("serializable")->check(failed, {});
   HistoryChecker history_checker(failed, {});
-  complete_border(history_checker, {}, report);
+  find_model_bounds(history_checker, {}, report);
   CHECK(report.models_undecided.empty());
   const History history = history_of("1 write 3 0 1\n1 read 3 2 3\n");
   Report refused = find_checker("serializable")->check(history, {});
   HistoryChecker another(history, {});
-  complete_border(another, {}, refused);
+  find_model_bounds(another, {}, refused);
   CHECK(refused.models_satisfied.empty());
 }
 
 TEST_CASE("a workload's strongest satisfied models are among those that fit its history") {
-  const auto border_of = [](const std::string& text, const char* checker) {
+  const auto bounds_of = [](const std::string& text, const char* checker) {
     const History history = one_by_one(text);
     HistoryChecker history_checker(history, {});
-    Report report = history_checker.ask(*find_checker(checker));
-    complete_border(history_checker, {}, report);
+    Report report = history_checker.check(*find_checker(checker));
+    find_model_bounds(history_checker, {}, report);
     return report;
   };
-  const Report good = border_of("0 add nil 1 nil ok\n1 read nil nil [1] ok\n", "set-full");
+  const Report good = bounds_of("0 add nil 1 nil ok\n1 read nil nil [1] ok\n", "set-full");
   CHECK(good.models_satisfied == Names{"linearizable"});
   const Report lost =
-      border_of("0 add nil 1 nil ok\n0 add nil 2 nil ok\n1 read nil nil [2] ok\n", "set-full");
+      bounds_of("0 add nil 1 nil ok\n0 add nil 2 nil ok\n1 read nil nil [2] ok\n", "set-full");
   CHECK(lost.models_violated == Names{"sequential-consistency"});
   CHECK(
-      border_of("0 acquire nil nil nil ok\n1 acquire nil nil nil ok\n", "mutex").models_violated ==
+      bounds_of("0 acquire nil nil nil ok\n1 acquire nil nil nil ok\n", "mutex").models_violated ==
       Names{"sequential-consistency"});
-  const Report fork = border_of(
+  const Report fork = bounds_of(
       "0 txn nil [[:w_1_1]] [[:w_1_1]] ok\n1 txn nil [[:w_2_1]] [[:w_2_1]] ok\n"
       "2 txn nil [[:r_1_nil]_[:r_2_nil]] [[:r_1_1]_[:r_2_nil]] ok\n"
       "3 txn nil [[:r_2_nil]_[:r_1_nil]] [[:r_2_1]_[:r_1_nil]] ok\n",
       "long-fork");
   CHECK(sorted(fork.models_violated) == Names{"prefix-consistency", "repeatable-read"});
   CHECK_FALSE(fork.models_satisfied.empty());
-  const Report bank = border_of(
+  const Report bank = bounds_of(
       "0 read nil nil [[0_5]_[1_5]] ok\n0 read nil nil [[0_5]_[1_5]] ok\n"
       "1 transfer nil [0_1_3] [0_1_3] ok\n0 read nil nil [[0_2]_[1_5]] ok\n",
       "bank");
   CHECK(sorted(bank.models_violated) == Names{"consistent-view", "repeatable-read"});
   CHECK(bank.models_undecided.empty());
-  const Report skew = border_of(
+  const Report skew = bounds_of(
       "0 insert nil [5_[1_nil]] [5_[1_nil]] ok\n1 insert nil [5_[nil_2]] [5_[nil_2]] ok\n",
       "write-skew");
   CHECK(skew.models_violated == Names{"serializable"});
-  CHECK(border_of("0 generate nil nil 7 ok\n", "unique-ids").models_satisfied.empty());
+  CHECK(bounds_of("0 generate nil nil 7 ok\n", "unique-ids").models_satisfied.empty());
 }
 
 }  // namespace ordeal::checkers::testing

@@ -84,7 +84,7 @@ History draw_history(Splitmix& random) {
       REQUIRE_FALSE(builder.invoke(invocation));
       continue;
     }
-    Conclusion conclusion{.time_ns = time_ns, .process = process};
+    CompletionEvent conclusion{.time_ns = time_ns, .process = process};
     const std::uint64_t fate = random.below(100);
     if (fate < 12) conclusion.completion = Completion::kInfo;
     if (fate >= 12 && fate < 22) conclusion.completion = Completion::kFail;

@@ -107,7 +107,7 @@ TEST_CASE("LIN002: a read of a value whose write is missing, failed or had not b
 TEST_CASE("LIN003: a value is seen, overwritten, and seen again") {
   const Report report =
       check("1 write 3  0 20\n 3 read 3  1 2\n 2 write 7  3 4\n 3 read 7  5 6\n 4 read 3  7 8");
-  CHECK(report.code == kValueCameBack);
+  CHECK(report.code == kValueReappeared);
   CHECK(report.witness == std::vector<OperationId>{0, 1, 2, 4});
   CHECK(report.culprit == 4);
   CHECK(
@@ -125,7 +125,7 @@ TEST_CASE("LIN003: two values, each seen after the other") {
       "1 write 3  0 30\n 2 write 7  1 31\n"
       "3 read 3  2 5\n 4 read 7  4 8\n 5 read 3  10 16\n 6 read 7  15 20\n");
   CHECK(report.verdict == Verdict::kInvalid);
-  CHECK(report.code == kValueCameBack);
+  CHECK(report.code == kValueReappeared);
   CHECK(report.witness.size() == 6);
   CHECK(
       lines(report.reasons) ==
@@ -200,7 +200,7 @@ TEST_CASE("unknown names the key, the budget and the setting") {
   CHECK(report.exhausted->setting == "memory");
 }
 
-TEST_CASE("one invalid key makes the history invalid, whatever the others are") {
+TEST_CASE("one invalid key makes the history invalid, regardless of the others") {
   const Report report =
       check("1 write:a 1  0 1\n 1 write:b 1  2 3\n 1 read:b 9  4 5\n 1 read:a 1  6 7\n");
   CHECK(report.verdict == Verdict::kInvalid);
@@ -263,8 +263,8 @@ TEST_CASE("unsupported input is rejected by name") {
   options.model = "registar";
   report = check("1 write 3  0 1", options);
   CHECK(report.refusal == "no model is called \"registar\"" + models);
-  CHECK(checker_that_fits(history_of("1 write 3  0 1"))->name == "linearizable");
-  CHECK(checker_that_fits(history_of("1 rotate 3  0 1")) == nullptr);
+  CHECK(first_matching_checker(history_of("1 write 3  0 1"))->name == "linearizable");
+  CHECK(first_matching_checker(history_of("1 rotate 3  0 1")) == nullptr);
   CHECK(find_checker("linearisable") == nullptr);
 }
 
@@ -274,7 +274,7 @@ TEST_CASE("an operation that no model state explains is rejected without a verdi
     options.model = model;
     const Report report = find_checker("linearizable")
                               ->check(one_by_one("1 read x nil nil ok\n" + operation), options);
-    return report.verdict == Verdict::kUnknown ? report.refusal : "judged";
+    return report.verdict == Verdict::kUnknown ? report.refusal : "checked";
   };
   const std::string where = " (operation 1, event 2)";
   CHECK(refusal("set", "1 read x nil \"a\" ok") == "the model set reads lists, not \"a\"" + where);
@@ -287,9 +287,9 @@ TEST_CASE("an operation that no model state explains is rejected without a verdi
   CHECK(refusal("kv", "1 read x nil [1] ok") == "the model kv reads texts, not [1]" + where);
   CHECK(refusal("kv", "1 append x [1] nil ok") == "the model kv writes texts, not [1]" + where);
   // An indeterminate operation has no result to validate, and numbers count as strings.
-  CHECK(refusal("set", "1 read x nil nil info") == "judged");
-  CHECK(refusal("kv", "1 read x nil 7 ok") == "judged");
-  CHECK(refusal("counter", "1 increment x nil nil ok") == "judged");
+  CHECK(refusal("set", "1 read x nil nil info") == "checked");
+  CHECK(refusal("kv", "1 read x nil 7 ok") == "checked");
+  CHECK(refusal("counter", "1 increment x nil nil ok") == "checked");
 }
 
 TEST_CASE("a set client's echo of its request is not treated as a result") {
@@ -349,7 +349,7 @@ TEST_CASE("the process of an indeterminate operation matters if the model uses i
 
 TEST_CASE("a user-defined model takes ten lines") {
   static constexpr std::array functions = {Function::kIncrement, Function::kRead};
-  constexpr ModelSpec counter = model_row<Counter>("counter", "counts", functions);
+  constexpr ModelSpec counter = make_model_spec<Counter>("counter", "counts", functions);
   const auto evaluate = [&](const std::string& text) {
     return check_linearizable(history_of(text), {}, counter);
   };

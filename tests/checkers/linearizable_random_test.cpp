@@ -80,7 +80,7 @@ TEST_CASE("every planted stale read is found, and its witness is minimal and fai
     CAPTURE(report.code);
     // With indeterminate writes or CAS operations, a different operation may be blamed.
     const bool plain = workload.cas_percent == 0 && workload.info_percent == 0;
-    CHECK((!plain || report.code == kStaleRead || report.code == kValueCameBack));
+    CHECK((!plain || report.code == kStaleRead || report.code == kValueReappeared));
     REQUIRE(report.witness_is_minimal);
     REQUIRE(problem_with(history, keeping_orders(), report) == "");
     CHECK(report.witness.size() <= 12);
@@ -106,7 +106,7 @@ TEST_CASE("every planted stale read is found, and its witness is minimal and fai
 }
 
 // With so few values, patterns refute few of these histories, so the search must do it.
-TEST_CASE("wrong reads among repeated values: what the search finds shrinks to a minimal witness") {
+TEST_CASE("wrong reads among repeated values: the violation shrinks to a minimal witness") {
   std::uint64_t searched = 0;
   std::set<std::string> codes;
   std::size_t largest = 0;
@@ -122,9 +122,10 @@ TEST_CASE("wrong reads among repeated values: what the search finds shrinks to a
     // Change one read to return a different one of the three values.
     std::string text = file.str();
     std::vector<std::size_t> reads;
-    const std::string mark = "\"type\":\"ok\",\"f\":\"read\",\"key\":\"k0\",\"value\":";
-    for (std::size_t at = text.find(mark); at != std::string::npos; at = text.find(mark, at + 1)) {
-      if (text[at + mark.size()] != 'n') reads.push_back(at + mark.size());
+    const std::string marker = "\"type\":\"ok\",\"f\":\"read\",\"key\":\"k0\",\"value\":";
+    for (std::size_t at = text.find(marker); at != std::string::npos;
+         at = text.find(marker, at + 1)) {
+      if (text[at + marker.size()] != 'n') reads.push_back(at + marker.size());
     }
     if (reads.empty()) continue;
     char& digit = text[reads[random.below(reads.size())]];

@@ -98,7 +98,7 @@ TEST_CASE("unsupported input is rejected with a message or gives unknown") {
     return report.refusal;
   };
   CHECK(refusal("1 0 1: append x 1\n2 2 3: append x 1\n", "list-append") ==
-        "1 to key x is written twice (operations 0 and 1): who wrote what was read cannot be told; "
+        "1 to key x is written twice (operations 0 and 1): the source of a read is ambiguous; "
         "values of a key must differ");
   CHECK(refusal("1 0 1: w x 1\n", "list-append") ==
         "operation 0 (event 0): [\"w\" \"x\" 1] is not a micro-operation of the model list-append");

@@ -38,7 +38,8 @@ std::string numbers_up_to(int end) {
 
 // Checks that the violation is explained with at most `transactions` transactions: their list, one
 // edge for each and the models that forbid the cycle.
-void check_told_by(std::size_t transactions, const History& history, const std::string& checker) {
+void check_reported_by(std::size_t transactions, const History& history,
+                       const std::string& checker) {
   CAPTURE(checker);
   CheckOptions options;
   options.semantics.sessions = Sessions::kBindCausalAndSessions;
@@ -57,21 +58,21 @@ TEST_CASE("a long chain of appends between two transactions is one step") {
   for (int i = 1; i < kLength; ++i) read_skew.add(1, "append x " + std::to_string(i));
   read_skew.add(1, "append x " + std::to_string(kLength) + ", r y []");
   read_skew.add(2, "r x " + numbers_up_to(kLength + 1));
-  check_told_by(2, read_skew.history(), "serializable");
-  check_told_by(2, read_skew.history(), "strict-serializable");
+  check_reported_by(2, read_skew.history(), "serializable");
+  check_reported_by(2, read_skew.history(), "strict-serializable");
 
   Lines write_cycle;
   write_cycle.add(1, "append x 0, append y 2");
   for (int i = 1; i < kLength; ++i) write_cycle.add(1, "append x " + std::to_string(i));
   write_cycle.add(1, "append x " + std::to_string(kLength) + ", append y 1");
   write_cycle.add(2, "r x " + numbers_up_to(kLength + 1) + ", r y [1 2]");
-  check_told_by(3, write_cycle.history(), "read-uncommitted");
+  check_reported_by(3, write_cycle.history(), "read-uncommitted");
 
   Lines circular_flow;
   circular_flow.add(1, "append x 0, r y [1]");
   for (int i = 1; i < kLength; ++i) circular_flow.add(1, "append x " + std::to_string(i));
   circular_flow.add(2, "r x " + numbers_up_to(kLength) + ", append y 1");
-  check_told_by(3, circular_flow.history(), "read-committed");
+  check_reported_by(3, circular_flow.history(), "read-committed");
 }
 
 TEST_CASE("a long chain of process order between two transactions is one step") {
@@ -82,8 +83,8 @@ TEST_CASE("a long chain of process order between two transactions is one step") 
     for (int i = 0; i < kLength; ++i) lines.add(1, write + " k" + std::to_string(i) + " 1");
     const std::string last = " k" + std::to_string(kLength - 1);
     lines.add(2, "r" + last + (registers ? " 1, r k0 nil" : " [1], r k0 []"));
-    check_told_by(3, lines.history(), "strong-session-serializable");
-    check_told_by(3, lines.history(), "transactional-causal");
+    check_reported_by(3, lines.history(), "strong-session-serializable");
+    check_reported_by(3, lines.history(), "transactional-causal");
   }
 }
 
@@ -101,9 +102,9 @@ TEST_CASE("a real-time edge is reported when it is shorter than the read depende
     lines.add(1 + i, "r x " + std::to_string(i - 1) + ", w x " + std::to_string(i));
   }
   lines.add(1 + kLength, "r x " + std::to_string(kLength - 1) + ", r y nil");
-  check_told_by(2, lines.history(), "strict-serializable");
+  check_reported_by(2, lines.history(), "strict-serializable");
   // Without real-time edges, the cycle needs every transaction.
-  check_told_by(kLength + 1, lines.history(), "serializable");
+  check_reported_by(kLength + 1, lines.history(), "serializable");
 }
 
 }  // namespace ordeal::checkers::testing

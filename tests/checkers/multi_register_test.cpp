@@ -26,12 +26,12 @@ class AllOrders {
   AllOrders(const History& history, const Semantics& semantics)
       : history_(history), semantics_(semantics), is_done_(history.operations().size()) {}
 
-  bool explain() { return goes_on({}); }
+  bool explain() { return has_next({}); }
 
  private:
   using Registers = std::map<Value, Value>;
 
-  bool goes_on(const Registers& registers) {
+  bool has_next(const Registers& registers) {
     const std::span<const Operation> all = history_.operations();
     bool is_complete = true;
     EventNumber first_end = kNever;
@@ -46,7 +46,7 @@ class AllOrders {
       Registers after = registers;
       if (!perform(all[i], after)) continue;
       is_done_[i] = true;
-      const bool explained = goes_on(after);
+      const bool explained = has_next(after);
       is_done_[i] = false;
       if (explained) return true;
     }
@@ -55,9 +55,9 @@ class AllOrders {
 
   bool perform(const Operation& operation, Registers& registers) const {
     const ValuePool& pool = history_.values();
-    const auto asked = pool.elements_of(operation.input);
-    for (std::size_t i = 0; i < asked.size(); ++i) {
-      const auto words = pool.elements_of(asked[i]);
+    const auto requested = pool.elements_of(operation.input);
+    for (std::size_t i = 0; i < requested.size(); ++i) {
+      const auto words = pool.elements_of(requested[i]);
       if (pool.text_of(words[0]) == "w") {
         registers[words[1]] = words[2];
         continue;

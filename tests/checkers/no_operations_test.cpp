@@ -18,7 +18,7 @@ TEST_CASE("no checker gives a verdict on an empty history or rejects it as the w
   REQUIRE(nothing.operations().empty());
   for (const CheckerSpec& checker : checkers()) {
     CAPTURE(checker.name);
-    const Report report = HistoryChecker(nothing, {}).ask(checker);
+    const Report report = HistoryChecker(nothing, {}).check(checker);
     CHECK(report.refusal == "");
     CHECK(report.verdict == Verdict::kUnknown);
     CHECK(std::ranges::count(report.warnings, std::string(kTooLittleEvidence), &Warning::code) > 0);
@@ -37,7 +37,7 @@ TEST_CASE("no checker gives a verdict when no operation succeeded") {
     for (const CheckerSpec& checker : checkers()) {
       if (!checker.fits(history)) continue;
       CAPTURE(checker.name);
-      const Report report = HistoryChecker(history, {}).ask(checker);
+      const Report report = HistoryChecker(history, {}).check(checker);
       CHECK(report.verdict == Verdict::kUnknown);
       if (!report.refusal.empty()) continue;
       CHECK(std::ranges::count(report.warnings, std::string(kTooLittleEvidence), &Warning::code) >

@@ -56,9 +56,9 @@ void find_planted(const History& good, const History& small, const std::string& 
   const History history = plant(good, small);
   REQUIRE(find_checker(level)->check(good, {}).verdict == Verdict::kValid);
   bool is_found = false;
-  for (const std::string& asked : {level, std::string("strict-serializable")}) {
-    CAPTURE(asked);
-    const Report report = find_checker(asked)->check(history, {});
+  for (const std::string& requested : {level, std::string("strict-serializable")}) {
+    CAPTURE(requested);
+    const Report report = find_checker(requested)->check(history, {});
     REQUIRE(report.refusal == "");
     REQUIRE(report.verdict == Verdict::kInvalid);
     CHECK_FALSE(is_refused(history, {}, report));
@@ -68,8 +68,8 @@ void find_planted(const History& good, const History& small, const std::string& 
     CHECK(report.witness_is_minimal);
     REQUIRE(report.witness.size() <= small.operations().size());
     for (const OperationId id : report.witness) {
-      const std::string who = history.process_text(history.operation(id).process);
-      CHECK(who.starts_with("planted-"));
+      const std::string process_label = history.process_text(history.operation(id).process);
+      CHECK(process_label.starts_with("planted-"));
     }
   }
   CHECK(is_found);

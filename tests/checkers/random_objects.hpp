@@ -38,7 +38,7 @@ class RandomObjects {
         builder.invoke(invocation(builder, process, now, holds[client]));
         continue;
       }
-      Conclusion conclusion{.time_ns = now, .process = process};
+      CompletionEvent conclusion{.time_ns = now, .process = process};
       const std::uint64_t fate = rng_.below(100);
       if (fate < 5) conclusion.completion = Completion::kInfo;
       if (fate >= 5 && fate < 10) conclusion.completion = Completion::kFail;
@@ -122,10 +122,10 @@ class RandomObjects {
     return pool.list(all);
   }
 
-  Value performed(ValuePool& pool, Value asked, Contents& contents, bool wrong) {
+  Value performed(ValuePool& pool, Value requested, Contents& contents, bool wrong) {
     std::vector<Value> all;
     contents.values.resize(3);
-    for (const Value part : pool.elements_of(asked)) {
+    for (const Value part : pool.elements_of(requested)) {
       const auto words = pool.elements_of(part);
       Value& held = contents.values[static_cast<std::size_t>(words[1].as_integer())];
       if (words[2].is_nil()) {

@@ -14,7 +14,7 @@ inline History random_sessions(Splitmix& rng) {
   const std::size_t count = 4 + rng.below(5);
   const std::size_t keys = 1 + rng.below(2);
   std::vector<std::vector<std::int64_t>> written(keys);
-  std::vector<Invocation> asked;
+  std::vector<Invocation> requested;
   for (std::size_t i = 0; i < count; ++i) {
     Invocation one;
     const std::size_t key = rng.below(keys);
@@ -25,7 +25,7 @@ inline History random_sessions(Splitmix& rng) {
       one.input = Value::integer(static_cast<std::int64_t>(i) + 1);
       written[key].push_back(static_cast<std::int64_t>(i) + 1);
     }
-    asked.push_back(one);
+    requested.push_back(one);
   }
   const auto any_of = [&](Value key) {
     const auto& values = written[key == builder.values().string("x") ? 0 : 1];
@@ -34,12 +34,12 @@ inline History random_sessions(Splitmix& rng) {
     return at == values.size() ? Value::nil() : Value::integer(values[at]);
   };
   std::vector<bool> retired(3);
-  for (Invocation& one : asked) {
+  for (Invocation& one : requested) {
     const auto process = static_cast<std::size_t>(one.process.as_integer());
     if (retired[process]) continue;
     if (one.function == Function::kCas) one.expected = any_of(one.key);
     builder.invoke(one);
-    Conclusion end;
+    CompletionEvent end;
     end.process = one.process;
     if (one.function == Function::kRead) end.output = any_of(one.key);
     if (one.function == Function::kWrite && rng.chance(7)) {

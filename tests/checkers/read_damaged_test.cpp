@@ -114,7 +114,7 @@ TEST_CASE("a lost invocation, a duplicate event or a swapped pair never gets a v
 
 TEST_CASE("a damaged file crashes no checker") {
   const std::vector<WorkloadSample> samples = workload_samples();
-  std::uint64_t asked = 0;
+  std::uint64_t requested = 0;
   for (std::uint64_t seed = 0; seed < histories_wanted(6'000); ++seed) {
     CAPTURE(seed);
     Splitmix rng(seed);
@@ -132,7 +132,7 @@ TEST_CASE("a damaged file crashes no checker") {
     for (const CheckerSpec& checker : checkers()) {
       CAPTURE(checker.name);
       const Report report = checker.check(*read.history, options);
-      ++asked;
+      ++requested;
       if (report.verdict == Verdict::kInvalid) {
         REQUIRE(!report.code.empty());
         REQUIRE(!report.reasons.empty());
@@ -140,7 +140,7 @@ TEST_CASE("a damaged file crashes no checker") {
       if (!report.refusal.empty()) REQUIRE(report.verdict == Verdict::kUnknown);
     }
   }
-  CHECK(asked > histories_wanted(10'000));
+  CHECK(requested > histories_wanted(10'000));
 }
 
 TEST_CASE("long fork: a transaction with a malformed completion is rejected") {

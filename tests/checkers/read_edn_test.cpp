@@ -6,7 +6,7 @@
 #include <string>
 
 #include "tests/checkers/read_text.hpp"
-#include "tests/checkers/reader_promises.hpp"
+#include "tests/checkers/reader_invariants.hpp"
 
 namespace ordeal::checkers::testing {
 namespace {
@@ -36,7 +36,7 @@ std::string refusal_of(const std::string& value) {
 
 }  // namespace
 
-TEST_CASE("characters are what Clojure reads, however they are written") {
+TEST_CASE("character literals are decoded as in Clojure") {
   const Notation pairs[] = {{"\\a", "a"},
                             {"\\u0041", "A"},
                             {"\\o101", "A"},

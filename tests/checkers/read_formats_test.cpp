@@ -27,7 +27,7 @@ TEST_CASE("Knossos: a vector of maps without an index or initial values") {
   const HistoryFile file = read_text(text);
   CHECK(file.format == "knossos-edn");
   CHECK_FALSE(file.semantics.is_initial_specified);
-  CHECK(file.semantics.nil_read == NilRead::kNothingThere);
+  CHECK(file.semantics.nil_read == NilRead::kValueWasNil);
   CHECK(file.semantics.failed_cas == FailedCas::kNoInformation);
   CHECK(operations_read(text) ==
         "c4 write 2 = nil\n"

@@ -1,5 +1,5 @@
 // Regression tests for parser bugs found by the fuzzers in tests/fuzz. The invariants are defined
-// in reader_promises.hpp.
+// in reader_invariants.hpp.
 
 #include <doctest/doctest.h>
 #include <malloc.h>
@@ -10,7 +10,7 @@
 
 #include "tests/checkers/growing_file.hpp"
 #include "tests/checkers/read_text.hpp"
-#include "tests/checkers/reader_promises.hpp"
+#include "tests/checkers/reader_invariants.hpp"
 
 namespace ordeal::checkers::testing {
 namespace {
@@ -80,7 +80,7 @@ TEST_CASE("leading comments may be longer than the format detection window") {
   CHECK(error_read(comment) == "the file is empty");
 }
 
-TEST_CASE("JSON lines say when there is no real time") {
+TEST_CASE("JSON lines record the absence of real time") {
   const HistoryFile file = read_text("w 1 2\n=====\nr 1 2\n");
   REQUIRE(file.history);
   CHECK_FALSE(file.history->has_real_time());

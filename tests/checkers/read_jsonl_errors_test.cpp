@@ -19,11 +19,11 @@ const std::string kHeader = "{\"format\":\"sim-history\",\"version\":1}\n";
 std::string error_of(std::string text) {
   std::uint64_t line = 0;
   std::uint64_t column = 0;
-  if (const std::size_t mark = text.find('@'); mark != std::string::npos) {
-    const std::string before = text.substr(0, mark);
-    text.erase(mark, 1);
+  if (const std::size_t marker = text.find('@'); marker != std::string::npos) {
+    const std::string before = text.substr(0, marker);
+    text.erase(marker, 1);
     line = 1 + static_cast<std::uint64_t>(std::count(before.begin(), before.end(), '\n'));
-    column = mark - (before.rfind('\n') + 1) + 1;  // npos + 1 is 0
+    column = marker - (before.rfind('\n') + 1) + 1;  // npos + 1 is 0
   }
   std::istringstream input(text);
   const HistoryFile file = read_history(input);

@@ -27,9 +27,9 @@ TEST_CASE("lanes: time is known where lanes hold one operation each, and after a
   const auto precedes = [](const History& history, OperationId a, OperationId b) {
     return history.operation(a).complete_event < history.operation(b).invoke_event;
   };
-  const History at_once = history_read("wx1 | rx0\n");
-  CHECK(at_once.has_real_time());
-  CHECK_FALSE(precedes(at_once, 0, 1));
+  const History overlapping = history_read("wx1 | rx0\n");
+  CHECK(overlapping.has_real_time());
+  CHECK_FALSE(precedes(overlapping, 0, 1));
   const History after = history_read("wx1 | wx2 ; rx0\n");
   CHECK(after.has_real_time());
   CHECK(precedes(after, 0, 2));

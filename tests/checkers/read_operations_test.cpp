@@ -79,7 +79,7 @@ TEST_CASE("one operation per line, with common field names") {
   }
 }
 
-TEST_CASE("times order the operations, whatever the lines' order") {
+TEST_CASE("times order the operations, regardless of line order") {
   const std::string first =
       "{\"op\":\"write\",\"input\":1,\"client\":0,\"call\":10,\"return\":20}\n";
   const std::string second =
@@ -184,7 +184,7 @@ TEST_CASE("transactions and multi-value operations use the same line format") {
         "c0 add 7 = nil\nc0 read = [7 8]\n");
 }
 
-TEST_CASE("etcd's robustness tests: what a request did to each key is an operation by itself") {
+TEST_CASE("etcd's robustness tests: a request becomes one operation per key") {
   const auto line = [](int call, const std::string& input, const std::string& output) {
     return R"({"ClientId":1,"Input":)" + input + R"(,"Call":)" + std::to_string(call) +
            R"(,"Output":)" + output + R"(,"Return":)" + std::to_string(call + 1) + "}\n";
@@ -238,7 +238,7 @@ TEST_CASE("epoch timestamps and latencies in different units are recognized by m
   }
 }
 
-TEST_CASE("a write that was answered with false did not happen") {
+TEST_CASE("a write that returned false did not happen") {
   const std::string writes =
       "{\"op\":\"write\",\"input\":1,\"output\":true,\"call\":1,\"return\":2}\n"
       "{\"op\":\"write\",\"input\":2,\"output\":false,\"call\":3,\"return\":4}\n";

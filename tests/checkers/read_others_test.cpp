@@ -168,10 +168,11 @@ TEST_CASE("the first read determines whether a written pair is a key and a value
 }
 
 TEST_CASE("JSON lines: an aborted transaction's operations are parsed and must match") {
-  const auto text = [](const std::string& f, const std::string& asked, const std::string& ended) {
+  const auto text = [](const std::string& f, const std::string& requested,
+                       const std::string& ended) {
     return "{\"format\":\"sim-history\",\"version\":1}\n"
            "{\"index\":0,\"time\":0,\"process\":0,\"type\":\"invoke\",\"f\":\"" +
-           f + "\",\"value\":" + asked +
+           f + "\",\"value\":" + requested +
            "}\n{\"index\":1,\"time\":0,\"process\":0,\"type\":\"fail\",\"f\":\"" + f +
            "\",\"value\":" + ended + "}\n";
   };
@@ -217,9 +218,9 @@ TEST_CASE("PolySI: sessions of transactions, mixed; values begin at 0") {
 
 TEST_CASE("Plume's and AWDIT's text formats are selected by those tools' format names") {
   const std::string text = "w(1,7,0,10)\nr(1,7,3,5)\n";
-  const HistoryFile told = read_text(text, "plume");
-  CHECK(told.format == "polysi");
-  CHECK(told.semantics.initial == Value::integer(0));
+  const HistoryFile reported = read_text(text, "plume");
+  CHECK(reported.format == "polysi");
+  CHECK(reported.semantics.initial == Value::integer(0));
   CHECK(operations_read(text, "plume") == operations_read(text));
   CHECK(operations_read("\n\n" + text, "plume") == operations_read(text));
   CHECK(error_read("w(1,7,0,1)\nw(2,7,@,1)\n", "plume") ==

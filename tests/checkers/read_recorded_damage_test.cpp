@@ -9,7 +9,7 @@
 
 #include "checkers/registry/registry.hpp"
 #include "tests/checkers/read_text.hpp"
-#include "tests/checkers/reader_promises.hpp"
+#include "tests/checkers/reader_invariants.hpp"
 #include "tests/checkers/recorded_sessions.hpp"
 
 namespace ordeal::checkers::testing {
@@ -24,7 +24,7 @@ void check_if_read(const HistoryFile& file) {
   if (!file.history) return;
   CheckOptions options;
   options.semantics = file.semantics;
-  if (const CheckerSpec* checker = checker_that_fits(*file.history)) {
+  if (const CheckerSpec* checker = first_matching_checker(*file.history)) {
     REQUIRE(verdict_name(checker->check(*file.history, options).verdict).size() > 0);
   }
 }
@@ -64,7 +64,7 @@ TEST_CASE("a file that is cut off is an error; a log between its transactions is
       if (is_named) REQUIRE(file.error.byte == size);
     }
     for (const std::string& json :
-         {dbcop_json(kPlainRecordedSample), dbcop_short_json(kPlainRecordedSample)}) {
+         {dbcop_json(kMinimalRecordedSample), dbcop_short_json(kMinimalRecordedSample)}) {
       for (std::size_t size = 0; size < json.size(); ++size) {
         CAPTURE(size);
         const std::string part = json.substr(0, size);
@@ -73,21 +73,21 @@ TEST_CASE("a file that is cut off is an error; a log between its transactions is
       }
     }
   }
-  const std::string text = dbcop_text(kPlainRecordedSample);
+  const std::string text = dbcop_text(kMinimalRecordedSample);
   for (std::size_t size = text.find('['); size < text.size(); ++size) {
     CAPTURE(size);
-    const bool is_whole = text[size - 1] == '\n';
-    REQUIRE(read_text(text.substr(0, size), "dbcop-text").history.has_value() == is_whole);
+    const bool is_complete = text[size - 1] == '\n';
+    REQUIRE(read_text(text.substr(0, size), "dbcop-text").history.has_value() == is_complete);
   }
   for (const bool has_times : {false, true}) {
-    const std::string log = cobra_logs(kPlainRecordedSample, has_times).front();
-    const std::size_t whole = log.find('S', 1);
-    REQUIRE(log[whole - 1 - (has_times ? 16 : 8)] == 'C');
+    const std::string log = cobra_logs(kMinimalRecordedSample, has_times).front();
+    const std::size_t full = log.find('S', 1);
+    REQUIRE(log[full - 1 - (has_times ? 16 : 8)] == 'C');
     for (std::size_t size = 0; size < log.size(); ++size) {
       CAPTURE(size);
       const HistoryFile file = read_text(log.substr(0, size), "cobra");
-      REQUIRE(file.history.has_value() == (size == whole));
-      if (size > 0 && size != whole) REQUIRE(file.error.byte == size);
+      REQUIRE(file.history.has_value() == (size == full));
+      if (size > 0 && size != full) REQUIRE(file.error.byte == size);
     }
   }
 }
@@ -103,11 +103,11 @@ TEST_CASE("a corrupted byte gives an error or a checkable history") {
   const std::string bincode = dbcop_bincode(kRecordedSample, 0, "");
   check(bincode, "dbcop");
   percent_refused(bincode, [](const std::string& text) { return read_pipe(text, "dbcop"); });
-  check(cobra_logs(kPlainRecordedSample).front(), "cobra");
-  check(cobra_logs(kPlainRecordedSample, true).front(), "cobra");
-  check(dbcop_short_json(kPlainRecordedSample), "dbcop-json");
-  check(dbcop_json(kPlainRecordedSample), "dbcop-json");
-  check(dbcop_text(kPlainRecordedSample), "dbcop-text");
+  check(cobra_logs(kMinimalRecordedSample).front(), "cobra");
+  check(cobra_logs(kMinimalRecordedSample, true).front(), "cobra");
+  check(dbcop_short_json(kMinimalRecordedSample), "dbcop-json");
+  check(dbcop_json(kMinimalRecordedSample), "dbcop-json");
+  check(dbcop_text(kMinimalRecordedSample), "dbcop-text");
 }
 
 TEST_CASE("dbcop history errors have a position") {

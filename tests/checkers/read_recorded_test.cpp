@@ -82,7 +82,7 @@ TEST_CASE("dbcop and Cobra: sessions without real time, failed and aborted opera
       "c0 txn [[\"w\" 1 9] [\"r\" 2 nil]] !\n";
   const std::string second = "c1 txn [[\"r\" 1 7] [\"r\" 3 nil]] = [[\"r\" 1 7] [\"r\" 3 nil]]\n";
   for (const std::string& text :
-       {dbcop_json(kPlainRecordedSample), dbcop_short_json(kPlainRecordedSample)}) {
+       {dbcop_json(kMinimalRecordedSample), dbcop_short_json(kMinimalRecordedSample)}) {
     CHECK(read_text(text).format == "dbcop-json");
     CHECK(read_text(text).semantics.initial == Value::integer(0));
     CHECK(operations_read(text) == first + second);
@@ -97,7 +97,7 @@ TEST_CASE("dbcop and Cobra: sessions without real time, failed and aborted opera
         "c1 txn [[\"r\" \"z\" 0]] = [[\"r\" \"z\" 0]]\n"
         "c2 txn [[\"w\" \"\xc3\xa9\" 1]] = [[\"w\" \"\xc3\xa9\" 1]]\n");
   for (const bool has_times : {false, true}) {
-    const std::string log = cobra_logs(kPlainRecordedSample, has_times).front();
+    const std::string log = cobra_logs(kMinimalRecordedSample, has_times).front();
     CHECK(read_text(log).format == "cobra");
     CHECK(read_text(log).semantics.initial == Value::nil());
     CHECK(operations_read(log) == first);
@@ -179,7 +179,7 @@ TEST_CASE("Cobra: initial values and garbage collection markers") {
   CHECK(operations_read(log) ==
         "c0 txn [[\"r\" 1 nil] [\"r\" 2 nil] [\"w\" -2 -1]] = "
         "[[\"r\" 1 nil] [\"r\" 2 nil] [\"w\" -2 -1]]\n");
-  const HistoryFile several = read_logs(cobra_logs(kPlainRecordedSample));
+  const HistoryFile several = read_logs(cobra_logs(kMinimalRecordedSample));
   REQUIRE(several.history);
   CHECK(several.history->process_text(several.history->operation(0).process) == "T0");
   CHECK(several.history->process_text(several.history->operation(2).process) == "T1");

@@ -50,9 +50,9 @@ Verdict verdict_read(const std::string& text) {
 std::string error_read(std::string text, std::string_view format) {
   std::uint64_t line = 0;
   std::uint64_t column = 0;
-  if (const std::size_t mark = text.rfind('@'); mark != std::string::npos) {
-    const std::string before = text.substr(0, mark);
-    text.erase(mark, 1);
+  if (const std::size_t marker = text.rfind('@'); marker != std::string::npos) {
+    const std::string before = text.substr(0, marker);
+    text.erase(marker, 1);
     line = 1 + static_cast<std::uint64_t>(std::count(before.begin(), before.end(), '\n'));
     const std::string of_line = before.substr(before.rfind('\n') + 1);  // npos + 1 is 0
     column = 1 + static_cast<std::uint64_t>(

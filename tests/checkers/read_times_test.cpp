@@ -19,17 +19,17 @@ struct TimedEvent {
   const char* value;
   int time;
 };
-constexpr std::array<TimedEvent, 6> kToldAtTheEnd = {{{0, "invoke", "write", "1", 10},
-                                                      {0, "ok", "write", "1", 11},
-                                                      {1, "invoke", "write", "2", 12},
-                                                      {1, "ok", "write", "2", 62},
-                                                      {2, "invoke", "read", "nil", 13},
-                                                      {2, "ok", "read", "1", 14}}};
+constexpr std::array<TimedEvent, 6> kLoggedOnCompletion = {{{0, "invoke", "write", "1", 10},
+                                                            {0, "ok", "write", "1", 11},
+                                                            {1, "invoke", "write", "2", 12},
+                                                            {1, "ok", "write", "2", 62},
+                                                            {2, "invoke", "read", "nil", 13},
+                                                            {2, "ok", "read", "1", 14}}};
 
 std::string edn_of(bool has_index, int unit) {
   std::string text;
-  for (std::size_t i = 0; i < kToldAtTheEnd.size(); ++i) {
-    const TimedEvent& event = kToldAtTheEnd[i];
+  for (std::size_t i = 0; i < kLoggedOnCompletion.size(); ++i) {
+    const TimedEvent& event = kLoggedOnCompletion[i];
     text += "{:process " + std::to_string(event.process) + " :type :" + event.type +
             " :f :" + event.function + " :value " + event.value + " :time " +
             std::to_string(std::int64_t{event.time} * unit);
@@ -40,7 +40,7 @@ std::string edn_of(bool has_index, int unit) {
 
 std::string json_of(const std::string& behind_time) {
   std::string text;
-  for (const TimedEvent& event : kToldAtTheEnd) {
+  for (const TimedEvent& event : kLoggedOnCompletion) {
     const std::string value = event.value == std::string("nil") ? "null" : event.value;
     text += "{\"process\":" + std::to_string(event.process) + ",\"type\":\"" + event.type +
             "\",\"f\":\"" + event.function + "\",\"value\":" + value +

@@ -9,7 +9,7 @@
 
 #include "checkers/registry/registry.hpp"
 #include "tests/checkers/read_text.hpp"
-#include "tests/checkers/reader_promises.hpp"
+#include "tests/checkers/reader_invariants.hpp"
 #include "tests/checkers/recorded_sessions.hpp"
 
 namespace ordeal::checkers::testing {

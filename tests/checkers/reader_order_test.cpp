@@ -43,12 +43,12 @@ History almost_copies(std::uint64_t seed, std::size_t operations, std::uint64_t 
   std::vector<std::vector<Value>> written(2);
   for (const Operation& operation : good.operations()) {
     const std::size_t key = good.key_text(operation.key) == "k0" ? 0 : 1;
-    Invocation asked{.process = good.process_value(operation.process),
-                     .function = operation.function,
-                     .key = builder.values().string(key == 0 ? "x" : "y"),
-                     .input = operation.input};
-    builder.invoke(asked);
-    Conclusion end{.process = asked.process, .completion = operation.completion};
+    Invocation requested{.process = good.process_value(operation.process),
+                         .function = operation.function,
+                         .key = builder.values().string(key == 0 ? "x" : "y"),
+                         .input = operation.input};
+    builder.invoke(requested);
+    CompletionEvent end{.process = requested.process, .completion = operation.completion};
     end.output = operation.output;
     if (operation.function == Function::kWrite) written[key].push_back(operation.input);
     const bool is_changed = operation.function == Function::kRead && !written[key].empty() &&

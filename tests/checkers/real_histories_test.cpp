@@ -56,7 +56,7 @@ Report evaluated(const HistoryFile& file, std::string_view checker, const std::s
   CheckOptions options;
   options.semantics = file.semantics;
   options.model = model;
-  return HistoryChecker(*file.history, options).ask(*find_checker(checker));
+  return HistoryChecker(*file.history, options).check(*find_checker(checker));
 }
 
 bool nothing_succeeded(const History& history) {
@@ -105,7 +105,7 @@ TEST_CASE("Knossos' own histories: those of cas-registers get their folder's ver
       CHECK(report.verdict == (good ? Verdict::kValid : Verdict::kInvalid));
       ++checked_count;
     }
-    MESSAGE(checked_count << " histories of Knossos judged");
+    MESSAGE(checked_count << " histories of Knossos checked");
   }
 }
 
@@ -150,7 +150,7 @@ TEST_CASE("Jepsen's own histories get the verdict of their workload, which is re
     const Report report = evaluated(file, row.checker);
     CHECK(report.verdict == row.verdict);
     CHECK(report.code == row.code);
-    const CheckerSpec* chosen = checker_that_fits(*file.history);
+    const CheckerSpec* chosen = first_matching_checker(*file.history);
     REQUIRE(chosen != nullptr);
     if (row.is_recognised) CHECK(chosen->name == row.checker);
     CHECK(evaluated(file, chosen->name).verdict == row.verdict);
@@ -177,7 +177,7 @@ TEST_CASE("no certificate of a recorded history is refused, and no report contra
       for (const CheckerSpec& checker : checkers()) {
         if (!checker.fits(*file.history)) continue;
         CAPTURE(checker.name);
-        const Report report = history_checker.ask(checker);
+        const Report report = history_checker.check(checker);
         CHECK(contradiction_in(report) == "");
         CHECK(certify(history_checker, report).verification.outcome !=
               Verification::Outcome::kRefused);

@@ -17,17 +17,17 @@ namespace {
 
 using enum Dependency;
 
-struct Told {
+struct ReportedEdge {
   OperationId from;
   OperationId to;
   Dependency kind;
   std::string key;
   std::size_t reason;
-  friend bool operator==(const Told&, const Told&) = default;
+  friend bool operator==(const ReportedEdge&, const ReportedEdge&) = default;
 };
 
-std::vector<Told> told_by(const Report& report) {
-  std::vector<Told> all;
+std::vector<ReportedEdge> edges_reported_by(const Report& report) {
+  std::vector<ReportedEdge> all;
   for (const ReasonStep& one : report.steps) {
     all.push_back({one.step.from, one.step.to, one.step.kind, one.key, one.reason});
   }
@@ -41,26 +41,26 @@ Value seen_by(const Operation& operation) {
   return operation.function == Function::kCas ? operation.expected : operation.output;
 }
 
-// Checks that the edge `told` really exists in the history.
-void check_step(const History& history, const Report& report, const ReasonStep& told) {
-  const Operation& from = history.operation(told.step.from);
-  const Operation& to = history.operation(told.step.to);
-  REQUIRE(told.reason < report.reasons.size());
-  CHECK(std::ranges::binary_search(report.witness, told.step.from));
-  CHECK(std::ranges::binary_search(report.witness, told.step.to));
+// Checks that the edge `reported` really exists in the history.
+void check_step(const History& history, const Report& report, const ReasonStep& reported) {
+  const Operation& from = history.operation(reported.step.from);
+  const Operation& to = history.operation(reported.step.to);
+  REQUIRE(reported.reason < report.reasons.size());
+  CHECK(std::ranges::binary_search(report.witness, reported.step.from));
+  CHECK(std::ranges::binary_search(report.witness, reported.step.to));
   // A CAS may have observed its own write.
-  if (told.step.from == told.step.to) CHECK(from.function == Function::kCas);
-  if (told.step.kind == kProcess) {
+  if (reported.step.from == reported.step.to) CHECK(from.function == Function::kCas);
+  if (reported.step.kind == kProcess) {
     CHECK(from.process == to.process);
-    CHECK(told.step.from < told.step.to);
-    CHECK(told.key.empty());
+    CHECK(reported.step.from < reported.step.to);
+    CHECK(reported.key.empty());
     return;
   }
   CHECK(from.key == to.key);
-  CHECK(told.key == history.key_text(to.key));
-  CHECK((told.step.kind == kWr ? reads(to) : writes(to)));
-  CHECK((told.step.kind == kRw ? reads(from) : writes(from)));
-  if (told.step.kind == kWr) CHECK(seen_by(to) == from.input);
+  CHECK(reported.key == history.key_text(to.key));
+  CHECK((reported.step.kind == kWr ? reads(to) : writes(to)));
+  CHECK((reported.step.kind == kRw ? reads(from) : writes(from)));
+  if (reported.step.kind == kWr) CHECK(seen_by(to) == from.input);
 }
 
 }  // namespace
@@ -71,12 +71,12 @@ TEST_CASE("causal: the explanation lists a read's dependencies and the write tha
       "3 read:y 7  10 11\n3 read 1  12 13\n");
   const Report report = find_checker("causal")->check(history, {});
   CHECK(report.code == "CAU002");
-  CHECK(told_by(report) == std::vector<Told>{{1, 2, kProcess, "", 0},
-                                             {2, 3, kWr, "x", 1},
-                                             {3, 4, kProcess, "", 2},
-                                             {4, 5, kWr, "y", 3},
-                                             {5, 6, kProcess, "", 4},
-                                             {6, 2, kRw, "x", 5}});
+  CHECK(edges_reported_by(report) == std::vector<ReportedEdge>{{1, 2, kProcess, "", 0},
+                                                               {2, 3, kWr, "x", 1},
+                                                               {3, 4, kProcess, "", 2},
+                                                               {4, 5, kWr, "y", 3},
+                                                               {5, 6, kProcess, "", 4},
+                                                               {6, 2, kRw, "x", 5}});
 }
 
 TEST_CASE("anomalies in a subhistory use the operation numbers of the full history") {
@@ -99,7 +99,7 @@ TEST_CASE("sessions: each explanation step matches the history, and the cycle cl
   const std::string names[] = {"causal", "causal-memory", "causal-convergence", "pram",
                                "sequential-consistency"};
   std::uint64_t with_steps = 0;
-  std::uint64_t circles = 0;
+  std::uint64_t cycle_count = 0;
   for (std::uint64_t seed = 0; seed < histories_wanted(3'000); ++seed) {
     CAPTURE(seed);
     Splitmix rng(seed);
@@ -109,13 +109,13 @@ TEST_CASE("sessions: each explanation step matches the history, and the cycle cl
       const Report report = find_checker(name)->check(history, {});
       if (report.verdict != Verdict::kInvalid || report.steps.empty()) continue;
       ++with_steps;
-      for (const ReasonStep& told : report.steps) check_step(history, report, told);
+      for (const ReasonStep& reported : report.steps) check_step(history, report, reported);
       for (std::size_t i = 0; i < report.named.size(); ++i) {
-        const std::string who = " is operation " + std::to_string(report.named[i]) + ',';
-        CHECK(report.reasons[i].find(who) != std::string::npos);
+        const std::string process_label = " is operation " + std::to_string(report.named[i]) + ',';
+        CHECK(report.reasons[i].find(process_label) != std::string::npos);
       }
       if (report.code != "CAU001") continue;
-      ++circles;
+      ++cycle_count;
       for (std::size_t i = 0; i < report.steps.size(); ++i) {
         const ReasonStep& next = report.steps[(i + 1) % report.steps.size()];
         CHECK(report.steps[i].step.to == next.step.from);
@@ -123,7 +123,7 @@ TEST_CASE("sessions: each explanation step matches the history, and the cycle cl
     }
   }
   CHECK(with_steps > histories_wanted(3'000) / 4);
-  CHECK(circles > 20);
+  CHECK(cycle_count > 20);
 }
 
 TEST_CASE("kafka: a cycle of operations that polled from each other") {
@@ -133,7 +133,8 @@ TEST_CASE("kafka: a cycle of operations that polled from each other") {
       "1 txn nil [[:send_2_8]_[:poll]] [[:send_2_[0_8]]_[:poll_{1_[[0_7]]}]] ok\n");
   const Report report = find_checker("kafka")->check(history, {});
   REQUIRE(report.code == "KFK014");
-  CHECK(told_by(report) == std::vector<Told>{{1, 2, kWr, "1", 0}, {2, 1, kWr, "2", 1}});
+  CHECK(edges_reported_by(report) ==
+        std::vector<ReportedEdge>{{1, 2, kWr, "1", 0}, {2, 1, kWr, "2", 1}});
 }
 
 }  // namespace ordeal::checkers::testing

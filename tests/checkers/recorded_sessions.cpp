@@ -93,7 +93,7 @@ const Recorded kRecordedSample = {
     {{{{false, 1, 7, true}, {false, 2, 0, true}}, true}},
 };
 
-const Recorded kPlainRecordedSample = {
+const Recorded kMinimalRecordedSample = {
     {{{{true, 1, 7, true}, {true, 2, 8, true}}, true},
      {{{true, 1, 9, true}, {false, 2, 0, true}}, false}},
     {{{{false, 1, 7, true}, {false, 3, 0, true}}, true}},

@@ -25,10 +25,10 @@ using RecordedSession = std::vector<RecordedTransaction>;
 using Recorded = std::vector<RecordedSession>;
 
 /// Sample recordings. `kRecordedSample` has a write, a failed write, a failed read, an aborted
-/// transaction, and reads of those writes and of the initial value. `kPlainRecordedSample` is
+/// transaction, and reads of those writes and of the initial value. `kMinimalRecordedSample` is
 /// similar but has no failed event.
 extern const Recorded kRecordedSample;
-extern const Recorded kPlainRecordedSample;
+extern const Recorded kMinimalRecordedSample;
 
 /// Serialize a recording in the formats of other projects. The Plume, PolySI and newer dbcop
 /// formats cannot represent a failed event. The first two cannot represent an aborted transaction

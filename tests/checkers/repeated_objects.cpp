@@ -26,20 +26,20 @@ class Objects {
       const Operation* open = builder_.open_operation(process);
       if (open == nullptr) {
         if (invoked_++ == workload_.operations) return builder_.finish();
-        Invocation asked = ask(client);
-        asked.process = process;
-        builder_.invoke(asked);
+        Invocation requested = next_invocation(client);
+        requested.process = process;
+        builder_.invoke(requested);
         client.is_done = false;
         client.is_doubtful = rng_.chance(workload_.doubt_percent);
         continue;
       }
       if (!client.is_done) {
         const bool happens = !client.is_doubtful || rng_.chance(50);
-        client.answer = happens ? perform(*open, client) : Conclusion{};
+        client.response = happens ? perform(*open, client) : CompletionEvent{};
         client.is_done = true;
         if (rng_.chance(70)) continue;
       }
-      Conclusion end = client.answer;
+      CompletionEvent end = client.response;
       end.process = process;
       if (client.is_doubtful) {
         end.completion = Completion::kInfo;
@@ -56,40 +56,42 @@ class Objects {
     bool is_done = false;
     bool is_doubtful = false;
     bool holds = false;
-    Conclusion answer = {};
+    CompletionEvent response = {};
   };
 
   Value any() { return Value::integer(static_cast<std::int64_t>(rng_.below(workload_.values))); }
 
-  Invocation ask(const Client& client) {
-    Invocation asked;
+  Invocation next_invocation(const Client& client) {
+    Invocation requested;
     const bool first = rng_.chance(50);
     if (model_ == "queue" || model_ == "priority-queue") {
-      asked.function = first ? Function::kEnqueue : Function::kDequeue;
+      requested.function = first ? Function::kEnqueue : Function::kDequeue;
     } else if (model_ == "stack") {
-      asked.function = first ? Function::kPush : Function::kPop;
+      requested.function = first ? Function::kPush : Function::kPop;
     } else if (model_ == "mutex") {
-      asked.function = client.holds ? Function::kRelease : Function::kAcquire;
+      requested.function = client.holds ? Function::kRelease : Function::kAcquire;
     } else if (!first) {
-      asked.function = Function::kRead;
+      requested.function = Function::kRead;
     } else if (model_ == "kv") {
-      asked.function = rng_.chance(90) ? Function::kAppend : Function::kWrite;
-      asked.input = builder_.values().string('x' + std::to_string(rng_.below(workload_.values)));
-      return asked;
+      requested.function = rng_.chance(90) ? Function::kAppend : Function::kWrite;
+      requested.input =
+          builder_.values().string('x' + std::to_string(rng_.below(workload_.values)));
+      return requested;
     } else if (model_ == "set") {
-      asked.function = rng_.chance(60) ? Function::kAdd : Function::kRemove;
+      requested.function = rng_.chance(60) ? Function::kAdd : Function::kRemove;
     } else if (model_ == "cas-register" && rng_.chance(50)) {
-      asked.function = Function::kCas;
-      asked.expected = rng_.chance(70) && !inside_.empty() ? inside_.back() : any();
+      requested.function = Function::kCas;
+      requested.expected = rng_.chance(70) && !inside_.empty() ? inside_.back() : any();
     } else {
-      asked.function = model_ == "counter"       ? Function::kAdd
-                       : model_ == "append-list" ? Function::kAppend
-                                                 : Function::kWrite;
+      requested.function = model_ == "counter"       ? Function::kAdd
+                           : model_ == "append-list" ? Function::kAppend
+                                                     : Function::kWrite;
     }
-    const bool takes = asked.function == Function::kDequeue || asked.function == Function::kPop;
-    const bool gives = !takes && asked.function != Function::kRead && model_ != "mutex";
-    if (gives) asked.input = any();
-    return asked;
+    const bool takes =
+        requested.function == Function::kDequeue || requested.function == Function::kPop;
+    const bool gives = !takes && requested.function != Function::kRead && model_ != "mutex";
+    if (gives) requested.input = any();
+    return requested;
   }
 
   bool slips(Slip slip) {
@@ -97,8 +99,8 @@ class Objects {
     return has_slipped_ = true;
   }
 
-  Conclusion perform(const Operation& operation, Client& client) {
-    Conclusion end;
+  CompletionEvent perform(const Operation& operation, Client& client) {
+    CompletionEvent end;
     if (operation.function == Function::kRead) {
       const bool is_stale =
           past_.size() == stale_by_ && past_.front() != shown() && slips(Slip::kStale);

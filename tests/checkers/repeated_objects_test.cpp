@@ -34,7 +34,7 @@ std::vector<OperationId> all_of(const History& history) {
 template <Model M>
 Verdict by_state(const History& history, const Semantics& semantics) {
   const auto ids = all_of(history);
-  return model_row<M>("without shortcuts", "", {})
+  return make_model_spec<M>("without shortcuts", "", {})
       .search(history.operations(), ids, semantics, {})
       .verdict;
 }

@@ -54,7 +54,7 @@ History read_committed_history(std::size_t transactions, Splitmix& rng) {
 
 }  // namespace
 
-TEST_CASE("repeated values: levels that ask for an order agree with their definitions") {
+TEST_CASE("repeated values: levels that require an order agree with their definitions") {
   std::vector<std::uint64_t> valid(kExact.size());
   std::vector<std::uint64_t> invalid(kExact.size());
   int problems = 0;
@@ -111,12 +111,12 @@ TEST_CASE("repeated values: levels that allow stale reads give a correct verdict
   for (std::uint64_t seed = 0; seed < histories_wanted(10'000); ++seed) {
     CAPTURE(seed);
     const History history = SmallTransactions(seed, 2 + seed % 3).history();
-    const bool says_something = std::ranges::any_of(history.operations(), &Operation::is_ok);
+    const bool is_informative_result = std::ranges::any_of(history.operations(), &Operation::is_ok);
     for (const std::string level : {"read-committed", "read-atomic", "transactional-causal"}) {
       CAPTURE(level);
       const Report report = find_checker(level)->check(history, {});
       const bool accepts = oracle_accepts(history, level);
-      const bool is_sought = accepts && says_something && level != "transactional-causal";
+      const bool is_sought = accepts && is_informative_result && level != "transactional-causal";
       if (report.verdict == Verdict::kUnknown) {
         undecided += is_sought;
         continue;
@@ -167,7 +167,7 @@ TEST_CASE("repeated values: the verifier accepts only commit orders that the lev
       if (!history.operation(id).is_fail()) order.push_back(id);
     }
     for (const std::string level : {"read-committed", "read-atomic"}) {
-      const Claim claim{level, "rw-register", {}, Verdict::kValid, {}};
+      const VerdictClaim claim{level, "rw-register", {}, Verdict::kValid, {}};
       const bool accepts = oracle_accepts(history, level);
       do {
         if (verify_proof(history, claim, proof).outcome != Verification::Outcome::kVerified)

@@ -17,7 +17,7 @@ class Choices {
       : history_(history), initial_(initial), source_(history.operations().size(), kInitial) {}
 
   bool any(const std::string& model, OperationId next = 0) {
-    if (next == source_.size()) return oracle_of_sessions(told_apart(), model);
+    if (next == source_.size()) return oracle_of_sessions(distinguished(), model);
     if (history_.operation(next).function == Function::kWrite) return any(model, next + 1);
     for (const OperationId source : sources_of(next)) {
       source_[next] = source;
@@ -49,18 +49,18 @@ class Choices {
     return Value::integer(source_[read] == kMissing ? 999 : source_[read] + 1);
   }
 
-  History told_apart() const {
+  History distinguished() const {
     HistoryBuilder builder;
     for (OperationId id = 0; id < source_.size(); ++id) {
       const Operation& operation = history_.operation(id);
-      Invocation asked{.process = history_.process_value(operation.process)};
-      asked.function = operation.function;
-      asked.key = builder.values().string(history_.key_text(operation.key));
-      if (operation.function != Function::kRead) asked.input = Value::integer(id + 1);
-      if (operation.function == Function::kCas) asked.expected = seen(id);
-      builder.invoke(asked);
-      Conclusion end;
-      end.process = asked.process;
+      Invocation requested{.process = history_.process_value(operation.process)};
+      requested.function = operation.function;
+      requested.key = builder.values().string(history_.key_text(operation.key));
+      if (operation.function != Function::kRead) requested.input = Value::integer(id + 1);
+      if (operation.function == Function::kCas) requested.expected = seen(id);
+      builder.invoke(requested);
+      CompletionEvent end;
+      end.process = requested.process;
       end.completion = operation.completion;
       if (operation.function == Function::kRead && operation.is_ok()) end.output = seen(id);
       builder.complete(end);
@@ -93,18 +93,18 @@ History random_repeated(Splitmix& rng) {
   for (std::size_t i = 0; i < count; ++i) {
     const std::uint64_t process = rng.below(processes);
     if (retired[process]) continue;
-    Invocation asked{.process = Value::integer(static_cast<std::int64_t>(process))};
-    asked.key = builder.values().string(rng.below(keys) == 0 ? "x" : "y");
+    Invocation requested{.process = Value::integer(static_cast<std::int64_t>(process))};
+    requested.key = builder.values().string(rng.below(keys) == 0 ? "x" : "y");
     if (rng.chance(45)) {
-      asked.function = rng.chance(15) ? Function::kCas : Function::kWrite;
-      asked.input = any_value();
-      if (asked.function == Function::kCas) asked.expected = any_value();
+      requested.function = rng.chance(15) ? Function::kCas : Function::kWrite;
+      requested.input = any_value();
+      if (requested.function == Function::kCas) requested.expected = any_value();
     }
-    builder.invoke(asked);
-    Conclusion end;
-    end.process = asked.process;
-    if (asked.function == Function::kRead) end.output = any_value();
-    if (i > 1 && asked.function != Function::kRead && rng.chance(10)) {
+    builder.invoke(requested);
+    CompletionEvent end;
+    end.process = requested.process;
+    if (requested.function == Function::kRead) end.output = any_value();
+    if (i > 1 && requested.function != Function::kRead && rng.chance(10)) {
       end.completion = rng.chance(60) ? Completion::kInfo : Completion::kFail;
       retired[process] = end.completion == Completion::kInfo;
     }
@@ -122,29 +122,30 @@ History late_news(Splitmix& rng, std::size_t operations) {
   HistoryBuilder builder;
   std::vector<std::vector<Value>> copies(kProcesses, std::vector<Value>(2));
   std::vector<std::vector<News>> written(kProcesses);
-  std::vector<std::vector<std::size_t>> heard(kProcesses, std::vector<std::size_t>(kProcesses));
+  std::vector<std::vector<std::size_t>> clock_entry(kProcesses,
+                                                    std::vector<std::size_t>(kProcesses));
   for (std::size_t i = 0; i < operations; ++i) {
     const std::size_t self = rng.below(kProcesses);
     for (std::size_t other = 0; other < kProcesses; ++other) {
-      while (other != self && heard[self][other] < written[other].size() && rng.chance(50)) {
-        const News& news = written[other][heard[self][other]++];
+      while (other != self && clock_entry[self][other] < written[other].size() && rng.chance(50)) {
+        const News& news = written[other][clock_entry[self][other]++];
         copies[self][news.key] = news.value;
       }
     }
     const std::size_t key = rng.below(2);
-    Invocation asked{.process = Value::integer(static_cast<std::int64_t>(self))};
-    asked.key = builder.values().string(key == 0 ? "x" : "y");
-    Conclusion end;
-    end.process = asked.process;
+    Invocation requested{.process = Value::integer(static_cast<std::int64_t>(self))};
+    requested.key = builder.values().string(key == 0 ? "x" : "y");
+    CompletionEvent end;
+    end.process = requested.process;
     if (rng.chance(50)) {
-      asked.function = Function::kWrite;
-      asked.input = Value::integer(static_cast<std::int64_t>(rng.below(4)));
-      copies[self][key] = asked.input;
-      written[self].push_back({key, asked.input});
+      requested.function = Function::kWrite;
+      requested.input = Value::integer(static_cast<std::int64_t>(rng.below(4)));
+      copies[self][key] = requested.input;
+      written[self].push_back({key, requested.input});
     } else {
       end.output = copies[self][key];
     }
-    builder.invoke(asked);
+    builder.invoke(requested);
     builder.complete(end);
   }
   return builder.finish();

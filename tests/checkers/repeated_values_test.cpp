@@ -131,8 +131,7 @@ TEST_CASE("repeated values: a violation is explained case by case") {
   CHECK(report.witness_is_minimal);
   CHECK(problem_with(history, {}, report) == "");
   REQUIRE(report.reasons.size() > 1);
-  CHECK(
-      report.reasons.front().starts_with("What the read of x by c2 (operation 5) saw, nobody can"));
+  CHECK(report.reasons.front().starts_with("The source of the read of x by c2 (operation 5) is"));
   CHECK(std::ranges::count(report.reasons, "Suppose that operation 5 saw operation 2.") == 1);
   CHECK(std::ranges::count(report.reasons, "Suppose that operation 5 saw operation 0.") == 1);
   // If another process also wrote 1, that write is unordered with the others and may be read.

@@ -37,7 +37,7 @@ inline std::vector<Step> steps_of(const History& history) {
 class Replay {
  public:
   // A callback that may modify an operation's completion. Its values belong to the builder's pool.
-  using Change = std::function<void(OperationId, Conclusion&)>;
+  using Change = std::function<void(OperationId, CompletionEvent&)>;
 
   explicit Replay(HistoryBuilder& builder, Change change = {})
       : builder_(builder), change_(std::move(change)) {}
@@ -67,10 +67,10 @@ class Replay {
 
   std::optional<HistoryProblem> complete(const History& history, OperationId id, Value process) {
     const Operation& operation = history.operation(id);
-    Conclusion conclusion{.time_ns = ++now_,
-                          .process = process,
-                          .completion = operation.completion,
-                          .output = copied(history, operation.output)};
+    CompletionEvent conclusion{.time_ns = ++now_,
+                               .process = process,
+                               .completion = operation.completion,
+                               .output = copied(history, operation.output)};
     if (change_) change_(id, conclusion);
     return builder_.complete(conclusion);
   }

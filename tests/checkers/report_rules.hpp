@@ -14,13 +14,13 @@ namespace ordeal::checkers::testing {
 // Returns the models named in the report's last reason, which has the form "G0 is forbidden by A, B
 // and everything stronger". Empty if it has another form.
 inline std::vector<std::string> blamed_in(const Report& report) {
-  const std::string said = report.reasons.empty() ? std::string() : report.reasons.back();
+  const std::string summary = report.reasons.empty() ? std::string() : report.reasons.back();
   const std::string_view before = " is forbidden by ";
-  const std::size_t at = said.find(before);
-  const std::size_t end = said.find(" and everything stronger");
+  const std::size_t at = summary.find(before);
+  const std::size_t end = summary.find(" and everything stronger");
   std::vector<std::string> models;
   if (at == std::string::npos || end == std::string::npos) return models;
-  std::istringstream names(said.substr(at + before.size(), end - at - before.size()));
+  std::istringstream names(summary.substr(at + before.size(), end - at - before.size()));
   for (std::string name; names >> name;) {
     models.push_back(name.ends_with(',') ? name.substr(0, name.size() - 1) : name);
   }

@@ -91,9 +91,9 @@ std::vector<SampleFile> sample_files() {
       {"polysi", "w(1,7,0,10)\nw(2,8,0,10)\nr(1,7,0,2)\nr(2,-8,0,2)\nr(1,0,3,5)\n"},
       {"plume", "w 0 1\nr 3 0\n-----\nr 0 1\n=====\nr 2 -5\n-----\nw 3 0\n"},
       {"dbcop", dbcop_bincode(kRecordedSample)},
-      {"dbcop-json", dbcop_json(kPlainRecordedSample)},
-      {"dbcop-text", dbcop_text(kPlainRecordedSample)},
-      {"cobra", cobra_logs(kPlainRecordedSample).front()},
+      {"dbcop-json", dbcop_json(kMinimalRecordedSample)},
+      {"dbcop-text", dbcop_text(kMinimalRecordedSample)},
+      {"cobra", cobra_logs(kMinimalRecordedSample).front()},
       {"lanes", "[wx1 ry0] rx1 | [wy3 rx0] | [ry3]\n"},
       {"schedule", "r1[x=50] w1[x=10] r2[x=10] r2[y=ab] c2 w3[y=-7] a3 c1\n"},
   };

@@ -30,7 +30,7 @@ class AllOrders {
       : history_(history), model_(model), semantics_(semantics), waiting_(history.process_count()) {
     semantics_.values = &history.values();
     for (OperationId id = 0; id < history.operations().size(); ++id) {
-      if (model.part(history.operation(id), semantics_) == Part::kNone) continue;
+      if (model.part(history.operation(id), semantics_) == Participation::kNone) continue;
       waiting_[static_cast<std::size_t>(history.operation(id).process)].push_back(id);
     }
     next_.assign(waiting_.size(), 0);
@@ -73,7 +73,7 @@ class AllOrders {
 
  private:
   bool is_optional(OperationId id) const {
-    return model_.part(history_.operation(id), semantics_) == Part::kOptional;
+    return model_.part(history_.operation(id), semantics_) == Participation::kOptional;
   }
 
   bool fits() const {
@@ -95,14 +95,15 @@ class AllOrders {
   std::vector<OperationId> order_;
 };
 
-bool is_accepted(const History& history, const Claim& claim, const Certificate& certificate) {
+bool is_accepted(const History& history, const VerdictClaim& claim,
+                 const Certificate& certificate) {
   return verify_sequential_consistency(history, claim, certificate).outcome ==
          Verification::Outcome::kVerified;
 }
 
 // Tampers with a certificate by swapping two operations of an order or dropping one from a
 // sub-history.
-void tamper(const History& history, const ModelSpec& model, const Claim& claim,
+void tamper(const History& history, const ModelSpec& model, const VerdictClaim& claim,
             const Certificate& good) {
   for (std::size_t i = 0; !good.orders.empty() && i + 1 < good.orders.front().size(); ++i) {
     Certificate turned = good;
@@ -110,8 +111,9 @@ void tamper(const History& history, const ModelSpec& model, const Claim& claim,
     const bool is_right = AllOrders(history, model, claim.switches).accepts(turned.orders.front());
     if (is_accepted(history, claim, turned) != is_right) REQUIRE(is_right);
     turned.orders.front().erase(turned.orders.front().begin() + static_cast<std::ptrdiff_t>(i));
-    const bool is_whole = AllOrders(history, model, claim.switches).accepts(turned.orders.front());
-    if (is_accepted(history, claim, turned) != is_whole) REQUIRE(is_whole);
+    const bool is_complete =
+        AllOrders(history, model, claim.switches).accepts(turned.orders.front());
+    if (is_accepted(history, claim, turned) != is_complete) REQUIRE(is_complete);
   }
   for (std::size_t i = 0; i < good.part.size(); ++i) {
     Certificate less = good;
@@ -159,19 +161,20 @@ TEST_CASE("sequential consistency: verdicts match brute force and have valid wit
         CAPTURE(text);
         REQUIRE(made.verification.outcome == Verification::Outcome::kVerified);
       }
-      Claim claim{report.checker, report.model, options.semantics, report.verdict};
+      VerdictClaim claim{report.checker, report.model, options.semantics, report.verdict};
       claim.switches.values = &history.values();
       tamper(history, model, claim, made.certificate);
       // For a valid history, no sub-history may be accepted as invalid, including one that omits
       // relevant operations.
       claim.verdict = Verdict::kInvalid;
-      Certificate everybody;
+      Certificate all_operations;
       for (OperationId id = 0; id < history.operations().size(); ++id) {
-        if (model.part(history.operation(id), claim.switches) == Part::kRequired) {
-          everybody.part.push_back(id);
+        if (model.part(history.operation(id), claim.switches) == Participation::kRequired) {
+          all_operations.part.push_back(id);
         }
       }
-      const bool is_taken = !everybody.part.empty() && is_accepted(history, claim, everybody);
+      const bool is_taken =
+          !all_operations.part.empty() && is_accepted(history, claim, all_operations);
       if (is_taken && accepts) REQUIRE_FALSE(is_taken);
       if (accepts) continue;
       const Report alone = check_sequential_objects(history.select(report.witness), options);

@@ -36,7 +36,7 @@ const std::vector<std::string> kModels = {"sequential-consistency",
 
 bool is_accepted(const History& history, const std::string& model, Verdict verdict,
                  const Certificate& certificate) {
-  const Claim claim{model, "register", {}, verdict};
+  const VerdictClaim claim{model, "register", {}, verdict};
   return verify_sessions(history, claim, certificate).outcome == Outcome::kVerified;
 }
 
@@ -129,9 +129,9 @@ void tamper(const History& history, const std::string& model, Verdict verdict,
     Certificate bad = good;
     std::erase(bad.orders[which], taken);
     const bool is_needed = history.operation(taken).is_ok() || good.orders.size() > 1;
-    const bool says_something = !history.operation(taken).output.is_nil() ||
-                                history.operation(taken).function != Function::kRead;
-    if (is_needed && says_something) CHECK_FALSE(is_accepted(history, model, verdict, bad));
+    const bool is_informative_result = !history.operation(taken).output.is_nil() ||
+                                       history.operation(taken).function != Function::kRead;
+    if (is_needed && is_informative_result) CHECK_FALSE(is_accepted(history, model, verdict, bad));
     bad.orders[which].push_back(static_cast<OperationId>(history.operations().size()));
     CHECK_FALSE(is_accepted(history, model, verdict, bad));
     bad = good;

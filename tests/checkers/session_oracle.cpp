@@ -8,7 +8,7 @@
 namespace ordeal::checkers::testing {
 namespace {
 
-constexpr std::size_t kNoOne = 99;
+constexpr std::size_t kNoWriter = 99;
 
 struct Step {
   std::size_t process = 0;
@@ -16,7 +16,7 @@ struct Step {
   bool is_write = false;
   bool is_glued = false;  // CAS: must directly follow the previous step
   Value value = {};
-  std::size_t source = kNoOne;  // for a read, the write that it saw
+  std::size_t source = kNoWriter;  // for a read, the write that it saw
 };
 
 class SessionOracle {
@@ -35,7 +35,7 @@ class SessionOracle {
         const Step& other = steps_[i];
         if (other.is_write && other.key == step.key && other.value == step.value) step.source = i;
       }
-      if (step.source == kNoOne && !step.value.is_nil()) makes_sense_ = false;
+      if (step.source == kNoWriter && !step.value.is_nil()) makes_sense_ = false;
     }
   }
 
@@ -111,7 +111,7 @@ class SessionOracle {
   Relation causal_order() const {
     Relation before = program_order();
     for (std::size_t i = 0; i < steps_.size(); ++i) {
-      if (steps_[i].source != kNoOne) before[steps_[i].source][i] = true;
+      if (steps_[i].source != kNoWriter) before[steps_[i].source][i] = true;
     }
     for (std::size_t k = 0; k < steps_.size(); ++k) {
       for (std::size_t i = 0; i < steps_.size(); ++i) {
@@ -150,7 +150,7 @@ class SessionOracle {
       }
       return done;
     };
-    return place(kNoOne);
+    return place(kNoWriter);
   }
 
   bool causal(const Relation& causes) {
@@ -205,7 +205,7 @@ class SessionOracle {
       }
       for (std::size_t i = 0; i < steps_.size() && fits; ++i) {
         if (steps_[i].is_write) continue;
-        std::size_t last = kNoOne;
+        std::size_t last = kNoWriter;
         for (const std::size_t write : writes) {
           if (steps_[write].key == steps_[i].key && causes[write][i]) last = write;
         }
@@ -218,9 +218,9 @@ class SessionOracle {
 
   // Returns true if read `i` saw a value older than write `w`.
   bool is_older(std::size_t i, std::size_t w) const {
-    if (w == kNoOne || !steps_[w].is_write || steps_[w].key != steps_[i].key) return false;
+    if (w == kNoWriter || !steps_[w].is_write || steps_[w].key != steps_[i].key) return false;
     const std::size_t seen = steps_[i].source;
-    return seen == kNoOne || (steps_[seen].process == steps_[w].process && seen < w);
+    return seen == kNoWriter || (steps_[seen].process == steps_[w].process && seen < w);
   }
 
   bool is_before(std::size_t a, std::size_t b) const {
@@ -241,12 +241,12 @@ class SessionOracle {
           for (std::size_t b = a; b < read; ++b) {
             if (is_before(a, b) && is_read(b) && steps_[b].key == steps_[a].key &&
                 steps_[read].key == steps_[a].key && steps_[read].source == seen &&
-                seen != kNoOne && steps_[b].source != seen) {
+                seen != kNoWriter && steps_[b].source != seen) {
               return false;
             }
           }
         }
-        if (seen == kNoOne || steps_[seen].process == steps_[read].process) continue;
+        if (seen == kNoWriter || steps_[seen].process == steps_[read].process) continue;
         for (std::size_t b = 0; b < seen; ++b) {
           if (!is_before(b, seen)) continue;
           if (model == "monotonic-writes" && is_older(read, b)) return false;

@@ -10,8 +10,8 @@
 #include <string_view>
 #include <vector>
 
-#include "checkers/registry/border.hpp"
 #include "checkers/registry/certify.hpp"
+#include "checkers/registry/model_bounds.hpp"
 #include "checkers/registry/registry.hpp"
 #include "checkers/transactions/check_level.hpp"
 #include "checkers/transactions/lattice.hpp"
@@ -104,7 +104,7 @@ TEST_CASE("process order applies only to session levels: certificates and the la
     std::map<std::string_view, Report> reports;
     for (const LevelSpec& row : levels()) {
       CAPTURE(row.name);
-      Report report = evaluate.ask(*find_checker(row.name));
+      Report report = evaluate.check(*find_checker(row.name));
       if (report.verdict == Verdict::kUnknown) continue;
       const Certification made = certify(evaluate, report);
       CAPTURE(report.code);
@@ -135,7 +135,7 @@ TEST_CASE("process order applies only to session levels: certificates and the la
       const auto& name = level;
       CAPTURE(name);
       Report completed = report;
-      complete_border(evaluate, {}, completed);
+      find_model_bounds(evaluate, {}, completed);
       CHECK(sorted(completed.models_satisfied) == sorted({strongest.begin(), strongest.end()}));
       CHECK(sorted(completed.models_violated) == sorted({weakest.begin(), weakest.end()}));
       CHECK(contradiction_in(completed) == "");
@@ -174,9 +174,9 @@ TEST_CASE("process order follows the format's default unless specified") {
       "{:index 1 :process 0 :type :ok :f :txn :value [[:w x 1]]}");
   CHECK(elle.semantics.sessions == Sessions::kBindCausalAndSessions);
   CHECK(read_text("w 1 1\n=====\nr 1 1\n").semantics.sessions == Sessions::kBindEveryLevel);
-  Semantics told;
-  REQUIRE(set_switch("sessions", "bind-causal-and-session-levels", told));
-  CHECK(told.sessions == Sessions::kBindCausalAndSessions);
+  Semantics reported;
+  REQUIRE(set_switch("sessions", "bind-causal-and-session-levels", reported));
+  CHECK(reported.sessions == Sessions::kBindCausalAndSessions);
 }
 
 }  // namespace ordeal::checkers::testing

@@ -149,8 +149,8 @@ TEST_CASE("registers: each anomaly is found when it is planted in a large good h
     for (int i = 0; i < 1500; ++i) {
       const std::string from = std::to_string(2 * i);
       const std::string to = std::to_string(2 * i + 1);
-      const std::string who = std::to_string(10 + i % 7);
-      text += who + (i % 2 == 0 ? " write:" : " read:") + (i % 4 < 2 ? "k " : "l ") +
+      const std::string process_label = std::to_string(10 + i % 7);
+      text += process_label + (i % 2 == 0 ? " write:" : " read:") + (i % 4 < 2 ? "k " : "l ") +
               std::to_string(1000 + i - i % 2) + ' ' + from + ' ' + to + '\n';
     }
     CheckOptions options;

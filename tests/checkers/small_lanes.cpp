@@ -4,8 +4,8 @@
 
 namespace ordeal::checkers::testing {
 
-void SmallLanes::for_each(const std::function<void(const std::string&)>& tell) {
-  tell_ = &tell;
+void SmallLanes::for_each(const std::function<void(const std::string&)>& on_history) {
+  on_history_ = &on_history;
   choose_step(0);
 }
 
@@ -59,7 +59,7 @@ bool SmallLanes::is_every_key_used() const {
 
 void SmallLanes::choose_values(std::size_t at) {
   if (at == steps_.size()) {
-    if (!depends_on_itself() && !has_idle_end()) (*tell_)(text());
+    if (!depends_on_itself() && !has_idle_end()) (*on_history_)(text());
     return;
   }
   choose_values(at + 1);

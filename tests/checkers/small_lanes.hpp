@@ -21,8 +21,8 @@ class SmallLanes {
   SmallLanes(std::size_t operations, bool transactions)
       : transactions_(transactions), steps_(operations) {}
 
-  // Calls `tell` with the text of each history.
-  void for_each(const std::function<void(const std::string& lanes)>& tell);
+  // Calls `on_history` with the text of each history.
+  void for_each(const std::function<void(const std::string& lanes)>& on_history);
 
  private:
   struct Step {
@@ -44,7 +44,7 @@ class SmallLanes {
 
   bool transactions_;
   std::vector<Step> steps_;
-  const std::function<void(const std::string&)>* tell_ = nullptr;
+  const std::function<void(const std::string&)>* on_history_ = nullptr;
 };
 
 }  // namespace ordeal::checkers::testing

@@ -133,7 +133,7 @@ class SmallTransactions {
       }
       const std::size_t process = rng_.below(3);
       if (open[process] == kIdle) continue;
-      Conclusion conclusion{.time_ns = ++now, .process = Value::integer(names[process])};
+      CompletionEvent conclusion{.time_ns = ++now, .process = Value::integer(names[process])};
       const std::uint64_t random_bits = rng_.below(100);
       if (random_bits < 8) {
         conclusion.completion = Completion::kInfo;

@@ -17,7 +17,7 @@ struct Event {
   std::int64_t time_ns = 0;
   bool is_invocation = false;
   Invocation invocation;
-  Conclusion conclusion;
+  CompletionEvent conclusion;
 };
 
 /// Returns the history of `events` sorted by time. Simultaneous events keep their order. Throws

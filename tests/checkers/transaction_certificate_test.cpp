@@ -34,7 +34,7 @@ struct Counts {
 
 bool is_accepted(const History& history, const Report& report, Verdict verdict,
                  const Certificate& certificate) {
-  const Claim claim{report.checker, report.model, {}, verdict};
+  const VerdictClaim claim{report.checker, report.model, {}, verdict};
   return verify_isolation(history, claim, certificate).outcome == Outcome::kVerified;
 }
 

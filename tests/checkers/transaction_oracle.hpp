@@ -6,7 +6,7 @@
 
 namespace ordeal::checkers::testing {
 
-// Judges a history of at most six transactions by the definition of a level, trying every order:
+// Checks a history of at most six transactions by the definition of a level, trying every order:
 //   strict-serializable, strong-session-serializable, repeatable-read
 //                                                       every order of the transactions
 //   strong-snapshot-isolation, strong-session-snapshot-isolation   every order of their beginnings

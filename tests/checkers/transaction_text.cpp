@@ -27,7 +27,8 @@ void parse_transaction(const std::string& line, HistoryBuilder& builder,
                         .input = micro_operations_of(operations, builder.values(), false)};
   events.push_back({invocation.time_ns, true, invocation, {}});
   if (to == "-") return;
-  Conclusion conclusion{.time_ns = std::stoll(to) * kSecond, .process = Value::integer(process)};
+  CompletionEvent conclusion{.time_ns = std::stoll(to) * kSecond,
+                             .process = Value::integer(process)};
   if (outcome == "fail") conclusion.completion = Completion::kFail;
   if (outcome == "info") conclusion.completion = Completion::kInfo;
   if (outcome.empty()) conclusion.output = micro_operations_of(operations, builder.values(), true);

@@ -80,9 +80,9 @@ bool has_parallel_order(const History& history) {
     certificate.orders[0].push_back(id);
   }
   do {
-    const auto said =
+    const auto summary =
         verify(history, "parallel-snapshot-isolation", Verdict::kValid, certificate).outcome;
-    if (said == Outcome::kVerified) return true;
+    if (summary == Outcome::kVerified) return true;
   } while (std::ranges::next_permutation(certificate.orders[0]).found);
   return false;
 }
@@ -153,7 +153,7 @@ TEST_CASE("a proof by cases splits only on two transactions that appended to one
   certificate.cases = {
       {0, 1, {}}, {0, 0, {{0, 1, kWw}, {1, 0, kRw}}}, {0, 0, {{1, 0, kWw}, {0, 1, kRw}}}};
   CHECK(verify(skewed, "snapshot-isolation", Verdict::kInvalid, certificate).why ==
-        "two of a case wrote no key in common");
+        "the two writers of a case share no key");
   const History same = transactions_of(
       "1 0 5: r y [], append x 1, append z 4\n"
       "2 1 6: r z [], append x 2, append y 3\n");
@@ -164,7 +164,7 @@ TEST_CASE("a proof by cases splits only on two transactions that appended to one
   Certificate longer = certificate;
   longer.cases.push_back(longer.cases.back());
   CHECK(verify(same, "snapshot-isolation", Verdict::kInvalid, longer).why ==
-        "there are more cases");
+        "the proof has extra cases");
   Certificate shorter = certificate;
   shorter.cases.pop_back();
   CHECK(verify(same, "snapshot-isolation", Verdict::kInvalid, shorter).why == "a case is missing");

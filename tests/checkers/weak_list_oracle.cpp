@@ -33,9 +33,9 @@ struct Look {
 
 enum class Knowing { kEarlierLook, kOwnLooks, kCausal };
 
-bool starts_with(const List& whole, const List& beginning) {
-  return beginning.size() <= whole.size() &&
-         std::equal(beginning.begin(), beginning.end(), whole.begin());
+bool starts_with(const List& full, const List& beginning) {
+  return beginning.size() <= full.size() &&
+         std::equal(beginning.begin(), beginning.end(), full.begin());
 }
 
 class WeakListOracle {

@@ -125,8 +125,8 @@ TEST_CASE("a lock held twice late in a history has the two holders as its witnes
 TEST_CASE("witnesses for transactions that read unwritten or long-overwritten values") {
   std::string text;
   const auto act = [&](int process, const std::string& did) {
-    const std::string asked = did.starts_with("[:r") ? "[:r :x nil]" : did;
-    text += std::to_string(process) + " :invoke :txn [" + asked + "]\n";
+    const std::string requested = did.starts_with("[:r") ? "[:r :x nil]" : did;
+    text += std::to_string(process) + " :invoke :txn [" + requested + "]\n";
     text += std::to_string(process) + " :ok :txn [" + did + "]\n";
   };
   for (int i = 0; i < 300; ++i) act(i % 5, "[:w :x " + std::to_string(1 + i % 3) + "]");
@@ -157,7 +157,7 @@ TEST_CASE("a transaction that only overwrites values read by others is in the wi
       "1 :ok :txn [[:w :y 4] [:r :x 4]]\n");
   CheckOptions options;
   options.model = "multi-register";
-  options.semantics.nil_read = NilRead::kNothingThere;
+  options.semantics.nil_read = NilRead::kValueWasNil;
   const Report report = check_linearizable(history, options);
   CHECK(report.verdict == Verdict::kInvalid);
   CHECK(report.witness == std::vector<OperationId>{0, 1, 2, 3});

@@ -16,7 +16,7 @@ namespace {
 
 // Returns a history that enqueues and dequeues the values 1 to 4 repeatedly and at random.
 History random_queue(Splitmix& rng) {
-  const auto ask = [&](HistoryBuilder&) {
+  const auto next_invocation = [&](HistoryBuilder&) {
     Invocation invocation;
     invocation.function = rng.chance(55) ? Function::kEnqueue : Function::kDequeue;
     if (invocation.function == Function::kEnqueue) {
@@ -24,16 +24,17 @@ History random_queue(Splitmix& rng) {
     }
     return invocation;
   };
-  const auto answer = [&](HistoryBuilder&, const Invocation& asked) {
-    Conclusion end;
+  const auto response = [&](HistoryBuilder&, const Invocation& requested) {
+    CompletionEvent end;
     if (rng.chance(10)) end.completion = rng.chance(50) ? Completion::kInfo : Completion::kFail;
-    const bool returns = asked.function == Function::kDequeue && end.completion == Completion::kOk;
+    const bool returns =
+        requested.function == Function::kDequeue && end.completion == Completion::kOk;
     if (returns && rng.chance(90)) {
       end.output = Value::integer(1 + static_cast<std::int64_t>(rng.below(4)));
     }
     return end;
   };
-  return interleave(rng, 3, 3 + rng.below(6), ask, answer);
+  return interleave(rng, 3, 3 + rng.below(6), next_invocation, response);
 }
 
 // Counts the values that are lost, unexpected, dequeued despite a failed enqueue, duplicated or
@@ -85,22 +86,22 @@ Counts queue_oracle(const History& history, bool total, const Semantics& semanti
 
 History random_lock(Splitmix& rng, bool tokens) {
   std::int64_t next = 1;
-  const auto ask = [&](HistoryBuilder&) {
+  const auto next_invocation = [&](HistoryBuilder&) {
     Invocation invocation;
     invocation.function = rng.chance(55) ? Function::kAcquire : Function::kRelease;
     return invocation;
   };
-  const auto answer = [&](HistoryBuilder&, const Invocation& asked) {
-    Conclusion end;
+  const auto response = [&](HistoryBuilder&, const Invocation& requested) {
+    CompletionEvent end;
     if (rng.chance(30)) end.completion = rng.chance(30) ? Completion::kInfo : Completion::kFail;
-    const bool returns = tokens && asked.function == Function::kAcquire;
+    const bool returns = tokens && requested.function == Function::kAcquire;
     if (returns && end.completion == Completion::kOk) {
       end.output =
           Value::integer(rng.chance(80) ? next++ : 1 + static_cast<std::int64_t>(rng.below(3)));
     }
     return end;
   };
-  return interleave(rng, 3, 3 + rng.below(6), ask, answer);
+  return interleave(rng, 3, 3 + rng.below(6), next_invocation, response);
 }
 
 // An interval in which a lock is certainly held. It ends when the holder invokes its release.
@@ -207,14 +208,14 @@ TEST_CASE("long fork: neighbours in the chain of reads are enough to find a fork
     for (std::uint64_t i = 0; i < 2 + rng.below(5); ++i) {
       views.push_back(rng.chance(70) && !views.empty() ? views.back() | rng.below(16)
                                                        : rng.below(16));
-      std::string asked;
+      std::string requested;
       std::string seen;
       for (std::uint64_t key = 0; key < 4; ++key) {
         const std::string name = (key > 0 ? "_" : "") + std::string("[:r_") + std::to_string(key);
-        asked += name + "_nil]";
+        requested += name + "_nil]";
         seen += name + ((views.back() >> key & 1) != 0 ? "_1]" : "_nil]");
       }
-      text += std::to_string(i) + " txn nil [" + asked + "] [" + seen + "] ok\n";
+      text += std::to_string(i) + " txn nil [" + requested + "] [" + seen + "] ok\n";
     }
     bool forked = false;
     for (const std::uint64_t a : views) {

@@ -24,12 +24,15 @@ class RandomLogs {
 
   History history() {
     return interleave(
-        rng_, 3, 3 + rng_.below(8), [&](HistoryBuilder& builder) { return ask(builder); },
-        [&](HistoryBuilder& builder, const Invocation& asked) { return answer(builder, asked); });
+        rng_, 3, 3 + rng_.below(8),
+        [&](HistoryBuilder& builder) { return next_invocation(builder); },
+        [&](HistoryBuilder& builder, const Invocation& requested) {
+          return response(builder, requested);
+        });
   }
 
  private:
-  Invocation ask(HistoryBuilder& builder) {
+  Invocation next_invocation(HistoryBuilder& builder) {
     ValuePool& pool = builder.values();
     Invocation invocation;
     const std::uint64_t kind = rng_.below(20);
@@ -58,15 +61,15 @@ class RandomLogs {
     return invocation;
   }
 
-  Conclusion answer(HistoryBuilder& builder, const Invocation& asked) {
+  CompletionEvent response(HistoryBuilder& builder, const Invocation& requested) {
     ValuePool& pool = builder.values();
-    Conclusion end;
+    CompletionEvent end;
     const std::uint64_t fate = rng_.below(20);
     if (fate == 0) end.completion = Completion::kInfo;
     if (fate == 1) end.completion = Completion::kFail;
-    if (asked.function == builder.function("assign")) return end;
+    if (requested.function == builder.function("assign")) return end;
     std::vector<Value> parts;
-    for (const Value part : pool.elements_of(asked.input)) {
+    for (const Value part : pool.elements_of(requested.input)) {
       const auto words = pool.elements_of(part);
       parts.push_back(words.size() == 1 ? polled(pool) : sent(pool, words[1], words[2]));
     }
@@ -115,8 +118,8 @@ struct Message {
   bool is_poll = false;
   std::int64_t key = 0;
   std::int64_t value = 0;
-  std::optional<std::int64_t> told;    // offset reported to this operation
-  std::optional<std::int64_t> offset;  // offset according to all trusted reports
+  std::optional<std::int64_t> reported;  // offset reported to this operation
+  std::optional<std::int64_t> offset;    // offset according to all trusted reports
 
   bool is_same_as(const Message& other) const { return key == other.key && value == other.value; }
 };
@@ -134,11 +137,11 @@ class LogOracle {
   explicit LogOracle(const History& history) : history_(history) {
     read_messages();
     for (Message& one : all_) {
-      if (is_believed(one)) one.offset = one.told;
+      if (is_believed(one)) one.offset = one.reported;
       for (const Message& other : all_) {
-        const bool tells = other.is_same_as(one) && is_believed(other);
-        if (!is_believed(one) && tells) {
-          one.offset = std::min(one.offset.value_or(*other.told), *other.told);
+        const bool is_informative = other.is_same_as(one) && is_believed(other);
+        if (!is_believed(one) && is_informative) {
+          one.offset = std::min(one.offset.value_or(*other.reported), *other.reported);
         }
       }
     }
@@ -151,7 +154,7 @@ class LogOracle {
     check_log_positions();
     check_fates();
     for (std::size_t i = 0; i < all_.size(); ++i) check_order(i);
-    if (has_circle()) ++found_["KFK014"];
+    if (has_cycle()) ++found_["KFK014"];
     return found_;
   }
 
@@ -180,9 +183,9 @@ class LogOracle {
 
   void add(const Operation& by, bool is_poll, Value key, std::span<const Value> place) {
     Message message{
-        .by = &by, .is_poll = is_poll, .key = key.as_integer(), .told = {}, .offset = {}};
+        .by = &by, .is_poll = is_poll, .key = key.as_integer(), .reported = {}, .offset = {}};
     message.value = place.back().as_integer();
-    if (place.size() == 2) message.told = place[0].as_integer();
+    if (place.size() == 2) message.reported = place[0].as_integer();
     all_.push_back(message);
   }
 
@@ -204,15 +207,15 @@ class LogOracle {
   }
 
   bool is_believed(const Message& one) const {
-    return one.told && (one.is_poll || is_committed(*one.by));
+    return one.reported && (one.is_poll || is_committed(*one.by));
   }
 
   void check_log_positions() {
     for (const Message& a : all_) {
       for (const Message& b : all_) {
         if (!is_believed(a) || !is_believed(b) || a.key != b.key) continue;
-        found_["KFK002"] += a.told == b.told && a.value != b.value;
-        found_["KFK003"] += a.told != b.told && a.value == b.value;
+        found_["KFK002"] += a.reported == b.reported && a.value != b.value;
+        found_["KFK003"] += a.reported != b.reported && a.value == b.value;
       }
     }
   }
@@ -253,7 +256,7 @@ class LogOracle {
           if (!is_believed(a) || !is_believed(b)) continue;
           if (!a.is_same_as(one) || !b.is_same_as(poll)) continue;
           has_place = true;
-          beyond = beyond && *a.told < *b.told;
+          beyond = beyond && *a.reported < *b.reported;
         }
       }
       return has_place && beyond;
@@ -292,14 +295,14 @@ class LogOracle {
     if (*now.offset <= *then->offset) {
       ++found_[now.is_poll ? within ? "KFK007" : "KFK006" : within ? "KFK011" : "KFK010"];
     } else if (now.is_poll && any([&](const Message& other) {
-                 return is_believed(other) && other.key == now.key && *other.told > *then->offset &&
-                        *other.told < *now.offset;
+                 return is_believed(other) && other.key == now.key &&
+                        *other.reported > *then->offset && *other.reported < *now.offset;
                })) {
       ++found_[within ? "KFK009" : "KFK008"];
     }
   }
 
-  bool has_circle() const {
+  bool has_cycle() const {
     const auto& operations = history_.operations();
     const std::size_t count = operations.size();
     std::vector<std::vector<bool>> before(count, std::vector<bool>(count));
@@ -342,7 +345,7 @@ class LogOracle {
 
 }  // namespace
 
-TEST_CASE("logs: every kind of anomaly is there exactly where its definition says") {
+TEST_CASE("logs: every kind of anomaly is reported exactly as defined") {
   Counts seen;
   for (std::uint64_t seed = 0; seed < histories_wanted(40'000); ++seed) {
     CAPTURE(seed);

@@ -147,7 +147,7 @@ TEST_CASE("workloads: the canonical history of each anomaly is found by name, wi
     const Report report = find_checker(one.checker)->check(history, options);
     CAPTURE(report.refusal);
     REQUIRE(anomaly_of(report, one.code) != nullptr);
-    CHECK(checker_that_fits(history) != nullptr);
+    CHECK(first_matching_checker(history) != nullptr);
     if (!anomaly_of(report, one.code)->is_forbidden) continue;  // reported but allowed
     CHECK(report.verdict == Verdict::kInvalid);
     CHECK_FALSE(report.reasons.empty());

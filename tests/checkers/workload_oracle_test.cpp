@@ -19,7 +19,7 @@ namespace {
 // Atomic commit, unique ids and write skew
 
 History random_decisions(Splitmix& rng) {
-  const auto ask = [&](HistoryBuilder& builder) {
+  const auto next_invocation = [&](HistoryBuilder& builder) {
     Invocation invocation;
     invocation.key = Value::integer(static_cast<std::int64_t>(rng.below(2)));
     invocation.function = builder.function(rng.chance(50) ? "vote" : "decide");
@@ -28,15 +28,15 @@ History random_decisions(Splitmix& rng) {
     }
     return invocation;
   };
-  const auto answer = [&](HistoryBuilder& builder, const Invocation&) {
-    Conclusion end;
+  const auto response = [&](HistoryBuilder& builder, const Invocation&) {
+    CompletionEvent end;
     if (rng.chance(25)) end.completion = rng.chance(50) ? Completion::kInfo : Completion::kFail;
     if (end.completion == Completion::kOk) {
       end.output = builder.values().string(rng.chance(70) ? "commit" : "abort");
     }
     return end;
   };
-  return interleave(rng, 3, 2 + rng.below(6), ask, answer);
+  return interleave(rng, 3, 2 + rng.below(6), next_invocation, response);
 }
 
 Counts decision_oracle(const History& history) {
@@ -68,20 +68,20 @@ Counts decision_oracle(const History& history) {
 }
 
 History random_ids(Splitmix& rng) {
-  const auto ask = [&](HistoryBuilder& builder) {
+  const auto next_invocation = [&](HistoryBuilder& builder) {
     Invocation invocation;
     invocation.function = builder.function("generate");
     return invocation;
   };
-  const auto answer = [&](HistoryBuilder&, const Invocation&) {
-    Conclusion end;
+  const auto response = [&](HistoryBuilder&, const Invocation&) {
+    CompletionEvent end;
     if (rng.chance(20)) end.completion = rng.chance(50) ? Completion::kInfo : Completion::kFail;
     if (end.completion == Completion::kOk && rng.chance(95)) {
       end.output = Value::integer(static_cast<std::int64_t>(rng.below(20)));
     }
     return end;
   };
-  return interleave(rng, 3, 2 + rng.below(6), ask, answer);
+  return interleave(rng, 3, 2 + rng.below(6), next_invocation, response);
 }
 
 Counts id_oracle(const History& history) {
@@ -97,7 +97,7 @@ Counts id_oracle(const History& history) {
 }
 
 History random_pairs(Splitmix& rng) {
-  const auto ask = [&](HistoryBuilder& builder) {
+  const auto next_invocation = [&](HistoryBuilder& builder) {
     ValuePool& pool = builder.values();
     Invocation invocation;
     invocation.function = builder.function("insert");
@@ -108,12 +108,12 @@ History random_pairs(Splitmix& rng) {
     invocation.input = pool.list(std::vector<Value>{pair, ids});
     return invocation;
   };
-  const auto answer = [&](HistoryBuilder&, const Invocation&) {
-    Conclusion end;
+  const auto response = [&](HistoryBuilder&, const Invocation&) {
+    CompletionEvent end;
     if (rng.chance(50)) end.completion = rng.chance(30) ? Completion::kInfo : Completion::kFail;
     return end;
   };
-  return interleave(rng, 3, 2 + rng.below(6), ask, answer);
+  return interleave(rng, 3, 2 + rng.below(6), next_invocation, response);
 }
 
 Counts pair_oracle(const History& history) {
@@ -137,7 +137,7 @@ History random_bank(Splitmix& rng) {
   const auto number = [&](std::int64_t from, std::uint64_t size) {
     return Value::integer(from + static_cast<std::int64_t>(rng.below(size)));
   };
-  const auto ask = [&](HistoryBuilder& builder) {
+  const auto next_invocation = [&](HistoryBuilder& builder) {
     Invocation invocation;
     if (rng.chance(70)) return invocation;
     invocation.function = builder.function("transfer");
@@ -145,10 +145,10 @@ History random_bank(Splitmix& rng) {
         builder.values().list(std::vector<Value>{number(0, 3), number(0, 2), number(1, 3)});
     return invocation;
   };
-  const auto answer = [&](HistoryBuilder& builder, const Invocation& asked) {
-    Conclusion end;
+  const auto response = [&](HistoryBuilder& builder, const Invocation& requested) {
+    CompletionEvent end;
     if (rng.chance(10)) end.completion = rng.chance(50) ? Completion::kInfo : Completion::kFail;
-    if (asked.function != Function::kRead || end.completion != Completion::kOk) return end;
+    if (requested.function != Function::kRead || end.completion != Completion::kOk) return end;
     ValuePool& pool = builder.values();
     const Value first = number(-1, 12);
     const Value rest = rng.chance(75) ? Value::integer(10 - first.as_integer()) : number(0, 12);
@@ -161,13 +161,13 @@ History random_bank(Splitmix& rng) {
     end.output = pool.list(pairs);
     return end;
   };
-  return interleave(rng, 3, 2 + rng.below(6), ask, answer);
+  return interleave(rng, 3, 2 + rng.below(6), next_invocation, response);
 }
 
 struct BalanceRead {
   std::map<std::int64_t, Value> balances;
   std::int64_t total = 0;
-  bool is_whole = true;
+  bool is_complete = true;
 };
 
 std::vector<BalanceRead> balance_reads(const History& history) {
@@ -178,7 +178,7 @@ std::vector<BalanceRead> balance_reads(const History& history) {
     for (const Value pair : history.values().elements_of(operation.output)) {
       const auto parts = history.values().elements_of(pair);
       read.balances[parts[0].as_integer()] = parts[1];
-      if (parts[1].is_nil()) read.is_whole = false;
+      if (parts[1].is_nil()) read.is_complete = false;
       read.total += parts[1].is_integer() ? parts[1].as_integer() : 0;
     }
     reads.push_back(read);
@@ -186,18 +186,18 @@ std::vector<BalanceRead> balance_reads(const History& history) {
   return reads;
 }
 
-Counts bank_oracle(const History& history, std::optional<std::int64_t> told) {
+Counts bank_oracle(const History& history, std::optional<std::int64_t> reported) {
   Counts found = {{"BNK001", 0}, {"BNK002", 0}, {"BNK003", 0}, {"BNK004", 0}};
   const std::vector<BalanceRead> reads = balance_reads(history);
   std::map<std::int64_t, std::uint64_t> votes;
-  for (const BalanceRead& read : reads) votes[read.total] += read.is_whole;
-  std::int64_t total = told.value_or(0);
+  for (const BalanceRead& read : reads) votes[read.total] += read.is_complete;
+  std::int64_t total = reported.value_or(0);
   const BalanceRead* model = nullptr;  // earliest read with the chosen total
   for (const BalanceRead& read : reads) {
-    if (!read.is_whole || (told && read.total != *told)) continue;
+    if (!read.is_complete || (reported && read.total != *reported)) continue;
     if (model == nullptr || votes[read.total] > votes[model->total]) model = &read;
   }
-  if (!told && model != nullptr) total = model->total;
+  if (!reported && model != nullptr) total = model->total;
   std::set<std::int64_t> accounts;
   if (model != nullptr) {
     for (const auto& [account, balance] : model->balances) accounts.insert(account);
@@ -209,7 +209,7 @@ Counts bank_oracle(const History& history, std::optional<std::int64_t> told) {
     }
   }
   for (const BalanceRead& read : reads) {
-    found["BNK001"] += read.is_whole && read.total != total;
+    found["BNK001"] += read.is_complete && read.total != total;
     for (const auto& [account, balance] : read.balances) {
       found["BNK002"] += balance.is_integer() && balance.as_integer() < 0;
       found["BNK003"] += balance.is_nil();
@@ -221,7 +221,7 @@ Counts bank_oracle(const History& history, std::optional<std::int64_t> told) {
 
 }  // namespace
 
-TEST_CASE("decisions, ids and pairs: as many anomalies as their definitions say") {
+TEST_CASE("decisions, ids and pairs: anomaly counts match the definitions") {
   Counts seen;
   for (std::uint64_t seed = 0; seed < histories_wanted(40'000); ++seed) {
     CAPTURE(seed);

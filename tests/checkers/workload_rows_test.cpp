@@ -24,17 +24,17 @@ std::vector<Value> elements(const History& history, Value list) {
 // Returns a history of unique writes to two keys and reads that return a random subset of them.
 History random_inserts(Splitmix& rng) {
   std::int64_t written = 0;
-  const auto ask = [&](HistoryBuilder&) {
+  const auto next_invocation = [&](HistoryBuilder&) {
     Invocation invocation;
     invocation.key = Value::integer(rng.chance(25) ? 1 : 0);
     invocation.function = rng.chance(60) ? Function::kWrite : Function::kRead;
     if (invocation.function == Function::kWrite) invocation.input = Value::integer(++written);
     return invocation;
   };
-  const auto answer = [&](HistoryBuilder& builder, const Invocation& asked) {
-    Conclusion end;
+  const auto response = [&](HistoryBuilder& builder, const Invocation& requested) {
+    CompletionEvent end;
     if (rng.chance(15)) end.completion = rng.chance(50) ? Completion::kInfo : Completion::kFail;
-    if (asked.function != Function::kRead || end.completion != Completion::kOk) return end;
+    if (requested.function != Function::kRead || end.completion != Completion::kOk) return end;
     std::vector<Value> seen;
     for (std::int64_t value = 1; value <= written; ++value) {
       if (rng.chance(80)) seen.push_back(Value::integer(value));
@@ -45,7 +45,7 @@ History random_inserts(Splitmix& rng) {
     end.output = rng.chance(95) ? builder.values().list(seen) : Value::nil();
     return end;
   };
-  return interleave(rng, 3, 3 + rng.below(8), ask, answer);
+  return interleave(rng, 3, 3 + rng.below(8), next_invocation, response);
 }
 
 // Counts the reads that saw a write but missed another write that completed before it began.
@@ -86,22 +86,22 @@ Value random_rows(Splitmix& rng, ValuePool& pool, Value key) {
 
 History random_sequences(Splitmix& rng) {
   std::int64_t written = 0;
-  const auto ask = [&](HistoryBuilder&) {
+  const auto next_invocation = [&](HistoryBuilder&) {
     Invocation invocation;
     invocation.function = rng.chance(50) ? Function::kWrite : Function::kRead;
     if (invocation.function == Function::kWrite) invocation.input = Value::integer(written++);
     return invocation;
   };
-  const auto answer = [&](HistoryBuilder& builder, const Invocation& asked) {
-    Conclusion end;
+  const auto response = [&](HistoryBuilder& builder, const Invocation& requested) {
+    CompletionEvent end;
     if (rng.chance(15)) end.completion = rng.chance(50) ? Completion::kInfo : Completion::kFail;
-    if (asked.function == Function::kRead && end.completion == Completion::kOk) {
+    if (requested.function == Function::kRead && end.completion == Completion::kOk) {
       const auto key = static_cast<std::int64_t>(rng.below(4));
       end.output = random_rows(rng, builder.values(), Value::integer(key));
     }
     return end;
   };
-  return interleave(rng, 3, 2 + rng.below(5), ask, answer);
+  return interleave(rng, 3, 2 + rng.below(5), next_invocation, response);
 }
 
 // Counts the reads in which a row is present but a row queried later is missing.
@@ -140,7 +140,7 @@ bool fits(const History& history, const char* checker) {
 }
 
 std::string name_of_fitting(const History& history) {
-  const CheckerSpec* row = checker_that_fits(history);
+  const CheckerSpec* row = first_matching_checker(history);
   return row == nullptr ? "" : std::string(row->name);
 }
 
@@ -191,19 +191,19 @@ TEST_CASE("Jepsen's causal-reverse workload is detected from its content") {
                              event(2, ":type :invoke, :f :read, :value [5 nil]");
   const History bad = history_read(writes + event(2, ":type :ok, :f :read, :value [5 #{2}]"));
   CHECK(name_of_fitting(bad) == "causal-reverse");
-  const Report report = checker_that_fits(bad)->check(bad, {});
+  const Report report = first_matching_checker(bad)->check(bad, {});
   CHECK(report.verdict == Verdict::kInvalid);
   CHECK(report.code == "CRV001");
   CHECK(report.witness.size() == 3);
   const History good = history_read(writes + event(2, ":type :ok, :f :read, :value [5 #{1 2}]"));
-  CHECK(checker_that_fits(good)->check(good, {}).verdict == Verdict::kValid);
+  CHECK(first_matching_checker(good)->check(good, {}).verdict == Verdict::kValid);
   // No write completed before the only observed write began.
   const History thin = history_read(writes + event(2, ":type :ok, :f :read, :value [5 #{1}]"));
-  CHECK(checker_that_fits(thin)->check(thin, {}).verdict == Verdict::kUnknown);
+  CHECK(first_matching_checker(thin)->check(thin, {}).verdict == Verdict::kUnknown);
   const History twice = history_read(writes + event(2, ":type :ok, :f :read, :value [5 #{1}]") +
                                      event(0, ":type :info, :f :write, :value [5 2]") +
                                      event(3, ":type :invoke, :f :write, :value [5 2]"));
-  CHECK(checker_that_fits(twice)->check(twice, {}).refusal ==
+  CHECK(first_matching_checker(twice)->check(twice, {}).refusal ==
         "2 is written twice: a read cannot identify which write it saw");
 }
 

@@ -32,7 +32,7 @@ struct SetShape {
 History random_set(Splitmix& rng, const SetShape& shape) {
   std::int64_t next = 0;
   std::vector<Value> inside;
-  const auto ask = [&](HistoryBuilder& builder) {
+  const auto next_invocation = [&](HistoryBuilder& builder) {
     Invocation invocation;
     invocation.key = builder.values().string("x");
     if (rng.chance(50)) return invocation;
@@ -41,16 +41,16 @@ History random_set(Splitmix& rng, const SetShape& shape) {
     if (rng.chance(50)) inside.push_back(invocation.input);
     return invocation;
   };
-  const auto answer = [&](HistoryBuilder& builder, const Invocation& asked) {
-    Conclusion conclusion;
-    if (asked.function == Function::kAdd) {
-      const bool is_in = std::find(inside.begin(), inside.end(), asked.input) != inside.end();
+  const auto response = [&](HistoryBuilder& builder, const Invocation& requested) {
+    CompletionEvent conclusion;
+    if (requested.function == Function::kAdd) {
+      const bool is_in = std::find(inside.begin(), inside.end(), requested.input) != inside.end();
       if (!is_in && rng.chance(20)) {
         conclusion.completion = Completion::kFail;
       } else if (rng.chance(15)) {
         conclusion.completion = Completion::kInfo;
       } else if (!is_in) {
-        inside.push_back(asked.input);
+        inside.push_back(requested.input);
       }
       return conclusion;
     }
@@ -64,7 +64,7 @@ History random_set(Splitmix& rng, const SetShape& shape) {
     conclusion.output = builder.values().list(seen);
     return conclusion;
   };
-  return interleave(rng, shape.clients, shape.operations, ask, answer);
+  return interleave(rng, shape.clients, shape.operations, next_invocation, response);
 }
 
 // The state of one element according to the definitions, computed read by read for a single-key
@@ -176,7 +176,7 @@ void compare_sets(const std::string& checker, std::uint64_t seed,
 History random_counter(Splitmix& rng, std::size_t operations, std::uint64_t wrong_percent,
                        std::int64_t wrong_by = 4) {
   std::int64_t count = 0;
-  const auto ask = [&](HistoryBuilder& builder) {
+  const auto next_invocation = [&](HistoryBuilder& builder) {
     Invocation invocation;
     invocation.key = builder.values().string("x");
     if (rng.chance(50)) return invocation;
@@ -184,9 +184,9 @@ History random_counter(Splitmix& rng, std::size_t operations, std::uint64_t wron
     invocation.input = Value::integer(static_cast<std::int64_t>(rng.below(9)) - 3);
     return invocation;
   };
-  const auto answer = [&](HistoryBuilder&, const Invocation& asked) {
-    Conclusion conclusion;
-    if (asked.function == Function::kRead) {
+  const auto response = [&](HistoryBuilder&, const Invocation& requested) {
+    CompletionEvent conclusion;
+    if (requested.function == Function::kRead) {
       conclusion.output = Value::integer(
           count + (rng.chance(wrong_percent) ? rng.chance(50) ? wrong_by : -wrong_by : 0));
       return conclusion;
@@ -194,10 +194,10 @@ History random_counter(Splitmix& rng, std::size_t operations, std::uint64_t wron
     const std::uint64_t fate = rng.below(10);
     if (fate == 0) conclusion.completion = Completion::kFail;
     if (fate == 1) conclusion.completion = Completion::kInfo;
-    if (fate != 0 && (fate != 1 || rng.chance(50))) count += asked.input.as_integer();
+    if (fate != 0 && (fate != 1 || rng.chance(50))) count += requested.input.as_integer();
     return conclusion;
   };
-  return interleave(rng, 3, operations, ask, answer);
+  return interleave(rng, 3, operations, next_invocation, response);
 }
 
 std::pair<std::uint64_t, std::uint64_t> counter_oracle(const History& history) {
@@ -230,8 +230,8 @@ std::uint64_t count_of(const Report& report, const std::string& code) {
 History bank_history(Splitmix& rng, std::size_t operations, const std::vector<Value>& wrong) {
   std::vector<std::int64_t> balances = {10, 10, 10};
   std::size_t completed = 0;
-  std::size_t told = 0;
-  const auto ask = [&](HistoryBuilder& builder) {
+  std::size_t reported = 0;
+  const auto next_invocation = [&](HistoryBuilder& builder) {
     Invocation invocation;
     if (rng.chance(50)) return invocation;
     invocation.function = builder.function("transfer");
@@ -241,11 +241,11 @@ History bank_history(Splitmix& rng, std::size_t operations, const std::vector<Va
     invocation.input = builder.values().list(parts);
     return invocation;
   };
-  const auto answer = [&](HistoryBuilder& builder, const Invocation& asked) {
-    Conclusion conclusion;
+  const auto response = [&](HistoryBuilder& builder, const Invocation& requested) {
+    CompletionEvent conclusion;
     ++completed;
-    if (asked.function != Function::kRead) {
-      const auto parts = builder.values().elements_of(asked.input);
+    if (requested.function != Function::kRead) {
+      const auto parts = builder.values().elements_of(requested.input);
       const auto from = static_cast<std::size_t>(parts[0].as_integer());
       if (balances[from] < parts[2].as_integer()) {
         conclusion.completion = Completion::kFail;
@@ -256,17 +256,17 @@ History bank_history(Splitmix& rng, std::size_t operations, const std::vector<Va
       return conclusion;
     }
     std::vector<Value> pairs;
-    const bool lies = completed > operations / 2 && told < wrong.size();
+    const bool lies = completed > operations / 2 && reported < wrong.size();
     for (std::size_t i = 0; i < balances.size(); ++i) {
-      const Value balance = lies && i == 1 ? wrong[told] : Value::integer(balances[i]);
+      const Value balance = lies && i == 1 ? wrong[reported] : Value::integer(balances[i]);
       const Value pair[] = {Value::integer(static_cast<std::int64_t>(i)), balance};
       pairs.push_back(builder.values().list(pair));
     }
-    told += lies;
+    reported += lies;
     conclusion.output = builder.values().list(pairs);
     return conclusion;
   };
-  return interleave(rng, 4, operations, ask, answer);
+  return interleave(rng, 4, operations, next_invocation, response);
 }
 
 }  // namespace
@@ -371,7 +371,7 @@ TEST_CASE("bank: negative balances are found, and allowed when transfers are unc
 
 TEST_CASE("bank: reads of all accounts identify a bank workload even without transfers") {
   const History history = one_by_one("0 read nil nil [[1_10]_[2_10]] ok\n");
-  CHECK(checker_that_fits(history) == find_checker("bank"));
+  CHECK(first_matching_checker(history) == find_checker("bank"));
   CHECK_FALSE(find_checker("linearizable")->fits(history));
   // The type of object cannot be inferred from list reads alone.
   CHECK_FALSE(find_checker("linearizable")->fits(one_by_one("0 read nil nil [1_2] ok\n")));

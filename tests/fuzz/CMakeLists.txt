@@ -6,7 +6,7 @@ set(samples ../checkers/canonical_histories.cpp ../checkers/canonical_transactio
   ../checkers/transaction_text.cpp)
 
 add_executable(ordeal_fuzz_history EXCLUDE_FROM_ALL
-  fuzz_history.cpp ../checkers/reader_promises.cpp)
+  fuzz_history.cpp ../checkers/reader_invariants.cpp)
 target_link_libraries(ordeal_fuzz_history PRIVATE ordeal::checkers ordeal_flags)
 target_link_options(ordeal_fuzz_history PRIVATE -fsanitize=fuzzer)
 

@@ -9,7 +9,7 @@
 #include <string_view>
 
 #include "checkers/registry/registry.hpp"
-#include "tests/checkers/reader_promises.hpp"
+#include "tests/checkers/reader_invariants.hpp"
 
 namespace {
 
@@ -32,7 +32,8 @@ void demand(const std::string& problem) {
 }
 
 std::string problem_with_report(const Report& report) {
-  if (!report.refusal.empty() && report.verdict != Verdict::kUnknown) return "a refusal judges";
+  if (!report.refusal.empty() && report.verdict != Verdict::kUnknown)
+    return "a refused check has a verdict";
   if (report.verdict != Verdict::kInvalid) return {};
   return report.code.empty() || report.reasons.empty() ? "invalid without a reason" : "";
 }
@@ -45,7 +46,7 @@ void evaluate(const HistoryFile& file, std::size_t size) {
   options.semantics = file.semantics;
   options.steps_max = kSteps;
   options.memory_max = kMemory;
-  const CheckerSpec* usual = checker_that_fits(*file.history);
+  const CheckerSpec* usual = first_matching_checker(*file.history);
   for (const CheckerSpec* row : {usual, &checkers()[size / kCheckedOf % checkers().size()]}) {
     if (row != nullptr) demand(problem_with_report(row->check(*file.history, options)));
   }

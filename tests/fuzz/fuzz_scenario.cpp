@@ -17,16 +17,16 @@ namespace {
 using namespace ordeal::tools;
 
 // Aborts unless `holds` is true. libFuzzer then saves the input to a file.
-void demand(bool holds, const std::string& promise, const std::string& shown = {}) {
+void demand(bool holds, const std::string& invariant, const std::string& shown = {}) {
   if (holds) return;
-  std::fprintf(stderr, "BROKEN PROMISE: %s\n%s\n", promise.c_str(), shown.c_str());
+  std::fprintf(stderr, "INVARIANT VIOLATED: %s\n%s\n", invariant.c_str(), shown.c_str());
   std::abort();
 }
 
 void check(const Diagnostic& diagnostic) {
   const std::string page = render(diagnostic, false);
   demand(!diagnostic.code.empty() && !diagnostic.message.empty(), "a code and a message", page);
-  const bool has_place = diagnostic.place.line == 0 || diagnostic.place.column > 0;
+  const bool has_place = diagnostic.location.line == 0 || diagnostic.location.column > 0;
   demand(has_place && diagnostic.caret_length > 0, "a line has a column", page);
 }
 

@@ -14,15 +14,15 @@
 #include "protocols/atomic_commit/spec.hpp"
 #include "protocols/calvin/spec.hpp"
 #include "protocols/consumer_group/spec.hpp"
-#include "protocols/coordination/spec.hpp"
 #include "protocols/gossip/spec.hpp"
 #include "protocols/isolation/spec.hpp"
-#include "protocols/partitioned_log/spec.hpp"
+#include "protocols/kafka/spec.hpp"
 #include "protocols/paxos/spec.hpp"
+#include "protocols/primary_backup/spec.hpp"
 #include "protocols/raft/spec.hpp"
 #include "protocols/registry.hpp"
-#include "protocols/replication/spec.hpp"
-#include "protocols/timestamps/spec.hpp"
+#include "protocols/spanner/spec.hpp"
+#include "protocols/zookeeper/spec.hpp"
 #include "sim/core/failure.hpp"
 
 namespace ordeal::protocols {
@@ -30,37 +30,74 @@ namespace {
 
 using namespace std::chrono_literals;
 
-TEST_CASE("settings are durations, ranges of them and counts") {
-  const Settings settings = {{"a", "20ms"}, {"b", "1ms..1500us"}, {"c", "12"}, {"d", "3s"}};
-  const SettingsReader reader(settings);
-  CHECK(reader.duration("a", 1s) == 20ms);
-  CHECK(reader.duration("unsaid", 1s) == 1s);
-  CHECK(reader.durations("b", {}) == sim::Distribution::uniform(1ms, 1500us));
-  CHECK(reader.durations("d", {}) == sim::Distribution::uniform(3s, 3s));
-  CHECK(reader.durations("unsaid", sim::Distribution::constant(5ms)) ==
-        sim::Distribution::constant(5ms));
-  CHECK(reader.count("c", 3) == 12);
-  CHECK(reader.count("unsaid", 3) == 3);
+enum class ExampleReads : std::uint8_t { leader, any };
+
+struct ExampleOptions {
+  sim::Duration delay = 1s;
+  sim::Duration timeout = 50ms;
+  sim::Distribution backoff = sim::Distribution::uniform(0ms, 5ms);
+  std::uint64_t batch = 3;
+  bool is_verbose = false;
+  ExampleReads reads = ExampleReads::any;
+};
+
+std::vector<Setting> example_settings(ExampleOptions& options) {
+  return {
+      Setting::duration("delay", options.delay, ""),
+      Setting::timeout("timeout", options.timeout, ""),
+      Setting::duration_range("backoff", options.backoff, ""),
+      Setting::count("batch", options.batch, ""),
+      Setting::flag("verbose", options.is_verbose, ""),
+      Setting::choice("reads", options.reads,
+                      {{"leader", ExampleReads::leader}, {"any", ExampleReads::any}}, ""),
+  };
+}
+
+void check_rejected(const std::string& name, const std::string& text) {
+  CAPTURE(name);
+  CAPTURE(text);
+  const std::vector<SettingSpec> specs = setting_specs(example_settings);
+  CHECK_FALSE(std::ranges::find(specs, name, &SettingSpec::name)->accepts(text));
+  const Settings values = {{name, text}};
+  CHECK_THROWS_AS(parse_settings(example_settings, values), sim::ContractFailed);
+}
+
+TEST_CASE("the defaults of settings are the initial values of their members") {
+  const std::vector<SettingSpec> specs = setting_specs(example_settings);
+  std::string defaults;
+  for (const SettingSpec& setting : specs) defaults += setting.default_value + ' ';
+  CHECK(defaults == "1s 50ms 0s..5ms 3 false any ");
+  CHECK(specs.back().choices == std::vector<std::string>{"leader", "any"});
+}
+
+TEST_CASE("settings are parsed into their members") {
+  const Settings values = {{"delay", "0s"},
+                           {"backoff", "1ms..1500us"},
+                           {"batch", "12"},
+                           {"verbose", "true"},
+                           {"reads", "leader"}};
+  const ExampleOptions options = parse_settings(example_settings, values);
+  CHECK(options.delay == 0s);
+  CHECK(options.timeout == 50ms);
+  CHECK(options.backoff == sim::Distribution::uniform(1ms, 1500us));
+  CHECK(options.batch == 12);
+  CHECK(options.is_verbose);
+  CHECK(options.reads == ExampleReads::leader);
+  const Settings single = {{"backoff", "3s"}};
+  CHECK(parse_settings(example_settings, single).backoff == sim::Distribution::uniform(3s, 3s));
 }
 
 TEST_CASE("a setting value of the wrong type is rejected") {
-  for (const std::string text :
-       {"", "5", "5 ms", "ms", "-5ms", "5ms..1ms", "5ms..", "..5ms", "x"}) {
-    CAPTURE(text);
-    CHECK_FALSE(is_setting(text, "durations"));
-    CHECK_FALSE(is_setting(text, "duration"));
-    const Settings settings = {{"a", text}};
-    const SettingsReader reader(settings);
-    CHECK_THROWS_AS(reader.durations("a", {}), sim::ContractFailed);
-    CHECK_THROWS_AS(reader.duration("a", 1s), sim::ContractFailed);
+  for (const char* text : {"", "5", "5 ms", "ms", "-5ms", "5ms..1ms", "5ms..", "..5ms", "x"}) {
+    check_rejected("delay", text);
+    check_rejected("backoff", text);
   }
-  for (const std::string text : {"", "0", "-1", "1.5", "1 ", "0x10", "99999999999999999999"}) {
-    CAPTURE(text);
-    CHECK_FALSE(is_setting(text, "count"));
-    const Settings settings = {{"a", text}};
-    CHECK_THROWS_AS(SettingsReader(settings).count("a", 1), sim::ContractFailed);
+  for (const char* text : {"", "0", "-1", "1.5", "1 ", "0x10", "99999999999999999999"}) {
+    check_rejected("batch", text);
   }
-  CHECK_FALSE(is_setting("1..2", "nonsense"));
+  check_rejected("timeout", "0s");
+  check_rejected("verbose", "maybe");
+  check_rejected("reads", "leader|any");
 }
 
 TEST_CASE("every protocol declares its settings and variants accurately") {
@@ -70,11 +107,11 @@ TEST_CASE("every protocol declares its settings and variants accurately") {
     CHECK_FALSE(spec.paper.empty());
     for (const SettingSpec& row : spec.settings) {
       CAPTURE(row.name);
-      CHECK(is_setting(row.default_value, row.kind));
+      CHECK(row.accepts(row.default_value));
     }
     for (const VariantSpec& row : spec.variants) CHECK_FALSE(row.about.empty());
   }
-  CHECK(find_protocol(registry(), "no such room") == nullptr);
+  CHECK(find_protocol(registry(), "no such protocol") == nullptr);
 }
 
 TEST_CASE("conditional names refer to declared names and settings of their protocol") {
@@ -82,11 +119,11 @@ TEST_CASE("conditional names refer to declared names and settings of their proto
     return std::ranges::find(list, word) != list.end();
   };
   for (const ProtocolSpec& spec : registry()) {
-    for (const ConditionalNames& rare : spec.rare) {
-      const auto row = std::ranges::find(spec.settings, rare.setting, &SettingSpec::name);
-      CHECK((rare.setting.empty() || row != spec.settings.end()));
-      CHECK((rare.value.empty() || is_setting(rare.value, row->kind)));
-      for (const std::string& word : rare.words) {
+    for (const ConditionalNames& conditional : spec.conditional_names) {
+      const auto row = std::ranges::find(spec.settings, conditional.setting, &SettingSpec::name);
+      CHECK((conditional.setting.empty() || row != spec.settings.end()));
+      CHECK((conditional.value.empty() || row->accepts(conditional.value)));
+      for (const std::string& word : conditional.names) {
         CAPTURE(word);
         CHECK((has(spec.messages, word) || has(spec.failpoints, word)));
       }
@@ -102,20 +139,6 @@ TEST_CASE("disabled features send no messages") {
   CHECK(names_enabled_by(spec, {{"pre_vote", "on"}}, asked) == Words{"Vote", "RequestPreVote"});
   CHECK(names_enabled_by(spec, {{"snapshot_every", "10"}}, asked) ==
         Words{"Vote", "InstallSnapshot"});
-}
-
-TEST_CASE("Raft's default settings match its protocol spec") {
-  sim::World world({});
-  Cluster plain{world, {sim::NodeId{0}}, "", {}};
-  Cluster spelled = plain;
-  for (const SettingSpec& row : raft::spec().settings)
-    spelled.settings[row.name] = row.default_value;
-  const raft::Options a = raft::options_of(plain);
-  const raft::Options b = raft::options_of(spelled);
-  CHECK(a.election_timeout == b.election_timeout);
-  CHECK(a.heartbeat == b.heartbeat);
-  CHECK(a.rpc_timeout == b.rpc_timeout);
-  CHECK(a.batch_max == b.batch_max);
 }
 
 // Returns the number of disabled rules.
@@ -156,13 +179,13 @@ void check_rules(const ProtocolSpec& spec, Options (*options_of)(const Cluster&)
 TEST_CASE("each variant omits one rule, and each rule has a variant and a scenario") {
   check_rules(raft::spec(), &raft::options_of);
   check_rules(paxos::spec(), &paxos::options_of);
-  check_rules(replication::spec(), &replication::options_of);
-  check_rules(partitioned_log::spec(), &partitioned_log::options_of);
+  check_rules(primary_backup::spec(), &primary_backup::options_of);
+  check_rules(kafka::spec(), &kafka::options_of);
   check_rules(isolation::spec(), &isolation::options_of);
-  check_rules(timestamps::spec(), &timestamps::options_of);
+  check_rules(spanner::spec(), &spanner::options_of);
   check_rules(calvin::spec(), &calvin::options_of);
   check_rules(atomic_commit::spec(), &atomic_commit::options_of);
-  check_rules(coordination::spec(), &coordination::options_of);
+  check_rules(zookeeper::spec(), &zookeeper::options_of);
   check_rules(consumer_group::spec(), &consumer_group::options_of);
   check_rules(gossip::spec(), &gossip::options_of);
 }

@@ -41,8 +41,8 @@ class Adder {
 
 Outcome perform(const protocols::Request& request) {
   const auto answer = request.operation.function == protocols::Function::add
-                          ? request.ask(Add{request.operation.value})
-                          : request.ask(Forget{});
+                          ? request.call(Add{request.operation.value})
+                          : request.call(Forget{});
   return answer ? Outcome::ok(answer->value) : Outcome::in_doubt("timeout");
 }
 
@@ -56,7 +56,7 @@ TEST_CASE("a function client calls the first node or the specified node") {
   CHECK(cluster.perform(1, add("x", 3)).value == 5);
   CHECK(cluster.perform(0, add("x", 1, "n2")).value == 1);
   CHECK(cluster.node(1).state_text({}) == "Sum{value: 5}");
-  CHECK(cluster.world.unheard().empty());
+  CHECK(cluster.world.unhandled().empty());
 }
 
 TEST_CASE("an unhandled message is reported once") {
@@ -64,8 +64,8 @@ TEST_CASE("an unhandled message is reported once") {
   cluster.start();
   CHECK(cluster.perform(0, read("x")).error == "timeout");
   CHECK(cluster.perform(0, read("x")).error == "timeout");
-  REQUIRE(cluster.world.unheard().size() == 1);
-  CHECK(cluster.world.unheard()[0].message == "Forget");
+  REQUIRE(cluster.world.unhandled().size() == 1);
+  CHECK(cluster.world.unhandled()[0].message == "Forget");
 }
 
 }  // namespace

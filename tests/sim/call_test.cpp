@@ -82,17 +82,17 @@ TEST_CASE("a duplicated request is handled twice, and the call returns once") {
   WorldOptions options = constant_latency(1ms);
   options.network.duplicate = Probability::per_million(1'000'000);
   Pair pair(options);
-  int answers = 0;
+  int replies = 0;
   pair.client.spawn("calls", [&] {
     for (std::uint64_t i = 0; i < 50; ++i) {
       const auto pong = pair.call(2 * (i % 3), 1s);
       REQUIRE(pong.has_value());
       CHECK(pong->number == 2 * (i % 3));
-      ++answers;
+      ++replies;
     }
   });
   REQUIRE(pair.world.run_for(10s));
-  CHECK(answers == 50);
+  CHECK(replies == 50);
   CHECK(pair.handled == 100);
 }
 
@@ -156,13 +156,13 @@ TEST_CASE("a call with a zero timeout times out immediately") {
 }
 
 // Two protocols define a message type with the same name.
-namespace room_a {
+namespace protocol_a {
 struct Vote {
   std::uint64_t term = 0;
 };
 BOOST_DESCRIBE_STRUCT(Vote, (), (term))
-}  // namespace room_a
-namespace room_b {
+}  // namespace protocol_a
+namespace protocol_b {
 struct Vote {
   std::string name;
 };
@@ -176,21 +176,22 @@ class Voter {
  private:
   std::string& heard_;
 };
-}  // namespace room_b
+}  // namespace protocol_b
 
 TEST_CASE("messages with the same name in two protocols are distinct types") {
   World world(constant_latency(1ms));
   std::string heard;
   Node& n1 = add_machine(world, "n1");
-  Node& n2 = world.add_node("n2", runs<room_b::Voter>(&heard));
+  Node& n2 = world.add_node("n2", runs<protocol_b::Voter>(&heard));
   world.start(n2.id());
   int watched = 0;
-  world.watch<room_b::Vote>([&](const room_b::Vote& vote, Node&) { watched += vote.name == "x"; });
+  world.watch<protocol_b::Vote>(
+      [&](const protocol_b::Vote& vote, Node&) { watched += vote.name == "x"; });
   REQUIRE(world.run_for(0s));
-  n1.send(n2.id(), room_a::Vote{7});
-  n1.send(n2.id(), room_b::Vote{"right"});
-  n1.note(room_a::Vote{7});
-  n1.note(room_b::Vote{"x"});
+  n1.send(n2.id(), protocol_a::Vote{7});
+  n1.send(n2.id(), protocol_b::Vote{"right"});
+  n1.emit(protocol_a::Vote{7});
+  n1.emit(protocol_b::Vote{"x"});
   REQUIRE(world.run_for(1s));
   CHECK(heard == "right");
   CHECK(watched == 1);

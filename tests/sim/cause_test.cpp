@@ -46,7 +46,7 @@ TEST_CASE("an event's cause precedes it, and a delivery's cause is its send") {
     }
     for (const EventKind kind :
          {EventKind::start, EventKind::send, EventKind::deliver, EventKind::drop, EventKind::timer,
-          EventKind::disk, EventKind::note, EventKind::failpoint, EventKind::role, EventKind::crash,
+          EventKind::disk, EventKind::emit, EventKind::failpoint, EventKind::role, EventKind::crash,
           EventKind::pause, EventKind::resume}) {
       CAPTURE(kind_text(kind));
       CHECK(seen[static_cast<std::size_t>(kind)] > 0);
@@ -66,7 +66,7 @@ TEST_CASE(
   n1.spawn("asks", [&] {
     n1.sleep(5ms);
     static_cast<void>(n1.call(n2.id(), Ping{1}, 1s));
-    n1.note(Pong{9});
+    n1.emit(Pong{9});
   });
   REQUIRE(world.run_for(1s));
   const std::uint64_t wake = next(world, EventKind::wake, n1.id());
@@ -75,13 +75,13 @@ TEST_CASE(
   const std::uint64_t deliver = next(world, EventKind::deliver, n2.id());
   const std::uint64_t answer = next(world, EventKind::send, n2.id());
   const std::uint64_t answered = next(world, EventKind::deliver, n1.id());
-  const std::uint64_t note = next(world, EventKind::note, n1.id());
+  const std::uint64_t emitted = next(world, EventKind::emit, n1.id());
   CHECK(at(world, timer).cause == wake);  // The woken fiber started the sleep.
   CHECK(at(world, send).cause == timer);
   CHECK(at(world, deliver).cause == send);
   CHECK(at(world, answer).cause == deliver);
   CHECK(at(world, answered).cause == answer);
-  CHECK(at(world, note).cause == answered);
+  CHECK(at(world, emitted).cause == answered);
   CHECK(Trace::text(at(world, send), world.kernel().names()) ==
         "0.005 s  n1 > n2  send Ping{number: 1}");
   CHECK(Trace::text(at(world, deliver), world.kernel().names()) ==
@@ -96,12 +96,12 @@ TEST_CASE("the cause of a fiber's wake-up is the event that woke it") {
   Future<int> future(n1);
   n1.spawn("waits", [&] {
     future.get();
-    n1.note(Pong{1});
+    n1.emit(Pong{1});
   });
   n1.after(3ms, [&] { future.set(1); });
   REQUIRE(world.run_for(1s));
-  const std::uint64_t note = next(world, EventKind::note, n1.id());
-  const std::uint64_t wake = at(world, note).cause;
+  const std::uint64_t emitted = next(world, EventKind::emit, n1.id());
+  const std::uint64_t wake = at(world, emitted).cause;
   CHECK(at(world, wake).kind == EventKind::wake);
   CHECK(at(world, at(world, wake).cause).kind == EventKind::timer);
 }
@@ -126,15 +126,15 @@ TEST_CASE("an event deferred by a pause keeps its cause") {
 }
 
 TEST_CASE("roles, failpoints and trace events are described and affect the digest") {
-  const auto run = [](const std::string& role, std::uint64_t term, std::uint64_t noted) {
+  const auto run = [](const std::string& role, std::uint64_t term, std::uint64_t number) {
     WorldOptions options = constant_latency(1ms);
     options.keep_events = true;
     auto world = std::make_unique<World>(options);
     Node& n1 = add_machine(*world, "n1");
-    n1.spawn("speaks", [&n1, role, term, noted] {
+    n1.spawn("speaks", [&n1, role, term, number] {
       n1.take_role(role, term);
       n1.reached("before_commit");
-      n1.note(Pong{noted});
+      n1.emit(Pong{number});
     });
     REQUIRE(world->run_for(1s));
     return world;
@@ -146,8 +146,8 @@ TEST_CASE("roles, failpoints and trace events are described and affect the diges
   CHECK(role.detail == 4);
   CHECK(Trace::text(role, world->kernel().names()) == "0.000 s  n1  role leader 4");
   CHECK(at(*world, next(*world, EventKind::failpoint, n1)).label == "before_commit");
-  const TraceEvent& note = at(*world, next(*world, EventKind::note, n1));
-  CHECK(Trace::text(note, world->kernel().names()) == "0.000 s  n1  note Pong{number: 7}");
+  const TraceEvent& emitted = at(*world, next(*world, EventKind::emit, n1));
+  CHECK(Trace::text(emitted, world->kernel().names()) == "0.000 s  n1  emit Pong{number: 7}");
   CHECK(world->node(n1).role() == "leader");
   CHECK(world->node(n1).role_number() == 4);
   const std::uint64_t digest = world->trace().digest();

@@ -136,32 +136,32 @@ TEST_CASE("names that differ by one character, number or seed are not correlated
                     [&](std::uint64_t k) { return Decisions(k + 1).bits(n1); }) < limit);
 }
 
-struct Asked {
+struct Decided {
   bool chance;
   Duration duration;
   std::uint64_t index;
   std::size_t choice;
 };
 
-Asked ask_all(Decisions& decisions) {
+Decided decide_all(Decisions& decisions) {
   const auto text = [](const char* name) { return [name] { return std::string(name); }; };
-  Asked asked{};
-  asked.chance = decisions.chance(Name::parse("a/1/lost"), Probability{}, text("a/1/lost"));
-  asked.duration =
+  Decided record{};
+  record.chance = decisions.chance(Name::parse("a/1/lost"), Probability{}, text("a/1/lost"));
+  record.duration =
       decisions.duration(Name::parse("a/1/delay"), Distribution::constant(3ms), text("a/1/delay"));
-  asked.index = decisions.index(Name::parse("a/1/victim"), 1, text("a/1/victim"));
-  asked.choice = decisions.choice(Name::parse("a/1/kind"), {"red"}, "a/1/kind");
-  return asked;
+  record.index = decisions.index(Name::parse("a/1/victim"), 1, text("a/1/victim"));
+  record.choice = decisions.choice(Name::parse("a/1/kind"), {"red"}, "a/1/kind");
+  return record;
 }
 
 TEST_CASE("each kind of decision is overridden by its text") {
-  Decisions plain(1);
-  CHECK(plain.plain());
-  CHECK_FALSE(ask_all(plain).chance);
+  Decisions baseline(1);
+  CHECK(baseline.is_fast_path());
+  CHECK_FALSE(decide_all(baseline).chance);
   Decisions given(1, {{"a/1/lost", "true"}, {"a/1/delay", "1.5s"}});
-  const Asked asked = ask_all(given);
-  CHECK(asked.chance);
-  CHECK(asked.duration == 1500ms);
+  const Decided record = decide_all(given);
+  CHECK(record.chance);
+  CHECK(record.duration == 1500ms);
   CHECK(given.bad().empty());
   CHECK(given.unused().empty());
 
@@ -173,15 +173,15 @@ TEST_CASE("each kind of decision is overridden by its text") {
 TEST_CASE("an override of the wrong type is reported once, and the hashed value is used") {
   Decisions decisions(
       1, {{"a/1/lost", "yes"}, {"a/1/delay", "-5ms"}, {"a/1/victim", "1"}, {"a/1/kind", "blue"}});
-  decisions.listen();
-  Decisions plain(1);
+  decisions.start_recording();
+  Decisions baseline(1);
   for (int i = 0; i < 2; ++i) {
-    const Asked asked = ask_all(decisions);
-    const Asked hashed = ask_all(plain);
-    CHECK(asked.chance == hashed.chance);
-    CHECK(asked.duration == hashed.duration);
-    CHECK(asked.index == hashed.index);
-    CHECK(asked.choice == hashed.choice);
+    const Decided record = decide_all(decisions);
+    const Decided hashed = decide_all(baseline);
+    CHECK(record.chance == hashed.chance);
+    CHECK(record.duration == hashed.duration);
+    CHECK(record.index == hashed.index);
+    CHECK(record.choice == hashed.choice);
   }
   REQUIRE(decisions.bad().size() == 4);
   CHECK(decisions.bad()[0].name == "a/1/lost");
@@ -190,58 +190,58 @@ TEST_CASE("an override of the wrong type is reported once, and the hashed value 
   CHECK(decisions.bad()[2].expected == "a whole number below 1");
   CHECK(decisions.bad()[3].expected == "one of red");
   CHECK(decisions.unused().empty());
-  for (const DecisionRecord& asked : decisions.asked()) CHECK_FALSE(asked.overridden);
+  for (const DecisionRecord& record : decisions.records()) CHECK_FALSE(record.overridden);
 }
 
 TEST_CASE("an override that matches no decision is listed as unused") {
   Decisions decisions(1, {{"z/9", "true"}, {"a/1/lost", "true"}, {"b", "5ms"}});
   CHECK(decisions.unused() == std::vector<std::string>{"a/1/lost", "b", "z/9"});
-  ask_all(decisions);
+  decide_all(decisions);
   CHECK(decisions.unused() == std::vector<std::string>{"b", "z/9"});
 }
 
 TEST_CASE("a listener sees every decision in order and changes none") {
   Decisions silent(5);
   Decisions listening(5, {{"a/1/delay", "8ms"}});
-  listening.listen();
-  CHECK(ask_all(listening).index == ask_all(silent).index);
-  CHECK(silent.asked().empty());
-  REQUIRE(listening.asked().size() == 4);
-  CHECK(listening.asked()[0].name == "a/1/lost");
-  CHECK(listening.asked()[0].value == "false");
-  CHECK(listening.asked()[1].value == "8ms");
-  CHECK(listening.asked()[1].overridden);
-  CHECK(listening.asked()[2].value == "0");
-  CHECK(listening.asked()[3].value == "red");
-  CHECK_FALSE(listening.asked()[3].overridden);
+  listening.start_recording();
+  CHECK(decide_all(listening).index == decide_all(silent).index);
+  CHECK(silent.records().empty());
+  REQUIRE(listening.records().size() == 4);
+  CHECK(listening.records()[0].name == "a/1/lost");
+  CHECK(listening.records()[0].value == "false");
+  CHECK(listening.records()[1].value == "8ms");
+  CHECK(listening.records()[1].overridden);
+  CHECK(listening.records()[2].value == "0");
+  CHECK(listening.records()[3].value == "red");
+  CHECK_FALSE(listening.records()[3].overridden);
 }
 
 TEST_CASE("listed decisions, used as overrides, give the same values under any seed") {
   for (std::uint64_t seed = 0; seed < 200; ++seed) {
-    const auto ask = [](Decisions& decisions) {
-      std::string answers;
+    const auto decide = [](Decisions& decisions) {
+      std::string values;
       for (std::uint64_t k = 0; k < 10; ++k) {
         const auto text = [&](const char* what) {
           return [what, k] { return "n1/" + std::to_string(k) + "/" + what; };
         };
         const Name name = Name("n1") / k;
-        answers += decisions.chance(name / "lost", Probability::per_million(500'000), text("lost"))
-                       ? "lost "
-                       : "kept ";
-        answers += duration_text(
+        values += decisions.chance(name / "lost", Probability::per_million(500'000), text("lost"))
+                      ? "lost "
+                      : "kept ";
+        values += duration_text(
             decisions.duration(name / "delay", Distribution::exponential(1ms), text("delay")));
-        answers += " " + std::to_string(decisions.index(name / "i", 1000, text("i"))) + ", ";
+        values += " " + std::to_string(decisions.index(name / "i", 1000, text("i"))) + ", ";
       }
-      return answers;
+      return values;
     };
     Decisions first(seed);
-    first.listen();
-    const std::string answers = ask(first);
+    first.start_recording();
+    const std::string values = decide(first);
     Overrides overrides;
-    for (const DecisionRecord& asked : first.asked()) overrides[asked.name] = asked.value;
+    for (const DecisionRecord& record : first.records()) overrides[record.name] = record.value;
     Decisions second(seed + 1000, overrides);
     CAPTURE(seed);
-    CHECK(ask(second) == answers);
+    CHECK(decide(second) == values);
     CHECK(second.bad().empty());
     CHECK(second.unused().empty());
   }
@@ -251,34 +251,34 @@ TEST_CASE("input bytes supply open decisions in order, then the seed takes over"
   const auto text = [] { return std::string("n1"); };
   const Name n1("n1");
   const Probability half = Probability::per_million(500'000);
-  const auto ask = [&](Decisions& decisions) {
-    std::string answers;
+  const auto decide = [&](Decisions& decisions) {
+    std::string values;
     for (std::uint64_t k = 0; k < 4; ++k) {
       CHECK(decisions.chance(n1 / "sure" / k, Probability::per_million(1'000'000), text));
       CHECK(decisions.index(n1 / "only" / k, 1, text) == 0);
       CHECK(decisions.duration(n1 / "fixed" / k, Distribution::constant(1ms), text) == 1ms);
-      answers += decisions.chance(n1 / "lost" / k, half, text) ? "lost " : "kept ";
-      answers += std::to_string(decisions.index(n1 / "i" / k, 16, text)) + " ";
+      values += decisions.chance(n1 / "lost" / k, half, text) ? "lost " : "kept ";
+      values += std::to_string(decisions.index(n1 / "i" / k, 16, text)) + " ";
       const Duration span =
           decisions.duration(n1 / "d" / k, Distribution::uniform(0ms, 256ms), text);
-      answers += std::to_string(span / 1ms) + ", ";
+      values += std::to_string(span / 1ms) + ", ";
     }
-    return answers;
+    return values;
   };
   const std::vector<std::uint8_t> bytes = {0, 0, 0, 255, 255, 255, 0, 0x70, 0x80};
-  Decisions plain(7);
-  const std::string by_seed = ask(plain);
+  Decisions baseline(7);
+  const std::string by_seed = decide(baseline);
   Decisions answered(7);
-  answered.answer_by(bytes);
-  const std::string answers = ask(answered);
-  CHECK(answers.starts_with("kept 0 0, lost 15 255, kept 7 128, "));
-  CHECK(answers.ends_with(by_seed.substr(by_seed.rfind(", ", by_seed.size() - 3))));
-  CHECK(answered.plain());
+  answered.use_input_bytes(bytes);
+  const std::string values = decide(answered);
+  CHECK(values.starts_with("kept 0 0, lost 15 255, kept 7 128, "));
+  CHECK(values.ends_with(by_seed.substr(by_seed.rfind(", ", by_seed.size() - 3))));
+  CHECK(answered.is_fast_path());
 
   Decisions listening(7, {{"another", "true"}});
-  listening.answer_by(bytes);
-  listening.listen();
-  CHECK(ask(listening) == answers);
+  listening.use_input_bytes(bytes);
+  listening.start_recording();
+  CHECK(decide(listening) == values);
 }
 
 TEST_CASE("without randomness every seed gives the defaults, and overrides still apply") {
@@ -296,9 +296,9 @@ TEST_CASE("without randomness every seed gives the defaults, and overrides still
     CHECK(decisions.duration(n1 / "a", Distribution::lognormal(5ms, 500), text) == 5ms);
     CHECK(decisions.index(n1 / "a", 10, text) == 0);
     CHECK(decisions.choice(n1 / "a", {"red", "green"}, "n1/a") == 0);
-    decisions.listen();
+    decisions.start_recording();
     CHECK(decisions.duration(n1 / "b", Distribution::uniform(150ms, 300ms), text) == 225ms);
-    CHECK(decisions.asked().back().value == "225ms");
+    CHECK(decisions.records().back().value == "225ms");
   }
 }
 

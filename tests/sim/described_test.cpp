@@ -50,18 +50,18 @@ BOOST_DESCRIBE_STRUCT(Everything, (),
                        point, nothing, points, lines, maybe, table))
 
 struct LeftOut {
-  int said = 0;
+  int listed = 0;
   int forgotten = 0;
 };
-BOOST_DESCRIBE_STRUCT(LeftOut, (), (said))
+BOOST_DESCRIBE_STRUCT(LeftOut, (), (listed))
 
 struct Undescribed {
   int x = 0;
 };
 
-static_assert(is_wholly_described<Everything>);
-static_assert(is_wholly_described<Nothing>);
-static_assert(!is_wholly_described<LeftOut>, "then for_each_member does not compile");
+static_assert(is_fully_described<Everything>);
+static_assert(is_fully_described<Nothing>);
+static_assert(!is_fully_described<LeftOut>, "then for_each_member does not compile");
 static_assert(Described<Everything> && !Described<Undescribed> && !Described<int>);
 
 std::string some_words(Words& words) {
@@ -100,8 +100,8 @@ TEST_CASE("decode(encode(x)) is x, and takes exactly its bytes") {
     const Everything before = some(words);
     std::string bytes;
     encode(bytes, before);
-    const std::string whole = bytes + "rest";
-    std::string_view in = whole;
+    const std::string padded = bytes + "rest";
+    std::string_view in = padded;
     Everything after;
     REQUIRE(decode(in, after));
     CHECK(in == "rest");

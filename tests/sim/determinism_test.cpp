@@ -51,11 +51,14 @@ TEST_CASE("the same arguments give the same digest, another seed another") {
 TEST_CASE("keeping events and listening to decisions change no digest") {
   for (std::uint64_t seed = 0; seed < 20; ++seed) {
     CAPTURE(seed);
-    const std::uint64_t plain = digest_of(seed);
-    CHECK(digest_of(seed, [](WorldOptions& o) { o.keep_events = true; }) == plain);
-    CHECK(digest_of(seed, {}, [](World& world) { world.decisions().listen(); }) == plain);
-    CHECK(digest_of(seed, [](WorldOptions& o) { o.overrides = {{"never/asked", "1"}}; }) == plain);
-    CHECK(digest_of(seed, [](WorldOptions& o) { o.stack_size = 256 * 1024; }) == plain);
+    const std::uint64_t baseline = digest_of(seed);
+    CHECK(digest_of(seed, [](WorldOptions& o) { o.keep_events = true; }) == baseline);
+    CHECK(digest_of(seed, {}, [](World& world) { world.decisions().start_recording(); }) ==
+          baseline);
+    CHECK(digest_of(seed, [](WorldOptions& o) {
+            o.overrides = {{"never/asked", "1"}};
+          }) == baseline);
+    CHECK(digest_of(seed, [](WorldOptions& o) { o.stack_size = 256 * 1024; }) == baseline);
   }
 }
 
@@ -67,9 +70,9 @@ TEST_CASE("how a run is cut into steps changes no digest") {
       if (!steps.world->run_for(Duration{static_cast<std::int64_t>(word(seed, 1) % 3'000'000)}))
         break;
     }
-    GossipWorld whole(4, rough(seed));
-    REQUIRE(whole.world->run_until(steps.world->now()));
-    CHECK(steps.world->trace().digest() == whole.world->trace().digest());
+    GossipWorld unsplit(4, rough(seed));
+    REQUIRE(unsplit.world->run_until(steps.world->now()));
+    CHECK(steps.world->trace().digest() == unsplit.world->trace().digest());
   }
 }
 
@@ -110,13 +113,13 @@ Listed listed(std::uint64_t seed, const std::function<void(WorldOptions&)>& chan
   options.keep_events = true;
   if (change) change(options);
   GossipWorld gossip(4, options, faults);
-  gossip.world->decisions().listen();
+  gossip.world->decisions().start_recording();
   if (add) add(*gossip.world);
   REQUIRE(gossip.world->run_until(Time{kSpan}));
   Listed all;
-  for (const DecisionRecord& asked : gossip.world->decisions().asked()) {
-    const auto [place, fresh] = all.values.emplace(asked.name, asked.value);
-    CHECK(place->second == asked.value);  // A repeated decision has the same value.
+  for (const DecisionRecord& record : gossip.world->decisions().records()) {
+    const auto [place, fresh] = all.values.emplace(record.name, record.value);
+    CHECK(place->second == record.value);  // A repeated decision has the same value.
   }
   all.events = gossip.world->trace().events();
   return all;

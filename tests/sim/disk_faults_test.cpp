@@ -61,7 +61,7 @@ const Target kWriter = Target::of_node("n1");
 TEST_CASE("a stalled disk completes no sync until it resumes") {
   for (const std::string file : {"", "log", "other"}) {
     CAPTURE(file);
-    OneWriter one(std::make_shared<DiskFault>(kWriter, SyncFaults{SyncFaults::Kind::stalls, file}));
+    OneWriter one(std::make_shared<DiskFault>(kWriter, SyncFault{SyncFault::Kind::stalls, file}));
     REQUIRE(one.world.run_for(1005ms));
     const int before = one.written();
     REQUIRE(one.world.run_for(900ms));
@@ -73,7 +73,7 @@ TEST_CASE("a stalled disk completes no sync until it resumes") {
 }
 
 TEST_CASE("a machine that crashes while its disk stalls comes back, and waits again") {
-  OneWriter one(std::make_shared<DiskFault>(kWriter, SyncFaults{SyncFaults::Kind::stalls, ""}));
+  OneWriter one(std::make_shared<DiskFault>(kWriter, SyncFault{SyncFault::Kind::stalls, ""}));
   REQUIRE(one.world.run_for(1500ms));
   one.world.crash(one.node.id(), UnsyncedWrites::lose);
   one.world.start(one.node.id());
@@ -84,7 +84,7 @@ TEST_CASE("a machine that crashes while its disk stalls comes back, and waits ag
 }
 
 TEST_CASE("a node stops when a required sync fails and restarts when the disk recovers") {
-  OneWriter one(std::make_shared<DiskFault>(kWriter, SyncFaults{SyncFaults::Kind::fails, ""}));
+  OneWriter one(std::make_shared<DiskFault>(kWriter, SyncFault{SyncFault::Kind::fails, ""}));
   REQUIRE(one.world.run_for(999ms));
   const int before = one.written();
   REQUIRE(one.world.run_for(500ms));
@@ -100,7 +100,7 @@ TEST_CASE("a node that continues after a failed sync keeps previously synced dat
   World world({});
   Node& node = add_machine(world, "n1");
   Disk& disk = node.disk();
-  const SyncFaults full{SyncFaults::Kind::fails, "log"};
+  const SyncFault full{SyncFault::Kind::fails, "log"};
   bool failed = false;
   bool worked = false;
   node.spawn("writes", [&] {

@@ -167,7 +167,7 @@ TEST_CASE("after a log rotation the new log, once synced, survives with all befo
   CHECK(m.disk.read("log.1") == "first");
 }
 
-TEST_CASE("a file renamed twice is under one name only, whatever is synced") {
+TEST_CASE("a file renamed twice is under one name only, regardless of syncs") {
   Machine m;
   m.run([&] {
     m.disk.append("a", "x");

@@ -142,7 +142,7 @@ TEST_CASE("a lognormal draw has its median and quantiles, a normal one its momen
   }
 }
 
-TEST_CASE("no draw is negative or reaches 2^62 ns, whatever the parameters") {
+TEST_CASE("no draw is negative or reaches 2^62 ns, for any parameters") {
   for (std::uint64_t i = 0; i < 100'000; ++i) {
     const Duration low{static_cast<std::int64_t>(word(8, i) >> (3 + i % 60))};
     const Duration high{static_cast<std::int64_t>(word(9, i) >> (3 + i % 60))};

@@ -163,7 +163,7 @@ class Script {
     const std::uint64_t number = aside_.begin()->first;
     const std::int64_t when = now_ + some_delay();
     under_test_.queue.put_back(handles_[number], Time{Duration{when}}, 5);
-    REQUIRE(under_test_.queue.find(handles_[number])->extra == 5);
+    REQUIRE(under_test_.queue.find(handles_[number])->release_order == 5);
     aside_.erase(number);
     pending_.insert({when, ranks_[number], number});
   }

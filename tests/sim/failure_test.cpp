@@ -127,7 +127,7 @@ TEST_CASE("a run that exceeds the event limit is stopped as non-terminating") {
   });
   CHECK_FALSE(world.run_until(kEndOfTime));
   REQUIRE(world.failure().has_value());
-  CHECK(world.failure()->kind == FailureKind::never_ends);
+  CHECK(world.failure()->kind == FailureKind::event_limit);
   CHECK(world.failure()->node == "n1");
   CHECK(world.failure()->fiber == "ticks #1");
   CHECK(world.failure()->message == "more than 1000 events");

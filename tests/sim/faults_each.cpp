@@ -4,29 +4,29 @@
 #include <set>
 #include <string>
 
-#include "sim/faults/each_fault.hpp"
+#include "sim/faults/enumeration.hpp"
 
 namespace ordeal::tests {
 namespace {
 
 using namespace std::chrono_literals;
 
-sim::EachFault little() {
+sim::FaultEnumeration little() {
   return {"1", {"crash", "pause"}, {"n1", "n2"}, {"voted"}, 3, true, 300ms};
 }
 
 std::string text_of(const std::vector<sim::PlannedFault>& faults) {
   std::string text;
   for (const sim::PlannedFault& fault : faults) {
-    const auto [kind, node] = fault.fault->words().front();
-    text += kind + ' ' + node + " at " + fault.moment->name + ' ' +
-            std::to_string(fault.moment->count) + "; ";
+    const auto [kind, node] = fault.fault->fields().front();
+    text += kind + ' ' + node + " at " + fault.trigger->name + ' ' +
+            std::to_string(fault.trigger->count) + "; ";
   }
   return text;
 }
 
 TEST_CASE("every combination of one or two faults has a number of its own") {
-  const sim::EachFault each = little();
+  const sim::FaultEnumeration each = little();
   CHECK(each.faults() == 12);
   CHECK(each.combinations() == 12 + 66);
   std::set<std::string> alone;

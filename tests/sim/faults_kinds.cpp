@@ -2,7 +2,6 @@
 
 #include <doctest/doctest.h>
 
-#include "sim/faults/aimed.hpp"
 #include "sim/faults/bit_flip.hpp"
 #include "sim/faults/clock_fault.hpp"
 #include "sim/faults/corrupt.hpp"
@@ -11,6 +10,7 @@
 #include "sim/faults/duplicate.hpp"
 #include "sim/faults/isolate.hpp"
 #include "sim/faults/loss.hpp"
+#include "sim/faults/message_faults.hpp"
 #include "sim/faults/one_way.hpp"
 #include "sim/faults/partition.hpp"
 #include "sim/faults/pause.hpp"
@@ -286,8 +286,8 @@ TEST_CASE("the fault table finds every kind by its name") {
       std::make_shared<Duplicate>(Probability::per_million(1), Links::all()),
       std::make_shared<Reorder>(Probability::per_million(1), Distribution{}, Links::all()),
       std::make_shared<ClockFault>(Target::of_node("n1"), 5, Duration{}),
-      std::make_shared<DiskFault>(Target::of_node("n1"), SyncFaults{SyncFaults::Kind::stalls, ""}),
-      std::make_shared<DiskFault>(Target::of_node("n1"), SyncFaults{SyncFaults::Kind::fails, ""}),
+      std::make_shared<DiskFault>(Target::of_node("n1"), SyncFault{SyncFault::Kind::stalls, ""}),
+      std::make_shared<DiskFault>(Target::of_node("n1"), SyncFault{SyncFault::Kind::fails, ""}),
       std::make_shared<BitFlip>(Target::of_node("n1")),
       std::make_shared<SlowNode>(Target::of_node("n1"), Distribution{}),
       std::make_shared<Throttle>(1000, Links::all()),
@@ -297,7 +297,7 @@ TEST_CASE("the fault table finds every kind by its name") {
   REQUIRE(fault_table().size() == faults.size());
   for (std::size_t i = 0; i < faults.size(); ++i) {
     CHECK(fault_table()[i].kind == faults[i]->kind());
-    CHECK(faults[i]->words()[0].first == faults[i]->kind());
+    CHECK(faults[i]->fields()[0].first == faults[i]->kind());
     CHECK(find_fault(faults[i]->kind()) == &fault_table()[i]);
   }
   CHECK(find_fault("partiton") == nullptr);

@@ -45,7 +45,7 @@ class Pinger {
       node_.reached("pinged");
     }
   }
-  void on(const Ping& ping, NodeId from) { node_.note(Heard{from, ping.number}); }
+  void on(const Ping& ping, NodeId from) { node_.emit(Heard{from, ping.number}); }
 
  private:
   Node& node_;

@@ -35,8 +35,8 @@ std::vector<std::uint64_t> chains_before(Cluster& cluster, Time until) {
 
 std::map<std::string, std::string> decisions_of(Cluster& cluster) {
   std::map<std::string, std::string> values;
-  for (const DecisionRecord& asked : cluster.world().decisions().asked()) {
-    values[asked.name] = asked.value;
+  for (const DecisionRecord& record : cluster.world().decisions().records()) {
+    values[record.name] = record.value;
   }
   return values;
 }
@@ -91,8 +91,8 @@ TEST_CASE("adding a fault leaves every other decision unchanged") {
     more.insert(more.begin() + 1, planned("extra", 4, 1, Pause(Target::of_node("n2"))));
     Cluster few(3, three_faults(), seed);
     Cluster many(3, more, seed);
-    few.world().decisions().listen();
-    many.world().decisions().listen();
+    few.world().decisions().start_recording();
+    many.world().decisions().start_recording();
     REQUIRE(few.run(seconds(8)));
     REQUIRE(many.run(seconds(8)));
     const auto before = decisions_of(few);
@@ -114,12 +114,12 @@ TEST_CASE("at one instant, faults end before others start, in plan order") {
                       planned("c", 4, 2, Isolate(Target::of_node("n2"))),
                       planned("a", 2, 2, Isolate(Target::of_node("n3")))});
   REQUIRE(cluster.run(seconds(5)));
-  std::vector<std::string> told;
+  std::vector<std::string> labels;
   for (const TraceEvent& event : cluster.world().trace().events()) {
-    if (event.kind == EventKind::fault) told.push_back(event.label);
+    if (event.kind == EventKind::fault) labels.push_back(event.label);
   }
-  CHECK(told == std::vector<std::string>{"isolate n1", "isolate n3", "isolate n1: healed",
-                                         "isolate n3: healed", "isolate n2"});
+  CHECK(labels == std::vector<std::string>{"isolate n1", "isolate n3", "isolate n1: healed",
+                                           "isolate n3: healed", "isolate n2"});
 }
 
 TEST_CASE("a fault acts first in its instant and is the cause of its effects") {
@@ -151,8 +151,8 @@ TEST_CASE("a fault that targets a vacant role is recorded and has no effect") {
   REQUIRE(quiet.run(seconds(6)));
   REQUIRE(cluster.records().size() == 2);
   CHECK_FALSE(cluster.records()[0].affected_any_node);
-  CHECK(cluster.records()[0].text == "isolate the captain: nobody fits");
-  CHECK(cluster.records()[1].text == "crash the captain: nobody fits");
+  CHECK(cluster.records()[0].text == "isolate the captain: no matching node");
+  CHECK(cluster.records()[1].text == "crash the captain: no matching node");
   CHECK_FALSE(cluster.records()[0].ended.has_value());
   CHECK(cluster.heard("n1", "n2", 0, 6) == quiet.heard("n1", "n2", 0, 6));
 }
@@ -190,7 +190,7 @@ TEST_CASE("named decisions pick one node for any and the largest minority for mi
                     {planned("1", 1, 1, Crash({Target::Kind::any, ""})),
                      planned("2", 3, 1, Crash({Target::Kind::minority, ""}))},
                     seed);
-    cluster.world().decisions().listen();
+    cluster.world().decisions().start_recording();
     REQUIRE(cluster.run(milliseconds(1500)));
     int down = 0;
     for (std::uint32_t i = 0; i < 5; ++i) down += cluster.world().is_up(NodeId{i}) ? 0 : 1;
@@ -199,18 +199,18 @@ TEST_CASE("named decisions pick one node for any and the largest minority for mi
     down = 0;
     for (std::uint32_t i = 0; i < 5; ++i) down += cluster.world().is_up(NodeId{i}) ? 0 : 1;
     CHECK(down == 2);
-    const auto asked = decisions_of(cluster);
-    CHECK(asked.contains("faults/1/happens"));
-    CHECK(asked.contains("faults/1/target"));
-    CHECK(asked.contains("faults/2/target/1"));
-    CHECK(asked.contains("faults/2/target/2"));
+    const auto decided = decisions_of(cluster);
+    CHECK(decided.contains("faults/1/happens"));
+    CHECK(decided.contains("faults/1/target"));
+    CHECK(decided.contains("faults/2/target/1"));
+    CHECK(decided.contains("faults/2/target/2"));
   }
 }
 
-PlannedFault at_mark(const std::string& failpoint, std::uint64_t count, Target target) {
+PlannedFault at_failpoint(const std::string& failpoint, std::uint64_t count, Target target) {
   PlannedFault fault;
   fault.id = "marked";
-  fault.moment = Moment{Moment::Kind::failpoint, failpoint, "", count};
+  fault.trigger = Trigger{Trigger::Kind::failpoint, failpoint, "", count};
   fault.lasts = seconds(1);
   fault.fault = std::make_shared<Crash>(std::move(target));
   return fault;
@@ -218,7 +218,7 @@ PlannedFault at_mark(const std::string& failpoint, std::uint64_t count, Target t
 
 TEST_CASE("a failpoint fault starts once, at the specified hit count") {
   // Two nodes reach the failpoint every 100 ms, so the seventh hit is at 400 ms.
-  Cluster cluster(2, {at_mark("pinged", 7, Target::of_node("n1"))});
+  Cluster cluster(2, {at_failpoint("pinged", 7, Target::of_node("n1"))});
   REQUIRE(cluster.run(seconds(5)));
   REQUIRE(cluster.records().size() == 1);
   CHECK(cluster.records()[0].began == Time{milliseconds(400)});
@@ -229,7 +229,7 @@ TEST_CASE("a failpoint fault starts once, at the specified hit count") {
 }
 
 TEST_CASE("a failpoint fault may crash the incarnation that reached the failpoint") {
-  Cluster cluster(1, {at_mark("pinged", 3, Target::of_node("n1"))});
+  Cluster cluster(1, {at_failpoint("pinged", 3, Target::of_node("n1"))});
   REQUIRE(cluster.run(seconds(5)));
   CHECK(cluster.records().size() == 1);
   CHECK(cluster.world().kernel().machine(NodeId{0}).incarnation == 2);
@@ -237,26 +237,26 @@ TEST_CASE("a failpoint fault may crash the incarnation that reached the failpoin
 }
 
 TEST_CASE("an unreached failpoint starts no fault, and watching it changes nothing") {
-  Cluster watched(2, {at_mark("nowhere", 1, Target::of_node("n1"))});
-  Cluster plain(2, {});
+  Cluster watched(2, {at_failpoint("nowhere", 1, Target::of_node("n1"))});
+  Cluster baseline(2, {});
   REQUIRE(watched.run(seconds(3)));
-  REQUIRE(plain.run(seconds(3)));
+  REQUIRE(baseline.run(seconds(3)));
   CHECK(watched.records().empty());
-  CHECK(watched.world().trace().digest() == plain.world().trace().digest());
+  CHECK(watched.world().trace().digest() == baseline.world().trace().digest());
 }
 
 // Returns an event-triggered crash that is armed at 2 s.
-PlannedFault at_moment(Moment moment, std::optional<Duration> trigger_timeout) {
+PlannedFault at_trigger(Trigger trigger, std::optional<Duration> trigger_timeout) {
   PlannedFault fault = planned("1", 2, 1, Crash({Target::Kind::trigger_node, ""}));
-  fault.moment = std::move(moment);
+  fault.trigger = std::move(trigger);
   fault.trigger_timeout = trigger_timeout;
   return fault;
 }
 
 TEST_CASE("a triggered fault targets the triggering node after its current action") {
-  for (const Moment::Kind kind : {Moment::Kind::sent, Moment::Kind::delivered}) {
+  for (const Trigger::Kind kind : {Trigger::Kind::sent, Trigger::Kind::delivered}) {
     CAPTURE(static_cast<int>(kind));
-    Cluster cluster(3, {at_moment({kind, "Ping", "n2", 1}, std::nullopt)});
+    Cluster cluster(3, {at_trigger({kind, "Ping", "n2", 1}, std::nullopt)});
     REQUIRE(cluster.run(seconds(5)));
     REQUIRE(cluster.records().size() == 1);
     const FaultRecord& record = cluster.records()[0];
@@ -264,7 +264,7 @@ TEST_CASE("a triggered fault targets the triggering node after its current actio
     CHECK(record.began >= Time{seconds(2)});
     CHECK(record.began < Time{milliseconds(2200)});
     const auto& events = cluster.world().trace().events();
-    const bool is_sent = kind == Moment::Kind::sent;
+    const bool is_sent = kind == Trigger::Kind::sent;
     std::size_t before = record.began_event - 2;
     while (events[before].kind != (is_sent ? EventKind::send : EventKind::deliver)) --before;
     CHECK(events[before].time == record.began);
@@ -272,15 +272,15 @@ TEST_CASE("a triggered fault targets the triggering node after its current actio
 }
 
 TEST_CASE("a fault whose trigger never fires times out or waits forever") {
-  const Moment never{Moment::Kind::role, "king", "", 1};
-  Cluster patient(2, {at_moment(never, std::nullopt)});
-  REQUIRE(patient.run(seconds(5)));
-  CHECK(patient.records().empty());
-  Cluster hasty(2, {at_moment(never, milliseconds(300))});
-  REQUIRE(hasty.run(seconds(5)));
-  REQUIRE(hasty.records().size() == 1);
-  CHECK(hasty.records()[0].began == Time{milliseconds(2300)});
-  CHECK(hasty.records()[0].affected_any_node);
+  const Trigger never{Trigger::Kind::role, "king", "", 1};
+  Cluster waits_forever(2, {at_trigger(never, std::nullopt)});
+  REQUIRE(waits_forever.run(seconds(5)));
+  CHECK(waits_forever.records().empty());
+  Cluster times_out(2, {at_trigger(never, milliseconds(300))});
+  REQUIRE(times_out.run(seconds(5)));
+  REQUIRE(times_out.records().size() == 1);
+  CHECK(times_out.records()[0].began == Time{milliseconds(2300)});
+  CHECK(times_out.records()[0].affected_any_node);
 }
 
 TEST_CASE("end_all heals active faults, and no fault starts afterwards") {
@@ -288,7 +288,7 @@ TEST_CASE("end_all heals active faults, and no fault starts afterwards") {
   forever.lasts.reset();
   Cluster cluster(3, {forever, planned("2", 2, 60, Partition({{"n2"}, {"n3"}})),
                       planned("3", 5, 1, Crash(Target::of_node("n2"))),
-                      at_mark("pinged", 1'000, Target::of_node("n3"))});
+                      at_failpoint("pinged", 1'000, Target::of_node("n3"))});
   REQUIRE(cluster.run(seconds(4)));
   CHECK_FALSE(cluster.world().is_up(NodeId{0}));
   cluster.driver().end_all();

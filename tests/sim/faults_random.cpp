@@ -28,11 +28,11 @@ Names nodes_named(std::size_t count) {
 RandomFaults generator(const std::string& id, Names kinds = kEveryKind) {
   RandomFaults faults;
   faults.id = id;
-  faults.every_least = milliseconds(500);
-  faults.every_greatest = seconds(2);
+  faults.every_min = milliseconds(500);
+  faults.every_max = seconds(2);
   faults.kinds = std::move(kinds);
-  faults.lasts_least = seconds(1);
-  faults.lasts_greatest = seconds(6);
+  faults.lasts_min = seconds(1);
+  faults.lasts_max = seconds(6);
   return faults;
 }
 
@@ -47,7 +47,7 @@ std::vector<PlannedFault> drawn(std::uint64_t seed, std::size_t nodes,
 std::string line(const PlannedFault& planned) {
   std::string text = planned.id + " at " + duration_text(planned.at->time_since_epoch()) + " for " +
                      duration_text(*planned.lasts);
-  for (const auto& [key, value] : planned.fault->words()) text += " " + key + "=" + value;
+  for (const auto& [key, value] : planned.fault->fields()) text += " " + key + "=" + value;
   return text;
 }
 
@@ -60,12 +60,12 @@ std::map<std::string, std::string> by_id(const std::vector<PlannedFault>& plan) 
 // Returns the nodes that a generated fault takes out of service. Parses the fault's description so
 // as not to rely on the generator's own bookkeeping.
 std::set<std::string> out_of_service(const PlannedFault& planned, std::size_t nodes) {
-  const auto words = planned.fault->words();
-  const std::string& kind = words[0].first;
+  const auto fields = planned.fault->fields();
+  const std::string& kind = fields[0].first;
   std::vector<Names> lists;
   Names list;
   std::string word;
-  for (const char c : words[0].second) {
+  for (const char c : fields[0].second) {
     if ((c >= 'a' && c <= 'z') || (c >= '0' && c <= '9')) {
       word += c;
       continue;
@@ -74,7 +74,7 @@ std::set<std::string> out_of_service(const PlannedFault& planned, std::size_t no
     word.clear();
     if (c == ']' && !list.empty()) lists.push_back(std::exchange(list, {}));
   }
-  if (kind == "crash" || kind == "pause" || kind == "isolate") return {words[0].second};
+  if (kind == "crash" || kind == "pause" || kind == "isolate") return {fields[0].second};
   if (kind != "partition" && kind != "one_way") return {};
   CHECK(lists.size() == 2);
   const Names& fewer = lists[0].size() <= lists[1].size() ? lists[0] : lists[1];
@@ -112,24 +112,24 @@ TEST_CASE("never more than a minority is out of service, over 500 seeds") {
   CHECK(at_the_limit > 1'000);
 }
 
-RandomFaults aimed(const std::string& id, Names kinds = kEveryKind) {
+RandomFaults triggered(const std::string& id, Names kinds = kEveryKind) {
   RandomFaults faults = generator(id, std::move(kinds));
-  faults.aims = true;
-  faults.moments = {{Moment::Kind::failpoint, "pinged", "", 1},
-                    {Moment::Kind::sent, "Ping", "", 1},
-                    {Moment::Kind::delivered, "Ping", "", 1},
-                    {Moment::Kind::role, "leader", "", 1}};
+  faults.uses_triggers = true;
+  faults.triggers = {{Trigger::Kind::failpoint, "pinged", "", 1},
+                     {Trigger::Kind::sent, "Ping", "", 1},
+                     {Trigger::Kind::delivered, "Ping", "", 1},
+                     {Trigger::Kind::role, "leader", "", 1}};
   return faults;
 }
 
 TEST_CASE("triggered faults never take down more than a minority, over 100 seeds") {
   std::size_t most = 0;
-  std::size_t at_moments = 0;
+  std::size_t at_triggers = 0;
   for (std::uint64_t seed = 1; seed <= 100; ++seed) {
     CAPTURE(seed);
-    Cluster cluster(5, drawn(seed, 5, {aimed("a", {"crash", "pause"}), aimed("b")}), seed);
+    Cluster cluster(5, drawn(seed, 5, {triggered("a", {"crash", "pause"}), triggered("b")}), seed);
     World& world = cluster.world();
-    world.watch_machines([&](NodeId) {
+    world.watch_lifecycle([&](NodeId) {
       std::size_t down = 0;
       for (std::uint32_t i = 0; i < 5; ++i) {
         down += world.is_up(NodeId{i}) && !world.is_paused(NodeId{i}) ? 0 : 1;
@@ -139,18 +139,18 @@ TEST_CASE("triggered faults never take down more than a minority, over 100 seeds
     REQUIRE(cluster.run(seconds(20)));
     for (const FaultRecord& record : cluster.records()) {
       // Unless a clock is skewed, all nodes ping at multiples of 100 ms.
-      if (record.began.time_since_epoch() % milliseconds(100) == Duration{}) ++at_moments;
+      if (record.began.time_since_epoch() % milliseconds(100) == Duration{}) ++at_triggers;
     }
   }
   CHECK(most == 2);
-  CHECK(at_moments > 500);
+  CHECK(at_triggers > 500);
 }
 
 TEST_CASE("a triggered generator usually draws few kinds and often exceeds its set rate") {
   std::size_t of_few_kinds = 0;
   std::size_t fast = 0;
   for (std::uint64_t seed = 1; seed <= 200; ++seed) {
-    const auto plan = drawn(seed, 5, {aimed("a")});
+    const auto plan = drawn(seed, 5, {triggered("a")});
     std::set<std::string> kinds;
     for (const PlannedFault& planned : plan) kinds.insert(planned.fault->kind());
     if (kinds.size() <= 4) ++of_few_kinds;  // "partition" has four shapes.
@@ -170,7 +170,7 @@ TEST_CASE("without the minority rule more may be out of service") {
       std::set<std::string> out;
       for (const PlannedFault& other : plan) {
         if (*other.at > *begins.at || *other.at + *other.lasts <= *begins.at) continue;
-        out.insert(other.fault->words()[0].second);
+        out.insert(other.fault->fields()[0].second);
       }
       most = std::max(most, out.size());
     }
@@ -187,7 +187,7 @@ TEST_CASE("no node is crashed or paused twice at once") {
       for (const PlannedFault& other : plan) {
         if (one.id == other.id || *one.at > *other.at) continue;
         if (*one.at + *one.lasts <= *other.at) continue;
-        CHECK(one.fault->words()[0].second != other.fault->words()[0].second);
+        CHECK(one.fault->fields()[0].second != other.fault->fields()[0].second);
       }
     }
   }

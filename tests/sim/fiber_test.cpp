@@ -145,30 +145,30 @@ TEST_CASE("a hub that runs fibers inside a catch handler keeps its own exception
   CHECK(pool.resume(*parked));
 }
 
-struct Says {
-  Says(std::string& to, const char* says) : said(to), word(says) {}
-  std::string& said;
+struct AppendsOnExit {
+  AppendsOnExit(std::string& to, const char* suffix) : output(to), word(suffix) {}
+  std::string& output;
   const char* word;
-  ~Says() { said += word; }
+  ~AppendsOnExit() { output += word; }
 };
 
 TEST_CASE("killing a fiber destroys its stack objects, innermost first, then its task") {
   Pool pool;
-  std::string said;
-  auto held = std::make_shared<Says>(said, "task");
-  Fiber& fiber = pool.fibers.begin([&pool, &said, held = std::move(held)] {
-    const Says outer(said, "outer ");
+  std::string output;
+  auto held = std::make_shared<AppendsOnExit>(output, "task");
+  Fiber& fiber = pool.fibers.begin([&pool, &output, held = std::move(held)] {
+    const AppendsOnExit outer(output, "outer ");
     try {
-      const Says inner(said, "inner ");
+      const AppendsOnExit inner(output, "inner ");
       pool.fibers.park();
-      said += "never ";
+      output += "never ";
     } catch (const std::exception&) {
-      said += "not an exception ";
+      output += "not an exception ";
     }
   });
   pool.resume(fiber);
   pool.fibers.kill(fiber);
-  CHECK(said == "inner outer task");
+  CHECK(output == "inner outer task");
 }
 
 TEST_CASE("a fiber that is killed before it began never begins") {
@@ -209,20 +209,20 @@ TEST_CASE("a fiber that swallows its kill exception cannot wait again") {
 TEST_CASE("a destructor that waits while an exception unwinds may be killed there") {
   Pool pool;
   std::vector<int> counts;
-  std::string said;
+  std::string output;
   Fiber& fiber = pool.fibers.begin([&] {
     try {
       const ParksOnExit guard{pool.fibers, counts};
       throw std::runtime_error("x");
     } catch (const std::runtime_error&) {
-      said += "handler ";
+      output += "handler ";
       pool.fibers.park();
-      said += "never";
+      output += "never";
     }
   });
   pool.resume(fiber);
   pool.fibers.kill(fiber);
-  CHECK(said == "handler ");
+  CHECK(output == "handler ");
 }
 
 TEST_CASE("a fiber killed inside a catch handler releases its exception") {
@@ -303,12 +303,12 @@ TEST_CASE("a hundred thousand fibers can be parked at once, guarded or not") {
 // in the lowest word of this stack.
 void spoil_lowest_word() {
   constexpr std::uint64_t canary = 0x0fda1ca9a2ef1be5ULL;
-  std::uint64_t here = 0;
-  const auto start = reinterpret_cast<std::uintptr_t>(&here) & ~std::uintptr_t{7};
+  std::uint64_t local = 0;
+  const auto start = reinterpret_cast<std::uintptr_t>(&local) & ~std::uintptr_t{7};
   for (std::uintptr_t at = start; at > start - StackPool::kDefaultSize; at -= 8) {
     auto& lowest = *reinterpret_cast<volatile std::uint64_t*>(at);
     if (lowest != canary) continue;
-    lowest = here;
+    lowest = local;
     return;
   }
 }

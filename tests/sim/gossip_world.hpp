@@ -47,7 +47,7 @@ class Gossip {
     ++heard_;
     node_.disk().append("heard", "h");
     if (rumour.words.size() > 2) node_.disk().sync("heard");
-    node_.note(Heard{heard_});
+    node_.emit(Heard{heard_});
   }
   Pong on(const Ping& ping, NodeId) { return Pong{ping.number + heard_}; }
 
@@ -85,7 +85,7 @@ struct GossipWorld {
       cut.cut = true;
       cut_ = w.network().add_rule(cut);
     });
-    at(120ms, [&w, this] { w.network().lift_rule(cut_); });
+    at(120ms, [&w, this] { w.network().remove_rule(cut_); });
     at(130ms, [&w, n2] { w.set_drift(n2, 200'000); });
     at(140ms, [&w, n2] { w.step_wall(n2, -1h); });
     at(150ms, [&w, n1] { w.pause(n1); });

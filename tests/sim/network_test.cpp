@@ -133,7 +133,7 @@ TEST_CASE("loss, duplication and reordering occur at their configured rates") {
   CHECK(late == doctest::Approx(16'000 * 0.05 * 0.9).epsilon(0.15));
 }
 
-TEST_CASE("a FIFO link keeps messages in order, whatever their types and latencies") {
+TEST_CASE("a FIFO link keeps messages in order, regardless of their types and latencies") {
   for (std::uint64_t seed = 0; seed < 20; ++seed) {
     CAPTURE(seed);
     WorldOptions options;
@@ -149,7 +149,7 @@ TEST_CASE("a FIFO link keeps messages in order, whatever their types and latenci
       return made;
     }());
     for (std::uint64_t i = 0; i < 200; ++i) {
-      if (i == 100) cluster.world.network().lift_rule(slow);
+      if (i == 100) cluster.world.network().remove_rule(slow);
       for (const std::size_t to : {1U, 2U, 0U}) {
         Node& n1 = cluster.world.node(cluster.ids[0]);
         if (word(seed, i) % 2 == 0) {
@@ -194,20 +194,20 @@ TEST_CASE("cuts of every shape block their links, nest, and heal one by one") {
   CHECK_FALSE(network.is_cut(n[0], n[1]));
   const auto alone = network.add_rule(cut(LinkSet::touching({n[0]})));
   CHECK(cluster.open_links() == "n3>n4 n4>n3 ");
-  network.lift_rule(halves);
+  network.remove_rule(halves);
   CHECK(cluster.open_links() == "n2>n3 n2>n4 n3>n2 n3>n4 n4>n2 n4>n3 ");
-  network.lift_rule(halves);  // Lifting a rule twice has no effect.
-  network.lift_rule(alone);
+  network.remove_rule(halves);  // Lifting a rule twice has no effect.
+  network.remove_rule(alone);
   CHECK(cluster.open_links() == all);
 
   const auto one_way = network.add_rule(cut(LinkSet::one_way({n[0]}, {n[1], n[2]})));
   CHECK(cluster.open_links() == "n1>n4 n2>n1 n2>n3 n2>n4 n3>n1 n3>n2 n3>n4 n4>n1 n4>n2 n4>n3 ");
-  network.lift_rule(one_way);
+  network.remove_rule(one_way);
 
   // n4 is in none of the three groups, so its links stay up.
   const auto three = network.add_rule(cut(LinkSet::between({{n[0]}, {n[1]}, {n[2]}})));
   CHECK(cluster.open_links() == "n1>n4 n2>n4 n3>n4 n4>n1 n4>n2 n4>n3 ");
-  network.lift_rule(three);
+  network.remove_rule(three);
   network.add_rule(cut(LinkSet::all()));
   CHECK(cluster.open_links() == "");
 }
@@ -251,7 +251,7 @@ TEST_CASE("a message in flight on a cut link is lost or delivered, as configured
     const auto handle = cluster.world.network().add_rule(cut(LinkSet::all()));
     n1.send(cluster.ids[1], Ping{2});  // Lost under either policy.
     cluster.world.run_for(20ms);
-    cluster.world.network().lift_rule(handle);
+    cluster.world.network().remove_rule(handle);
     n1.send(cluster.ids[1], Ping{3});
     cluster.world.run_for(20ms);
     std::string heard;
@@ -288,7 +288,7 @@ TEST_CASE("link rules drop, delay, duplicate and hold messages, and they combine
   };
   CHECK(times(1) == "6ms 36ms ");  // The duplicate is slowed too, but not held.
   CHECK(times(2) == "1ms 31ms ");
-  network.lift_rule(holding);
+  network.remove_rule(holding);
   CHECK(times(1) == "6ms ");
   LinkRule lossy = rule("lossy", LinkSet::all());
   lossy.loss = Probability::per_million(1'000'000);
@@ -297,7 +297,7 @@ TEST_CASE("link rules drop, delay, duplicate and hold messages, and they combine
 }
 
 TEST_CASE("a rule's decisions are named after it and change no other decision") {
-  const auto asked = [](bool with_rule) {
+  const auto decisions_made = [](bool with_rule) {
     WorldOptions options;
     options.seed = 3;
     Cluster cluster(3, options);
@@ -306,16 +306,16 @@ TEST_CASE("a rule's decisions are named after it and change no other decision") 
       lossy.loss = Probability::per_million(300'000);
       cluster.world.network().add_rule(lossy);
     }
-    cluster.world.decisions().listen();
+    cluster.world.decisions().start_recording();
     for (std::uint64_t i = 0; i < 50; ++i) cluster.send_everywhere(i);
     cluster.world.run_for(10s);
     std::map<std::string, std::string> values;
-    for (const DecisionRecord& one : cluster.world.decisions().asked())
+    for (const DecisionRecord& one : cluster.world.decisions().records())
       values[one.name] = one.value;
     return values;
   };
-  const auto without = asked(false);
-  const auto with = asked(true);
+  const auto without = decisions_made(false);
+  const auto with = decisions_made(true);
   CHECK(with.contains("net/n1>n2/Ping/17/7/lost"));
   for (const auto& [name, value] : without) {
     if (name.ends_with("/order")) continue;  // Drawn only when two events tie.

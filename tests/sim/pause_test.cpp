@@ -117,16 +117,17 @@ TEST_CASE("if a response and its deadline both pass during a pause, the earlier 
     Node& n1 = add_machine(world, "n1");
     Node& n2 = world.add_node("n2", runs<Echo>());
     world.start(n2.id());
-    std::string said = "nothing";
-    n1.spawn("asks",
-             [&] { said = n1.call(n2.id(), Ping{1}, timeout).has_value() ? "answer" : "timeout"; });
+    std::string output = "nothing";
+    n1.spawn("asks", [&] {
+      output = n1.call(n2.id(), Ping{1}, timeout).has_value() ? "answer" : "timeout";
+    });
     REQUIRE(world.run_for(1ms));
     world.pause(n1.id());
     REQUIRE(world.run_until(Time{100ms}));
-    CHECK(said == "nothing");
+    CHECK(output == "nothing");
     world.resume(n1.id());
     REQUIRE(world.run_for(0s));
-    CHECK(said == (timeout == 3ms ? "timeout" : "answer"));
+    CHECK(output == (timeout == 3ms ? "timeout" : "answer"));
   }
 }
 
@@ -164,7 +165,7 @@ TEST_CASE("a message is cut when it comes out of the link, not when a paused nod
     std::uint32_t rule = cut_on_arrival ? world.network().add_rule(cut) : 0;
     REQUIRE(world.run_for(1ms));
     if (cut_on_arrival) {
-      world.network().lift_rule(rule);
+      world.network().remove_rule(rule);
     } else {
       rule = world.network().add_rule(cut);
     }

@@ -100,11 +100,11 @@ TEST_CASE("a condition's timeout ends the wait, and a notification in time does 
   Node& n1 = add_machine(world, "n1");
   Condition changed(n1);
   bool holds = false;
-  std::string said;
+  std::string output;
   n1.spawn("gives up", [&] {
-    said += changed.wait(10ms, [&] { return holds; }) ? "holds " : "gave up ";
+    output += changed.wait(10ms, [&] { return holds; }) ? "holds " : "gave up ";
     CHECK(world.now() == Time{10ms});
-    said += changed.wait(1h, [&] { return holds; }) ? "holds " : "gave up ";
+    output += changed.wait(1h, [&] { return holds; }) ? "holds " : "gave up ";
     CHECK(world.now() == Time{20ms});
   });
   n1.after(5ms, [&] { changed.notify_all(); });  // The condition is still false.
@@ -113,11 +113,11 @@ TEST_CASE("a condition's timeout ends the wait, and a notification in time does 
     changed.notify_one();
   });
   REQUIRE(world.run_for(1h));
-  CHECK(said == "gave up holds ");
+  CHECK(output == "gave up holds ");
 }
 
 TEST_CASE("a call at the very instant of a timeout is not lost") {
-  int called = 0;
+  int notified = 0;
   int rounds = 0;
   for (std::uint64_t seed = 0; seed < 64; ++seed) {
     World world(constant_latency(1ms, seed));
@@ -127,15 +127,15 @@ TEST_CASE("a call at the very instant of a timeout is not lost") {
     bool second = false;
     n1.spawn("first", [&] { first = wait_queue.wait(5ms); });
     n1.after(1ms, [&] { second = wait_queue.wait(1h); });
-    n1.after(5ms, [&] { wait_queue.call_one(); });
+    n1.after(5ms, [&] { wait_queue.wake_one(); });
     REQUIRE(world.run_for(1s));
     CHECK((first || second));  // One of the waiters was woken.
     CHECK_FALSE((first && second));
-    called += first ? 1 : 0;
+    notified += first ? 1 : 0;
     ++rounds;
   }
-  CHECK(called > 0);  // Both orders occur.
-  CHECK(called < rounds);
+  CHECK(notified > 0);  // Both orders occur.
+  CHECK(notified < rounds);
 }
 
 TEST_CASE("a future gives its first value to all earlier and later waiters") {

@@ -11,19 +11,19 @@ namespace ordeal::sim::tests {
 namespace {
 
 // A trivially copyable callable, which is copied bytewise when its task is moved.
-struct Plain {
+struct Trivial {
   std::uint64_t* calls;
   std::uint64_t step;
   void operator()() const { *calls += step; }
 };
-static_assert(std::is_trivially_copyable_v<Plain>);
+static_assert(std::is_trivially_copyable_v<Trivial>);
 
-TEST_CASE("a task can be moved and run, whatever it captures") {
+TEST_CASE("a task can be moved and run, with any captures") {
   std::uint64_t calls = 0;
   const auto counted = std::make_shared<int>(0);
   const std::array<char, 100> large{};
   std::vector<Task> tasks;
-  tasks.push_back(Plain{&calls, 1});
+  tasks.push_back(Trivial{&calls, 1});
   tasks.push_back([&calls, counted] { calls += 10; });
   tasks.push_back([&calls, counted, large] { calls += 100 + static_cast<unsigned>(large[7]); });
   tasks.push_back([&calls, words = std::string(30, 'w')] { calls += 970 + words.size(); });
@@ -51,7 +51,7 @@ TEST_CASE("reassigning a task releases its captures") {
   CHECK(first.use_count() == 1);
   CHECK(second.use_count() == 2);
   task();
-  task.set(Task(Plain{&calls, 5}));
+  task.set(Task(Trivial{&calls, 5}));
   CHECK(second.use_count() == 1);
   task();
   CHECK(calls == 6);

@@ -96,11 +96,11 @@ TEST_CASE("a wire counts the bytes that encode writes, and flips one bit of one 
   std::string bytes;
   encode(bytes, sent.get<Parcel>());
   Wire sound;
-  CHECK(sent.passed_over(sound).content_hash() == sent.content_hash());
+  CHECK(sent.transmit(sound).content_hash() == sent.content_hash());
   CHECK(sound.size() == bytes.size());
   CHECK(sound.bit_count() == 24);  // Map keys are never corrupted.
   Wire broken("prices", 9);
-  CHECK(sent.passed_over(broken).text({}) ==
+  CHECK(sent.transmit(broken).text({}) ==
         R"(Parcel{number: 300, filling: "abc", prices: [7: [1, -4]]})");
   CHECK(broken.damage() == "prices -2 arrives as -4");
 }
@@ -148,10 +148,10 @@ TEST_CASE("work piles up at a slow node") {
 }
 
 TEST_CASE("a paused node wakes to its timers first, or to its messages") {
-  const auto heard = [](ResumeOrder waking) {
+  const auto heard = [](ResumeOrder resume_order) {
     Post post;
     post.to.after(1500us, [&post] { post.lines.emplace_back("timer"); });
-    post.inject_fault(Pause(kTo, ClocksInPause::run, waking), 1s);
+    post.inject_fault(Pause(kTo, ClocksInPause::run, resume_order), 1s);
     post.send(2);
     return post.heard();
   };

@@ -15,15 +15,15 @@ using std::chrono::milliseconds;
 using std::chrono::seconds;
 
 sim::Time at(std::int64_t ms) { return sim::Time{} + milliseconds(ms); }
-Waiting served(std::int64_t from, std::int64_t to) { return {at(from), at(to), true}; }
-Waiting in_vain(std::int64_t from, std::int64_t to) { return {at(from), at(to), false}; }
+ClientWait served(std::int64_t from, std::int64_t to) { return {at(from), at(to), true}; }
+ClientWait in_vain(std::int64_t from, std::int64_t to) { return {at(from), at(to), false}; }
 
 // Adds a successful request every 10 ms, each taking 5 ms.
-void serve(std::vector<Waiting>& waits, std::int64_t from, std::int64_t to) {
+void serve(std::vector<ClientWait>& waits, std::int64_t from, std::int64_t to) {
   for (std::int64_t now = from; now + 5 <= to; now += 10) waits.push_back(served(now, now + 5));
 }
 
-void check(const std::vector<Waiting>& waits, std::int64_t down_ms, std::int64_t longest_from) {
+void check(const std::vector<ClientWait>& waits, std::int64_t down_ms, std::int64_t longest_from) {
   const Availability found = availability_of(waits, at(10'000));
   CHECK(found.down == milliseconds(down_ms));
   REQUIRE(found.longest().has_value() == (down_ms > 0));
@@ -31,7 +31,7 @@ void check(const std::vector<Waiting>& waits, std::int64_t down_ms, std::int64_t
 }
 
 TEST_CASE("an outage lasts while a client waits and no request succeeds") {
-  std::vector<Waiting> waits;
+  std::vector<ClientWait> waits;
   serve(waits, 0, 4'000);
   serve(waits, 7'000, 10'000);
   SUBCASE("no requests means no outage") { check(waits, 0, 0); }
@@ -59,7 +59,7 @@ TEST_CASE("an outage lasts while a client waits and no request succeeds") {
 }
 
 TEST_CASE("a slow response is no outage when all responses are slow") {
-  std::vector<Waiting> waits;
+  std::vector<ClientWait> waits;
   for (std::int64_t now = 0; now + 900 <= 10'000; now += 900)
     waits.push_back(served(now, now + 900));
   check(waits, 0, 0);
@@ -68,7 +68,7 @@ TEST_CASE("a slow response is no outage when all responses are slow") {
 }
 
 TEST_CASE("a cluster has a startup grace period of one second") {
-  std::vector<Waiting> waits = {served(0, 800)};
+  std::vector<ClientWait> waits = {served(0, 800)};
   serve(waits, 800, 10'000);
   CHECK(availability_of(waits, at(10'000)).measured == milliseconds(9'200));
   check(waits, 0, 0);

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "protocols/registry.hpp"
-#include "tools/report/trace_page.hpp"
+#include "tools/report/trace_text.hpp"
 #include "tools/run/run.hpp"
 #include "tools/scenario/load.hpp"
 
@@ -20,9 +20,9 @@ using tools::Causality;
 using Events = std::vector<sim::TraceEvent>;
 
 // Builds a trace by hand from events of processes A, B, C, ...
-class Story {
+class TraceBuilder {
  public:
-  std::uint64_t local(char process) { return add(sim::EventKind::note, process, 0); }
+  std::uint64_t local(char process) { return add(sim::EventKind::emit, process, 0); }
   std::uint64_t send(char from) { return add(sim::EventKind::send, from, 0); }
   std::uint64_t receive(char at, std::uint64_t sent) {
     return add(sim::EventKind::deliver, at, sent);
@@ -51,17 +51,17 @@ std::vector<std::uint32_t> clock_of(const Causality& causality, std::uint64_t ev
 using Clock = std::vector<std::uint32_t>;
 
 TEST_CASE("figure 40: the happened-before relation") {
-  Story story;
-  const auto e1 = story.send('A');
-  const auto e2 = story.local('B');
-  const auto e3 = story.local('C');
-  const auto e4 = story.receive('B', e1);
-  const auto e5 = story.send('B');
-  const auto e6 = story.local('A');
-  const auto e7 = story.receive('C', e5);
-  const auto e8 = story.send('C');
-  const auto e9 = story.receive('A', e8);
-  const Causality causality(story.events(), 3, every_event);
+  TraceBuilder builder;
+  const auto e1 = builder.send('A');
+  const auto e2 = builder.local('B');
+  const auto e3 = builder.local('C');
+  const auto e4 = builder.receive('B', e1);
+  const auto e5 = builder.send('B');
+  const auto e6 = builder.local('A');
+  const auto e7 = builder.receive('C', e5);
+  const auto e8 = builder.send('C');
+  const auto e9 = builder.receive('A', e8);
+  const Causality causality(builder.events(), 3, every_event);
   for (const auto later : {e4, e5, e6, e7, e8, e9}) CHECK(causality.happened_before(e1, later));
   const auto are_concurrent = [&](std::uint64_t a, std::uint64_t b) {
     return !causality.happened_before(a, b) && !causality.happened_before(b, a);
@@ -70,18 +70,18 @@ TEST_CASE("figure 40: the happened-before relation") {
   CHECK(are_concurrent(e2, e6));
   CHECK(!causality.happened_before(e1, e1));
   CHECK(causality.history(e7) == std::vector<std::uint64_t>{e1, e2, e3, e4, e5});
-  CHECK(causality.way(e1, e7) == std::vector<std::uint64_t>{e1, e4, e5, e7});
-  CHECK(causality.way(e2, e6).empty());
+  CHECK(causality.causal_path(e1, e7) == std::vector<std::uint64_t>{e1, e4, e5, e7});
+  CHECK(causality.causal_path(e2, e6).empty());
 }
 
 TEST_CASE("figures 41 and 42: Lamport clocks order concurrent events, vector clocks do not") {
-  Story story;
-  const auto a1 = story.send('A');
-  const auto b1 = story.receive('B', a1);
-  const auto b2 = story.local('B');
-  const auto c1 = story.local('C');
-  const auto c2 = story.local('C');
-  const Causality causality(story.events(), 3, every_event);
+  TraceBuilder builder;
+  const auto a1 = builder.send('A');
+  const auto b1 = builder.receive('B', a1);
+  const auto b2 = builder.local('B');
+  const auto c1 = builder.local('C');
+  const auto c2 = builder.local('C');
+  const Causality causality(builder.events(), 3, every_event);
   CHECK(causality.lamport(a1) == 1);
   CHECK(causality.lamport(b1) == 2);
   CHECK(causality.lamport(c2) == 2);
@@ -98,14 +98,14 @@ TEST_CASE("figures 41 and 42: Lamport clocks order concurrent events, vector clo
 
 // Two clients, A and B, write concurrently through one server, C.
 TEST_CASE("a vector clock without client entries orders concurrent events") {
-  Story story;
-  const auto a = story.send('A');
-  const auto b = story.send('B');
-  story.receive('C', a);
-  const auto stored_a = story.local('C');
-  story.receive('C', b);
-  const auto stored_b = story.local('C');
-  const Causality causality(story.events(), 3, every_event);
+  TraceBuilder builder;
+  const auto a = builder.send('A');
+  const auto b = builder.send('B');
+  builder.receive('C', a);
+  const auto stored_a = builder.local('C');
+  builder.receive('C', b);
+  const auto stored_b = builder.local('C');
+  const Causality causality(builder.events(), 3, every_event);
   CHECK(!causality.happened_before(a, b));
   CHECK(!causality.happened_before(b, a));
   // A clock without client entries would contain only this component.
@@ -113,15 +113,15 @@ TEST_CASE("a vector clock without client entries orders concurrent events") {
 }
 
 TEST_CASE("lost messages create no causality, and clocks may count only some event kinds") {
-  Story story;
-  const auto sent = story.send('A');
-  const auto lost = story.lose('B', sent);
-  const auto b = story.local('B');
-  const auto again = story.send('A');
-  story.receive('B', again);
-  const auto after = story.local('B');
-  const Causality causality(story.events(), 2, [](const sim::TraceEvent& event) {
-    return event.kind == sim::EventKind::note || event.kind == sim::EventKind::send;
+  TraceBuilder builder;
+  const auto sent = builder.send('A');
+  const auto lost = builder.lose('B', sent);
+  const auto b = builder.local('B');
+  const auto again = builder.send('A');
+  builder.receive('B', again);
+  const auto after = builder.local('B');
+  const Causality causality(builder.events(), 2, [](const sim::TraceEvent& event) {
+    return event.kind == sim::EventKind::emit || event.kind == sim::EventKind::send;
   });
   CHECK(!causality.is_counted(lost));
   CHECK(!causality.happened_before(sent, b));
@@ -192,10 +192,10 @@ TEST_CASE("happened-before by vector clocks matches the causes in any trace") {
     const char* file;
     const char* span;
   };
-  const Sample samples[] = {{"scenarios/raft/everything_at_once.yaml", "600ms"},
-                            {"scenarios/abd/everything_at_once.yaml", "300ms"},
-                            {"scenarios/lww_quorum/everything_at_once.yaml", "200ms"},
-                            {"scenarios/chandy_lamport/everything_at_once.yaml", "150ms"}};
+  const Sample samples[] = {{"scenarios/raft/all_faults.yaml", "600ms"},
+                            {"scenarios/abd/all_faults.yaml", "300ms"},
+                            {"scenarios/lww_quorum/all_faults.yaml", "200ms"},
+                            {"scenarios/chandy_lamport/all_faults.yaml", "150ms"}};
   const std::uint64_t seeds = std::getenv("ORDEAL_NIGHTLY") != nullptr ? 200 : 3;
   for (const Sample& sample : samples) {
     for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
@@ -213,15 +213,15 @@ TEST_CASE("a causal path follows messages and process order") {
   std::uint64_t ways = 0;
   for (std::uint64_t first = 1; first < last; first += 7) {
     if (!causality.is_counted(first) || !causality.is_counted(last)) continue;
-    const auto way = causality.way(first, last);
-    CHECK(way.empty() == !causality.happened_before(first, last));
-    for (std::size_t i = 1; i < way.size(); ++i) {
-      const sim::TraceEvent& before = result.events[way[i - 1] - 1];
-      const sim::TraceEvent& after = result.events[way[i] - 1];
-      CHECK((before.node == after.node || after.cause == way[i - 1]));
-      CHECK(way[i - 1] < way[i]);
+    const auto causal_path = causality.causal_path(first, last);
+    CHECK(causal_path.empty() == !causality.happened_before(first, last));
+    for (std::size_t i = 1; i < causal_path.size(); ++i) {
+      const sim::TraceEvent& before = result.events[causal_path[i - 1] - 1];
+      const sim::TraceEvent& after = result.events[causal_path[i] - 1];
+      CHECK((before.node == after.node || after.cause == causal_path[i - 1]));
+      CHECK(causal_path[i - 1] < causal_path[i]);
     }
-    if (way.size() > 2) ++ways;
+    if (causal_path.size() > 2) ++ways;
   }
   CHECK(ways > 0);
 }

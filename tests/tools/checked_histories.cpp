@@ -9,7 +9,7 @@
 #include "checkers/formats/read_history.hpp"
 #include "checkers/registry/certify.hpp"
 
-namespace picture_test {
+namespace diagram_test {
 
 using namespace ordeal::checkers;
 
@@ -31,15 +31,16 @@ const char* const kSkew =
     "{:index 4 :process 0 :type :invoke :f :txn :value [[:r x nil] [:r y nil]]}\n"
     "{:index 5 :process 0 :type :ok :f :txn :value [[:r x [1]] [:r y [1]]]}\n";
 
-std::string Evaluated::page(const std::string& file) const {
-  ordeal::tools::PictureSize size;
-  return picture_page({file, "jepsen-edn", {evaluated()}}, size);
+std::string Evaluated::html(const std::string& file) const {
+  ordeal::tools::DiagramSize size;
+  return history_report_html({file, "jepsen-edn", {evaluated()}}, size);
 }
 
 Evaluated evaluate(History history, std::string_view checker, CheckOptions options,
                    bool certified) {
   options.keep_order = true;
-  const CheckerSpec* row = checker.empty() ? checker_that_fits(history) : find_checker(checker);
+  const CheckerSpec* row =
+      checker.empty() ? first_matching_checker(history) : find_checker(checker);
   Evaluated evaluated{std::move(history), {}, {}};
   evaluated.report = row->check(evaluated.history, options);
   if (certified) evaluated.certification = certify(evaluated.history, options, evaluated.report);
@@ -67,7 +68,7 @@ std::uint64_t drawn(std::uint64_t& state) {
 
 }  // namespace
 
-History busy_registers(const Busy& busy) {
+History busy_registers(const BusyOptions& busy) {
   struct Client {
     std::optional<Invocation> asked;
     std::optional<Value> seen;
@@ -80,11 +81,12 @@ History busy_registers(const Busy& busy) {
   std::map<Value, Value> registers, first;
   bool is_stale = false;
   std::vector<Client> clients(busy.clients);
-  for (std::uint64_t under_way = 0; begun < busy.operations || under_way > 0;) {
-    const std::uint64_t who = drawn(rng) % busy.clients;
-    Client& client = clients[who];
+  for (std::uint64_t pending = 0; begun < busy.operations || pending > 0;) {
+    const std::uint64_t client_index = drawn(rng) % busy.clients;
+    Client& client = clients[client_index];
     now += 1'000'000 + static_cast<std::int64_t>(drawn(rng) % 9'000'000);
-    const auto number = static_cast<std::int64_t>(who + busy.clients * client.incarnations);
+    const auto number =
+        static_cast<std::int64_t>(client_index + busy.clients * client.incarnations);
     if (!client.asked) {
       if (begun == busy.operations) continue;
       const Value key = Value::integer(static_cast<std::int64_t>(drawn(rng) % busy.keys));
@@ -99,7 +101,7 @@ History busy_registers(const Busy& busy) {
                      {},
                      {}};
       builder.invoke(*client.asked);
-      ++under_way;
+      ++pending;
     } else if (!client.seen) {
       Value& value = registers[client.asked->key];
       if (client.asked->function == Function::kWrite) {
@@ -124,7 +126,7 @@ History busy_registers(const Busy& busy) {
       if (crashes) ++client.incarnations;
       client.asked.reset();
       client.seen.reset();
-      --under_way;
+      --pending;
     }
   }
   return builder.finish();
@@ -180,4 +182,4 @@ bool contains(const std::string& text, std::string_view part) {
   return text.find(part) != std::string::npos;
 }
 
-}  // namespace picture_test
+}  // namespace diagram_test

@@ -7,9 +7,9 @@
 
 #include "checkers/history/history.hpp"
 #include "checkers/registry/registry.hpp"
-#include "tools/report/html/page.hpp"
+#include "tools/report/html/history_report.hpp"
 
-namespace picture_test {
+namespace diagram_test {
 
 /// A history with one correct read and one stale read, whose value was overwritten before it began.
 extern const char* const kStale;
@@ -24,7 +24,7 @@ struct Evaluated {
 
   ordeal::tools::CheckedHistory evaluated() const { return {history, report, &certification}; }
   /// Returns the HTML report, with `file` as the name of the history file.
-  std::string page(const std::string& file = "history.edn") const;
+  std::string html(const std::string& file = "history.edn") const;
 };
 
 /// Parses `text` as `sim check` would and checks it. If `checker` is empty, selects a checker that
@@ -35,7 +35,7 @@ Evaluated evaluate(ordeal::checkers::History history, std::string_view checker =
                    ordeal::checkers::CheckOptions options = {}, bool certified = false);
 
 /// Configures busy_registers().
-struct Busy {
+struct BusyOptions {
   std::uint64_t operations = 1'000;
   std::uint64_t clients = 10;
   std::uint64_t keys = 1;
@@ -46,7 +46,7 @@ struct Busy {
 
 /// Returns a history of continuously busy clients on correct registers. Every write has a unique
 /// value.
-ordeal::checkers::History busy_registers(const Busy& busy);
+ordeal::checkers::History busy_registers(const BusyOptions& busy);
 
 /// Checks that all HTML tags are closed and properly nested, all attributes are quoted and all ids
 /// are unique. Skips scripts and styles. Returns an error message, or an empty string on success.
@@ -56,4 +56,4 @@ std::string markup_problem(const std::string& page);
 std::size_t count_in(const std::string& text, std::string_view part);
 bool contains(const std::string& text, std::string_view part);
 
-}  // namespace picture_test
+}  // namespace diagram_test

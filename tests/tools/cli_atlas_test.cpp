@@ -9,15 +9,15 @@
 #include <nlohmann/json.hpp>
 #include <string>
 
-#include "tests/tools/cli_shelf.hpp"
+#include "tests/tools/cli_fixtures.hpp"
 
 namespace cli_test {
 namespace {
 
-TEST_CASE("the atlas page matches the output of sim --reference atlas") {
+TEST_CASE("the atlas document matches the output of sim --reference atlas") {
   const std::filesystem::path file = std::filesystem::current_path() / "docs/reference/atlas.md";
-  const Workplace place;
-  const Result page = place.sim({"--reference", "atlas"});
+  const TestDirectory directory;
+  const Result page = directory.sim({"--reference", "atlas"});
   if (std::getenv("ORDEAL_ACCEPT") != nullptr) std::ofstream(file) << page.out;
   std::ifstream in(file);
   const std::string written{std::istreambuf_iterator<char>(in), {}};
@@ -26,41 +26,41 @@ TEST_CASE("the atlas page matches the output of sim --reference atlas") {
 }
 
 TEST_CASE("two models: the smallest history that the new one allows, and how to try it") {
-  const Workplace place;
-  const Result lost = place.sim({"list", "lattice", "serializable", "SI"});
+  const TestDirectory directory;
+  const Result lost = directory.sim({"list", "lattice", "serializable", "SI"});
   CHECK(lost.exit == 0);
   CHECK(contains(lost.out, "From serializable to snapshot-isolation you lose: write skew"));
   CHECK(contains(lost.out, "c0   [read x → 0, write y = 2]\n"));
   CHECK(contains(lost.out, "you lose nothing: serializable implies snapshot-isolation"));
   const std::string lanes = "[rx0 wy2] | [ry0 wx4]";
   CHECK(contains(lost.out, "echo '" + lanes + "' | sim check - --checker serializable"));
-  const std::map<std::string, std::string> surroundings = {{"LC_ALL", "C.UTF-8"}};
+  const std::map<std::string, std::string> variables = {{"LC_ALL", "C.UTF-8"}};
   const auto evaluate = [&](const std::string& checker) {
-    return place.sim({"check", "-", "--checker", checker}, surroundings, lanes + '\n').exit;
+    return directory.sim({"check", "-", "--checker", checker}, variables, lanes + '\n').exit;
   };
   CHECK(evaluate("serializable") == 1);
   CHECK(evaluate("snapshot-isolation") == 0);
 }
 
 TEST_CASE("models of different history types are compared where both apply") {
-  const Workplace place;
-  const Result lost = place.sim({"list", "lattice", "linearizable", "serializable"});
+  const TestDirectory directory;
+  const Result lost = directory.sim({"list", "lattice", "linearizable", "serializable"});
   CHECK(contains(lost.out, "They are compared on"));
   CHECK(contains(lost.out, "you lose: a stale read"));
   CHECK(contains(lost.out, "only the grouping of operations into transactions"));
 }
 
 TEST_CASE("model comparisons are available as JSON, and unknown names are rejected") {
-  const Workplace place;
+  const TestDirectory directory;
   const auto json =
-      nlohmann::json::parse(place.sim({"list", "lattice", "SER", "SI", "--json"}).out);
+      nlohmann::json::parse(directory.sim({"list", "lattice", "SER", "SI", "--json"}).out);
   CHECK(json["lattice"]["lost"]["history"] == "[rx0 wy2] | [ry0 wx4]");
   CHECK(json["lattice"]["lost"]["size"] == 4);
   CHECK(json["lattice"]["gained"].is_null());
-  const Result unknown = place.sim({"list", "lattice", "SER", "snapshot-isolatoin"});
+  const Result unknown = directory.sim({"list", "lattice", "SER", "snapshot-isolatoin"});
   CHECK(unknown.exit == 64);
   CHECK(contains(unknown.err, "did you mean \"snapshot-isolation\"?"));
-  CHECK(contains(place.sim({"list", "lattice", "SI", "SI"}).out, "nothing is lost"));
+  CHECK(contains(directory.sim({"list", "lattice", "SI", "SI"}).out, "nothing is lost"));
 }
 
 }  // namespace

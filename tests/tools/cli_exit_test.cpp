@@ -8,7 +8,7 @@
 #include <nlohmann/json.hpp>
 
 #include "protocols/registry.hpp"
-#include "tests/tools/cli_shelf.hpp"
+#include "tests/tools/cli_fixtures.hpp"
 
 namespace cli_test {
 namespace {
@@ -16,7 +16,7 @@ namespace {
 using Json = nlohmann::json;
 
 // Runs the command and, after a short delay, sends it `signals` at intervals of 100 ms.
-Result interrupted(const Workplace& place, const std::vector<std::string>& words,
+Result interrupted(const TestDirectory& directory, const std::vector<std::string>& words,
                    const std::vector<int>& signals = {SIGINT}) {
   const pid_t killer = ::fork();
   if (killer == 0) {
@@ -27,31 +27,31 @@ Result interrupted(const Workplace& place, const std::vector<std::string>& words
     }
     ::_exit(0);
   }
-  const Result result = place.sim(words);
+  const Result result = directory.sim(words);
   ::waitpid(killer, nullptr, 0);
   return result;
 }
 
 TEST_CASE("a run that misses its required coverage exits 2, unless there is a violation") {
-  Workplace place;
-  const std::string file = place.scenario("calm", "", "check: [invariant: full-shelf]\n");
-  const Result one = place.sim({"run", file});
+  TestDirectory directory;
+  const std::string file = directory.scenario("calm", "", "check: [invariant: full-shelf]\n");
+  const Result one = directory.sim({"run", file});
   CHECK(one.exit == 2);
   CHECK(contains(one.out, "full-shelf never came true in this run"));
   CHECK(last_line(one.out) == "0 passed, 1 failed");
-  CHECK(place.sim({"run", file, "--seeds", "1..3", "-j", "1"}).exit == 2);
-  CHECK(place.sim({"run", file, place.scenario("plain")}).exit == 2);
-  CHECK(place.sim({"run", file, place.scenario("wrong", "wrong_claim")}).exit == 1);
+  CHECK(directory.sim({"run", file, "--seeds", "1..3", "-j", "1"}).exit == 2);
+  CHECK(directory.sim({"run", file, directory.scenario("plain")}).exit == 2);
+  CHECK(directory.sim({"run", file, directory.scenario("wrong", "wrong_claim")}).exit == 1);
 }
 
 TEST_CASE("a run's budget applies to its checkers; too small a budget gives no verdict") {
-  const Workplace place(ordeal::protocols::registry());
-  place.write("searched.yaml",
-              "sim: 1\nscenario: searched\nnodes: {count: 3, run: two_phase_commit}\n"
-              "clients: {count: 6}\nworkload: {kind: rw-register, rate: 30/s, keys: 2}\n"
-              "time: {run: 5s}\ncheck: [serializable]\n");
-  CHECK(place.sim({"run", "searched.yaml"}).exit == 0);
-  const Result result = place.sim({"run", "searched.yaml", "--budget", "1"});
+  const TestDirectory directory(ordeal::protocols::registry());
+  directory.write("searched.yaml",
+                  "sim: 1\nscenario: searched\nnodes: {count: 3, run: two_phase_commit}\n"
+                  "clients: {count: 6}\nworkload: {kind: rw-register, rate: 30/s, keys: 2}\n"
+                  "time: {run: 5s}\ncheck: [serializable]\n");
+  CHECK(directory.sim({"run", "searched.yaml"}).exit == 0);
+  const Result result = directory.sim({"run", "searched.yaml", "--budget", "1"});
   CHECK(result.exit == 2);
   CHECK(contains(result.out, "the budget of 1 steps ran out"));
 }
@@ -84,11 +84,11 @@ TEST_CASE("exit codes: one table") {
   };
   int number = 0;
   for (const Row& row : rows) {
-    Workplace place;
+    TestDirectory directory;
     std::vector<std::string> words = {
-        "run", place.scenario("s" + std::to_string(++number), row.variant, row.more)};
+        "run", directory.scenario("s" + std::to_string(++number), row.variant, row.more)};
     words.insert(words.end(), row.words.begin(), row.words.end());
-    const Result result = place.sim(words);
+    const Result result = directory.sim(words);
     CAPTURE(row.variant);
     CAPTURE(row.more);
     CAPTURE(result.out);
@@ -99,31 +99,33 @@ TEST_CASE("exit codes: one table") {
 }
 
 TEST_CASE("bad files: 65 and 66, and nothing was run") {
-  Workplace place;
-  const std::string good = place.scenario("good");
-  place.write("bad.yaml", "sim: 1\nscenaro: x\n");
-  const Result bad = place.sim({"run", good, "bad.yaml"});
+  TestDirectory directory;
+  const std::string good = directory.scenario("good");
+  directory.write("bad.yaml", "sim: 1\nscenaro: x\n");
+  const Result bad = directory.sim({"run", good, "bad.yaml"});
   CHECK(bad.exit == 65);
   CHECK(bad.out.empty());
   CHECK(contains(bad.err, "bad.yaml:2:1"));
   CHECK(contains(bad.err, "— nothing was run"));
-  CHECK(place.sim({"run", good, "absent.yaml"}).exit == 66);
-  CHECK(place.sim({"run", "absent.yaml", "bad.yaml"}).exit == 66);  // the first error sets the code
-  CHECK(place.sim({"run", "bad.yaml", "absent.yaml"}).exit == 65);
-  CHECK(place.sim({"lint", good}).exit == 0);
-  CHECK(place.sim({"lint", good, "bad.yaml"}).exit == 65);
-  CHECK(last_line(place.sim({"lint", good, "bad.yaml"}).out) == "1 passed, 1 failed");
-  CHECK(place.sim({"lint", "absent.yaml"}).exit == 66);
-  CHECK(Json::parse(place.sim({"lint", "bad.yaml", "--json"}).out)["failed"] == 1);
-  CHECK(!place.has("runs"));
+  CHECK(directory.sim({"run", good, "absent.yaml"}).exit == 66);
+  CHECK(directory.sim({"run", "absent.yaml", "bad.yaml"}).exit ==
+        66);  // the first error sets the code
+  CHECK(directory.sim({"run", "bad.yaml", "absent.yaml"}).exit == 65);
+  CHECK(directory.sim({"lint", good}).exit == 0);
+  CHECK(directory.sim({"lint", good, "bad.yaml"}).exit == 65);
+  CHECK(last_line(directory.sim({"lint", good, "bad.yaml"}).out) == "1 passed, 1 failed");
+  CHECK(directory.sim({"lint", "absent.yaml"}).exit == 66);
+  CHECK(Json::parse(directory.sim({"lint", "bad.yaml", "--json"}).out)["failed"] == 1);
+  CHECK(!directory.has("runs"));
 }
 
 TEST_CASE("Ctrl-C: finished runs are reported, exit 130") {
-  Workplace place;
-  const std::string file = place.scenario("long", "", "seeds: 1..1000000\n");
+  TestDirectory directory;
+  const std::string file = directory.scenario("long", "", "seeds: 1..1000000\n");
   for (const char* processes : {"1", "2"}) {
     CAPTURE(processes);
-    const Result result = interrupted(place, {"run", file, "-j", processes, "--progress", "none"});
+    const Result result =
+        interrupted(directory, {"run", file, "-j", processes, "--progress", "none"});
     CHECK(result.exit == 130);
     CHECK(contains(result.out, " not run"));
     const std::string passed = last_line(result.out).substr(0, last_line(result.out).find(' '));
@@ -136,56 +138,57 @@ TEST_CASE("Ctrl-C: finished runs are reported, exit 130") {
 }
 
 TEST_CASE("Ctrl-C in a timed sweep: the total number of seeds is unknown") {
-  Workplace place;
-  const std::string file = place.scenario("long");
+  TestDirectory directory;
+  const std::string file = directory.scenario("long");
   const Result result =
-      interrupted(place, {"run", file, file, "--for", "1m", "--junit", "out.xml"});
+      interrupted(directory, {"run", file, file, "--for", "1m", "--junit", "out.xml"});
   CHECK(result.exit == 130);
   CHECK(contains(result.out, "✓ long  seeds "));
   CHECK(!contains(result.out, "not run"));
   CHECK(last_line(result.out).ends_with(" passed, 0 failed, 1 skipped"));
-  CHECK(contains(place.read("out.xml"), "failures=\"0\" errors=\"0\" skipped=\"1\""));
+  CHECK(contains(directory.read("out.xml"), "failures=\"0\" errors=\"0\" skipped=\"1\""));
 }
 
 TEST_CASE("SIGTERM ends a sweep as Ctrl-C does, and twice is no more than once") {
-  Workplace place;
-  const std::string file = place.scenario("long", "", "seeds: 1..1000000\n");
-  const Result terminated = interrupted(place, {"run", file}, {SIGTERM});
+  TestDirectory directory;
+  const std::string file = directory.scenario("long", "", "seeds: 1..1000000\n");
+  const Result terminated = interrupted(directory, {"run", file}, {SIGTERM});
   CHECK(terminated.exit == 143);
   CHECK(contains(terminated.out, "  interrupted; resume with --seeds "));
-  const Result twice = interrupted(place, {"run", file}, {SIGINT, SIGINT});
+  const Result twice = interrupted(directory, {"run", file}, {SIGINT, SIGINT});
   CHECK(twice.exit == 130);
   CHECK(contains(twice.out, "  interrupted; resume with --seeds "));
 }
 
 TEST_CASE("an interrupted sweep reports its violations, keeps their runs and exits 1") {
-  Workplace place;
-  const std::string file = place.scenario("bad", "wrong_claim", "seeds: 1..1000000\n");
+  TestDirectory directory;
+  const std::string file = directory.scenario("bad", "wrong_claim", "seeds: 1..1000000\n");
   for (const std::vector<int>& signals : {std::vector{SIGINT}, {SIGINT, SIGINT}, {SIGTERM}}) {
-    const Result result = interrupted(place, {"run", file}, signals);
+    const Result result = interrupted(directory, {"run", file}, signals);
     CHECK(result.exit == 1);
     CHECK(contains(result.out, "error[PRP001]"));
     for (const char* kept : {"1/events.jsonl", "2/scenario.yaml", "3/history.jsonl"}) {
-      CHECK_MESSAGE(place.has(std::string("runs/bad/") + kept), kept);
+      CHECK_MESSAGE(directory.has(std::string("runs/bad/") + kept), kept);
     }
     CHECK(std::filesystem::read_symlink("runs/latest") == "bad/1");
-    CHECK(!place.has("runs/campaign.sqlite-wal"));
+    CHECK(!directory.has("runs/campaign.sqlite-wal"));
     std::filesystem::remove_all("runs");
   }
 }
 
 TEST_CASE("Ctrl-C: unstarted runs are skipped individually, and a search as a whole") {
-  Workplace place;
+  TestDirectory directory;
   const auto after_a_while = [&](const std::vector<std::string>& words) {
-    const Result result = interrupted(place, words);
+    const Result result = interrupted(directory, words);
     CHECK(result.exit == 130);
     return last_line(result.out);
   };
-  const std::string endless = place.scenario("endless", "", "");
+  const std::string endless = directory.scenario("endless", "", "");
   CHECK(after_a_while({"run", endless, "--set", "time.run=500000s"}) ==
         "0 passed, 0 failed, 1 skipped");
-  const std::string search = place.scenario("search", "stale", "expect: violation\nseeds: 1..9\n");
-  const std::string many = place.scenario("many", "", "seeds: 1..4\n");
+  const std::string search =
+      directory.scenario("search", "stale", "expect: violation\nseeds: 1..9\n");
+  const std::string many = directory.scenario("many", "", "seeds: 1..4\n");
   CHECK(after_a_while({"run", endless, search, many, "--set", "time.run=500000s"}) ==
         "0 passed, 0 failed, 6 skipped");
 }

@@ -8,7 +8,7 @@
 #include <set>
 #include <sstream>
 
-#include "tests/tools/cli_shelf.hpp"
+#include "tests/tools/cli_fixtures.hpp"
 
 namespace cli_test {
 namespace {
@@ -24,37 +24,37 @@ std::vector<std::string> lines_of(const std::string& text) {
   return lines;
 }
 
-Json perfetto_of(Workplace& place) {
+Json perfetto_of(TestDirectory& directory) {
   const Result result =
-      place.sim({"export", place.scenario("crash", "", kCrash), "--to", "perfetto"});
+      directory.sim({"export", directory.scenario("crash", "", kCrash), "--to", "perfetto"});
   REQUIRE(result.exit == 0);
   CHECK(result.err == "");
   return Json::parse(result.out)["traceEvents"];
 }
 
 TEST_CASE("for Perfetto, an arrow goes from every sending to where the message ended") {
-  Workplace place;
+  TestDirectory directory;
   std::map<int, double> sent;
   int ended = 0;
-  for (const Json& event : perfetto_of(place)) {
+  for (const Json& event : perfetto_of(directory)) {
     if (event["ph"] == "s") CHECK(sent.emplace(event["id"], event["ts"]).second);
     if (event["ph"] != "f") continue;
     ++ended;
     REQUIRE(sent.contains(event["id"]));
     CHECK(sent[event["id"]] <= event["ts"].get<double>());
   }
-  const std::string trace = place.sim({"trace", "crash.yaml"}).out;
+  const std::string trace = directory.sim({"trace", "crash.yaml"}).out;
   CHECK(sent.size() == static_cast<std::size_t>(count_of(trace, "  send ")));
   CHECK(ended == count_of(trace, "  deliver ") + count_of(trace, "  drop "));
   CHECK(count_of(trace, "  drop ") > 0);
 }
 
 TEST_CASE("for Perfetto, no time of a track goes back, and every slice that begins ends") {
-  Workplace place;
+  TestDirectory directory;
   std::map<int, double> latest;
   std::map<int, int> open;
   std::set<std::string> names;
-  for (const Json& event : perfetto_of(place)) {
+  for (const Json& event : perfetto_of(directory)) {
     if (event["ph"] == "M" || event["ph"] == "b" || event["ph"] == "e") continue;
     const int track = event["tid"];
     CHECK(latest[track] <= event["ts"].get<double>());
@@ -70,9 +70,9 @@ TEST_CASE("for Perfetto, no time of a track goes back, and every slice that begi
 }
 
 TEST_CASE("for ShiViz, clocks count the events of each machine without gaps") {
-  Workplace place;
-  const std::string crash = place.scenario("crash", "", kCrash);
-  const auto lines = lines_of(place.sim({"export", crash, "--to", "shiviz"}).out);
+  TestDirectory directory;
+  const std::string crash = directory.scenario("crash", "", kCrash);
+  const auto lines = lines_of(directory.sim({"export", crash, "--to", "shiviz"}).out);
   CHECK(lines[0] == R"((?<time>\S* s) (?<event>.*)\n(?<host>\S*) (?<clock>{.*}))");
   CHECK(lines[1].empty());
   std::map<std::string, int> counted;
@@ -87,33 +87,33 @@ TEST_CASE("for ShiViz, clocks count the events of each machine without gaps") {
     ++messages;
     CHECK(clock.contains(lines[i].substr(lines[i].rfind(' ') + 1)));  // "... from c1"
   }
-  CHECK(messages == count_of(place.sim({"trace", "crash.yaml"}).out, "  deliver "));
+  CHECK(messages == count_of(directory.sim({"trace", "crash.yaml"}).out, "  deliver "));
 }
 
 TEST_CASE("an exported history keeps its verdict") {
-  Workplace place;
+  TestDirectory directory;
   for (const char* variant : {"", "stale"}) {
-    place.sim({"run", place.scenario("shelf", variant, kCrash), "--seed", "3"});
+    directory.sim({"run", directory.scenario("shelf", variant, kCrash), "--seed", "3"});
     const auto verdict_of = [&](const std::string& file) {
-      const Json check = Json::parse(place.sim({"check", file, "--json"}).out);
+      const Json check = Json::parse(directory.sim({"check", file, "--json"}).out);
       return std::pair(check["verdict"], check["checker"]);
     };
     const auto verdict = verdict_of("@last");
     CHECK(verdict.first == (variant[0] == '\0' ? "valid" : "invalid"));
     for (const char* format : {"jepsen-edn", "porcupine-json"}) {
-      CHECK(place.sim({"export", "@last", "--to", format, "--output", "out"}).exit == 0);
+      CHECK(directory.sim({"export", "@last", "--to", format, "--output", "out"}).exit == 0);
       CHECK_MESSAGE(verdict_of("out") == verdict, format);
     }
   }
 }
 
 TEST_CASE("for Porcupine, returns precede calls with the same timestamp") {
-  Workplace place;
-  const std::string crash = place.scenario("crash", "", kCrash);
-  std::string text = place.read(crash);  // make each client send its next request immediately
+  TestDirectory directory;
+  const std::string crash = directory.scenario("crash", "", kCrash);
+  std::string text = directory.read(crash);  // make each client send its next request immediately
   text.replace(text.find("rate: 60/s"), 10, "rate: unlimited");
-  place.write(crash, text);
-  const Json document = Json::parse(place.sim({"export", crash, "--to", "porcupine"}).out);
+  directory.write(crash, text);
+  const Json document = Json::parse(directory.sim({"export", crash, "--to", "porcupine"}).out);
   std::set<std::int64_t> moments;
   std::size_t known = 0;
   for (const Json& operation : document["Operations"]) {
@@ -128,9 +128,9 @@ TEST_CASE("for Porcupine, returns precede calls with the same timestamp") {
 }
 
 TEST_CASE("for OpenTelemetry, an operation is a trace of spans that hang together") {
-  Workplace place;
-  const std::string crash = place.scenario("crash", "", kCrash);
-  const Result result = place.sim({"export", crash, "--to", "otlp-json"});
+  TestDirectory directory;
+  const std::string crash = directory.scenario("crash", "", kCrash);
+  const Result result = directory.sim({"export", crash, "--to", "otlp-json"});
   std::set<std::string> traces, spans;
   for (const std::string& line : lines_of(result.out)) {
     std::set<std::string> parents{""}, here{""};
@@ -148,32 +148,33 @@ TEST_CASE("for OpenTelemetry, an operation is a trace of spans that hang togethe
     CHECK(std::ranges::includes(here, parents));
     CHECK(traces.insert(trace).second);
   }
-  CHECK(traces.size() == static_cast<std::size_t>(
-                             count_of(place.sim({"trace", "crash.yaml"}).out, "note Invoked{")));
-  CHECK(place.sim({"export", crash, "--to", "otlp-json"}).out == result.out);
+  CHECK(traces.size() == static_cast<std::size_t>(count_of(
+                             directory.sim({"trace", "crash.yaml"}).out, "emit Invoked{")));
+  CHECK(directory.sim({"export", crash, "--to", "otlp-json"}).out == result.out);
 }
 
 TEST_CASE("an impossible export is reported and leaves no file") {
-  Workplace place;
-  REQUIRE(place.sim({"run", place.scenario("plain")}).exit == 0);
-  const Result without = place.sim({"export", "@last"});
+  TestDirectory directory;
+  REQUIRE(directory.sim({"run", directory.scenario("plain")}).exit == 0);
+  const Result without = directory.sim({"export", "@last"});
   CHECK(without.exit == 64);
   CHECK(contains(without.err, "error[CLI008]: --to is missing: the formats are perfetto, "));
-  const Result unknown = place.sim({"export", "@last", "--to", "jepson", "--output", "out"});
+  const Result unknown = directory.sim({"export", "@last", "--to", "jepson", "--output", "out"});
   CHECK(unknown.exit == 64);
   CHECK(contains(unknown.err, "jepsen-edn"));
-  CHECK(!place.has("out"));
-  const Result lost = place.sim({"export", "@last", "--to", "shiviz", "--output", "no/such/file"});
+  CHECK(!directory.has("out"));
+  const Result lost =
+      directory.sim({"export", "@last", "--to", "shiviz", "--output", "no/such/file"});
   CHECK(lost.exit == 74);
   CHECK(contains(lost.err, "error: cannot write no/such/file"));
-  const std::string idle = place.scenario("idle", "", "");
-  std::string text = place.read(idle);
+  const std::string idle = directory.scenario("idle", "", "");
+  std::string text = directory.read(idle);
   text.replace(text.find("run: 2s"), 7, "run: 1ms");
-  place.write(idle, text);
-  const Result nothing = place.sim({"export", idle, "--to", "jepsen", "--output", "out"});
+  directory.write(idle, text);
+  const Result nothing = directory.sim({"export", idle, "--to", "jepsen", "--output", "out"});
   CHECK(nothing.exit == 64);
   CHECK_MESSAGE(contains(nothing.err, "this run has none"), nothing.err);
-  CHECK(!place.has("out"));
+  CHECK(!directory.has("out"));
 }
 
 }  // namespace

@@ -6,7 +6,7 @@
 #include <fstream>
 #include <sstream>
 
-#include "tests/tools/cli_shelf.hpp"
+#include "tests/tools/cli_fixtures.hpp"
 #include "tools/app/counterexample_file.hpp"
 #include "tools/cli/cli.hpp"
 #include "tools/cli/commands.hpp"
@@ -14,34 +14,34 @@
 #include "tools/cli/usage.hpp"
 #include "tools/support/environment.hpp"
 #include "tools/support/exit_code.hpp"
-#include "tools/support/shell_word.hpp"
+#include "tools/support/shell_quote.hpp"
 
 namespace cli_test {
 namespace {
 
 TEST_CASE("sim alone prints twelve lines, and so does sim -h") {
-  const Workplace place;
-  const Result alone = place.sim({});
+  const TestDirectory directory;
+  const Result alone = directory.sim({});
   CHECK(alone.exit == 0);
   CHECK(count_of(alone.out, "\n") == 12);
-  CHECK(place.sim({"-h"}).out == alone.out);
+  CHECK(directory.sim({"-h"}).out == alone.out);
 }
 
 TEST_CASE("help shows examples first, and no verb that does not exist") {
-  const Workplace place;
-  std::string pages = place.sim({}).out + place.sim({"--help"}).out;
+  const TestDirectory directory;
+  std::string pages = directory.sim({}).out + directory.sim({"--help"}).out;
   for (const ordeal::tools::CommandSpec& command : ordeal::tools::commands()) {
     const std::string verb(command.verb);
-    const Result full = place.sim({verb, "--help"});
+    const Result full = directory.sim({verb, "--help"});
     CHECK(full.exit == 0);
     CHECK(full.out.find("Examples:") < full.out.find("Flags:"));
-    const Result brief = place.sim({verb, "-h"});
+    const Result brief = directory.sim({verb, "-h"});
     CHECK(brief.exit == 0);
     CHECK(count_of(brief.out, "\n") <= 4);
     pages += full.out + brief.out;
   }
-  CHECK(place.sim({"help"}).out == place.sim({"--help"}).out);
-  CHECK(place.sim({"help", "lint"}).out == place.sim({"lint", "--help"}).out);
+  CHECK(directory.sim({"help"}).out == directory.sim({"--help"}).out);
+  CHECK(directory.sim({"help", "lint"}).out == directory.sim({"lint", "--help"}).out);
   for (const char* absent : {"sweep", "report", "regress", "schema", "diff", "doctor"}) {
     CHECK_MESSAGE(!contains(pages, std::string("sim ") + absent), absent);
   }
@@ -54,21 +54,21 @@ struct Refused {
   std::string says;
 };
 
-void check_refused(const Workplace& place, const std::vector<Refused>& rows) {
+void check_refused(const TestDirectory& directory, const std::vector<Refused>& rows) {
   for (const Refused& row : rows) {
-    const Result result = place.sim(row.words);
+    const Result result = directory.sim(row.words);
     CAPTURE(row.says);
     CAPTURE(result.err);
     CHECK(result.exit == 64);
     CHECK(result.out.empty());
     CHECK(contains(result.err, row.says));
   }
-  CHECK(!place.has("runs"));
+  CHECK(!directory.has("runs"));
 }
 
 TEST_CASE("every bad command line of sim run is rejected with a code and a message") {
-  Workplace place;
-  const std::string good = place.scenario("good");
+  TestDirectory directory;
+  const std::string good = directory.scenario("good");
   const std::vector<Refused> rows = {
       {{"run"}, "error[CLI008]: missing argument: SCENARIO"},
       {{"run", good, "--sed", "7"},
@@ -108,11 +108,11 @@ TEST_CASE("every bad command line of sim run is rejected with a code and a messa
       {{"run", good, "--set", "name"}, "error[CLI006]: --set takes PATH=VALUE"},
       {{"run", good, "--seeds", "1..3", "--decisions"}, "error[CLI007]: --decisions lists one run"},
   };
-  check_refused(place, rows);
+  check_refused(directory, rows);
 }
 
 TEST_CASE("bad command lines of other commands are rejected too") {
-  const Workplace place;
+  const TestDirectory directory;
   const std::string good = "good.yaml";
   const std::vector<Refused> rows = {
       {{"runn"}, "error[CLI002]: unknown command \"runn\"; did you mean \"run\"?"},
@@ -142,20 +142,20 @@ TEST_CASE("bad command lines of other commands are rejected too") {
       {{"check", good, "--format", "toml"}, "error[CLI006]: --format takes one of"},
       {{"version", "now"}, "error[CLI005]: unexpected argument \"now\""},
   };
-  check_refused(place, rows);
+  check_refused(directory, rows);
 }
 
 TEST_CASE("precedence is flags, then environment, then scenario, then default") {
-  Workplace place;
-  const std::string plain = place.scenario("plain");
-  const std::string many = place.scenario("many", "", "seeds: 3..4\n");
+  TestDirectory directory;
+  const std::string plain = directory.scenario("plain");
+  const std::string many = directory.scenario("many", "", "seeds: 3..4\n");
   using Variables = std::map<std::string, std::string>;
   const auto settings = [&](std::vector<std::string> words, Variables variables) {
     words.insert(words.begin(), "run");
     words.push_back("-v");
-    return place.sim(words, variables).err;
+    return directory.sim(words, variables).err;
   };
-  const int count = ordeal::tools::processors();
+  const int count = ordeal::tools::processor_count();
   const std::string default_value = std::to_string(count) +
                                     (count == 1 ? " process" : " processes") +
                                     " (default), runs in runs (default)";
@@ -177,13 +177,13 @@ TEST_CASE("precedence is flags, then environment, then scenario, then default") 
   CHECK(contains(settings({many}, {{"SIM_SEED", ""}, {"SIM_JOBS", ""}, {"SIM_RUNS_DIR", ""}}),
                  "seeds 3..4 (the scenario), " + default_value));
   CHECK(contains(settings({plain, "-j", "1024", "--stall", "86400"}, {}), "1024 processes (-j)"));
-  CHECK(place.sim({"run", plain}, {{"SIM_SEED", "x"}}).exit == 64);
-  CHECK(place.sim({"run", plain}, {{"SIM_SEED", "1..2"}}).exit == 64);
-  CHECK(place.sim({"run", plain, "--json", "--format", "json"}).exit == 0);
+  CHECK(directory.sim({"run", plain}, {{"SIM_SEED", "x"}}).exit == 64);
+  CHECK(directory.sim({"run", plain}, {{"SIM_SEED", "1..2"}}).exit == 64);
+  CHECK(directory.sim({"run", plain, "--json", "--format", "json"}).exit == 0);
   // After "--", a leading dash does not start a flag.
-  CHECK(place.sim({"run", "--", plain}).exit == 0);
-  CHECK(contains(place.sim({"run", "--", "–.yaml"}).err, "\n  --> –.yaml\n"));
-  CHECK(contains(place.sim({"run", "--", "-x.yaml"}).err, "\n  --> -x.yaml\n"));
+  CHECK(directory.sim({"run", "--", plain}).exit == 0);
+  CHECK(contains(directory.sim({"run", "--", "–.yaml"}).err, "\n  --> –.yaml\n"));
+  CHECK(contains(directory.sim({"run", "--", "-x.yaml"}).err, "\n  --> -x.yaml\n"));
 }
 
 ordeal::tools::Environment with(const std::map<std::string, std::string>& variables) {
@@ -222,19 +222,19 @@ TEST_CASE("non-dumb terminals get colour; the most specific variable selects the
 }
 
 TEST_CASE("arguments are quoted for the shell") {
-  CHECK(ordeal::tools::shell_word("a/b.yaml") == "a/b.yaml");
-  CHECK(ordeal::tools::shell_word("") == "''");
-  CHECK(ordeal::tools::shell_word("two words") == "'two words'");
-  CHECK(ordeal::tools::shell_word("it's") == "'it'\\''s'");
+  CHECK(ordeal::tools::shell_quote("a/b.yaml") == "a/b.yaml");
+  CHECK(ordeal::tools::shell_quote("") == "''");
+  CHECK(ordeal::tools::shell_quote("two words") == "'two words'");
+  CHECK(ordeal::tools::shell_quote("it's") == "'it'\\''s'");
 }
 
 TEST_CASE("colour needs a terminal or a request; symbols need UTF-8") {
-  Workplace place;
-  const std::string file = place.scenario("plain");
+  TestDirectory directory;
+  const std::string file = directory.scenario("plain");
   using Variables = std::map<std::string, std::string>;
   const auto out = [&](std::vector<std::string> words, const Variables& variables) {
     words.insert(words.begin(), {"run", file});
-    return place.sim(words, variables).out;
+    return directory.sim(words, variables).out;
   };
   CHECK(!contains(out({}, {{"LANG", "C.UTF-8"}}), "\x1b["));
   CHECK(contains(out({"--color", "always"}, {{"NO_COLOR", "1"}}), "\x1b["));
@@ -260,9 +260,9 @@ TEST_CASE("the exit code of several: 70 > 1 > 3 > 2 > 0") {
 }
 
 TEST_CASE("an output that could not be written is no success") {
-  Workplace place;
-  const std::string good = place.scenario("good");
-  const std::string bad = place.scenario("bad", "wrong_claim");
+  TestDirectory directory;
+  const std::string good = directory.scenario("good");
+  const std::string bad = directory.scenario("bad", "wrong_claim");
   const auto exit_of = [&](const std::vector<std::string>& words, std::string& said) {
     std::istringstream in;
     std::ostream full(nullptr);  // every write fails
@@ -303,8 +303,8 @@ TEST_CASE("seed and step counts are parsed") {
 
 TEST_CASE("the reference page matches the output of sim --reference") {
   const std::filesystem::path file = std::filesystem::current_path() / "docs/reference/sim.md";
-  const Workplace place;
-  const Result page = place.sim({"--reference"});
+  const TestDirectory directory;
+  const Result page = directory.sim({"--reference"});
   if (std::getenv("ORDEAL_ACCEPT") != nullptr) std::ofstream(file) << page.out;
   std::ifstream in(file);
   const std::string written{std::istreambuf_iterator<char>(in), {}};
@@ -312,22 +312,22 @@ TEST_CASE("the reference page matches the output of sim --reference") {
 }
 
 TEST_CASE("version and lists need no folder; a missing one is exit 66") {
-  Workplace place;
-  CHECK(contains(place.sim({"version"}).out, "sim "));
-  CHECK(!contains(place.sim({"version"}).out, "/"));
-  CHECK(contains(place.sim({"list", "protocols"}).out, "wrong_claim"));
-  CHECK(contains(place.sim({"list", "faults"}).out, "partition"));
-  CHECK(contains(place.sim({"list", "checkers"}).out, "linearizable"));
-  CHECK(contains(place.sim({"list", "models"}).out, "register"));
-  CHECK(contains(place.sim({"list", "codes"}).out, "LIN001"));
-  const std::string one = place.sim({"list", "codes", "LIN001"}).out;
+  TestDirectory directory;
+  CHECK(contains(directory.sim({"version"}).out, "sim "));
+  CHECK(!contains(directory.sim({"version"}).out, "/"));
+  CHECK(contains(directory.sim({"list", "protocols"}).out, "wrong_claim"));
+  CHECK(contains(directory.sim({"list", "faults"}).out, "partition"));
+  CHECK(contains(directory.sim({"list", "checkers"}).out, "linearizable"));
+  CHECK(contains(directory.sim({"list", "models"}).out, "register"));
+  CHECK(contains(directory.sim({"list", "codes"}).out, "LIN001"));
+  const std::string one = directory.sim({"list", "codes", "LIN001"}).out;
   CHECK(one == "LIN001  stale read: a read returned a value that had already been overwritten\n");
   for (const char* code : {"EVD001", "EVD002", "EVD003", "EVD004", "EVD005"}) {
-    CHECK_MESSAGE(place.sim({"list", "codes", code}).exit == 0, code);
+    CHECK_MESSAGE(directory.sim({"list", "codes", code}).exit == 0, code);
   }
-  CHECK(place.sim({"list", "scenarios"}).exit == 66);
-  place.scenario("plain");
-  CHECK(contains(place.sim({"list", "scenarios", "."}).out, "plain.yaml"));
+  CHECK(directory.sim({"list", "scenarios"}).exit == 66);
+  directory.scenario("plain");
+  CHECK(contains(directory.sim({"list", "scenarios", "."}).out, "plain.yaml"));
 }
 
 }  // namespace

@@ -2,15 +2,15 @@
 
 #include <doctest/doctest.h>
 
-#include "tests/tools/cli_shelf.hpp"
+#include "tests/tools/cli_fixtures.hpp"
 
 namespace cli_test {
 namespace {
 
 TEST_CASE("a scenario in an unexpected location is suggested by name") {
-  Workplace place;
-  place.write("scenarios/here/stale_read.yaml", place.read(place.scenario("good")));
-  const auto says = [&](const std::string& file) { return place.sim({"run", file}).err; };
+  TestDirectory directory;
+  directory.write("scenarios/here/stale_read.yaml", directory.read(directory.scenario("good")));
+  const auto says = [&](const std::string& file) { return directory.sim({"run", file}).err; };
   const std::string meant = "did you mean \"scenarios/here/stale_read.yaml\"?";
   CHECK(contains(says("stale_read"), meant));
   CHECK(contains(says("scenarios/here/stale_raed.yaml"), meant));
@@ -20,16 +20,16 @@ TEST_CASE("a scenario in an unexpected location is suggested by name") {
 }
 
 TEST_CASE("the commands at the end of a report reproduce it") {
-  Workplace place;
-  const std::string file = place.scenario("bad", "wrong_claim");
-  const Result result = place.sim({"run", file, "--set", "about=two words", "--override",
-                                   "c1/wake/1/order=3", "--runs-dir", "my runs"});
+  TestDirectory directory;
+  const std::string file = directory.scenario("bad", "wrong_claim");
+  const Result result = directory.sim({"run", file, "--set", "about=two words", "--override",
+                                       "c1/wake/1/order=3", "--runs-dir", "my runs"});
   CHECK(contains(result.out, "  replay   sim replay bad@1 --runs-dir 'my runs'\n"));
   CHECK(contains(result.out,
                  "  again    sim run bad.yaml --seed 1 --set 'about=two words' --override "
                  "c1/wake/1/order=3\n"));
   CHECK(contains(result.out, "  files    my runs/bad/1\n"));
-  CHECK(place.sim({"replay", "bad@1", "--runs-dir", "my runs"}).exit == 0);
+  CHECK(directory.sim({"replay", "bad@1", "--runs-dir", "my runs"}).exit == 0);
 }
 
 }  // namespace

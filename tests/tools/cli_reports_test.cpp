@@ -2,7 +2,7 @@
 
 #include <doctest/doctest.h>
 
-#include "tests/tools/cli_shelf.hpp"
+#include "tests/tools/cli_fixtures.hpp"
 #include "tools/report/test_case.hpp"
 
 namespace cli_test {
@@ -16,14 +16,14 @@ const std::map<std::string, std::string> kGithub = {
     {"LC_ALL", "C.UTF-8"}, {"GITHUB_ACTIONS", "true"}, {"GITHUB_STEP_SUMMARY", "summary.md"}};
 
 TEST_CASE("--junit: one test case per scenario, with full details of failures") {
-  Workplace place;
-  const std::string good = place.scenario("good");
-  place.write("kept/bad.yaml", place.read(place.scenario("bad", "wrong_claim")));
-  const std::string broken = place.scenario("broken", "throws");
-  const Result result = place.sim(
+  TestDirectory directory;
+  const std::string good = directory.scenario("good");
+  directory.write("kept/bad.yaml", directory.read(directory.scenario("bad", "wrong_claim")));
+  const std::string broken = directory.scenario("broken", "throws");
+  const Result result = directory.sim(
       {"run", good, "kept/bad.yaml", broken, "--seeds", "1..9", "--junit", "reports/out.xml"});
   CHECK(result.exit == 1);
-  const std::string xml = place.read("reports/out.xml");
+  const std::string xml = directory.read("reports/out.xml");
   CAPTURE(xml);
   CHECK(
       xml.starts_with("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n<testsuite "
@@ -38,51 +38,55 @@ TEST_CASE("--junit: one test case per scenario, with full details of failures") 
 }
 
 TEST_CASE("the report of a single run is included, even if it crashed its process") {
-  Workplace place;
-  const std::string bad = place.scenario("bad", "wrong_claim");
-  CHECK(place.sim({"run", bad, "-q", "--junit", "out.xml"}).exit == 1);
-  CHECK(contains(place.read("out.xml"), "error[PRP001]: few-puts"));
-  const std::string spins = place.scenario("spins", "spins");
-  CHECK(place.sim_apart({"run", spins, "--stall", "1", "--junit", "out.xml"}).exit == 3);
-  CHECK(contains(place.read("out.xml"), "without waiting for anything"));
-  const std::string calm = place.scenario("calm", "", "expect: violation\n");
-  CHECK(place.sim({"run", calm, "--junit", "out.xml"}).exit == 1);
-  CHECK(contains(place.read("out.xml"), "message=\"expected a violation, and the run passed\""));
+  TestDirectory directory;
+  const std::string bad = directory.scenario("bad", "wrong_claim");
+  CHECK(directory.sim({"run", bad, "-q", "--junit", "out.xml"}).exit == 1);
+  CHECK(contains(directory.read("out.xml"), "error[PRP001]: few-puts"));
+  const std::string spins = directory.scenario("spins", "spins");
+  CHECK(directory.sim_in_subprocess({"run", spins, "--stall", "1", "--junit", "out.xml"}).exit ==
+        3);
+  CHECK(contains(directory.read("out.xml"), "without waiting for anything"));
+  const std::string calm = directory.scenario("calm", "", "expect: violation\n");
+  CHECK(directory.sim({"run", calm, "--junit", "out.xml"}).exit == 1);
+  CHECK(
+      contains(directory.read("out.xml"), "message=\"expected a violation, and the run passed\""));
 }
 
 TEST_CASE("an unwritable report is an error that hides no verdict") {
-  Workplace place;
-  place.write("file", "");
-  const std::string good = place.scenario("good");
-  const Result lost = place.sim({"run", good, "--junit", "file/out.xml"});
+  TestDirectory directory;
+  directory.write("file", "");
+  const std::string good = directory.scenario("good");
+  const Result lost = directory.sim({"run", good, "--junit", "file/out.xml"});
   CHECK(lost.exit == 74);
   CHECK(contains(lost.err, "file/out.xml"));
-  CHECK(place.sim({"run", place.scenario("bad", "wrong_claim"), "--junit", "file/x"}).exit == 1);
+  CHECK(
+      directory.sim({"run", directory.scenario("bad", "wrong_claim"), "--junit", "file/x"}).exit ==
+      1);
 }
 
 TEST_CASE("GitHub has an annotation for each kind of failure, and a summary with the commands") {
-  Workplace place;
-  const std::string bad =
-      place.scenario("bad", "wrong_claim", "check:\n  - linearizable\n  - invariant: few-puts\n");
-  const Result result = place.sim({"run", bad, "--seeds", "4..9", "--json"}, kGithub);
+  TestDirectory directory;
+  const std::string bad = directory.scenario("bad", "wrong_claim",
+                                             "check:\n  - linearizable\n  - invariant: few-puts\n");
+  const Result result = directory.sim({"run", bad, "--seeds", "4..9", "--json"}, kGithub);
   CHECK(result.exit == 1);
-  CHECK(contains(result.err, "::error file=" + (place.path() / "bad.yaml").string() +
+  CHECK(contains(result.err, "::error file=" + (directory.path() / "bad.yaml").string() +
                                  ",line=11,title=bad%3A PRP001 few-puts::few-puts: n1 kept 3 "
                                  "values%0Ain 6 of 6 seeds%0Aagain: sim run bad.yaml --seed 4\n"));
-  const std::string summary = place.read("summary.md");
+  const std::string summary = directory.read("summary.md");
   CAPTURE(summary);
   CHECK(summary.starts_with("### 1 of 1 scenario failed\n\n| scenario | "));
   CHECK(contains(summary, "| 6 of 6 | <code>sim run bad.yaml --seed 4</code> |\n"));
   CHECK(contains(summary, "<pre>\n✗ bad  seeds 4..9 "));
-  CHECK(place.sim({"run", bad}, kGithub).exit == 1);
-  CHECK(count_of(place.read("summary.md"), "### 1 of 1") == 2);  // one file per CI step
+  CHECK(directory.sim({"run", bad}, kGithub).exit == 1);
+  CHECK(count_of(directory.read("summary.md"), "### 1 of 1") == 2);  // one file per CI step
 }
 
 TEST_CASE("passes produce no GitHub annotations, and GitHub commands appear only on GitHub") {
-  Workplace place;
-  CHECK(place.sim({"run", place.scenario("good")}, kGithub).err.empty());
-  CHECK(place.sim({"run", place.scenario("bad", "wrong_claim")}).err.empty());
-  CHECK(!contains(place.read("summary.md"), "failed"));
+  TestDirectory directory;
+  CHECK(directory.sim({"run", directory.scenario("good")}, kGithub).err.empty());
+  CHECK(directory.sim({"run", directory.scenario("bad", "wrong_claim")}).err.empty());
+  CHECK(!contains(directory.read("summary.md"), "failed"));
 }
 
 TestCase failed_case(const std::string& title) {
@@ -94,7 +98,7 @@ TestCase failed_case(const std::string& title) {
   test.status = TestCase::Status::failed;
   test.failures.push_back(
       {{RunVerdict::violation, false, "LIN001", "linearizable", 7, title, 2, 3}, "again"});
-  test.page = "<b>\x01\xff]]>&\n";
+  test.report_text = "<b>\x01\xff]]>&\n";
   return test;
 }
 
@@ -111,7 +115,7 @@ TEST_CASE("text from scenarios and histories is escaped in every report") {
 
 TEST_CASE("GitHub shows ten annotations of a step and a summary of 1 MiB: no more is sent") {
   TestCases cases(3000, failed_case("what"));
-  for (TestCase& test : cases) test.page = std::string(5000, 'x');
+  for (TestCase& test : cases) test.report_text = std::string(5000, 'x');
   const std::string annotations = github_annotations(cases);
   CHECK(count_of(annotations, "::error ") == 10);
   CHECK(contains(annotations, "::error title=and 2991 more::"));

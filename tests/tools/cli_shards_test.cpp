@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "tests/tools/cli_shelf.hpp"
+#include "tests/tools/cli_fixtures.hpp"
 
 namespace cli_test {
 namespace {
@@ -14,22 +14,22 @@ namespace {
 using Words = std::vector<std::string>;
 
 TEST_CASE("merged shards match a single machine, even if a line or a shard is lost") {
-  Workplace place;
-  const std::string file = place.scenario("stale", "stale");
+  TestDirectory directory;
+  const std::string file = directory.scenario("stale", "stale");
   const Words sweep = {"run", file, "--seeds", "1..40", "--keep", "none"};
   const auto with = [&](Words more) {
     more.insert(more.begin(), sweep.begin(), sweep.end());
-    return place.sim(more);
+    return directory.sim(more);
   };
   const Result alone = with({});
-  const std::filesystem::path folder = place.path() / "results";
+  const std::filesystem::path folder = directory.path() / "results";
   std::filesystem::create_directories(folder);
   int lines = 0;
   for (const std::string shard : {"1", "2", "3"}) {
     const Result part = with({"--shard", shard + "/3"});
     CHECK(part.exit == 0);
     lines += count_of(part.out, "\n");
-    place.write("results/" + shard + ".jsonl", part.out);
+    directory.write("results/" + shard + ".jsonl", part.out);
   }
   CHECK(lines == 40);
   const Result merged = with({"--results", folder.string()});
@@ -44,19 +44,19 @@ TEST_CASE("merged shards match a single machine, even if a line or a shard is lo
 }
 
 TEST_CASE("results of another scenario are ignored; invalid results are reported by position") {
-  Workplace place;
-  const std::string file = place.scenario("plain");
+  TestDirectory directory;
+  const std::string file = directory.scenario("plain");
   const std::string results = "1.jsonl";
-  place.write(results, place.sim({"run", file, "--seeds", "1..4", "--shard", "1/1"}).out);
+  directory.write(results, directory.sim({"run", file, "--seeds", "1..4", "--shard", "1/1"}).out);
   const Result other =
-      place.sim({"run", file, "--seeds", "1..4", "--set", "time.run=1s", "--results", results});
+      directory.sim({"run", file, "--seeds", "1..4", "--set", "time.run=1s", "--results", results});
   CHECK(contains(other.err, "--results has no run of plain in its current form"));
-  place.write(results, "{}\n");
-  const Result bad = place.sim({"run", file, "--seeds", "1..4", "--results", results});
+  directory.write(results, "{}\n");
+  const Result bad = directory.sim({"run", file, "--seeds", "1..4", "--results", results});
   CHECK(bad.exit == 65);
   CHECK(contains(bad.err, "1.jsonl:1: expected a run, as `sim run --shard` prints it"));
   for (const std::string word : {"0/3", "4/3", "2", "2/x"}) {
-    CHECK(place.sim({"run", file, "--shard", word}).exit == 64);
+    CHECK(directory.sim({"run", file, "--shard", word}).exit == 64);
   }
 }
 

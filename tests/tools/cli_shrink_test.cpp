@@ -3,23 +3,23 @@
 
 #include <doctest/doctest.h>
 
-#include "tests/tools/cli_shelf.hpp"
+#include "tests/tools/cli_fixtures.hpp"
 
 namespace cli_test {
 namespace {
 
 TEST_CASE("a violation report shows the minimal counterexample and saves it to a file") {
-  Workplace place;
-  const Result result = place.sim({"run", place.scenario("bad", "wrong_claim")});
+  TestDirectory directory;
+  const Result result = directory.sim({"run", directory.scenario("bad", "wrong_claim")});
   CHECK(contains(result.out,
                  "  Minimal counterexample with 3 operations on 1 node; each is required"));
-  CHECK(contains(result.out, "  smaller  sim run runs/bad/1/small.yaml\n"));
-  const std::string small = place.read("runs/bad/1/small.yaml");
-  CHECK(contains(small, "luck: none"));
+  CHECK(contains(result.out, "  smaller  sim run runs/bad/1/minimal.yaml\n"));
+  const std::string small = directory.read("runs/bad/1/minimal.yaml");
+  CHECK(contains(small, "randomness: none"));
   CHECK(count_of(small, "begin: write") == 3);
   for (const char* seed : {"1", "2"}) {
     const Result again =
-        place.sim({"run", "runs/bad/1/small.yaml", "--seed", seed, "--keep", "none"});
+        directory.sim({"run", "runs/bad/1/minimal.yaml", "--seed", seed, "--keep", "none"});
     CHECK(contains(again.out, "VIOLATION"));
     CHECK(contains(again.out, "  What happened:\n"));
     CHECK(count_of(again.out, "  write x = ") == 3);
@@ -28,30 +28,30 @@ TEST_CASE("a violation report shows the minimal counterexample and saves it to a
 }
 
 TEST_CASE("sim shrink reports its result and where it is saved") {
-  Workplace place;
-  const std::string file = place.scenario("bad", "wrong_claim");
+  TestDirectory directory;
+  const std::string file = directory.scenario("bad", "wrong_claim");
   SUBCASE("a scenario and a seed: saved in the working directory") {
-    const Result result = place.sim({"shrink", file + "@7"});
+    const Result result = directory.sim({"shrink", file + "@7"});
     CHECK(result.exit == 0);
     CHECK(contains(result.out, "Minimal counterexample with 3 operations"));
-    CHECK(place.has("bad.small.yaml"));
+    CHECK(directory.has("bad.minimal.yaml"));
   }
   SUBCASE("a saved run: saved in its folder") {
-    place.sim({"run", file, "--quiet"});
-    CHECK_FALSE(place.has("runs/bad/1/small.yaml"));
-    CHECK(place.sim({"shrink", "@last"}).exit == 0);
-    CHECK(place.has("runs/bad/1/small.yaml"));
+    directory.sim({"run", file, "--quiet"});
+    CHECK_FALSE(directory.has("runs/bad/1/minimal.yaml"));
+    CHECK(directory.sim({"shrink", "@last"}).exit == 0);
+    CHECK(directory.has("runs/bad/1/minimal.yaml"));
   }
   SUBCASE("a specified output path") {
-    CHECK(place.sim({"shrink", file, "--output", "here.yaml"}).exit == 0);
-    CHECK(place.has("here.yaml"));
-    CHECK(place.sim({"shrink", file, "--output", "no/such/folder.yaml"}).exit == 74);
+    CHECK(directory.sim({"shrink", file, "--output", "here.yaml"}).exit == 0);
+    CHECK(directory.has("here.yaml"));
+    CHECK(directory.sim({"shrink", file, "--output", "no/such/folder.yaml"}).exit == 74);
   }
 }
 
 TEST_CASE("a passing run cannot be shrunk") {
-  Workplace place;
-  const Result result = place.sim({"shrink", place.scenario("good")});
+  TestDirectory directory;
+  const Result result = directory.sim({"shrink", directory.scenario("good")});
   CHECK(result.exit == 66);
   CHECK(contains(result.err, "error[RUN002]: good.yaml ends in pass: there is no violation"));
 }

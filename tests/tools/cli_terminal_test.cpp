@@ -4,7 +4,7 @@
 
 #include <sstream>
 
-#include "tests/tools/cli_shelf.hpp"
+#include "tests/tools/cli_fixtures.hpp"
 #include "tools/cli/commands.hpp"
 
 namespace cli_test {
@@ -14,29 +14,30 @@ using Words = std::vector<std::string>;
 
 // Returns commands that together print every kind of output: reports, tables, lists, help and
 // errors.
-std::vector<Words> all_sorts_of_commands(Workplace& place) {
-  const std::string good = place.scenario("good");
+std::vector<Words> all_sorts_of_commands(TestDirectory& directory) {
+  const std::string good = directory.scenario("good");
   const std::string stale =
-      place.scenario("stale", "stale", "faults: [{at: 1s, pause: n1, resume_after: 1ms}]\n");
-  const std::string claim = place.scenario("claim", "wrong_claim", "about: said twice\n");
-  std::vector<Words> all = {{},
-                            {"--help"},
-                            {"run", good},
-                            {"run", stale, "--seeds", "30", "--progress", "none"},
-                            {"run", place.scenario("wrong", "wrong_claim"), "--override", "a/b=1"},
-                            {"run", place.scenario("throws", "throws")},
-                            {"run", claim},
-                            {"run", "god.yaml"},
-                            {"run", good, "--set", "network.los=1%"},
-                            {"run", good, "--colour", "always"},
-                            {"run", good, "--keep", "everything"},
-                            {"replay", "@last"},
-                            {"replay", "nothing"},
-                            {"check", "stale@7"},
-                            {"check", "runs"},
-                            {"trace", "good@1", "--causal", "--events", "1..200"},
-                            {"trace", "good@1", "--only", "everything"},
-                            {"list", "everything"}};
+      directory.scenario("stale", "stale", "faults: [{at: 1s, pause: n1, resume_after: 1ms}]\n");
+  const std::string property = directory.scenario("claim", "wrong_claim", "about: said twice\n");
+  std::vector<Words> all = {
+      {},
+      {"--help"},
+      {"run", good},
+      {"run", stale, "--seeds", "30", "--progress", "none"},
+      {"run", directory.scenario("wrong", "wrong_claim"), "--override", "a/b=1"},
+      {"run", directory.scenario("throws", "throws")},
+      {"run", property},
+      {"run", "god.yaml"},
+      {"run", good, "--set", "network.los=1%"},
+      {"run", good, "--colour", "always"},
+      {"run", good, "--keep", "everything"},
+      {"replay", "@last"},
+      {"replay", "nothing"},
+      {"check", "stale@7"},
+      {"check", "runs"},
+      {"trace", "good@1", "--causal", "--events", "1..200"},
+      {"trace", "good@1", "--only", "everything"},
+      {"list", "everything"}};
   for (const ordeal::tools::CommandSpec& command : ordeal::tools::commands()) {
     all.push_back({std::string(command.verb), "--help"});
     all.push_back({std::string(command.verb), "-h"});
@@ -49,10 +50,11 @@ std::vector<Words> all_sorts_of_commands(Workplace& place) {
 }
 
 TEST_CASE("no line is wider than the terminal, and nothing is cut off") {
-  Workplace place;
-  for (const Words& words : all_sorts_of_commands(place)) {
+  TestDirectory directory;
+  for (const Words& words : all_sorts_of_commands(directory)) {
     for (const std::size_t columns : {60U, 80U}) {
-      const Result result = place.sim(words, {{"LC_ALL", "C.UTF-8"}}, "", {"sim", columns, true});
+      const Result result =
+          directory.sim(words, {{"LC_ALL", "C.UTF-8"}}, "", {"sim", columns, true});
       std::istringstream lines(result.out + result.err);
       for (std::string line; std::getline(lines, line);) {
         CAPTURE(words);
@@ -64,9 +66,10 @@ TEST_CASE("no line is wider than the terminal, and nothing is cut off") {
 }
 
 TEST_CASE("commands that are printed name the program that printed them") {
-  Workplace place;
-  for (const Words& words : all_sorts_of_commands(place)) {
-    const Result result = place.sim(words, {{"LC_ALL", "C.UTF-8"}}, "", {"./counter", 100, false});
+  TestDirectory directory;
+  for (const Words& words : all_sorts_of_commands(directory)) {
+    const Result result =
+        directory.sim(words, {{"LC_ALL", "C.UTF-8"}}, "", {"./counter", 100, false});
     const std::string text = result.out + result.err;
     CAPTURE(words);
     for (const ordeal::tools::CommandSpec& command : ordeal::tools::commands()) {
@@ -74,17 +77,17 @@ TEST_CASE("commands that are printed name the program that printed them") {
       CHECK_MESSAGE(!contains(text, foreign), text.substr(text.find(foreign), 80));
     }
   }
-  const Words again = {"run", place.scenario("again", "wrong_claim")};
-  const std::string page = place.sim(again, {}, "", {"./dev sim", 100, false}).out;
+  const Words again = {"run", directory.scenario("again", "wrong_claim")};
+  const std::string page = directory.sim(again, {}, "", {"./dev sim", 100, false}).out;
   CHECK(contains(page, "  replay   ./dev sim replay again@1\n"));
   CHECK(contains(page, "  again    ./dev sim run again.yaml --seed 1\n"));
 }
 
 TEST_CASE("a command wider than the terminal is wrapped with shell continuations") {
-  Workplace place;
-  const std::string file = place.scenario("wrong", "wrong_claim");
+  TestDirectory directory;
+  const std::string file = directory.scenario("wrong", "wrong_claim");
   const Words words = {"run", file, "--set", "about=two words - and more", "--override", "a/b=1"};
-  const std::string page = place.sim(words, {}, "", {"sim", 60, true}).out;
+  const std::string page = directory.sim(words, {}, "", {"sim", 60, true}).out;
   CHECK(contains(page,
                  "  again    sim run wrong.yaml --seed 1 \\\n"
                  "               --set 'about=two words - and more' \\\n"

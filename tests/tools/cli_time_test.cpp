@@ -5,7 +5,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "tests/tools/cli_shelf.hpp"
+#include "tests/tools/cli_fixtures.hpp"
 #include "tools/cli/run_flags.hpp"
 
 namespace cli_test {
@@ -36,15 +36,15 @@ TEST_CASE("each day has its own seeds, which encode the date") {
 }
 
 TEST_CASE("--for divides its time and starts with the day's seeds, which are reproducible") {
-  Workplace place;
-  const std::string first = place.scenario("first");
-  const std::string second = place.scenario("second");
+  TestDirectory directory;
+  const std::string first = directory.scenario("first");
+  const std::string second = directory.scenario("second");
   const std::string search =
-      place.scenario("search", "stale", "expect: violation\nseeds: 1..200\n");
+      directory.scenario("search", "stale", "expect: violation\nseeds: 1..200\n");
   const std::string bounds = range_text(today());
   Result result;
   const double seconds = seconds_of([&] {
-    result = place.sim({"run", first, second, search, "--for", "1s", "--json"});
+    result = directory.sim({"run", first, second, search, "--for", "1s", "--json"});
   });
   if (bounds != range_text(today())) return;  // the date changed during the test
   CHECK(result.exit == 0);
@@ -58,15 +58,15 @@ TEST_CASE("--for divides its time and starts with the day's seeds, which are rep
     const std::string seeds = scenarios[i]["seeds"];
     CHECK(seeds.substr(0, 13) == bounds.substr(0, 13));
     CHECK(scenarios[i]["run"] > 1);
-    const Result again = place.sim({"run", scenarios[i]["file"], "--seeds", seeds, "--json"});
+    const Result again = directory.sim({"run", scenarios[i]["file"], "--seeds", seeds, "--json"});
     CHECK(Json::parse(again.out)["digest_of_digests"] == scenarios[i]["digest_of_digests"]);
   }
 }
 
 TEST_CASE("every scenario runs at least one seed, and nothing is reported as missing") {
-  Workplace place;
-  const Result result = place.sim(
-      {"run", place.scenario("a"), place.scenario("b"), "--for", "1ns", "--seeds", "5..9000"});
+  TestDirectory directory;
+  const Result result = directory.sim({"run", directory.scenario("a"), directory.scenario("b"),
+                                       "--for", "1ns", "--seeds", "5..9000"});
   CHECK(result.exit == 0);
   CHECK(contains(result.out, "✓ a  seed"));
   CHECK(contains(result.out, "✓ b  seed"));
@@ -74,22 +74,22 @@ TEST_CASE("every scenario runs at least one seed, and nothing is reported as mis
   CHECK(!contains(last_line(result.out), "skipped"));
 }
 
-TEST_CASE("a scenario without randomness runs once, whatever the time limit") {
-  Workplace place;
+TEST_CASE("a scenario without randomness runs once, regardless of the time limit") {
+  TestDirectory directory;
   const Result result =
-      place.sim({"run", place.scenario("plain", "", "luck: none\n"), "--for", "1h"});
+      directory.sim({"run", directory.scenario("plain", "", "randomness: none\n"), "--for", "1h"});
   CHECK(result.exit == 0);
   CHECK(last_line(result.out) == "1 passed, 0 failed");
 }
 
 TEST_CASE("a timed sweep reports its violations and a command to repeat it") {
-  Workplace place;
-  const std::string bad = place.scenario("bad", "wrong_claim");
-  const std::string expected = place.scenario("known", "wrong_claim", "expect: violation\n");
+  TestDirectory directory;
+  const std::string bad = directory.scenario("bad", "wrong_claim");
+  const std::string expected = directory.scenario("known", "wrong_claim", "expect: violation\n");
   const std::string searched =
-      place.scenario("searched", "wrong_claim", "expect: violation\nseeds: 1..9\n");
+      directory.scenario("searched", "wrong_claim", "expect: violation\nseeds: 1..9\n");
   const Result result =
-      place.sim({"run", bad, expected, searched, "--for", "1s", "--seeds", "7..90000"});
+      directory.sim({"run", bad, expected, searched, "--for", "1s", "--seeds", "7..90000"});
   CHECK(result.exit == 1);
   CHECK(contains(result.out, "  again    sim run bad.yaml --seeds 7.."));
   CHECK(contains(result.out, "✗ bad  seed 7  VIOLATION "));
@@ -97,9 +97,10 @@ TEST_CASE("a timed sweep reports its violations and a command to repeat it") {
 }
 
 TEST_CASE("a search that runs out of time has no verdict: exit 2") {
-  Workplace place;
-  const std::string file = place.scenario("hidden", "", "expect: violation\nseeds: 1..1000000\n");
-  const Result result = place.sim({"run", file, "--for", "100ms"});
+  TestDirectory directory;
+  const std::string file =
+      directory.scenario("hidden", "", "expect: violation\nseeds: 1..1000000\n");
+  const Result result = directory.sim({"run", file, "--for", "100ms"});
   CHECK(result.exit == 2);
   CHECK(contains(result.out, "expected a violation, not found yet, after "));
   CHECK(last_line(result.out) == "0 passed, 0 failed, 1 skipped");

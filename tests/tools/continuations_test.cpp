@@ -15,7 +15,7 @@
 #include <utility>
 #include <vector>
 
-#include "protocols/api/watching.hpp"
+#include "protocols/api/world_properties.hpp"
 #include "sim/world.hpp"
 #include "tools/search/failure_probability.hpp"
 
@@ -48,19 +48,19 @@ class Coins {
     if (heads == 2 && variant_ == "exits") std::exit(0);
     while (heads == 2 && variant_ == "spins") asm volatile("");
     node_.sleep(1s);
-    node_.note(Tossed{heads});
+    node_.emit(Tossed{heads});
   }
 
   sim::Node& node_;
   std::string variant_;
 };
 
-class CoinProperties : public protocols::WatchingProperties {
+class CoinProperties : public protocols::WorldProperties {
  public:
-  explicit CoinProperties(sim::World& world) : WatchingProperties(world) {
-    const std::size_t seldom_lucky = declare("seldom-lucky", protocols::PropertyKind::always);
-    world.watch<Tossed>([this, seldom_lucky](const Tossed& tossed, sim::Node&) {
-      expect(seldom_lucky, tossed.heads < 2, [] { return std::string("heads twice"); });
+  explicit CoinProperties(sim::World& world) : WorldProperties(world) {
+    const std::size_t rarely_heads = declare("rarely-heads", protocols::PropertyKind::always);
+    world.watch<Tossed>([this, rarely_heads](const Tossed& tossed, sim::Node&) {
+      expect(rarely_heads, tossed.heads < 2, [] { return std::string("heads twice"); });
     });
   }
 };
@@ -90,12 +90,13 @@ Scenario scenario_of(const std::string& variant = "") {
   return scenario;
 }
 
-const Expectation kHeadsTwice{true, false, "seldom-lucky"};
+const Expectation kHeadsTwice{true, false, "rarely-heads"};
 
 /// Returns the options of the first failing run.
 RunOptions options_of_failure() {
   RunOptions options;
-  while (!meets(kHeadsTwice, run_scenario(scenario_of(), coins(), options))) ++options.seed;
+  while (!meets_expectation(kHeadsTwice, run_scenario(scenario_of(), coins(), options)))
+    ++options.seed;
   return options;
 }
 
@@ -117,8 +118,8 @@ std::vector<int> numbers(const std::vector<FailureRate>& shares) {
 
 TEST_CASE("the share of continuations that fail rises with each coin, and then all do") {
   const auto shares =
-      failing_shares(scenario_of(), coins(), options_of_failure(), kHeadsTwice,
-                     instants({0s, 999ms, 1s, 1999ms, 2s, 2999ms, 3s, 10s}), {100, 1});
+      measure_failure_rates(scenario_of(), coins(), options_of_failure(), kHeadsTwice,
+                            instants({0s, 999ms, 1s, 1999ms, 2s, 2999ms, 3s, 10s}), {100, 1});
   REQUIRE(shares.size() == 8);
   for (const FailureRate& share : shares) {
     const int coins_left = share.from < sim::Time{} + 1s   ? 2
@@ -133,17 +134,18 @@ TEST_CASE("the share of continuations that fail rises with each coin, and then a
 }
 
 TEST_CASE("the point after which a failure is inevitable is found to the millisecond") {
-  const auto found = find_bound_to_come(scenario_of(), coins(), options_of_failure(), kHeadsTwice,
-                                        sim::Time{} + 3s, {40, 2});
+  const auto found = find_failure_probability(scenario_of(), coins(), options_of_failure(),
+                                              kHeadsTwice, sim::Time{} + 3s, {40, 2});
   REQUIRE(found);
-  CHECK(found->bound.from >= sim::Time{} + 2s);
-  CHECK(found->bound.from <= sim::Time{} + 2001ms);
+  CHECK(found->inevitable.from >= sim::Time{} + 2s);
+  CHECK(found->inevitable.from <= sim::Time{} + 2001ms);
   CHECK(found->open.from >= sim::Time{} + 1999ms);
   CHECK(found->open.from < sim::Time{} + 2s);
   RunOptions passes;
-  while (meets(kHeadsTwice, run_scenario(scenario_of(), coins(), passes))) ++passes.seed;
-  CHECK_FALSE(
-      find_bound_to_come(scenario_of(), coins(), passes, kHeadsTwice, sim::Time{} + 3s, {10, 1}));
+  while (meets_expectation(kHeadsTwice, run_scenario(scenario_of(), coins(), passes)))
+    ++passes.seed;
+  CHECK_FALSE(find_failure_probability(scenario_of(), coins(), passes, kHeadsTwice,
+                                       sim::Time{} + 3s, {10, 1}));
 }
 
 TEST_CASE("a failure that almost every seed produces is inevitable from the start") {
@@ -152,12 +154,12 @@ TEST_CASE("a failure that almost every seed produces is inevitable from the star
   std::optional<FailureProbability> found;
   do {  // find a seed where all continuations from the start fail, but a later one passes
     ++options.seed;
-    found = find_bound_to_come(scenario_of("loaded"), coins(), options, kHeadsTwice,
-                               sim::Time{} + 3s, {20, 1});
+    found = find_failure_probability(scenario_of("loaded"), coins(), options, kHeadsTwice,
+                                     sim::Time{} + 3s, {20, 1});
   } while (
-      !found || found->shares.front().failed < 20 ||
-      std::ranges::all_of(found->shares, [](const auto& share) { return share.failed == 20; }));
-  CHECK(found->bound.from == sim::Time{});
+      !found || found->samples.front().failed < 20 ||
+      std::ranges::all_of(found->samples, [](const auto& share) { return share.failed == 20; }));
+  CHECK(found->inevitable.from == sim::Time{});
 }
 
 TEST_CASE("failure rates are reproducible for any worker count and despite worker crashes") {
@@ -165,8 +167,8 @@ TEST_CASE("failure rates are reproducible for any worker count and despite worke
     CAPTURE(variant);
     std::vector<std::vector<int>> shares;
     for (const int processes : {1, 1, 2, 3}) {
-      shares.push_back(numbers(failing_shares(scenario_of(variant), coins(), {}, kHeadsTwice,
-                                              instants({0s, 500ms}), {40, processes})));
+      shares.push_back(numbers(measure_failure_rates(scenario_of(variant), coins(), {}, kHeadsTwice,
+                                                     instants({0s, 500ms}), {40, processes})));
       CHECK(shares.back() == shares.front());
     }
     CHECK(shares[0][variant.empty() ? 1 : 2] > 0);
@@ -177,8 +179,8 @@ TEST_CASE("failure rates are reproducible for any worker count and despite worke
 
 TEST_CASE("without memory restore, each continuation is a process and failure rates match") {
   const auto shares = [] {
-    return numbers(
-        failing_shares(scenario_of(), coins(), {}, kHeadsTwice, instants({0s, 1s, 2s}), {40, 2}));
+    return numbers(measure_failure_rates(scenario_of(), coins(), {}, kHeadsTwice,
+                                         instants({0s, 1s, 2s}), {40, 2}));
   };
   std::vector<int> elsewhere;
   // A thread's stack mapping also holds other data, so it cannot be restored from a snapshot.
@@ -189,8 +191,8 @@ TEST_CASE("without memory restore, each continuation is a process and failure ra
 TEST_CASE("a continuation that never ends is reported as broken and blocks no others") {
   ContinuationOptions continuing{40, 1};
   continuing.seconds_max = 1;
-  const auto shares =
-      failing_shares(scenario_of("spins"), coins(), {}, kHeadsTwice, instants({0s}), continuing);
+  const auto shares = measure_failure_rates(scenario_of("spins"), coins(), {}, kHeadsTwice,
+                                            instants({0s}), continuing);
   CHECK(shares[0].broken == 1);
   CHECK(shares[0].continued < 40);
 }

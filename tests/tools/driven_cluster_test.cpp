@@ -17,7 +17,7 @@
 namespace ordeal::tools::tests {
 namespace {
 
-const std::string kEverything = "scenarios/raft/everything_at_once.yaml";
+const std::string kEverything = "scenarios/raft/all_faults.yaml";
 
 std::vector<std::uint8_t> bytes_of(std::uint64_t seed, const std::vector<std::uint8_t>& answers) {
   std::vector<std::uint8_t> bytes(8 + answers.size());
@@ -68,7 +68,7 @@ TEST_CASE("a byte-driven run is saved as a scenario that reproduces it") {
 TEST_CASE("coverage counters distinguish runs with different event sequences") {
   DrivenCluster cluster("scenarios/raft/quiet_cluster.yaml", protocols::registry());
   std::vector<std::uint8_t> quiet(4096);
-  cluster.count_in(quiet);
+  cluster.set_coverage_counters(quiet);
   cluster.run({});
   const auto pairs = [](const std::vector<std::uint8_t>& counters) {
     return counters.size() - static_cast<std::size_t>(std::ranges::count(counters, 0));
@@ -76,7 +76,7 @@ TEST_CASE("coverage counters distinguish runs with different event sequences") {
   CHECK(pairs(quiet) > 5);
   DrivenCluster another(kEverything, protocols::registry());
   std::vector<std::uint8_t> restless(4096);
-  another.count_in(restless);
+  another.set_coverage_counters(restless);
   another.run({});
   CHECK(pairs(restless) > pairs(quiet));
 }

@@ -72,7 +72,7 @@ TEST_CASE("pause returns only when the server has stopped") {
   for (int round = 0; round < 20 && error.empty(); ++round) {
     found.pause();
     CHECK(tools::all_threads_are(server, "T"));
-    found.wake();
+    found.resume();
   }
   ::kill(server, SIGKILL);
   ::waitpid(server, nullptr, 0);

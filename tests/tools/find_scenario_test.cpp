@@ -4,18 +4,18 @@
 
 #include <doctest/doctest.h>
 
-#include "tests/tools/cli_shelf.hpp"
+#include "tests/tools/cli_fixtures.hpp"
 
 namespace cli_test {
 namespace {
 
 using ordeal::tools::find_scenario;
-using ordeal::tools::is_folder_of_scenarios;
-using ordeal::tools::scenario_meant;
+using ordeal::tools::is_scenario_folder;
+using ordeal::tools::suggest_scenario;
 
 const std::vector<std::string> kShared = {"came/share", "other"};
 
-struct Folders : Workplace {
+struct Folders : TestDirectory {
   Folders() {
     write("came/share/scenarios/raft/quiet.yaml", "");
     write("came/share/scenarios/raft/loud.yaml", "");
@@ -43,23 +43,23 @@ TEST_CASE_FIXTURE(Folders, "a file of that name nearby wins") {
   CHECK(find_scenario("raft/quiet", kShared) == "raft/quiet");
 }
 
-TEST_CASE_FIXTURE(Folders, "the name of a folder of scenarios is told apart from that of none") {
-  CHECK(is_folder_of_scenarios("raft", kShared));
-  CHECK(!is_folder_of_scenarios("raft", {}));
-  CHECK(!is_folder_of_scenarios("raft/quiet.yaml", kShared));
-  CHECK(!is_folder_of_scenarios("", kShared));
+TEST_CASE_FIXTURE(Folders, "a folder of scenarios is distinguished from other names") {
+  CHECK(is_scenario_folder("raft", kShared));
+  CHECK(!is_scenario_folder("raft", {}));
+  CHECK(!is_scenario_folder("raft/quiet.yaml", kShared));
+  CHECK(!is_scenario_folder("", kShared));
   CHECK(contains(sim({"run", "raft"}).err, "cannot open the file"));
   write("scenarios/raft/mine.yaml", "");
   CHECK(
       contains(sim({"run", "raft"}).err, "that is a folder; to list it: sim list scenarios raft"));
 }
 
-TEST_CASE_FIXTURE(Folders, "what was meant is offered by the name that is taken") {
-  CHECK(scenario_meant("quiet", kShared) == "raft/quiet");
-  CHECK(scenario_meant("raft/lowd.yaml", kShared) == "raft/loud");
-  CHECK(scenario_meant("nothing_like_it", kShared).empty());
+TEST_CASE_FIXTURE(Folders, "a suggestion uses a name that the command accepts") {
+  CHECK(suggest_scenario("quiet", kShared) == "raft/quiet");
+  CHECK(suggest_scenario("raft/lowd.yaml", kShared) == "raft/loud");
+  CHECK(suggest_scenario("nothing_like_it", kShared).empty());
   write("mine/quiet.yaml", "");
-  CHECK(scenario_meant("mine/quite", kShared) == "mine/quiet.yaml");
+  CHECK(suggest_scenario("mine/quite", kShared) == "mine/quiet.yaml");
 }
 
 }  // namespace

@@ -17,7 +17,7 @@
 #include <set>
 #include <sstream>
 
-#include "tests/tools/cli_shelf.hpp"
+#include "tests/tools/cli_fixtures.hpp"
 #include "tools/cli/cli.hpp"
 #include "tools/support/environment.hpp"
 
@@ -59,28 +59,28 @@ class Sweep {
   // earlier.
   std::set<std::uint64_t> kill_after(Seconds wait, Seconds while_before, bool with_workers) {
     const Clock::time_point end = Clock::now() + std::chrono::duration_cast<Clock::duration>(wait);
-    std::set<std::uint64_t> told;
+    std::set<std::uint64_t> printed;
     while (Clock::now() < end) {
       pollfd output = {output_, POLLIN, 0};
       ::poll(&output, 1, 10);
       char chunk[65536];
       const ssize_t got = output.revents == 0 ? 0 : ::read(output_, chunk, sizeof chunk);
       if (got > 0) text_.append(chunk, static_cast<std::size_t>(got));
-      if (end - Clock::now() > while_before) take_lines(told);
+      if (end - Clock::now() > while_before) take_lines(printed);
     }
     ::kill(with_workers ? -process_ : process_, SIGKILL);
     ::waitpid(process_, nullptr, 0);
     ::close(output_);
-    return told;
+    return printed;
   }
 
  private:
-  void take_lines(std::set<std::uint64_t>& told) {
+  void take_lines(std::set<std::uint64_t>& printed) {
     const std::size_t end = text_.rfind('\n') + 1;
     std::istringstream lines(text_.substr(0, end));
     text_.erase(0, end);
     for (std::string line; std::getline(lines, line);) {
-      told.insert(Json::parse(line)["seed"].get<std::uint64_t>());
+      printed.insert(Json::parse(line)["seed"].get<std::uint64_t>());
     }
   }
 
@@ -127,7 +127,7 @@ void check_folders(const fs::path& runs) {
 TEST_CASE("a killed sweep loses at most its last second and leaves no partial run") {
   const int moments = std::getenv("ORDEAL_NIGHTLY") != nullptr ? 50 : 4;
   for (int i = 1; i <= moments; ++i) {
-    Workplace place;
+    TestDirectory place;
     const std::string file = place.scenario("swept", "stale");
     Words words = {"run", file, "--for", "1m", "--format", "jsonl", "--set", "time.run=20s"};
     if (i % 2 == 0) words.insert(words.end(), {"-j", "2", "--keep", "all"});
@@ -135,19 +135,19 @@ TEST_CASE("a killed sweep loses at most its last second and leaves no partial ru
     CAPTURE(golden);
     // Allow one second, plus another in case a busy machine delays the process.
     Sweep sweep(words);
-    const std::set<std::uint64_t> told =
+    const std::set<std::uint64_t> printed =
         sweep.kill_after(Seconds(0.2 + 3 * golden), Seconds(2), i % 3 != 0);
     if (!place.has("runs/campaign.sqlite")) continue;  // killed before it started
     const std::set<std::uint64_t> stored = seeds_in("runs/campaign.sqlite");
-    CHECK(std::ranges::includes(stored, told));
-    if (golden > 0.8) CHECK(!told.empty());
+    CHECK(std::ranges::includes(stored, printed));
+    if (golden > 0.8) CHECK(!printed.empty());
     if (place.has("runs/swept")) check_folders("runs/swept");
     CHECK(place.sim({"run", file, "--seeds", "3", "--set", "workload.rate=1/s"}).err.empty());
   }
 }
 
 TEST_CASE("a saved run is replaced atomically") {
-  Workplace place;
+  TestDirectory place;
   const std::string file = place.scenario("again");
   place.sim({"run", file});
   const pid_t writer = ::fork();

@@ -16,14 +16,14 @@
 #include "protocols/registry.hpp"
 #include "sim/core/sanitized.hpp"
 #include "tools/run/run.hpp"
-#include "tools/search/saved_memory.hpp"
+#include "tools/search/memory_snapshot.hpp"
 
 namespace ordeal::tools {
 namespace {
 
 using namespace std::chrono_literals;
 
-Scenario stormy_raft() {
+Scenario raft_with_faults() {
   Scenario scenario;
   scenario.nodes = {"n1", "n2", "n3", "n4", "n5"};
   scenario.clients.count = 3;
@@ -33,11 +33,11 @@ Scenario stormy_raft() {
   scenario.recovery_time = 1s;
   sim::RandomFaults faults;
   faults.id = "1";
-  faults.every_least = 50ms;
-  faults.every_greatest = 300ms;
+  faults.every_min = 50ms;
+  faults.every_max = 300ms;
   faults.kinds = {"crash", "partition", "pause", "slow"};
-  faults.lasts_least = 100ms;
-  faults.lasts_greatest = 600ms;
+  faults.lasts_min = 100ms;
+  faults.lasts_max = 600ms;
   scenario.random_faults = {faults};
   Check check;
   check.kind = Check::Kind::properties;
@@ -63,28 +63,28 @@ const protocols::ProtocolSpec& raft() {
 }  // namespace
 
 TEST_CASE("a run continued without a new seed is identical to the original") {
-  const Scenario scenario = stormy_raft();
+  const Scenario scenario = raft_with_faults();
   const RunOptions options;
   const std::uint64_t digest = run_scenario(scenario, raft(), options).digest;
   for (const sim::Duration since : {0ms, 1ms, 777ms, 2000ms, 4000ms, 4600ms, 9000ms}) {
     CAPTURE(since.count());
     OngoingRun same(scenario, raft(), options);
-    same.go_to(sim::Time{} + since);
+    same.advance_to(sim::Time{} + since);
     same.change_seed(options.seed);
     CHECK(same.finish().digest == digest);
     OngoingRun other(scenario, raft(), options);
-    other.go_to(sim::Time{} + since);
+    other.advance_to(sim::Time{} + since);
     other.change_seed(options.seed + 1);
     CHECK((other.finish().digest == digest) == (since > 5s));
   }
 }
 
 TEST_CASE("a new seed changes only the faults that have not started") {
-  const Scenario scenario = stormy_raft();
+  const Scenario scenario = raft_with_faults();
   const RunOptions options;
   const auto faults_of = [&](std::uint64_t seed) {
     OngoingRun run(scenario, raft(), options);
-    run.go_to(sim::Time{} + 2s);
+    run.advance_to(sim::Time{} + 2s);
     run.change_seed(seed);
     std::vector<std::string> before;
     std::vector<std::string> after;
@@ -104,21 +104,21 @@ TEST_CASE("a new seed changes only the faults that have not started") {
 }
 
 TEST_CASE("restoring memory discards the continuation, and the run resumes from there") {
-  const Scenario scenario = stormy_raft();
+  const Scenario scenario = raft_with_faults();
   const RunOptions options;
   const std::uint64_t digest = run_scenario(scenario, raft(), options).digest;
   const int wrong = result_elsewhere([&] {
-    SavedMemory::prepare();
-    SavedMemory memory;
+    MemorySnapshot::prepare();
+    MemorySnapshot memory;
     const auto run = std::make_unique<OngoingRun>(scenario, raft(), options);
     int others = 0;
     for (const sim::Duration since : {500ms, 1500ms, 3500ms}) {
-      run->go_to(sim::Time{} + since);
+      run->advance_to(sim::Time{} + since);
       if (!memory.save()) return sim::kAddressSanitized ? 0 : 100;
       for (std::uint64_t seed = 1; seed <= 20; ++seed) {
         run->change_seed(seed);
         if ((run->finish().digest == digest) != (seed == options.seed)) ++others;
-        if (!memory.put_back()) return 101;
+        if (!memory.restore()) return 101;
       }
     }
     return others + (run->finish().digest == digest ? 0 : 1);
@@ -129,8 +129,8 @@ TEST_CASE("restoring memory discards the continuation, and the run resumes from 
 TEST_CASE("restoring memory resets later allocations but cannot undo other mappings") {
   const int wrong = result_elsewhere([] {
     constexpr std::size_t kMuch = 64 << 20;
-    SavedMemory::prepare();
-    SavedMemory memory;
+    MemorySnapshot::prepare();
+    MemorySnapshot memory;
     const auto number = std::make_unique<volatile int>(1);
     if (!memory.save()) return sim::kAddressSanitized ? 0 : 100;
     for (int i = 0; i < 3; ++i) {
@@ -140,11 +140,11 @@ TEST_CASE("restoring memory resets later allocations but cannot undo other mappi
         much[at] = 7;
       }
       *number = 7;
-      if (!memory.put_back()) return 2;
+      if (!memory.restore()) return 2;
       if (*number != 1) return 3;
     }
     ::mmap(nullptr, 1, PROT_READ, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
-    return memory.put_back() ? 4 : 0;
+    return memory.restore() ? 4 : 0;
   });
   CHECK(wrong == 0);
 }

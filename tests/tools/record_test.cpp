@@ -28,7 +28,7 @@ std::string asked(const Operation& operation) {
 std::string answered(const Operation& operation, std::string_view line) {
   checkers::HistoryBuilder history;
   const checkers::Function function = tools::recorded_invocation(history, operation).function;
-  const protocols::Outcome outcome = tools::read_answer(operation, function, line);
+  const protocols::Outcome outcome = tools::parse_response(operation, function, line);
   return tools::outcome_text(outcome) +
          (outcome.served_by.empty() ? "" : " by " + outcome.served_by);
 }
@@ -110,7 +110,7 @@ TEST_CASE("a write is lost if it was acknowledged before the last read but is mi
   CHECK(lost_writes.acknowledged.size() == 2);
   REQUIRE(lost_writes.lost.size() == 1);
   CHECK(file.history->operation(lost_writes.lost[0]).input == checkers::Value::integer(5));
-  CHECK(tools::worth_of(*file.history).at_once == 2);
+  CHECK(tools::measure_quality(*file.history).max_concurrency == 2);
 }
 
 TEST_CASE("faults in a history are reported and are not operations") {

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # The Redis driver against a cluster of three masters, given one address: it follows MOVED, and ASK while slots migrate.
 set -euo pipefail
-source "$(dirname "${BASH_SOURCE[0]}")/../../docs/ordeals/common.sh"
+source "$(dirname "${BASH_SOURCE[0]}")/../../tools/servers/common.sh"
 need redis-server redis-server redis-server
 first=${PORT:-27540}
 ports=("$first" $((first + 1)) $((first + 2)))
@@ -9,13 +9,13 @@ cd "$work"
 for port in "${ports[@]}"; do
   start redis-server --bind 127.0.0.1 --port "$port" --cluster-enabled yes --cluster-port $((port + 5)) \
     --cluster-config-file "nodes-$port.conf" --dir "$work" --save ''
-  until_so 30 redis-cli -p "$port" ping
+  retry_for 30 redis-cli -p "$port" ping
 done
 redis-cli -p "$first" cluster addslotsrange 0 0 >>log # the only known node has next to no keys
 redis-cli -p "${ports[1]}" cluster addslotsrange 1 16383 >>log
 for port in "${ports[@]:1}"; do redis-cli -p "$first" cluster meet 127.0.0.1 "$port" $((port + 5)) >>log; done
 for port in "${ports[@]}"; do
-  until_so 60 sh -c "redis-cli -p $port cluster info | grep -E 'state:ok|known_nodes:3' | wc -l | grep -x 2"
+  retry_for 60 sh -c "redis-cli -p $port cluster info | grep -E 'state:ok|known_nodes:3' | wc -l | grep -x 2"
 done
 
 # Every operation must be served: a redirect is not a failure.

@@ -4,7 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "tests/tools/cli_shelf.hpp"
+#include "tests/tools/cli_fixtures.hpp"
 
 namespace cli_test {
 namespace {
@@ -12,8 +12,8 @@ namespace {
 using Json = nlohmann::json;
 
 // A working directory in which the "stale" variant was swept and its first failure saved.
-struct KeptFailure : Workplace {
-  KeptFailure() {
+struct SavedFailure : TestDirectory {
+  SavedFailure() {
     sim({"run", scenario("old", "stale", "seeds: 1..50\n")});
     kept = sim({"keep", "@last"});
   }
@@ -25,7 +25,7 @@ std::string with(std::string text, const std::string& line, const std::string& m
   return text.insert(text.find(line), more);
 }
 
-TEST_CASE_FIXTURE(KeptFailure,
+TEST_CASE_FIXTURE(SavedFailure,
                   "a failure is kept as a scenario that fails by itself and says what broke") {
   REQUIRE(kept.exit == 0);
   CHECK(contains(kept.out, "kept as " + file));
@@ -43,7 +43,7 @@ TEST_CASE_FIXTURE(KeptFailure,
   CHECK(last_line(result.out) == "0 passed, 1 failed");
 }
 
-TEST_CASE_FIXTURE(KeptFailure, "once the protocol is mended its regression is fixed") {
+TEST_CASE_FIXTURE(SavedFailure, "a regression counts as fixed once the bug is removed") {
   const Result result = sim({"run", "regressions", "--set", "nodes.variant=none"});
   CHECK(result.exit == 0);
   CHECK(contains(result.out, "✓ shelf_stale_read  seed "));
@@ -55,7 +55,7 @@ TEST_CASE_FIXTURE(KeptFailure, "once the protocol is mended its regression is fi
   CHECK(run["runs"][0]["regression"] == "fixed");
 }
 
-TEST_CASE_FIXTURE(KeptFailure,
+TEST_CASE_FIXTURE(SavedFailure,
                   "a regression that is never on its way to the failure is stale, not green") {
   write(file, with(read(file), "check:\n", "faults: [{at: 1s, crash: n1, id: fall}]\n"));
   write(file,
@@ -75,28 +75,29 @@ TEST_CASE_FIXTURE(KeptFailure,
 }
 
 TEST_CASE("a failure that an edit has shifted is found again nearby") {
-  Workplace place;
-  const std::string old = place.scenario("old", "stale");
+  TestDirectory directory;
+  const std::string old = directory.scenario("old", "stale");
   int fails = 1;  // `--quiet` skips shrinking, so the saved scenario still depends on its seed
-  while (place.sim({"run", old, "--seed", std::to_string(fails), "--quiet"}).exit == 0) ++fails;
+  while (directory.sim({"run", old, "--seed", std::to_string(fails), "--quiet"}).exit == 0) ++fails;
   int passes = 1;
-  while (place.sim({"run", old, "--seed", std::to_string(passes), "--keep", "none"}).exit != 0) {
+  while (directory.sim({"run", old, "--seed", std::to_string(passes), "--keep", "none"}).exit !=
+         0) {
     ++passes;
   }
-  CHECK(place.sim({"keep", "old@" + std::to_string(fails)}).exit == 0);
+  CHECK(directory.sim({"keep", "old@" + std::to_string(fails)}).exit == 0);
   const std::string file = "regressions/shelf_stale_read.yaml";
-  const std::string text = place.read(file);
+  const std::string text = directory.read(file);
   const std::size_t seeds = text.find("seeds: ");
   const std::string moved = "seeds: " + std::to_string(passes) + ".." + std::to_string(passes);
-  place.write(file, std::string(text).replace(seeds, text.find('\n', seeds) - seeds, moved));
-  const Result result = place.sim({"run", file});
+  directory.write(file, std::string(text).replace(seeds, text.find('\n', seeds) - seeds, moved));
+  const Result result = directory.sim({"run", file});
   CHECK(result.exit == 1);
   CHECK(contains(result.out, "  FAILS  "));
   CHECK(contains(result.out, "passes after an edit"));
-  CHECK(place.sim({"replay", "@last"}).exit == 0);
+  CHECK(directory.sim({"replay", "@last"}).exit == 0);
 }
 
-TEST_CASE_FIXTURE(KeptFailure, "the same failure is kept once, and another takes nobody's place") {
+TEST_CASE_FIXTURE(SavedFailure, "a failure is saved once, and another does not overwrite it") {
   const std::string before = read(file);
   const Result again = sim({"keep", "@last"});
   CHECK(again.exit == 0);
@@ -108,24 +109,25 @@ TEST_CASE_FIXTURE(KeptFailure, "the same failure is kept once, and another takes
   CHECK(has("other/place/shelf_stale_read.yaml"));
 }
 
-TEST_CASE("the shrunk version of a failing run is kept; a passing run is not kept") {
-  Workplace place;
-  CHECK(place.sim({"run", place.scenario("plain")}).exit == 0);
-  const Result nothing = place.sim({"keep", "@last"});
+TEST_CASE("the shrunk version of a failing run is saved; a passing run is not saved") {
+  TestDirectory directory;
+  CHECK(directory.sim({"run", directory.scenario("plain")}).exit == 0);
+  const Result nothing = directory.sim({"keep", "@last"});
   CHECK(nothing.exit == 64);
   CHECK(contains(nothing.err, "error[RUN002]: @last does not fail"));
-  place.write("runs/plain/1/small.yaml", place.read(place.scenario("small", "wrong_claim")));
-  CHECK(contains(place.sim({"keep", "@last"}).out, "kept as regressions/shelf_few_puts.yaml"));
+  directory.write("runs/plain/1/minimal.yaml",
+                  directory.read(directory.scenario("small", "wrong_claim")));
+  CHECK(contains(directory.sim({"keep", "@last"}).out, "kept as regressions/shelf_few_puts.yaml"));
 }
 
-TEST_CASE("a broken run is kept too") {
-  Workplace place;
-  CHECK(place.sim({"run", place.scenario("throws", "throws")}).exit == 3);
-  CHECK(place.sim({"keep", "@last"}).exit == 0);
+TEST_CASE("a broken run is saved too") {
+  TestDirectory directory;
+  CHECK(directory.sim({"run", directory.scenario("throws", "throws")}).exit == 3);
+  CHECK(directory.sim({"keep", "@last"}).exit == 0);
   const std::string file = "regressions/shelf_uncaught_exception.yaml";
-  CHECK(contains(place.read(file), "breaks: broken\n"));
-  CHECK(place.sim({"run", file}).exit == 3);
-  CHECK(place.sim({"run", file, "--set", "nodes.variant=none"}).exit == 0);
+  CHECK(contains(directory.read(file), "breaks: broken\n"));
+  CHECK(directory.sim({"run", file}).exit == 3);
+  CHECK(directory.sim({"run", file, "--set", "nodes.variant=none"}).exit == 0);
 }
 
 }  // namespace

@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "sim/core/hash.hpp"
-#include "tools/report/run_page.hpp"
-#include "tools/report/tally.hpp"
+#include "tools/report/run_report.hpp"
+#include "tools/report/sweep_summary.hpp"
 #include "tools/report/witness_table.hpp"
 #include "tools/support/numbers.hpp"
 #include "tools/support/style.hpp"
@@ -93,10 +93,10 @@ RunRecord record(std::uint64_t seed, RunVerdict verdict, bool expected, const st
 TEST_CASE("a tally groups failures by check or property, not by seed") {
   Scenario scenario;
   scenario.name = "s";
-  Tally tally(scenario, 1, 6);
+  SweepSummary tally(scenario, 1, 6);
   const auto add = [&](std::uint64_t seed, const std::string& broke) {
     RunRecord one = record(seed, RunVerdict::violation, false, "PRP001");
-    one.broke = broke;
+    one.failure_name = broke;
     one.line = 20;
     return tally.add(one);
   };
@@ -114,10 +114,10 @@ TEST_CASE("a tally groups failures by check or property, not by seed") {
 
 TEST_CASE("messages that differ for each seed do not flood the report") {
   Scenario scenario;
-  Tally tally(scenario, 1, 1000);
+  SweepSummary tally(scenario, 1, 1000);
   for (std::uint64_t seed = 1; seed <= 1000; ++seed) {
     RunRecord one = record(seed, RunVerdict::broken, false, "");
-    one.broke = "uncaught exception: at " + std::to_string(seed);
+    one.failure_name = "uncaught exception: at " + std::to_string(seed);
     tally.add(one);
   }
   CHECK(tally.kinds().size() == 20);
@@ -127,7 +127,7 @@ TEST_CASE("messages that differ for each seed do not flood the report") {
 TEST_CASE("a tally counts failures, and its digest depends on their order") {
   Scenario scenario;
   scenario.name = "s";
-  Tally tally(scenario, 1, 5);
+  SweepSummary tally(scenario, 1, 5);
   std::uint64_t digests = 0;
   const auto add = [&](std::uint64_t seed, RunVerdict verdict, const std::string& code) {
     tally.add(record(seed, verdict, verdict == RunVerdict::pass, code));
@@ -140,7 +140,7 @@ TEST_CASE("a tally counts failures, and its digest depends on their order") {
   CHECK(tally.passed() == 1);
   CHECK(tally.failed() == 3);
   CHECK(tally.skipped() == 1);
-  CHECK(tally.page_seed() == 2);
+  CHECK(tally.reported_seed() == 2);
   CHECK(tally.has_violation());
   CHECK(!tally.has_broken());
   CHECK(tally.digest_of_digests() == digests);
@@ -156,7 +156,7 @@ TEST_CASE("a tally counts failures, and its digest depends on their order") {
 TEST_CASE("a warning counts once per seed and is reported only if most seeds give it") {
   Scenario scenario;
   scenario.name = "s";
-  Tally tally(scenario, 1, 3);
+  SweepSummary tally(scenario, 1, 3);
   RunRecord warned = record(1, RunVerdict::pass, true, "");
   warned.warnings = {"EVD001: no reads", "EVD001: no writes", "EVD003: nothing"};
   tally.add(warned);
@@ -178,16 +178,16 @@ TEST_CASE("a count of one operation is singular") {
   one.operations = 1;
   one.ok = 1;
   CHECK(contains(header_text(Style{}, scenario, one), "   1 op (100.0% ok)"));
-  Tally tally(scenario, 1, 1);
+  SweepSummary tally(scenario, 1, 1);
   tally.add(one);
   CHECK(contains(tally.text(Style{}, 1, false), "   1 op (100.0% ok)"));
 }
 
 TEST_CASE("a search: found, not found, another violation, broken on the way") {
   Scenario scenario;
-  scenario.expect = {.violation = true, .what = "LIN001"};
+  scenario.expect = {.violation = true, .violation_name = "LIN001"};
   const auto after = [&](const std::vector<RunRecord>& records) {
-    Tally tally(scenario, 1, 3);
+    SweepSummary tally(scenario, 1, 3);
     for (const RunRecord& each : records) {
       CHECK(!tally.is_settled());
       tally.add(each);
@@ -195,24 +195,24 @@ TEST_CASE("a search: found, not found, another violation, broken on the way") {
     return tally;
   };
   const RunRecord pass = record(1, RunVerdict::pass, false, "");
-  const Tally found = after({pass, record(2, RunVerdict::violation, true, "LIN001")});
+  const SweepSummary found = after({pass, record(2, RunVerdict::violation, true, "LIN001")});
   CHECK(found.is_settled());
   CHECK(found.passed() == 1);
   CHECK(!found.has_violation());
-  CHECK(found.page_seed() == 2);
-  const Tally missed = after({pass, pass, pass});
+  CHECK(found.reported_seed() == 2);
+  const SweepSummary missed = after({pass, pass, pass});
   CHECK(missed.failed() == 1);
   CHECK(missed.has_violation());
-  const Tally other = after({record(1, RunVerdict::violation, false, "PRP001")});
+  const SweepSummary other = after({record(1, RunVerdict::violation, false, "PRP001")});
   CHECK(other.is_settled());
   CHECK(other.failed() == 1);
   CHECK(other.has_violation());
-  const Tally broken = after(
+  const SweepSummary broken = after(
       {record(1, RunVerdict::broken, false, ""), record(2, RunVerdict::violation, true, "LIN001")});
   CHECK(broken.failed() == 1);
   CHECK(!broken.has_violation());
   CHECK(broken.has_broken());
-  const Tally unfinished = after({pass});
+  const SweepSummary unfinished = after({pass});
   CHECK(unfinished.skipped() == 1);
   CHECK(unfinished.failed() == 0);
 }
@@ -223,7 +223,7 @@ TEST_CASE("a record round-trips through JSON") {
   before.events = 5;
   before.simulated_ns = 6;
   before.wall_ns = 7'000'000;
-  before.broke = "linearizable";
+  before.failure_name = "linearizable";
   before.line = 21;
   before.operations = 8;
   before.ok = 7;
@@ -256,7 +256,7 @@ TEST_CASE("a record round-trips through JSON") {
   CHECK(after.wall_ns == before.wall_ns);
 }
 
-TEST_CASE("a witness table stays within the page, whatever is in it") {
+TEST_CASE("a witness table fits the terminal width for any contents") {
   checkers::HistoryBuilder builder;
   checkers::Report report;
   for (std::int64_t i = 0; i < 40; ++i) {

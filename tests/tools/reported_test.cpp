@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "protocols/registry.hpp"
-#include "tests/tools/cli_shelf.hpp"
+#include "tests/tools/cli_fixtures.hpp"
 
 namespace cli_test {
 namespace {
@@ -21,18 +21,18 @@ struct Row {
   std::string says_not = {};
 };
 
-Result outcome(const Workplace& place, const std::string& verb, const std::string& root,
+Result outcome(const TestDirectory& directory, const std::string& verb, const std::string& root,
                const Row& row) {
   std::vector<std::string> words = {verb, root + "/tests/tools/reported/" + row.file};
   words.insert(words.end(), row.flags.begin(), row.flags.end());
-  return place.sim(words);
+  return directory.sim(words);
 }
 
 void check_all(const std::string& verb, const std::vector<Row>& rows) {
   const std::string root = std::filesystem::current_path().string();
-  const Workplace place(ordeal::protocols::registry());
+  const TestDirectory directory(ordeal::protocols::registry());
   for (const Row& row : rows) {
-    const Result result = outcome(place, verb, root, row);
+    const Result result = outcome(directory, verb, root, row);
     const std::string said = result.out + result.err;
     CAPTURE(row.file);
     CAPTURE(said);
@@ -92,15 +92,15 @@ TEST_CASE("reported scenarios have the expected outcome") {
        {"bank_serializable.yaml", {}, 65, "strict-serializable cannot check the workload bank"},
        {"operator_refused.yaml", {}, 65, "there is no node \"n9\""},
        {"client_cannot_pause.yaml", {"--keep", "none"}, 0, "1 passed"},
-       {"nil_is_not_told.yaml", {"--keep", "none"}, 3, "ended in ok: nil"}});
+       {"nil_not_reported.yaml", {"--keep", "none"}, 3, "ended in ok: nil"}});
 }
 
-TEST_CASE("a kept failure that was reported fails by itself") {
+TEST_CASE("a saved failure that was reported fails by itself") {
   const std::string root = std::filesystem::current_path().string();
-  const Workplace place(ordeal::protocols::registry());
+  const TestDirectory directory(ordeal::protocols::registry());
   const Row row = {"kept_run_passes.yaml", {"--seed", "5"}, 1, ""};
-  CHECK(outcome(place, "run", root, row).exit == 1);
-  const Result again = place.sim({"run", "runs/kept_run_passes/5/scenario.yaml"});
+  CHECK(outcome(directory, "run", root, row).exit == 1);
+  const Result again = directory.sim({"run", "runs/kept_run_passes/5/scenario.yaml"});
   CHECK(again.exit == 1);
   CHECK(contains(again.out, "seed 5  VIOLATION"));
 }

@@ -42,10 +42,10 @@ std::vector<fs::path> bad_files() {
   return files;
 }
 
-std::string told_with_summary(const LoadedScenario& loaded) {
+std::string diagnostics_with_summary(const LoadedScenario& loaded) {
   std::string text;
   for (const Diagnostic& diagnostic : loaded.diagnostics) text += render(diagnostic, false);
-  return text + summary_text(loaded.diagnostics, loaded.left_out) + "\n";
+  return text + summary_text(loaded.diagnostics, loaded.omitted_count) + "\n";
 }
 
 TEST_CASE("every invalid scenario gets a diagnostic with a position") {
@@ -58,7 +58,7 @@ TEST_CASE("every invalid scenario gets a diagnostic with a position") {
     const LoadedScenario loaded = load_scenario_text(name, content_of(path), specs());
     fs::path expected = path;
     expected.replace_extension(".expected");
-    const std::string text = told_with_summary(loaded);
+    const std::string text = diagnostics_with_summary(loaded);
     if (writing != nullptr) std::ofstream(expected) << text;
     CHECK(text == content_of(expected));
     CHECK_FALSE(loaded.diagnostics.empty());
@@ -88,7 +88,7 @@ TEST_CASE("every diagnostic code has an example file and is in the table") {
   std::set<std::string> known;
   for (const ScenarioCodeSpec& row : scenario_codes()) {
     known.insert(std::string(row.code));
-    CHECK_FALSE(row.sentence.empty());
+    CHECK_FALSE(row.description.empty());
   }
   CHECK(known.size() == scenario_codes().size());
   // These two codes do not concern a file's contents; see scenario_load.cpp.
@@ -103,8 +103,8 @@ TEST_CASE("diagnostics are sorted by position and limited to twenty per file") {
     const LoadedScenario loaded = load_scenario(path.string(), specs());
     CHECK(loaded.diagnostics.size() <= kDiagnosticsMax);
     for (std::size_t i = 1; i < loaded.diagnostics.size(); ++i) {
-      const SourcePlace& before = loaded.diagnostics[i - 1].place;
-      const SourcePlace& after = loaded.diagnostics[i].place;
+      const SourceLocation& before = loaded.diagnostics[i - 1].location;
+      const SourceLocation& after = loaded.diagnostics[i].location;
       CHECK((before.line < after.line ||
              (before.line == after.line && before.column <= after.column)));
     }
@@ -114,14 +114,14 @@ TEST_CASE("diagnostics are sorted by position and limited to twenty per file") {
 TEST_CASE("carets align with the offending text") {
   for (const fs::path& path : bad_files()) {
     for (const Diagnostic& one : load_scenario(path.string(), specs()).diagnostics) {
-      if (one.place.line == 0 || one.source_line.empty()) continue;
+      if (one.location.line == 0 || one.source_line.empty()) continue;
       CAPTURE(path.string());
       CAPTURE(one.message);
       const std::string page = render(one, false);
       const std::size_t caret = page.find('^');
       REQUIRE(caret != std::string::npos);
-      CHECK(page.find("--> " + path.string() + ":" + std::to_string(one.place.line) + ":" +
-                      std::to_string(one.place.column)) != std::string::npos);
+      CHECK(page.find("--> " + path.string() + ":" + std::to_string(one.location.line) + ":" +
+                      std::to_string(one.location.column)) != std::string::npos);
     }
   }
 }

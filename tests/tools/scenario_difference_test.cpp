@@ -7,7 +7,7 @@
 namespace ordeal::tools {
 namespace {
 
-std::vector<std::string> told(const std::string& a, const std::string& b) {
+std::vector<std::string> differences(const std::string& a, const std::string& b) {
   Scenario first, second;
   first.resolved = a;
   second.resolved = b;
@@ -21,24 +21,26 @@ std::vector<std::string> told(const std::string& a, const std::string& b) {
 using Lines = std::vector<std::string>;
 
 TEST_CASE("keys at any depth are reported by their --set path") {
-  CHECK(told("nodes:\n  run: raft\n  settings: {heartbeat: 5ms}\n",
-             "nodes:\n  run: raft\n  settings: {heartbeat: 5s}\n") ==
+  CHECK(differences("nodes:\n  run: raft\n  settings: {heartbeat: 5ms}\n",
+                    "nodes:\n  run: raft\n  settings: {heartbeat: 5s}\n") ==
         Lines{"nodes.settings.heartbeat: 5ms | 5s"});
-  CHECK(told("nodes: {ids: [n1, n2]}\n", "nodes: {ids: [n1]}\n") ==
+  CHECK(differences("nodes: {ids: [n1, n2]}\n", "nodes: {ids: [n1]}\n") ==
         Lines{"nodes.ids: [n1, n2] | [n1]"});
-  CHECK(told("disk: {sync: 1ms}\n", "expect: pass\n") ==
+  CHECK(differences("disk: {sync: 1ms}\n", "expect: pass\n") ==
         Lines{"disk: {sync: 1ms} | ", "expect:  | pass"});
 }
 
 TEST_CASE("an inserted fault does not make later faults differ") {
   const std::string a = "faults:\n  - {at: 1s, crash: n1}\n  - {at: 2s, crash: n2}\n";
-  CHECK(told(a, "faults:\n  - {at: 1s, crash: n1}\n  - {at: 3s, crash: n2}\n") ==
+  CHECK(differences(a, "faults:\n  - {at: 1s, crash: n1}\n  - {at: 3s, crash: n2}\n") ==
         Lines{"faults.2.at: 2s | 3s"});
-  CHECK(told(a, "faults:\n  - {at: 2s, crash: n2}\n") == Lines{"faults: {at: 1s, crash: n1} | "});
+  CHECK(differences(a, "faults:\n  - {at: 2s, crash: n2}\n") ==
+        Lines{"faults: {at: 1s, crash: n1} | "});
 }
 
 TEST_CASE("names, descriptions and seeds do not count as differences") {
-  CHECK(told("scenario: a\nabout: \"one\"\nseeds: 1..1\n", "scenario: b\nseeds: 1..5\n").empty());
+  CHECK(differences("scenario: a\nabout: \"one\"\nseeds: 1..1\n", "scenario: b\nseeds: 1..5\n")
+            .empty());
 }
 
 }  // namespace

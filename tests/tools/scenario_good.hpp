@@ -28,7 +28,7 @@ nodes:
   settings: {election_timeout: 100ms..200ms, batch_max: 8, pre_vote: true}
 clients: {per_node: 2, timeout: 1500ms, retries: false}
 network:
-  latency: {kind: lognormal, median: 5ms, sigma: 0.75, least: 1ms}
+  latency: {kind: lognormal, median: 5ms, sigma: 0.75, min: 1ms}
   loss: 0.5%
   duplicate: 0.01
   reorder: 12.3456%
@@ -53,8 +53,8 @@ faults:
   - {at: 11s, clock: any, drift: -200ppm, step: -5s, for: 5s}
   - {at: 12s, one_way: {from: [a, c2], to: [b]}, heal_after: 2s}
   - {at: 14s, ring: [n5, a, b, n3, north-1], heal_after: 2s}
-  - {at: {mark: "vote: stored", count: 2}, crash: {node: a}}
-  - {at_mark: appended, crash: all, restart_after: 100ms, disk: keep-unsynced}
+  - {at: {failpoint: "vote: stored", count: 2}, crash: {node: a}}
+  - {at_failpoint: appended, crash: all, restart_after: 100ms, disk: keep-unsynced}
   - {every: 5s..15s, random: [partition, crash, pause, clock], lasts: 1s..5s, max_down: all}
   - {every: 2s, random: all, id: storm}
 check:
@@ -82,13 +82,13 @@ guards:
   reached:
     - {fault: cut, node: n1, role: leader}
     - {fault: fall}
-    - {mark: "vote: stored"}
+    - {failpoint: "vote: stored"}
     - {property: a-leader-is-elected}
   runs: 12
 )";
 
 // Returns all diagnostics of `loaded`, rendered as text.
-inline std::string told(const LoadedScenario& loaded) {
+inline std::string diagnostics_text(const LoadedScenario& loaded) {
   std::string text;
   for (const Diagnostic& diagnostic : loaded.diagnostics) text += render(diagnostic, false);
   return text;
@@ -97,7 +97,7 @@ inline std::string told(const LoadedScenario& loaded) {
 // Loads a scenario from `text`. Fails the test if the scenario is invalid.
 inline Scenario loaded(const std::string& text, const std::vector<SetOption>& sets = {}) {
   const LoadedScenario result = load_scenario_text("scenarios/good.yaml", text, specs(), sets);
-  INFO(told(result));
+  INFO(diagnostics_text(result));
   REQUIRE(result.scenario.has_value());
   return *result.scenario;
 }

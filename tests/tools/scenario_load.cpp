@@ -76,10 +76,10 @@ TEST_CASE("every scenario key is parsed") {
   CHECK(scenario.checks.size() == 4);
   CHECK(scenario.checks[0].budget == 5'000'000);
   CHECK(scenario.checks[0].model == "cas-register");
-  CHECK(scenario.checks[0].place.line == 42);
-  CHECK(scenario.checks[0].place.column == 5);
+  CHECK(scenario.checks[0].location.line == 42);
+  CHECK(scenario.checks[0].location.column == 5);
   CHECK(scenario.checks[3].at_least_percent == 90);
-  CHECK(scenario.expect.what == "LIN001");
+  CHECK(scenario.expect.violation_name == "LIN001");
   CHECK(scenario.seeds.last == 200);
   CHECK(scenario.overrides.at("net/a>b/AppendEntries/17/delay") == "30ms");
   CHECK(scenario.stack_size == 128 * 1024);
@@ -91,8 +91,8 @@ TEST_CASE("faults are named by their position or their explicit id") {
   CHECK(scenario.faults[0].id == "1");
   CHECK(scenario.faults[2].id == "lonely");
   CHECK(scenario.faults[3].id == "4");
-  CHECK(scenario.faults[11].moment->name == "vote: stored");
-  CHECK(scenario.faults[11].moment->count == 2);
+  CHECK(scenario.faults[11].trigger->name == "vote: stored");
+  CHECK(scenario.faults[11].trigger->count == 2);
   CHECK_FALSE(scenario.faults[11].at.has_value());
   CHECK_FALSE(scenario.faults[8].lasts == seconds(4));
   CHECK(*scenario.faults[0].lasts == seconds(8));
@@ -111,7 +111,7 @@ TEST_CASE("the examples of the fault table are good") {
     const std::string text = "sim: 1\nnodes: {count: 5, run: raft}\nfaults: [{at: 1s, " +
                              std::string(row.example) + "}]\n";
     const LoadedScenario result = load_scenario_text("example.yaml", text, specs());
-    CHECK(told(result) == "");
+    CHECK(diagnostics_text(result) == "");
     REQUIRE(result.scenario.has_value());
     CHECK(result.scenario->faults.at(0).fault->kind() == row.kind);
     // A bit flip is permanent. All other faults have a duration.
@@ -150,54 +150,55 @@ TEST_CASE("--set replaces any key and creates missing keys") {
 }
 
 TEST_CASE("--set is validated like the file and has its own source location") {
-  const auto told_of = [](const std::string& option) {
+  const auto diagnostics_of = [](const std::string& option) {
     const LoadedScenario result = load_scenario_text("good.yaml", kFull, specs(), {set(option)});
     CHECK_FALSE(result.scenario.has_value());
-    return told(result);
+    return diagnostics_text(result);
   };
-  CHECK(told_of("wrokload.keys=8") ==
+  CHECK(diagnostics_of("wrokload.keys=8") ==
         "error[YAML104]: unknown key \"wrokload\"\n"
         "  --> --set wrokload.keys=8\n"
         "   = did you mean \"workload\"?\n"
         "   = keys of a scenario: sim, scenario, about, nodes, clients, network, disk, clocks, "
-        "workload, time, faults, steps, check, expect, guards, seeds, luck, override, limits\n");
-  CHECK(told_of("workload.keys=many") ==
+        "workload, time, faults, steps, check, expect, guards, seeds, randomness, override, "
+        "limits\n");
+  CHECK(diagnostics_of("workload.keys=many") ==
         "error[YAML204]: the number of keys must be a whole number, not \"many\"\n"
         "  --> --set workload.keys=many\n");
-  CHECK(told_of("time.run=60") ==
+  CHECK(diagnostics_of("time.run=60") ==
         "error[YAML201]: a duration needs a unit\n"
         "  --> --set time.run=60\n"
         "   = write 60ms or 60s\n");
-  CHECK(told_of("faults.99.at=1s") ==
+  CHECK(diagnostics_of("faults.99.at=1s") ==
         "error[YAML112]: \"99\" is not an index of that list\n  --> --set faults.99.at=1s\n   = "
         "items are counted from 1, and there are 15\n");
-  CHECK(told_of("nodes.ids=[a, b").starts_with("error[YAML100]: not YAML: "));
-  CHECK(told_of("time.run=").starts_with("error[YAML111]: a duration has no value\n"));
+  CHECK(diagnostics_of("nodes.ids=[a, b").starts_with("error[YAML100]: not YAML: "));
+  CHECK(diagnostics_of("time.run=").starts_with("error[YAML111]: a duration has no value\n"));
 }
 
 TEST_CASE("a file that is larger or nested deeper than scenarios are is refused at once") {
-  const auto first_told = [](const std::string& text) {
+  const auto first_diagnostic = [](const std::string& text) {
     const LoadedScenario result = load_scenario_text("big.yaml", text, specs());
     REQUIRE_FALSE(result.diagnostics.empty());
     CHECK_FALSE(result.scenario.has_value());
     const Diagnostic& one = result.diagnostics.front();
-    return std::string(one.code) + ' ' + std::to_string(one.place.line) + ':' +
-           std::to_string(one.place.column);
+    return std::string(one.code) + ' ' + std::to_string(one.location.line) + ':' +
+           std::to_string(one.location.column);
   };
   const std::string begin = "sim: 1\nnodes: {count: 3, run: raft}\n";
-  CHECK(first_told(begin + "faults: " + std::string(200'000, '[')) == "YAML113 3:73");
+  CHECK(first_diagnostic(begin + "faults: " + std::string(200'000, '[')) == "YAML113 3:73");
   std::string nested = "faults:\n  ";
   for (int i = 0; i < 100'000; ++i) nested += "- ";
-  CHECK(first_told(begin + nested) == "YAML113 4:131");
-  CHECK(
-      first_told(begin + "# " + std::string(std::size_t{2} << 20, 'x')).starts_with("YAML113 3:"));
+  CHECK(first_diagnostic(begin + nested) == "YAML113 4:131");
+  CHECK(first_diagnostic(begin + "# " + std::string(std::size_t{2} << 20, 'x'))
+            .starts_with("YAML113 3:"));
   const std::string rule = "# " + std::string(300, '-') + "\n# - - - [ - a list - ]\n";
   CHECK(load_scenario_text("fine.yaml", rule + begin, specs()).scenario.has_value());
 }
 
 // Parses a "keys of ..." help text into its section and keys, such as {"network", {"latency",
 // "loss", ...}}.
-std::pair<std::string, std::vector<std::string>> keys_told(const std::string& help) {
+std::pair<std::string, std::vector<std::string>> keys_in_help(const std::string& help) {
   const std::size_t colon = help.find(": ");
   std::string owner = help.substr(std::string("keys of ").size(), colon - 8);
   std::erase(owner, '"');
@@ -222,9 +223,9 @@ TEST_CASE("every scenario key appears in the reference") {
   for (const Diagnostic& one : load_scenario_text("all.yaml", wrong, specs()).diagnostics) {
     if (!one.help.starts_with("keys of ")) continue;
     ++parts;
-    const auto told = keys_told(one.help);
-    const std::string& owner = told.first;
-    for (const std::string& key : told.second) {
+    const auto diagnostics_text = keys_in_help(one.help);
+    const std::string& owner = diagnostics_text.first;
+    for (const std::string& key : diagnostics_text.second) {
       if (owner == "workload" && key == "keys") continue;  // specific to a workload kind
       const bool is_part = owner == "a scenario";
       const bool is_there = page.find('`' + (is_part ? "" : owner + '.') + key) != page.npos ||
@@ -251,7 +252,7 @@ TEST_CASE("a missing file or a folder is not a scenario") {
   const LoadedScenario missing = load_scenario("tests/tools/no_such_file.yaml", specs());
   CHECK(missing.is_unreadable);
   CHECK_FALSE(missing.scenario.has_value());
-  CHECK(told(missing) ==
+  CHECK(diagnostics_text(missing) ==
         "error[YAML099]: cannot open the file: No such file or directory\n"
         "  --> tests/tools/no_such_file.yaml\n");
   const LoadedScenario folder = load_scenario("tests/tools", specs());

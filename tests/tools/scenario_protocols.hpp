@@ -10,9 +10,9 @@
 
 namespace scenario_test {
 
-class Claims final : public ordeal::protocols::Properties {
+class StubProperties final : public ordeal::protocols::Properties {
  public:
-  Claims() {
+  StubProperties() {
     declare("election-safety", ordeal::protocols::PropertyKind::always);
     declare("log-matching", ordeal::protocols::PropertyKind::always);
     declare("a-leader-is-elected", ordeal::protocols::PropertyKind::sometimes);
@@ -28,10 +28,10 @@ inline std::vector<ordeal::protocols::ProtocolSpec> specs() {
   protocols::ProtocolSpec raft;
   raft.name = "raft";
   raft.variants = {{"read_without_heartbeat", ""}, {"vote_without_sync", ""}};
-  raft.settings = {{"election_timeout", "durations", "150ms..300ms", ""},
-                   {"heartbeat", "timeout", "50ms", ""},
-                   {"batch_max", "count", "64", ""},
-                   {"pre_vote", "flag", "false", ""}};
+  raft.settings = {{"election_timeout", protocols::SettingKind::duration_range, "150ms..300ms", ""},
+                   {"heartbeat", protocols::SettingKind::timeout, "50ms", ""},
+                   {"batch_max", protocols::SettingKind::count, "64", ""},
+                   {"pre_vote", protocols::SettingKind::flag, "false", ""}};
   raft.workloads = {"register"};
   raft.messages = {"RequestVote", "AppendEntries"};
   raft.failpoints = {"vote: stored", "appended", "became_leader", "voted",
@@ -43,16 +43,16 @@ inline std::vector<ordeal::protocols::ProtocolSpec> specs() {
                     {{"at", "node"}, {"how", "gently|at_once"}, {"by", "text", false}}}};
   raft.client = [](const protocols::Cluster&, ordeal::sim::Node&, int,
                    const protocols::ClientOptions&) { return nullptr; };
-  raft.properties = [](const protocols::Cluster&) { return std::make_unique<Claims>(); };
+  raft.properties = [](const protocols::Cluster&) { return std::make_unique<StubProperties>(); };
   protocols::ProtocolSpec registers;
   registers.name = "registers";
-  registers.settings = {{"copies", "count", "3", ""}};
-  registers.object = [](const protocols::Settings& settings, std::size_t nodes) {
+  registers.settings = {{"copies", protocols::SettingKind::count, "3", ""}};
+  registers.validate_settings = [](const protocols::Settings& settings, std::size_t nodes) {
     const bool fits = std::stoul(settings.at("copies")) <= nodes;
     return fits ? std::string() : "there are fewer nodes than copies";
   };
   registers.workloads = {"register"};
-  registers.unserved = {"cas"};
+  registers.unsupported_functions = {"cas"};
   registers.roles = {{"keeper"}};
   registers.client = raft.client;
   registers.variants = {{"skip_a_copy", ""}};

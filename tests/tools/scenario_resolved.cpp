@@ -62,13 +62,13 @@ TEST_CASE("a resolved scenario loads again to the same scenario") {
     for (std::size_t i = 0; i < first.random_faults.size(); ++i) {
       CHECK(second.random_faults[i].id == first.random_faults[i].id);
       CHECK(second.random_faults[i].kinds == first.random_faults[i].kinds);
-      CHECK(second.random_faults[i].every_least == first.random_faults[i].every_least);
-      CHECK(second.random_faults[i].every_greatest == first.random_faults[i].every_greatest);
-      CHECK(second.random_faults[i].lasts_least == first.random_faults[i].lasts_least);
-      CHECK(second.random_faults[i].lasts_greatest == first.random_faults[i].lasts_greatest);
+      CHECK(second.random_faults[i].every_min == first.random_faults[i].every_min);
+      CHECK(second.random_faults[i].every_max == first.random_faults[i].every_max);
+      CHECK(second.random_faults[i].lasts_min == first.random_faults[i].lasts_min);
+      CHECK(second.random_faults[i].lasts_max == first.random_faults[i].lasts_max);
       CHECK(second.random_faults[i].minority_down == first.random_faults[i].minority_down);
-      CHECK(second.random_faults[i].aims == first.random_faults[i].aims);
-      CHECK(second.random_faults[i].moments.size() == first.random_faults[i].moments.size());
+      CHECK(second.random_faults[i].uses_triggers == first.random_faults[i].uses_triggers);
+      CHECK(second.random_faults[i].triggers.size() == first.random_faults[i].triggers.size());
     }
     REQUIRE(second.checks.size() == first.checks.size());
     for (std::size_t i = 0; i < first.checks.size(); ++i) {
@@ -79,7 +79,7 @@ TEST_CASE("a resolved scenario loads again to the same scenario") {
       CHECK(second.checks[i].at_least_percent == first.checks[i].at_least_percent);
     }
     CHECK(second.expect.violation == first.expect.violation);
-    CHECK(second.expect.what == first.expect.what);
+    CHECK(second.expect.violation_name == first.expect.violation_name);
     CHECK(second.seeds.last == first.seeds.last);
     CHECK(second.limits.events_max == first.limits.events_max);
     CHECK(second.limits.events_per_instant_max == first.limits.events_per_instant_max);
@@ -112,11 +112,11 @@ TEST_CASE("drawn faults, written down as scripted ones, are the same plan") {
     CAPTURE(seed);
     sim::RandomFaults random;
     random.id = "9";
-    random.every_least = milliseconds(200);
-    random.every_greatest = seconds(3);
+    random.every_min = milliseconds(200);
+    random.every_max = seconds(3);
     random.kinds = {"partition", "crash", "pause", "clock", "slow", "loss", "duplicate", "reorder"};
-    random.lasts_least = milliseconds(1);
-    random.lasts_greatest = seconds(4);
+    random.lasts_min = milliseconds(1);
+    random.lasts_max = seconds(4);
     sim::Decisions decisions(seed);
     drawn.faults = sim::draw_faults(decisions, drawn.nodes, {random}, seconds(30));
     const Scenario again = loaded(resolved_text(drawn));
@@ -146,7 +146,7 @@ steps:
   - {until: {sent: all, from: c1}}
   - {until: {held: AppendEntries, nth: 2}}
   - {until: {delivered: AppendEntries, to: n3}}
-  - {until: {mark: "vote: stored", node: n2, nth: 4}}
+  - {until: {failpoint: "vote: stored", node: n2, nth: 4}}
   - {until: {role: leader, node: n2}}
   - {wait: 1.5s}
   - {crash: leader, disk: keep-unsynced, restart_after: 1s}
@@ -169,7 +169,7 @@ steps:
         "{perform: cas x 1 -> 2, client: c1, result: {fail: \"it: \\\"no\\\"\"}}");
   CHECK(step_text(first.steps[5]) == "{perform: read x, client: c1, result: 7}");
   CHECK(step_text(first.steps[6]) == "{drop: RequestVote, from: n1, nth: all, id: s7}");
-  CHECK(first.steps[2].place.line == 9);
+  CHECK(first.steps[2].location.line == 9);
 }
 
 }  // namespace

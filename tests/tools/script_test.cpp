@@ -22,10 +22,10 @@ protocols::ProtocolSpec spec() {
   spec.commands = {{"say", "", ""}, {"refuse", "", ""}};
   spec.messages = {"Do", "Done"};
   spec.failpoints = {"store: asked"};
-  spec.operate = [](const protocols::Cluster&, sim::Node& admin,
-                    const protocols::Command& command) {
+  spec.run_command = [](const protocols::Cluster&, sim::Node& admin,
+                        const protocols::Command& command) {
     admin.sleep(std::chrono::milliseconds(10));
-    if (command.name == "refuse") return "refused: " + command.words.at("what");
+    if (command.name == "refuse") return "refused: " + command.args.at("what");
     return std::string();
   };
   return spec;
@@ -96,14 +96,14 @@ TEST_CASE("a message is held until a step delivers it, and the next step runs af
     const Lines lines = story(result);
     // Both messages arrive in the order of the steps, and the crash precedes the delivery of a
     // response.
-    const Lines end = {"step 4",        "deliver Do n1", "mark n1", "step 5",
-                       "deliver Do n1", "mark n1",       "step 6",  "crash n1"};
-    Lines told;
+    const Lines end = {"step 4",        "deliver Do n1", "failpoint n1", "step 5",
+                       "deliver Do n1", "failpoint n1",  "step 6",       "crash n1"};
+    Lines printed;
     for (const std::string& line : lines) {
-      if (!line.starts_with("hold") && !line.starts_with("deliver Done")) told.push_back(line);
+      if (!line.starts_with("hold") && !line.starts_with("deliver Done")) printed.push_back(line);
     }
-    const auto from = std::find(told.begin(), told.end(), "step 4");
-    REQUIRE(told.end() - from >= 8);
+    const auto from = std::find(printed.begin(), printed.end(), "step 4");
+    REQUIRE(printed.end() - from >= 8);
     CHECK(Lines(from, from + 8) == end);
   }
 }
@@ -111,14 +111,14 @@ TEST_CASE("a message is held until a step delivers it, and the next step runs af
 TEST_CASE("at a failpoint, the step acts before the code that follows") {
   const RunResult result =
       run("  - {begin: write x = 1}\n"
-          "  - {until: {mark: \"store: asked\", node: n1}}\n"
+          "  - {until: {failpoint: \"store: asked\", node: n1}}\n"
           "  - {crash: n1}\n"
           "  - {await: c1, result: {info: timeout}}\n"
           "  - {end: s3}\n"
           "  - {perform: read x, result: nil}\n");
   CHECK_MESSAGE(!result.failure, result.failure->text());
   const Lines lines = story(result);
-  const auto failpoint = std::find(lines.begin(), lines.end(), "mark n1");
+  const auto failpoint = std::find(lines.begin(), lines.end(), "failpoint n1");
   REQUIRE(lines.end() - failpoint > 2);
   CHECK(*(failpoint + 1) == "step 3");
   CHECK(*(failpoint + 2) == "crash n1");
@@ -213,13 +213,13 @@ TEST_CASE("clients pause, have wrong clocks, are cut off and crash, as nodes do"
           1, "clocks: [{node: c2, offset: -1h}]\n");
   CHECK_MESSAGE(!result.failure, result.failure->text());
   CHECK(result.verdict == RunVerdict::pass);
-  const Lines told = [&] {
+  const Lines printed = [&] {
     Lines texts;
     for (const sim::FaultRecord& fault : result.faults) texts.push_back(fault.text);
     return texts;
   }();
-  CHECK(told == Lines{"pause c1, clocks stopped", "clock of c1 drifts by 100 ppm jumps by 5s",
-                      "isolate c2", "crash c3"});
+  CHECK(printed == Lines{"pause c1, clocks stopped", "clock of c1 drifts by 100 ppm jumps by 5s",
+                         "isolate c2", "crash c3"});
 }
 
 TEST_CASE("a restarted client continues as a new process") {

@@ -14,7 +14,7 @@
 #include "tools/scenario/load.hpp"
 #include "tools/scenario/print.hpp"
 #include "tools/search/explicit_run.hpp"
-#include "tools/search/late_messages.hpp"
+#include "tools/search/message_faults.hpp"
 #include "tools/search/small_cluster_search.hpp"
 
 namespace ordeal::tools {
@@ -91,15 +91,15 @@ std::vector<Scenario> each_without_one(const Scenario& scenario) {
 TEST_CASE("a shrunk failure is small, needs no randomness and is minimal") {
   for (const char* file :
        {"scenarios/abd/older_replaces_newer.yaml", "scenarios/raft/vote_without_log_check.yaml",
-        "scenarios/two_phase_commit/done_without_sync.yaml",
+        "scenarios/two_phase_commit/commit_ack_without_sync.yaml",
         "scenarios/two_phase_commit/read_without_lock.yaml",
         "scenarios/lww_quorum/failed_write_becomes_visible.yaml",
         "scenarios/chandy_lamport/crash_in_a_snapshot.yaml",
-        "scenarios/isolation/snapshot_of_the_client.yaml",
-        "scenarios/calvin/first_come_first_served.yaml"}) {
+        "scenarios/isolation/stale_client_snapshot.yaml",
+        "scenarios/calvin/lock_in_arrival_order.yaml"}) {
     CAPTURE(file);
     const Failing failing = first_failure(file);
-    const ViolatedProperty claim = ViolatedProperty::of(failing.record);
+    const ViolatedProperty property = ViolatedProperty::of(failing.record);
     const ShrinkResult small = shrunk(failing);
     CHECK(small.is_minimal);
     CHECK(small.scenario.faults.size() <= 2);
@@ -108,11 +108,11 @@ TEST_CASE("a shrunk failure is small, needs no randomness and is minimal") {
     CHECK(read.resolved == resolved_text(small.scenario));
     for (const std::uint64_t seed : {1U, 2U, 99U}) {
       const RunRecord record = record_of_seed(read, seed);
-      CHECK(claim.is_broken_by(record));
+      CHECK(property.is_reproduced_by(record));
       CHECK(record.expected);
     }
     for (const Scenario& less : each_without_one(small.scenario)) {
-      CHECK_FALSE(claim.is_broken_by(record_of_seed(less, 1)));
+      CHECK_FALSE(property.is_reproduced_by(record_of_seed(less, 1)));
     }
   }
 }
@@ -120,7 +120,8 @@ TEST_CASE("a shrunk failure is small, needs no randomness and is minimal") {
 // Without randomness, servers become candidates simultaneously forever and no request succeeds. The
 // shrinker must not settle for that outage.
 TEST_CASE("a shrunk outage depends on its one remaining fault") {
-  const ShrinkResult small = shrunk(first_failure("scenarios/raft/half_cut_leader_leads_on.yaml"));
+  const ShrinkResult small =
+      shrunk(first_failure("scenarios/raft/one_way_partition_keeps_leader.yaml"));
   REQUIRE(small.scenario.steps.size() == 2);  // make n1 the leader, then cut the links to it
   CHECK(small.scenario.steps.back().kind == StepKind::fault);
   Scenario calm = small.scenario;
@@ -133,7 +134,7 @@ TEST_CASE("a failure is identified by its first check and by the wording of its 
     RunRecord record;
     record.verdict = RunVerdict::violation;
     for (const auto& [name, title] : checks) {
-      RunRecord::CheckLine& line = record.checks.emplace_back();
+      RunRecord::CheckSummary& line = record.checks.emplace_back();
       line.name = name;
       line.verdict = "violation";
       line.code = "PRP001";
@@ -141,12 +142,13 @@ TEST_CASE("a failure is identified by its first check and by the wording of its 
     }
     return record;
   };
-  const ViolatedProperty claim =
+  const ViolatedProperty property =
       ViolatedProperty::of(violating({{"p", "n3 and n5 lost 12 writes to k17"}}));
-  CHECK(claim.is_broken_by(violating({{"p", "n1 lost 1 write to x"}})));
-  CHECK(claim.is_broken_by(violating({{"p", "n1 lost 1 write to x"}, {"q", "too"}})));
-  CHECK_FALSE(claim.is_broken_by(violating({{"p", "n1 repeated 1 write to x"}})));
-  CHECK_FALSE(claim.is_broken_by(violating({{"q", "first"}, {"p", "n1 lost 1 write to x"}})));
+  CHECK(property.is_reproduced_by(violating({{"p", "n1 lost 1 write to x"}})));
+  CHECK(property.is_reproduced_by(violating({{"p", "n1 lost 1 write to x"}, {"q", "too"}})));
+  CHECK_FALSE(property.is_reproduced_by(violating({{"p", "n1 repeated 1 write to x"}})));
+  CHECK_FALSE(
+      property.is_reproduced_by(violating({{"q", "first"}, {"p", "n1 lost 1 write to x"}})));
 }
 
 TEST_CASE("the message type in a violation survives shrinking") {
@@ -208,19 +210,19 @@ TEST_CASE("a run saved as a script makes the same requests at the same times") {
 
 TEST_CASE("a message delay or loss by override can be expressed as a fault") {
   const Scenario scenario = loaded(
-      "sim: 1\nnodes: {count: 3, run: abd}\nclients: {count: 1}\nluck: none\n"
+      "sim: 1\nnodes: {count: 3, run: abd}\nclients: {count: 1}\nrandomness: none\n"
       "time: {run: 2s, recover: 0s}\nnetwork: {latency: 1ms}\n"
       "steps:\n  - {at: 1s, begin: write x = 1}\n"
       "override: {net/c1>n1/Update/1/delay: 9ms, net/c1>n2/Update/1/lost: \"true\","
       " net/c1>n3/Query/1/delay: 500us}\n");
-  const std::vector<LateMessage> late = late_messages(scenario, protocol_of(scenario));
+  const std::vector<MessageFault> late = overrides_as_faults(scenario, protocol_of(scenario));
   REQUIRE(late.size() == 2);
-  Scenario aimed = scenario;
-  for (const LateMessage& message : late) {
-    for (const std::string& name : message.overrides) aimed.overrides.erase(name);
-    aimed.faults.push_back(message.fault);
+  Scenario with_faults = scenario;
+  for (const MessageFault& message : late) {
+    for (const std::string& name : message.overrides) with_faults.overrides.erase(name);
+    with_faults.faults.push_back(message.fault);
   }
-  CHECK(aimed.overrides.size() == 1);  // no fault makes a message arrive early
+  CHECK(with_faults.overrides.size() == 1);  // no fault makes a message arrive early
   const auto arrivals = [](const Scenario& each) {
     std::vector<std::string> found;
     RunOptions options;
@@ -231,7 +233,7 @@ TEST_CASE("a message delay or loss by override can be expressed as a fault") {
     run_scenario(each, protocol_of(each), options);
     return found;
   };
-  CHECK(arrivals(aimed) == arrivals(scenario));
+  CHECK(arrivals(with_faults) == arrivals(scenario));
 }
 
 // Compilers differ in the evaluation order of two random draws within one expression.
@@ -247,8 +249,8 @@ faults: [{every: 1s, random: [crash, pause, clock, slow, duplicate, loss, isolat
   read.client = "c1";
   std::uint64_t hash = 0;
   for (std::uint64_t number = 1; number <= 300; ++number) {
-    const Scenario few = few_things(little_world(scenario), protocol_of(scenario),
-                                    faults_of(scenario), {read, read, read}, number);
+    const Scenario few = random_small_scenario(small_base_scenario(scenario), protocol_of(scenario),
+                                               faults_of(scenario), {read, read, read}, number);
     hash = sim::fold(hash, sim::hash_bytes(resolved_text(few)));
   }
   CHECK(sim::digest_text(hash) == "85489ff33768e236");

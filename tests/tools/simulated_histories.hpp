@@ -34,15 +34,15 @@ checkers::CheckOptions options_of(const Source& source);
 
 /// A mutation that corrupts a valid history, with the checker that must detect it and the expected
 /// codes.
-struct Lie {
+struct Mutation {
   std::string name;
   std::string workload;
   std::string checker;
   std::vector<std::string> codes;  ///< at least one must be reported
   std::string model;               ///< empty for the checker's default
   /// Returns the mutated history, or nullopt if the mutation does not apply to `good`.
-  std::optional<History> (*tell)(const History& good, Splitmix& rng);
+  std::optional<History> (*apply)(const History& good, Splitmix& rng);
 };
-const std::vector<Lie>& lies();
+const std::vector<Mutation>& mutations();
 
 }  // namespace ordeal::tools::simulated

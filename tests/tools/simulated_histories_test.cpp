@@ -70,13 +70,13 @@ void find_planted(const Source& source, const Small& small, std::uint64_t seeds)
     CAPTURE(report.refusal);
     CAPTURE(report.code);
     REQUIRE((report.verdict == Verdict::kInvalid) == is_forbidden);
-    const auto tells_it = [&](const Report& told) {
-      return told.code == small.name ||
-             std::ranges::any_of(told.anomalies, [&](const checkers::AnomalyReport& anomaly) {
+    const auto names_anomaly = [&](const Report& checked) {
+      return checked.code == small.name ||
+             std::ranges::any_of(checked.anomalies, [&](const checkers::AnomalyReport& anomaly) {
                return anomaly.name == small.name || anomaly.code == small.name;
              });
     };
-    CHECK(tells_it(report));
+    CHECK(names_anomaly(report));
   }
 }
 
@@ -184,30 +184,30 @@ TEST_CASE("no checker gives a false positive on a valid simulated history") {
 }
 
 TEST_CASE("each anomaly injected into a simulated history is found by name") {
-  for (const Lie& lie : lies()) {
-    CAPTURE(lie.name);
-    CAPTURE(lie.checker);
-    std::uint64_t told = 0;
+  for (const Mutation& mutation : mutations()) {
+    CAPTURE(mutation.name);
+    CAPTURE(mutation.checker);
+    std::uint64_t applied = 0;
     for (const Source& source : sources()) {
-      if (source.workload != lie.workload) continue;
+      if (source.workload != mutation.workload) continue;
       CAPTURE(source.name);
       for (std::uint64_t seed = 1; seed <= std::min<std::uint64_t>(runs_of_each(), 2'000) / 4 + 4;
            ++seed) {
         CAPTURE(seed);
         Splitmix rng(seed);
-        const std::optional<History> history = lie.tell(history_of(source, seed), rng);
+        const std::optional<History> history = mutation.apply(history_of(source, seed), rng);
         if (!history) continue;
-        ++told;
+        ++applied;
         checkers::CheckOptions options = options_of(source);
-        options.model = lie.model;
-        const Report report = checkers::find_checker(lie.checker)->check(*history, options);
+        options.model = mutation.model;
+        const Report report = checkers::find_checker(mutation.checker)->check(*history, options);
         CAPTURE(report.refusal);
         REQUIRE(report.verdict == Verdict::kInvalid);
         CAPTURE(report.code);
-        CHECK(names(report, lie.codes));
+        CHECK(names(report, mutation.codes));
       }
     }
-    CHECK(told > 0);
+    CHECK(applied > 0);
   }
 }
 

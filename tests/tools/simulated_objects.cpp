@@ -12,14 +12,14 @@
 #include <string>
 #include <vector>
 
-#include "tests/tools/object_keeper.hpp"
+#include "tests/tools/object_server.hpp"
 
 namespace ordeal::tools::simulated {
 namespace {
 
 using namespace std::chrono_literals;
 using checkers::Completion;
-using checkers::Conclusion;
+using checkers::CompletionEvent;
 using checkers::HistoryBuilder;
 using checkers::Invocation;
 using checkers::Value;
@@ -28,7 +28,7 @@ using checkers::ValuePool;
 // The state that all clients share to record the history.
 struct Recording {
   sim::World& world;
-  sim::NodeId keeper;
+  sim::NodeId server;
   HistoryBuilder builder;
   std::int64_t next_value = 1000;
   std::int64_t next_process = 100;
@@ -49,26 +49,27 @@ class User {
   Value list(std::vector<Value> elements) { return pool().list(elements); }
   Value word(std::string_view text) { return pool().string(text); }
 
-  // Sends `ask` and records the operation. `output` converts the response to the value in the
+  // Sends `request` and records the operation. `output` converts the response to the value in the
   // history.
-  std::optional<Told> perform(const std::string& function, const std::string& key, Value input,
-                              Ask ask, const std::function<Value(const Told&)>& output) {
+  std::optional<ObjectResponse> perform(const std::string& function, const std::string& key,
+                                        Value input, ObjectRequest request,
+                                        const std::function<Value(const ObjectResponse&)>& output) {
     HistoryBuilder& builder = recording_.builder;
     Invocation invocation{.time_ns = now(), .process = Value::integer(process_)};
     if (!key.empty()) invocation.key = word(key);
     invocation.function = builder.function(function);
     invocation.input = input;
     REQUIRE_FALSE(builder.invoke(invocation));
-    ask.client = client_;
-    const auto told = machine_.call(recording_.keeper, std::move(ask), 50ms);
-    Conclusion conclusion{.time_ns = now(), .process = Value::integer(process_)};
-    conclusion.completion = !told        ? Completion::kInfo
-                            : told->done ? Completion::kOk
-                                         : Completion::kFail;
-    conclusion.output = told && told->done ? output(*told) : input;
+    request.client = client_;
+    const auto response = machine_.call(recording_.server, std::move(request), 50ms);
+    CompletionEvent conclusion{.time_ns = now(), .process = Value::integer(process_)};
+    conclusion.completion = !response        ? Completion::kInfo
+                            : response->done ? Completion::kOk
+                                             : Completion::kFail;
+    conclusion.output = response && response->done ? output(*response) : input;
     REQUIRE_FALSE(builder.complete(conclusion));
-    if (!told) process_ = recording_.next_process++;
-    return told;
+    if (!response) process_ = recording_.next_process++;
+    return response;
   }
 
  private:
@@ -80,17 +81,17 @@ class User {
   std::int64_t process_;
 };
 
-Value number_or_nil(const Told& told) {
-  return told.numbers.empty() ? Value::nil() : Value::integer(told.numbers[0]);
+Value number_or_nil(const ObjectResponse& response) {
+  return response.numbers.empty() ? Value::nil() : Value::integer(response.numbers[0]);
 }
-Value nothing(const Told&) { return Value::nil(); }
+Value nothing(const ObjectResponse&) { return Value::nil(); }
 
 // Inserts a new number or removes one.
 void put_or_take(User& user, const char* put, const char* take, const char* asked) {
   if (user.random_below(2) == 0) {
     const Value value = Value::integer(user.new_value());
     user.perform(put, "q", value, {.function = put, .key = "q", .numbers = {value.as_integer()}},
-                 [&](const Told&) { return value; });
+                 [&](const ObjectResponse&) { return value; });
   } else {
     user.perform(take, "q", Value::nil(), {.function = asked, .key = "q"}, number_or_nil);
   }
@@ -102,11 +103,13 @@ void use_list(User& user) {
     user.perform("append", "l", Value::integer(value),
                  {.function = "append", .key = "l", .numbers = {value}}, nothing);
   } else {
-    user.perform("read", "l", Value::nil(), {.function = "all", .key = "l"}, [&](const Told& told) {
-      std::vector<Value> elements;
-      for (const std::int64_t number : told.numbers) elements.push_back(Value::integer(number));
-      return user.list(elements);
-    });
+    user.perform("read", "l", Value::nil(), {.function = "all", .key = "l"},
+                 [&](const ObjectResponse& response) {
+                   std::vector<Value> elements;
+                   for (const std::int64_t number : response.numbers)
+                     elements.push_back(Value::integer(number));
+                   return user.list(elements);
+                 });
   }
 }
 
@@ -119,9 +122,10 @@ void insert_or_read_all(User& user) {
                  {.function = "append", .key = table, .numbers = {value}}, nothing);
   } else {
     user.perform("read", table, Value::nil(), {.function = "all", .key = table},
-                 [&](const Told& told) {
+                 [&](const ObjectResponse& response) {
                    std::vector<Value> rows;
-                   for (const std::int64_t row : told.numbers) rows.push_back(Value::integer(row));
+                   for (const std::int64_t row : response.numbers)
+                     rows.push_back(Value::integer(row));
                    return user.list(rows);
                  });
   }
@@ -138,10 +142,11 @@ void insert_or_look_for_rows(User& user, std::int64_t round) {
     user.perform("write", "", key, {.function = "append", .key = table, .numbers = {1}}, nothing);
     return;
   }
-  user.perform("read", "", Value::nil(), {.function = "all", .key = table}, [&](const Told& told) {
-    const Value row = told.numbers.empty() ? Value::nil() : user.word("row");
-    return user.list({key, user.list({row, row, row})});
-  });
+  user.perform("read", "", Value::nil(), {.function = "all", .key = table},
+               [&](const ObjectResponse& response) {
+                 const Value row = response.numbers.empty() ? Value::nil() : user.word("row");
+                 return user.list({key, user.list({row, row, row})});
+               });
 }
 
 void use_texts(User& user) {
@@ -149,7 +154,7 @@ void use_texts(User& user) {
   const std::string text = "t" + std::to_string(user.new_value()) + ";";
   if (choice == 0) {
     user.perform("read", "k", Value::nil(), {.function = "get", .key = "k"},
-                 [&](const Told& told) { return user.word(told.text); });
+                 [&](const ObjectResponse& response) { return user.word(response.text); });
   } else {
     const bool extends = choice == 1;
     user.perform(extends ? "append" : "write", "k", user.word(text),
@@ -166,7 +171,7 @@ void use_lock(User& user, bool is_fenced) {
     const std::int64_t number = token->numbers[0];
     const Value written = user.list({Value::integer(number), Value::integer(user.new_value())});
     user.perform("write", "lock", written, {.function = "write", .numbers = {number}},
-                 [&](const Told&) { return written; });
+                 [&](const ObjectResponse&) { return written; });
   }
   user.perform("release", "lock", Value::nil(), {.function = "release"}, nothing);
 }
@@ -178,7 +183,7 @@ void insert_one_of_pair(User& user, std::int64_t round) {
       user.client() % 2 == 0 ? user.list({mine, Value::nil()}) : user.list({Value::nil(), mine});
   const Value input = user.list({Value::integer(pair), both});
   user.perform("insert", "", input, {.function = "insert", .numbers = {pair}},
-               [&](const Told&) { return input; });
+               [&](const ObjectResponse&) { return input; });
 }
 
 void vote_and_decide(User& user, std::int64_t round) {
@@ -188,7 +193,7 @@ void vote_and_decide(User& user, std::int64_t round) {
                nothing);
   user.rest();
   user.perform("decide", key, Value::nil(), {.function = "decide", .key = key},
-               [&](const Told& told) { return user.word(told.text); });
+               [&](const ObjectResponse& response) { return user.word(response.text); });
 }
 
 // Writes a key exactly once, or reads two keys atomically.
@@ -201,18 +206,19 @@ void write_once_or_read_two(User& user, std::int64_t round) {
     const std::int64_t key = first + user.client();
     const Value write = user.list({part("w", key, Value::integer(1))});
     user.perform("txn", "", write, {.function = "append", .key = "all", .numbers = {key}},
-                 [&](const Told&) { return write; });
+                 [&](const ObjectResponse&) { return write; });
     return;
   }
   const Value reads =
       user.list({part("r", first, Value::nil()), part("r", first + 1, Value::nil())});
-  user.perform("txn", "", reads, {.function = "all", .key = "all"}, [&](const Told& told) {
-    const auto seen = [&](std::int64_t key) {
-      const bool is_there = std::ranges::find(told.numbers, key) != told.numbers.end();
-      return part("r", key, is_there ? Value::integer(1) : Value::nil());
-    };
-    return user.list({seen(first), seen(first + 1)});
-  });
+  user.perform(
+      "txn", "", reads, {.function = "all", .key = "all"}, [&](const ObjectResponse& response) {
+        const auto seen = [&](std::int64_t key) {
+          const bool is_there = std::ranges::find(response.numbers, key) != response.numbers.end();
+          return part("r", key, is_there ? Value::integer(1) : Value::nil());
+        };
+        return user.list({seen(first), seen(first + 1)});
+      });
 }
 
 // Sends a message or polls. Returns false only for a poll that received nothing.
@@ -225,14 +231,15 @@ bool send_or_poll(User& user, bool only_polls) {
     };
     user.perform(
         "send", "", send(Value::integer(message)),
-        {.function = "send", .key = "log", .numbers = {message}}, [&](const Told& told) {
-          return send(user.list({Value::integer(told.numbers[0]), Value::integer(message)}));
+        {.function = "send", .key = "log", .numbers = {message}},
+        [&](const ObjectResponse& response) {
+          return send(user.list({Value::integer(response.numbers[0]), Value::integer(message)}));
         });
     return true;
   }
-  const auto told =
+  const auto response =
       user.perform("poll", "", user.list({user.list({user.word("poll")})}),
-                   {.function = "poll", .key = "log"}, [&](const Told& polled) {
+                   {.function = "poll", .key = "log"}, [&](const ObjectResponse& polled) {
                      std::vector<Value> messages;
                      for (std::size_t i = 1; i < polled.numbers.size(); ++i) {
                        const auto offset = polled.numbers[0] + static_cast<std::int64_t>(i) - 1;
@@ -242,12 +249,12 @@ bool send_or_poll(User& user, bool only_polls) {
                      const Value logs = user.list({user.list({log, user.list(messages)})});
                      return user.list({user.list({user.word("poll"), logs})});
                    });
-  return told && told->numbers.size() > 1;
+  return response && response->numbers.size() > 1;
 }
 
 struct Kind {
   std::string_view name;
-  bool bears_loss;
+  bool tolerates_loss;
   void (*use)(User& user, std::int64_t round);
   void (*finish)(User& user) = nullptr;  // run by the first client after all have finished
 };
@@ -257,11 +264,11 @@ const Kind kKinds[] = {
     {"drained-queue", false,
      [](User& user, auto) { put_or_take(user, "enqueue", "dequeue", "dequeue"); },
      [](User& user) {
-       std::optional<Told> told;
+       std::optional<ObjectResponse> response;
        do {
-         told = user.perform("dequeue", "q", Value::nil(), {.function = "dequeue", .key = "q"},
-                             number_or_nil);
-       } while (!told->numbers.empty());
+         response = user.perform("dequeue", "q", Value::nil(), {.function = "dequeue", .key = "q"},
+                                 number_or_nil);
+       } while (!response->numbers.empty());
      }},
     {"stack", true, [](User& user, auto) { put_or_take(user, "push", "pop", "pop"); }},
     {"priority-queue", true,
@@ -304,11 +311,11 @@ checkers::History simulated_object(std::string_view kind, std::uint64_t seed) {
   sim::WorldOptions options;
   options.seed = seed;
   options.network.latency = sim::Distribution::uniform(1ms, 5ms);
-  if (row.bears_loss) options.network.loss = sim::Probability::per_million(10'000);
+  if (row.tolerates_loss) options.network.loss = sim::Probability::per_million(10'000);
   sim::World world(options);
-  sim::Node& keeper = world.add_node("keeper", sim::runs<Keeper>());
-  world.start(keeper.id());
-  Recording recording{world, keeper.id(), {}};
+  sim::Node& server = world.add_node("keeper", sim::runs<ObjectServer>());
+  world.start(server.id());
+  Recording recording{world, server.id(), {}};
   std::vector<std::unique_ptr<User>> users;
   std::int64_t busy = kClients;
   for (std::int64_t client = 0; client < kClients; ++client) {

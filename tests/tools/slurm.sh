@@ -72,12 +72,12 @@ if [[ $(sinfo --noheader --format=%t 2>&1) != idle ]]; then
 fi
 
 cd "$work/shared"
-cp "$root/scenarios/raft/everything_at_once.yaml" .
+cp "$root/scenarios/raft/all_faults.yaml" .
 # The recipe from the reference documentation.
 sed -n '/^#!\/bin\/bash$/,/^```$/{/^```$/!p}' "$root/docs/reference/ci.md" >sweep.sh
 sbatch --wait sweep.sh
-sim run everything_at_once.yaml --seeds 200 --results results >merged.txt
-sim run everything_at_once.yaml --seeds 200 >alone.txt
+sim run all_faults.yaml --seeds 200 --results results >merged.txt
+sim run all_faults.yaml --seeds 200 >alone.txt
 cat merged.txt
 sed -i 's/simulated in .*//' merged.txt alone.txt
 diff merged.txt alone.txt

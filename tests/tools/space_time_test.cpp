@@ -8,7 +8,7 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
-#include "tools/report/html/still.hpp"
+#include "tools/report/html/static_diagram.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -50,10 +50,10 @@ TEST_CASE("events that only relay a cause are hidden, and their effects inherit 
   CHECK(run["at"] == json({1'000'000, 2'000'000}));
   CHECK(run["cause"] == json({0, 1}));
   CHECK(run["texts"] == json({"</script>"}));
-  CHECK(run["moment"] == 1);
+  CHECK(run["focus"] == 1);
 }
 
-TEST_CASE("a long run keeps the events around the key event and the state before them") {
+TEST_CASE("a long run keeps the events around the focus point and the state before them") {
   using enum sim::EventKind;
   constexpr std::uint64_t kAll = 200'000;
   SpaceTime space_time({sim::Time{} + 100s, 100'000});
@@ -64,7 +64,7 @@ TEST_CASE("a long run keeps the events around the key event and the state before
   CHECK(space_time.kept() == 50'000);
   const json run = data_of(space_time);
   CHECK(run["number"][0] == 60'001);
-  CHECK(run["moment"] == 39'999);
+  CHECK(run["focus"] == 39'999);
   CHECK(run["lanes"][0]["up"] == "down");
   CHECK(run["lanes"][1]["role"] == "leader");
   CHECK(run["lanes"][2]["client"] == true);
@@ -77,7 +77,7 @@ TEST_CASE("node state is reported once, with the event that changed it") {
   space_time.add_state(1, node, {{"log", {"1", "1", "2"}, 2}, {"x", {}, 0}});
   space_time.add_state(2, node, {{"log", {"1", "1", "2"}, 2}, {"x", {}, 0}});
   space_time.add_state(3, node, {{"log", {"1"}, 1}});
-  for (std::uint64_t i = 1; i <= 3; ++i) space_time.add(i, event_at(1ms, sim::EventKind::note, 0));
+  for (std::uint64_t i = 1; i <= 3; ++i) space_time.add(i, event_at(1ms, sim::EventKind::emit, 0));
   const json run = data_of(space_time);
   REQUIRE(run["states"].size() == 2);
   CHECK(run["states"][1][1] == 3);
@@ -86,7 +86,7 @@ TEST_CASE("node state is reported once, with the event that changed it") {
 
 TEST_CASE("a fault is reported with the lanes and links that it affected") {
   SpaceTime space_time({sim::Time{} + 1s, 0});
-  space_time.add(1, event_at(3s, sim::EventKind::note, 0));
+  space_time.add(1, event_at(3s, sim::EventKind::emit, 0));
   RunResult result;
   sim::FaultRecord cut, pause;
   cut.victims.links = {sim::LinkSet::one_way({sim::NodeId{0}}, {sim::NodeId{2}})};
@@ -146,7 +146,7 @@ TEST_CASE("when a response and the next request coincide, the response is the ke
   space_time.add(2, event_at(1s, note, 0, 1, "Completed"));
   space_time.add(3, event_at(1s, note, 0, 2, "Invoked"));
   space_time.add(4, event_at(1s, send, 0, 3));
-  CHECK(space_time.key_event()->label == "Completed");
+  CHECK(space_time.focus_event()->label == "Completed");
 }
 
 TEST_CASE("messages whose times print alike are all drawn at distinct positions") {
@@ -161,7 +161,7 @@ TEST_CASE("messages whose times print alike are all drawn at distinct positions"
   }
   CHECK(space_time.last_arrows(9).size() == 4);
   CHECK(space_time.last_arrows(3).size() == 3);
-  const std::string drawn = still_picture(space_time, {"n1", "n2"}, 2);
+  const std::string drawn = static_diagram(space_time, {"n1", "n2"}, 2);
   std::set<std::string> arrows;
   const std::string begin = "<line class=\"message\"";
   for (std::size_t at = 0; (at = drawn.find(begin, at)) != std::string::npos; ++at) {

@@ -3,7 +3,7 @@
 # pass at the strongest isolation level. The server is then restarted and killed under load, and must lose
 # no data.
 set -euo pipefail
-source "$(dirname "${BASH_SOURCE[0]}")/../../docs/ordeals/common.sh"
+source "$(dirname "${BASH_SOURCE[0]}")/../../tools/servers/common.sh"
 declare -A ports=([postgres]=27500 [mariadb]=27510 [redis]=27520)
 port=${PORT:-${ports[$1]}}
 heal=()
@@ -13,10 +13,10 @@ case $1 in
   postgres)
     PATH=$PATH:$(ls -d /usr/lib/postgresql/*/bin 2>/dev/null | tail -n 1)
     need initdb postgresql postgresql
-    not_as_root postgres
+    drop_root postgres
     "${as[@]}" initdb --auth trust --username test --no-sync data >>log
     start "${as[@]}" postgres -D data -p "$port" -k "$work"
-    until_so 20 pg_isready -h 127.0.0.1 -p "$port"
+    retry_for 20 pg_isready -h 127.0.0.1 -p "$port"
     store=postgres://test@127.0.0.1:$port/postgres
     ;;
   mariadb)
@@ -25,7 +25,7 @@ case $1 in
       --user="$(id -un)" >>log 2>&1
     start mariadbd --no-defaults --user="$(id -un)" --datadir="$work/data" --socket="$work/socket" --port="$port" \
       --bind-address=127.0.0.1
-    until_so 20 mariadb --no-defaults -S "$work/socket" -u root -e "create user test@'127.0.0.1' identified by 'p@ss'"
+    retry_for 20 mariadb --no-defaults -S "$work/socket" -u root -e "create user test@'127.0.0.1' identified by 'p@ss'"
     mariadb --no-defaults -S "$work/socket" -u root -e "grant all on *.* to test@'127.0.0.1'"
     store=mysql://test:p%40ss@127.0.0.1:$port/test
     hold=1ms  # the server takes longer than this to exit, and must still be restarted
@@ -34,7 +34,7 @@ case $1 in
     need redis-server redis-server redis-server
     serve="redis-server --port $port --dir $work --save '' --appendonly yes --appendfsync always"
     start sh -c "exec $serve"
-    until_so 10 redis-cli -p "$port" ping
+    retry_for 10 redis-cli -p "$port" ping
     store=redis://127.0.0.1:$port
     heal=(--heal "setsid $serve --daemonize yes")
     ;;
@@ -58,7 +58,7 @@ done
 # Requests that time out during the pause are executed afterwards, and so are their retries.
 for workload in log list-append; do
   recorded --workload "$workload" "${level[@]}" --fault "{at: 200ms, pause: $port, resume_after: 1500ms}" \
-    --patience 300ms --retries 8 --for 500ms --output "retried-$workload"
+    --timeout 300ms --retries 8 --for 500ms --output "retried-$workload"
   grep '^  retried' page
 done
 recorded --fault "restart:$port" "${heal[@]}" --at 200ms --hold "$hold" --for 1s --output restarted

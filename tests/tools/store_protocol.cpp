@@ -8,15 +8,15 @@
 #include <vector>
 
 #include "sim/world.hpp"
-#include "tests/tools/object_keeper.hpp"
+#include "tests/tools/object_server.hpp"
 
 namespace store_test {
 namespace {
 
 using namespace ordeal;             // NOLINT: for the tests alone
 using namespace ordeal::protocols;  // NOLINT
-using tools::simulated::Ask;
-using tools::simulated::Told;
+using tools::simulated::ObjectRequest;
+using tools::simulated::ObjectResponse;
 
 /// The store's response to an operation.
 struct Done {
@@ -36,10 +36,10 @@ BOOST_DESCRIBE_STRUCT(Do, (), (parts, expected, removes))
 
 class Store {
  public:
-  using Handles = sim::Handles<Do, Ask>;
+  using Handles = sim::Handles<Do, ObjectRequest>;
   Store(sim::Node& node, bool is_silent) : node_(node), is_silent_(is_silent) {}
 
-  Told on(const Ask& ask, sim::NodeId) { return objects_.perform(ask); }
+  ObjectResponse on(const ObjectRequest& request, sim::NodeId) { return objects_.perform(request); }
   std::optional<Done> on(const Do& operation, sim::NodeId) {
     node_.reached("store: asked");
     Done done;
@@ -89,9 +89,9 @@ class StoreClient : public Client {
     if (operation.function == Function::remove) message.parts[0].function = MicroFunction::read;
     message.removes = operation.function == Function::remove;
     const auto done = machine_.call(server, message, timeout_);
-    if (!done) return {Ending::info, {}, "timeout", ""};
-    if (!done->happened) return {Ending::fail, {}, "it does not fit", "n1", {}, {}, true};
-    Outcome outcome{Ending::ok, {}, "", "n1"};
+    if (!done) return {OutcomeType::info, {}, "timeout", ""};
+    if (!done->happened) return {OutcomeType::fail, {}, "it does not fit", "n1", {}, {}, true};
+    Outcome outcome{OutcomeType::ok, {}, "", "n1"};
     if (operation.function == Function::transaction) {
       outcome.parts = done->seen;
     } else if (operation.function == Function::read && adds_elements()) {
@@ -106,23 +106,24 @@ class StoreClient : public Client {
   // Performs an operation on a queue, log, lock or id generator.
   Outcome use(sim::NodeId server, const Operation& operation) {
     const bool is_fenced = operation.function == Function::write;
-    const Ask ask{.function = std::string(row_of(operation).word),
-                  .key = operation.key,
-                  .client = machine_.id().value,
-                  .numbers = {is_fenced ? operation.expected : operation.value}};
-    const auto told = machine_.call(server, ask, timeout_);
-    if (!told) return {Ending::info, {}, "timeout", ""};
+    const ObjectRequest request{.function = std::string(function_spec(operation).name),
+                                .key = operation.key,
+                                .client = machine_.id().value,
+                                .numbers = {is_fenced ? operation.expected : operation.value}};
+    const auto response = machine_.call(server, request, timeout_);
+    if (!response) return {OutcomeType::info, {}, "timeout", ""};
     // A dequeue from an empty queue succeeds without a value.
-    if (!told->done && operation.function == Function::dequeue) return {Ending::ok, {}, "", "n1"};
-    if (!told->done) return {Ending::fail, {}, "it does not fit", "n1", {}, {}, true};
-    Outcome outcome{Ending::ok, {}, "", "n1"};
+    if (!response->done && operation.function == Function::dequeue)
+      return {OutcomeType::ok, {}, "", "n1"};
+    if (!response->done) return {OutcomeType::fail, {}, "it does not fit", "n1", {}, {}, true};
+    Outcome outcome{OutcomeType::ok, {}, "", "n1"};
     if (operation.function != Function::poll) {
-      if (!told->numbers.empty()) outcome.value = told->numbers.front();
+      if (!response->numbers.empty()) outcome.value = response->numbers.front();
       return outcome;
     }
-    for (std::size_t i = 1; i < told->numbers.size(); ++i) {
+    for (std::size_t i = 1; i < response->numbers.size(); ++i) {
       outcome.parts.push_back(
-          {told->numbers.front() + static_cast<std::int64_t>(i) - 1, told->numbers[i]});
+          {response->numbers.front() + static_cast<std::int64_t>(i) - 1, response->numbers[i]});
     }
     return outcome;
   }

@@ -260,11 +260,12 @@ std::vector<std::string> final_reads(const RunResult& result, const std::string&
 TEST_CASE("final reads of each key are made by no process, one process or every process") {
   const std::vector<std::string> every = {"x", "y", "z", "k4"};
   const std::vector<std::string> none;
-  for (const char* who : {"none", "one", "all"}) {
-    CAPTURE(who);
-    const RunResult result = run(scenario("register, keys: 4, final_reads: " + std::string(who)));
-    CHECK(final_reads(result, "c1") == (who == std::string("none") ? none : every));
-    CHECK(final_reads(result, "c2") == (who == std::string("all") ? every : none));
+  for (const char* readers : {"none", "one", "all"}) {
+    CAPTURE(readers);
+    const RunResult result =
+        run(scenario("register, keys: 4, final_reads: " + std::string(readers)));
+    CHECK(final_reads(result, "c1") == (readers == std::string("none") ? none : every));
+    CHECK(final_reads(result, "c2") == (readers == std::string("all") ? every : none));
   }
 }
 
@@ -323,9 +324,9 @@ TEST_CASE("the checkers that a workload names exist, and find nothing wrong with
       const RunResult result = run(scenario(std::string(row.name), check));
       CHECK(result.verdict == RunVerdict::pass);
     }
-    const RunResult unasked = run(scenario(std::string(row.name)));
-    REQUIRE(unasked.checks.size() == 1);
-    CHECK(unasked.checks[0].name == row.checkers.front());
+    const RunResult unspecified = run(scenario(std::string(row.name)));
+    REQUIRE(unspecified.checks.size() == 1);
+    CHECK(unspecified.checks[0].name == row.checkers.front());
   }
 }
 
@@ -348,20 +349,21 @@ TEST_CASE("checker and workload incompatibilities are known before the run, for 
     const std::string workload(row.name);
     const Scenario plain = scenario(workload);
     const RunResult result = run(plain);
-    std::size_t judging = 0;
+    std::size_t applicable = 0;
     for (const checkers::CheckerSpec& checker : checkers::checkers()) {
       CAPTURE(checker.name);
       Check check;
       check.name = checker.name;
-      const std::string told = lint(workload, check.name);
+      const std::string diagnostic = lint(workload, check.name);
       checkers::HistoryChecker history_checker(result.history,
                                                check_options_of(check, plain.workload));
-      CHECK(told.empty() == (history_checker.ask(checker).verdict == checkers::Verdict::kValid));
-      if (told.empty()) ++judging;
-      if (told.empty()) continue;
-      CHECK(told.starts_with(check.name + " cannot check the workload " + workload + ": "));
+      CHECK(diagnostic.empty() ==
+            (history_checker.check(checker).verdict == checkers::Verdict::kValid));
+      if (diagnostic.empty()) ++applicable;
+      if (diagnostic.empty()) continue;
+      CHECK(diagnostic.starts_with(check.name + " cannot check the workload " + workload + ": "));
     }
-    CHECK(judging > 0);
+    CHECK(applicable > 0);
   }
   CHECK(lint("register", "linearizable: {model: queue}") != "");
 }

@@ -6,14 +6,14 @@ namespace ordeal::tools {
 
 void CheckCounts::add(const CheckedFile& file) {
   using Outcome = CheckedFile::Outcome;
-  if (file.outcome == Outcome::passed_over) {
-    ++passed_over_;
+  if (file.outcome == Outcome::skipped) {
+    ++skipped_;
   } else if (file.outcome == Outcome::absent) {
     ++absent_;
   } else if (file.outcome == Outcome::unreadable) {
     ++unreadable_;
-  } else if (file.has_refused_certificate()) {
-    ++refused_;
+  } else if (file.has_rejected_certificate()) {
+    ++rejected_;
   } else if (file.verdict() == checkers::Verdict::kValid) {
     ++valid_;
   } else {
@@ -24,21 +24,21 @@ void CheckCounts::add(const CheckedFile& file) {
 std::string CheckCounts::line() const {
   std::string text = grouped(valid_) + " valid, " + grouped(invalid_) + " invalid, " +
                      grouped(unknown_) + " unknown";
-  if (refused_ > 0) text += ", " + counted(refused_, "certificate") + " refused";
+  if (rejected_ > 0) text += ", " + counted(rejected_, "certificate") + " refused";
   if (has_unread()) text += ", " + grouped(unreadable_ + absent_) + " unreadable";
-  if (passed_over_ > 0) {
-    text += "; skipped " + counted(passed_over_, "file") + " of other kinds";
+  if (skipped_ > 0) {
+    text += "; skipped " + counted(skipped_, "file") + " of other kinds";
   }
   return text;
 }
 
 std::uint64_t CheckCounts::total_files() const {
-  return valid_ + invalid_ + unknown_ + refused_ + unreadable_ + absent_;
+  return valid_ + invalid_ + unknown_ + rejected_ + unreadable_ + absent_;
 }
 
 ExitCode CheckCounts::exit() const {
   if (invalid_ > 0) return ExitCode::violation;
-  if (refused_ > 0) return ExitCode::broken;
+  if (rejected_ > 0) return ExitCode::broken;
   if (absent_ > 0) return ExitCode::not_found;
   if (unreadable_ > 0) return ExitCode::invalid_file;
   if (unknown_ > 0) return ExitCode::inconclusive;

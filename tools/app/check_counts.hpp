@@ -26,10 +26,10 @@ class CheckCounts {
   std::uint64_t valid_ = 0;
   std::uint64_t invalid_ = 0;
   std::uint64_t unknown_ = 0;
-  std::uint64_t refused_ = 0;  // files with a rejected certificate; the verdict may be wrong
+  std::uint64_t rejected_ = 0;  // files with a rejected certificate; the verdict may be wrong
   std::uint64_t unreadable_ = 0;
   std::uint64_t absent_ = 0;
-  std::uint64_t passed_over_ = 0;
+  std::uint64_t skipped_ = 0;
 };
 
 }  // namespace ordeal::tools

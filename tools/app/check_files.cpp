@@ -8,10 +8,10 @@
 
 #include "checkers/core/stop.hpp"
 #include "checkers/linearizability/model_spec.hpp"
-#include "tools/app/check_readings.hpp"
+#include "tools/app/check_assumptions.hpp"
 #include "tools/app/missing_value.hpp"
 #include "tools/support/log.hpp"
-#include "tools/support/shell_word.hpp"
+#include "tools/support/shell_quote.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -35,7 +35,7 @@ void suggest_function_flags(const checkers::History& history, checkers::Report& 
   std::string flags;
   for (const std::string& name : function_names_in(history)) {
     if (std::ranges::find(ours, name) == ours.end())
-      flags += " --function " + shell_word(name + "=NAME");
+      flags += " --function " + shell_quote(name + "=NAME");
   }
   if (flags.empty()) return;
   report.refusal +=
@@ -51,14 +51,14 @@ checkers::Report no_checker_fits(const checkers::History& history) {
   checkers::Report report;
   report.verdict = checkers::Verdict::kUnknown;
   report.refusal = "no checker fits a history of " + (list.empty() ? "nothing" : list) +
-                   "; choose one with --checker, see " + as_typed("list checkers");
+                   "; choose one with --checker, see " + sim_command("list checkers");
   return report;
 }
 
 // Computes an order of operations for the diagram of a valid history whose latest report has none.
 // This costs about as much as the check itself, so long histories are skipped; they need
 // `--verify`.
-std::optional<checkers::Certification> order_for_picture(
+std::optional<checkers::Certification> order_for_diagram(
     const CheckedFile& file, checkers::HistoryChecker& history_checker) {
   constexpr std::size_t kOperationsMax = 10'000;
   const checkers::Report& report = file.reports.back();
@@ -102,22 +102,22 @@ void run_checkers(CheckedFile& file, const CheckRequest& request,
       log_info("checking ", file.history->operations().size(), " operations with ", row->name);
     }
     file.reports.push_back(row == nullptr ? no_checker_fits(*file.history)
-                                          : history_checker.ask(*row));
+                                          : history_checker.check(*row));
     suggest_function_flags(*file.history, file.reports.back());
     if (row != nullptr && !request.missing)
       suggest_missing_value(history_checker, *row, file.reports.back());
     if (row != nullptr && file.format != "jsonl")
-      report_readings(history_checker, *row, file.reports.back());
-    if (file.format == "operations") report_missing_times(history_checker, file.reports.back());
+      warn_about_assumptions(history_checker, *row, file.reports.back());
+    if (file.format == "operations") warn_about_missing_times(history_checker, file.reports.back());
     const bool is_guess =
-        row != nullptr && withhold_guessed_verdict(history_checker, *row, file.reports.back());
+        row != nullptr && downgrade_guessed_verdict(history_checker, *row, file.reports.back());
     record_info(request.info, file.reports.back());
     if (request.verify) {
       file.certifications.push_back(certify_in_time(history_checker, file.reports.back()));
     }
-    if (request.picture) file.orders.push_back(order_for_picture(file, history_checker));
-    if (request.border && !is_guess)
-      complete_border(history_checker, *request.border, file.reports.back());
+    if (request.diagram) file.orders.push_back(order_for_diagram(file, history_checker));
+    if (request.model_bounds && !is_guess)
+      find_model_bounds(history_checker, *request.model_bounds, file.reports.back());
   }
 }
 
@@ -149,9 +149,9 @@ CheckedFile check_read_file(const CheckInput& input, const CheckRequest& request
   file.format = read.format;
   if (!read.history) {
     file.error = read.error;
-    const bool is_other = read.format.empty() || !read.error.has_place();
-    file.outcome = input.is_found && !input.is_jepsen_run && input.logs.empty() && is_other
-                       ? CheckedFile::Outcome::passed_over
+    const bool is_other = read.format.empty() || !read.error.has_position();
+    file.outcome = input.is_discovered && !input.is_jepsen_run && input.logs.empty() && is_other
+                       ? CheckedFile::Outcome::skipped
                        : CheckedFile::Outcome::unreadable;
     return file;
   }
@@ -159,10 +159,10 @@ CheckedFile check_read_file(const CheckInput& input, const CheckRequest& request
   file.faults = std::move(read.faults);
   checkers::CheckOptions options = request.options;
   const checkers::CheckerSpec* fitting =
-      request.checkers.empty() ? checkers::checker_that_fits(*file.history) : nullptr;
+      request.checkers.empty() ? checkers::first_matching_checker(*file.history) : nullptr;
   if (request.info == "never-happened") {
     // The omitted operations may be the only ones that reveal the type of the object.
-    const checkers::ModelSpec* model = checkers::model_that_fits(*file.history);
+    const checkers::ModelSpec* model = checkers::first_matching_model(*file.history);
     if (fitting != nullptr && fitting->name == "linearizable" && options.model.empty() &&
         model != nullptr) {
       options.model = model->name;
@@ -175,7 +175,7 @@ CheckedFile check_read_file(const CheckInput& input, const CheckRequest& request
     options.steps_max = std::max<std::uint64_t>(
         options.steps_max, kStepsPerOperation * file.history->operations().size());
   }
-  options.keep_order = request.verify || request.picture;
+  options.keep_order = request.verify || request.diagram;
   if (request.missing)
     set_missing(parse_history_value(*request.missing, *file.history), *file.history,
                 options.semantics);
@@ -193,7 +193,7 @@ checkers::Verdict CheckedFile::verdict() const {
   return worst;
 }
 
-bool CheckedFile::has_refused_certificate() const {
+bool CheckedFile::has_rejected_certificate() const {
   return std::ranges::any_of(certifications, [](const checkers::Certification& each) {
     return each.verification.outcome == checkers::Verification::Outcome::kRefused;
   });

@@ -8,8 +8,8 @@
 
 #include "checkers/formats/function_renaming.hpp"
 #include "checkers/formats/read_history.hpp"
-#include "checkers/registry/border.hpp"
 #include "checkers/registry/certify.hpp"
+#include "checkers/registry/model_bounds.hpp"
 #include "checkers/registry/registry.hpp"
 #include "sim/core/time.hpp"
 #include "tools/app/check_inputs.hpp"
@@ -31,27 +31,27 @@ struct CheckRequest {
   std::vector<std::string> checker_flags;
   /// Limits the search for the strongest satisfied and weakest violated consistency models. If
   /// unset, there is no search.
-  std::optional<checkers::BorderLimits> border;
+  std::optional<checkers::ModelBoundsLimits> model_bounds;
   std::string info = "in-doubt";      ///< meaning of info; or "never-happened"
   std::optional<sim::Duration> time;  ///< time limit per file, including reading
   bool verify = false;                ///< build and verify a certificate for each verdict
   bool scales_budget = true;  ///< raise the step budget for long histories; false after --budget
-  bool picture = false;       ///< retain the data needed for a diagram
+  bool diagram = false;       ///< retain the data needed for a diagram
 };
 
 /// The result of reading and checking one file.
 struct CheckedFile {
-  /// `absent`: the file could not be opened. `passed_over`: the file was found by scanning a
+  /// `absent`: the file could not be opened. `skipped`: the file was found by scanning a
   /// directory and is not a history.
-  enum class Outcome { evaluated, unreadable, absent, passed_over };
+  enum class Outcome { evaluated, unreadable, absent, skipped };
   Outcome outcome = Outcome::evaluated;
-  std::string name;                          ///< as given; "stdin" for "-"
-  std::string format;                        ///< the format it was parsed as
-  checkers::ReadError error;                 ///< set if unreadable
-  std::optional<checkers::History> history;  ///< set if checked
-  std::vector<checkers::FaultNote> faults;   ///< faults recorded in the file
-  std::vector<checkers::Report> reports;     ///< one per checker; nonempty if checked
-  std::set<std::string> renamed_functions;   ///< the names of --function that the file has
+  std::string name;                             ///< as given; "stdin" for "-"
+  std::string format;                           ///< the format it was parsed as
+  checkers::ReadError error;                    ///< set if unreadable
+  std::optional<checkers::History> history;     ///< set if checked
+  std::vector<checkers::RecordedFault> faults;  ///< faults recorded in the file
+  std::vector<checkers::Report> reports;        ///< one per checker; nonempty if checked
+  std::set<std::string> renamed_functions;      ///< the names of --function that the file has
 
   std::vector<checkers::Certification> certifications;  ///< one per report, with `--verify`
   /// One entry per report if a diagram was requested. An entry is set if the diagram needs an order
@@ -59,7 +59,7 @@ struct CheckedFile {
   std::vector<std::optional<checkers::Certification>> orders;
 
   /// Returns true if the verifier rejected any certificate.
-  bool has_refused_certificate() const;
+  bool has_rejected_certificate() const;
   /// Returns the worst verdict among the reports.
   checkers::Verdict verdict() const;
 };

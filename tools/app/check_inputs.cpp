@@ -128,22 +128,22 @@ std::vector<CheckInput> inputs_below(const std::string& folder, const std::strin
 
 }  // namespace
 
-std::vector<CheckInput> check_inputs(const std::vector<std::string>& words,
+std::vector<CheckInput> check_inputs(const std::vector<std::string>& arguments,
                                      const std::string& format) {
   std::vector<CheckInput> inputs;
-  for (const std::string& word : words) {
+  for (const std::string& argument : arguments) {
     std::error_code failure;
-    if (word == "-" || !fs::is_directory(word, failure)) {
-      inputs.push_back({word});
+    if (argument == "-" || !fs::is_directory(argument, failure)) {
+      inputs.push_back({argument});
       continue;
     }
-    for (CheckInput& input : inputs_below(word, format)) inputs.push_back(std::move(input));
+    for (CheckInput& input : inputs_below(argument, format)) inputs.push_back(std::move(input));
   }
   remove_linked_jepsen_runs(inputs);
   return inputs;
 }
 
-checkers::HistoryFile read_logs(const CheckInput& folder, std::string& blamed) {
+checkers::HistoryFile read_logs(const CheckInput& folder, std::string& failed_file) {
   const auto all = checkers::LogFiles::of_format(folder.logger);
   checkers::HistoryFile file;
   file.format = folder.logger;
@@ -161,7 +161,7 @@ checkers::HistoryFile read_logs(const CheckInput& folder, std::string& blamed) {
     } else {
       file.error.message = "cannot be read";
     }
-    blamed = log;
+    failed_file = log;
     if (!is_logger(folder.logger)) return file;
     if (file.error.byte == 0 || (file.error.line == 1 && file.error.column == 1)) {
       file.error.message +=

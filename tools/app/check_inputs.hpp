@@ -13,7 +13,7 @@ struct CheckInput {
   std::string name;
   /// True if the input was found by scanning a directory rather than named explicitly. Such a file
   /// is skipped if it is not a history.
-  bool is_found = false;
+  bool is_discovered = false;
   /// For a directory that forms one history: its files in order, one per session or client.
   std::vector<std::string> logs = {};
   /// The format of `logs`: "cobra", "viper" or "operations".
@@ -22,17 +22,19 @@ struct CheckInput {
   bool is_jepsen_run = false;
 };
 
-/// The words as files: "-" is stdin, a folder all the files below it, in the order of their names.
-/// The *.log files of a folder are one history where one of them is a log of Cobra or of Viper, or
-/// the format says so: such a log alone reads what others wrote. So are several files of operations
-/// in a folder, or in its folders client-1, client-2 and so on. The folder of a Jepsen or Maelstrom
-/// run is one history too, and its other files are ignored. `format` is empty unless --format is
-/// given.
-std::vector<CheckInput> check_inputs(const std::vector<std::string>& words,
+/// Expands `arguments` into the histories to check. "-" is stdin, and a directory expands to all
+/// files under it, sorted by name. In these cases, several files form a single history:
+/// - The *.log files of a directory, if one of them is a Cobra or Viper log or `format` says so. A
+///   single log is incomplete, because it reads values that other clients wrote.
+/// - Several files of operations in a directory, or in its subdirectories client-1, client-2, ...
+/// - The directory of a Jepsen or Maelstrom run, whose other files are ignored.
+///
+/// `format` is the argument of --format, or empty.
+std::vector<CheckInput> check_inputs(const std::vector<std::string>& arguments,
                                      const std::string& format);
 
-/// Reads a directory that forms one history. If the error is in a particular file, sets `blamed` to
-/// that file's path.
-checkers::HistoryFile read_logs(const CheckInput& folder, std::string& blamed);
+/// Reads a directory that forms one history. If the error is in a particular file, sets
+/// `failed_file` to that file's path.
+checkers::HistoryFile read_logs(const CheckInput& folder, std::string& failed_file);
 
 }  // namespace ordeal::tools

@@ -2,14 +2,14 @@
 
 #include <unistd.h>
 
-#include "tools/app/shown_run.hpp"
-#include "tools/report/run_page.hpp"
-#include "tools/search/run_watch.hpp"
+#include "tools/app/detailed_run.hpp"
+#include "tools/report/run_report.hpp"
 #include "tools/search/sweep.hpp"
+#include "tools/search/watchdog.hpp"
 
 namespace ordeal::tools {
 
-CrashContext& sudden_end() {
+CrashContext& crash_context() {
   static CrashContext context;
   return context;
 }
@@ -17,36 +17,37 @@ CrashContext& sudden_end() {
 void watch_worker(int stall_seconds) {
   // A forked process does not inherit the parent's timers, so it needs its own watch. The watch is
   // leaked on purpose: otherwise `exit()`, which it must detect, would destroy it first.
-  static const auto* const watch = new RunWatch(&report_sudden_end, nullptr, stall_seconds);
+  static const auto* const watch = new Watchdog(&report_fatal_run, nullptr, stall_seconds);
   static_cast<void>(watch);
 }
 
-void report_sudden_end(const sim::Failure& place) {
-  const CrashContext& context = sudden_end();
-  const Scenario& scenario = context.ready->scenario;
-  const RunRecord record = record_of_crash(scenario, place.seed, place.reason(), place.text());
+void report_fatal_run(const sim::Failure& failure) {
+  const CrashContext& context = crash_context();
+  const Scenario& scenario = context.validated->scenario;
+  const RunRecord record =
+      record_of_crash(scenario, failure.seed, failure.reason(), failure.text());
   if (context.worker_fd >= 0) {
-    write_sudden_end(context.worker_fd, record);
+    write_crash_record(context.worker_fd, record);
     ::_exit(static_cast<int>(ExitCode::broken));
   }
   RunSession& session = *context.session;
   RunResult result;
-  result.seed = place.seed;
+  result.seed = failure.seed;
   result.verdict = RunVerdict::broken;
-  result.failure = place;
+  result.failure = failure;
   const std::vector<NextCommand> commands = {
-      {"again", session.again_command(*context.ready, {place.seed, place.seed})}};
-  const auto page = [&](const Style& style) {
-    return run_page({style, scenario, result, record, {}, commands, ""});
+      {"again", session.rerun_command(*context.validated, {failure.seed, failure.seed})}};
+  const auto report_text = [&](const Style& style) {
+    return run_report({style, scenario, result, record, {}, commands, ""});
   };
-  if (session.is_human()) session.show(page(session.style()));
-  const std::string plain = page(session.plain_style());
+  if (session.is_human()) session.show(report_text(session.style()));
+  const std::string plain = report_text(session.plain_style());
   session.explain(plain);
-  keep_record(session, *context.ready, record, plain);
-  session.note(*context.ready, record);
-  Tally tally = *context.tally;
-  tally.add(record);
-  session.close(*context.ready, tally);
+  save_record(session, *context.validated, record, plain);
+  session.add_run(*context.validated, record);
+  SweepSummary summary = *context.summary;
+  summary.add(record);
+  session.close(*context.validated, summary);
   ::_exit(static_cast<int>(session.finish()));
 }
 

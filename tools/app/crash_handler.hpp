@@ -11,20 +11,20 @@ namespace ordeal::tools {
 /// must outlive the run.
 struct CrashContext {
   RunSession* session = nullptr;
-  const ReadyScenario* ready = nullptr;
-  const Tally* tally = nullptr;  ///< counts for the preceding seeds
-  int worker_fd = -1;            ///< in a worker: descriptor for sending the record
+  const ValidatedScenario* validated = nullptr;
+  const SweepSummary* summary = nullptr;  ///< counts for the preceding seeds
+  int worker_fd = -1;                     ///< in a worker: descriptor for sending the record
 };
 
-/// Returns the process-wide context used by `report_sudden_end()`.
-CrashContext& sudden_end();
+/// Returns the process-wide context used by `report_fatal_run()`.
+CrashContext& crash_context();
 
-/// Installs a `RunWatch` in a worker process so that crashes and stalls are reported before the
+/// Installs a `Watchdog` in a worker process so that crashes and stalls are reported before the
 /// process ends. Call once, before the worker's first run.
 void watch_worker(int stall_seconds);
 
-/// A `RunWatch` callback that prints the report of the broken run and the totals, then terminates
+/// A `Watchdog` callback that prints the report of the broken run and the totals, then terminates
 /// the process. A worker sends the record to its parent instead of printing.
-[[noreturn]] void report_sudden_end(const sim::Failure& place);
+[[noreturn]] void report_fatal_run(const sim::Failure& failure);
 
 }  // namespace ordeal::tools

@@ -78,7 +78,7 @@ std::vector<std::filesystem::path> files_outside_jepsen_runs(const std::string& 
   const auto add_if_run = [&](const std::filesystem::path& place, int depth) {
     const auto history = history_of_jepsen_run(place, format);
     if (!history) return;
-    runs.push_back({.name = history->string(), .is_found = depth >= 0, .is_jepsen_run = true});
+    runs.push_back({.name = history->string(), .is_discovered = depth >= 0, .is_jepsen_run = true});
     run_depth = std::min(run_depth, depth);
   };
   add_if_run(folder, -1);

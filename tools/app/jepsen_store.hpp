@@ -1,6 +1,6 @@
 #pragma once
-// The folders that Jepsen and Maelstrom write: store/TEST/TIME/ for each run, with the links
-// `latest` and `current` to some of them.
+// Finds the runs in a Jepsen or Maelstrom result directory. Each run is in store/TEST/TIME/, and
+// `latest` and `current` are symbolic links to recent runs.
 
 #include <filesystem>
 #include <string>

@@ -2,52 +2,54 @@
 
 #include "tools/app/crash_handler.hpp"
 #include "tools/app/progress.hpp"
-#include "tools/search/run_watch.hpp"
 #include "tools/search/sweep.hpp"
+#include "tools/search/watchdog.hpp"
 
 namespace ordeal::tools {
 
-MeasuredRun measure(const ReadyScenario& ready, std::uint64_t seed, sim::StackPool& stacks) {
-  MeasuredRun measured{{}, RunCounts(part_of(ready.scenario)), {}};
+MeasuredRun measure(const ValidatedScenario& validated, std::uint64_t seed,
+                    sim::StackPool& stacks) {
+  MeasuredRun measured{{}, EventCounts(bucket_width_of(validated.scenario)), {}};
   const auto look = [&](std::uint64_t, const sim::TraceEvent& event, sim::NodeNames) {
     measured.counts.add(event);
     measured.chain.push_back(event.chain);
   };
-  measured.run = perform(ready, {seed, {}, false, false}, stacks, look);
-  measured.run.record.numbers = numbers_of(ready.scenario, measured.run.result, measured.counts);
+  measured.run = execute_run(validated, {seed, {}, false, false}, stacks, look);
+  measured.run.record.metrics =
+      metrics_of(validated.scenario, measured.run.result, measured.counts);
   return measured;
 }
 
-std::optional<MeasuredSeeds> measure_seeds(const ReadyScenario& ready, SeedRange seeds,
+std::optional<MeasuredSeeds> measure_seeds(const ValidatedScenario& validated, SeedRange seeds,
                                            const RunFlags& flags, Environment& env) {
-  MeasuredSeeds measured{Tally(ready.scenario, seeds.first, seeds.last), {}};
+  MeasuredSeeds measured{SweepSummary(validated.scenario, seeds.first, seeds.last), {}};
   const Style style = style_for(env, flags.color, env.err_is_terminal);
-  Progress progress(env, flags.progress, style.color, ready.scenario.name, measured.tally.planned(),
-                    {});
-  sim::StackPool stacks(ready.scenario.stack_size);
+  Progress progress(env, flags.progress, style.color, validated.scenario.name,
+                    measured.summary.planned(), {});
+  sim::StackPool stacks(validated.scenario.stack_size);
   SweepOptions many;
   many.first = seeds.first;
   many.last = seeds.last;
   many.processes = flags.jobs;
-  many.run = [&](std::uint64_t seed) { return measure(ready, seed, stacks).run.record; };
+  many.run = [&](std::uint64_t seed) { return measure(validated, seed, stacks).run.record; };
   many.enter_worker = [&](int report_fd) {
-    sudden_end() = {nullptr, &ready, nullptr, report_fd};
-    watch_worker(flags.stall_limit(ready.scenario));
+    crash_context() = {nullptr, &validated, nullptr, report_fd};
+    watch_worker(flags.stall_limit(validated.scenario));
   };
   many.died = [&](std::uint64_t seed, const std::string& message) {
-    return record_of_crash(ready.scenario, seed, "the process that ran it",
+    return record_of_crash(validated.scenario, seed, "the process that ran it",
                            "the process that ran it " + message);
   };
   many.take = [&](const RunRecord& record) {
-    measured.tally.add(record);
-    measured.numbers.push_back(record.numbers);
+    measured.summary.add(record);
+    measured.numbers.push_back(record.metrics);
     return true;
   };
   many.tick = [&](std::uint64_t finished) {
-    progress.update(finished, measured.tally.failed(), measured.tally.simulated_ns());
-    return RunWatch::interrupted() == 0;
+    progress.update(finished, measured.summary.failed(), measured.summary.simulated_ns());
+    return Watchdog::interrupted() == 0;
   };
-  const SweepEnd end = run_many_seeds(many);
+  const SweepEnd end = run_sweep(many);
   progress.finish();
   if (end == SweepEnd::interrupted) return std::nullopt;
   return measured;

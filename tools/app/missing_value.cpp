@@ -4,7 +4,7 @@
 #include <set>
 
 #include "checkers/core/stop.hpp"
-#include "tools/support/shell_word.hpp"
+#include "tools/support/shell_quote.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -43,7 +43,7 @@ checkers::History with_missing(checkers::Value missing, const checkers::History&
   if (!semantics.is_initial_specified) semantics.initial_of_keys = nullptr;
   if (semantics.initial.is_nil()) semantics.initial = missing;
   semantics.is_initial_specified = true;
-  return history.with_nil_as(missing, semantics.nil_read == checkers::NilRead::kNothingThere);
+  return history.with_nil_as(missing, semantics.nil_read == checkers::NilRead::kValueWasNil);
 }
 
 }  // namespace
@@ -71,7 +71,7 @@ void suggest_missing_value(const checkers::HistoryChecker& history_checker,
     report.warnings.push_back(
         {"EVD005", "valid if the client returns " + history.value_text(zero) +
                        " for a key that does not exist, as Go does (--missing " +
-                       shell_word(history.values().plain(zero)) + ')'});
+                       shell_quote(history.values().plain(zero)) + ')'});
     return;
   }
 }

@@ -1,5 +1,6 @@
 #pragma once
-// `sim check --missing`: clients that return a zero value, not nil, for a key that does not exist.
+// Implements `sim check --missing`, for clients that return a zero value instead of nil for a key
+// that does not exist.
 
 #include "checkers/core/verdict.hpp"
 #include "checkers/history/history.hpp"

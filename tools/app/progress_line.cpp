@@ -25,7 +25,8 @@ Line live;
 
 }  // namespace
 
-LiveLine::LiveLine(Environment& env, ProgressMode mode, const Scenario* scenario) : env_(env) {
+ProgressLine::ProgressLine(Environment& env, ProgressMode mode, const Scenario* scenario)
+    : env_(env) {
   live = {};
   if (scenario == nullptr || mode == ProgressMode::none) return;
   live.on = true;
@@ -38,12 +39,12 @@ LiveLine::LiveLine(Environment& env, ProgressMode mode, const Scenario* scenario
   std::copy_n(scenario->name.begin(), size, live.name.begin());
 }
 
-LiveLine::~LiveLine() {
+ProgressLine::~ProgressLine() {
   if (live.shown && live.rewrites) env_.err << erase_line() << std::flush;
   live.on = false;
 }
 
-void show_live_line(const sim::World& world) {
+void show_progress_line(const sim::World& world) {
   if (!live.on) return;
   const std::int64_t now_ms = world.now().time_since_epoch().count() / 1'000'000;
   const int tenths = static_cast<int>(now_ms * 10 / live.whole_ms);

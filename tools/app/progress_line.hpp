@@ -1,5 +1,5 @@
 #pragma once
-// Shows the progress of a single long run on stderr. The `RunWatch` timer updates it once a second.
+// Shows the progress of a single long run on stderr. The `Watchdog` timer updates it once a second.
 
 #include "sim/world.hpp"
 #include "tools/app/run_config.hpp"
@@ -8,21 +8,21 @@
 
 namespace ordeal::tools {
 
-/// Enables `show_live_line()` for `scenario` during this object's lifetime. If `scenario` is null,
-/// no progress is shown.
-class LiveLine {
+/// Enables `show_progress_line()` for `scenario` during this object's lifetime. If `scenario` is
+/// null, no progress is shown.
+class ProgressLine {
  public:
-  LiveLine(Environment& env, ProgressMode mode, const Scenario* scenario);
-  LiveLine(const LiveLine&) = delete;
-  LiveLine& operator=(const LiveLine&) = delete;
-  ~LiveLine();
+  ProgressLine(Environment& env, ProgressMode mode, const Scenario* scenario);
+  ProgressLine(const ProgressLine&) = delete;
+  ProgressLine& operator=(const ProgressLine&) = delete;
+  ~ProgressLine();
 
  private:
   Environment& env_;
 };
 
-/// Prints the progress line. Intended as a `RunWatch::OnSecond` callback; safe to call from a
-/// signal handler.
-void show_live_line(const sim::World& world);
+/// Prints the progress line. Intended as a `Watchdog::ProgressCallback` callback; safe to call from
+/// a signal handler.
+void show_progress_line(const sim::World& world);
 
 }  // namespace ordeal::tools

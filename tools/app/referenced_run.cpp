@@ -5,33 +5,34 @@
 #include <filesystem>
 
 #include "tools/scenario/find_scenario.hpp"
-#include "tools/search/run_watch.hpp"
-#include "tools/store/reference.hpp"
+#include "tools/search/watchdog.hpp"
+#include "tools/store/run_reference.hpp"
 
 namespace ordeal::tools {
 
 namespace {
 
 void report_no_run(const std::string& problem, const Style& style, Environment& env) {
-  env.err << listed_line(style.painted(Tint::bad, "error[RUN001]:") + ' ', problem);
+  env.err << list_item_line(style.painted(Tint::bad, "error[RUN001]:") + ' ', problem);
 }
 
 // Prints a note if several saved runs share the name. The name resolves to the first, so that the
 // commands in that run's report remain valid.
-void report_namesakes(const std::string& text, const RunReference& reference, Environment& env) {
-  if (reference.namesakes < 2) return;
-  env.err << listed_line("note: ", "of " + std::to_string(reference.namesakes) +
-                                       " runs that are kept as " + text +
-                                       " this is the first; @last is the newest of all");
+void report_ambiguous_reference(const std::string& text, const RunReference& reference,
+                                Environment& env) {
+  if (reference.matching_runs < 2) return;
+  env.err << list_item_line("note: ", "of " + std::to_string(reference.matching_runs) +
+                                          " runs that are kept as " + text +
+                                          " this is the first; @last is the newest of all");
 }
 
 }  // namespace
 
-void end_spinning(const sim::Failure& place) {
-  const std::string text = "error: " + place.text() + '\n';
+void exit_on_stall(const sim::Failure& failure) {
+  const std::string text = "error: " + failure.text() + '\n';
   std::fwrite(text.data(), 1, text.size(), stderr);
   std::fflush(stderr);
-  std::_Exit(RunWatch::kExitBroken);
+  std::_Exit(Watchdog::kExitBroken);
 }
 
 std::string runs_folder(const std::optional<std::string>& flag, const Environment& env) {
@@ -39,35 +40,37 @@ std::string runs_folder(const std::optional<std::string>& flag, const Environmen
   return env.has("SIM_RUNS_DIR") ? *env.variable("SIM_RUNS_DIR") : "runs";
 }
 
-std::optional<NamedFile> named_file(const std::string& word, const std::string& runs,
-                                    const std::string& of_run, Environment& env) {
+std::optional<NamedFile> named_file(const std::string& argument, const std::string& runs,
+                                    const std::string& file_name, Environment& env) {
   std::error_code ignored;
-  const bool is_there = std::filesystem::exists(word, ignored);
-  const bool is_run = std::filesystem::exists(std::filesystem::path(word) / "run.json", ignored);
-  if (!is_run && (is_there || word.find('@') == std::string::npos)) return NamedFile{word, {}};
+  const bool is_there = std::filesystem::exists(argument, ignored);
+  const bool is_run =
+      std::filesystem::exists(std::filesystem::path(argument) / "run.json", ignored);
+  if (!is_run && (is_there || argument.find('@') == std::string::npos))
+    return NamedFile{argument, {}};
   std::string problem;
-  const auto reference = find_reference(word, runs, env.shared, problem);
+  const auto reference = find_reference(argument, runs, env.shared, problem);
   if (!reference) {
     report_no_run(problem, style_for(env, "auto", env.err_is_terminal), env);
     return std::nullopt;
   }
-  report_namesakes(word, *reference, env);
+  report_ambiguous_reference(argument, *reference, env);
   if (reference->folder.empty()) return NamedFile{reference->scenario_file, reference->seed};
-  return NamedFile{(reference->folder / of_run).string(), {}};
+  return NamedFile{(reference->folder / file_name).string(), {}};
 }
 
-std::optional<NamedScenarios> named_scenarios(const std::vector<std::string>& words,
+std::optional<NamedScenarios> named_scenarios(const std::vector<std::string>& arguments,
                                               const std::string& runs, Environment& env) {
   NamedScenarios named;
-  for (const std::string& word : words) {
-    const auto file = named_file(word, runs, "scenario.yaml", env);
+  for (const std::string& argument : arguments) {
+    const auto file = named_file(argument, runs, "scenario.yaml", env);
     if (!file) return std::nullopt;
     std::error_code ignored;
     if (!std::filesystem::is_directory(file->file, ignored)) {
       named.files.push_back(*file);
       continue;
     }
-    const std::vector<std::filesystem::path> below = scenarios_below(file->file);
+    const std::vector<std::filesystem::path> below = list_scenario_files(file->file);
     for (const std::filesystem::path& path : below) named.files.push_back({path.string(), {}});
     if (below.empty()) named.empty_folders.push_back(file->file);
   }
@@ -98,27 +101,29 @@ std::optional<ReferencedRun> referenced_run(const std::string& text,
     exit = reference ? ExitCode::invalid_file : ExitCode::not_found;
     return std::nullopt;
   }
-  report_namesakes(text, *reference, env);
-  const ReadyScenarios ready = read_scenarios({file}, sets, specs, env, color, "nothing was run");
-  exit = ready.exit;
-  if (ready.exit != ExitCode::ok) return std::nullopt;
-  run.scenario = ready.scenarios.front();
+  report_ambiguous_reference(text, *reference, env);
+  const ValidatedScenarios validated =
+      read_scenarios({file}, sets, specs, env, color, "nothing was run");
+  exit = validated.exit;
+  if (validated.exit != ExitCode::ok) return std::nullopt;
+  run.scenario = validated.scenarios.front();
   const Scenario& scenario = run.scenario.scenario;
   run.seed = reference->seed.value_or(scenario.seeds.first);
   if (run.stored && sets.empty()) return run;
-  const std::filesystem::path folder = run_folder(runs, alone(scenario, run.seed, {}));
+  const std::filesystem::path folder =
+      run_folder(runs, single_run_scenario(scenario, run.seed, {}));
   run.stored = read_run(folder, problem);
-  run.is_other_kept =
+  run.differs_from_saved =
       !run.stored && std::filesystem::exists(folder.parent_path() / std::to_string(run.seed));
   return run;
 }
 
-void warn_of_another_trace(const ReferencedRun& run, std::uint64_t digest, Environment& env) {
+void warn_if_digest_differs(const ReferencedRun& run, std::uint64_t digest, Environment& env) {
   if (!run.stored || run.stored->digest == digest) return;
   const Style style = style_for(env, "auto", env.err_is_terminal);
-  env.err << listed_line(style.painted(Tint::doubt, "warning:") + ' ',
-                         "this is not the trace of the run that was kept; " + as_typed("replay") +
-                             " shows where they diverge");
+  env.err << list_item_line(style.painted(Tint::doubt, "warning:") + ' ',
+                            "this is not the trace of the run that was kept; " +
+                                sim_command("replay") + " shows where they diverge");
 }
 
 }  // namespace ordeal::tools

@@ -6,18 +6,18 @@
 #include <string>
 #include <vector>
 
-#include "tools/app/ready_scenario.hpp"
+#include "tools/app/validated_scenario.hpp"
 #include "tools/store/run_folder.hpp"
 
 namespace ordeal::tools {
 
 struct ReferencedRun {
-  ReadyScenario scenario;
+  ValidatedScenario scenario;
   std::uint64_t seed = 1;
   std::optional<StoredRun> stored;
   /// True if a run with this name and seed is saved but its scenario differs, because the file was
   /// edited since or `--set` changed it.
-  bool is_other_kept = false;
+  bool differs_from_saved = false;
 };
 
 /// Resolves `text`, which is a name and seed ("raft-partition@17"), a run directory, "@last", or a
@@ -32,7 +32,7 @@ std::optional<ReferencedRun> referenced_run(const std::string& text,
                                             const std::vector<std::string>& sets = {});
 
 /// Prints a warning to `env.err` if `digest`, from a rerun, differs from the saved run's digest.
-void warn_of_another_trace(const ReferencedRun& run, std::uint64_t digest, Environment& env);
+void warn_if_digest_differs(const ReferencedRun& run, std::uint64_t digest, Environment& env);
 
 /// Returns the directory of saved runs: `flag` if set, else `SIM_RUNS_DIR`, else "runs".
 std::string runs_folder(const std::optional<std::string>& flag, const Environment& env);
@@ -44,11 +44,11 @@ struct NamedFile {
 };
 
 /// Resolves an argument of a subcommand that takes files. "@last", "raft@17" and a run directory
-/// resolve to the file `of_run` in that run's directory; an argument that is not a reference is
+/// resolve to the file `file_name` in that run's directory; an argument that is not a reference is
 /// returned unchanged. If the run does not exist, prints an error to `env.err` and returns
 /// nullopt.
-std::optional<NamedFile> named_file(const std::string& word, const std::string& runs,
-                                    const std::string& of_run, Environment& env);
+std::optional<NamedFile> named_file(const std::string& argument, const std::string& runs,
+                                    const std::string& file_name, Environment& env);
 
 /// The scenario files named on a command line.
 struct NamedScenarios {
@@ -58,13 +58,13 @@ struct NamedScenarios {
 
 /// Applies `named_file()` to each argument. A directory expands to all scenarios under it, sorted
 /// by path.
-std::optional<NamedScenarios> named_scenarios(const std::vector<std::string>& words,
+std::optional<NamedScenarios> named_scenarios(const std::vector<std::string>& arguments,
                                               const std::string& runs, Environment& env);
 
 /// Returns a message such as "there is no scenario below regressions/".
 std::string empty_folder_text(const std::string& folder);
 
 /// Reports a run that is spinning (it neither blocks nor ends) and terminates the process.
-[[noreturn]] void end_spinning(const sim::Failure& place);
+[[noreturn]] void exit_on_stall(const sim::Failure& failure);
 
 }  // namespace ordeal::tools

@@ -18,12 +18,12 @@ SeedChoice RunFlags::seeds_for(const Scenario& scenario) const {
   // Two kinds of scenario keep their own seeds. One that expects a violation specifies the seeds
   // that expose it, and one without randomness behaves the same for every seed.
   const bool has_own = scenario.expect.violation || scenario.randomness == sim::Randomness::none;
-  if (time && !has_own) return {of_the_day, "new each day"};
+  if (time && !has_own) return {daily_seeds, "new each day"};
   const bool is_default = scenario.seeds.first == 1 && scenario.seeds.last == 1;
   return {scenario.seeds, is_default ? "default" : "the scenario"};
 }
 
-std::optional<SeedRange> RunFlags::share_of(const Scenario& scenario) const {
+std::optional<SeedRange> RunFlags::shard_seeds(const Scenario& scenario) const {
   const SeedRange all = seeds_for(scenario).range;
   if (replays(scenario) || all.first == all.last) return std::nullopt;
   const auto begin_of = [&](std::uint64_t part) {

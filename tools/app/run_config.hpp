@@ -37,7 +37,7 @@ struct RunFlags {
   std::vector<std::string> files;
   std::optional<SeedChoice> seeds;    ///< if unset, each scenario uses its own
   std::optional<sim::Duration> time;  ///< wall-clock limit for all scenarios together
-  SeedRange of_the_day;        ///< With `time`: the seeds for scenarios that are expected to pass.
+  SeedRange daily_seeds;       ///< With `time`: the seeds for scenarios that are expected to pass.
   std::optional<Shard> shard;  ///< the part of the seeds to run here
   std::vector<std::string> results;  ///< paths of results from other machines
   std::vector<std::string> sets;
@@ -45,7 +45,7 @@ struct RunFlags {
   bool decisions = false;
   Format format = Format::human;
   std::optional<std::string> junit;    ///< output path
-  std::optional<std::string> picture;  ///< output path for the reported run's diagram
+  std::optional<std::string> diagram;  ///< output path for the reported run's diagram
   std::string runs_dir = "runs";
   std::string runs_dir_source = "default";
   Keep keep = Keep::default_value;
@@ -57,7 +57,7 @@ struct RunFlags {
   std::optional<std::uint64_t> budget;  ///< checker search steps per key
   bool verify = false;                  ///< verify the checkers' certificates
   /// Always find the strongest satisfied and weakest violated consistency models.
-  bool border = false;
+  bool classify = false;
   int stall_seconds = 10;
 
   /// Returns how many wall-clock seconds a run may go without an event. External programs get ten
@@ -72,7 +72,7 @@ struct RunFlags {
   /// to the invocation that merges the results, and if there are too few seeds for this shard to
   /// get any.
   /// REQUIRES: `shard` is set.
-  std::optional<SeedRange> share_of(const Scenario& scenario) const;
+  std::optional<SeedRange> shard_seeds(const Scenario& scenario) const;
 };
 
 }  // namespace ordeal::tools

@@ -1,8 +1,8 @@
 #include "tools/app/crash_handler.hpp"
+#include "tools/app/detailed_run.hpp"
 #include "tools/app/run_seeds.hpp"
-#include "tools/app/shown_run.hpp"
-#include "tools/report/run_page.hpp"
-#include "tools/search/run_watch.hpp"
+#include "tools/report/run_report.hpp"
+#include "tools/search/watchdog.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -31,35 +31,35 @@ bool is_kept(Keep keep, bool passed) {
 
 }  // namespace
 
-void run_one_seed(RunSession& session, const ReadyScenario& ready, std::uint64_t seed,
-                  const Replay* replay) {
+void run_one_seed(RunSession& session, const ValidatedScenario& validated, std::uint64_t seed,
+                  const RegressionResult* replay) {
   const RunFlags& flags = session.flags();
-  sim::StackPool stacks(ready.scenario.stack_size);
-  Tally tally(ready.scenario, seed, seed);
-  sudden_end() = {&session, &ready, &tally};
-  ShownRun run(session, ready, seed, flags.decisions, stacks);
-  if (const int signal = RunWatch::interrupted()) {
+  sim::StackPool stacks(validated.scenario.stack_size);
+  SweepSummary summary(validated.scenario, seed, seed);
+  crash_context() = {&session, &validated, &summary};
+  DetailedRun run(session, validated, seed, flags.decisions, stacks);
+  if (const int signal = Watchdog::interrupted()) {
     session.interrupt(signal);
-    session.skip(ready, 1);
+    session.skip(validated, 1);
     return;
   }
-  if (!accept_overrides(session, ready, run.record())) return;
+  if (!accept_overrides(session, validated, run.record())) return;
   if (replay != nullptr) run.conclude(*replay);
   // Skip the rerun if only the verdict is needed.
-  const bool makes_again = session.is_human() || flags.keep != Keep::none;
-  run.examine({makes_again, is_kept(flags.keep, run.passed())});
-  tally.add(run.record());
+  const bool reruns = session.is_human() || flags.keep != Keep::none;
+  run.examine({reruns, is_kept(flags.keep, run.passed())});
+  summary.add(run.record());
   if (flags.decisions && session.is_human()) list_decisions(session, run.result());
   // With `--for`, print the full report only for unexpected results.
   const bool is_news = !flags.time || !run.record().expected;
   if (!is_news && session.is_human()) {
-    session.show(header_text(session.style(), ready.scenario, run.record()));
+    session.show(header_text(session.style(), validated.scenario, run.record()));
   }
   run.print_outcome(is_news);
-  session.note(ready, run.record(), flags.decisions ? decisions_json(run.result()) : Json());
-  warn_of_unused(session, ready, seed, run.record().unused_overrides, stacks);
-  session.close(ready, tally);
-  if (const int signal = RunWatch::interrupted()) session.interrupt(signal);
+  session.add_run(validated, run.record(), flags.decisions ? decisions_json(run.result()) : Json());
+  warn_about_unused_overrides(session, validated, seed, run.record().unused_overrides, stacks);
+  session.close(validated, summary);
+  if (const int signal = Watchdog::interrupted()) session.interrupt(signal);
 }
 
 }  // namespace ordeal::tools

@@ -1,29 +1,30 @@
 #include "tools/app/crash_handler.hpp"
-#include "tools/app/perform.hpp"
+#include "tools/app/execute_run.hpp"
 #include "tools/app/run_seeds.hpp"
-#include "tools/search/run_watch.hpp"
+#include "tools/search/watchdog.hpp"
 
 namespace ordeal::tools {
 
-void run_regression(RunSession& session, const ReadyScenario& ready) {
+void run_regression(RunSession& session, const ValidatedScenario& validated) {
   const sim::Overrides& overrides = session.flags().overrides;
-  ReadyScenario shown = ready;
-  const std::uint64_t seed = ready.scenario.seeds.first;
-  const Tally nothing(ready.scenario, seed, seed);
-  sudden_end() = {&session, &shown, &nothing};
-  sim::StackPool stacks(ready.scenario.stack_size);
+  ValidatedScenario shown = validated;
+  const std::uint64_t seed = validated.scenario.seeds.first;
+  const SweepSummary nothing(validated.scenario, seed, seed);
+  crash_context() = {&session, &shown, &nothing};
+  sim::StackPool stacks(validated.scenario.stack_size);
   const auto take = [&](const Scenario& run) {
-    const bool is_kept = run.randomness == ready.scenario.randomness;
+    const bool is_kept = run.randomness == validated.scenario.randomness;
     shown.scenario = run;
-    shown.sets = is_kept ? std::vector<std::string>{} : std::vector<std::string>{"luck=drawn"};
+    shown.sets =
+        is_kept ? std::vector<std::string>{} : std::vector<std::string>{"randomness=seeded"};
   };
-  const Replay replay = replay_regression(ready.scenario, [&](const Scenario& run) {
+  const RegressionResult replay = replay_regression(validated.scenario, [&](const Scenario& run) {
     take(run);
-    return perform(shown, {run.seeds.first, overrides, false, false}, stacks).result;
+    return execute_run(shown, {run.seeds.first, overrides, false, false}, stacks).result;
   });
-  if (const int signal = RunWatch::interrupted()) {
+  if (const int signal = Watchdog::interrupted()) {
     session.interrupt(signal);
-    session.skip(ready, 1);
+    session.skip(validated, 1);
     return;
   }
   take(replay.scenario);

@@ -9,13 +9,14 @@ namespace ordeal::tools {
 
 /// Runs one seed and reports it in detail. If `replay` is not null, this is the run that determines
 /// that regression's status.
-void run_one_seed(RunSession& session, const ReadyScenario& ready, std::uint64_t seed,
-                  const Replay* replay = nullptr);
+void run_one_seed(RunSession& session, const ValidatedScenario& validated, std::uint64_t seed,
+                  const RegressionResult* replay = nullptr);
 
 /// Runs a sweep over `seeds`, then prints a summary and the report of the first failure.
-void run_all_seeds(RunSession& session, const ReadyScenario& ready, const SeedChoice& seeds);
+void run_all_seeds(RunSession& session, const ValidatedScenario& validated,
+                   const SeedChoice& seeds);
 
 /// Replays a regression scenario and reports whether it still fails, is fixed, or is stale.
-void run_regression(RunSession& session, const ReadyScenario& ready);
+void run_regression(RunSession& session, const ValidatedScenario& validated);
 
 }  // namespace ordeal::tools

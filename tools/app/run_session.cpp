@@ -9,7 +9,7 @@
 #include "tools/app/referenced_run.hpp"
 #include "tools/store/run_folder.hpp"
 #include "tools/support/atomic_file.hpp"
-#include "tools/support/shell_word.hpp"
+#include "tools/support/shell_quote.hpp"
 #include "tools/support/version.hpp"
 
 namespace ordeal::tools {
@@ -29,29 +29,32 @@ RunSession::RunSession(const RunFlags& flags, std::vector<std::string> arguments
       env_(env),
       style_(style_for(env, flags.color, env.out_is_terminal)) {
   if (flags.keep == Keep::none) return;
-  campaign_ = std::make_unique<Campaign>(std::filesystem::path(flags.runs_dir) / kCampaignFile);
+  database_ =
+      std::make_unique<ResultsDatabase>(std::filesystem::path(flags.runs_dir) / kDatabaseFile);
 }
 
-void RunSession::show(const std::string& page) {
-  const bool is_long = std::count(page.begin(), page.end(), '\n') > 3;
+void RunSession::show(const std::string& report_text) {
+  const bool is_long = std::count(report_text.begin(), report_text.end(), '\n') > 3;
   if (shown_anything_ && (is_long || last_was_long_)) env_.out << '\n';
-  env_.out << for_terminal(style_, page) << std::flush;
+  env_.out << for_terminal(style_, report_text) << std::flush;
   shown_anything_ = true;
   last_was_long_ = is_long;
 }
 
-void RunSession::explain(const std::string& page) { page_ += (page_.empty() ? "" : "\n") + page; }
+void RunSession::explain(const std::string& report_text) {
+  report_ += (report_.empty() ? "" : "\n") + report_text;
+}
 
 void RunSession::warn(const std::string& text) {
   if (!warned_.insert(text).second) return;
   const Style style = style_for(env_, flags_.color, env_.err_is_terminal);
-  env_.err << listed_line(style.painted(Tint::doubt, "warning:") + ' ', text);
+  env_.err << list_item_line(style.painted(Tint::doubt, "warning:") + ' ', text);
 }
 
-void RunSession::report_picture(const std::string& problem) {
-  has_picture_ = true;
+void RunSession::report_diagram(const std::string& problem) {
+  has_diagram_ = true;
   if (!problem.empty()) return warn(problem + "; the verdict is not affected");
-  if (is_human()) env_.out << command_lines("  picture  ", *flags_.picture) << std::flush;
+  if (is_human()) env_.out << command_lines("  diagram  ", *flags_.diagram) << std::flush;
 }
 
 std::string RunSession::overrides_text() const {
@@ -64,7 +67,7 @@ std::string RunSession::overrides_text() const {
 
 std::string RunSession::find_results() {
   for (const std::string& place : flags_.results) {
-    if (std::string problem = made_runs_.add(place); !problem.empty()) return problem;
+    if (std::string problem = shard_results_.add(place); !problem.empty()) return problem;
   }
   return "";
 }
@@ -73,85 +76,88 @@ RunOrigin RunSession::origin_of(const Scenario& scenario) const {
   return {sim::digest_text(scenario.hash), overrides_text(), sim_version()};
 }
 
-std::string RunSession::again_command(const ReadyScenario& ready, SeedRange seeds) const {
-  std::string command = as_typed("run " + shell_word(ready.file) + " --" + seeds_text(seeds));
-  for (const std::string& set : flags_.sets) command += " --set " + shell_word(set);
-  for (const std::string& set : ready.sets) command += " --set " + shell_word(set);
+std::string RunSession::rerun_command(const ValidatedScenario& validated, SeedRange seeds) const {
+  std::string command =
+      sim_command("run " + shell_quote(validated.file) + " --" + seeds_text(seeds));
+  for (const std::string& set : flags_.sets) command += " --set " + shell_quote(set);
+  for (const std::string& set : validated.sets) command += " --set " + shell_quote(set);
   for (const auto& [name, value] : flags_.overrides) {
-    command += " --override " + shell_word(name + '=' + value);
+    command += " --override " + shell_quote(name + '=' + value);
   }
   if (flags_.budget) command += " --budget " + std::to_string(*flags_.budget);
   return command;
 }
 
-std::string RunSession::kept_command(const std::string& verb, const std::string& reference) const {
-  std::string command = as_typed(verb + ' ' + shell_word(reference));
+std::string RunSession::saved_run_command(const std::string& verb,
+                                          const std::string& reference) const {
+  std::string command = sim_command(verb + ' ' + shell_quote(reference));
   if (flags_.runs_dir_source == "--runs-dir")
-    command += " --runs-dir " + shell_word(flags_.runs_dir);
+    command += " --runs-dir " + shell_quote(flags_.runs_dir);
   return command;
 }
 
-void RunSession::note(const ReadyScenario& ready, const RunRecord& record, const Json& decisions) {
-  if (campaign_) campaign_->add(ready.scenario, record, overrides_text());
+void RunSession::add_run(const ValidatedScenario& validated, const RunRecord& record,
+                         const Json& decisions) {
+  if (database_) database_->add(validated.scenario, record, overrides_text());
   if (is_human()) return;
   Json json = to_json(record);
   if (!decisions.is_null()) json["decisions"] = decisions;
   if (flags_.format == Format::jsonl) {
-    add_origin(origin_of(ready.scenario), json);
-    env_.out << on_one_line(json) << '\n';
+    add_origin(origin_of(validated.scenario), json);
+    env_.out << compact_json(json) << '\n';
   } else {
     runs_.push_back(std::move(json));
   }
 }
 
-TestCase& RunSession::add_case(const ReadyScenario& ready, TestCase::Status status) {
-  const std::filesystem::path file = ready.scenario.place.file;
+TestCase& RunSession::add_case(const ValidatedScenario& validated, TestCase::Status status) {
+  const std::filesystem::path file = validated.scenario.location.file;
   const std::string folder = file.lexically_normal().parent_path().filename().string();
   const auto now = std::chrono::steady_clock::now();
   TestCase& test = cases_.emplace_back();
-  test.folder = folder.empty() ? ready.scenario.protocol : folder;
-  test.name = ready.scenario.name;
+  test.folder = folder.empty() ? validated.scenario.protocol : folder;
+  test.name = validated.scenario.name;
   test.file = file.string();
   test.status = status;
   test.wall_ns = std::chrono::duration_cast<std::chrono::nanoseconds>(now - opened_).count();
-  test.page = std::exchange(page_, {});
+  test.report_text = std::exchange(report_, {});
   opened_ = now;
   return test;
 }
 
-void RunSession::skip(const ReadyScenario& ready, std::uint64_t runs) {
+void RunSession::skip(const ValidatedScenario& validated, std::uint64_t runs) {
   skipped_ += std::min(runs, UINT64_MAX - skipped_);
-  add_case(ready, TestCase::Status::skipped);
+  add_case(validated, TestCase::Status::skipped);
 }
 
-void RunSession::close(const ReadyScenario& ready, const Tally& tally) {
+void RunSession::close(const ValidatedScenario& validated, const SweepSummary& summary) {
   using Status = TestCase::Status;
-  Status status = tally.has_violation() ? Status::failed : Status::unjudged;
-  if (tally.failed() == 0 && is_interrupted()) status = Status::skipped;
-  if (tally.failed() + tally.skipped() + tally.stale() + tally.vacuous() == 0)
+  Status status = summary.has_violation() ? Status::failed : Status::error;
+  if (summary.failed() == 0 && is_interrupted()) status = Status::skipped;
+  if (summary.failed() + summary.skipped() + summary.stale() + summary.vacuous() == 0)
     status = Status::passed;
-  TestCase& test = add_case(ready, status);
-  test.seeds = tally.run();
-  for (const Tally::Kind& kind : tally.failures()) {
-    test.failures.push_back({kind, again_command(ready, {kind.first_seed, kind.first_seed})});
+  TestCase& test = add_case(validated, status);
+  test.seeds = summary.run();
+  for (const SweepSummary::Kind& kind : summary.failures()) {
+    test.failures.push_back({kind, rerun_command(validated, {kind.first_seed, kind.first_seed})});
   }
-  passed_ += tally.passed();
-  failed_ += tally.failed();
-  skipped_ += std::min(tally.skipped(), UINT64_MAX - skipped_);
-  stale_ += tally.stale();
-  vacuous_ += tally.vacuous();
-  if (tally.has_violation()) end_with(ExitCode::violation);
-  if (tally.has_broken()) end_with(ExitCode::broken);
-  if (tally.has_inconclusive()) end_with(ExitCode::inconclusive);
+  passed_ += summary.passed();
+  failed_ += summary.failed();
+  skipped_ += std::min(summary.skipped(), UINT64_MAX - skipped_);
+  stale_ += summary.stale();
+  vacuous_ += summary.vacuous();
+  if (summary.has_violation()) end_with(ExitCode::violation);
+  if (summary.has_broken()) end_with(ExitCode::broken);
+  if (summary.has_inconclusive()) end_with(ExitCode::inconclusive);
   if (flags_.format != Format::json) return;
-  Json json = {
-      {"scenario", ready.scenario.name},
-      {"file", ready.file},
-      {"hash", sim::digest_text(ready.scenario.hash)},
-      {"seeds", std::to_string(tally.range().first) + ".." + std::to_string(tally.range().last)},
-      {"run", tally.run()},
-      {"digest_of_digests", sim::digest_text(tally.digest_of_digests())}};
-  tally.add_worth(ready.failpoints(), json);
+  Json json = {{"scenario", validated.scenario.name},
+               {"file", validated.file},
+               {"hash", sim::digest_text(validated.scenario.hash)},
+               {"seeds", std::to_string(summary.range().first) + ".." +
+                             std::to_string(summary.range().last)},
+               {"run", summary.run()},
+               {"digest_of_digests", sim::digest_text(summary.digest_of_digests())}};
+  summary.add_confidence(validated.failpoints(), json);
   scenarios_.push_back(std::move(json));
 }
 
@@ -162,16 +168,16 @@ void RunSession::report_empty(const std::string& folder) {
   empty_folders_.push_back(folder);
   TestCase& test = cases_.emplace_back();
   test.folder = test.name = test.file = folder;
-  test.status = TestCase::Status::unjudged;
-  test.page = text;
-  const Tally::Kind kind = {RunVerdict::inconclusive, false, "", "", 0, text, 0, 0};
-  test.failures.push_back({kind, as_typed("run " + shell_word(folder))});
+  test.status = TestCase::Status::error;
+  test.report_text = text;
+  const SweepSummary::Kind kind = {RunVerdict::inconclusive, false, "", "", 0, text, 0, 0};
+  test.failures.push_back({kind, sim_command("run " + shell_quote(folder))});
 }
 
 void RunSession::commit() {
-  if (!campaign_) return;
-  campaign_->commit();
-  if (!campaign_->error().empty()) warn(campaign_->error() + "; the verdict is not affected");
+  if (!database_) return;
+  database_->commit();
+  if (!database_->error().empty()) warn(database_->error() + "; the verdict is not affected");
 }
 
 void RunSession::report_cases() {
@@ -195,10 +201,10 @@ void RunSession::report_cases() {
 ExitCode RunSession::finish() {
   commit();
   report_cases();
-  if (flags_.picture && !has_picture_ && !is_interrupted()) {
+  if (flags_.diagram && !has_diagram_ && !is_interrupted()) {
     warn("no run was shown, so there is no diagram; --seed N shows one");
   }
-  campaign_.reset();  // close the database so that SQLite removes its side files
+  database_.reset();  // close the database so that SQLite removes its side files
   const bool is_lesser = worse(exit_, ExitCode::violation) != exit_;
   const ExitCode exit = is_interrupted() && is_lesser ? interrupted_by(interrupted_by_) : exit_;
   if (is_human()) {

@@ -11,12 +11,12 @@
 #include <string>
 #include <vector>
 
-#include "tools/app/ready_scenario.hpp"
 #include "tools/app/run_config.hpp"
-#include "tools/report/tally.hpp"
+#include "tools/app/validated_scenario.hpp"
+#include "tools/report/sweep_summary.hpp"
 #include "tools/report/test_case.hpp"
 #include "tools/run/run_record.hpp"
-#include "tools/store/campaign.hpp"
+#include "tools/store/results_db.hpp"
 #include "tools/store/shard_results.hpp"
 #include "tools/support/environment.hpp"
 #include "tools/support/exit_code.hpp"
@@ -37,25 +37,25 @@ class RunSession {
   // Output
   bool is_human() const { return flags_.format == Format::human; }
   /// Prints a report or part of one. Long reports are set off by blank lines.
-  void show(const std::string& page);
-  /// Appends `page` to the current scenario's text for JUnit and CI output; see `TestCase`.
-  void explain(const std::string& page);
-  /// Reports the outcome of writing the `--picture` file. `problem` is empty on success. An error
+  void show(const std::string& report_text);
+  /// Appends `report_text` to the current scenario's text for JUnit and CI output; see `TestCase`.
+  void explain(const std::string& report_text);
+  /// Reports the outcome of writing the `--diagram` file. `problem` is empty on success. An error
   /// is printed as a warning and does not change the verdict.
-  void report_picture(const std::string& problem);
+  void report_diagram(const std::string& problem);
   /// Prints a warning to stderr, suppressing duplicates.
   void warn(const std::string& text);
   /// Returns the command that reruns `seeds` with this session's settings, e.g. "sim run FILE
   /// --seed N".
-  std::string again_command(const ReadyScenario& ready, SeedRange seeds) const;
+  std::string rerun_command(const ValidatedScenario& validated, SeedRange seeds) const;
   /// Returns a command that operates on a saved run, e.g. "sim replay raft@17".
-  std::string kept_command(const std::string& verb, const std::string& reference) const;
+  std::string saved_run_command(const std::string& verb, const std::string& reference) const;
 
   // Results from other machines
   /// Registers the files and directories given with `--results`. Returns an error message, or an
   /// empty string on success.
   std::string find_results();
-  const MadeRuns& made_runs() const { return made_runs_; }
+  const ShardResults& shard_results() const { return shard_results_; }
   /// Returns the scenario hash, overrides and sim version that identify this session's runs of
   /// `scenario`.
   RunOrigin origin_of(const Scenario& scenario) const;
@@ -63,13 +63,14 @@ class RunSession {
   // Totals
   /// Adds a finished run to the campaign database and the JSON output. `decisions` is null unless
   /// `--decisions` was given.
-  void note(const ReadyScenario& ready, const RunRecord& record, const Json& decisions = {});
+  void add_run(const ValidatedScenario& validated, const RunRecord& record,
+               const Json& decisions = {});
   /// Adds a finished scenario's counts to the session's totals and exit code.
-  void close(const ReadyScenario& ready, const Tally& tally);
+  void close(const ValidatedScenario& validated, const SweepSummary& summary);
   /// Reports a directory that contains no scenario. This counts as inconclusive, not as a pass.
   void report_empty(const std::string& folder);
   /// Counts a scenario as skipped, with `runs` runs that were not executed.
-  void skip(const ReadyScenario& ready, std::uint64_t runs);
+  void skip(const ValidatedScenario& validated, std::uint64_t runs);
   /// Raises the exit code to `exit` if that is more severe.
   void end_with(ExitCode exit) { exit_ = worse(exit_, exit); }
   /// Records that `signal` requested an early exit. Completed runs are still reported.
@@ -84,19 +85,19 @@ class RunSession {
 
  private:
   std::string overrides_text() const;
-  TestCase& add_case(const ReadyScenario& ready, TestCase::Status status);
+  TestCase& add_case(const ValidatedScenario& validated, TestCase::Status status);
   void report_cases();
 
   const RunFlags& flags_;
   std::vector<std::string> arguments_;
   Environment& env_;
   Style style_;
-  std::unique_ptr<Campaign> campaign_;
-  MadeRuns made_runs_;
+  std::unique_ptr<ResultsDatabase> database_;
+  ShardResults shard_results_;
   std::set<std::string> warned_;
   bool last_was_long_ = false;
   bool shown_anything_ = false;
-  bool has_picture_ = false;
+  bool has_diagram_ = false;
   std::uint64_t passed_ = 0;
   std::uint64_t failed_ = 0;
   std::uint64_t skipped_ = 0;
@@ -108,11 +109,11 @@ class RunSession {
   Json scenarios_ = Json::array();
   std::vector<std::string> empty_folders_;
   TestCases cases_;
-  std::string page_;  // text for the next test case
+  std::string report_;  // text for the next test case
   std::chrono::steady_clock::time_point opened_ = std::chrono::steady_clock::now();
 };
 
-/// "N passed, N failed", and the inconclusive, stale and skipped ones if there are any.
+/// Returns "N passed, N failed", followed by any nonzero inconclusive, stale and skipped counts.
 std::string counts_line(std::uint64_t passed, std::uint64_t failed, std::uint64_t skipped,
                         std::uint64_t stale = 0, std::uint64_t inconclusive = 0);
 

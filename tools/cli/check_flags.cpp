@@ -5,7 +5,7 @@
 #include "checkers/linearizability/model_spec.hpp"
 #include "checkers/registry/checker_names.hpp"
 #include "sim/core/time.hpp"
-#include "tools/app/check_readings.hpp"
+#include "tools/app/check_assumptions.hpp"
 #include "tools/app/flag_effects.hpp"
 #include "tools/cli/run_flags.hpp"
 #include "tools/support/parse_integer.hpp"
@@ -14,126 +14,127 @@ namespace ordeal::tools {
 namespace {
 
 // Adds the flags that choose among conventions for transactions on read-write registers.
-void add_conventions_of_registers(CheckArgs& words, CommandLine& line) {
+void add_conventions_of_registers(CheckArgs& args, CommandLine& line) {
   line.add({"--sessions", "MEANING",
             "rw-register: which levels require process order: bind-every-level, or "
             "bind-causal-and-session-levels; default: the format's"},
-           words.sessions);
+           args.sessions);
   line.add({"--wfr-keys", "YES",
             "rw-register: a transaction's write of a key follows its read of that key; "
             "default: yes"},
-           words.wfr_keys);
+           args.wfr_keys);
   line.add(
       {"--sequential-keys", "NO", "rw-register: each key is sequentially consistent; default: no"},
-      words.sequential_keys);
+      args.sequential_keys);
   line.add({"--linearizable-keys", "NO", "rw-register: each key is linearizable; default: no"},
-           words.linearizable_keys);
+           args.linearizable_keys);
 }
 
 // Adds the flags that choose how a history is interpreted where conventions differ between tools.
-void add_conventions(CheckArgs& words, CommandLine& line) {
+void add_conventions(CheckArgs& args, CommandLine& line) {
   line.add({"--initial", "VALUE",
             "initial value of all keys (nil, 0, a string) or of one (KEY=VALUE); unknown: the "
             "first value read from each key; repeatable; default: the format's"},
-           words.initial);
+           args.initial);
   line.add({"--fail", "MEANING",
             "never-happened, or in-doubt: the operation may still have taken effect"},
-           words.fail);
+           args.fail);
   line.add({"--info", "MEANING",
             "in-doubt: the operation may take effect at any later time, like one that never "
             "returned; or "
             "never-happened"},
-           words.info);
+           args.info);
   line.add({"--failed-cas", "MEANING",
             "no-information, or value-differed: the value was not the expected one"},
-           words.failed_cas);
+           args.failed_cas);
   line.add({"--nil-read", "MEANING",
             "nothing-there, or matches-anything: the read gives no information"},
-           words.nil_read);
+           args.nil_read);
   line.add({"--negative-balance", "MEANING", "bank: allowed or forbidden; default: the format's"},
-           words.negative_balance);
+           args.negative_balance);
   line.add({"--failed-adds", "MEANING",
             "like --fail, for sets and queues: whether an element whose add failed may be present; "
             "default: the format's"},
-           words.failed_adds);
+           args.failed_adds);
   line.add({"--duplicates", "MEANING",
             "sets and total queues: forbidden or allowed; default: forbidden for sets, the "
             "format's for queues"},
-           words.duplicates);
+           args.duplicates);
   line.add(
       {"--unseen-messages", "MEANING",
        "logs: allowed, or forbidden: every sent message must eventually be polled; default: the "
        "format's"},
-      words.unseen_messages);
-  add_conventions_of_registers(words, line);
+      args.unseen_messages);
+  add_conventions_of_registers(args, line);
 }
 
-void add_places(CheckArgs& words, CommandLine& line) {
-  line.add({"--picture", "OUT.html",
+void add_path_flags(CheckArgs& args, CommandLine& line) {
+  line.add({"--diagram", "OUT.html",
             "write a diagram of a single history and its verdicts as self-contained HTML"},
-           words.picture);
-  line.add({"--runs-dir", "DIR", "directory of saved runs; default: runs"}, words.runs_dir);
-  line.add({"--json", "", "print one JSON document"}, words.json);
-  line.add({"--color", "WHEN", "auto, always or never"}, words.color);
+           args.diagram);
+  line.add({"--runs-dir", "DIR", "directory of saved runs; default: runs"}, args.runs_dir);
+  line.add({"--json", "", "print one JSON document"}, args.json);
+  line.add({"--color", "WHEN", "auto, always or never"}, args.color);
 }
 
-void add_budgets(CheckArgs& words, CommandLine& line) {
+void add_budgets(CheckArgs& args, CommandLine& line) {
   line.add(
       {"--budget", "STEPS", "search steps per key; default: 200M, or 1000 per operation if more"},
-      words.budget);
-  line.add({"--memory", "BYTES", "search memory per key; default: 1G"}, words.memory);
+      args.budget);
+  line.add({"--memory", "BYTES", "search memory per key; default: 1G"}, args.memory);
   line.add({"--time", "SECONDS",
             "timeout per file, in seconds or such as 500ms, after which the verdict is unknown; "
             "default: none"},
-           words.time);
+           args.time);
 }
 
 }  // namespace
 
-void add_semantic_flags(CheckArgs& words, CommandLine& line) {
+void add_semantic_flags(CheckArgs& args, CommandLine& line) {
   line.add({"--missing", "VALUE",
             "the value that a read returns for a key that does not exist, such as Go's '' or 0; "
             "default: nil"},
-           words.missing);
-  add_conventions(words, line);
+           args.missing);
+  add_conventions(args, line);
   line.add({"--total", "NUMBER", "total balance of a bank; default: the total of most reads"},
-           words.total);
+           args.total);
 }
 
-CommandLine check_command_line(CheckArgs& words) {
+CommandLine check_command_line(CheckArgs& args) {
   CommandLine line(
       "check", "check FILE... [--checker NAME]... [flags]",
       "checks recorded histories from any source. FILE may be - for stdin, or a folder, which is "
       "searched recursively (a folder of Cobra logs is one history). A saved run is named as in "
       "other commands: @last, quiet_cluster@17, or its folder.",
       {{"check @last", "a run's history, with the default checker"},
-       {"check @last --picture run.html", "also write a diagram"},
+       {"check @last --diagram run.html", "also write a diagram"},
        {"check store/latest/history.edn --checker serializable", "a Jepsen history"},
        {"check - --checker linearizable --model register <FILE", "from a pipe"}});
-  line.add_positionals("FILE", words.files, 1, 0);
+  line.add_positionals("FILE", args.files, 1, 0);
   line.add({"--checker", "NAME",
-            "see " + as_typed("list checkers") + "; default: the first that fits; repeatable"},
-           words.checkers);
-  line.add({"--model", "NAME", "see " + as_typed("list models") + "; default: the first that fits"},
-           words.model);
+            "see " + sim_command("list checkers") + "; default: the first that fits; repeatable"},
+           args.checkers);
+  line.add(
+      {"--model", "NAME", "see " + sim_command("list models") + "; default: the first that fits"},
+      args.model);
   line.add({"--format", "NAME",
-            "file format, see " + as_typed("list formats") + "; default: detected per file"},
-           words.format);
+            "file format, see " + sim_command("list formats") + "; default: detected per file"},
+           args.format);
   line.add({"--function", "THEIRS=OURS",
             "treat the file's function THEIRS as the checker's function OURS: put-member=add; "
             "repeatable"},
-           words.functions);
-  add_semantic_flags(words, line);
-  add_budgets(words, line);
-  line.add({"--border", "",
+           args.functions);
+  add_semantic_flags(args, line);
+  add_budgets(args, line);
+  line.add({"--classify", "",
             "find the strongest satisfied and the weakest violated models; default: a quick "
             "search, for a single history of at most 10,000 operations"},
-           words.border);
+           args.classify);
   line.add({"--verify", "",
             "produce a certificate for each verdict (an order that explains the history, or a "
             "subset that fails alone) and verify it independently"},
-           words.verify);
-  add_places(words, line);
+           args.verify);
+  add_path_flags(args, line);
   return line;
 }
 
@@ -146,7 +147,7 @@ Args format_names() {
   return names;
 }
 
-std::optional<UsageError> check_names(const CheckArgs& words) {
+std::optional<UsageError> check_names(const CheckArgs& args) {
   Args known;
   Args models;
   for (const checkers::CheckerAlias& alias : checkers::checker_aliases()) {
@@ -154,42 +155,42 @@ std::optional<UsageError> check_names(const CheckArgs& words) {
   }
   for (const checkers::CheckerSpec& row : checkers::checkers()) {
     known.emplace_back(row.name);
-    const bool asked = std::ranges::any_of(words.checkers, [&](const std::string& name) {
+    const bool is_requested = std::ranges::any_of(args.checkers, [&](const std::string& name) {
       return checkers::find_checker(name) == &row;
     });
-    if (!words.checkers.empty() && !asked) continue;
+    if (!args.checkers.empty() && !is_requested) continue;
     for (const std::string_view model : row.models()) {
       if (std::ranges::find(models, model) == models.end()) models.emplace_back(model);
     }
   }
-  for (const std::string& name : words.checkers) {
+  for (const std::string& name : args.checkers) {
     if (checkers::find_checker(name) != nullptr) continue;
     if (auto error = check_choice("--checker", name, known)) return error;
   }
-  if (words.model) {
-    const checkers::ModelSpec* row = checkers::find_model(*words.model);
+  if (args.model) {
+    const checkers::ModelSpec* row = checkers::find_model(*args.model);
     const bool is_alias = row != nullptr && std::ranges::find(models, row->name) != models.end();
     if (!is_alias && !models.empty()) {
-      if (auto error = check_choice("--model", *words.model, models)) return error;
+      if (auto error = check_choice("--model", *args.model, models)) return error;
     }
-    if (!words.initial.empty() && !may_hold_something(*words.model)) {
-      return UsageError{"CLI006", "--initial is for registers and counters; a " + *words.model +
+    if (!args.initial.empty() && !accepts_initial_values(*args.model)) {
+      return UsageError{"CLI006", "--initial is for registers and counters; a " + *args.model +
                                       " begins empty (a mutex free)"};
     }
   }
-  if (words.format && !checkers::is_history_format(*words.format)) {
-    if (auto error = check_choice("--format", *words.format, format_names())) return error;
+  if (args.format && !checkers::is_history_format(*args.format)) {
+    if (auto error = check_choice("--format", *args.format, format_names())) return error;
   }
-  return check_color(words.color.value_or("auto"));
+  return check_color(args.color.value_or("auto"));
 }
 
-std::optional<UsageError> read_info(const CheckArgs& words, CheckRequest& request) {
-  if (words.info) {
-    if (auto error = check_choice("--info", *words.info, {"in-doubt", "never-happened"})) {
+std::optional<UsageError> read_info(const CheckArgs& args, CheckRequest& request) {
+  if (args.info) {
+    if (auto error = check_choice("--info", *args.info, {"in-doubt", "never-happened"})) {
       return error;
     }
-    request.info = *words.info;
-    if (*words.info == "never-happened" && words.fail == "in-doubt") {
+    request.info = *args.info;
+    if (*args.info == "never-happened" && args.fail == "in-doubt") {
       return UsageError{"CLI007", "--info never-happened and --fail in-doubt exclude each other"};
     }
   }
@@ -209,49 +210,49 @@ std::optional<std::uint64_t> parse_bytes(std::string text) {
   return parse_count(text);
 }
 
-std::optional<UsageError> read_budgets(const CheckArgs& words, CheckRequest& request) {
-  if (words.budget) {
-    const auto steps = parse_count(*words.budget);
+std::optional<UsageError> read_budgets(const CheckArgs& args, CheckRequest& request) {
+  if (args.budget) {
+    const auto steps = parse_count(*args.budget);
     if (!steps || *steps == 0) {
       return UsageError{"CLI006", "--budget takes a number of steps such as 200M, not \"" +
-                                      *words.budget + "\"; for a timeout, use --time"};
+                                      *args.budget + "\"; for a timeout, use --time"};
     }
     request.options.steps_max = *steps;
     request.scales_budget = false;
   }
-  if (words.memory) {
-    const auto bytes = parse_bytes(*words.memory);
+  if (args.memory) {
+    const auto bytes = parse_bytes(*args.memory);
     if (!bytes || *bytes == 0) {
       return UsageError{"CLI006", "--memory takes a number of bytes such as 1G or 512MiB, not \"" +
-                                      *words.memory + '"'};
+                                      *args.memory + '"'};
     }
     request.options.memory_max = *bytes;
   }
-  if (words.time) {
+  if (args.time) {
     sim::Duration span{};
     const bool is_span =
-        sim::parse_duration(*words.time, span) || sim::parse_duration(*words.time + 's', span);
+        sim::parse_duration(*args.time, span) || sim::parse_duration(*args.time + 's', span);
     if (!is_span || span <= sim::Duration{}) {
-      return UsageError{
-          "CLI006", "--time takes seconds, or a span such as 500ms, not \"" + *words.time + '"'};
+      return UsageError{"CLI006",
+                        "--time takes seconds, or a span such as 500ms, not \"" + *args.time + '"'};
     }
     request.time = span;
   }
   return std::nullopt;
 }
 
-std::optional<UsageError> read_translation_flags(const CheckArgs& words, CheckRequest& request) {
-  request.missing = words.missing;
+std::optional<UsageError> read_translation_flags(const CheckArgs& args, CheckRequest& request) {
+  request.missing = args.missing;
   const auto without_colon = [](const std::string& name) {
     return name.substr(name.starts_with(':') ? 1 : 0);
   };
-  for (const std::string& word : words.functions) {
-    const std::size_t sign = std::min(word.rfind('='), word.size());
-    const std::string theirs = without_colon(word.substr(0, sign));
-    const std::string ours = without_colon(word.substr(std::min(sign + 1, word.size())));
+  for (const std::string& token : args.functions) {
+    const std::size_t sign = std::min(token.rfind('='), token.size());
+    const std::string theirs = without_colon(token.substr(0, sign));
+    const std::string ours = without_colon(token.substr(std::min(sign + 1, token.size())));
     if (theirs.empty() || ours.empty()) {
       return UsageError{
-          "CLI006", "--function takes THEIRS=OURS, such as put-member=add, not \"" + word + '"'};
+          "CLI006", "--function takes THEIRS=OURS, such as put-member=add, not \"" + token + '"'};
     }
     if (!request.functions.emplace(theirs, ours).second) {
       return UsageError{"CLI007", "--function is given twice for " + theirs};
@@ -262,11 +263,11 @@ std::optional<UsageError> read_translation_flags(const CheckArgs& words, CheckRe
 
 // Lists the given flags that only some checkers read, and rejects one that no named checker reads.
 // Without --checker that is known only after the files are read.
-std::optional<UsageError> check_flag_effects(const CheckArgs& words, CheckRequest& request) {
+std::optional<UsageError> check_flag_effects(const CheckArgs& args, CheckRequest& request) {
   const std::pair<const char*, bool> flags[] = {
-      {"model", words.model.has_value()},     {"initial", !words.initial.empty()},
-      {"missing", words.missing.has_value()}, {"total", words.total.has_value()},
-      {"budget", words.budget.has_value()},   {"memory", words.memory.has_value()}};
+      {"model", args.model.has_value()},     {"initial", !args.initial.empty()},
+      {"missing", args.missing.has_value()}, {"total", args.total.has_value()},
+      {"budget", args.budget.has_value()},   {"memory", args.memory.has_value()}};
   for (const auto& [name, is_given] : flags) {
     if (is_given) request.checker_flags.emplace_back(name);
   }
@@ -278,45 +279,45 @@ std::optional<UsageError> check_flag_effects(const CheckArgs& words, CheckReques
 
 }  // namespace
 
-std::optional<UsageError> read_check_words(const CheckArgs& words, CheckRequest& request) {
-  if (auto error = check_names(words)) return error;
-  request.checkers = words.checkers;
-  request.format = words.format.value_or("");
-  request.verify = words.verify;
-  request.options.model = words.model.value_or("");
-  request.initial = words.initial;
+std::optional<UsageError> read_check_args(const CheckArgs& args, CheckRequest& request) {
+  if (auto error = check_names(args)) return error;
+  request.checkers = args.checkers;
+  request.format = args.format.value_or("");
+  request.verify = args.verify;
+  request.options.model = args.model.value_or("");
+  request.initial = args.initial;
   const std::pair<const char*, const std::optional<std::string>*> switches[] = {
-      {"fail", &words.fail},
-      {"failed-cas", &words.failed_cas},
-      {"nil-read", &words.nil_read},
-      {"negative-balance", &words.negative_balance},
-      {"failed-adds", &words.failed_adds},
-      {"duplicates", &words.duplicates},
-      {"unseen-messages", &words.unseen_messages},
-      {"sessions", &words.sessions},
-      {"wfr-keys", &words.wfr_keys},
-      {"sequential-keys", &words.sequential_keys},
-      {"linearizable-keys", &words.linearizable_keys}};
-  for (const auto& [name, word] : switches) {
-    if (!*word) continue;
+      {"fail", &args.fail},
+      {"failed-cas", &args.failed_cas},
+      {"nil-read", &args.nil_read},
+      {"negative-balance", &args.negative_balance},
+      {"failed-adds", &args.failed_adds},
+      {"duplicates", &args.duplicates},
+      {"unseen-messages", &args.unseen_messages},
+      {"sessions", &args.sessions},
+      {"wfr-keys", &args.wfr_keys},
+      {"sequential-keys", &args.sequential_keys},
+      {"linearizable-keys", &args.linearizable_keys}};
+  for (const auto& [name, token] : switches) {
+    if (!*token) continue;
     Args meanings;
     for (const std::string_view meaning : checkers::switch_values(name)) {
       meanings.emplace_back(meaning);
     }
-    if (auto error = check_choice("--" + std::string(name), **word, meanings)) return error;
-    request.switches.emplace_back(name, **word);
+    if (auto error = check_choice("--" + std::string(name), **token, meanings)) return error;
+    request.switches.emplace_back(name, **token);
   }
-  if (words.total) {
+  if (args.total) {
     std::int64_t total = 0;
-    if (!parse_integer(*words.total, total)) {
-      return UsageError{"CLI006", "--total takes a number, not \"" + *words.total + '"'};
+    if (!parse_integer(*args.total, total)) {
+      return UsageError{"CLI006", "--total takes a number, not \"" + *args.total + '"'};
     }
     request.options.total = total;
   }
-  if (auto error = read_info(words, request)) return error;
-  if (auto error = read_translation_flags(words, request)) return error;
-  if (auto error = read_budgets(words, request)) return error;
-  return check_flag_effects(words, request);
+  if (auto error = read_info(args, request)) return error;
+  if (auto error = read_translation_flags(args, request)) return error;
+  if (auto error = read_budgets(args, request)) return error;
+  return check_flag_effects(args, request);
 }
 
 }  // namespace ordeal::tools

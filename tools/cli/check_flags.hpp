@@ -14,22 +14,22 @@ namespace ordeal::tools {
 /// The arguments of `sim check` as typed, before validation.
 struct CheckArgs {
   Args files, checkers, initial, functions;
-  std::optional<std::string> model, format, budget, memory, time, color, picture, runs_dir;
+  std::optional<std::string> model, format, budget, memory, time, color, diagram, runs_dir;
   std::optional<std::string> fail, info, failed_cas, nil_read, negative_balance, total;
   std::optional<std::string> failed_adds, duplicates, unseen_messages, missing;
   std::optional<std::string> sessions, wfr_keys, sequential_keys, linearizable_keys;
-  bool border = false;
+  bool classify = false;
   bool verify = false;
   bool json = false;
 };
 
-/// Declares the flags that say what a history means, for other commands that check histories.
-void add_semantic_flags(CheckArgs& words, CommandLine& line);
+/// Declares the flags that define the semantics of a history. `sim record` uses them too.
+void add_semantic_flags(CheckArgs& args, CommandLine& line);
 
-/// Returns the command-line definition. Parsing it stores the arguments in `words`.
-CommandLine check_command_line(CheckArgs& words);
+/// Returns the command-line definition. Parsing it stores the arguments in `args`.
+CommandLine check_command_line(CheckArgs& args);
 
-/// Validates `words` and fills `request`. Returns the first error, if any.
-std::optional<UsageError> read_check_words(const CheckArgs& words, CheckRequest& request);
+/// Validates `args` and fills `request`. Returns the first error, if any.
+std::optional<UsageError> read_check_args(const CheckArgs& args, CheckRequest& request);
 
 }  // namespace ordeal::tools

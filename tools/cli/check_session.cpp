@@ -2,9 +2,9 @@
 
 #include <utility>
 
-#include "tools/app/check_picture.hpp"
+#include "tools/app/check_diagram.hpp"
 #include "tools/cli/usage.hpp"
-#include "tools/report/check_page.hpp"
+#include "tools/report/check_report.hpp"
 #include "tools/run/run_record.hpp"
 #include "tools/support/printable.hpp"
 
@@ -12,34 +12,35 @@ namespace ordeal::tools {
 
 using Outcome = CheckedFile::Outcome;
 
-CheckSession::CheckSession(const CheckArgs& words, bool many, Environment& env)
+CheckSession::CheckSession(const CheckArgs& args, bool has_many_files, Environment& env)
     : env_(env),
-      many_(many),
-      json_(words.json),
-      style_(style_for(env, words.color.value_or("auto"), env.out_is_terminal)),
-      err_style_(style_for(env, words.color.value_or("auto"), env.err_is_terminal)) {}
+      has_many_files_(has_many_files),
+      json_(args.json),
+      style_(style_for(env, args.color.value_or("auto"), env.out_is_terminal)),
+      err_style_(style_for(env, args.color.value_or("auto"), env.err_is_terminal)) {}
 
 void CheckSession::show(const CheckedFile& file) {
   counts_.add(file);
-  if (file.outcome == Outcome::passed_over) return;
+  if (file.outcome == Outcome::skipped) return;
   if (file.outcome != Outcome::evaluated) return report_unreadable(file);
   for (std::size_t i = 0; i < file.reports.size(); ++i) {
     const checkers::Report& report = file.reports[i];
     const auto* proof = i < file.certifications.size() ? &file.certifications[i] : nullptr;
     if (json_) {
       checks_.push_back(check_json(file.name, file.format, *file.history, report, proof));
-    } else if (many_) {
-      env_.out << for_terminal(style_, check_line(style_, file.name, *file.history, report, proof));
+    } else if (has_many_files_) {
+      env_.out << for_terminal(style_,
+                               check_report_line(style_, file.name, *file.history, report, proof));
     } else {
       env_.out << for_terminal(
-          style_, check_page(style_, file.name, file.format, *file.history, report, proof));
+          style_, check_report(style_, file.name, file.format, *file.history, report, proof));
     }
   }
 }
 
-void CheckSession::draw(const CheckedFile& file, const std::string& place) {
+void CheckSession::draw(const CheckedFile& file, const std::string& path) {
   if (file.outcome != Outcome::evaluated) return;
-  const WrittenPicture written = write_picture(file, place);
+  const WrittenDiagram written = write_diagram(file, path);
   if (!written.error.empty()) {
     is_output_lost_ = true;
     return print_error(written.error);
@@ -50,8 +51,8 @@ void CheckSession::draw(const CheckedFile& file, const std::string& place) {
 ExitCode CheckSession::finish() {
   if (counts_.total_files() == 0) print_error("no history was found in the given paths");
   if (json_) {
-    const bool one = !many_ && checks_.size() == 1;
-    if (one || !checks_.empty() || !unreadable_.empty() || many_) {
+    const bool one = !has_many_files_ && checks_.size() == 1;
+    if (one || !checks_.empty() || !unreadable_.empty() || has_many_files_) {
       const Json document = one ? checks_[0]
                                 : Json{{"format", "sim-checks"},
                                        {"version", 1},
@@ -60,8 +61,8 @@ ExitCode CheckSession::finish() {
                                        {"counts", counts_.line()}};
       env_.out << document.dump(2, ' ', false, Json::error_handler_t::replace) << '\n';
     }
-  } else if (many_ || !counts_.has_unread()) {
-    env_.out << listed_line("", counts_.line());
+  } else if (has_many_files_ || !counts_.has_unread()) {
+    env_.out << list_item_line("", counts_.line());
   }
   env_.out << std::flush;
   const ExitCode exit = counts_.exit();

@@ -15,14 +15,14 @@ namespace ordeal::tools {
 
 class CheckSession {
  public:
-  /// If `many` is true, prints one line per result instead of a full report.
-  CheckSession(const CheckArgs& words, bool many, Environment& env);
+  /// If `has_many_files` is true, prints one line per result instead of a full report.
+  CheckSession(const CheckArgs& args, bool has_many_files, Environment& env);
 
   /// Counts `file` and prints its results or read error. JSON output is buffered until `finish()`.
   void show(const CheckedFile& file);
-  /// Writes the diagram of `file` to `place`. A write error does not change any verdict, but turns
+  /// Writes the diagram of `file` to `path`. A write error does not change any verdict, but turns
   /// exit code `ok` into `output_lost`.
-  void draw(const CheckedFile& file, const std::string& place);
+  void draw(const CheckedFile& file, const std::string& path);
   /// Prints the summary line or the JSON document, and returns the exit code.
   ExitCode finish();
 
@@ -31,7 +31,7 @@ class CheckSession {
   void print_error(const std::string& text);
 
   Environment& env_;
-  bool many_;
+  bool has_many_files_;
   bool json_;
   Style style_;
   Style err_style_;

@@ -9,11 +9,11 @@
 #include "tools/cli/commands.hpp"
 #include "tools/cli/usage.hpp"
 #include "tools/exec/exec_protocol.hpp"
-#include "tools/report/atlas_page.hpp"
-#include "tools/search/run_watch.hpp"
+#include "tools/report/atlas_markdown.hpp"
+#include "tools/search/watchdog.hpp"
 #include "tools/support/log.hpp"
 #include "tools/support/printable.hpp"
-#include "tools/support/shell_word.hpp"
+#include "tools/support/shell_quote.hpp"
 #include "tools/support/suggest.hpp"
 #include "tools/support/version.hpp"
 
@@ -41,13 +41,13 @@ std::string greeting(const Environment& env) {
       {"keep @last", "save a failure as a regression test"},
       {"new my_protocol", "create a project for your own protocol"},
       {"learn", "work through graded exercises"}};
-  const std::size_t width = as_typed(kToTry[0].first).size() + 3;
-  for (const auto& [words, about] : kToTry) {
-    out += hanging("  " + padded(as_typed(words), width), about);
+  const std::size_t width = sim_command(kToTry[0].first).size() + 3;
+  for (const auto& [args, about] : kToTry) {
+    out += hanging("  " + padded(sim_command(args), width), about);
   }
   return out + "\n" +
-         hanging("Help      ", as_typed("help") + ", " + as_typed("help COMMAND") + ", " +
-                                   as_typed("list scenarios")) +
+         hanging("Help      ", sim_command("help") + ", " + sim_command("help COMMAND") + ", " +
+                                   sim_command("list scenarios")) +
          hanging("Learn     ", guide(env));
 }
 
@@ -70,7 +70,7 @@ const CommandSpec* find_command(const std::string& verb) {
   return row == commands().end() ? nullptr : &*row;
 }
 
-ExitCode unknown_verb(const std::string& word, Environment& env) {
+ExitCode unknown_verb(const std::string& token, Environment& env) {
   std::vector<std::string> verbs = {"help"};
   std::string all;
   for (const CommandSpec& command : commands()) {
@@ -78,16 +78,16 @@ ExitCode unknown_verb(const std::string& word, Environment& env) {
     all += (all.empty() ? "" : ", ") + std::string(command.verb);
   }
   const Style style = style_for(env, "auto", env.err_is_terminal);
-  if (const auto error = unicode_dash_error({word})) {
-    return report_usage_error(*error, as_typed("COMMAND ..."), style, env);
+  if (const auto error = unicode_dash_error({token})) {
+    return report_usage_error(*error, sim_command("COMMAND ..."), style, env);
   }
-  const std::string meant = probably_meant(word, verbs);
-  const bool is_flag = word.starts_with("-");
+  const std::string meant = spelling_suggestion(token, verbs);
+  const bool is_flag = token.starts_with("-");
   return report_usage_error(
       {is_flag ? "CLI001" : "CLI002",
-       (is_flag ? "unknown flag \"" : "unknown command \"") + word + '"' +
+       (is_flag ? "unknown flag \"" : "unknown command \"") + token + '"' +
            (meant.empty() ? "; the commands are " + all : did_you_mean(meant))},
-      as_typed("COMMAND ..."), style, env);
+      sim_command("COMMAND ..."), style, env);
 }
 
 // Implements `sim help` and `sim help COMMAND`.
@@ -95,7 +95,7 @@ ExitCode help(const std::vector<std::string>& arguments,
               const std::vector<protocols::ProtocolSpec>& specs, Environment& env) {
   if (arguments.size() > 1) {
     return report_usage_error({"CLI005", "unexpected argument \"" + arguments[1] + '"'},
-                              as_typed("help [COMMAND]"),
+                              sim_command("help [COMMAND]"),
                               style_for(env, "auto", env.err_is_terminal), env);
   }
   if (arguments.empty()) {
@@ -118,9 +118,9 @@ ExitCode dispatch(const std::vector<std::string>& arguments,
   const bool alone = arguments.size() == 1;
   if (verb == "--help" && alone) return help({}, specs, env);
   if (verb == "help") return help({arguments.begin() + 1, arguments.end()}, specs, env);
-  if (verb == "--reference" && alone) return env.out << reference_page(), ExitCode::ok;
+  if (verb == "--reference" && alone) return env.out << reference_markdown(), ExitCode::ok;
   if (arguments == std::vector<std::string>{"--reference", "atlas"}) {
-    return env.out << atlas_page(), ExitCode::ok;
+    return env.out << atlas_markdown(), ExitCode::ok;
   }
   if (verb == "--version" && alone) return cmd_version({}, specs, env);
   if ((verb == "-v" || verb == "-vv" || verb == "--verbose") && !alone &&
@@ -156,12 +156,12 @@ int run_cli(const std::vector<std::string>& arguments,
     const ExitCode exit = dispatch(arguments, all_specs, env);
     env.out << std::flush;
     if (env.out) return static_cast<int>(exit);
-    if (RunWatch::interrupted() == SIGPIPE) return static_cast<int>(ExitCode::reader_left);
+    if (Watchdog::interrupted() == SIGPIPE) return static_cast<int>(ExitCode::broken_pipe);
     env.err << "error[SIM002]: the output could not be written in full\n";
     return static_cast<int>(exit == ExitCode::ok ? ExitCode::output_lost : exit);
   } catch (const std::exception& error) {
     std::string command = terminal().program;
-    for (const std::string& argument : arguments) command += ' ' + shell_word(argument);
+    for (const std::string& argument : arguments) command += ' ' + shell_quote(argument);
     env.err << "error[SIM001]: this is a bug in sim, not in your input: " << error.what()
             << "\n  sim " << sim_version() << ", " << compiler_text() << ", " << build_text()
             << "\n  " << command << '\n';
@@ -176,7 +176,7 @@ int run_cli(int argc, char** argv, const std::vector<protocols::ProtocolSpec>& s
   if (env.has("SIM_PROGRAM")) {
     env.terminal.program = *env.variable("SIM_PROGRAM");
   } else if (argc > 0) {
-    env.terminal.program = shell_word(argv[0]);
+    env.terminal.program = shell_quote(argv[0]);
   }
   return run_cli(std::vector<std::string>(argv + std::min(argc, 1), argv + argc), specs, env);
 }

@@ -5,17 +5,17 @@
 #include "tools/cli/usage.hpp"
 #include "tools/report/comparison_text.hpp"
 #include "tools/report/html/charts.hpp"
-#include "tools/report/html/page.hpp"
-#include "tools/report/run_page.hpp"
-#include "tools/search/run_watch.hpp"
+#include "tools/report/html/history_report.hpp"
+#include "tools/report/run_report.hpp"
+#include "tools/search/watchdog.hpp"
 #include "tools/support/atomic_file.hpp"
 #include "tools/support/markup.hpp"
-#include "tools/support/shell_word.hpp"
+#include "tools/support/shell_quote.hpp"
 
 namespace ordeal::tools {
 namespace {
 
-CommandLine compare_command_line(RunArgs& words) {
+CommandLine compare_command_line(RunArgs& args) {
   CommandLine line(
       "compare", "compare A [B] [flags]",
       "compares two runs: the differences in their scenarios, their metrics, and "
@@ -24,44 +24,43 @@ CommandLine compare_command_line(RunArgs& words) {
        {"compare FILE --set network.loss=5% --seeds 50", "the effect over many seeds"},
        {"compare FILE@1 FILE@2", "two seeds"},
        {"compare @last OTHER.yaml --output a.html", "an HTML report with charts"}});
-  line.add_positionals("REF", words.files, 1, 2);
+  line.add_positionals("REF", args.files, 1, 2);
   line.add({"--set", "PATH=VALUE",
             "set a key in B's scenario (without B: in a copy of A's); repeatable"},
-           words.sets);
+           args.sets);
   line.add({"--seeds", "A..B", "compare medians over seeds A to B; a single number N means 1..N"},
-           words.seeds);
-  line.add({"-j,--jobs", "N", "number of worker processes; default: one per processor"},
-           words.jobs);
-  line.add({"--output", "OUT.html", "also write an HTML report with charts"}, words.picture);
+           args.seeds);
+  line.add({"-j,--jobs", "N", "number of worker processes; default: one per processor"}, args.jobs);
+  line.add({"--output", "OUT.html", "also write an HTML report with charts"}, args.diagram);
   line.add_no_exec();
-  line.add({"--runs-dir", "DIR", "directory of saved runs; default: runs"}, words.runs_dir);
+  line.add({"--runs-dir", "DIR", "directory of saved runs; default: runs"}, args.runs_dir);
   line.add({"--progress", "HOW", "progress on stderr: auto, bar, plain, json or none"},
-           words.progress);
-  line.add({"--color", "WHEN", "auto, always or never"}, words.color);
+           args.progress);
+  line.add({"--color", "WHEN", "auto, always or never"}, args.color);
   return line;
 }
 
 // One of the two runs being compared.
 struct Side {
   std::string name;  // the reference and `--set` options, for display
-  ReferencedRun asked;
+  ReferencedRun referenced;
 
-  const Scenario& scenario() const { return asked.scenario.scenario; }
+  const Scenario& scenario() const { return referenced.scenario.scenario; }
 };
 
 std::optional<Side> side_of(const std::string& reference, const Args& sets, const RunFlags& flags,
                             const ProtocolSpecs& specs, Environment& env, ExitCode& exit) {
   const auto run = referenced_run(reference, flags.runs_dir, flags.color, specs, env, exit, sets);
   if (!run) return std::nullopt;
-  std::string name = shell_word(reference);
-  for (const std::string& set : sets) name += " --set " + shell_word(set);
+  std::string name = shell_quote(reference);
+  for (const std::string& set : sets) name += " --set " + shell_quote(set);
   return Side{name, *run};
 }
 
 using Sides = std::array<Side, 2>;
 
-std::string head_text(const char* letter, const Side& side, const std::string& came_of_it) {
-  return hanging(std::string(letter) + "  ", side.name) + came_of_it;
+std::string head_text(const char* letter, const Side& side, const std::string& outcome_text) {
+  return hanging(std::string(letter) + "  ", side.name) + outcome_text;
 }
 
 std::string verdict_text(const Style& style, const Side& side, const RunRecord& record) {
@@ -72,51 +71,52 @@ std::string verdict_text(const Style& style, const Side& side, const RunRecord& 
 
 // Returns the HTML report. It has the same text as the terminal output, with charts in place of the
 // table.
-std::string page_of(const Sides& sides, const std::array<MeasuredRun, 2>& runs,
-                    const std::string& before, const std::string& after) {
-  const auto words = [](const std::string& text) { return "<pre>" + escaped(text) + "</pre>\n"; };
+std::string report_of(const Sides& sides, const std::array<MeasuredRun, 2>& runs,
+                      const std::string& before, const std::string& after) {
+  const auto args = [](const std::string& text) { return "<pre>" + escaped(text) + "</pre>\n"; };
   std::vector<ChartedRun> charted;
   for (std::size_t i = 0; i < runs.size(); ++i) {
     const std::string letter = i == 0 ? "A" : "B";
     charted.push_back({letter, sides[i].scenario(), runs[i].run.result, runs[i].counts});
   }
-  return html_page(sides[0].name + " and " + sides[1].name,
-                   "<section><h1>Two runs compared</h1>\n" + words(before) + words(after) +
-                       "</section>\n" + charts_section(charted),
-                   "", "");
+  return html_document(sides[0].name + " and " + sides[1].name,
+                       "<section><h1>Two runs compared</h1>\n" + args(before) + args(after) +
+                           "</section>\n" + charts_section(charted),
+                       "", "");
 }
 
 ExitCode compare_runs(const Sides& sides, const RunFlags& flags, Environment& env) {
   const auto run = [](const Side& side) {
     sim::StackPool stacks(side.scenario().stack_size);
-    return measure(side.asked.scenario, side.asked.seed, stacks);
+    return measure(side.referenced.scenario, side.referenced.seed, stacks);
   };
   const std::array<MeasuredRun, 2> runs = {run(sides[0]), run(sides[1])};
   const auto chained = [&](std::size_t i) {
-    return ChainedRun{sides[i].scenario(), *sides[i].asked.scenario.spec, sides[i].asked.seed,
-                      runs[i].chain};
+    return ChainedRun{sides[i].scenario(), *sides[i].referenced.scenario.spec,
+                      sides[i].referenced.seed, runs[i].chain};
   };
-  const std::optional<Divergence> found_divergence = find_divergence(chained(0), chained(1));
-  if (const int signal = RunWatch::interrupted()) return interrupted_by(signal);
+  const std::optional<Divergence> divergence = find_divergence(chained(0), chained(1));
+  if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
   for (std::size_t i = 0; i < runs.size(); ++i) {
-    warn_of_another_trace(sides[i].asked, runs[i].run.result.digest, env);
+    warn_if_digest_differs(sides[i].referenced, runs[i].run.result.digest, env);
   }
   const auto before = [&](const Style& style) {
     return head_text("A", sides[0], verdict_text(style, sides[0], runs[0].run.record)) +
            head_text("B", sides[1], verdict_text(style, sides[1], runs[1].run.record)) +
            differences_text(style, differences_of(sides[0].scenario(), sides[1].scenario()));
   };
-  const std::string after = describe_divergence(found_divergence, runs[0].chain.size());
+  const std::string after = describe_divergence(divergence, runs[0].chain.size());
   const Style style = style_for(env, flags.color, env.out_is_terminal);
-  const std::string numbers = numbers_text(
-      "  In numbers:", compared({runs[0].run.record.numbers}, {runs[1].run.record.numbers}), 1);
+  const std::string numbers = metrics_table(
+      "  In numbers:", compare_metrics({runs[0].run.record.metrics}, {runs[1].run.record.metrics}),
+      1);
   env.out << for_terminal(style, before(style) + numbers + after) << std::flush;
-  if (!flags.picture) return ExitCode::ok;
+  if (!flags.diagram) return ExitCode::ok;
   const Style plain{.color = false, .unicode = true};
   const std::string problem =
-      write_file_atomically(*flags.picture, page_of(sides, runs, before(plain), after));
+      write_file_atomically(*flags.diagram, report_of(sides, runs, before(plain), after));
   if (problem.empty()) return ExitCode::ok;
-  env.err << listed_line("error: ", problem);
+  env.err << list_item_line("error: ", problem);
   return ExitCode::output_lost;
 }
 
@@ -124,28 +124,28 @@ ExitCode compare_seeds(const Sides& sides, const RunFlags& flags, Environment& e
   const SeedRange seeds = flags.seeds->range;
   const Style style = style_for(env, flags.color, env.out_is_terminal);
   std::string text;
-  std::array<std::vector<std::vector<Number>>, 2> numbers;
+  std::array<std::vector<std::vector<Metric>>, 2> numbers;
   for (std::size_t i = 0; i < sides.size(); ++i) {
     const auto begin = std::chrono::steady_clock::now();
-    auto measured = measure_seeds(sides[i].asked.scenario, seeds, flags, env);
-    if (!measured) return interrupted_by(RunWatch::interrupted());
+    auto measured = measure_seeds(sides[i].referenced.scenario, seeds, flags, env);
+    if (!measured) return interrupted_by(Watchdog::interrupted());
     const std::chrono::nanoseconds wall = std::chrono::steady_clock::now() - begin;
     text +=
-        head_text(i == 0 ? "A" : "B", sides[i], measured->tally.text(style, wall.count(), false));
+        head_text(i == 0 ? "A" : "B", sides[i], measured->summary.text(style, wall.count(), false));
     numbers[i] = std::move(measured->numbers);
   }
   text += differences_text(style, differences_of(sides[0].scenario(), sides[1].scenario()));
-  text += numbers_text("  Medians:", compared(numbers[0], numbers[1]), numbers[0].size());
+  text += metrics_table("  Medians:", compare_metrics(numbers[0], numbers[1]), numbers[0].size());
   env.out << for_terminal(style, text) << std::flush;
   return ExitCode::ok;
 }
 
-std::optional<UsageError> contradiction_in(const RunArgs& words) {
-  if (words.files.size() == 1 && words.sets.empty()) {
+std::optional<UsageError> contradiction_in(const RunArgs& args) {
+  if (args.files.size() == 1 && args.sets.empty()) {
     return UsageError{"CLI008",
                       "nothing to compare it with: name another run, or change a key with --set"};
   }
-  if (words.seeds && words.picture) {
+  if (args.seeds && args.diagram) {
     return UsageError{"CLI007", "--output shows two runs, and --seeds asks for many"};
   }
   return std::nullopt;
@@ -154,30 +154,30 @@ std::optional<UsageError> contradiction_in(const RunArgs& words) {
 }  // namespace
 
 ExitCode cmd_compare(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
-  RunArgs words;
-  CommandLine line = compare_command_line(words);
+  RunArgs args;
+  CommandLine line = compare_command_line(args);
   ExitCode exit = ExitCode::ok;
   if (!read_arguments(line, arguments, env, exit)) return exit;
-  const auto read = read_run_flags(words, env);
+  const auto read = read_run_flags(args, env);
   const auto* wrong = std::get_if<UsageError>(&read);
-  const auto error = wrong != nullptr ? std::optional(*wrong) : contradiction_in(words);
+  const auto error = wrong != nullptr ? std::optional(*wrong) : contradiction_in(args);
   if (error) {
     const Style style = style_for(env, "auto", env.err_is_terminal);
     return report_usage_error(*error, line.usage(), style, env);
   }
   const RunFlags& flags = std::get<RunFlags>(read);
-  const auto a = side_of(words.files.front(), {}, flags, specs, env, exit);
+  const auto a = side_of(args.files.front(), {}, flags, specs, env, exit);
   if (!a) return exit;
-  const auto b = side_of(words.files.back(), words.sets, flags, specs, env, exit);
+  const auto b = side_of(args.files.back(), args.sets, flags, specs, env, exit);
   if (!b) return exit;
-  RunWatch::forget_interrupt();
-  const RunWatch watch(&end_spinning);
-  return words.seeds ? compare_seeds({*a, *b}, flags, env) : compare_runs({*a, *b}, flags, env);
+  Watchdog::clear_interrupt();
+  const Watchdog watch(&exit_on_stall);
+  return args.seeds ? compare_seeds({*a, *b}, flags, env) : compare_runs({*a, *b}, flags, env);
 }
 
 std::string compare_help() {
-  RunArgs words;
-  return compare_command_line(words).help();
+  RunArgs args;
+  return compare_command_line(args).help();
 }
 
 }  // namespace ordeal::tools

@@ -1,4 +1,4 @@
-#include "tools/app/perform.hpp"
+#include "tools/app/execute_run.hpp"
 #include "tools/app/referenced_run.hpp"
 #include "tools/cli/commands.hpp"
 #include "tools/cli/reference_flags.hpp"
@@ -6,7 +6,7 @@
 #include "tools/cli/usage.hpp"
 #include "tools/report/export/formats.hpp"
 #include "tools/scenario/fields.hpp"
-#include "tools/search/run_watch.hpp"
+#include "tools/search/watchdog.hpp"
 #include "tools/support/atomic_file.hpp"
 
 namespace ordeal::tools {
@@ -23,7 +23,7 @@ Args names_of_formats() {
   return names;
 }
 
-CommandLine export_command_line(ExportArgs& words) {
+CommandLine export_command_line(ExportArgs& args) {
   CommandLine line("export", "export REF --to FORMAT [flags]",
                    "writes a run in the format of another tool.",
                    {{"export @last --to perfetto --output run.json", "for ui.perfetto.dev"},
@@ -33,70 +33,71 @@ CommandLine export_command_line(ExportArgs& words) {
     formats += (formats.empty() ? "" : "; ") + std::string(format.name) + ": ";
     formats += format.about;
   }
-  line.add({"--to", "FORMAT", formats}, words.to);
-  line.add({"--output", "FILE", "output file; default: stdout"}, words.output);
-  add_reference(line, words);
+  line.add({"--to", "FORMAT", formats}, args.to);
+  line.add({"--output", "FILE", "output file; default: stdout"}, args.output);
+  add_reference(line, args);
   return line;
 }
 
 // Sets `found` to the format whose name uniquely starts with the `--to` argument, or returns a
 // usage error.
-std::optional<UsageError> find_format(const ExportArgs& words, const ExportFormat*& found) {
-  if (!words.to) {
-    return UsageError{"CLI008", "--to is missing: the formats are " + listed(names_of_formats())};
+std::optional<UsageError> find_format(const ExportArgs& args, const ExportFormat*& found) {
+  if (!args.to) {
+    return UsageError{"CLI008",
+                      "--to is missing: the formats are " + comma_list(names_of_formats())};
   }
   std::size_t count = 0;
   for (const ExportFormat& format : export_formats()) {
-    if (!format.name.starts_with(*words.to)) continue;
+    if (!format.name.starts_with(*args.to)) continue;
     found = &format;
     ++count;
   }
   if (count == 1) return std::nullopt;
-  return check_choice("--to", *words.to, names_of_formats());
+  return check_choice("--to", *args.to, names_of_formats());
 }
 
 }  // namespace
 
 ExitCode cmd_export(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
-  ExportArgs words;
-  CommandLine line = export_command_line(words);
+  ExportArgs args;
+  CommandLine line = export_command_line(args);
   ExitCode exit = ExitCode::ok;
   const ExportFormat* format = nullptr;
-  const auto run = read_reference(line, words, arguments, specs, env, exit,
-                                  [&] { return find_format(words, format); });
+  const auto run = read_reference(line, args, arguments, specs, env, exit,
+                                  [&] { return find_format(args, format); });
   if (!run) return exit;
-  RunWatch::forget_interrupt();
-  const RunWatch watch(&end_spinning);
-  const ReadyScenario& ready = run->scenario;
-  sim::StackPool stacks(ready.scenario.stack_size);
-  const PerformOptions requested{run->seed, {}, false, false};
-  const RunResult result = perform(ready, requested, stacks).result;
-  if (const int signal = RunWatch::interrupted()) return interrupted_by(signal);
-  if (format->is_of_clients && result.history.operations().empty()) {
+  Watchdog::clear_interrupt();
+  const Watchdog watch(&exit_on_stall);
+  const ValidatedScenario& validated = run->scenario;
+  sim::StackPool stacks(validated.scenario.stack_size);
+  const ExecuteOptions requested{run->seed, {}, false, false};
+  const RunResult result = execute_run(validated, requested, stacks).result;
+  if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
+  if (format->needs_clients && result.history.operations().empty()) {
     return report_usage_error({"CLI006", "--to " + std::string(format->name) +
                                              " exports client operations, and this run has "
                                              "none"},
                               line.usage(), style_for(env, "auto", env.err_is_terminal), env);
   }
-  warn_of_another_trace(*run, result.digest, env);
+  warn_if_digest_differs(*run, result.digest, env);
   const auto write = [&](std::ostream& out) -> std::string {
-    const auto retell = [&](const OnEvent& on_event) {
-      retrace(ready, requested, on_event, stacks);
+    const auto replay_events = [&](const OnEvent& on_event) {
+      retrace(validated, requested, on_event, stacks);
     };
-    format->write({ready.scenario, result, retell}, out);
-    return RunWatch::interrupted() ? "interrupted" : "";
+    format->write({validated.scenario, result, replay_events}, out);
+    return Watchdog::interrupted() ? "interrupted" : "";
   };
   const std::string problem =
-      words.output ? write_file_atomically(*words.output, write) : write(env.out);
-  if (const int signal = RunWatch::interrupted()) return interrupted_by(signal);
+      args.output ? write_file_atomically(*args.output, write) : write(env.out);
+  if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
   if (problem.empty()) return ExitCode::ok;
-  env.err << listed_line("error: ", problem);
+  env.err << list_item_line("error: ", problem);
   return ExitCode::output_lost;
 }
 
 std::string export_help() {
-  ExportArgs words;
-  return export_command_line(words).help();
+  ExportArgs args;
+  return export_command_line(args).help();
 }
 
 }  // namespace ordeal::tools

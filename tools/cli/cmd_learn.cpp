@@ -11,7 +11,7 @@
 #include "tools/learn/grade.hpp"
 #include "tools/learn/kinds.hpp"
 #include "tools/learn/submission.hpp"
-#include "tools/search/run_watch.hpp"
+#include "tools/search/watchdog.hpp"
 #include "tools/support/atomic_file.hpp"
 #include "tools/support/parse_integer.hpp"
 
@@ -30,7 +30,7 @@ struct LearnArgs {
   bool hint = false;
 };
 
-CommandLine learn_command_line(LearnArgs& words) {
+CommandLine learn_command_line(LearnArgs& args) {
   CommandLine line(
       "learn", "learn [N] [flags]",
       "lists the exercises. With N, creates a folder for exercise N, or checks the solution in it.",
@@ -38,24 +38,24 @@ CommandLine learn_command_line(LearnArgs& words) {
        {"learn 3", "start exercise 3; run again to check it"},
        {"learn 3 --hint", "show the next hint"},
        {"learn 3 --grade gradescope --folder HANDED_IN", "grade a submission"}});
-  line.add_positionals("N", words.numbers, 0, 1);
+  line.add_positionals("N", args.numbers, 0, 1);
   line.add({"--language", "NAME", "language of the starter code: python (default) or cpp"},
-           words.language);
+           args.language);
   line.add({"--folder", "DIR", "folder of the solution; default: the exercise's name"},
-           words.folder);
-  line.add({"--hint", "", "show a hint for the first check that fails"}, words.hint);
+           args.folder);
+  line.add({"--hint", "", "show a hint for the first check that fails"}, args.hint);
   line.add({"--grade", "FORM", "run every check and print the score: plain, junit or gradescope"},
-           words.grade);
-  line.add({"--seeds", "A..B", "grade with these seeds instead of the public seeds"}, words.seeds);
-  line.add({"--salt", "FILE", "derive secret grading seeds from this file"}, words.salt);
+           args.grade);
+  line.add({"--seeds", "A..B", "grade with these seeds instead of the public seeds"}, args.seeds);
+  line.add({"--salt", "FILE", "derive secret grading seeds from this file"}, args.salt);
   return line;
 }
 
 // The context and actions of one `sim learn` invocation.
 class Lesson {
  public:
-  Lesson(const LearnArgs& words, const ProtocolSpecs& specs, Environment& env, fs::path course)
-      : words_(words),
+  Lesson(const LearnArgs& args, const ProtocolSpecs& specs, Environment& env, fs::path course)
+      : args_(args),
         specs_(specs),
         env_(env),
         course_(std::move(course)),
@@ -69,7 +69,7 @@ class Lesson {
       env_.out << padded(number, 4) << style_.painted(Tint::strong, exercise->title) << '\n'
                << hanging("    ", exercise->question);
     }
-    env_.out << "\nBegin with: " << as_typed("learn 1") << '\n';
+    env_.out << "\nBegin with: " << sim_command("learn 1") << '\n';
     return ExitCode::ok;
   }
 
@@ -80,13 +80,13 @@ class Lesson {
       if (static_cast<std::uint64_t>(exercise->number()) == number) return study(*exercise);
     }
     return print_outcome(ExitCode::not_found, "there is no exercise " + std::to_string(number) +
-                                                  "; " + as_typed("learn") + " lists them");
+                                                  "; " + sim_command("learn") + " lists them");
   }
 
  private:
   ExitCode print_outcome(ExitCode exit, const std::string& problem) {
     const Style style = style_for(env_, "auto", env_.err_is_terminal);
-    env_.err << listed_line(style.painted(Tint::bad, "error:") + ' ', problem);
+    env_.err << list_item_line(style.painted(Tint::bad, "error:") + ' ', problem);
     return exit;
   }
 
@@ -100,14 +100,14 @@ class Lesson {
   ExitCode study(const Exercise& exercise) {
     std::error_code ignored;
     const bool is_inside = fs::current_path(ignored).filename() == exercise.name();
-    const fs::path folder = words_.folder.value_or(is_inside ? "." : exercise.name());
-    if (words_.grade) return grade(exercise, folder);
+    const fs::path folder = args_.folder.value_or(is_inside ? "." : exercise.name());
+    if (args_.grade) return grade(exercise, folder);
     return fs::exists(folder, ignored) ? check(exercise, folder) : begin(exercise, folder);
   }
 
   ExitCode begin(const Exercise& exercise, const fs::path& folder) {
     CourseContext course_context{specs_, env_};
-    course_context.language = words_.language.value_or(course_context.language);
+    course_context.language = args_.language.value_or(course_context.language);
     const auto languages = course_languages();
     if (std::ranges::find(languages, course_context.language, &CourseLanguage::name) ==
         languages.end()) {
@@ -121,7 +121,7 @@ class Lesson {
                            folder.string() + "/ was not created: " + draft.error());
     }
     env_.out << "made " << folder.string() << "/: read README.md there, work in " << file
-             << ", and run " << as_typed("learn " + std::to_string(exercise.number()))
+             << ", and run " << sim_command("learn " + std::to_string(exercise.number()))
              << " again\n";
     return ExitCode::ok;
   }
@@ -129,13 +129,13 @@ class Lesson {
   // Runs the exercise's checks in order and stops at the first failure.
   ExitCode check(const Exercise& exercise, const fs::path& folder) {
     env_.out << exercise.number() << ". " << style_.painted(Tint::strong, exercise.title) << "\n\n";
-    const CourseContext course_context{specs_, env_, {}, nullptr, words_.seeds, {}};
-    const AnswerCheck evaluate =
+    const CourseContext course_context{specs_, env_, {}, nullptr, args_.seeds, {}};
+    const SubmissionChecker evaluate =
         find_exercise_kind(exercise.kind)->open(exercise, folder, course_context);
     std::size_t passed = 0;
     for (const ExerciseCheck& each : exercise.checks) {
-      const CheckedPart part = evaluate(each);
-      if (const int signal = RunWatch::interrupted()) return interrupted_by(signal);
+      const ExerciseCheckResult part = evaluate(each);
+      if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
       if (part.is_passed) {
         ++passed;
         env_.out << "  " << style_.painted(Tint::good, style_.tick()) << ' '
@@ -152,7 +152,8 @@ class Lesson {
   std::string next_text(const Exercise& exercise) const {
     for (const fs::path& folder : exercise_folders(course_)) {
       if (folder <= exercise.folder) continue;
-      return " Next: " + as_typed("learn " + std::to_string(std::stoi(folder.filename().string())));
+      return " Next: " +
+             sim_command("learn " + std::to_string(std::stoi(folder.filename().string())));
     }
     return "";
   }
@@ -172,18 +173,19 @@ class Lesson {
     return width + 2;
   }
 
-  void report_failure(const Exercise& exercise, const CheckedPart& part, const fs::path& folder) {
+  void report_failure(const Exercise& exercise, const ExerciseCheckResult& part,
+                      const fs::path& folder) {
     const ExerciseCheck& check = *part.check;
     env_.out << "  " << style_.painted(Tint::bad, style_.cross()) << ' '
              << padded(check.name, width_of(exercise)) << check.about << "\n\n"
              << hanging("    ", part.title);
-    std::istringstream story(part.story);
+    std::istringstream story(part.details);
     for (std::string line; std::getline(story, line);) env_.out << hanging("    ", line);
     if (!part.next.empty()) env_.out << '\n';
     for (const NextCommand& next : part.next) {
       env_.out << "  " << padded(next.purpose, 9) << next.command << '\n';
     }
-    if (words_.hint) {
+    if (args_.hint) {
       report_hint(check, folder);
     } else if (!check.hints.empty()) {
       env_.out << "  stuck?   add --hint\n";
@@ -195,7 +197,7 @@ class Lesson {
   void report_hint(const ExerciseCheck& check, const fs::path& folder) {
     const fs::path file = folder / (".hints_" + check.name);
     std::uint64_t given = 0;
-    const std::string before = text_of_file(file);
+    const std::string before = read_file_or_empty(file);
     parse_unsigned(before.substr(0, before.find('\n')), given);
     given = std::min<std::uint64_t>(given + 1, check.hints.size());
     write_file_atomically(file.string(), std::to_string(given) + '\n');
@@ -213,30 +215,31 @@ class Lesson {
     }
     // Hide the parent directory too: it may contain other students' submissions.
     std::vector<fs::path> hidden = {course_, fs::canonical(folder).parent_path()};
-    if (words_.salt) hidden.emplace_back(*words_.salt);
+    if (args_.salt) hidden.emplace_back(*args_.salt);
     std::optional<Sandbox> sandbox;
     if (exercise.kind == "program") sandbox.emplace(hidden);
     if (sandbox && !sandbox->warning().empty()) {
       env_.err << hanging("warning: ", sandbox->warning());
     }
-    const CourseContext course_context{specs_,       env_,       {}, sandbox ? &*sandbox : nullptr,
-                                       words_.seeds, words_.salt};
+    const CourseContext course_context{specs_,      env_,      {}, sandbox ? &*sandbox : nullptr,
+                                       args_.seeds, args_.salt};
     const std::optional<std::string> refusal = reason_to_refuse(folder);
-    const AnswerCheck evaluate =
+    const SubmissionChecker evaluate =
         refusal ? fail_every_check("the submission is refused: " + *refusal, "")
                 : find_exercise_kind(exercise.kind)->open(exercise, folder, course_context);
-    std::vector<CheckedPart> parts;
+    std::vector<ExerciseCheckResult> parts;
     for (const ExerciseCheck& each : exercise.checks) {
       parts.push_back(evaluate(each));
-      if (const int signal = RunWatch::interrupted()) return interrupted_by(signal);
+      if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
     }
-    const auto text = grade_text(*words_.grade, exercise, parts);
+    const auto text = grade_text(*args_.grade, exercise, parts);
     if (!text) return print_outcome(ExitCode::usage, "--grade is plain, junit or gradescope");
     env_.out << *text;
-    return std::ranges::all_of(parts, &CheckedPart::is_passed) ? ExitCode::ok : ExitCode::violation;
+    return std::ranges::all_of(parts, &ExerciseCheckResult::is_passed) ? ExitCode::ok
+                                                                       : ExitCode::violation;
   }
 
-  const LearnArgs& words_;
+  const LearnArgs& args_;
   const ProtocolSpecs& specs_;
   Environment& env_;
   const fs::path course_;
@@ -246,8 +249,8 @@ class Lesson {
 }  // namespace
 
 ExitCode cmd_learn(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
-  LearnArgs words;
-  CommandLine line = learn_command_line(words);
+  LearnArgs args;
+  CommandLine line = learn_command_line(args);
   ExitCode exit = ExitCode::ok;
   if (!read_arguments(line, arguments, env, exit)) return exit;
   const Style style = style_for(env, "auto", env.err_is_terminal);
@@ -257,37 +260,37 @@ ExitCode cmd_learn(const Args& arguments, const ProtocolSpecs& specs, Environmen
     return ExitCode::not_found;
   }
   std::error_code ignored;
-  if (words.salt && (!fs::is_regular_file(*words.salt, ignored) || fs::is_empty(*words.salt))) {
-    env.err << style.painted(Tint::bad, "error:") << " there is no salt in " << *words.salt
+  if (args.salt && (!fs::is_regular_file(*args.salt, ignored) || fs::is_empty(*args.salt))) {
+    env.err << style.painted(Tint::bad, "error:") << " there is no salt in " << *args.salt
             << ": the file must contain some random text\n";
     return ExitCode::not_found;
   }
-  if (words.seeds) {
-    const std::optional<SeedRange> seeds = parse_seeds(*words.seeds);
-    if (!seeds || (seeds->last == 0 && words.seeds->find('.') == std::string::npos)) {
+  if (args.seeds) {
+    const std::optional<SeedRange> seeds = parse_seeds(*args.seeds);
+    if (!seeds || (seeds->last == 0 && args.seeds->find('.') == std::string::npos)) {
       return report_usage_error(
-          {"CLI006", "--seeds takes a range such as 1..200, not \"" + *words.seeds + '"'},
+          {"CLI006", "--seeds takes a range such as 1..200, not \"" + *args.seeds + '"'},
           line.usage(), style, env);
     }
   }
-  RunWatch::forget_interrupt();
+  Watchdog::clear_interrupt();
   // Disable the wall-clock stall limit. Submissions have their own limits, which do not depend on
   // machine load.
-  const RunWatch watch(&end_spinning, nullptr, std::numeric_limits<int>::max());
-  Lesson lesson(words, specs, env, course);
-  if (words.numbers.empty()) return lesson.list();
+  const Watchdog watch(&exit_on_stall, nullptr, std::numeric_limits<int>::max());
+  Lesson lesson(args, specs, env, course);
+  if (args.numbers.empty()) return lesson.list();
   std::uint64_t number = 0;
-  if (!parse_unsigned(words.numbers.front(), number)) {
+  if (!parse_unsigned(args.numbers.front(), number)) {
     return report_usage_error(
-        {"CLI006", "expected an exercise number, not \"" + words.numbers.front() + "\""},
+        {"CLI006", "expected an exercise number, not \"" + args.numbers.front() + "\""},
         line.usage(), style, env);
   }
   return lesson.study(number);
 }
 
 std::string learn_help() {
-  LearnArgs words;
-  return learn_command_line(words).help();
+  LearnArgs args;
+  return learn_command_line(args).help();
 }
 
 }  // namespace ordeal::tools

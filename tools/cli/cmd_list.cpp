@@ -17,7 +17,7 @@
 #include "tools/scenario/fields.hpp"
 #include "tools/scenario/find_scenario.hpp"
 #include "tools/scenario/load.hpp"
-#include "tools/scenario/reading.hpp"
+#include "tools/scenario/parsers.hpp"
 #include "tools/support/suggest.hpp"
 #include "tools/workload/workload_spec.hpp"
 
@@ -42,17 +42,17 @@ const Args& list_names() {
   return names;
 }
 
-CommandLine list_command_line(ListArgs& words) {
+CommandLine list_command_line(ListArgs& args) {
   CommandLine line("list", "list WHAT [NAME [NAME] | FOLDER]",
-                   "lists one of: " + listed(list_names()) + '.',
+                   "lists one of: " + comma_list(list_names()) + '.',
                    {{"list scenarios", "in the folder scenarios, and those bundled with sim"},
                     {"list protocols", "with broken variants, settings, and names for scripts"},
                     {"list protocols raft", "a single entry"},
                     {"list lattice", "consistency models and their implications"},
                     {"list lattice SER SI", "the smallest history that distinguishes two models"},
                     {"list codes", "codes of errors, warnings and violations"}});
-  line.add_positionals("what to list", words.what, 1, 3);
-  line.add({"--json", "", "print one JSON document"}, words.json);
+  line.add_positionals("what to list", args.what, 1, 3);
+  line.add({"--json", "", "print one JSON document"}, args.json);
   return line;
 }
 
@@ -66,7 +66,7 @@ Entry entry_of(const std::string& name, const std::filesystem::path& file,
                const ProtocolSpecs& specs) {
   const LoadedScenario loaded = load_scenario(file, specs);
   return {name, loaded.scenario ? first_sentence(loaded.scenario->about)
-                                : "(not readable: " + as_typed("lint") + ")"};
+                                : "(not readable: " + sim_command("lint") + ")"};
 }
 
 // Lists the scenarios under `folder` (default: `scenarios`) by path, followed by the bundled
@@ -75,13 +75,14 @@ Entries scenarios_in(const std::string& folder, const Args& shared, const Protoc
   namespace fs = std::filesystem;
   const fs::path here = folder.empty() ? "scenarios" : folder;
   Entries entries;
-  for (const fs::path& file : scenarios_below(here)) entries.push_back(entry_of(file, file, specs));
+  for (const fs::path& file : list_scenario_files(here))
+    entries.push_back(entry_of(file, file, specs));
   for (const std::string& each : shared) {
     const fs::path scenarios = fs::path(each) / "scenarios";
     std::error_code ignored;
     if (fs::equivalent(scenarios / folder, here, ignored)) continue;
-    for (const fs::path& file : scenarios_below(scenarios / folder)) {
-      entries.push_back(entry_of(name_below(file, scenarios), file, specs));
+    for (const fs::path& file : list_scenario_files(scenarios / folder)) {
+      entries.push_back(entry_of(scenario_name_of(file, scenarios), file, specs));
     }
   }
   return entries;
@@ -91,24 +92,23 @@ Entries scenarios_in(const std::string& folder, const Args& shared, const Protoc
 Entry settings_of(const protocols::ProtocolSpec& spec) {
   Entry settings{"settings", "the keys of nodes.settings, with their defaults"};
   for (const protocols::SettingSpec& row : spec.settings) {
-    const bool is_choice = row.kind.find('|') != std::string::npos;
-    settings.parts.push_back(
-        {row.name + ": " + row.default_value,
-         row.about + (is_choice ? " (" + listed(choices_of(row.kind)) + ")" : "")});
+    const bool is_choice = row.kind == protocols::SettingKind::choice;
+    settings.parts.push_back({row.name + ": " + row.default_value,
+                              row.about + (is_choice ? " (" + comma_list(row.choices) + ")" : "")});
   }
   return settings;
 }
 
 // Appends the operator commands, messages, failpoints and roles that script steps and
 // event-triggered faults can refer to.
-void add_words_of_scripts(const protocols::ProtocolSpec& spec, Entry& entry) {
+void add_script_names(const protocols::ProtocolSpec& spec, Entry& entry) {
   for (const protocols::CommandSpec& command : spec.commands) {
     entry.parts.push_back({"operator: " + command.name, command.about});
   }
-  if (!spec.messages.empty()) entry.parts.push_back({"messages", listed(spec.messages)});
-  if (!spec.failpoints.empty()) entry.parts.push_back({"marks", listed(spec.failpoints)});
+  if (!spec.messages.empty()) entry.parts.push_back({"messages", comma_list(spec.messages)});
+  if (!spec.failpoints.empty()) entry.parts.push_back({"failpoints", comma_list(spec.failpoints)});
   if (spec.roles && !spec.roles->empty()) {
-    entry.parts.push_back({"roles", listed(*spec.roles)});
+    entry.parts.push_back({"roles", comma_list(*spec.roles)});
   }
 }
 
@@ -120,14 +120,14 @@ Entries protocols_of(const ProtocolSpecs& specs) {
       entry.parts.push_back({variant.name, variant.about});
     }
     if (!spec.settings.empty()) entry.parts.push_back(settings_of(spec));
-    if (spec.serves_with) {
+    if (spec.min_healthy_nodes) {
       constexpr std::size_t kNodes = 5;
       entry.parts.push_back(
-          {"promises", "to serve while " + std::to_string(spec.serves_with({}, kNodes)) + " of " +
-                           std::to_string(kNodes) + " nodes are healthy" +
+          {"promises", "to serve while " + std::to_string(spec.min_healthy_nodes({}, kNodes)) +
+                           " of " + std::to_string(kNodes) + " nodes are healthy" +
                            (spec.leader_condition ? ", unless a leader has a gray failure" : "")});
     }
-    add_words_of_scripts(spec, entry);
+    add_script_names(spec, entry);
     entries.push_back(std::move(entry));
   }
   return entries;
@@ -137,7 +137,7 @@ Entries protocols_of(const ProtocolSpecs& specs) {
 Entry entry_of(const WorkloadSpec& row) {
   Entry entry{std::string(row.name),
               std::string(row.about) + " (" + std::string(row.records) + ")"};
-  for (const NumberSpec& number : row.numbers) {
+  for (const WorkloadParameterSpec& number : row.numbers) {
     entry.parts.push_back({std::string(number.name) + ": " + std::to_string(number.default_value),
                            std::string(number.about)});
   }
@@ -177,8 +177,9 @@ Entries entries_of(const std::string& what, const ProtocolSpecs& specs) {
     }
   } else if (what == "steps") {
     for (const StepSpec& row : step_table()) {
-      entries.push_back(
-          {std::string(row.word), std::string(row.about), {{"example", std::string(row.example)}}});
+      entries.push_back({std::string(row.keyword),
+                         std::string(row.about),
+                         {{"example", std::string(row.example)}}});
     }
   } else if (what == "checkers") {
     for (const checkers::CheckerSpec& row : checkers::checkers()) {
@@ -236,54 +237,54 @@ std::optional<UsageError> pick(const std::string& what, const std::string& name,
     entries = {entries[static_cast<std::size_t>(found - names.begin())]};
     return std::nullopt;
   }
-  const std::string meant = probably_meant(name, names);
+  const std::string meant = spelling_suggestion(name, names);
   return UsageError{"CLI006",
                     "there is no \"" + name + "\" among the " + what + did_you_mean(meant)};
 }
 
 // Returns an error if the requested list does not exist or was given too many names.
-std::optional<UsageError> problem_with(const Args& asked) {
-  const std::string& what = asked.front();
+std::optional<UsageError> problem_with(const Args& selection) {
+  const std::string& what = selection.front();
   if (std::find(list_names().begin(), list_names().end(), what) == list_names().end()) {
-    const std::string meant = probably_meant(what, list_names());
+    const std::string meant = spelling_suggestion(what, list_names());
     return UsageError{"CLI006", "there is no list of \"" + what + '"' + did_you_mean(meant)};
   }
-  if (asked.size() < 3 || what == "lattice") return std::nullopt;
-  return UsageError{"CLI005", "unexpected argument \"" + asked[2] + '"'};
+  if (selection.size() < 3 || what == "lattice") return std::nullopt;
+  return UsageError{"CLI005", "unexpected argument \"" + selection[2] + '"'};
 }
 
 // Prints the difference between two consistency models, which may be given by their aliases.
-std::optional<UsageError> report_difference(const ListArgs& words, Environment& env) {
-  const std::string from(checkers::registered_name(words.what[1]));
-  const std::string to(checkers::registered_name(words.what[2]));
+std::optional<UsageError> report_difference(const ListArgs& args, Environment& env) {
+  const std::string from(checkers::registered_name(args.what[1]));
+  const std::string to(checkers::registered_name(args.what[2]));
   for (const std::string& name : {from, to}) {
     Entries entries = lattice_entries();
     if (const auto error = pick("lattice", name, entries)) return error;
   }
   const Style style = style_for(env, "never", false);
-  env.out << (words.json ? Json({{"lattice", difference_json(from, to)}}).dump(2) + '\n'
-                         : for_terminal(style, difference_text(style, from, to)));
+  env.out << (args.json ? Json({{"lattice", difference_json(from, to)}}).dump(2) + '\n'
+                        : for_terminal(style, difference_text(style, from, to)));
   return std::nullopt;
 }
 
 }  // namespace
 
 ExitCode cmd_list(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
-  ListArgs words;
-  CommandLine line = list_command_line(words);
+  ListArgs args;
+  CommandLine line = list_command_line(args);
   ExitCode exit = ExitCode::ok;
   if (!read_arguments(line, arguments, env, exit)) return exit;
   const Style style = style_for(env, "auto", env.err_is_terminal);
-  std::optional<UsageError> error = problem_with(words.what);
-  const bool are_two = !error && words.what.size() == 3;
-  if (are_two) error = report_difference(words, env);
+  std::optional<UsageError> error = problem_with(args.what);
+  const bool are_two = !error && args.what.size() == 3;
+  if (are_two) error = report_difference(args, env);
   if (error) return report_usage_error(*error, line.usage(), style, env);
   if (are_two) return ExitCode::ok;
-  const std::string& what = words.what.front();
-  const bool has_second = words.what.size() == 2;
+  const std::string& what = args.what.front();
+  const bool has_second = args.what.size() == 2;
   Entries entries;
   if (what == "scenarios") {
-    const std::string folder = has_second ? words.what[1] : "";
+    const std::string folder = has_second ? args.what[1] : "";
     entries = scenarios_in(folder, env.shared, specs);
     if (entries.empty()) {
       env.err << style.painted(Tint::bad, "error:") << " there is no scenario in "
@@ -293,12 +294,12 @@ ExitCode cmd_list(const Args& arguments, const ProtocolSpecs& specs, Environment
   } else {
     entries = entries_of(what, specs);
     if (has_second) {
-      if (what == "lattice") words.what[1] = checkers::registered_name(words.what[1]);
-      error = pick(what, words.what[1], entries);
+      if (what == "lattice") args.what[1] = checkers::registered_name(args.what[1]);
+      error = pick(what, args.what[1], entries);
       if (error) return report_usage_error(*error, line.usage(), style, env);
     }
   }
-  if (words.json) {
+  if (args.json) {
     env.out << Json({{what, entries_json(entries)}}).dump(2) << '\n';
     return ExitCode::ok;
   }
@@ -309,8 +310,8 @@ ExitCode cmd_list(const Args& arguments, const ProtocolSpecs& specs, Environment
 }
 
 std::string list_help() {
-  ListArgs words;
-  return list_command_line(words).help();
+  ListArgs args;
+  return list_command_line(args).help();
 }
 
 }  // namespace ordeal::tools

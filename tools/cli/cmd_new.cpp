@@ -17,17 +17,17 @@ struct NewArgs {
   std::optional<std::string> language;
 };
 
-CommandLine new_command_line(NewArgs& words) {
+CommandLine new_command_line(NewArgs& args) {
   CommandLine line("new", "new NAME [flags]",
                    "creates a project for your own protocol: a program with all of sim's commands, "
                    "a twenty-line protocol with a bug, and scenarios that find the bug.",
                    {{"new mailbox", "in the new folder mailbox/"},
                     {"new my_raft --from raft", "a copy of Raft, to modify"},
                     {"new rumour --language python", "nodes in Python, and a scenario for them"}});
-  line.add_positionals("NAME", words.names, 1, 1);
+  line.add_positionals("NAME", args.names, 1, 1);
   line.add({"--from", "PROTOCOL", "start from a copy of a built-in protocol, such as raft"},
-           words.from);
-  line.add({"--language", "NAME", "cpp (default) or python"}, words.language);
+           args.from);
+  line.add({"--language", "NAME", "cpp (default) or python"}, args.language);
   return line;
 }
 
@@ -51,12 +51,13 @@ std::string class_name(const std::string& name) {
 
 // Copies the C++ example, substituting `name` in its file, program and class names.
 void copy_example(const fs::path& shared, const std::string& name, FolderDraft& draft) {
-  copy_into(draft, shared / "example/keeper", "", {{"keeper", name}, {"Keeper", class_name(name)}});
+  copy_into(draft, shared / "templates/keeper", "",
+            {{"keeper", name}, {"Keeper", class_name(name)}});
 }
 
 // Copies the Python broadcast example and the library that reads and writes its messages.
 void copy_python(const fs::path& shared, const std::string& name, FolderDraft& draft) {
-  const fs::path example = shared / "example/python";
+  const fs::path example = shared / "templates/python";
   copy_into(draft, example / "node.py", "node.py", {});
   copy_into(draft, example / "broadcast.py", name + ".py", {});
   copy_into(draft, example / "broadcast.yaml", name + ".yaml", {{"broadcast.py", name + ".py"}});
@@ -75,29 +76,30 @@ void copy_protocol(const fs::path& shared, const std::string& protocol_name,
   copy_into(draft, shared / "protocols" / protocol_name, "src", renames);
   copy_into(draft, shared / "scenarios" / protocol_name, "scenarios",
             {{"run: " + protocol_name, "run: " + name}});
-  copy_into(draft, shared / "example/keeper/CMakeLists.txt", "CMakeLists.txt", {{"keeper", name}});
+  copy_into(draft, shared / "templates/keeper/CMakeLists.txt", "CMakeLists.txt",
+            {{"keeper", name}});
   write_into(draft, "src/main.cpp",
-             "#include \"ordeal/tools/cli/cli.hpp\"\n#include \"spec.hpp\"\n\n"
+             "#include \"ordeal/ordeal.hpp\"\n#include \"spec.hpp\"\n\n"
              "int main(int argc, char** argv) {\n"
              "  return ordeal::tools::run_cli(argc, argv, {ordeal::protocols::" +
                  name + "::spec()});\n}\n");
 }
 
-std::optional<UsageError> check(const NewArgs& words, const fs::path& shared) {
-  const std::string& name = words.names.front();
+std::optional<UsageError> check(const NewArgs& args, const fs::path& shared) {
+  const std::string& name = args.names.front();
   if (!is_name(name)) {
     return UsageError{"CLI006", '"' + name +
                                     "\" is not a valid project name: use lowercase letters, digits "
                                     "and underscores, and start with a letter"};
   }
-  const std::string language = words.language.value_or("cpp");
-  if (language != "cpp" && (language != "python" || words.from)) {
-    return UsageError{"CLI006", words.from
+  const std::string language = args.language.value_or("cpp");
+  if (language != "cpp" && (language != "python" || args.from)) {
+    return UsageError{"CLI006", args.from
                                     ? "protocols to copy are written in C++"
                                     : "--language takes cpp or python, not \"" + language + '"'};
   }
   std::error_code ignored;
-  if (!words.from || fs::exists(shared / "protocols" / *words.from / "spec.cpp", ignored)) {
+  if (!args.from || fs::exists(shared / "protocols" / *args.from / "spec.cpp", ignored)) {
     return std::nullopt;
   }
   std::vector<std::string> known;
@@ -105,41 +107,41 @@ std::optional<UsageError> check(const NewArgs& words, const fs::path& shared) {
     if (fs::exists(entry.path() / "spec.cpp", ignored)) known.push_back(entry.path().filename());
   }
   std::sort(known.begin(), known.end());
-  return UsageError{"CLI006", "sim has no protocol \"" + *words.from + "\" to copy" +
-                                  did_you_mean(probably_meant(*words.from, known))};
+  return UsageError{"CLI006", "sim has no protocol \"" + *args.from + "\" to copy" +
+                                  did_you_mean(spelling_suggestion(*args.from, known))};
 }
 
 }  // namespace
 
-ExitCode cmd_new(const Args& arguments, const ProtocolSpecs& /*rooms*/, Environment& env) {
-  NewArgs words;
-  CommandLine line = new_command_line(words);
+ExitCode cmd_new(const Args& arguments, const ProtocolSpecs& /*specs*/, Environment& env) {
+  NewArgs args;
+  CommandLine line = new_command_line(args);
   ExitCode exit = ExitCode::ok;
   if (!read_arguments(line, arguments, env, exit)) return exit;
   const Style style = style_for(env, "auto", env.err_is_terminal);
   const std::string error = style.painted(Tint::bad, "error:") + ' ';
-  const fs::path shared = find_shared(env, "example/keeper").parent_path().parent_path();
+  const fs::path shared = find_shared(env, "templates/keeper").parent_path().parent_path();
   if (shared.empty()) {
     env.err << error << "the project template is not installed\n";
     return ExitCode::not_found;
   }
-  if (const auto wrong = check(words, shared)) {
+  if (const auto wrong = check(args, shared)) {
     return report_usage_error(*wrong, line.usage(), style, env);
   }
-  const std::string& name = words.names.front();
+  const std::string& name = args.names.front();
   FolderDraft draft{fs::path(name)};
   std::error_code ignored;
   if (fs::exists(name, ignored)) draft.fail("it already exists");
-  const bool is_python = words.language == "python";
+  const bool is_python = args.language == "python";
   if (draft.error().empty()) {
-    if (words.from) {
-      copy_protocol(shared, *words.from, name, draft);
+    if (args.from) {
+      copy_protocol(shared, *args.from, name, draft);
     } else {
       (is_python ? copy_python : copy_example)(shared, name, draft);
     }
   }
   if (!draft.error().empty() || !draft.publish()) {
-    env.err << listed_line(error, name + "/ was not created: " + draft.error());
+    env.err << list_item_line(error, name + "/ was not created: " + draft.error());
     return ExitCode::output_lost;
   }
   env.out << "made " << name << "/; next steps:\n  cd " << name << '\n';
@@ -152,8 +154,8 @@ ExitCode cmd_new(const Args& arguments, const ProtocolSpecs& /*rooms*/, Environm
 }
 
 std::string new_help() {
-  NewArgs words;
-  return new_command_line(words).help();
+  NewArgs args;
+  return new_command_line(args).help();
 }
 
 }  // namespace ordeal::tools

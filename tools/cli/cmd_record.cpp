@@ -5,16 +5,16 @@
 
 #include "checkers/core/codes.hpp"
 #include "tools/app/check_counts.hpp"
+#include "tools/app/check_diagram.hpp"
 #include "tools/app/check_files.hpp"
-#include "tools/app/check_picture.hpp"
 #include "tools/cli/check_session.hpp"
 #include "tools/cli/commands.hpp"
 #include "tools/cli/record_flags.hpp"
 #include "tools/cli/usage.hpp"
-#include "tools/record/recording_page.hpp"
+#include "tools/record/recording_report.hpp"
 #include "tools/support/numbers.hpp"
 #include "tools/support/printable.hpp"
-#include "tools/support/shell_word.hpp"
+#include "tools/support/shell_quote.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -31,15 +31,15 @@ void create_new_folder(std::string& folder, std::error_code& error) {
 
 // The command that checks the file in the same way again.
 std::string recheck_command(const std::string& file, const CheckRequest& check) {
-  std::string command = "check " + shell_word(file);
+  std::string command = "check " + shell_quote(file);
   for (const std::string& name : check.checkers) command += " --checker " + name;
   if (!check.options.model.empty()) command += " --model " + check.options.model;
   if (check.options.total) command += " --total " + std::to_string(*check.options.total);
-  for (const std::string& value : check.initial) command += " --initial " + shell_word(value);
-  if (check.missing) command += " --missing " + shell_word(*check.missing);
+  for (const std::string& value : check.initial) command += " --initial " + shell_quote(value);
+  if (check.missing) command += " --missing " + shell_quote(*check.missing);
   for (const auto& [name, value] : check.switches) command += " --" + name + ' ' + value;
   if (check.info != CheckRequest().info) command += " --info " + check.info;
-  return as_typed(command);
+  return sim_command(command);
 }
 
 // Makes a verdict unknown if the recording does not support it: a pass needs the fault and all
@@ -64,16 +64,16 @@ void withdraw_unsupported_verdict(const Recording& recording, checkers::Report& 
 
 class RecordSession {
  public:
-  RecordSession(const RecordArgs& words, RecordRequest request, Environment& env)
-      : words_(words),
+  RecordSession(const RecordArgs& args, RecordRequest request, Environment& env)
+      : args_(args),
         request_(std::move(request)),
         env_(env),
-        style_(style_for(env, words.color.value_or("auto"), env.out_is_terminal)),
-        err_style_(style_for(env, words.color.value_or("auto"), env.err_is_terminal)) {}
+        style_(style_for(env, args.color.value_or("auto"), env.out_is_terminal)),
+        err_style_(style_for(env, args.color.value_or("auto"), env.err_is_terminal)) {}
 
   ExitCode run() {
     std::error_code error;
-    if (words_.output) {
+    if (args_.output) {
       std::filesystem::create_directories(request_.folder, error);
     } else {
       create_new_folder(request_.folder, error);
@@ -82,15 +82,15 @@ class RecordSession {
       print_error("cannot create the folder " + request_.folder + ": " + error.message());
       return ExitCode::output_lost;
     }
-    for (std::size_t i = 0; i < request_.holds.size(); ++i) {
+    for (std::size_t i = 0; i < request_.hold_texts.size(); ++i) {
       const std::string file = request_.plan_of(i).file;
       if (!std::filesystem::exists(file, error)) continue;
       print_error(file + " already exists: choose another folder with --output");
       return ExitCode::usage;
     }
-    const ExitCode exit = request_.holds.size() == 1 ? record_once() : record_each();
-    const bool has_no_finding = exit == ExitCode::ok || exit == ExitCode::inconclusive;
-    return has_no_finding && latest_.signal != 0 ? interrupted_by(latest_.signal) : exit;
+    const ExitCode exit = request_.hold_texts.size() == 1 ? record_once() : record_each();
+    const bool has_no_violation = exit == ExitCode::ok || exit == ExitCode::inconclusive;
+    return has_no_violation && latest_.signal != 0 ? interrupted_by(latest_.signal) : exit;
   }
 
  private:
@@ -98,7 +98,7 @@ class RecordSession {
     const RecordingPlan plan = request_.plan_of(0);
     if (!make(plan)) return ExitCode::inconclusive;
     if (latest_.history.history) {
-      std::string text = recording_text(latest_.history, latest_.silence);
+      std::string text = recording_text(latest_.history, latest_.outage);
       if (latest_.retried > 0) text += hanging("  retried ", counted(latest_.retried, "operation"));
       env_.out << for_terminal(style_, text + '\n');
     }
@@ -107,52 +107,53 @@ class RecordSession {
 
   // Prints the same report as `sim check` would for `file`, and returns its exit code.
   ExitCode show(const CheckedFile& file) {
-    CheckArgs words;
-    words.color = words_.color;
-    CheckSession session(words, false, env_);
+    CheckArgs args;
+    args.color = args_.color;
+    CheckSession session(args, false, env_);
     session.show(file);
-    if (words_.picture) session.draw(file, *words_.picture);
+    if (args_.diagram) session.draw(file, *args_.diagram);
     return session.finish();
   }
 
   ExitCode record_each() {
-    std::vector<HeldFault> rows;
+    std::vector<FaultSweepRow> rows;
     CheckCounts counts;
     std::string violation;
     bool is_complete = true;
-    for (std::size_t i = 0; i < request_.holds.size() && latest_.signal == 0 && is_complete; ++i) {
+    for (std::size_t i = 0; i < request_.hold_texts.size() && latest_.signal == 0 && is_complete;
+         ++i) {
       const RecordingPlan plan = request_.plan_of(i);
-      env_.err << "the fault is held for " << request_.holds[i] << '\n';
+      env_.err << "the fault is held for " << request_.hold_texts[i] << '\n';
       is_complete = make(plan);
       if (!is_complete) break;
       is_complete = !latest_.is_server_lost;
       const CheckedFile file = evaluate(plan.file);
       counts.add(file);
       if (file.outcome != CheckedFile::Outcome::evaluated) return show(file);
-      rows.push_back(row_of(request_.holds[i], file));
+      rows.push_back(row_of(request_.hold_texts[i], file));
       const bool is_first = violation.empty() && file.verdict() == checkers::Verdict::kInvalid;
       if (is_first) violation = plan.file;
-      if (words_.picture && (is_first || i == 0)) draw(file);
+      if (args_.diagram && (is_first || i == 0)) draw(file);
     }
     if (rows.empty()) return ExitCode::inconclusive;
-    env_.out << for_terminal(style_, sweep_table(rows, request_.timeout_count) + '\n');
+    env_.out << for_terminal(style_, sweep_table(rows, request_.timeout_texts) + '\n');
     if (!violation.empty()) {
       env_.out << command_lines("  why  ", recheck_command(violation, request_.check));
     }
-    env_.out << listed_line("", counts.line());
+    env_.out << list_item_line("", counts.line());
     return is_complete ? counts.exit() : worse(counts.exit(), ExitCode::inconclusive);
   }
 
   CheckedFile evaluate(const std::string& file) {
     CheckRequest request = request_.check;
-    request.picture = words_.picture.has_value();
-    if (request_.holds.size() == 1) request.border.emplace();
+    request.diagram = args_.diagram.has_value();
+    if (request_.hold_texts.size() == 1) request.model_bounds.emplace();
     CheckedFile checked = check_read_file({.name = file}, request, std::move(latest_.history));
     for (checkers::Report& report : checked.reports) withdraw_unsupported_verdict(latest_, report);
     return checked;
   }
 
-  HeldFault row_of(const std::string& hold, const CheckedFile& file) const {
+  FaultSweepRow row_of(const std::string& hold, const CheckedFile& file) const {
     const checkers::History& history = *file.history;
     const checkers::Report& report =
         *std::ranges::find(file.reports, file.verdict(), &checkers::Report::verdict);
@@ -160,12 +161,12 @@ class RecordSession {
     if (!report.code.empty()) {
       verdict += "  " + report.code + ' ' + report.title.substr(0, report.title.find(':'));
     }
-    return {hold, verdict, history.operations().size(), latest_.silence,
-            lost_writes_by_timeout(history, request_.plan.clients, request_.timeout_count.size())};
+    return {hold, verdict, history.operations().size(), latest_.outage,
+            lost_writes_by_timeout(history, request_.plan.clients, request_.timeout_texts.size())};
   }
 
   void draw(const CheckedFile& file) {
-    const WrittenPicture written = write_picture(file, *words_.picture);
+    const WrittenDiagram written = write_diagram(file, *args_.diagram);
     if (!written.error.empty()) print_error(written.error);
   }
 
@@ -205,19 +206,19 @@ class RecordSession {
       warn(counted(recording.unread, "key") +
            " could not be read at the end: data lost there is not detected");
     }
-    for (const auto& [line, count] : recording.oddities) {
+    for (const auto& [line, count] : recording.malformed_responses) {
       warn("clients answered " + counted(count, "time") + ": " + line);
     }
-    if (recording.error.empty() && recording.oddities.empty()) return;
+    if (recording.error.empty() && recording.malformed_responses.empty()) return;
     for (const std::string& line : recording.stderr_lines) env_.err << "  stderr: " << line << '\n';
   }
 
   void print_error(const std::string& text) {
-    env_.err << listed_line(err_style_.painted(Tint::bad, "error:") + ' ', text);
+    env_.err << list_item_line(err_style_.painted(Tint::bad, "error:") + ' ', text);
   }
-  void warn(const std::string& text) { env_.err << listed_line("warning: ", text); }
+  void warn(const std::string& text) { env_.err << list_item_line("warning: ", text); }
 
-  const RecordArgs& words_;
+  const RecordArgs& args_;
   RecordRequest request_;
   Environment& env_;
   Style style_;
@@ -227,24 +228,24 @@ class RecordSession {
 
 }  // namespace
 
-ExitCode cmd_record(const Args& arguments, const ProtocolSpecs& /*rooms*/, Environment& env) {
-  RecordArgs words;
-  CommandLine line = record_command_line(words);
+ExitCode cmd_record(const Args& arguments, const ProtocolSpecs& /*specs*/, Environment& env) {
+  RecordArgs args;
+  CommandLine line = record_command_line(args);
   const auto dashes = std::ranges::find(arguments, "--");
-  if (dashes != arguments.end()) words.command.assign(dashes + 1, arguments.end());
+  if (dashes != arguments.end()) args.command.assign(dashes + 1, arguments.end());
   ExitCode exit = ExitCode::ok;
   if (!read_arguments(line, {arguments.begin(), dashes}, env, exit)) return exit;
   RecordRequest request;
-  if (const auto error = read_record_words(words, request)) {
+  if (const auto error = read_record_args(args, request)) {
     const Style style = style_for(env, "auto", env.err_is_terminal);
     return report_usage_error(*error, line.usage(), style, env);
   }
-  return RecordSession(words, std::move(request), env).run();
+  return RecordSession(args, std::move(request), env).run();
 }
 
 std::string record_help() {
-  RecordArgs words;
-  return record_command_line(words).help();
+  RecordArgs args;
+  return record_command_line(args).help();
 }
 
 }  // namespace ordeal::tools

@@ -3,14 +3,14 @@
 #include <nlohmann/json.hpp>
 
 #include "sim/trace/trace.hpp"
-#include "tools/app/perform.hpp"
+#include "tools/app/execute_run.hpp"
 #include "tools/app/referenced_run.hpp"
 #include "tools/app/run_session.hpp"
 #include "tools/cli/commands.hpp"
 #include "tools/cli/reference_flags.hpp"
 #include "tools/cli/usage.hpp"
-#include "tools/report/run_page.hpp"
-#include "tools/search/run_watch.hpp"
+#include "tools/report/run_report.hpp"
+#include "tools/search/watchdog.hpp"
 #include "tools/store/events_file.hpp"
 #include "tools/support/numbers.hpp"
 #include "tools/support/version.hpp"
@@ -22,15 +22,15 @@ struct ReplayArgs : ReferenceArgs {
   bool json = false;
 };
 
-CommandLine replay_command_line(ReplayArgs& words) {
+CommandLine replay_command_line(ReplayArgs& args) {
   CommandLine line("replay", "replay REF [flags]",
                    "repeats a run and compares it, event by event, with the saved trace.",
                    {{"replay quiet_cluster@1", "the saved run of that scenario and seed"},
                     {"replay @last", "the most recent run"},
                     {"replay runs/quiet_cluster/1", "a run's folder"},
                     {"replay FILE@17", "a scenario file that has no saved run: runs it twice"}});
-  line.add({"--json", "", "print one JSON document"}, words.json);
-  add_reference(line, words);
+  line.add({"--json", "", "print one JSON document"}, args.json);
+  add_reference(line, args);
   return line;
 }
 
@@ -45,20 +45,20 @@ struct Comparison {
   bool is_identical() const { return stored_digest == now.result.digest && !difference; }
 };
 
-Comparison compare_with_stored(const ReadyScenario& ready, const StoredRun& stored) {
-  sim::StackPool stacks(ready.scenario.stack_size);
+Comparison compare_with_stored(const ValidatedScenario& validated, const StoredRun& stored) {
+  sim::StackPool stacks(validated.scenario.stack_size);
   Comparison comparison;
   comparison.name = stored.scenario + '@' + std::to_string(stored.seed);
   comparison.stored_digest = stored.digest;
-  const PerformOptions requested{stored.seed, {}, false, false};
+  const ExecuteOptions requested{stored.seed, {}, false, false};
   std::ifstream file(stored.events_file(), std::ios::binary);
   if (file) {
     EventsComparison events(file);
     comparison.now =
-        perform(ready, requested, stacks, std::bind_front(&EventsComparison::add, &events));
+        execute_run(validated, requested, stacks, std::bind_front(&EventsComparison::add, &events));
     comparison.difference = events.finish();
   } else {
-    comparison.now = perform(ready, requested, stacks);
+    comparison.now = execute_run(validated, requested, stacks);
     if (!comparison.is_identical()) {
       comparison.remark = "the point of divergence is unknown: the events were not saved";
     }
@@ -70,16 +70,16 @@ Comparison compare_with_stored(const ReadyScenario& ready, const StoredRun& stor
 }
 
 Comparison compare_two_runs(const ReferencedRun& run) {
-  const ReadyScenario& ready = run.scenario;
+  const ValidatedScenario& validated = run.scenario;
   const std::uint64_t seed = run.seed;
-  sim::StackPool stacks(ready.scenario.stack_size);
+  sim::StackPool stacks(validated.scenario.stack_size);
   Comparison comparison;
-  comparison.name = ready.scenario.name + '@' + std::to_string(seed);
-  const PerformOptions requested{seed, {}, false, false};
-  comparison.now = perform(ready, requested, stacks);
-  comparison.stored_digest = retrace(ready, requested, nullptr, stacks);
+  comparison.name = validated.scenario.name + '@' + std::to_string(seed);
+  const ExecuteOptions requested{seed, {}, false, false};
+  comparison.now = execute_run(validated, requested, stacks);
+  comparison.stored_digest = retrace(validated, requested, nullptr, stacks);
   comparison.remark = "no run of it is kept; it was run twice";
-  if (run.is_other_kept) {
+  if (run.differs_from_saved) {
     comparison.remark = "the run that is kept as " + comparison.name +
                         " used a different scenario (the file was edited since, or --set changed "
                         "it); this one was run twice";
@@ -114,26 +114,26 @@ Json comparison_json(const Comparison& comparison) {
   Json json = {{"format", "sim-replay"},
                {"version", 1},
                {"identical", comparison.is_identical()},
-               {"kept_digest", sim::digest_text(comparison.stored_digest)}};
+               {"stored_digest", sim::digest_text(comparison.stored_digest)}};
   if (comparison.difference) {
     json["first_difference"] = {{"event", comparison.difference->index},
-                                {"kept", comparison.difference->stored},
+                                {"stored", comparison.difference->stored},
                                 {"now", comparison.difference->now}};
   }
-  if (!comparison.remark.empty()) json["remark"] = comparison.remark;
+  if (!comparison.remark.empty()) json["note"] = comparison.remark;
   json["run"] = to_json(comparison.now.record);
   return json;
 }
 
-ExitCode print_outcome(const Comparison& comparison, const ReadyScenario& ready,
-                       const ReplayArgs& words, Environment& env) {
+ExitCode print_outcome(const Comparison& comparison, const ValidatedScenario& validated,
+                       const ReplayArgs& args, Environment& env) {
   const bool identical = comparison.is_identical();
-  if (words.json) {
+  if (args.json) {
     env.out << comparison_json(comparison).dump(2, ' ', false, Json::error_handler_t::replace)
             << '\n';
   } else {
-    const Style style = style_for(env, words.color.value_or("auto"), env.out_is_terminal);
-    std::string page = header_text(style, ready.scenario, comparison.now.record);
+    const Style style = style_for(env, args.color.value_or("auto"), env.out_is_terminal);
+    std::string page = header_text(style, validated.scenario, comparison.now.record);
     if (!comparison.now.record.title.empty()) {
       const std::string& code = comparison.now.record.code;
       page += hanging("  " + (code.empty() ? "" : code + ": "), comparison.now.record.title);
@@ -147,22 +147,22 @@ ExitCode print_outcome(const Comparison& comparison, const ReadyScenario& ready,
 }  // namespace
 
 ExitCode cmd_replay(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
-  ReplayArgs words;
-  CommandLine line = replay_command_line(words);
+  ReplayArgs args;
+  CommandLine line = replay_command_line(args);
   ExitCode exit = ExitCode::ok;
-  const auto run = read_reference(line, words, arguments, specs, env, exit);
+  const auto run = read_reference(line, args, arguments, specs, env, exit);
   if (!run) return exit;
-  RunWatch::forget_interrupt();
-  const RunWatch watch(&end_spinning);
+  Watchdog::clear_interrupt();
+  const Watchdog watch(&exit_on_stall);
   const Comparison comparison =
       run->stored ? compare_with_stored(run->scenario, *run->stored) : compare_two_runs(*run);
-  if (const int signal = RunWatch::interrupted()) return interrupted_by(signal);
-  return print_outcome(comparison, run->scenario, words, env);
+  if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
+  return print_outcome(comparison, run->scenario, args, env);
 }
 
 std::string replay_help() {
-  ReplayArgs words;
-  return replay_command_line(words).help();
+  ReplayArgs args;
+  return replay_command_line(args).help();
 }
 
 }  // namespace ordeal::tools

@@ -4,9 +4,9 @@
 #include "tools/cli/run_flags.hpp"
 #include "tools/cli/usage.hpp"
 #include "tools/report/counterexample_text.hpp"
-#include "tools/search/run_watch.hpp"
+#include "tools/search/watchdog.hpp"
 #include "tools/support/numbers.hpp"
-#include "tools/support/shell_word.hpp"
+#include "tools/support/shell_quote.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -15,45 +15,47 @@ struct ShrinkArgs : ReferenceArgs {
   std::optional<std::string> output;
 };
 
-CommandLine shrink_command_line(ShrinkArgs& words) {
+CommandLine shrink_command_line(ShrinkArgs& args) {
   CommandLine line("shrink", "shrink REF [flags]",
                    "finds a minimal counterexample that violates the same property in the same "
                    "way, and writes it as a scenario without randomness.",
                    {{"shrink @last", "the most recent run, into its folder"},
-                    {"shrink FILE@17 --output small.yaml", "a scenario and a seed"}});
-  line.add({"--output", "FILE", "output file; default: small.yaml in the run's folder"},
-           words.output);
-  add_reference(line, words);
+                    {"shrink FILE@17 --output minimal.yaml", "a scenario and a seed"}});
+  line.add({"--output", "FILE", "output file; default: minimal.yaml in the run's folder"},
+           args.output);
+  add_reference(line, args);
   return line;
 }
 
-std::string text_of(const SmallFile& found, const std::string& reference) {
-  std::string text = small_run_text(found.small.scenario, found.small.is_minimal) + '\n';
-  text += command_lines("  smaller  ", as_typed("run " + shell_word(found.file)));
-  text += command_lines("  why      ", as_typed("explain " + shell_word(reference)));
-  return text + "the smallest of " + counted(found.small.runs, "run") + " that were tried\n";
+std::string text_of(const CounterexampleFile& found, const std::string& reference) {
+  std::string text =
+      counterexample_text(found.counterexample.scenario, found.counterexample.is_minimal) + '\n';
+  text += command_lines("  smaller  ", sim_command("run " + shell_quote(found.file)));
+  text += command_lines("  why      ", sim_command("explain " + shell_quote(reference)));
+  return text + "the smallest of " + counted(found.counterexample.runs, "run") +
+         " that were tried\n";
 }
 
 }  // namespace
 
 ExitCode cmd_shrink(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
-  ShrinkArgs words;
-  CommandLine line = shrink_command_line(words);
+  ShrinkArgs args;
+  CommandLine line = shrink_command_line(args);
   ExitCode exit = ExitCode::ok;
-  const auto run = read_reference(line, words, arguments, specs, env, exit);
+  const auto run = read_reference(line, args, arguments, specs, env, exit);
   if (!run) return exit;
-  RunWatch::forget_interrupt();
-  const RunWatch watch(&end_spinning);
-  const std::string& reference = words.reference();
-  const auto found = find_small_file(*run, reference, words.output.value_or(""), env, exit);
-  const Style style = style_for(env, words.color.value_or("auto"), env.out_is_terminal);
+  Watchdog::clear_interrupt();
+  const Watchdog watch(&exit_on_stall);
+  const std::string& reference = args.reference();
+  const auto found = shrink_to_file(*run, reference, args.output.value_or(""), env, exit);
+  const Style style = style_for(env, args.color.value_or("auto"), env.out_is_terminal);
   if (found) env.out << for_terminal(style, text_of(*found, reference));
   return exit;
 }
 
 std::string shrink_help() {
-  ShrinkArgs words;
-  return shrink_command_line(words).help();
+  ShrinkArgs args;
+  return shrink_command_line(args).help();
 }
 
 }  // namespace ordeal::tools

@@ -12,7 +12,7 @@
 #include "tools/learn/shell.hpp"
 #include "tools/learn/submission.hpp"
 #include "tools/support/parse_integer.hpp"
-#include "tools/support/shell_word.hpp"
+#include "tools/support/shell_quote.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -25,7 +25,7 @@ struct TeachArgs {
   std::optional<std::string> salt;
 };
 
-CommandLine teach_command_line(TeachArgs& words) {
+CommandLine teach_command_line(TeachArgs& args) {
   CommandLine line(
       "teach", "teach [N] FOLDER [flags]",
       "creates a course in a new folder. With N, grades the submissions for exercise N and reports "
@@ -33,9 +33,9 @@ CommandLine teach_command_line(TeachArgs& words) {
       {{"teach spring --due 2027-01-18", "handouts, points, due dates and a salt"},
        {"teach 3 handed_in --salt spring/staff/salt",
         "each folder in handed_in/ is one submission; the grades go to handed_in-grades/"}});
-  line.add_positionals("FOLDER", words.places, 1, 2);
-  line.add({"--due", "DATE", "the course's first due date, such as 2027-01-18"}, words.due);
-  line.add({"--salt", "FILE", "derive secret grading seeds from this file"}, words.salt);
+  line.add_positionals("FOLDER", args.places, 1, 2);
+  line.add({"--due", "DATE", "the course's first due date, such as 2027-01-18"}, args.due);
+  line.add({"--salt", "FILE", "derive secret grading seeds from this file"}, args.salt);
   return line;
 }
 
@@ -72,7 +72,7 @@ std::vector<Grade> grade_all(const std::vector<fs::path>& folders, const std::st
   const auto work = [&] {
     for (std::size_t i = next++; i < folders.size(); i = next++) {
       results[i] =
-          run_in_shell(command + shell_word(fs::absolute(folders[i]).string()) + " 2>/dev/null")
+          run_in_shell(command + shell_quote(fs::absolute(folders[i]).string()) + " 2>/dev/null")
               .output;
       grades[i] = read_grade(folders[i].filename().string(), results[i]);
     }
@@ -91,12 +91,11 @@ std::vector<Grade> grade_all(const std::vector<fs::path>& folders, const std::st
 
 class Staff {
  public:
-  Staff(const TeachArgs& words, const ProtocolSpecs& specs, Environment& env,
-        const fs::path& course)
-      : words_(words), specs_(specs), env_(env), course_(course) {}
+  Staff(const TeachArgs& args, const ProtocolSpecs& specs, Environment& env, const fs::path& course)
+      : args_(args), specs_(specs), env_(env), course_(course) {}
 
   ExitCode make_course(const fs::path& place) {
-    const auto due = read_date(words_.due.value_or(""));
+    const auto due = read_date(args_.due.value_or(""));
     if (!due)
       return print_outcome(ExitCode::usage, "--due takes the first due date, such as 2027-01-18");
     std::vector<Exercise> exercises;
@@ -124,7 +123,7 @@ class Staff {
       return grade(exercise, folders, handed_in.string() + "-grades");
     }
     return print_outcome(ExitCode::not_found, "there is no exercise " + std::to_string(number) +
-                                                  "; " + as_typed("learn") + " lists them");
+                                                  "; " + sim_command("learn") + " lists them");
   }
 
  private:
@@ -134,13 +133,13 @@ class Staff {
     if (!warning.empty()) env_.err << hanging("warning: ", warning);
     for (const fs::path& folder : folders) {
       if (const auto refusal = reason_to_refuse(folder)) {
-        env_.err << listed_line("warning: ", folder.string() + " is refused: " + *refusal);
+        env_.err << list_item_line("warning: ", folder.string() + " is refused: " + *refusal);
       }
     }
     std::string command = "timeout --kill-after=5 1800 prlimit --as=8589934592 " +
-                          shell_word(fs::read_symlink("/proc/self/exe").string()) + " learn " +
+                          shell_quote(fs::read_symlink("/proc/self/exe").string()) + " learn " +
                           std::to_string(exercise.number()) + " --grade gradescope ";
-    if (words_.salt) command += "--salt " + shell_word(fs::absolute(*words_.salt).string()) + ' ';
+    if (args_.salt) command += "--salt " + shell_quote(fs::absolute(*args_.salt).string()) + ' ';
     FolderDraft draft(place);
     const std::vector<Grade> grades = grade_all(folders, command + "--folder ", draft);
     const std::string report = class_report(exercise, grades);
@@ -164,11 +163,11 @@ class Staff {
 
   ExitCode print_outcome(ExitCode exit, const std::string& problem) {
     const Style style = style_for(env_, "auto", env_.err_is_terminal);
-    env_.err << listed_line(style.painted(Tint::bad, "error:") + ' ', problem);
+    env_.err << list_item_line(style.painted(Tint::bad, "error:") + ' ', problem);
     return exit;
   }
 
-  const TeachArgs& words_;
+  const TeachArgs& args_;
   const ProtocolSpecs& specs_;
   Environment& env_;
   const fs::path course_;
@@ -177,24 +176,24 @@ class Staff {
 }  // namespace
 
 ExitCode cmd_teach(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
-  TeachArgs words;
-  CommandLine line = teach_command_line(words);
+  TeachArgs args;
+  CommandLine line = teach_command_line(args);
   ExitCode exit = ExitCode::ok;
   if (!read_arguments(line, arguments, env, exit)) return exit;
-  Staff staff(words, specs, env, fs::canonical(find_shared(env, "exercises")));
-  if (words.places.size() == 1) return staff.make_course(words.places.front());
+  Staff staff(args, specs, env, fs::canonical(find_shared(env, "exercises")));
+  if (args.places.size() == 1) return staff.make_course(args.places.front());
   std::uint64_t number = 0;
-  if (!parse_unsigned(words.places.front(), number)) {
+  if (!parse_unsigned(args.places.front(), number)) {
     return report_usage_error(
-        {"CLI006", "expected an exercise number, not \"" + words.places.front() + "\""},
+        {"CLI006", "expected an exercise number, not \"" + args.places.front() + "\""},
         line.usage(), style_for(env, "auto", env.err_is_terminal), env);
   }
-  return staff.grade(number, words.places.back());
+  return staff.grade(number, args.places.back());
 }
 
 std::string teach_help() {
-  TeachArgs words;
-  return teach_command_line(words).help();
+  TeachArgs args;
+  return teach_command_line(args).help();
 }
 
 }  // namespace ordeal::tools

@@ -1,17 +1,17 @@
 #include <algorithm>
 
 #include "sim/trace/trace.hpp"
-#include "tools/app/perform.hpp"
+#include "tools/app/execute_run.hpp"
 #include "tools/app/referenced_run.hpp"
 #include "tools/app/run_session.hpp"
 #include "tools/cli/commands.hpp"
 #include "tools/cli/reference_flags.hpp"
 #include "tools/cli/usage.hpp"
-#include "tools/report/run_page.hpp"
-#include "tools/report/trace_page.hpp"
+#include "tools/report/run_report.hpp"
+#include "tools/report/trace_text.hpp"
 #include "tools/run/node_states.hpp"
 #include "tools/scenario/fields.hpp"
-#include "tools/search/run_watch.hpp"
+#include "tools/search/watchdog.hpp"
 #include "tools/support/numbers.hpp"
 #include "tools/support/parse_integer.hpp"
 #include "tools/support/suggest.hpp"
@@ -33,7 +33,7 @@ struct TraceArgs : ReferenceArgs {
   bool json = false;
 };
 
-CommandLine trace_command_line(TraceArgs& words) {
+CommandLine trace_command_line(TraceArgs& args) {
   CommandLine line("trace", "trace REF [flags]",
                    "prints the events of a run and their causal order.",
                    {{"trace @last", "every event of the most recent run"},
@@ -43,60 +43,59 @@ CommandLine trace_command_line(TraceArgs& words) {
                     {"trace @last --causal", "with Lamport times and vector clocks"},
                     {"trace @last --between 12,40", "did one happen before the other, and how?"},
                     {"trace @last --history 40", "the causal history of an event"}});
-  line.add({"--causal", "", "show each event's Lamport time and vector clock"}, words.causal);
+  line.add({"--causal", "", "show each event's Lamport time and vector clock"}, args.causal);
   line.add({"--only", "KINDS",
-            "only events of these kinds: send,deliver,note,...; clocks count only these"},
-           words.kinds);
-  line.add({"--node", "NAMES", "only events of these nodes"}, words.nodes);
-  line.add({"--at", "TIME", "print each node's state at this time instead of events"}, words.at);
-  line.add({"--from", "TIME", "only events from this time on"}, words.from);
-  line.add({"--to", "TIME", "only events up to this time"}, words.to);
-  line.add({"--events", "A..B", "only events A to B, or the single event A"}, words.events);
-  line.add({"--between", "A,B", "which of the two events happened before the other"},
-           words.between);
-  line.add({"--history", "A", "the events that happened before this one"}, words.history);
-  line.add({"--json", "", "print only the events, as one JSON object per line"}, words.json);
-  add_reference(line, words);
+            "only events of these kinds: send,deliver,emit,...; clocks count only these"},
+           args.kinds);
+  line.add({"--node", "NAMES", "only events of these nodes"}, args.nodes);
+  line.add({"--at", "TIME", "print each node's state at this time instead of events"}, args.at);
+  line.add({"--from", "TIME", "only events from this time on"}, args.from);
+  line.add({"--to", "TIME", "only events up to this time"}, args.to);
+  line.add({"--events", "A..B", "only events A to B, or the single event A"}, args.events);
+  line.add({"--between", "A,B", "which of the two events happened before the other"}, args.between);
+  line.add({"--history", "A", "the events that happened before this one"}, args.history);
+  line.add({"--json", "", "print only the events, as one JSON object per line"}, args.json);
+  add_reference(line, args);
   return line;
 }
 
 std::vector<std::string> split(const std::vector<std::string>& lists) {
-  std::vector<std::string> words;
+  std::vector<std::string> args;
   for (const std::string& list : lists) {
     std::size_t begin = 0;
     while (begin <= list.size()) {
       const std::size_t end = std::min(list.find(',', begin), list.size());
-      words.push_back(list.substr(begin, end - begin));
+      args.push_back(list.substr(begin, end - begin));
       begin = end + 1;
     }
   }
-  return words;
+  return args;
 }
 
 bool read_number(const std::string& text, std::uint64_t& number) {
   return parse_unsigned(text, number) && number > 0;
 }
 
-// Parses two positive integers separated by `mark`.
-bool read_pair(const std::string& text, const std::string& mark, std::uint64_t& first,
+// Parses two positive integers separated by `separator`.
+bool read_pair(const std::string& text, const std::string& separator, std::uint64_t& first,
                std::uint64_t& second) {
-  const std::size_t at = text.find(mark);
+  const std::size_t at = text.find(separator);
   return at != std::string::npos && read_number(text.substr(0, at), first) &&
-         read_number(text.substr(at + mark.size()), second);
+         read_number(text.substr(at + separator.size()), second);
 }
 
-std::optional<UsageError> read_kinds(const TraceArgs& words, TraceViewOptions& requested) {
+std::optional<UsageError> read_kinds(const TraceArgs& args, TraceViewOptions& requested) {
   std::vector<std::string> known;
   for (std::size_t i = 0; i <= static_cast<std::size_t>(sim::EventKind::step); ++i) {
     known.emplace_back(sim::kind_text(static_cast<sim::EventKind>(i)));
   }
-  for (const std::string& word : split(words.kinds)) {
-    const auto found = std::find(known.begin(), known.end(), word);
+  for (const std::string& token : split(args.kinds)) {
+    const auto found = std::find(known.begin(), known.end(), token);
     if (found == known.end()) {
-      const std::string meant = probably_meant(word, known);
-      return UsageError{
-          "CLI006", "--only: unknown event kind \"" + word + '"' +
-                        (meant.empty() ? "; the kinds are " + listed(known) : did_you_mean(meant))};
+      const std::string meant = spelling_suggestion(token, known);
+      return UsageError{"CLI006", "--only: unknown event kind \"" + token + '"' +
+                                      (meant.empty() ? "; the kinds are " + comma_list(known)
+                                                     : did_you_mean(meant))};
     }
     requested.kinds.push_back(static_cast<sim::EventKind>(found - known.begin()));
   }
@@ -114,44 +113,44 @@ std::optional<UsageError> read_time(const std::string& flag, const std::optional
   return std::nullopt;
 }
 
-std::optional<UsageError> read_times(const TraceArgs& words, TraceViewOptions& requested,
+std::optional<UsageError> read_times(const TraceArgs& args, TraceViewOptions& requested,
                                      sim::Time& at) {
-  if (const auto error = read_time("--at", words.at, at)) return error;
-  if (const auto error = read_time("--from", words.from, requested.from)) return error;
-  return read_time("--to", words.to, requested.to);
+  if (const auto error = read_time("--at", args.at, at)) return error;
+  if (const auto error = read_time("--from", args.from, requested.from)) return error;
+  return read_time("--to", args.to, requested.to);
 }
 
-std::optional<UsageError> read_view_options(const TraceArgs& words, TraceViewOptions& requested) {
-  if (words.json && (words.causal || words.at || words.between || words.history)) {
+std::optional<UsageError> read_view_options(const TraceArgs& args, TraceViewOptions& requested) {
+  if (args.json && (args.causal || args.at || args.between || args.history)) {
     return UsageError{"CLI007",
                       "--json prints only events and cannot be used with --at, --between, --causal "
                       "and --history"};
   }
-  requested.is_json = words.json;
-  requested.is_causal = words.causal;
-  requested.nodes = split(words.nodes);
-  if (const auto error = read_kinds(words, requested)) return error;
+  requested.is_json = args.json;
+  requested.is_causal = args.causal;
+  requested.nodes = split(args.nodes);
+  if (const auto error = read_kinds(args, requested)) return error;
   const auto wrong = [](const std::string& flag, const std::string& text,
                         const std::string& example) {
     return UsageError{"CLI006", flag + " takes event numbers, as in " + flag + ' ' + example +
                                     ", not \"" + text + '"'};
   };
-  if (words.events && read_number(*words.events, requested.first)) {
+  if (args.events && read_number(*args.events, requested.first)) {
     requested.last = requested.first;
-  } else if (words.events && (!read_pair(*words.events, "..", requested.first, requested.last) ||
-                              requested.first > requested.last)) {
-    return wrong("--events", *words.events, "12..40");
+  } else if (args.events && (!read_pair(*args.events, "..", requested.first, requested.last) ||
+                             requested.first > requested.last)) {
+    return wrong("--events", *args.events, "12..40");
   }
-  if (words.between) {
+  if (args.between) {
     requested.between.emplace();
-    if (!read_pair(*words.between, ",", requested.between->first, requested.between->second)) {
-      return wrong("--between", *words.between, "12,40");
+    if (!read_pair(*args.between, ",", requested.between->first, requested.between->second)) {
+      return wrong("--between", *args.between, "12,40");
     }
   }
-  if (words.history) {
+  if (args.history) {
     requested.history.emplace();
-    if (!read_number(*words.history, *requested.history))
-      return wrong("--history", *words.history, "40");
+    if (!read_number(*args.history, *requested.history))
+      return wrong("--history", *args.history, "40");
   }
   return std::nullopt;
 }
@@ -178,10 +177,10 @@ ExitCode show_nodes(const ReferencedRun& run, sim::Time at, sim::StackPool& stac
   RunOptions options;
   options.seed = run.seed;
   options.stacks = &stacks;
-  options.on_world = RunWatch::hook();
+  options.on_world = Watchdog::hook();
   const std::vector<std::string> nodes =
-      standings_at(at, run.scenario.scenario, *run.scenario.spec, options);
-  if (const int signal = RunWatch::interrupted()) return interrupted_by(signal);
+      node_statuses_at(at, run.scenario.scenario, *run.scenario.spec, options);
+  if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
   for (const std::string& node : nodes) env.out << node << '\n';
   return ExitCode::ok;
 }
@@ -189,44 +188,44 @@ ExitCode show_nodes(const ReferencedRun& run, sim::Time at, sim::StackPool& stac
 }  // namespace
 
 ExitCode cmd_trace(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
-  TraceArgs words;
-  CommandLine line = trace_command_line(words);
+  TraceArgs args;
+  CommandLine line = trace_command_line(args);
   ExitCode exit = ExitCode::ok;
   TraceViewOptions requested;
   sim::Time at{};
-  const auto run = read_reference(line, words, arguments, specs, env, exit, [&] {
-    const auto error = read_times(words, requested, at);
-    return error ? error : read_view_options(words, requested);
+  const auto run = read_reference(line, args, arguments, specs, env, exit, [&] {
+    const auto error = read_times(args, requested, at);
+    return error ? error : read_view_options(args, requested);
   });
   if (!run) return exit;
-  RunWatch::forget_interrupt();
-  const RunWatch watch(&end_spinning);
+  Watchdog::clear_interrupt();
+  const Watchdog watch(&exit_on_stall);
   sim::StackPool stacks(run->scenario.scenario.stack_size);
-  if (words.at) return show_nodes(*run, at, stacks, env);
+  if (args.at) return show_nodes(*run, at, stacks, env);
   // Print each event on a single line when the output goes to a program, unless a screen width was
   // specified.
-  requested.is_whole = !env.out_is_terminal && terminal().columns == Terminal{}.columns;
-  const FinishedRun finished = perform(run->scenario, {run->seed, {}, true, false}, stacks);
-  if (const int signal = RunWatch::interrupted()) return interrupted_by(signal);
-  warn_of_another_trace(*run, finished.result.digest, env);
+  requested.no_wrap = !env.out_is_terminal && terminal().columns == Terminal{}.columns;
+  const FinishedRun finished = execute_run(run->scenario, {run->seed, {}, true, false}, stacks);
+  if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
+  warn_if_digest_differs(*run, finished.result.digest, env);
   if (const std::string missing = missing_in(finished.result, requested); !missing.empty()) {
     return report_usage_error({"CLI006", missing}, line.usage(),
                               style_for(env, "auto", env.err_is_terminal), env);
   }
-  if (words.json) {
-    env.out << trace_page(finished.result, requested) << std::flush;
+  if (args.json) {
+    env.out << trace_text(finished.result, requested) << std::flush;
     return ExitCode::ok;
   }
-  const Style style = style_for(env, words.color.value_or("auto"), env.out_is_terminal);
+  const Style style = style_for(env, args.color.value_or("auto"), env.out_is_terminal);
   env.out << for_terminal(style, header_text(style, run->scenario.scenario, finished.record) +
-                                     trace_page(finished.result, requested))
+                                     trace_text(finished.result, requested))
           << std::flush;
   return ExitCode::ok;
 }
 
 std::string trace_help() {
-  TraceArgs words;
-  return trace_command_line(words).help();
+  TraceArgs args;
+  return trace_command_line(args).help();
 }
 
 }  // namespace ordeal::tools

@@ -4,7 +4,7 @@
 #include <string_view>
 
 #include "checkers/core/codes.hpp"
-#include "tools/exec/mistakes.hpp"
+#include "tools/exec/node_errors.hpp"
 #include "tools/scenario/codes.hpp"
 
 namespace ordeal::tools {
@@ -60,14 +60,14 @@ std::vector<CodeText> all_codes() {
   }
   for (const OwnCodeSpec& row : kRuns)
     all.push_back({std::string(row.code), std::string(row.about)});
-  for (const MistakeSpec& row : mistake_table()) {
+  for (const NodeErrorSpec& row : node_error_table()) {
     all.push_back({std::string(row.code), std::string(row.about)});
   }
   for (const OwnCodeSpec& row : kCommandLine) {
     all.push_back({std::string(row.code), std::string(row.about)});
   }
   for (const ScenarioCodeSpec& row : scenario_codes()) {
-    all.push_back({std::string(row.code), std::string(row.sentence)});
+    all.push_back({std::string(row.code), std::string(row.description)});
   }
   return all;
 }

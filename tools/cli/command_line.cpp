@@ -5,6 +5,8 @@
 #include <array>
 #include <string_view>
 
+#include "tools/scenario/renamed.hpp"
+#include "tools/scenario/upgrade.hpp"
 #include "tools/support/style.hpp"
 #include "tools/support/suggest.hpp"
 
@@ -32,20 +34,20 @@ const Dash* leading_dash(std::string_view text) {
   return dash == kDashes.end() ? nullptr : &*dash;
 }
 
-std::vector<std::string> names_of(const FlagSpec& row) {
+std::vector<std::string> names_of(const FlagSpec& spec) {
   std::vector<std::string> names;
-  for (std::size_t at = 0; at <= row.names.size();) {
-    const std::size_t comma = std::min(row.names.find(',', at), row.names.size());
-    names.push_back(row.names.substr(at, comma - at));
+  for (std::size_t at = 0; at <= spec.names.size();) {
+    const std::size_t comma = std::min(spec.names.find(',', at), spec.names.size());
+    names.push_back(spec.names.substr(at, comma - at));
     at = comma + 1;
   }
   return names;
 }
 
-std::string label_of(const FlagSpec& row) {
+std::string label_of(const FlagSpec& spec) {
   std::string label;
-  for (const std::string& name : names_of(row)) label += (label.empty() ? "" : ", ") + name;
-  return row.value.empty() ? label : label + ' ' + row.value;
+  for (const std::string& name : names_of(spec)) label += (label.empty() ? "" : ", ") + name;
+  return spec.value.empty() ? label : label + ' ' + spec.value;
 }
 
 }  // namespace
@@ -71,36 +73,36 @@ std::optional<UsageError> unicode_dash_error(const std::vector<std::string>& arg
   return std::nullopt;
 }
 
-CommandLine::CommandLine(std::string verb, std::string usage, std::string about,
+CommandLine::CommandLine(std::string subcommand, std::string usage, std::string about,
                          std::vector<std::pair<std::string, std::string>> examples)
-    : verb_(std::move(verb)),
+    : subcommand_(std::move(subcommand)),
       usage_(std::move(usage)),
       about_(std::move(about)),
       examples_(std::move(examples)) {
   add({"-h", "", "show a usage summary"}, short_help_);
   add({"--help", "", "show this help"}, help_);
   Flag& verbose = flags_.emplace_back();
-  verbose.row = {"-v,--verbose", "", "write a log to stderr; -vv: in more detail"};
+  verbose.spec = {"-v,--verbose", "", "write a log to stderr; -vv: in more detail"};
   verbose.count = &verbosity_;
 }
 
-void CommandLine::add(FlagSpec row, bool& value) {
+void CommandLine::add(FlagSpec spec, bool& value) {
   Flag flag;
-  flag.row = std::move(row);
+  flag.spec = std::move(spec);
   flag.on = &value;
   flags_.push_back(std::move(flag));
 }
 
-void CommandLine::add(FlagSpec row, std::optional<std::string>& value) {
+void CommandLine::add(FlagSpec spec, std::optional<std::string>& value) {
   Flag flag;
-  flag.row = std::move(row);
+  flag.spec = std::move(spec);
   flag.one = &value;
   flags_.push_back(std::move(flag));
 }
 
-void CommandLine::add(FlagSpec row, std::vector<std::string>& values) {
+void CommandLine::add(FlagSpec spec, std::vector<std::string>& values) {
   Flag flag;
-  flag.row = std::move(row);
+  flag.spec = std::move(spec);
   flag.many = &values;
   flags_.push_back(std::move(flag));
 }
@@ -111,20 +113,25 @@ void CommandLine::add_no_exec() {
 }
 
 void CommandLine::add_positionals(std::string name, std::vector<std::string>& values,
-                                  std::size_t least, std::size_t most) {
+                                  std::size_t min_count, std::size_t max_count) {
   positional_name_ = std::move(name);
   positionals_ = &values;
-  positionals_least_ = least;
-  positionals_most_ = most;
+  positionals_min_ = min_count;
+  positionals_max_ = max_count;
 }
 
 UsageError CommandLine::unknown_flag(const std::string& flag) const {
   std::vector<std::string> known;
   for (const Flag& each : flags_) {
-    for (const std::string& name : names_of(each.row)) known.push_back(name);
+    for (const std::string& name : names_of(each.spec)) known.push_back(name);
   }
   const std::string name = flag.substr(0, flag.find('='));
-  return {"CLI001", "unknown flag \"" + name + '"' + did_you_mean(probably_meant(name, known))};
+  const Rename* renamed = find_rename(NameKind::flag, kAnyProtocol, name);
+  if (renamed != nullptr && std::ranges::count(known, renamed->new_name) > 0) {
+    return {"CLI001", rename_message(name, renamed->new_name)};
+  }
+  return {"CLI001",
+          "unknown flag \"" + name + '"' + did_you_mean(spelling_suggestion(name, known))};
 }
 
 std::optional<UsageError> CommandLine::leftover_error(
@@ -139,20 +146,18 @@ std::optional<UsageError> CommandLine::leftover_error(
 
 std::optional<UsageError> CommandLine::take_values() {
   for (Flag& flag : flags_) {
-    if (flag.one == nullptr || flag.given.empty()) continue;
-    if (flag.given.size() > 1) {
-      return UsageError{"CLI007", names_of(flag.row).back() + " is given twice"};
+    if (flag.one == nullptr || flag.raw_values.empty()) continue;
+    if (flag.raw_values.size() > 1) {
+      return UsageError{"CLI007", names_of(flag.spec).back() + " is given twice"};
     }
-    *flag.one = flag.given.front();
+    *flag.one = flag.raw_values.front();
   }
   if (short_help_ || help_) return std::nullopt;
-  if (positionals_ != nullptr && positionals_->size() < positionals_least_) {
+  if (positionals_ != nullptr && positionals_->size() < positionals_min_) {
     return UsageError{"CLI008", "missing argument: " + positional_name_};
   }
-  if (positionals_ != nullptr && positionals_most_ != 0 &&
-      positionals_->size() > positionals_most_) {
-    return UsageError{"CLI005",
-                      "unexpected argument \"" + (*positionals_)[positionals_most_] + '"'};
+  if (positionals_ != nullptr && positionals_max_ != 0 && positionals_->size() > positionals_max_) {
+    return UsageError{"CLI005", "unexpected argument \"" + (*positionals_)[positionals_max_] + '"'};
   }
   return std::nullopt;
 }
@@ -164,11 +169,11 @@ std::optional<UsageError> CommandLine::parse(const std::vector<std::string>& arg
   app.allow_extras();
   for (Flag& flag : flags_) {
     if (flag.on != nullptr) {
-      app.add_flag(flag.row.names, *flag.on);
+      app.add_flag(flag.spec.names, *flag.on);
     } else if (flag.count != nullptr) {
-      app.add_flag(flag.row.names, *flag.count);
+      app.add_flag(flag.spec.names, *flag.count);
     } else {
-      app.add_option(flag.row.names, flag.many != nullptr ? *flag.many : flag.given)
+      app.add_option(flag.spec.names, flag.many != nullptr ? *flag.many : flag.raw_values)
           ->allow_extra_args(false);
     }
   }
@@ -180,8 +185,8 @@ std::optional<UsageError> CommandLine::parse(const std::vector<std::string>& arg
     const std::string what = mismatch.what();
     const std::string name = what.substr(0, what.find(':'));
     for (const Flag& flag : flags_) {
-      if (names_of(flag.row).back() != name && names_of(flag.row).front() != name) continue;
-      return UsageError{"CLI004", name + " needs a value: " + name + ' ' + flag.row.value};
+      if (names_of(flag.spec).back() != name && names_of(flag.spec).front() != name) continue;
+      return UsageError{"CLI004", name + " needs a value: " + name + ' ' + flag.spec.value};
     }
     return UsageError{"CLI004", what};
   } catch (const CLI::ParseError& error) {
@@ -192,28 +197,28 @@ std::optional<UsageError> CommandLine::parse(const std::vector<std::string>& arg
 }
 
 std::string CommandLine::short_help() const {
-  return listed_line("usage: ", usage()) + listed_line("", about_) +
-         listed_line("", "All flags and examples: " + as_typed(verb_ + " --help"));
+  return list_item_line("usage: ", usage()) + list_item_line("", about_) +
+         list_item_line("", "All flags and examples: " + sim_command(subcommand_ + " --help"));
 }
 
-std::string CommandLine::usage() const { return as_typed(usage_); }
+std::string CommandLine::usage() const { return sim_command(usage_); }
 
 std::string CommandLine::help() const {
-  std::string out = hanging("", as_typed(verb_ + ": " + about_)) + "\nExamples:\n";
+  std::string out = hanging("", sim_command(subcommand_ + ": " + about_)) + "\nExamples:\n";
   std::size_t width = 0;
   for (const auto& [command, about] : examples_) width = std::max(width, columns_of(command));
   width += terminal().program.size() + 1;
   for (const auto& [command, about] : examples_) {
-    out += hanging("  " + padded(as_typed(command), width + 3), about);
+    out += hanging("  " + padded(sim_command(command), width + 3), about);
   }
   out += '\n' + hanging("Usage: ", usage()) + "\nFlags:\n";
   constexpr std::size_t kLabelColumns = 26;
   for (const Flag& flag : flags_) {
-    const std::string label = label_of(flag.row);
+    const std::string label = label_of(flag.spec);
     if (columns_of(label) < kLabelColumns) {
-      out += hanging("  " + padded(label, kLabelColumns), flag.row.about);
+      out += hanging("  " + padded(label, kLabelColumns), flag.spec.about);
     } else {
-      out += "  " + label + '\n' + hanging(std::string(kLabelColumns + 2, ' '), flag.row.about);
+      out += "  " + label + '\n' + hanging(std::string(kLabelColumns + 2, ' '), flag.spec.about);
     }
   }
   return out;

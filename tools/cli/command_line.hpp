@@ -23,20 +23,21 @@ class CommandLine {
  public:
   /// `usage` is a synopsis such as "run SCENARIO... [flags]". `examples` holds pairs of a command
   /// and its description. The program name is prepended to the synopsis and to each command.
-  CommandLine(std::string verb, std::string usage, std::string about,
+  CommandLine(std::string subcommand, std::string usage, std::string about,
               std::vector<std::pair<std::string, std::string>> examples);
 
   // Registers a flag and the variable that receives its value. The variable must outlive `parse()`.
   // Repeating a flag that takes a value is an error unless the variable is a list.
-  void add(FlagSpec row, bool& value);
-  void add(FlagSpec row, std::optional<std::string>& value);
-  void add(FlagSpec row, std::vector<std::string>& values);
+  void add(FlagSpec spec, bool& value);
+  void add(FlagSpec spec, std::optional<std::string>& value);
+  void add(FlagSpec spec, std::vector<std::string>& values);
   /// Adds --no-exec. Every command that loads a scenario named by the user calls this;
   /// read_arguments() copies the value to Environment::no_exec.
   void add_no_exec();
-  /// Registers the positional arguments: at least `least` and at most `most` (0 means unlimited).
-  void add_positionals(std::string name, std::vector<std::string>& values, std::size_t least,
-                       std::size_t most);
+  /// Registers the positional arguments: at least `min_count` and at most `max_count` (0 means
+  /// unlimited).
+  void add_positionals(std::string name, std::vector<std::string>& values, std::size_t min_count,
+                       std::size_t max_count);
 
   /// Parses the arguments that follow the subcommand. Returns nullopt on success.
   std::optional<UsageError> parse(const std::vector<std::string>& arguments);
@@ -52,27 +53,27 @@ class CommandLine {
 
  private:
   struct Flag {
-    FlagSpec row;
+    FlagSpec spec;
     bool* on = nullptr;
     int* count = nullptr;
     std::optional<std::string>* one = nullptr;
     std::vector<std::string>* many = nullptr;
-    std::vector<std::string> given;  // raw values for `one`; at most one is allowed
+    std::vector<std::string> raw_values;  // raw values for `one`; at most one is allowed
   };
 
   std::optional<UsageError> leftover_error(const std::vector<std::string>& leftovers) const;
   UsageError unknown_flag(const std::string& flag) const;
   std::optional<UsageError> take_values();
 
-  std::string verb_;
+  std::string subcommand_;
   std::string usage_;
   std::string about_;
   std::vector<std::pair<std::string, std::string>> examples_;
   std::vector<Flag> flags_;
   std::string positional_name_;
   std::vector<std::string>* positionals_ = nullptr;
-  std::size_t positionals_least_ = 0;
-  std::size_t positionals_most_ = 0;
+  std::size_t positionals_min_ = 0;
+  std::size_t positionals_max_ = 0;
   bool short_help_ = false;
   bool help_ = false;
   int verbosity_ = 0;

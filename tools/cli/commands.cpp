@@ -48,7 +48,7 @@ std::string_view exit_codes_text() {
          "> 1 > 130, 141 and 143 > 3 > 2 > 0.";
 }
 
-std::string reference_page() {
+std::string reference_markdown() {
   terminal() = {};  // make the text independent of the caller's terminal
   std::string page =
       "# The command `sim`\n\nWritten by `sim --reference`; a test compares the two.\n";

@@ -30,7 +30,7 @@ std::span<const CommandSpec> commands();
 std::string_view exit_codes_text();
 
 /// Returns the command reference in Markdown, as stored in docs/reference/sim.md.
-std::string reference_page();
+std::string reference_markdown();
 
 // Entry points and help texts. Each pair is defined in cmd_<verb>.cpp.
 ExitCode cmd_run(const Args& arguments, const ProtocolSpecs& specs, Environment& env);

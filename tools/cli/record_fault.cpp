@@ -52,7 +52,8 @@ std::optional<UsageError> read_fault_map(FaultFlags& flags) {
   if (kind == kinds.end()) {
     Args names;
     for (const ServerFaultKind& each : kinds) names.emplace_back(each.name);
-    return UsageError{"CLI006", "--fault: a fault of a real server has one of: " + listed(names)};
+    return UsageError{"CLI006",
+                      "--fault: a fault of a real server has one of: " + comma_list(names)};
   }
   const std::string name(kind->name), duration_key(kind->duration_key);
   Args known = {name, "at", duration_key};
@@ -83,11 +84,11 @@ std::optional<UsageError> read_server_fault(const FaultFlags& flags, FaultPlan& 
 }
 
 std::optional<UsageError> read_holds(const FaultFlags& flags, RecordRequest& request) {
-  request.holds.clear();
-  auto error =
-      read_spans("--hold", flags.hold.value_or("1s,3s,6s,12s"), request.holds, request.held_for);
-  if (error ||
-      std::set(request.holds.begin(), request.holds.end()).size() == request.holds.size()) {
+  request.hold_texts.clear();
+  auto error = read_duration_list("--hold", flags.hold.value_or("1s,3s,6s,12s"), request.hold_texts,
+                                  request.hold_durations);
+  if (error || std::set(request.hold_texts.begin(), request.hold_texts.end()).size() ==
+                   request.hold_texts.size()) {
     return error;
   }
   return UsageError{"CLI006",
@@ -96,20 +97,20 @@ std::optional<UsageError> read_holds(const FaultFlags& flags, RecordRequest& req
 
 }  // namespace
 
-std::optional<UsageError> read_span(const char* flag, const std::string& word,
-                                    sim::Duration& span) {
-  if (sim::parse_duration(word, span) && span > sim::Duration{}) return std::nullopt;
+std::optional<UsageError> read_duration_flag(const char* flag, const std::string& token,
+                                             sim::Duration& span) {
+  if (sim::parse_duration(token, span) && span > sim::Duration{}) return std::nullopt;
   return UsageError{"CLI006",
-                    std::string(flag) + " takes a time such as 500ms or 10s, not \"" + word + '"'};
+                    std::string(flag) + " takes a time such as 500ms or 10s, not \"" + token + '"'};
 }
 
-std::optional<UsageError> read_spans(const char* flag, const std::string& list, Args& words,
-                                     std::vector<sim::Duration>& spans) {
+std::optional<UsageError> read_duration_list(const char* flag, const std::string& list, Args& args,
+                                             std::vector<sim::Duration>& durations) {
   std::istringstream stream(list + ',');
-  for (std::string word; std::getline(stream, word, ',');) {
-    spans.emplace_back();
-    if (auto error = read_span(flag, word, spans.back())) return error;
-    words.push_back(word);
+  for (std::string token; std::getline(stream, token, ',');) {
+    durations.emplace_back();
+    if (auto error = read_duration_flag(flag, token, durations.back())) return error;
+    args.push_back(token);
   }
   return std::nullopt;
 }
@@ -121,50 +122,50 @@ std::optional<UsageError> first_error_in(const char* flag, const Document& docum
                                   (first.help.empty() ? "" : "; " + first.help)};
 }
 
-void add_record_fault_flags(CommandLine& line, RecordArgs& words) {
+void add_record_fault_flags(CommandLine& line, RecordArgs& args) {
   line.add(
       {"--fault", "FAULT",
        "pause:PORTS, crash:PORTS (or kill:) or restart:PORTS (a clean shutdown) of a server "
        "on this machine, or, of several, the last to accept a write; cut:PORT=PORT, which forwards "
        "the first port to the second except during the fault; the same as in a scenario, "
        "'{at: 5s, crash: 6379, restart_after: 1s}'; or a shell command"},
-      words.fault);
+      args.fault);
   line.add({"--at", "TIME", "the delay between the clients' start and the fault; default: 2s"},
-           words.at);
+           args.at);
   line.add({"--hold", "TIME,...",
             "how long the fault lasts, with one recording for each; default: 1s,3s,6s,12s"},
-           words.hold);
+           args.hold);
   line.add({"--heal", "COMMAND", "ends the fault; runs even if the recording is interrupted"},
-           words.heal);
+           args.heal);
 }
 
-std::optional<UsageError> read_record_fault(const RecordArgs& words, RecordRequest& request) {
-  request.holds = {""};
-  if (!words.fault) {
-    if (words.heal) return UsageError{"CLI008", "--heal requires --fault"};
-    if (!words.at && !words.hold) return std::nullopt;
+std::optional<UsageError> read_record_fault(const RecordArgs& args, RecordRequest& request) {
+  request.hold_texts = {""};
+  if (!args.fault) {
+    if (args.heal) return UsageError{"CLI008", "--heal requires --fault"};
+    if (!args.at && !args.hold) return std::nullopt;
     return UsageError{"CLI008",
-                      std::string(words.at ? "--at" : "--hold") + " has no effect without --fault"};
+                      std::string(args.at ? "--at" : "--hold") + " has no effect without --fault"};
   }
-  if (words.fault->empty() || words.heal == "") {
+  if (args.fault->empty() || args.heal == "") {
     return UsageError{"CLI006", "--fault and --heal cannot be empty"};
   }
-  FaultFlags flags{*words.fault, words.at, words.hold};
+  FaultFlags flags{*args.fault, args.at, args.hold};
   if (is_fault_map(flags.fault)) {
     if (auto error = read_fault_map(flags)) return error;
   }
   FaultPlan& plan = request.plan.fault.emplace();
-  plan.heal_command = words.heal.value_or("");
+  plan.heal_command = args.heal.value_or("");
   if (flags.at != "0s") {
-    if (auto error = read_span("--at", flags.at.value_or("2s"), plan.at)) return error;
+    if (auto error = read_duration_flag("--at", flags.at.value_or("2s"), plan.at)) return error;
   }
   if (ServerFault::is_named_by(flags.fault)) {
     if (auto error = read_holds(flags, request)) return error;
     return read_server_fault(flags, plan);
   }
   plan.command = flags.fault;
-  if (words.heal) return read_holds(flags, request);
-  if (!words.hold) return std::nullopt;
+  if (args.heal) return read_holds(flags, request);
+  if (!args.hold) return std::nullopt;
   return UsageError{"CLI008", "--hold requires --heal when the fault is a shell command"};
 }
 

@@ -10,21 +10,22 @@
 
 namespace ordeal::tools {
 
-/// Declares the flags; parsing the command line fills `words`.
-void add_record_fault_flags(CommandLine& line, RecordArgs& words);
+/// Declares the flags; parsing the command line fills `args`.
+void add_record_fault_flags(CommandLine& line, RecordArgs& args);
 
 /// Sets the fault and the holds of `request`, or returns the first error. A cut link begins to
 /// forward connections here.
-std::optional<UsageError> read_record_fault(const RecordArgs& words, RecordRequest& request);
+std::optional<UsageError> read_record_fault(const RecordArgs& args, RecordRequest& request);
 
 /// Parses a positive duration such as "500ms", the value of `flag`.
-std::optional<UsageError> read_span(const char* flag, const std::string& word, sim::Duration& span);
+std::optional<UsageError> read_duration_flag(const char* flag, const std::string& token,
+                                             sim::Duration& duration);
 
-/// Parses a list such as "1s,10s", and appends its items to `words` and `spans`.
-std::optional<UsageError> read_spans(const char* flag, const std::string& list, Args& words,
-                                     std::vector<sim::Duration>& spans);
+/// Parses a list such as "1s,10s", and appends its items to `args` and `durations`.
+std::optional<UsageError> read_duration_list(const char* flag, const std::string& list, Args& args,
+                                             std::vector<sim::Duration>& durations);
 
-/// The first error in a flag's value that was read like a part of a scenario, if there is one.
+/// Returns the first error in `document`, which holds the value of `flag` in scenario syntax.
 std::optional<UsageError> first_error_in(const char* flag, const Document& document);
 
 }  // namespace ordeal::tools

@@ -40,7 +40,7 @@ std::string default_folder() {
   std::tm parts{};
   ::gmtime_r(&now, &parts);
   char text[32] = {};
-  const std::size_t size = std::strftime(text, sizeof text, "recorded/%Y%m%d-%H%M%S", &parts);
+  const std::size_t size = std::strftime(text, sizeof text, "recordings/%Y%m%d-%H%M%S", &parts);
   return {text, size};
 }
 
@@ -48,8 +48,8 @@ std::string default_folder() {
 // or the driver is unknown or unavailable.
 std::optional<UsageError> find_one_driver(const Args& stores, const DriverSpec*& row) {
   for (const std::string& store : stores) {
-    const DriverSpec* its = find_driver(store);
-    if (its == nullptr) {
+    const DriverSpec* store_driver = find_driver(store);
+    if (store_driver == nullptr) {
       std::string known;
       for (const DriverSpec& each : driver_table()) {
         known += std::string(each.schemes.front()) + "://, ";
@@ -57,55 +57,55 @@ std::optional<UsageError> find_one_driver(const Args& stores, const DriverSpec*&
       return UsageError{"CLI006", "no driver for " + store + "; there are " + known +
                                       "and for any other system -- COMMAND"};
     }
-    if (row != nullptr && row != its) {
+    if (row != nullptr && row != store_driver) {
       return UsageError{"CLI006",
                         "all stores must be of the same kind: " + stores.front() + " and " + store};
     }
-    row = its;
+    row = store_driver;
   }
-  const std::string absence = row->absence();
-  if (absence.empty()) return std::nullopt;
-  return UsageError{"CLI006", absence};
+  const std::string unavailable_reason = row->unavailable_reason();
+  if (unavailable_reason.empty()) return std::nullopt;
+  return UsageError{"CLI006", unavailable_reason};
 }
 
-std::optional<UsageError> read_stores(const RecordArgs& words, const std::string& workload,
+std::optional<UsageError> read_stores(const RecordArgs& args, const std::string& workload,
                                       DriverPlan& plan) {
   const DriverSpec* row = nullptr;
-  if (auto error = find_one_driver(words.stores, row)) return error;
+  if (auto error = find_one_driver(args.stores, row)) return error;
   const auto known = driver_workloads();
   if (std::ranges::find(known, workload) == known.end()) {
     return UsageError{"CLI006", "the built-in drivers do not have the workload " + workload +
                                     ": it needs a client program, -- COMMAND"};
   }
-  if (words.isolation) {
+  if (args.isolation) {
     const Args levels(row->isolations.begin(), row->isolations.end());
     if (levels.empty()) {
       return UsageError{"CLI006", std::string(row->name) + " has no isolation levels"};
     }
-    if (auto error = check_choice("--isolation", *words.isolation, levels)) return error;
-    plan.isolation = *words.isolation;
+    if (auto error = check_choice("--isolation", *args.isolation, levels)) return error;
+    plan.isolation = *args.isolation;
     std::ranges::replace(plan.isolation, '-', ' ');
   }
-  plan.addresses = words.stores;
+  plan.addresses = args.stores;
   plan.workload = workload;
   return std::nullopt;
 }
 
 // Selects the system under test: either the named stores or the user's own client command.
-std::optional<UsageError> read_system(const RecordArgs& words, const std::string& workload,
+std::optional<UsageError> read_system(const RecordArgs& args, const std::string& workload,
                                       RecordingPlan& plan) {
-  plan.command = words.command;
-  if (words.stores.empty() && words.command.empty()) {
+  plan.command = args.command;
+  if (args.stores.empty() && args.command.empty()) {
     return UsageError{
         "CLI008",
         "nothing to record: give a store such as postgres://localhost/test, or -- COMMAND, "
         "which starts a client"};
   }
-  if (words.command.empty()) return read_stores(words, workload, plan.stores);
-  if (!words.stores.empty()) {
+  if (args.command.empty()) return read_stores(args, workload, plan.stores);
+  if (!args.stores.empty()) {
     return UsageError{"CLI008", "give either stores or -- COMMAND, not both"};
   }
-  if (!words.isolation) return std::nullopt;
+  if (!args.isolation) return std::nullopt;
   return UsageError{"CLI008", "--isolation is for stores; a COMMAND sets its own isolation level"};
 }
 
@@ -126,29 +126,30 @@ std::optional<UsageError> read_up_to_1000(const char* flag, const std::string& t
                                   " to 1000, not \"" + text + '"'};
 }
 
-std::optional<UsageError> read_client_flags(const RecordArgs& words, RecordRequest& request) {
+std::optional<UsageError> read_client_flags(const RecordArgs& args, RecordRequest& request) {
   RecordingPlan& plan = request.plan;
   std::uint64_t clients = 0;
   std::uint64_t retries = 0;
-  if (auto error = read_up_to_1000("--clients", words.clients.value_or("10"), 1, clients))
+  if (auto error = read_up_to_1000("--clients", args.clients.value_or("10"), 1, clients))
     return error;
-  if (auto error = read_up_to_1000("--retries", words.retries.value_or("0"), 0, retries))
+  if (auto error = read_up_to_1000("--retries", args.retries.value_or("0"), 0, retries))
     return error;
   plan.clients = clients;
   plan.retries = static_cast<int>(retries);
   plan.stores.deduplicates = retries > 0;
-  if (auto error = read_client_rate(words.rate.value_or("unlimited"), plan.workload)) return error;
-  if (auto error = read_span("--for", words.length.value_or("10s"), plan.length)) return error;
+  if (auto error = read_client_rate(args.rate.value_or("unlimited"), plan.workload)) return error;
+  if (auto error = read_duration_flag("--for", args.length.value_or("10s"), plan.length))
+    return error;
   const std::string client_timeout =
-      words.client_timeout.value_or(words.fault && clients > 1 ? "1s,10s"
-                                    : words.fault              ? "1s"
-                                                               : "5s");
-  if (auto error =
-          read_spans("--patience", client_timeout, request.timeout_count, plan.client_timeout))
+      args.client_timeout.value_or(args.fault && clients > 1 ? "1s,10s"
+                                   : args.fault              ? "1s"
+                                                             : "5s");
+  if (auto error = read_duration_list("--timeout", client_timeout, request.timeout_texts,
+                                      plan.client_timeout))
     return error;
   if (plan.client_timeout.size() <= clients) return std::nullopt;
   return UsageError{"CLI007",
-                    "--patience has more timeouts than there are clients: raise --clients"};
+                    "--timeout has more timeouts than there are clients: raise --clients"};
 }
 
 bool uses_checker(const Args& names, std::string_view checker) {
@@ -158,83 +159,84 @@ bool uses_checker(const Args& names, std::string_view checker) {
 }
 
 // The defaults are stricter than those for a foreign history, because we know the workload.
-std::optional<UsageError> read_checks(CheckArgs words, RecordRequest& request) {
+std::optional<UsageError> read_checks(CheckArgs args, RecordRequest& request) {
   const Workload& workload = request.plan.workload;
-  if (words.checkers.empty())
-    words.checkers = {std::string(find_workload(workload.kind)->checkers.front())};
-  if (workload.kind == "bank" && uses_checker(words.checkers, "bank")) {
+  if (args.checkers.empty())
+    args.checkers = {std::string(find_workload(workload.kind)->checkers.front())};
+  if (workload.kind == "bank" && uses_checker(args.checkers, "bank")) {
     const std::int64_t total = workload.number("accounts") * workload.number("balance");
-    words.total = words.total.value_or(std::to_string(total));
-    words.negative_balance = words.negative_balance.value_or("forbidden");
+    args.total = args.total.value_or(std::to_string(total));
+    args.negative_balance = args.negative_balance.value_or("forbidden");
   }
-  if (uses_checker(words.checkers, "kafka")) {
-    words.unseen_messages = words.unseen_messages.value_or("forbidden");
+  if (uses_checker(args.checkers, "kafka")) {
+    args.unseen_messages = args.unseen_messages.value_or("forbidden");
   }
-  if (words.failed_cas && !(workload.mix.contains("cas") && workload.percent("cas") > 0)) {
+  if (args.failed_cas && !(workload.mix.contains("cas") && workload.percent("cas") > 0)) {
     return UsageError{"CLI007", "--failed-cas has no effect without --workload cas-register"};
   }
-  request.plan.stores.failed_cas_is_evidence = words.failed_cas == "value-differed";
+  request.plan.stores.failed_cas_is_evidence = args.failed_cas == "value-differed";
   request.plan.marks_final_reads =
-      uses_checker(words.checkers, "convergence") ||
-      (uses_checker(words.checkers, "counter") && words.model == "eventual");
-  return read_check_words(words, request.check);
+      uses_checker(args.checkers, "convergence") ||
+      (uses_checker(args.checkers, "counter") && args.model == "eventual");
+  return read_check_args(args, request.check);
 }
 
 // The final reads of sets, queues and logs end as soon as they have found all elements. For other
-// workloads we cannot tell when replicas have converged, and wait before the final reads.
-std::optional<UsageError> read_settle(const RecordArgs& words, RecordingPlan& plan) {
+// workloads it is unknown when replicas have converged, and wait before the final reads.
+std::optional<UsageError> read_settle(const RecordArgs& args, RecordingPlan& plan) {
   const std::string& kind = plan.workload.kind;
   plan.settle = kDefaultSettle;
-  if (words.settle) {
+  if (args.settle) {
     if (find_workload(kind)->make(plan.workload, 1)->final_reads().empty()) {
       return UsageError{"CLI007", "--settle has no effect: " + kind + " has no final reads"};
     }
-    if (auto error = read_span("--settle", *words.settle, plan.settle)) return error;
+    if (auto error = read_duration_flag("--settle", *args.settle, plan.settle)) return error;
   }
   const bool has_elements = kind == "set" || kind == "queue" || kind == "log";
-  if (plan.marks_final_reads || (words.settle && !has_elements)) plan.quiet_period = plan.settle;
+  if (plan.marks_final_reads || (args.settle && !has_elements)) plan.quiet_period = plan.settle;
   return std::nullopt;
 }
 
-void add_client_flags(CommandLine& line, RecordArgs& words) {
-  line.add({"--clients", "N", "number of concurrent clients; default: 10"}, words.clients);
+void add_client_flags(CommandLine& line, RecordArgs& args) {
+  line.add({"--clients", "N", "number of concurrent clients; default: 10"}, args.clients);
   line.add({"--rate", "RATE", "the mean rate of each client: 20/s, 90/min; default: unlimited"},
-           words.rate);
+           args.rate);
   line.add(
       {"--for", "TIME", "duration, counted from the healing of the fault, if any; default: 10s"},
-      words.length);
-  line.add({"--patience", "TIME,...",
+      args.length);
+  line.add({"--timeout", "TIME,...",
             "client timeouts, assigned to the clients in turn; "
             "default: 5s, and with a fault 1s,10s"},
-           words.client_timeout);
+           args.client_timeout);
   line.add({"--retries", "N",
             "resend an indeterminate operation up to N more times with the same id, and "
             "expect it to take effect once; default: 0"},
-           words.retries);
+           args.retries);
   line.add({"--settle", "TIME",
             "how long the final reads wait for missing elements of a set, queue or log; default: "
             "15s. For other workloads, a pause before the final reads"},
-           words.settle);
+           args.settle);
 }
 
-void add_report_flags(CommandLine& line, RecordArgs& words) {
+void add_report_flags(CommandLine& line, RecordArgs& args) {
   line.add({"--checker", "NAME",
-            "see " + as_typed("list checkers") + "; default: the workload's; repeatable"},
-           words.check.checkers);
-  line.add({"--model", "NAME", "see " + as_typed("list models") + "; default: the first that fits"},
-           words.check.model);
-  add_semantic_flags(words.check, line);
-  line.add({"--output", "FOLDER", "folder for the histories; default: recorded/ and the time"},
-           words.output);
+            "see " + sim_command("list checkers") + "; default: the workload's; repeatable"},
+           args.check.checkers);
   line.add(
-      {"--picture", "OUT.html", "write a diagram of the history, or of the first invalid history"},
-      words.picture);
-  line.add({"--color", "WHEN", "auto, always or never"}, words.color);
+      {"--model", "NAME", "see " + sim_command("list models") + "; default: the first that fits"},
+      args.check.model);
+  add_semantic_flags(args.check, line);
+  line.add({"--output", "FOLDER", "folder for the histories; default: recordings/ and the time"},
+           args.output);
+  line.add(
+      {"--diagram", "OUT.html", "write a diagram of the history, or of the first invalid history"},
+      args.diagram);
+  line.add({"--color", "WHEN", "auto, always or never"}, args.color);
 }
 
 }  // namespace
 
-CommandLine record_command_line(RecordArgs& words) {
+CommandLine record_command_line(RecordArgs& args) {
   CommandLine line(
       "record", "record [flags] STORE... | -- COMMAND",
       "runs a workload against a real system, records the history and checks it. STORE is "
@@ -247,39 +249,39 @@ CommandLine record_command_line(RecordArgs& words) {
        {"record redis://localhost:26379 --fault pause:6379,6380",
         "lost writes by pause length and client timeout"},
        {"record --workload register -- ./client.sh {client}", "reads and writes by your client"}});
-  line.add({"--workload", "NAME", listed(workloads_to_record()) + "; default: set"},
-           words.workload);
-  line.add_positionals("STORE", words.stores, 0, 0);
+  line.add({"--workload", "NAME", comma_list(workloads_to_record()) + "; default: set"},
+           args.workload);
+  line.add_positionals("STORE", args.stores, 0, 0);
   line.add(
       {"--isolation", "LEVEL",
        "transaction isolation level: serializable, repeatable-read, ...; default: the store's own"},
-      words.isolation);
-  add_client_flags(line, words);
-  add_record_fault_flags(line, words);
-  add_report_flags(line, words);
+      args.isolation);
+  add_client_flags(line, args);
+  add_record_fault_flags(line, args);
+  add_report_flags(line, args);
   return line;
 }
 
-std::optional<UsageError> read_record_words(const RecordArgs& words, RecordRequest& request) {
-  const std::string workload = words.workload.value_or("set");
+std::optional<UsageError> read_record_args(const RecordArgs& args, RecordRequest& request) {
+  const std::string workload = args.workload.value_or("set");
   if (auto error = check_choice("--workload", workload, workloads_to_record())) return error;
   request.plan.workload = workload_to_record(workload);
-  if (auto error = read_system(words, request.plan.workload.kind, request.plan)) return error;
-  if (auto error = read_client_flags(words, request)) return error;
-  if (auto error = read_checks(words.check, request)) return error;
-  if (auto error = read_settle(words, request.plan)) return error;
-  if (auto error = read_record_fault(words, request)) return error;
-  request.folder = words.output.value_or(default_folder());
-  return check_color(words.color.value_or("auto"));
+  if (auto error = read_system(args, request.plan.workload.kind, request.plan)) return error;
+  if (auto error = read_client_flags(args, request)) return error;
+  if (auto error = read_checks(args.check, request)) return error;
+  if (auto error = read_settle(args, request.plan)) return error;
+  if (auto error = read_record_fault(args, request)) return error;
+  request.folder = args.output.value_or(default_folder());
+  return check_color(args.color.value_or("auto"));
 }
 
 RecordingPlan RecordRequest::plan_of(std::size_t index) const {
-  RecordingPlan whole = plan;
-  const std::string name = holds[index].empty() ? "history" : "held-" + holds[index];
-  whole.file = folder + '/' + name + ".jsonl";
-  whole.seed = index + 1;
-  if (!holds[index].empty()) whole.fault->hold = held_for[index];
-  return whole;
+  RecordingPlan recording_plan = plan;
+  const std::string name = hold_texts[index].empty() ? "history" : "held-" + hold_texts[index];
+  recording_plan.file = folder + '/' + name + ".jsonl";
+  recording_plan.seed = index + 1;
+  if (!hold_texts[index].empty()) recording_plan.fault->hold = hold_durations[index];
+  return recording_plan;
 }
 
 }  // namespace ordeal::tools

@@ -16,7 +16,7 @@ namespace ordeal::tools {
 struct RecordArgs {
   std::optional<std::string> workload, clients, length, rate, client_timeout, retries, settle;
   std::optional<std::string> fault, at, hold, heal;
-  std::optional<std::string> output, picture, color, isolation;
+  std::optional<std::string> output, diagram, color, isolation;
   CheckArgs check;  ///< the flags that are shared with `sim check`
   Args stores;      ///< URLs, e.g. "postgres://..."
   Args command;     ///< the arguments after `--`
@@ -27,20 +27,20 @@ struct RecordRequest {
   RecordingPlan plan;  ///< `plan.file` is set by `plan_of()`
   /// Fault durations as typed ("1s", "3s"), one per recording. A single empty string if no fault is
   /// held and then healed.
-  std::vector<std::string> holds;
-  std::vector<sim::Duration> held_for;
-  std::vector<std::string> timeout_count;
+  std::vector<std::string> hold_texts;
+  std::vector<sim::Duration> hold_durations;
+  std::vector<std::string> timeout_texts;
   std::string folder;
   CheckRequest check;
 
-  /// Returns the plan of the recording for `holds[index]`.
+  /// Returns the plan of the recording for `hold_texts[index]`.
   RecordingPlan plan_of(std::size_t index) const;
 };
 
-/// Returns the command-line definition. Parsing it stores the arguments in `words`.
-CommandLine record_command_line(RecordArgs& words);
+/// Returns the command-line definition. Parsing it stores the arguments in `args`.
+CommandLine record_command_line(RecordArgs& args);
 
-/// Validates `words` and fills `request`. Returns the first error, if any.
-std::optional<UsageError> read_record_words(const RecordArgs& words, RecordRequest& request);
+/// Validates `args` and fills `request`. Returns the first error, if any.
+std::optional<UsageError> read_record_args(const RecordArgs& args, RecordRequest& request);
 
 }  // namespace ordeal::tools

@@ -10,42 +10,43 @@ namespace ordeal::tools {
 namespace {
 
 // Prints an error saying that `run` is nondeterministic and cannot be repeated.
-void report_recorded(const StoredRun& run, const Style& style, Environment& env) {
-  const std::filesystem::path picture = run.folder / kPictureFile;
-  const bool is_drawn = std::filesystem::exists(picture);
-  env.err << listed_line(style.painted(Tint::bad, "error[RUN004]:") + ' ',
-                         "this run is nondeterministic: its programs run in real time and would "
-                         "behave differently if repeated. " +
-                             (is_drawn ? picture.string() + " shows it; " : "") +
-                             as_typed("check ") + run.history_file().string() + " checks it again");
+void report_nondeterministic(const StoredRun& run, const Style& style, Environment& env) {
+  const std::filesystem::path diagram = run.folder / kHtmlReportFile;
+  const bool is_drawn = std::filesystem::exists(diagram);
+  env.err << list_item_line(style.painted(Tint::bad, "error[RUN004]:") + ' ',
+                            "this run is nondeterministic: its programs run in real time and would "
+                            "behave differently if repeated. " +
+                                (is_drawn ? diagram.string() + " shows it; " : "") +
+                                sim_command("check ") + run.history_file().string() +
+                                " checks it again");
 }
 
 }  // namespace
 
-void add_reference(CommandLine& line, ReferenceArgs& words) {
-  line.add_positionals("REF", words.references, 1, 1);
+void add_reference(CommandLine& line, ReferenceArgs& args) {
+  line.add_positionals("REF", args.references, 1, 1);
   line.add_no_exec();
-  line.add({"--runs-dir", "DIR", "directory of saved runs; default: runs"}, words.runs_dir);
-  line.add({"--color", "WHEN", "auto, always or never"}, words.color);
+  line.add({"--runs-dir", "DIR", "directory of saved runs; default: runs"}, args.runs_dir);
+  line.add({"--color", "WHEN", "auto, always or never"}, args.color);
 }
 
 std::optional<ReferencedRun> read_reference(
-    CommandLine& line, const ReferenceArgs& words, const std::vector<std::string>& arguments,
+    CommandLine& line, const ReferenceArgs& args, const std::vector<std::string>& arguments,
     const std::vector<protocols::ProtocolSpec>& specs, Environment& env, ExitCode& exit,
-    const std::function<std::optional<UsageError>()>& check_words) {
+    const std::function<std::optional<UsageError>()>& validate_args) {
   if (!read_arguments(line, arguments, env, exit)) return std::nullopt;
-  const std::string color = words.color.value_or("auto");
+  const std::string color = args.color.value_or("auto");
   auto error = check_color(color);
-  if (!error && check_words) error = check_words();
+  if (!error && validate_args) error = validate_args();
   if (error) {
     exit =
         report_usage_error(*error, line.usage(), style_for(env, "auto", env.err_is_terminal), env);
     return std::nullopt;
   }
   std::optional<ReferencedRun> run =
-      referenced_run(words.reference(), words.runs_dir, color, specs, env, exit);
-  if (!run || !run->stored || !run->stored->is_recorded) return run;
-  report_recorded(*run->stored, style_for(env, color, env.err_is_terminal), env);
+      referenced_run(args.reference(), args.runs_dir, color, specs, env, exit);
+  if (!run || !run->stored || !run->stored->is_nondeterministic) return run;
+  report_nondeterministic(*run->stored, style_for(env, color, env.err_is_terminal), env);
   exit = ExitCode::invalid_file;
   return std::nullopt;
 }

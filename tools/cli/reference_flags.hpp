@@ -20,15 +20,15 @@ struct ReferenceArgs {
   const std::string& reference() const { return references.front(); }
 };
 /// Registers the REF argument and the `--runs-dir` and `--color` flags.
-void add_reference(CommandLine& line, ReferenceArgs& words);
+void add_reference(CommandLine& line, ReferenceArgs& args);
 
-/// Parses the arguments of a single-run subcommand and resolves its run. `check_words`, if set,
+/// Parses the arguments of a single-run subcommand and resolves its run. `validate_args`, if set,
 /// validates the subcommand's own flags before the lookup. A saved nondeterministic run is
 /// rejected, because it cannot be repeated. If the result is nullopt, the caller should exit with
 /// `exit`.
 std::optional<ReferencedRun> read_reference(
-    CommandLine& line, const ReferenceArgs& words, const std::vector<std::string>& arguments,
+    CommandLine& line, const ReferenceArgs& args, const std::vector<std::string>& arguments,
     const std::vector<protocols::ProtocolSpec>& specs, Environment& env, ExitCode& exit,
-    const std::function<std::optional<UsageError>()>& check_words = nullptr);
+    const std::function<std::optional<UsageError>()>& validate_args = nullptr);
 
 }  // namespace ordeal::tools

@@ -10,12 +10,13 @@ namespace {
 
 using Problem = std::optional<UsageError>;
 
-UsageError bad_value(const std::string& who, const std::string& wanted, const std::string& word) {
-  return {"CLI006", who + " takes " + wanted + ", not \"" + word + '"'};
+UsageError bad_value(const std::string& flag_name, const std::string& wanted,
+                     const std::string& word) {
+  return {"CLI006", flag_name + " takes " + wanted + ", not \"" + word + '"'};
 }
 
-Problem read_seeds(const RunArgs& words, const Environment& env, RunFlags& flags) {
-  if (words.seed && words.seeds) {
+Problem read_seeds(const RunArgs& args, const Environment& env, RunFlags& flags) {
+  if (args.seed && args.seeds) {
     return UsageError{"CLI007", "--seed and --seeds exclude each other"};
   }
   struct Source {
@@ -24,7 +25,7 @@ Problem read_seeds(const RunArgs& words, const Environment& env, RunFlags& flags
     bool one;
   };
   for (const Source& source :
-       {Source{"--seed", words.seed, true}, Source{"--seeds", words.seeds, false},
+       {Source{"--seed", args.seed, true}, Source{"--seeds", args.seeds, false},
         Source{"SIM_SEED", env.variable("SIM_SEED"), true},
         Source{"SIM_SEEDS", env.variable("SIM_SEEDS"), false}}) {
     if (!source.word || (source.name[0] == 'S' && source.word->empty())) continue;
@@ -43,52 +44,52 @@ Problem read_seeds(const RunArgs& words, const Environment& env, RunFlags& flags
   return std::nullopt;
 }
 
-Problem read_time(const RunArgs& words, RunFlags& flags) {
-  if (!words.time) return std::nullopt;
-  if (words.seed) {
+Problem read_time(const RunArgs& args, RunFlags& flags) {
+  if (!args.time) return std::nullopt;
+  if (args.seed) {
     return UsageError{"CLI007",
                       "--seed and --for exclude each other: use --seeds A..B to begin at A"};
   }
   sim::Duration time{};
   const bool is_read =
-      sim::parse_duration(*words.time, time) || sim::parse_duration(*words.time + 's', time);
+      sim::parse_duration(*args.time, time) || sim::parse_duration(*args.time + 's', time);
   if (!is_read || time <= sim::Duration{}) {
-    return bad_value("--for", "a duration such as 2m", *words.time);
+    return bad_value("--for", "a duration such as 2m", *args.time);
   }
   // Much more would overflow when it is added to the clock.
-  if (time > std::chrono::years(100)) return bad_value("--for", "at most 100 years", *words.time);
+  if (time > std::chrono::years(100)) return bad_value("--for", "at most 100 years", *args.time);
   flags.time = time;
-  flags.of_the_day = seeds_of_day(std::chrono::system_clock::now());
+  flags.daily_seeds = seeds_of_day(std::chrono::system_clock::now());
   return std::nullopt;
 }
 
-Problem read_shard(const RunArgs& words, RunFlags& flags) {
-  flags.results = words.results;
-  if (!words.shard) return std::nullopt;
+Problem read_shard(const RunArgs& args, RunFlags& flags) {
+  flags.results = args.results;
+  if (!args.shard) return std::nullopt;
   for (const auto& [name, is_given] :
-       {std::pair("--for", words.time.has_value()), std::pair("--results", !words.results.empty()),
-        std::pair("--junit", words.junit.has_value())}) {
+       {std::pair("--for", args.time.has_value()), std::pair("--results", !args.results.empty()),
+        std::pair("--junit", args.junit.has_value())}) {
     if (!is_given) continue;
     return UsageError{"CLI007", std::string("--shard and ") + name + " exclude each other"};
   }
-  const std::size_t slash = words.shard->find('/');
+  const std::size_t slash = args.shard->find('/');
   Shard shard;
   const bool is_read =
       slash != std::string::npos &&
-      parse_unsigned(std::string_view(*words.shard).substr(0, slash), shard.number) &&
-      parse_unsigned(std::string_view(*words.shard).substr(slash + 1), shard.count);
+      parse_unsigned(std::string_view(*args.shard).substr(0, slash), shard.number) &&
+      parse_unsigned(std::string_view(*args.shard).substr(slash + 1), shard.count);
   if (!is_read || shard.number == 0 || shard.number > shard.count) {
-    return bad_value("--shard", "a part such as 2/8, the second of eight", *words.shard);
+    return bad_value("--shard", "a part such as 2/8, the second of eight", *args.shard);
   }
   flags.shard = shard;
   return std::nullopt;
 }
 
-Problem read_jobs(const RunArgs& words, const Environment& env, RunFlags& flags) {
-  flags.jobs = processors();
-  const bool by_flag = words.jobs.has_value();
+Problem read_jobs(const RunArgs& args, const Environment& env, RunFlags& flags) {
+  flags.jobs = processor_count();
+  const bool by_flag = args.jobs.has_value();
   if (!by_flag && !env.has("SIM_JOBS")) return std::nullopt;
-  const std::string word = by_flag ? *words.jobs : *env.variable("SIM_JOBS");
+  const std::string word = by_flag ? *args.jobs : *env.variable("SIM_JOBS");
   flags.jobs_source = by_flag ? "-j" : "SIM_JOBS";
   std::uint64_t number = 0;
   if (!parse_unsigned(word, number) || number == 0 || number > 1024) {
@@ -98,8 +99,8 @@ Problem read_jobs(const RunArgs& words, const Environment& env, RunFlags& flags)
   return std::nullopt;
 }
 
-Problem read_overrides(const RunArgs& words, RunFlags& flags) {
-  for (const std::string& text : words.overrides) {
+Problem read_overrides(const RunArgs& args, RunFlags& flags) {
+  for (const std::string& text : args.overrides) {
     const std::size_t equals = text.find('=');
     if (equals == std::string::npos || !is_decision_name(text.substr(0, equals))) {
       return bad_value("--override", "NAME=VALUE such as net/n1>n2/Ping/1/delay=5ms", text);
@@ -126,17 +127,17 @@ Problem read_choice(const std::string& flag, const std::optional<std::string>& w
   return check_choice(flag, *word, names);
 }
 
-Problem read_output(const RunArgs& words, const Environment& env, RunFlags& flags) {
-  if (words.json && words.format && *words.format != "json") {
-    return UsageError{"CLI007", "--json and --format " + *words.format + " exclude each other"};
+Problem read_output(const RunArgs& args, const Environment& env, RunFlags& flags) {
+  if (args.json && args.format && *args.format != "json") {
+    return UsageError{"CLI007", "--json and --format " + *args.format + " exclude each other"};
   }
-  if (words.json) flags.format = Format::json;
+  if (args.json) flags.format = Format::json;
   const std::vector<std::pair<std::string, Format>> formats = {
       {"human", Format::human}, {"json", Format::json}, {"jsonl", Format::jsonl}};
-  if (auto problem = read_choice("--format", words.format, formats, flags.format)) return problem;
+  if (auto problem = read_choice("--format", args.format, formats, flags.format)) return problem;
   const std::vector<std::pair<std::string, Keep>> keeps = {
       {"fail", Keep::fail}, {"all", Keep::all}, {"none", Keep::none}};
-  if (auto problem = read_choice("--keep", words.keep, keeps, flags.keep)) return problem;
+  if (auto problem = read_choice("--keep", args.keep, keeps, flags.keep)) return problem;
   if (env.has("CI") || env.has("GITHUB_ACTIONS")) flags.progress = ProgressMode::plain;
   const std::vector<std::pair<std::string, ProgressMode>> modes = {
       {"auto", ProgressMode::automatic},
@@ -144,77 +145,76 @@ Problem read_output(const RunArgs& words, const Environment& env, RunFlags& flag
       {"plain", ProgressMode::plain},
       {"json", ProgressMode::json},
       {"none", ProgressMode::none}};
-  if (auto problem = read_choice("--progress", words.progress, modes, flags.progress))
+  if (auto problem = read_choice("--progress", args.progress, modes, flags.progress))
     return problem;
-  flags.color = words.color.value_or("auto");
+  flags.color = args.color.value_or("auto");
   return check_color(flags.color);
 }
 
-Problem read_limits(const RunArgs& words, RunFlags& flags) {
-  if (words.budget) {
-    flags.budget = parse_count(*words.budget);
+Problem read_limits(const RunArgs& args, RunFlags& flags) {
+  if (args.budget) {
+    flags.budget = parse_count(*args.budget);
     if (!flags.budget || *flags.budget == 0) {
-      return bad_value("--budget", "a number of steps such as 200M", *words.budget);
+      return bad_value("--budget", "a number of steps such as 200M", *args.budget);
     }
   }
-  if (words.stall) {
+  if (args.stall) {
     std::uint64_t seconds = 0;
-    if (!parse_unsigned(*words.stall, seconds) || seconds == 0 || seconds > 86400) {
-      return bad_value("--stall", "a number of seconds", *words.stall);
+    if (!parse_unsigned(*args.stall, seconds) || seconds == 0 || seconds > 86400) {
+      return bad_value("--stall", "a number of seconds", *args.stall);
     }
     flags.stall_seconds = static_cast<int>(seconds);
   }
   return std::nullopt;
 }
 
-void add_seeds(RunArgs& words, CommandLine& line) {
-  line.add({"--seed", "N", "the seed; default: the scenario's seeds, or 1"}, words.seed);
-  line.add({"--seeds", "A..B", "every seed from A to B; a single number N means 1..N"},
-           words.seeds);
+void add_seeds(RunArgs& args, CommandLine& line) {
+  line.add({"--seed", "N", "the seed; default: the scenario's seeds, or 1"}, args.seed);
+  line.add({"--seeds", "A..B", "every seed from A to B; a single number N means 1..N"}, args.seeds);
   line.add({"--for", "TIME",
             "run as many seeds as fit in this wall-clock time, such as 2m, shared among the "
             "scenarios; without --seeds, the seeds change daily"},
-           words.time);
+           args.time);
   line.add({"--shard", "I/N",
             "run part I of N of the seeds, on one of N machines; prints runs as --format jsonl, "
             "without a verdict"},
-           words.shard);
+           args.shard);
   line.add({"--results", "PATH",
             "merge results from a --shard output file, or a folder of them, instead of running "
             "those seeds again; repeatable"},
-           words.results);
+           args.results);
 }
 
-void add_output(RunArgs& words, CommandLine& line) {
-  line.add({"--json", "", "the same as --format json"}, words.json);
+void add_output(RunArgs& args, CommandLine& line) {
+  line.add({"--json", "", "the same as --format json"}, args.json);
   line.add(
       {"--format", "FORMAT", "human (default), json: one document, or jsonl: one line per run"},
-      words.format);
+      args.format);
   line.add({"--junit", "OUT.xml", "write a JUnit report with one test case per scenario"},
-           words.junit);
-  line.add({"--picture", "OUT.html", "write an HTML diagram of the reported run"}, words.picture);
-  line.add({"--runs-dir", "DIR", "directory of saved runs; default: runs"}, words.runs_dir);
+           args.junit);
+  line.add({"--diagram", "OUT.html", "write an HTML diagram of the reported run"}, args.diagram);
+  line.add({"--runs-dir", "DIR", "directory of saved runs; default: runs"}, args.runs_dir);
   line.add(
       {"--keep", "WHICH",
        "which runs to save: fail, all or none; default: single runs, and the failures of a sweep"},
-      words.keep);
+      args.keep);
 }
 
-void add_checking(RunArgs& words, CommandLine& line) {
-  line.add({"--budget", "STEPS", "checker search steps per key; default: 200M"}, words.budget);
-  line.add({"--border", "",
+void add_checking(RunArgs& args, CommandLine& line) {
+  line.add({"--budget", "STEPS", "checker search steps per key; default: 200M"}, args.budget);
+  line.add({"--classify", "",
             "find the strongest satisfied and the weakest violated models; default: for a reported "
             "violation, up to 10,000 operations"},
-           words.border);
+           args.classify);
   line.add({"--verify", "",
             "produce a certificate for each verdict (an order that explains the history, or a "
             "subset that fails alone) and verify it independently"},
-           words.verify);
+           args.verify);
 }
 
 }  // namespace
 
-CommandLine run_command_line(RunArgs& words) {
+CommandLine run_command_line(RunArgs& args) {
   CommandLine line(
       "run", "run SCENARIO... [flags]",
       "simulates scenarios with one or many seeds and reports the results.",
@@ -228,55 +228,54 @@ CommandLine run_command_line(RunArgs& words) {
        {"run FILE --set network.loss=5%", "with one key of the scenario changed"},
        {"run FILE --decisions", "every named decision of the run"},
        {"run FILE --override faults/1/happens=false", "with one decision replaced"},
-       {"run FILE --picture run.html", "also write a diagram of the messages"},
+       {"run FILE --diagram run.html", "also write a diagram of the messages"},
        {"run FILE --json", "print one JSON document"}});
-  line.add_positionals("SCENARIO", words.files, 1, 0);
-  add_seeds(words, line);
+  line.add_positionals("SCENARIO", args.files, 1, 0);
+  add_seeds(args, line);
   line.add({"--set", "PATH=VALUE", "set a key of the scenario: --set network.loss=5%; repeatable"},
-           words.sets);
-  line.add({"--override", "NAME=VALUE", "replace a named decision; repeatable"}, words.overrides);
+           args.sets);
+  line.add({"--override", "NAME=VALUE", "replace a named decision; repeatable"}, args.overrides);
   line.add({"--decisions", "", "list the run's decisions in the order they were made"},
-           words.decisions);
+           args.decisions);
   line.add_no_exec();
-  add_output(words, line);
-  line.add({"-j,--jobs", "N", "number of worker processes; default: one per processor"},
-           words.jobs);
-  add_checking(words, line);
+  add_output(args, line);
+  line.add({"-j,--jobs", "N", "number of worker processes; default: one per processor"}, args.jobs);
+  add_checking(args, line);
   line.add({"--stall", "SECONDS",
             "wall-clock time without an event after which a run counts as stalled; default: 10"},
-           words.stall);
+           args.stall);
   line.add({"--progress", "HOW", "progress on stderr: auto, bar, plain, json or none"},
-           words.progress);
-  line.add({"--color", "WHEN", "auto, always or never"}, words.color);
-  line.add({"-q,--quiet", "", "verdicts only"}, words.quiet);
+           args.progress);
+  line.add({"--color", "WHEN", "auto, always or never"}, args.color);
+  line.add({"-q,--quiet", "", "verdicts only"}, args.quiet);
   return line;
 }
 
-std::variant<RunFlags, UsageError> read_run_flags(const RunArgs& words, const Environment& env) {
+std::variant<RunFlags, UsageError> read_run_flags(const RunArgs& args, const Environment& env) {
   RunFlags flags;
-  flags.files = words.files;
-  flags.sets = words.sets;
-  flags.decisions = words.decisions;
-  flags.verify = words.verify;
-  flags.border = words.border;
-  flags.junit = words.junit;
-  flags.picture = words.picture;
-  flags.quiet = words.quiet;
-  if (words.runs_dir) {
-    flags.runs_dir = *words.runs_dir;
+  flags.files = args.files;
+  flags.sets = args.sets;
+  flags.decisions = args.decisions;
+  flags.verify = args.verify;
+  flags.classify = args.classify;
+  flags.junit = args.junit;
+  flags.diagram = args.diagram;
+  flags.quiet = args.quiet;
+  if (args.runs_dir) {
+    flags.runs_dir = *args.runs_dir;
     flags.runs_dir_source = "--runs-dir";
   } else if (env.has("SIM_RUNS_DIR")) {
     flags.runs_dir = *env.variable("SIM_RUNS_DIR");
     flags.runs_dir_source = "SIM_RUNS_DIR";
   }
   if (flags.runs_dir.empty()) return bad_value("--runs-dir", "a folder", "");
-  if (auto problem = read_seeds(words, env, flags)) return *problem;
-  if (auto problem = read_time(words, flags)) return *problem;
-  if (auto problem = read_shard(words, flags)) return *problem;
-  if (auto problem = read_jobs(words, env, flags)) return *problem;
-  if (auto problem = read_overrides(words, flags)) return *problem;
-  if (auto problem = read_output(words, env, flags)) return *problem;
-  if (auto problem = read_limits(words, flags)) return *problem;
+  if (auto problem = read_seeds(args, env, flags)) return *problem;
+  if (auto problem = read_time(args, flags)) return *problem;
+  if (auto problem = read_shard(args, flags)) return *problem;
+  if (auto problem = read_jobs(args, env, flags)) return *problem;
+  if (auto problem = read_overrides(args, flags)) return *problem;
+  if (auto problem = read_output(args, env, flags)) return *problem;
+  if (auto problem = read_limits(args, flags)) return *problem;
   if (flags.shard) {
     flags.format = Format::jsonl;
     flags.keep = Keep::none;  // the merging invocation reruns and saves runs
@@ -321,7 +320,7 @@ std::optional<UsageError> check_choice(const std::string& flag, const std::strin
     if (choice == word) return std::nullopt;
     all += (all.empty() ? "" : ", ") + choice;
   }
-  const std::string meant = probably_meant(word, choices);
+  const std::string meant = spelling_suggestion(word, choices);
   const std::string question = did_you_mean(meant);
   constexpr std::size_t kListedMax = 6;  // a longer list does not help with a typo
   if (!meant.empty() && choices.size() > kListedMax) {

@@ -23,20 +23,20 @@ struct RunArgs {
   std::vector<std::string> sets;
   std::vector<std::string> overrides;
   std::vector<std::string> results;
-  std::optional<std::string> seed, seeds, time, shard, format, junit, picture, runs_dir, keep, jobs,
+  std::optional<std::string> seed, seeds, time, shard, format, junit, diagram, runs_dir, keep, jobs,
       color, progress, budget, stall;
   bool decisions = false;
   bool verify = false;
-  bool border = false;
+  bool classify = false;
   bool json = false;
   bool quiet = false;
 };
-/// Returns the command-line definition. Parsing it stores the arguments in `words`.
-CommandLine run_command_line(RunArgs& words);
+/// Returns the command-line definition. Parsing it stores the arguments in `args`.
+CommandLine run_command_line(RunArgs& args);
 
-/// Validates `words` and fills in missing values from the environment, then from the defaults.
+/// Validates `args` and fills in missing values from the environment, then from the defaults.
 /// Returns the flags or the first error.
-std::variant<RunFlags, UsageError> read_run_flags(const RunArgs& words, const Environment& env);
+std::variant<RunFlags, UsageError> read_run_flags(const RunArgs& args, const Environment& env);
 
 /// Parses "17" or an ascending range such as "1..200". Returns nullopt if `text` is malformed.
 std::optional<SeedRange> parse_seeds(const std::string& text);
@@ -49,11 +49,11 @@ SeedRange seeds_of_day(std::chrono::system_clock::time_point now);
 /// malformed or overflows.
 std::optional<std::uint64_t> parse_count(const std::string& text);
 
-/// Returns nullopt if `word` is in `choices`, or else error CLI006 with a spelling suggestion.
-std::optional<UsageError> check_choice(const std::string& flag, const std::string& word,
+/// Returns nullopt if `token` is in `choices`, or else error CLI006 with a spelling suggestion.
+std::optional<UsageError> check_choice(const std::string& flag, const std::string& token,
                                        const std::vector<std::string>& choices);
 
 /// Validates the argument of `--color` with `check_choice()`.
-std::optional<UsageError> check_color(const std::string& word);
+std::optional<UsageError> check_color(const std::string& token);
 
 }  // namespace ordeal::tools

@@ -5,8 +5,8 @@
 #include <exception>
 #include <utility>
 
-#include "tools/embed/counted_pairs.hpp"
-#include "tools/report/run_page.hpp"
+#include "tools/embed/event_coverage.hpp"
+#include "tools/report/run_report.hpp"
 #include "tools/scenario/brief.hpp"
 #include "tools/scenario/load.hpp"
 #include "tools/store/run_folder.hpp"
@@ -44,7 +44,7 @@ DrivenCluster::DrivenCluster(const std::string& scenario,
 RunOptions DrivenCluster::options() {
   RunOptions options;
   options.seed = seed_of(bytes_);
-  options.answers = std::span(bytes_).subspan(std::min(bytes_.size(), kSeedBytes));
+  options.input_bytes = std::span(bytes_).subspan(std::min(bytes_.size(), kSeedBytes));
   options.stacks = &*stacks_;
   return options;
 }
@@ -55,7 +55,7 @@ RunVerdict DrivenCluster::run(std::span<const std::uint8_t> bytes) {
   bytes_.assign(bytes.begin(), bytes.end());
   RunOptions with_counters = options();
   with_counters.on_world = [this](sim::World* world) {
-    if (world != nullptr) count_pairs(*world, counters_);
+    if (world != nullptr) count_event_pairs(*world, counters_);
   };
   result_ = run_scenario(*scenario_, *spec_, with_counters);
   wall_ns_ = (std::chrono::steady_clock::now() - begin) / std::chrono::nanoseconds(1);
@@ -66,7 +66,7 @@ std::string DrivenCluster::text() const {
   if (!result_) return problem_;
   RunRecord record = record_of(*scenario_, *result_);
   record.wall_ns = wall_ns_;
-  return run_page({Style{}, *scenario_, *result_, record, {}, {}, ""});
+  return run_report({Style{}, *scenario_, *result_, record, {}, {}, ""});
 }
 
 std::string DrivenCluster::save(const std::string& file) {
@@ -79,7 +79,8 @@ std::string DrivenCluster::save(const std::string& file) {
   for (const sim::DecisionRecord& decision : listed.decisions) {
     if (decision.overridden) answered.emplace(decision.name, decision.value);
   }
-  return write_file_atomically(file, brief_text(alone(*scenario_, listing.seed, answered), *spec_));
+  return write_file_atomically(
+      file, brief_text(single_run_scenario(*scenario_, listing.seed, answered), *spec_));
 }
 
 }  // namespace ordeal::tools

@@ -37,7 +37,7 @@ class DrivenCluster {
   /// string on success.
   std::string save(const std::string& file);
   /// Enables coverage counters; see `ordeal_count()`. `counters` must outlive this object.
-  void count_in(std::span<std::uint8_t> counters) { counters_ = counters; }
+  void set_coverage_counters(std::span<std::uint8_t> counters) { counters_ = counters; }
 
  private:
   RunOptions options();

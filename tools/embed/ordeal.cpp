@@ -49,7 +49,7 @@ int ordeal_save(ordeal_cluster* cluster, const char* file) {
 }
 
 void ordeal_count(ordeal_cluster* cluster, uint8_t* counters, size_t size) {
-  cluster->driven.count_in({counters, size});
+  cluster->driven.set_coverage_counters({counters, size});
 }
 
 void ordeal_close(ordeal_cluster* cluster) { delete cluster; }

@@ -6,7 +6,7 @@
  *
  *   int LLVMFuzzerTestOneInput(const uint8_t* bytes, size_t size) {
  *     static ordeal_cluster* cluster;
- *     if (cluster == NULL) cluster = ordeal_open("scenarios/raft/everything_at_once.yaml");
+ *     if (cluster == NULL) cluster = ordeal_open("scenarios/raft/all_faults.yaml");
  *     if (ordeal_run(cluster, bytes, size) >= ORDEAL_BROKEN) abort();
  *     return 0;
  *   }

@@ -6,7 +6,7 @@
 
 #include "sim/world.hpp"
 #include "tools/exec/exec_protocol.hpp"
-#include "tools/exec/mistakes.hpp"
+#include "tools/exec/node_errors.hpp"
 #include "tools/workload/workload_spec.hpp"
 
 namespace ordeal::tools {
@@ -33,80 +33,83 @@ ExecClient::ExecClient(const protocols::Cluster& cluster, sim::Node& machine, in
       // Each process has its own range of message IDs, so that a late response to an earlier
       // process on this node is not mistaken for a response to this process.
       last_request_(std::int64_t{process - 1} * 1'000'000),
-      answers_(machine) {}
+      responses_(machine) {}
 
 Outcome ExecClient::perform(const Operation& operation) {
   if (!workload_.has_keys && operation.key != "x") {
-    return Outcome::failed("there is nothing but x");
+    return Outcome::failed("this workload has only the key x");
   }
   const auto known = find_workload(workload_.name)->functions;
   if (std::ranges::find(known, operation.function) == known.end()) {
     return Outcome::failed("the workload " + std::string(workload_.name) + " has no " +
-                           std::string(protocols::row_of(operation).word));
+                           std::string(protocols::function_spec(operation).name));
   }
-  const sim::Node* asked =
+  const sim::Node* target =
       operation.through.empty() ? nullptr : machine_.world().find(operation.through);
-  const sim::NodeId node = asked == nullptr ? server_ : asked->id();
-  if (const Json question = question_before(operation, next_); !question.is_null()) {
-    const std::optional<Json> answer = ask(node, question);
-    if (!answer) return Outcome::failed("timeout");
-    understand(node, question, *answer, [&] { read_committed(operation, *answer, next_); });
+  const sim::NodeId node = target == nullptr ? server_ : target->id();
+  if (const Json offsets_request = committed_offsets_request(operation, next_);
+      !offsets_request.is_null()) {
+    const std::optional<Json> response = call(node, offsets_request);
+    if (!response) return Outcome::failed("timeout");
+    decode_response(node, offsets_request, *response,
+                    [&] { read_committed(operation, *response, next_); });
   }
   const Json request = workload_.request(operation, next_);
-  const std::optional<Json> answer = ask(node, request);
-  if (!answer) {
+  const std::optional<Json> response = call(node, request);
+  if (!response) {
     const bool is_read = operation.function == Function::read;
     return is_read ? Outcome::failed("timeout") : Outcome::in_doubt("timeout");
   }
   Outcome outcome = Outcome::ok();
   outcome.served_by = machine_.world().node(node).name();
-  const bool is_served = understand(node, request, *answer,
-                                    [&] { workload_.read(operation, *answer, outcome, next_); });
-  if (!is_served) return outcome_of_error(operation, *answer);
+  const bool is_served = decode_response(
+      node, request, *response, [&] { workload_.read(operation, *response, outcome, next_); });
+  if (!is_served) return outcome_of_error(operation, *response);
   const Json commit = commit_after(operation, outcome);
-  if (!commit.is_null()) ask(node, commit);  // the poll succeeded even if the commit fails
+  if (!commit.is_null()) call(node, commit);  // the poll succeeded even if the commit fails
   return outcome;
 }
 
-bool ExecClient::understand(sim::NodeId node, const Json& request, const Json& answer,
-                            const std::function<void()>& read) {
-  const std::string type = answer.at("type");
+bool ExecClient::decode_response(sim::NodeId node, const Json& request, const Json& response,
+                                 const std::function<void()>& read) {
+  const std::string type = response.at("type");
   if (type == "error") return false;
   const std::string& name = machine_.world().node(node).name();
   const std::string expected = request.at("type").get<std::string>() + "_ok";
-  if (type != expected) fail(name, request, answer, R"(a "type" of ")" + expected + '"');
+  if (type != expected) fail(name, request, response, R"(a "type" of ")" + expected + '"');
   try {
     read();
   } catch (const std::exception& error) {
-    fail(name, request, answer, error.what());
+    fail(name, request, response, error.what());
   }
   return true;
 }
 
-std::optional<Json> ExecClient::ask(sim::NodeId node, Json request) {
+std::optional<Json> ExecClient::call(sim::NodeId node, Json request) {
   const std::int64_t number = ++last_request_;
   request["msg_id"] = number;
   const sim::Duration end = machine_.clock().monotonic() + timeout_;
-  machine_.send(node, boxed(machine_.name(), request));
+  machine_.send(node, to_payload(machine_.name(), request));
   while (true) {
     const sim::Duration left = end - machine_.clock().monotonic();
     if (left <= sim::Duration::zero()) return std::nullopt;
-    const auto letter = answers_.receive(left);
+    const auto letter = responses_.receive(left);
     if (!letter) return std::nullopt;
-    Json answer = Json::parse(letter->message.body);
-    if (number_at(answer, "in_reply_to") == number) return answer;
+    Json response = Json::parse(letter->message.body);
+    if (integer_field(response, "in_reply_to") == number) return response;
   }
 }
 
-void ExecClient::fail(const std::string& node, const Json& request, const Json& answer,
+void ExecClient::fail(const std::string& node, const Json& request, const Json& response,
                       const std::string& expected) {
-  machine_.kernel().fail(sim::FailureKind::program,
-                         mistake_text(Mistake::wrong_answer,
-                                      node + " answered " + request.at("type").get<std::string>() +
-                                          " with an unexpected response",
-                                      {"sent      " + on_one_line(request),
-                                       "got       " + on_one_line(answer), "expected  " + expected},
-                                      command_));
+  machine_.kernel().fail(
+      sim::FailureKind::program,
+      node_error_text(NodeError::wrong_response,
+                      node + " answered " + request.at("type").get<std::string>() +
+                          " with an unexpected response",
+                      {"sent      " + compact_json(request), "got       " + compact_json(response),
+                       "expected  " + expected},
+                      command_));
   throw std::logic_error("a fiber continued after its run was aborted");
 }
 

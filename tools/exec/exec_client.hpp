@@ -18,12 +18,12 @@ class ExecClient final : public protocols::Client {
   protocols::Outcome perform(const protocols::Operation& operation) override;
 
  private:
-  std::optional<Json> ask(sim::NodeId node, Json request);
-  /// Returns false if `answer` is an error response. Otherwise calls `read` to decode it and
+  std::optional<Json> call(sim::NodeId node, Json request);
+  /// Returns false if `response` is an error response. Otherwise calls `read` to decode it and
   /// returns true. Fails the run if the response has the wrong type or `read` throws.
-  bool understand(sim::NodeId node, const Json& request, const Json& answer,
-                  const std::function<void()>& read);
-  [[noreturn]] void fail(const std::string& node, const Json& request, const Json& answer,
+  bool decode_response(sim::NodeId node, const Json& request, const Json& response,
+                       const std::function<void()>& read);
+  [[noreturn]] void fail(const std::string& node, const Json& request, const Json& response,
                          const std::string& expected);
 
   sim::Node& machine_;
@@ -33,7 +33,7 @@ class ExecClient final : public protocols::Client {
   sim::NodeId server_;
   std::int64_t last_request_;
   ExecWorkload::Offsets next_;
-  sim::Inbox<WireMessage> answers_;
+  sim::Inbox<WireMessage> responses_;
 };
 
 }  // namespace ordeal::tools

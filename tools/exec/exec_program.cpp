@@ -29,8 +29,8 @@ constexpr auto kSettleTimeout = std::chrono::seconds(2);
 constexpr auto kTick = milliseconds(1);  // poll interval while running in real time
 
 std::string shortened(const std::string& line) {
-  constexpr std::size_t kShown = 200;
-  return line.size() <= kShown ? line : line.substr(0, kShown) + " ...";
+  constexpr std::size_t kShownMax = 200;
+  return line.size() <= kShownMax ? line : line.substr(0, kShownMax) + " ...";
 }
 
 // Returns advice for a program that failed to start with errno `error`.
@@ -56,11 +56,12 @@ void ExecProgram::start() {
   node_.sleep(sim::Duration(1));
   const Json init = {
       {"type", "init"}, {"msg_id", 1}, {"node_id", node_.name()}, {"node_ids", names_}};
-  give({kHarness, on_one_line(init)});
-  require_init_answer();
+  deliver({kHarness, compact_json(init)});
+  require_init_response();
   node_.after(kInitTimeout, [this] {
     if (is_initialised_) return;
-    fail(Mistake::no_init_answer, node_.name() + " did not answer init within 10 s", last_of_log());
+    fail(NodeError::no_init_response, node_.name() + " did not answer init within 10 s",
+         log_tail());
   });
 }
 
@@ -76,11 +77,11 @@ void ExecProgram::launch() {
       // spare processors, no goroutine has to wait for the scheduler's periodic check.
       "GOGC=off", "GOMEMLIMIT=256MiB", "GOMAXPROCS=4"};
   try {
-    child_ = std::make_unique<Child>(options_.command, variables, log_.number(),
-                                     options_.folder->path().string());
+    child_ = std::make_unique<ChildProcess>(options_.command, variables, log_.number(),
+                                            options_.folder->path().string());
     if (node_.world().network().interrupts_senders()) child_->stop_at_output();
   } catch (const std::system_error& error) {
-    fail(Mistake::ended, node_.name() + " cannot run its program: " + error.what(),
+    fail(NodeError::ended, node_.name() + " cannot run its program: " + error.what(),
          {advice_on(options_.command.front(), error.code().value())});
   }
 }
@@ -89,53 +90,55 @@ void ExecProgram::launch() {
 // while initializing. Other messages are queued.
 void ExecProgram::on(const WireMessage& message, sim::NodeId /*from*/) {
   if (!child_) return;
-  if (is_initialised_ || number_at(Json::parse(message.body), "in_reply_to")) {
-    give(message);
-    if (!is_initialised_) require_init_answer();
+  if (is_initialised_ || integer_field(Json::parse(message.body), "in_reply_to")) {
+    deliver(message);
+    if (!is_initialised_) require_init_response();
   } else {
     early_.push_back(message);
   }
 }
 
-void ExecProgram::give(const WireMessage& message) {
-  child_->write_line(line_of(message, node_.name(), ++given_));
+void ExecProgram::deliver(const WireMessage& message) {
+  child_->write_line(line_of(message, node_.name(), ++messages_written_));
   settle();
 }
 
 void ExecProgram::settle() {
-  if (keeps_pace_) {
-    activity_ = child_->glance(kTick / 4);
+  if (follows_real_time_) {
+    activity_ = child_->sample(kTick / 4);
   } else {
     const auto settle_timeout = is_initialised_ ? kSettleTimeout : kInitTimeout;
-    if (options_.pace == ExecOptions::Pace::lockstep) return wait_for_rest(settle_timeout);
+    if (options_.time_mode == ExecOptions::TimeMode::lockstep)
+      return wait_until_idle(settle_timeout);
     activity_ = settle_child(settle_timeout);
-    if (options_.pace == ExecOptions::Pace::watched) wait_for_naps();
+    if (options_.time_mode == ExecOptions::TimeMode::watched) wait_for_short_sleeps();
   }
   take_output();
   require_alive();
-  if (keeps_pace_) return;
-  const bool goes_on = options_.pace == ExecOptions::Pace::simulated ? activity_ == Activity::works
-                                                                     : activity_ != Activity::rests;
-  if (!goes_on && options_.pace != ExecOptions::Pace::real) return;
-  keeps_pace_ = true;
-  node_.note(RunsByItself{activity_ == Activity::dozes ? "has a timer" : "is busy"});
-  node_.spawn("real time", [this] { keep_pace(); });
+  if (follows_real_time_) return;
+  const bool continues = options_.time_mode == ExecOptions::TimeMode::simulated
+                             ? activity_ == Activity::busy
+                             : activity_ != Activity::idle;
+  if (!continues && options_.time_mode != ExecOptions::TimeMode::real) return;
+  follows_real_time_ = true;
+  node_.emit(BackgroundActivity{activity_ == Activity::sleeping ? "has a timer" : "is busy"});
+  node_.spawn("real time", [this] { follow_real_time(); });
 }
 
 // Waits up to 30 ms for the program to become idle. Runtime threads take short sleeps that must not
 // be mistaken for the program's own timers.
-void ExecProgram::wait_for_naps() {
-  constexpr int kNap = 30;
-  if (activity_ != Activity::dozes) return;
-  for (int i = 0; i < kNap && activity_ != Activity::rests; ++i) {
+void ExecProgram::wait_for_short_sleeps() {
+  constexpr int kShortSleep = 30;
+  if (activity_ != Activity::sleeping) return;
+  for (int i = 0; i < kShortSleep && activity_ != Activity::idle; ++i) {
     std::this_thread::sleep_for(milliseconds(1));
-    activity_ = child_->glance({});
+    activity_ = child_->sample({});
     take_output();
   }
 }
 
 Activity ExecProgram::settle_child(std::chrono::nanoseconds settle_timeout) {
-  const bool is_lockstep = options_.pace == ExecOptions::Pace::lockstep;
+  const bool is_lockstep = options_.time_mode == ExecOptions::TimeMode::lockstep;
   for (;;) {
     const Activity activity = is_lockstep ? child_->settle(settle_timeout, settle_timeout)
                                           : child_->settle(settle_timeout);
@@ -146,19 +149,19 @@ Activity ExecProgram::settle_child(std::chrono::nanoseconds settle_timeout) {
 
 // Fails the run unless the program becomes idle. Background activity would behave differently on
 // another machine or under load.
-void ExecProgram::wait_for_rest(std::chrono::nanoseconds settle_timeout) {
-  constexpr int kNaps = 10;
+void ExecProgram::wait_until_idle(std::chrono::nanoseconds settle_timeout) {
+  constexpr int kShortSleepsMax = 10;
   activity_ = settle_child(settle_timeout);
-  for (int i = 0; i < kNaps && activity_ == Activity::dozes; ++i) {
+  for (int i = 0; i < kShortSleepsMax && activity_ == Activity::sleeping; ++i) {
     std::this_thread::sleep_for(milliseconds(1));
     activity_ = settle_child(settle_timeout);
   }
   take_output();
   require_alive();
-  if (activity_ == Activity::rests) return;
+  if (activity_ == Activity::idle) return;
   const std::string seen =
-      activity_ == Activity::works ? "it is still busy" : "it sleeps, or has a timer";
-  fail(Mistake::never_waits, node_.name() + " did not read its next message: " + seen,
+      activity_ == Activity::busy ? "it is still busy" : "it sleeps, or has a timer";
+  fail(NodeError::never_waits, node_.name() + " did not read its next message: " + seen,
        {"Time is simulated, and stands still until a program waits for input.",
         "To do something later, send {\"type\": \"sleep\", \"ms\": 100} to \"clock\", as "
         "node.after does."});
@@ -167,33 +170,33 @@ void ExecProgram::wait_for_rest(std::chrono::nanoseconds settle_timeout) {
 // Advances virtual time in step with real time while the program is active on its own. If the host
 // falls behind, virtual time catches up by at most 100 ms, which the program would see as a mere
 // hiccup.
-void ExecProgram::keep_pace() {
+void ExecProgram::follow_real_time() {
   constexpr auto kMadeUpFor = milliseconds(100);
   using Clock = std::chrono::steady_clock;
   const auto lead = [this] {  // real time minus virtual time
     return Clock::now().time_since_epoch() - node_.kernel().now().time_since_epoch();
   };
   auto allowed = lead();
-  while (activity_ != Activity::rests || options_.pace == ExecOptions::Pace::real) {
+  while (activity_ != Activity::idle || options_.time_mode == ExecOptions::TimeMode::real) {
     node_.sleep(kTick);
     if (lead() < allowed) std::this_thread::sleep_for(allowed - lead());
     allowed = std::max(allowed, lead() - kMadeUpFor);
-    activity_ = child_->glance({});
+    activity_ = child_->sample({});
     take_output();
     require_alive();
   }
-  keeps_pace_ = false;
+  follows_real_time_ = false;
 }
 
 void ExecProgram::take_output() {
   std::string line;
   while (child_->take_line(line)) {
-    ++taken_;
+    ++lines_read_;
     take_line(line);
   }
   if (!child_->has_stopped_at_output()) return;
   node_.sleep(sim::Duration(0));  // let a fault triggered by this message fire
-  child_->go_on();
+  child_->resume();
 }
 
 void ExecProgram::take_line(const std::string& line) {
@@ -209,9 +212,9 @@ void ExecProgram::take_line(const std::string& line) {
   const std::string what = message.is_discarded() ? "that is not JSON"
                            : is_message           ? "whose body has no \"type\""
                                                   : "that is not a message";
-  fail(Mistake::not_json,
+  fail(NodeError::not_json,
        node_.name() + " wrote a line to its standard output " + what + " (line " +
-           std::to_string(taken_) + ")",
+           std::to_string(lines_read_) + ")",
        {shortened(line), "expected: " + wanted,
         "Standard output is the network. Logs go to standard error."});
 }
@@ -219,110 +222,113 @@ void ExecProgram::take_line(const std::string& line) {
 void ExecProgram::send(const std::string& line, const Json& message) {
   const Json& body = message["body"];
   const std::string& destination = message["dest"].get_ref<const std::string&>();
-  if (destination == kHarness) return hear_init_answer(body);
-  if (destination == kAlarms) return set_alarm(body);
-  has_asked_ = true;
+  if (destination == kHarness) return on_init_response(body);
+  if (destination == kAlarms) return set_timer(body);
+  sent_before_init_ = true;
   sim::Node* receiver = node_.world().find(destination);
   if (receiver == nullptr) {
     std::string names;
     for (const std::string& node : names_) names += (names.empty() ? "" : ", ") + node;
-    fail(Mistake::no_destination,
+    fail(NodeError::no_destination,
          node_.name() + " sent a message to \"" + destination + "\", which does not exist",
          {shortened(line), "valid destinations: " + names +
                                "; the clients c1, c2, ...; lin-kv, seq-kv, lww-kv, lin-tso"});
   }
   const auto source = message.find("src");
   const bool is_named = source != message.end() && source->is_string();
-  node_.send(receiver->id(), boxed(is_named ? source->get<std::string>() : node_.name(), body));
+  node_.send(receiver->id(),
+             to_payload(is_named ? source->get<std::string>() : node_.name(), body));
 }
 
-void ExecProgram::hear_init_answer(const Json& body) {
-  if (is_initialised_ || number_at(body, "in_reply_to") != 1) return;
+void ExecProgram::on_init_response(const Json& body) {
+  if (is_initialised_ || integer_field(body, "in_reply_to") != 1) return;
   is_initialised_ = true;
   // Use a separate fiber, so that responses to the queued messages come after the output now being
   // processed.
   node_.spawn("early messages", [this] {
     if (!options_.topology.empty()) send_topology();
-    for (const WireMessage& message : std::exchange(early_, {})) give(message);
+    for (const WireMessage& message : std::exchange(early_, {})) deliver(message);
   });
 }
 
 void ExecProgram::send_topology() {
   const Json message = {
       {"type", "topology"}, {"msg_id", 2}, {"topology", topology_of(options_.topology, names_)}};
-  give({kHarness, on_one_line(message)});
+  deliver({kHarness, compact_json(message)});
 }
 
 // Handles {"type": "sleep", "ms": 100} by replying after that much simulated time on this node.
 // This gives programs timers that take no real time.
-void ExecProgram::set_alarm(const Json& body) {
-  const std::int64_t span = std::max<std::int64_t>(number_at(body, "ms").value_or(0), 0);
-  const WireMessage answer = {kAlarms, on_one_line(answer_to(body, "sleep_ok"))};
-  node_.after(milliseconds(span), [this, answer] { give(answer); });
+void ExecProgram::set_timer(const Json& body) {
+  const std::int64_t span = std::max<std::int64_t>(integer_field(body, "ms").value_or(0), 0);
+  const WireMessage response = {kAlarms, compact_json(response_to(body, "sleep_ok"))};
+  node_.after(milliseconds(span), [this, response] { deliver(response); });
 }
 
 void ExecProgram::require_alive() {
   if (!child_->has_ended()) return;
-  fail(Mistake::ended,
-       "the program of " + node_.name() + " ended before the run did, with " + child_->ending(),
-       last_of_log());
+  fail(NodeError::ended,
+       "the program of " + node_.name() + " ended before the run did, with " +
+           child_->exit_description(),
+       log_tail());
 }
 
-void ExecProgram::require_init_answer() {
+void ExecProgram::require_init_response() {
   // The program can appear idle while a wrapper script locates the real interpreter, so retry for
   // up to 100 ms.
-  for (int i = 0; i < 20 && !is_initialised_ && activity_ == Activity::rests; ++i) {
+  for (int i = 0; i < 20 && !is_initialised_ && activity_ == Activity::idle; ++i) {
     std::this_thread::sleep_for(milliseconds(5));
-    activity_ = child_->glance({});
+    activity_ = child_->sample({});
     take_output();
   }
-  if (is_initialised_ || has_asked_ || activity_ != Activity::rests) return;
+  if (is_initialised_ || sent_before_init_ || activity_ != Activity::idle) return;
   const std::string name = node_.name();
   const std::string wanted = "expected: " + (R"({"src": ")" + name) +
                              R"(", "dest": "c0", "body": {"type": "init_ok", "in_reply_to": 1}})";
-  if (!child_->unfinished().empty()) {
-    fail(Mistake::no_newline, name + " answered init, but did not end the line",
-         {shortened(std::string(child_->unfinished())) + "   <- no newline"});
+  if (!child_->pending_output().empty()) {
+    fail(NodeError::no_newline, name + " answered init, but did not end the line",
+         {shortened(std::string(child_->pending_output())) + "   <- no newline"});
   }
   child_->close_input();
   child_->settle(milliseconds(500));
   std::string line;
   if (child_->take_line(line)) {
-    fail(Mistake::not_flushed,
+    fail(NodeError::not_flushed,
          name + " answered init only when its input was closed: its output is buffered",
          {shortened(line), "Flush after every message."});
   }
-  fail(Mistake::no_init_answer, name + " did not answer init and waits for more input", {wanted});
+  fail(NodeError::no_init_response, name + " did not answer init and waits for more input",
+       {wanted});
 }
 
-void ExecProgram::fail(Mistake mistake, const std::string& title,
-                       const std::vector<std::string>& shown) {
+void ExecProgram::fail(NodeError error_kind, const std::string& title,
+                       const std::vector<std::string>& details) {
   node_.kernel().fail(sim::FailureKind::program,
-                      mistake_text(mistake, title, shown, options_.command));
+                      node_error_text(error_kind, title, details, options_.command));
   throw std::logic_error("a fiber continued after its run was aborted");
 }
 
 void ExecProgram::follow_pause(bool is_paused) const {
   if (!child_) return;
   if (!is_paused) {
-    child_->go_on();
-  } else if (keeps_pace_) {
+    child_->resume();
+  } else if (follows_real_time_) {
     child_->stop();
   }
 }
 
 std::string ExecProgram::log() const {
-  constexpr off_t kKept = off_t{1} << 20;
+  constexpr off_t kLogBytesMax = off_t{1} << 20;
   struct stat status {};
   ::fstat(log_.number(), &status);
-  const off_t begin = std::max<off_t>(status.st_size - kKept, 0);
+  const off_t begin = std::max<off_t>(status.st_size - kLogBytesMax, 0);
   std::string text(static_cast<std::size_t>(status.st_size - begin), '\0');
   const ssize_t size = ::pread(log_.number(), text.data(), text.size(), begin);
   text.resize(static_cast<std::size_t>(std::max<ssize_t>(size, 0)));
   return text;
 }
 
-std::vector<std::string> ExecProgram::last_of_log() const {
+std::vector<std::string> ExecProgram::log_tail() const {
   constexpr std::ptrdiff_t kLines = 12;
   std::istringstream log(this->log());
   std::vector<std::string> lines;

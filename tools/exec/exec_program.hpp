@@ -5,7 +5,7 @@
 // Normally virtual time is frozen while the program works. It gets one message at a time, and the
 // next only when it waits for input again (lockstep). If it has timers or background threads,
 // virtual time in the whole simulation follows real time until they finish, and the run is
-// nondeterministic (`recorded`).
+// nondeterministic (`nondeterministic`).
 //
 // If a fault is triggered by a message, the program is suspended after each send. A crash at that
 // point then takes effect before the code that follows the send.
@@ -17,10 +17,10 @@
 #include <vector>
 
 #include "sim/node.hpp"
-#include "tools/exec/mistakes.hpp"
+#include "tools/exec/node_errors.hpp"
 #include "tools/exec/node_folder.hpp"
 #include "tools/exec/wire.hpp"
-#include "tools/support/child.hpp"
+#include "tools/support/child_process.hpp"
 
 namespace ordeal::tools {
 
@@ -31,21 +31,21 @@ struct ExecOptions {
   /// - `lockstep`: simulated time; a program that is active on its own fails the run.
   /// - `simulated`: simulated time, even if a program has timers pending.
   /// - `real`: always real time.
-  enum class Pace : std::uint8_t { watched, lockstep, simulated, real };
+  enum class TimeMode : std::uint8_t { watched, lockstep, simulated, real };
 
   std::vector<std::string> command;
   std::vector<sim::NodeId> nodes;
   std::string topology;  ///< shape for the `topology` message; empty: none is sent
-  Pace pace = Pace::watched;
+  TimeMode time_mode = TimeMode::watched;
   std::shared_ptr<const NodeFolder> folder;  ///< shared by all incarnations of this node
 };
 
 /// Trace event emitted when a program becomes active on its own. From then on, the run depends on
 /// the host machine.
-struct RunsByItself {
+struct BackgroundActivity {
   std::string activity;  ///< "has a timer" or "is busy"
 };
-BOOST_DESCRIBE_STRUCT(RunsByItself, (), (activity))
+BOOST_DESCRIBE_STRUCT(BackgroundActivity, (), (activity))
 
 class ExecProgram {
  public:
@@ -65,36 +65,36 @@ class ExecProgram {
 
  private:
   void launch();
-  void give(const WireMessage& message);
+  void deliver(const WireMessage& message);
   void settle();
   Activity settle_child(std::chrono::nanoseconds settle_timeout);
-  void wait_for_naps();
-  void wait_for_rest(std::chrono::nanoseconds settle_timeout);
+  void wait_for_short_sleeps();
+  void wait_until_idle(std::chrono::nanoseconds settle_timeout);
   void take_output();
   void take_line(const std::string& line);
   void send(const std::string& line, const Json& message);
-  void hear_init_answer(const Json& body);
-  void set_alarm(const Json& body);
-  void keep_pace();
+  void on_init_response(const Json& body);
+  void set_timer(const Json& body);
+  void follow_real_time();
   void send_topology();
   void require_alive();
-  void require_init_answer();
-  [[noreturn]] void fail(Mistake mistake, const std::string& title,
-                         const std::vector<std::string>& shown);
-  std::vector<std::string> last_of_log() const;
+  void require_init_response();
+  [[noreturn]] void fail(NodeError error_kind, const std::string& title,
+                         const std::vector<std::string>& details);
+  std::vector<std::string> log_tail() const;
 
   sim::Node& node_;
   const ExecOptions& options_;
   const Descriptor& log_;
-  std::unique_ptr<Child> child_;
-  Activity activity_ = Activity::rests;
+  std::unique_ptr<ChildProcess> child_;
+  Activity activity_ = Activity::idle;
   std::vector<std::string> names_;  // names of all cluster nodes
   bool is_initialised_ = false;
-  bool has_asked_ = false;          // sent a message before answering `init`
-  bool keeps_pace_ = false;         // a fiber is pacing virtual time to real time
-  std::uint64_t given_ = 0;         // messages written to the program
-  std::uint64_t taken_ = 0;         // lines read from the program
-  std::vector<WireMessage> early_;  // messages received before `init` was answered
+  bool sent_before_init_ = false;       // sent a message before answering `init`
+  bool follows_real_time_ = false;      // a fiber is pacing virtual time to real time
+  std::uint64_t messages_written_ = 0;  // messages written to the program
+  std::uint64_t lines_read_ = 0;        // lines read from the program
+  std::vector<WireMessage> early_;      // messages received before `init` was answered
 };
 
 }  // namespace ordeal::tools

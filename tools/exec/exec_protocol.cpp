@@ -3,6 +3,7 @@
 #include <filesystem>
 #include <memory>
 
+#include "protocols/api/settings.hpp"
 #include "tools/exec/exec_client.hpp"
 #include "tools/exec/exec_program.hpp"
 #include "tools/exec/services.hpp"
@@ -16,10 +17,10 @@ namespace {
 class ExecProperties final : public protocols::Properties {
  public:
   explicit ExecProperties(const protocols::Cluster& cluster) : cluster_(cluster) {
-    cluster.world.watch<RunsByItself>([this](const RunsByItself&, sim::Node&) {
-      determinism_ = protocols::Determinism::recorded;
+    cluster.world.watch<BackgroundActivity>([this](const BackgroundActivity&, sim::Node&) {
+      determinism_ = protocols::Determinism::nondeterministic;
     });
-    cluster.world.watch_machines([this](sim::NodeId id) {
+    cluster.world.watch_lifecycle([this](sim::NodeId id) {
       const auto* program = cluster_.world.node(id).program<ExecProgram>();
       if (program != nullptr) program->follow_pause(cluster_.world.is_paused(id));
     });
@@ -51,26 +52,40 @@ std::vector<std::string> absolute_paths(std::vector<std::string> command) {
   return command;
 }
 
+struct ExecSettings {
+  ExecOptions::TimeMode time_mode = ExecOptions::TimeMode::watched;
+  std::string_view topology = "grid";
+};
+
+std::vector<protocols::Setting> exec_settings(ExecSettings& settings) {
+  using enum ExecOptions::TimeMode;
+  std::vector<protocols::Alternative<std::string_view>> topologies;
+  for (const std::string_view shape : kTopologies) topologies.push_back({shape, shape});
+  return {
+      protocols::Setting::choice(
+          "time", settings.time_mode,
+          {{"watched", watched}, {"lockstep", lockstep}, {"simulated", simulated}, {"real", real}},
+          "watched: simulated until a program has a timer; lockstep: simulated, timers are an "
+          "error; simulated: always simulated; real: wall-clock time"),
+      protocols::Setting::choice("topology", settings.topology, topologies,
+                                 "the neighbor topology sent to broadcast nodes"),
+  };
+}
+
 ExecOptions options_of(const protocols::Cluster& cluster, sim::NodeId node) {
-  using enum ExecOptions::Pace;
+  const ExecSettings settings = protocols::parse_settings(exec_settings, cluster.settings);
   std::shared_ptr<const void>& folder = cluster.shared_by_versions[node];
   if (!folder) folder = std::make_shared<const NodeFolder>();
-  ExecOptions options{absolute_paths(command_of(cluster.settings)), cluster.nodes, "", watched,
-                      std::static_pointer_cast<const NodeFolder>(folder)};
-  const protocols::Settings& settings = cluster.settings;
-  if (settings.at(kWorkloadSetting) == "broadcast") options.topology = settings.at("topology");
-  const std::string& time = settings.at("time");
-  options.pace = time == "real"        ? real
-                 : time == "simulated" ? simulated
-                 : time == "lockstep"  ? lockstep
-                                       : watched;
+  ExecOptions options{absolute_paths(command_of(cluster.settings)), cluster.nodes, "",
+                      settings.time_mode, std::static_pointer_cast<const NodeFolder>(folder)};
+  if (cluster.settings.at(kWorkloadSetting) == "broadcast") options.topology = settings.topology;
   return options;
 }
 
 }  // namespace
 
 std::string command_setting(const std::vector<std::string>& command) {
-  return on_one_line(Json(command));
+  return compact_json(Json(command));
 }
 
 std::vector<std::string> command_of(const protocols::Settings& settings) {
@@ -87,15 +102,9 @@ protocols::ProtocolSpec exec_protocol() {
         find_exec_workload(workload.name) != &workload;
     if (!is_known) spec.workloads.emplace_back(workload.name);
   }
-  spec.unserved = {"delete"};
+  spec.unsupported_functions = {"delete"};
   spec.roles.emplace();  // no roles
-  spec.settings = {
-      {"time", "watched|lockstep|simulated|real", "watched",
-       "watched: simulated until a program has a timer; lockstep: simulated, timers are an error; "
-       "simulated: always simulated; real: wall-clock time"},
-      {"topology", std::string(kTopologies), "grid",
-       "the neighbor topology sent to broadcast nodes"},
-  };
+  spec.settings = protocols::setting_specs(exec_settings);
   spec.prerequisites = {{{"topology"}, protocols::kNeedsWorkload, "broadcast"}};
   spec.boot = [](const protocols::Cluster& cluster, sim::NodeId node) {
     return sim::runs<ExecProgram>(options_of(cluster, node));

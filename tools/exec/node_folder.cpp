@@ -15,11 +15,12 @@ namespace {
 // Returns /dev/shm if it has at least 1 GiB free and `TMPDIR` is unset, or else the temporary
 // directory. Programs save state by renaming a file over an older one, which makes ext4 flush it to
 // disk at once: exercise 10 took 3.6 times as long there.
-std::filesystem::path place_of_folders() {
-  constexpr std::uintmax_t kPlenty = std::uintmax_t{1} << 30;
+std::filesystem::path parent_directory() {
+  constexpr std::uintmax_t kFreeSpaceMin = std::uintmax_t{1} << 30;
   const std::filesystem::path memory = "/dev/shm";
   std::error_code error;
-  const bool has_capacity = std::filesystem::space(memory, error).available >= kPlenty && !error;
+  const bool has_capacity =
+      std::filesystem::space(memory, error).available >= kFreeSpaceMin && !error;
   const bool is_ours = std::getenv("TMPDIR") == nullptr && ::access(memory.c_str(), W_OK) == 0;
   return has_capacity && is_ours ? memory : std::filesystem::temp_directory_path();
 }
@@ -28,7 +29,7 @@ std::filesystem::path place_of_folders() {
 
 NodeFolder::NodeFolder() : log_(::memfd_create("log", MFD_CLOEXEC)) {
   ::fcntl(log_.number(), F_SETFL, O_APPEND);
-  std::string name = (place_of_folders() / "sim-node-XXXXXX").string();
+  std::string name = (parent_directory() / "sim-node-XXXXXX").string();
   if (::mkdtemp(name.data()) == nullptr) {
     throw std::system_error(errno, std::generic_category(), "cannot create a node's directory");
   }

@@ -12,12 +12,12 @@ namespace {
 
 using Offsets = ExecWorkload::Offsets;
 
-using protocols::Ending;
 using protocols::Function;
 using protocols::MicroFunction;
 using protocols::MicroOperation;
 using protocols::Operation;
 using protocols::Outcome;
+using protocols::OutcomeType;
 
 // Maps the keys x, y, z, k4, ... to 0, 1, 2, 3, ..., because Maelstrom programs expect integer
 // keys.
@@ -45,10 +45,10 @@ Json register_request(const Operation& operation, const Offsets& /*next*/) {
   }
 }
 
-void read_register(const Operation& operation, const Json& answer, Outcome& outcome,
+void read_register(const Operation& operation, const Json& response, Outcome& outcome,
                    Offsets& /*next*/) {
   if (operation.function != Function::read) return;
-  const Json& value = answer.at("value");
+  const Json& value = response.at("value");
   if (!value.is_null()) outcome.value = value.get<std::int64_t>();
 }
 
@@ -57,8 +57,9 @@ Json set_request(const Operation& operation, const Offsets& /*next*/) {
   return {{"type", "add"}, {"element", operation.value}};
 }
 
-void read_set(const Operation& operation, const Json& answer, Outcome& outcome, Offsets& /*next*/) {
-  if (operation.function == Function::read) outcome.values = numbers_in(answer.at("value"));
+void read_set(const Operation& operation, const Json& response, Outcome& outcome,
+              Offsets& /*next*/) {
+  if (operation.function == Function::read) outcome.values = numbers_in(response.at("value"));
 }
 
 Json broadcast_request(const Operation& operation, const Offsets& /*next*/) {
@@ -66,9 +67,9 @@ Json broadcast_request(const Operation& operation, const Offsets& /*next*/) {
   return {{"type", "broadcast"}, {"message", operation.value}};
 }
 
-void read_broadcast(const Operation& operation, const Json& answer, Outcome& outcome,
+void read_broadcast(const Operation& operation, const Json& response, Outcome& outcome,
                     Offsets& /*next*/) {
-  if (operation.function == Function::read) outcome.values = numbers_in(answer.at("messages"));
+  if (operation.function == Function::read) outcome.values = numbers_in(response.at("messages"));
 }
 
 Json counter_request(const Operation& operation, const Offsets& /*next*/) {
@@ -76,9 +77,10 @@ Json counter_request(const Operation& operation, const Offsets& /*next*/) {
   return {{"type", "add"}, {"delta", operation.value}};
 }
 
-void read_counter(const Operation& operation, const Json& answer, Outcome& outcome,
+void read_counter(const Operation& operation, const Json& response, Outcome& outcome,
                   Offsets& /*next*/) {
-  if (operation.function == Function::read) outcome.value = answer.at("value").get<std::int64_t>();
+  if (operation.function == Function::read)
+    outcome.value = response.at("value").get<std::int64_t>();
 }
 
 Json transaction_request(const Operation& operation, const Offsets& /*next*/) {
@@ -94,9 +96,9 @@ Json transaction_request(const Operation& operation, const Offsets& /*next*/) {
   return {{"type", "txn"}, {"txn", parts}};
 }
 
-void read_transaction(const Operation& operation, const Json& answer, Outcome& outcome,
+void read_transaction(const Operation& operation, const Json& response, Outcome& outcome,
                       Offsets& /*next*/) {
-  const Json& parts = answer.at("txn");
+  const Json& parts = response.at("txn");
   outcome.parts.resize(operation.parts.size());
   for (std::size_t i = 0; i < operation.parts.size(); ++i) {
     const Json& seen = parts.at(i).at(2);
@@ -114,10 +116,10 @@ Json id_request(const Operation& /*operation*/, const Offsets& /*next*/) {
 }
 
 // An ID may be any JSON value. Non-integer IDs are represented by a hash of their text.
-void read_id(const Operation& /*operation*/, const Json& answer, Outcome& outcome,
+void read_id(const Operation& /*operation*/, const Json& response, Outcome& outcome,
              Offsets& /*next*/) {
-  const Json& id = answer.at("id");
-  const std::uint64_t hash = sim::hash_bytes(on_one_line(id)) >> 1;
+  const Json& id = response.at("id");
+  const std::uint64_t hash = sim::hash_bytes(compact_json(id)) >> 1;
   outcome.value = id.is_number_integer() ? id.get<std::int64_t>() : static_cast<std::int64_t>(hash);
 }
 
@@ -125,10 +127,11 @@ Json echo_request(const Operation& operation, const Offsets& /*next*/) {
   return {{"type", "echo"}, {"echo", "Please echo " + std::to_string(operation.value)}};
 }
 
-void read_echo(const Operation& operation, const Json& answer, Outcome& /*outcome*/,
+void read_echo(const Operation& operation, const Json& response, Outcome& /*outcome*/,
                Offsets& next) {
-  const Json said = echo_request(operation, next).at("echo");
-  if (answer.at("echo") != said) throw std::invalid_argument(R"("echo": )" + on_one_line(said));
+  const Json sent_payload = echo_request(operation, next).at("echo");
+  if (response.at("echo") != sent_payload)
+    throw std::invalid_argument(R"("echo": )" + compact_json(sent_payload));
 }
 
 std::string log_name(const Operation& operation) {
@@ -144,30 +147,30 @@ Json log_request(const Operation& operation, const Offsets& next) {
   return {{"type", "poll"}, {"offsets", {{key, found == next.end() ? 0 : found->second}}}};
 }
 
-void read_log(const Operation& operation, const Json& answer, Outcome& outcome, Offsets& next) {
+void read_log(const Operation& operation, const Json& response, Outcome& outcome, Offsets& next) {
   if (operation.function == Function::send) {
-    outcome.value = answer.at("offset").get<std::int64_t>();
+    outcome.value = response.at("offset").get<std::int64_t>();
     return;
   }
   const std::string key = log_name(operation);
-  const Json messages = answer.at("msgs").value(key, Json());
+  const Json messages = response.at("msgs").value(key, Json());
   if (!messages.is_null()) messages.get_to(outcome.parts);
   if (!outcome.parts.empty()) next[key] = outcome.parts.back().at(0) + 1;
 }
 
 // The lock workload is not part of Maelstrom. Each lock guards a file of the same name.
 Json lock_request(const Operation& operation, const Offsets& /*next*/) {
-  Json request = {{"type", protocols::row_of(operation).word}, {"lock", operation.key}};
+  Json request = {{"type", protocols::function_spec(operation).name}, {"lock", operation.key}};
   if (operation.function != Function::write) return request;
   request["token"] = operation.expected;
   request["value"] = operation.value;
   return request;
 }
 
-void read_lock(const Operation& operation, const Json& answer, Outcome& outcome,
+void read_lock(const Operation& operation, const Json& response, Outcome& outcome,
                Offsets& /*next*/) {
-  const auto token = answer.find("token");
-  const bool has_token = operation.function == Function::acquire && token != answer.end();
+  const auto token = response.find("token");
+  const bool has_token = operation.function == Function::acquire && token != response.end();
   if (has_token) outcome.value = token->get<std::int64_t>();
 }
 
@@ -203,14 +206,14 @@ const ExecWorkload* find_exec_workload(std::string_view name) {
   return nullptr;
 }
 
-Json question_before(const Operation& operation, const Offsets& next) {
+Json committed_offsets_request(const Operation& operation, const Offsets& next) {
   if (operation.function != Function::poll || next.contains(log_name(operation))) return nullptr;
   return {{"type", "list_committed_offsets"}, {"keys", {log_name(operation)}}};
 }
 
-void read_committed(const Operation& operation, const Json& answer, Offsets& next) {
+void read_committed(const Operation& operation, const Json& response, Offsets& next) {
   const std::string key = log_name(operation);
-  const Json& offsets = answer.at("offsets");
+  const Json& offsets = response.at("offsets");
   const Json committed = offsets.is_null() ? Json() : offsets.value(key, Json());
   next[key] = committed.is_null() ? 0 : committed.get<std::int64_t>();
 }
@@ -224,14 +227,14 @@ Json commit_after(const Operation& operation, const Outcome& outcome) {
 Outcome outcome_of_error(const Operation& operation, const Json& error) {
   constexpr std::int64_t kNoSuchKey = 20;
   constexpr std::int64_t kOtherValue = 22;
-  const std::int64_t code = number_at(error, "code").value_or(13);
+  const std::int64_t code = integer_field(error, "code").value_or(13);
   const bool is_read = operation.function == Function::read;
   Outcome outcome;
   if (is_read && code == kNoSuchKey) {
-    outcome.ending = Ending::ok;
+    outcome.type = OutcomeType::ok;
     return outcome;
   }
-  outcome.ending = is_read || is_definite(code) ? Ending::fail : Ending::info;
+  outcome.type = is_read || is_definite(code) ? OutcomeType::fail : OutcomeType::info;
   outcome.is_refusal = code == kNoSuchKey || code == kOtherValue;
   const auto text = error.find("text");
   outcome.error = text != error.end() && text->is_string() ? text->get<std::string>()

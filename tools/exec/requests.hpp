@@ -24,7 +24,7 @@ struct ExecWorkload {
   Json (*request)(const protocols::Operation& operation, const Offsets& next);
   /// Decodes a successful response into `outcome`. If the response is malformed, throws an
   /// exception that describes what was expected.
-  void (*read)(const protocols::Operation& operation, const Json& answer,
+  void (*read)(const protocols::Operation& operation, const Json& response,
                protocols::Outcome& outcome, Offsets& next);
 };
 
@@ -35,9 +35,10 @@ const ExecWorkload* find_exec_workload(std::string_view name);
 /// Returns the `list_committed_offsets` request to send before a client's first poll of a log, or
 /// JSON null if none is needed. The client resumes from the committed offset, like a member of a
 /// consumer group.
-Json question_before(const protocols::Operation& operation, const ExecWorkload::Offsets& next);
-/// Stores the offset from the response to `question_before()` in `next`.
-void read_committed(const protocols::Operation& operation, const Json& answer,
+Json committed_offsets_request(const protocols::Operation& operation,
+                               const ExecWorkload::Offsets& next);
+/// Stores the offset from the response to `committed_offsets_request()` in `next`.
+void read_committed(const protocols::Operation& operation, const Json& response,
                     ExecWorkload::Offsets& next);
 /// Returns the `commit_offsets` request to send after a poll that returned messages, or JSON null
 /// otherwise.

@@ -23,26 +23,27 @@ class KeyValues {
   // Executes `request` and returns the response. Sets `changed` if it wrote to the map.
   Json apply(const Json& request, bool& changed) {
     const std::string type = request.at("type");
-    const std::string key = on_one_line(request.value("key", Json()));
+    const std::string key = compact_json(request.value("key", Json()));
     const auto found = entries_.find(key);
     if (type == "write") return store(request, key, request.value("value", Json()), changed);
     if (type != "read" && type != "cas") {
-      return refusal_of(request, 10, "a key-value store knows read, write and cas, not " + type);
+      return error_response(request, 10,
+                            "a key-value store supports read, write and cas, not " + type);
     }
     const bool creates = type == "cas" && request.value("create_if_not_exists", false);
     if (found == entries_.end() && !creates) {
-      return refusal_of(request, 20, "key does not exist");
+      return error_response(request, 20, "key does not exist");
     }
     if (type == "read") {
-      Json answer = answer_to(request, "read_ok");
-      answer["value"] = found->second.value;
-      return answer;
+      Json response = response_to(request, "read_ok");
+      response["value"] = found->second.value;
+      return response;
     }
     const Json expected = request.value("from", Json());
     if (found != entries_.end() && found->second.value != expected) {
-      return refusal_of(
-          request, 22,
-          "current value " + on_one_line(found->second.value) + " is not " + on_one_line(expected));
+      return error_response(request, 22,
+                            "current value " + compact_json(found->second.value) + " is not " +
+                                compact_json(expected));
     }
     return store(request, key, request.value("to", Json()), changed);
   }
@@ -60,7 +61,7 @@ class KeyValues {
   Json store(const Json& request, const std::string& key, Json value, bool& changed) {
     entries_[key] = {std::move(value), ++clock_};
     changed = true;
-    return answer_to(request, request.at("type").get<std::string>() + "_ok");
+    return response_to(request, request.at("type").get<std::string>() + "_ok");
   }
 
   std::map<std::string, Entry> entries_;
@@ -75,14 +76,14 @@ class Service {
   virtual ~Service() = default;
   void on(const WireMessage& message, sim::NodeId from) {
     const Json request = Json::parse(message.body);
-    node_.send(from, boxed(node_.name(), answer(request, message.source)));
+    node_.send(from, to_payload(node_.name(), response(request, message.source)));
   }
 
  protected:
   sim::Node& node() { return node_; }
 
  private:
-  virtual Json answer(const Json& request, const std::string& client) = 0;
+  virtual Json response(const Json& request, const std::string& client) = 0;
   sim::Node& node_;
 };
 
@@ -91,7 +92,7 @@ class Linearizable final : public Service {
   using Service::Service;
 
  private:
-  Json answer(const Json& request, const std::string& /*client*/) override {
+  Json response(const Json& request, const std::string& /*client*/) override {
     bool changed = false;
     return state_.apply(request, changed);
   }
@@ -105,25 +106,25 @@ class Sequential final : public Service {
   using Service::Service;
 
  private:
-  Json answer(const Json& request, const std::string& client) override {
+  Json response(const Json& request, const std::string& client) override {
     constexpr std::size_t kStates = 32;
     std::uint64_t& seen = seen_[client];
     seen = std::max(seen, newest_ + 1 - states_.size());
     const std::uint64_t chosen = seen + node().draw_below("state", newest_ - seen + 1);
     bool changed = false;
     KeyValues state = states_[states_.size() - 1 - (newest_ - chosen)];
-    Json old_answer = state.apply(request, changed);
+    Json old_response = state.apply(request, changed);
     seen = chosen;
-    if (!changed) return old_answer;
+    if (!changed) return old_response;
     state = states_.back();
     changed = false;
-    Json answer = state.apply(request, changed);
+    Json response = state.apply(request, changed);
     seen = newest_;
-    if (!changed) return answer;
+    if (!changed) return response;
     states_.push_back(std::move(state));
     if (states_.size() > kStates) states_.pop_front();
     seen = ++newest_;
-    return answer;
+    return response;
   }
 
   std::deque<KeyValues> states_ = {KeyValues()};  // oldest first
@@ -138,7 +139,7 @@ class Eventual final : public Service {
   using Service::Service;
 
  private:
-  Json answer(const Json& request, const std::string& /*client*/) override {
+  Json response(const Json& request, const std::string& /*client*/) override {
     const std::uint64_t source = node().draw_below("source", replicas_.size());
     const std::uint64_t target = node().draw_below("target", replicas_.size());
     if (source != target) replicas_[target].merge(replicas_[source]);
@@ -153,10 +154,10 @@ class Timestamps final : public Service {
   using Service::Service;
 
  private:
-  Json answer(const Json& request, const std::string& /*client*/) override {
-    Json answer = answer_to(request, "ts_ok");
-    answer["ts"] = next_++;
-    return answer;
+  Json response(const Json& request, const std::string& /*client*/) override {
+    Json response = response_to(request, "ts_ok");
+    response["ts"] = next_++;
+    return response;
   }
   std::int64_t next_ = 0;
 };
@@ -168,7 +169,7 @@ constexpr std::array<std::string_view, 4> kServices = {"lin-kv", "seq-kv", "lww-
 std::span<const std::string_view> service_names() { return kServices; }
 
 void add_services(sim::World& world) {
-  const auto add = [&](std::string_view name, std::shared_ptr<const sim::Boot> boot) {
+  const auto add = [&](std::string_view name, std::shared_ptr<const sim::ProgramFactory> boot) {
     world.start(world.add_node(std::string(name), std::move(boot)).id());
   };
   add(kServices[0], sim::runs<Linearizable>());

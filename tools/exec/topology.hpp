@@ -1,6 +1,7 @@
 #pragma once
 // Computes the neighbor map that Maelstrom sends to nodes in its broadcast workload.
 
+#include <array>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -11,7 +12,8 @@ namespace ordeal::tools {
 
 /// The supported shapes: a line, a square grid, trees with a fan-out of 2 to 4, and a complete
 /// graph.
-inline constexpr std::string_view kTopologies = "line|grid|tree2|tree3|tree4|total";
+inline constexpr std::array<std::string_view, 6> kTopologies = {"line",  "grid",  "tree2",
+                                                                "tree3", "tree4", "total"};
 
 /// Returns each node's neighbors, e.g. {"n1": ["n2", "n4"], ...}.
 /// REQUIRES: `shape` is listed in `kTopologies`.

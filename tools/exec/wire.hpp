@@ -25,7 +25,7 @@ BOOST_DESCRIBE_STRUCT(WireMessage, (), (source, body))
 /// Wraps a message in a payload whose type name is the body's "type", such as "echo", so that
 /// faults, decisions and diagrams can distinguish message types.
 /// REQUIRES: `body` has a string "type".
-sim::Payload boxed(std::string source, const Json& body);
+sim::Payload to_payload(std::string source, const Json& body);
 
 /// Returns the line to write to the receiving program, without a newline. `id` is any unique
 /// number.
@@ -33,11 +33,11 @@ std::string line_of(const WireMessage& message, std::string_view destination, st
 
 /// Returns the integer field `key` of `body`, such as "msg_id". Empty if it is missing or not an
 /// integer.
-std::optional<std::int64_t> number_at(const Json& body, const char* key);
+std::optional<std::int64_t> integer_field(const Json& body, const char* key);
 
 /// Returns a response body for `request`, e.g. {"type": "read_ok", "in_reply_to": 7}.
-Json answer_to(const Json& request, std::string_view type);
+Json response_to(const Json& request, std::string_view type);
 /// Returns an error body, e.g. {"type": "error", "in_reply_to": 7, "code": 20, "text": "..."}.
-Json refusal_of(const Json& request, int code, std::string_view text);
+Json error_response(const Json& request, int code, std::string_view text);
 
 }  // namespace ordeal::tools

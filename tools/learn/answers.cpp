@@ -11,7 +11,7 @@ std::string empty_answers(const Exercise& exercise, const std::string& help) {
 }
 
 Answers::Answers(const std::filesystem::path& folder)
-    : document_(SourceText(kAnswersFile, text_of_file(folder / kAnswersFile)), {}) {}
+    : document_(SourceText(kAnswersFile, read_file_or_empty(folder / kAnswersFile)), {}) {}
 
 const Value* Answers::answer_to(const std::string& check, std::string& problem) const {
   if (!document_.diagnostics().empty()) {

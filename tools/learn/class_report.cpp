@@ -17,8 +17,8 @@ namespace fs = std::filesystem;
 
 // Returns the known misconceptions by check name. They come from the first line of each wrong
 // solution, e.g. "# late: remembers only the last request".
-std::multimap<std::string, std::string> known_ideas(const Exercise& exercise) {
-  std::multimap<std::string, std::string> ideas;
+std::multimap<std::string, std::string> known_misconceptions(const Exercise& exercise) {
+  std::multimap<std::string, std::string> misconceptions;
   std::error_code ignored;
   std::vector<fs::path> files;
   for (const auto& entry : fs::directory_iterator(exercise.folder / "wrong", ignored)) {
@@ -26,13 +26,13 @@ std::multimap<std::string, std::string> known_ideas(const Exercise& exercise) {
   }
   std::ranges::sort(files);
   for (const fs::path& file : files) {
-    const std::string text = text_of_file(file);
+    const std::string text = read_file_or_empty(file);
     const std::string line = text.substr(0, text.find('\n'));
     const std::size_t colon = line.find(": ");
     if (!line.starts_with("# ") || colon == std::string::npos) continue;
-    ideas.emplace(line.substr(2, colon - 2), line.substr(colon + 2));
+    misconceptions.emplace(line.substr(2, colon - 2), line.substr(colon + 2));
   }
-  return ideas;
+  return misconceptions;
 }
 
 // Returns `text` as a quoted CSV field (RFC 4180) on one line. Spreadsheets evaluate a formula even
@@ -81,14 +81,15 @@ std::string class_report(const Exercise& exercise, const std::vector<Grade>& gra
   text << exercise.title << ": " << grades.size() << " submitted, " << all << " with full marks";
   if (lost > 0) text << ", " << lost << " not graded";
   text << '\n';
-  const auto ideas = known_ideas(exercise);
+  const auto misconceptions = known_misconceptions(exercise);
   bool is_first = true;
   for (const ExerciseCheck& check : exercise.checks) {
     if (failed[check.name] == 0) continue;
     if (std::exchange(is_first, false)) text << '\n';
     text << hanging(padded(std::to_string(failed[check.name]), 5), check.name + ": " + check.about);
-    const auto [first, last] = ideas.equal_range(check.name);
-    for (auto idea = first; idea != last; ++idea) text << hanging("     perhaps  ", idea->second);
+    const auto [first, last] = misconceptions.equal_range(check.name);
+    for (auto misconception = first; misconception != last; ++misconception)
+      text << hanging("     perhaps  ", misconception->second);
   }
   return text.str();
 }

@@ -52,15 +52,16 @@ void add_course(FolderDraft& draft, const std::vector<Exercise>& exercises,
     const std::string number = std::to_string(exercise.number());
     table += "| " + number + " | " + exercise.title + " | " + std::to_string(exercise.points()) +
              " | " + date_text(due + std::chrono::weeks(exercise.week - 1)) + " | `" +
-             as_typed("learn " + number) + "` |\n";
+             sim_command("learn " + number) + "` |\n";
     if (exercise.kind != "program") {
       add_handout_folder(draft, exercise.name(), exercise, course_context);
       continue;
     }
     for (const CourseLanguage& language : course_languages()) {
-      CourseContext spoken = course_context;
-      spoken.language = language.name;
-      add_handout_folder(draft, exercise.name() + '/' + spoken.language, exercise, spoken);
+      CourseContext language_spec = course_context;
+      language_spec.language = language.name;
+      add_handout_folder(draft, exercise.name() + '/' + language_spec.language, exercise,
+                         language_spec);
     }
   }
   write_into(draft, "README.md", "# Distributed systems, by simulation\n\n" + table);

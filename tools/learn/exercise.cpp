@@ -14,7 +14,7 @@ namespace fs = std::filesystem;
 
 std::string text_of(Document& document, const Fields& fields, const char* key,
                     const std::string& example) {
-  const Value* value = fields.need(key, example);
+  const Value* value = fields.require(key, example);
   return value == nullptr ? ""
                           : read_text(document, *value, std::string("\"") + key + '"').value_or("");
 }
@@ -55,7 +55,7 @@ int Exercise::points() const {
 std::optional<Exercise> read_exercise(const fs::path& folder,
                                       std::vector<Diagnostic>& diagnostics) {
   const fs::path file = folder / "exercise.yaml";
-  Document document(SourceText(file.string(), text_of_file(file)), {});
+  Document document(SourceText(file.string(), read_file_or_empty(file)), {});
   Exercise exercise;
   exercise.folder = folder;
   if (document.has_tree()) {
@@ -69,10 +69,10 @@ std::optional<Exercise> read_exercise(const fs::path& folder,
     }
     if (const Value* kind = fields.find("kind")) {
       exercise.kind =
-          read_choice(document, *kind, "the kind", {"program", "ordeal", "rule", "operation"})
+          read_choice(document, *kind, "the kind", {"program", "scenario", "rule", "operation"})
               .value_or("");
     }
-    if (const Value* checks = fields.need("checks", "checks: [{name: ..., scenario: ...}]")) {
+    if (const Value* checks = fields.require("checks", "checks: [{name: ..., scenario: ...}]")) {
       for (const Value& check : checks->items) {
         exercise.checks.push_back(read_exercise_check(document, check));
       }

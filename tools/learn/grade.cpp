@@ -8,20 +8,20 @@
 namespace ordeal::tools {
 namespace {
 
-int points_of(const CheckedPart& part) { return part.is_passed ? part.check->points : 0; }
+int points_of(const ExerciseCheckResult& part) { return part.is_passed ? part.check->points : 0; }
 
-std::string output_of(const CheckedPart& part) {
+std::string output_of(const ExerciseCheckResult& part) {
   if (part.is_passed) return part.check->about;
   const std::string seed =
       part.failed_seed ? "seed " + std::to_string(*part.failed_seed) + ": " : "";
   return part.check->about + '\n' + seed + part.title +
-         (part.story.empty() ? "" : '\n' + part.story);
+         (part.details.empty() ? "" : '\n' + part.details);
 }
 
-std::string plain_text(const Exercise& exercise, const std::vector<CheckedPart>& parts) {
+std::string plain_text(const Exercise& exercise, const std::vector<ExerciseCheckResult>& parts) {
   std::string text = exercise.title + '\n';
   int points = 0, most = 0;
-  for (const CheckedPart& part : parts) {
+  for (const ExerciseCheckResult& part : parts) {
     points += points_of(part);
     most += part.check->points;
     text += "  " + std::to_string(points_of(part)) + " of " + std::to_string(part.check->points) +
@@ -31,15 +31,15 @@ std::string plain_text(const Exercise& exercise, const std::vector<CheckedPart>&
   return text + std::to_string(points) + " of " + std::to_string(most) + " points\n";
 }
 
-std::string junit_text(const Exercise& exercise, const std::vector<CheckedPart>& parts) {
+std::string junit_text(const Exercise& exercise, const std::vector<ExerciseCheckResult>& parts) {
   TestCases cases;
-  for (const CheckedPart& part : parts) {
+  for (const ExerciseCheckResult& part : parts) {
     TestCase& test = cases.emplace_back();
     test.folder = exercise.name();
     test.name = part.check->name;
     test.file = part.check->file;
     test.seeds = part.runs;
-    test.page = output_of(part);
+    test.report_text = output_of(part);
     if (part.is_passed) continue;
     test.status = TestCase::Status::failed;
     test.failures.emplace_back();
@@ -48,9 +48,9 @@ std::string junit_text(const Exercise& exercise, const std::vector<CheckedPart>&
   return junit_xml(cases);
 }
 
-std::string gradescope_text(const std::vector<CheckedPart>& parts) {
+std::string gradescope_text(const std::vector<ExerciseCheckResult>& parts) {
   nlohmann::json tests = nlohmann::json::array();
-  for (const CheckedPart& part : parts) {
+  for (const ExerciseCheckResult& part : parts) {
     tests.push_back({{"name", part.check->name},
                      {"score", points_of(part)},
                      {"max_score", part.check->points},
@@ -65,7 +65,7 @@ std::string gradescope_text(const std::vector<CheckedPart>& parts) {
 }  // namespace
 
 std::optional<std::string> grade_text(const std::string& form, const Exercise& exercise,
-                                      const std::vector<CheckedPart>& parts) {
+                                      const std::vector<ExerciseCheckResult>& parts) {
   if (form == "plain") return plain_text(exercise, parts);
   if (form == "junit") return junit_text(exercise, parts);
   if (form == "gradescope") return gradescope_text(parts);

@@ -5,13 +5,13 @@
 #include <string>
 #include <vector>
 
-#include "tools/learn/checked.hpp"
+#include "tools/learn/check_result.hpp"
 
 namespace ordeal::tools {
 
 /// Formats the results in `parts`. `form` is "plain", "junit" or "gradescope" (results.json);
 /// returns nullopt for any other value. The output is deterministic.
 std::optional<std::string> grade_text(const std::string& form, const Exercise& exercise,
-                                      const std::vector<CheckedPart>& parts);
+                                      const std::vector<ExerciseCheckResult>& parts);
 
 }  // namespace ordeal::tools

@@ -3,7 +3,7 @@
 #include <stdexcept>
 
 #include "tools/learn/shell.hpp"
-#include "tools/support/shell_word.hpp"
+#include "tools/support/shell_quote.hpp"
 
 namespace ordeal::tools {
 
@@ -11,8 +11,8 @@ namespace ordeal::tools {
 // extension.
 std::uint64_t hidden_seed(const std::filesystem::path& salt, const std::string& check) {
   constexpr std::size_t kDigits = 12;
-  const ShellRun run = run_in_shell("{ cat " + shell_word(salt.string()) + "; printf %s " +
-                                    shell_word(check) + "; } | b2sum");
+  const ShellResult run = run_in_shell("{ cat " + shell_quote(salt.string()) + "; printf %s " +
+                                       shell_quote(check) + "; } | b2sum");
   if (run.output.size() < kDigits) throw std::runtime_error("b2sum not found: install coreutils");
   return std::stoull(run.output.substr(0, kDigits), nullptr, 16);
 }

@@ -10,17 +10,17 @@
 namespace ordeal::tools {
 
 const ExerciseKind* find_exercise_kind(std::string_view name) {
-  static const std::array kinds = {program_kind(), ordeal_kind(), rule_kind(), operation_kind()};
+  static const std::array kinds = {program_kind(), scenario_kind(), rule_kind(), operation_kind()};
   const auto found = std::ranges::find(kinds, name, &ExerciseKind::name);
   return found == kinds.end() ? nullptr : &*found;
 }
 
-AnswerCheck fail_every_check(const std::string& title, const std::string& story) {
-  return [title, story](const ExerciseCheck& check) {
-    CheckedPart part;
+SubmissionChecker fail_every_check(const std::string& title, const std::string& details) {
+  return [title, details](const ExerciseCheck& check) {
+    ExerciseCheckResult part;
     part.check = &check;
     part.title = title;
-    part.story = story;
+    part.details = details;
     return part;
   };
 }
@@ -31,16 +31,16 @@ std::string add_handout(FolderDraft& draft, const Exercise& exercise,
   return find_exercise_kind(exercise.kind)->begin(draft, exercise, course_context);
 }
 
-ReadyScenario read_check(const Exercise& exercise, const ExerciseCheck& check,
-                         const std::vector<std::string>& sets,
-                         const CourseContext& course_context) {
+ValidatedScenario read_check(const Exercise& exercise, const ExerciseCheck& check,
+                             const std::vector<std::string>& sets,
+                             const CourseContext& course_context) {
   std::vector<std::string> all = sets;
   if (course_context.seeds) all.push_back("seeds=" + *course_context.seeds);
-  ReadyScenarios ready =
+  ValidatedScenarios ready =
       read_scenarios({(exercise.folder / check.file).string()}, all, course_context.specs,
                      course_context.env, "auto", "it is ours");
   if (ready.scenarios.empty()) throw std::logic_error("the exercise " + exercise.name());
-  ReadyScenario scenario = std::move(ready.scenarios.front());
+  ValidatedScenario scenario = std::move(ready.scenarios.front());
   if (!course_context.salt) return scenario;
   const std::uint64_t hidden =
       hidden_seed(*course_context.salt, exercise.name() + '/' + check.name);

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "protocols/api/protocol_spec.hpp"
-#include "tools/learn/checked.hpp"
+#include "tools/learn/check_result.hpp"
 #include "tools/learn/exercise.hpp"
 #include "tools/learn/sandbox.hpp"
 #include "tools/support/environment.hpp"
@@ -30,21 +30,21 @@ struct CourseContext {
 };
 
 /// Evaluates one check against a submission.
-using AnswerCheck = std::function<CheckedPart(const ExerciseCheck&)>;
+using SubmissionChecker = std::function<ExerciseCheckResult(const ExerciseCheck&)>;
 
-/// Returns an AnswerCheck that fails every check with this title and explanation.
-AnswerCheck fail_every_check(const std::string& title, const std::string& story);
+/// Returns an SubmissionChecker that fails every check with this title and explanation.
+SubmissionChecker fail_every_check(const std::string& title, const std::string& details);
 
 struct ExerciseKind {
-  std::string_view name;  ///< as written in exercise.yaml, e.g. "ordeal"
+  std::string_view name;  ///< as written in exercise.yaml, e.g. "scenario"
   /// Adds the starter files, other than the instructions, to `draft`. Returns the name of the file
   /// that the student edits.
   std::string (*begin)(FolderDraft& draft, const Exercise& exercise,
                        const CourseContext& course_context);
   /// Loads the submission in `folder` once for all checks. All arguments must outlive the returned
   /// function. If the submission is invalid, each check reports the error.
-  AnswerCheck (*open)(const Exercise& exercise, const std::filesystem::path& folder,
-                      const CourseContext& course_context);
+  SubmissionChecker (*open)(const Exercise& exercise, const std::filesystem::path& folder,
+                            const CourseContext& course_context);
 };
 
 /// Returns the kind called `name`, or null.
@@ -55,15 +55,16 @@ const ExerciseKind* find_exercise_kind(std::string_view name);
 std::string add_handout(FolderDraft& draft, const Exercise& exercise,
                         const CourseContext& course_context);
 
-/// Loads the scenario of `check`, applying `sets` and the classroom's seeds and salt. If the
+/// Loads the scenario of `check`, applying `sets` and the course's seeds and salt. If the
 /// scenario is invalid, prints diagnostics and throws `std::logic_error`, because a broken bundled
 /// exercise is a bug in sim.
-ReadyScenario read_check(const Exercise& exercise, const ExerciseCheck& check,
-                         const std::vector<std::string>& sets, const CourseContext& course_context);
+ValidatedScenario read_check(const Exercise& exercise, const ExerciseCheck& check,
+                             const std::vector<std::string>& sets,
+                             const CourseContext& course_context);
 
 // The registry entries, each defined in its own file.
 ExerciseKind program_kind();    // write a node program
-ExerciseKind ordeal_kind();     // write a scenario that exposes a broken protocol
+ExerciseKind scenario_kind();   // write a scenario that exposes a broken protocol
 ExerciseKind rule_kind();       // identify the omitted protocol rule
 ExerciseKind operation_kind();  // find a linearization or the impossible operation
 

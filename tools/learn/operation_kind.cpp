@@ -17,18 +17,18 @@ namespace {
 
 using checkers::OperationId;
 
-struct AskedHistory {
+struct QuestionHistory {
   checkers::History history;
   checkers::CheckOptions options;
 };
 
-AskedHistory read_asked(const Exercise& exercise, const ExerciseCheck& check) {
+QuestionHistory read_question_history(const Exercise& exercise, const ExerciseCheck& check) {
   std::ifstream file(exercise.folder / check.file);
   checkers::HistoryFile read = checkers::read_history(file);
   if (!read.history) throw std::logic_error(check.file + ": " + read.error.text());
-  AskedHistory asked{std::move(*read.history), {}};
-  asked.options.semantics = read.semantics;
-  return asked;
+  QuestionHistory question{std::move(*read.history), {}};
+  question.options.semantics = read.semantics;
+  return question;
 }
 
 // Draws a timeline with one row per operation and one column per history event:
@@ -55,7 +55,7 @@ std::string drawn(const checkers::History& history) {
 std::string begin_operation(FolderDraft& draft, const Exercise& exercise, const CourseContext&) {
   std::string text;
   for (const ExerciseCheck& check : exercise.checks) {
-    text += check.name + '\n' + drawn(read_asked(exercise, check).history) + '\n';
+    text += check.name + '\n' + drawn(read_question_history(exercise, check).history) + '\n';
   }
   draft.write("histories.txt", text);
   draft.write(kAnswersFile,
@@ -81,53 +81,53 @@ std::optional<OperationId> read_number(const Value& value, const checkers::Histo
 
 // Verifies the student's order as a linearizability certificate. Returns an error message, or an
 // empty string if the order is valid.
-std::string problem_with_order(const AskedHistory& asked, const Value& order) {
+std::string problem_with_order(const QuestionHistory& question, const Value& order) {
   checkers::Certificate certificate;
-  certificate.orders.resize(asked.history.key_count());
+  certificate.orders.resize(question.history.key_count());
   std::string problem;
   for (const Value& item : order.items) {
-    const auto id = read_number(item, asked.history, problem);
+    const auto id = read_number(item, question.history, problem);
     if (!id) return problem;
-    const checkers::KeyId key = asked.history.operation(*id).key;
+    const checkers::KeyId key = question.history.operation(*id).key;
     certificate.orders[static_cast<std::size_t>(key)].push_back(*id);
   }
-  const std::string model = check_linearizable(asked.history, asked.options).model;
+  const std::string model = check_linearizable(question.history, question.options).model;
   const checkers::Verification verification = checkers::verify_linearizability(
-      asked.history, {"linearizable", model, asked.options.semantics, checkers::Verdict::kValid},
-      certificate);
+      question.history,
+      {"linearizable", model, question.options.semantics, checkers::Verdict::kValid}, certificate);
   if (verification.outcome == checkers::Verification::Outcome::kVerified) return "";
   return "that order is not valid: " + verification.why;
 }
 
 // Checks that the history is not linearizable, but becomes so without the marked operation. Returns
 // an error message, or an empty string if so.
-std::string problem_with_mark(const AskedHistory& asked, const Value& mark) {
+std::string problem_with_impossible(const QuestionHistory& question, const Value& impossible) {
   std::string problem;
-  const auto marked = read_number(mark, asked.history, problem);
+  const auto marked = read_number(impossible, question.history, problem);
   if (!marked) return problem;
   const auto is_valid = [&](const checkers::History& history) {
-    return check_linearizable(history, asked.options).verdict == checkers::Verdict::kValid;
+    return check_linearizable(history, question.options).verdict == checkers::Verdict::kValid;
   };
-  if (is_valid(asked.history)) return "the history has a valid order";
-  std::vector<OperationId> others(asked.history.operations().size());
+  if (is_valid(question.history)) return "the history has a valid order";
+  std::vector<OperationId> others(question.history.operations().size());
   std::iota(others.begin(), others.end(), OperationId{0});
   std::erase(others, *marked);
-  return is_valid(asked.history.select(others))
+  return is_valid(question.history.select(others))
              ? ""
-             : "without operation " + mark.text + " the others are still impossible";
+             : "without operation " + impossible.text + " the others are still impossible";
 }
 
-CheckedPart check_answer(const Answers& answers, const Exercise& exercise,
-                         const ExerciseCheck& check) {
-  CheckedPart part;
+ExerciseCheckResult check_answer(const Answers& answers, const Exercise& exercise,
+                                 const ExerciseCheck& check) {
+  ExerciseCheckResult part;
   part.check = &check;
   const Value* answer = answers.answer_to(check.name, part.title);
   if (answer == nullptr) return part;
-  const AskedHistory asked = read_asked(exercise, check);
+  const QuestionHistory question = read_question_history(exercise, check);
   if (const Value* order = answer->find("order")) {
-    part.title = problem_with_order(asked, *order);
-  } else if (const Value* mark = answer->find("impossible")) {
-    part.title = problem_with_mark(asked, *mark);
+    part.title = problem_with_order(question, *order);
+  } else if (const Value* impossible = answer->find("impossible")) {
+    part.title = problem_with_impossible(question, *impossible);
   } else {
     part.title = "an answer is {impossible: 3} or {order: [2, 1, 3]}";
   }
@@ -135,8 +135,8 @@ CheckedPart check_answer(const Answers& answers, const Exercise& exercise,
   return part;
 }
 
-AnswerCheck open_operation(const Exercise& exercise, const std::filesystem::path& folder,
-                           const CourseContext&) {
+SubmissionChecker open_operation(const Exercise& exercise, const std::filesystem::path& folder,
+                                 const CourseContext&) {
   const auto answers = std::make_shared<const Answers>(folder);
   return [answers, &exercise](const ExerciseCheck& check) {
     return check_answer(*answers, exercise, check);

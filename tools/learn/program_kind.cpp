@@ -3,7 +3,7 @@
 #include "tools/learn/kinds.hpp"
 #include "tools/learn/submission.hpp"
 #include "tools/support/copied_folder.hpp"
-#include "tools/support/shell_word.hpp"
+#include "tools/support/shell_quote.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -19,7 +19,7 @@ std::string begin_program(FolderDraft& draft, const Exercise& exercise,
   for (const std::string& word : language->command) command += (command.empty() ? "" : ", ") + word;
   const std::string name(language->name), library(language->library);
   copy_into(draft, exercise.folder / "start" / name, "", {});
-  copy_into(draft, exercise.folder.parent_path().parent_path() / "example" / name / library,
+  copy_into(draft, exercise.folder.parent_path().parent_path() / "templates" / name / library,
             library, {});
   for (const ExerciseCheck& check : exercise.checks) {
     copy_into(draft, exercise.folder / check.file, check.file,
@@ -28,8 +28,8 @@ std::string begin_program(FolderDraft& draft, const Exercise& exercise,
   return std::string(language->file);
 }
 
-AnswerCheck open_program(const Exercise& exercise, const fs::path& folder,
-                         const CourseContext& course_context) {
+SubmissionChecker open_program(const Exercise& exercise, const fs::path& folder,
+                               const CourseContext& course_context) {
   auto submission = find_submission(folder);
   if (!submission) {
     std::string files;
@@ -45,12 +45,12 @@ AnswerCheck open_program(const Exercise& exercise, const fs::path& folder,
     // In lockstep mode a program cannot use real time, so machine load cannot affect the result.
     const std::vector<std::string> sets = {"nodes.exec=" + submission.exec(),
                                            "nodes.settings.time=lockstep"};
-    CheckedPart part = run_check(read_check(exercise, check, sets, course_context), check);
+    ExerciseCheckResult part = run_check(read_check(exercise, check, sets, course_context), check);
     if (!part.failed_seed) return part;
-    const std::string scenario = shell_word((submission.folder / check.file).string());
+    const std::string scenario = shell_quote((submission.folder / check.file).string());
     const std::string seed = std::to_string(*part.failed_seed);
-    part.next = {{"see it", as_typed("open " + scenario + '@' + seed)},
-                 {"again", as_typed("run " + scenario + " --seed " + seed)}};
+    part.next = {{"see it", sim_command("open " + scenario + '@' + seed)},
+                 {"again", sim_command("run " + scenario + " --seed " + seed)}};
     return part;
   };
 }

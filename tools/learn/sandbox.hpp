@@ -21,15 +21,15 @@ class Sandbox {
   const std::string& warning() const { return warning_; }
 
   /// Returns `command` wrapped to run in the sandbox. The submission in `folder` is readable at
-  /// seen_folder(). The command runs in the directory that it is started from, which is mounted as
-  /// its /tmp. With or without bubblewrap, it inherits no environment variable except PATH.
+  /// mounted_folder(). The command runs in the directory that it is started from, which is mounted
+  /// as its /tmp. With or without bubblewrap, it inherits no environment variable except PATH.
   std::vector<std::string> wrap_command(const std::vector<std::string>& command,
                                         const std::filesystem::path& folder) const;
   /// Returns the path at which the submission `folder` appears inside the sandbox.
-  std::filesystem::path seen_folder(const std::filesystem::path& folder) const;
+  std::filesystem::path mounted_folder(const std::filesystem::path& folder) const;
 
  private:
-  std::vector<std::string> walls_;  // bwrap command prefix; empty if unavailable
+  std::vector<std::string> bwrap_prefix_;  // bwrap command prefix; empty if unavailable
   std::string warning_;
 };
 

@@ -1,25 +1,36 @@
 #include "tools/learn/shell.hpp"
 
-#include <array>
-#include <cstdio>
+#include <unistd.h>
 
-#include "tools/support/inherited_descriptors.hpp"
+#include <array>
+#include <cerrno>
+
 #include "tools/support/log.hpp"
+#include "tools/support/subprocess.hpp"
 
 namespace ordeal::tools {
 
-ShellRun run_in_shell(const std::string& command) {
-  constexpr std::size_t kKept = std::size_t{1} << 20;  // compiler output can be unbounded
+ShellResult run_in_shell(const std::string& command) {
+  constexpr std::size_t kOutputBytesMax = std::size_t{1} << 20;  // compiler output can be unbounded
   log_info("running ", command);
-  close_descriptors_on_exec();
-  std::FILE* output = ::popen(command.c_str(), "r");
-  if (output == nullptr) return {"cannot start a process", false};
-  ShellRun run;
-  std::array<char, 4096> some{};
-  while (const std::size_t count = std::fread(some.data(), 1, some.size(), output)) {
-    if (run.output.size() < kKept) run.output.append(some.data(), count);
+  std::optional<Pipe> output = open_pipe();
+  const pid_t pid = !output ? -1
+                            : start_subprocess({.argv = {"sh", "-c", command},
+                                                .program = "/bin/sh",
+                                                .stdio = {-1, output->write_end.number(), -1}});
+  if (pid < 0) return {"cannot start a process", false};
+  output->write_end.close();
+  ShellResult run;
+  std::array<char, 4096> buffer{};
+  while (true) {
+    const ssize_t size = ::read(output->read_end.number(), buffer.data(), buffer.size());
+    if (size < 0 && errno == EINTR) continue;
+    if (size <= 0) break;
+    if (run.output.size() < kOutputBytesMax) {
+      run.output.append(buffer.data(), static_cast<std::size_t>(size));
+    }
   }
-  run.is_good = ::pclose(output) == 0;
+  run.succeeded = wait_for_subprocess(pid);
   return run;
 }
 

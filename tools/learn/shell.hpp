@@ -5,13 +5,13 @@
 
 namespace ordeal::tools {
 
-struct ShellRun {
+struct ShellResult {
   std::string output;  ///< stdout, truncated after about 1 MiB
   /// True if the command exited with status 0.
-  bool is_good = false;
+  bool succeeded = false;
 };
 
 /// Runs `command` with sh and waits for it to exit.
-ShellRun run_in_shell(const std::string& command);
+ShellResult run_in_shell(const std::string& command);
 
 }  // namespace ordeal::tools

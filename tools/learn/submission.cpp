@@ -6,7 +6,7 @@
 
 #include "tools/exec/node_folder.hpp"
 #include "tools/learn/shell.hpp"
-#include "tools/support/shell_word.hpp"
+#include "tools/support/shell_quote.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -16,8 +16,8 @@ namespace fs = std::filesystem;
 constexpr std::string_view kOutput = ".server";  // name of the compiled binary
 
 std::string first_line_of(const std::string& command) {
-  const ShellRun run = run_in_shell(command);
-  return run.is_good ? run.output.substr(0, run.output.find('\n')) : "";
+  const ShellResult run = run_in_shell(command);
+  return run.succeeded ? run.output.substr(0, run.output.find('\n')) : "";
 }
 
 // Follows a link to an interpreter, except in a Python virtual environment. The sandbox exposes the
@@ -49,7 +49,7 @@ std::span<const CourseLanguage> course_languages() {
 }
 
 std::string Submission::exec() const {
-  const fs::path here = sandbox == nullptr ? fs::absolute(folder) : sandbox->seen_folder(folder);
+  const fs::path here = sandbox == nullptr ? fs::absolute(folder) : sandbox->mounted_folder(folder);
   std::vector<std::string> words;
   for (const std::string& word : language->command) {
     const bool is_file = word == language->file || fs::path(word).filename() == kOutput;
@@ -104,16 +104,16 @@ std::string build(const Submission& submission) {
   const NodeFolder made;
   const fs::path& folder = submission.folder;
   const Sandbox* sandbox = submission.sandbox;
-  const fs::path seen = sandbox == nullptr ? fs::absolute(folder) : sandbox->seen_folder(folder);
+  const fs::path seen = sandbox == nullptr ? fs::absolute(folder) : sandbox->mounted_folder(folder);
   std::vector<std::string> words = {"sh", "-c",
-                                    "made=$PWD && cd " + shell_word(seen.string()) + " && " +
+                                    "made=$PWD && cd " + shell_quote(seen.string()) + " && " +
                                         std::string(submission.language->build) + " \"$made\"/" +
                                         std::string(kOutput)};
   if (sandbox != nullptr) words = sandbox->wrap_command(words, folder);
-  std::string command = "cd " + shell_word(made.path().string()) + " &&";
-  for (const std::string& word : words) command += ' ' + shell_word(word);
-  const ShellRun run = run_in_shell(command + " 2>&1");
-  if (!run.is_good) return run.output + "(" + std::string(submission.language->build) + ")";
+  std::string command = "cd " + shell_quote(made.path().string()) + " &&";
+  for (const std::string& word : words) command += ' ' + shell_quote(word);
+  const ShellResult run = run_in_shell(command + " 2>&1");
+  if (!run.succeeded) return run.output + "(" + std::string(submission.language->build) + ")";
   std::error_code error;
   fs::remove(folder / kOutput, error);
   fs::copy_file(made.path() / kOutput, folder / kOutput, error);

@@ -1,10 +1,45 @@
-# Run by `cmake --install`. Installed headers are included as "ordeal/sim/...", so that they do not clash
-# with a sim/ or tools/ folder in the user's project. SOURCE is the source and FOLDER the destination.
-file(GLOB_RECURSE headers RELATIVE ${SOURCE} ${SOURCE}/sim/*.hpp ${SOURCE}/protocols/*.hpp
-  ${SOURCE}/checkers/*.hpp ${SOURCE}/tools/*.hpp)
-foreach(header IN LISTS headers)
-  file(READ ${SOURCE}/${header} text)
-  string(REGEX REPLACE "(#include \")((sim|protocols|checkers|tools)/)" "\\1ordeal/\\2"
-    text "${text}")
-  file(WRITE ${FOLDER}/ordeal/${header} "${text}")
+# Run by `cmake --install`. Installs the public headers from the source tree SOURCE into FOLDER. They are
+# included as "ordeal/sim/...", so that they do not clash with a sim/ or tools/ folder in the user's project.
+#
+# The public headers are these, with everything that they include:
+# - the umbrella header, which is installed as ordeal/ordeal.hpp;
+# - each header that docs/reference/library.md names as `ordeal/PATH`;
+# - the library headers that built-in protocols use, because `sim new --from` copies those protocols.
+cmake_policy(VERSION 3.25)
+
+set(umbrella tools/cli/ordeal.hpp)
+set(library "(sim|protocols|checkers|tools)/")
+
+# find_headers(OUT FILE PREFIX): sets OUT to the library headers whose paths follow PREFIX in FILE.
+function(find_headers out path prefix)
+  file(READ "${SOURCE}/${path}" text)
+  string(REGEX MATCHALL "${prefix}${library}[a-z0-9_/]+\\.hpp" found "${text}")
+  list(TRANSFORM found REPLACE "^${prefix}" "")
+  set(${out} ${found} PARENT_SCOPE)
+endfunction()
+
+find_headers(pending docs/reference/library.md "`ordeal/")
+list(APPEND pending ${umbrella})
+file(GLOB protocol_files RELATIVE "${SOURCE}" "${SOURCE}/protocols/*/*.[ch]pp")
+foreach(path IN LISTS protocol_files)
+  find_headers(included ${path} "#include \"")
+  list(FILTER included INCLUDE REGEX "^(sim|protocols/api|protocols/lib)/")
+  list(APPEND pending ${included})
 endforeach()
+
+set(installed "")
+while(pending)
+  list(POP_FRONT pending header)
+  if(header IN_LIST installed)
+    continue()
+  endif()
+  list(APPEND installed ${header})
+  find_headers(included ${header} "#include \"")  # fails if the header does not exist
+  list(APPEND pending ${included})
+  file(READ "${SOURCE}/${header}" text)
+  string(REGEX REPLACE "(#include \")(${library})" "\\1ordeal/\\2" text "${text}")
+  if(header STREQUAL umbrella)
+    set(header ordeal.hpp)
+  endif()
+  file(WRITE "${FOLDER}/ordeal/${header}" "${text}")
+endwhile()

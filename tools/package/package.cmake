@@ -5,7 +5,7 @@ set(share ${CMAKE_INSTALL_DATADIR}/ordeal)  # /usr/share/doc is left out of many
 install(DIRECTORY scenarios DESTINATION ${share} COMPONENT program)
 install(DIRECTORY docs/guide docs/reference docs/design DESTINATION ${share} COMPONENT program
   FILES_MATCHING PATTERN "*.md")
-install(DIRECTORY docs/example protocols docs/exercises  # for `sim new` and `sim learn`
+install(DIRECTORY tools/templates protocols tools/exercises  # for `sim new` and `sim learn`
   DESTINATION ${share} COMPONENT program)
 install(FILES LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR} RENAME copyright COMPONENT program)
 install(FILES tools/package/completion.bash RENAME sim COMPONENT program
@@ -15,7 +15,7 @@ install(FILES ${PROJECT_BINARY_DIR}/sim.1 DESTINATION ${CMAKE_INSTALL_MANDIR}/ma
 
 # Both the built and the installed program look for their data files in share/ordeal, next to bin/.
 file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/share/ordeal)
-foreach(folder scenarios protocols docs/guide docs/example docs/exercises)
+foreach(folder scenarios protocols docs/guide tools/templates tools/exercises)
   cmake_path(GET folder FILENAME name)
   file(CREATE_LINK ${PROJECT_SOURCE_DIR}/${folder} ${PROJECT_BINARY_DIR}/share/ordeal/${name}
     SYMBOLIC)

@@ -1,7 +1,6 @@
 #include "tools/record/client_program.hpp"
 
 #include <fcntl.h>
-#include <spawn.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -10,11 +9,10 @@
 #include <cerrno>
 #include <csignal>
 #include <cstring>
+#include <utility>
 
-#include "tools/support/inherited_descriptors.hpp"
 #include "tools/support/log.hpp"
-
-extern char** environ;  // NOLINT(readability-redundant-declaration): not every unistd.h has it
+#include "tools/support/subprocess.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -26,70 +24,40 @@ std::vector<pid_t>& killed_programs() {
   return pids;
 }
 
-// Both ends of a close-on-exec pipe.
-struct Pipe {
-  int read = -1;
-  int write = -1;
-
-  Pipe() {
-    std::array<int, 2> ends = {-1, -1};
-    if (::pipe2(ends.data(), O_CLOEXEC) == 0) read = ends[0], write = ends[1];
-  }
-};
-
 }  // namespace
 
 pid_t start_process(const std::vector<std::string>& command, int in, int out, int err,
                     std::string& error) {
-  posix_spawn_file_actions_t files;
-  ::posix_spawn_file_actions_init(&files);
-  ::posix_spawn_file_actions_adddup2(&files, in, STDIN_FILENO);
-  ::posix_spawn_file_actions_adddup2(&files, out, STDOUT_FILENO);
-  ::posix_spawn_file_actions_adddup2(&files, err, STDERR_FILENO);
-  // Restore the default signal dispositions. The child would otherwise inherit ignored signals, and
-  // `client | head` would never end.
-  sigset_t usual;
-  ::sigemptyset(&usual);
-  for (const int signal : {SIGPIPE, SIGINT, SIGTERM}) ::sigaddset(&usual, signal);
-  posix_spawnattr_t attributes;
-  ::posix_spawnattr_init(&attributes);
-  ::posix_spawnattr_setsigdefault(&attributes, &usual);
-  ::posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETPGROUP | POSIX_SPAWN_SETSIGDEF);
-  std::vector<char*> words;
-  for (const std::string& word : command) words.push_back(const_cast<char*>(word.c_str()));
-  words.push_back(nullptr);
-  pid_t pid = -1;
-  close_descriptors_on_exec();
-  const int failure = ::posix_spawnp(&pid, words[0], &files, &attributes, words.data(), environ);
-  ::posix_spawnattr_destroy(&attributes);
-  ::posix_spawn_file_actions_destroy(&files);
-  if (failure == 0) {
+  // With SIGPIPE still ignored, `client | head` would never end.
+  const pid_t pid = start_subprocess({.argv = command,
+                                      .stdio = {in, out, err},
+                                      .group = ProcessGroup::new_group,
+                                      .default_signals = {SIGPIPE, SIGINT, SIGTERM}});
+  if (pid < 0) {
+    error = command.front() + ": " + std::strerror(errno);
+  } else {
     log_info("started process ", pid, ": ", command_for_log(command));
-    return pid;
   }
-  error = command.front() + ": " + std::strerror(failure);
-  return -1;
+  return pid;
 }
 
-void reap_ended() {
+void reap_killed_clients() {
   std::erase_if(killed_programs(), [](pid_t pid) { return ::waitpid(pid, nullptr, WNOHANG) != 0; });
 }
 
 ClientProgram::ClientProgram(const std::vector<std::string>& command, int stderr_fd,
                              std::string& error) {
-  const Pipe requests;
-  const Pipe answers;
-  if (answers.read < 0) {
+  std::optional<Pipe> requests = open_pipe();
+  std::optional<Pipe> responses = open_pipe();
+  if (!requests || !responses) {
     error = "too many open files: use fewer clients or raise ulimit -n";
-  } else {
-    pid_ = start_process(command, requests.read, answers.write, stderr_fd, error);
+    return;
   }
-  for (const int end : {requests.read, answers.write}) {
-    if (end >= 0) ::close(end);
-  }
-  to_ = requests.write;
-  from_ = answers.read;
-  if (from_ >= 0) ::fcntl(from_, F_SETFL, O_NONBLOCK);
+  pid_ = start_process(command, requests->read_end.number(), responses->write_end.number(),
+                       stderr_fd, error);
+  to_ = std::move(requests->write_end);
+  from_ = std::move(responses->read_end);
+  ::fcntl(from_.number(), F_SETFL, O_NONBLOCK);
 }
 
 ClientProgram::~ClientProgram() {
@@ -97,15 +65,12 @@ ClientProgram::~ClientProgram() {
     ::kill(-pid_, SIGKILL);
     killed_programs().push_back(pid_);
   }
-  for (const int end : {to_, from_}) {
-    if (end >= 0) ::close(end);
-  }
 }
 
 // This does not block: a request is smaller than the pipe buffer, and at most one is outstanding.
 bool ClientProgram::send_line(std::string_view line) {
   while (!line.empty()) {
-    const ssize_t written = ::write(to_, line.data(), line.size());
+    const ssize_t written = ::write(to_.number(), line.data(), line.size());
     if (written < 0 && errno == EINTR) continue;
     if (written < 0) return false;
     line.remove_prefix(static_cast<std::size_t>(written));
@@ -113,10 +78,10 @@ bool ClientProgram::send_line(std::string_view line) {
   return true;
 }
 
-std::optional<std::string> ClientProgram::heard() {
+std::optional<std::string> ClientProgram::read_line() {
   std::array<char, 65536> buffer;  // NOLINT: filled by read()
   while (true) {
-    const ssize_t size = ::read(from_, buffer.data(), buffer.size());
+    const ssize_t size = ::read(from_.number(), buffer.data(), buffer.size());
     if (size < 0 && errno == EINTR) continue;
     if (size == 0) has_ended_ = true;
     if (size <= 0) break;

@@ -26,9 +26,9 @@ struct DriverFibers {
 class DriverClient final : public SystemClient, SocketWait {
  public:
   DriverClient(std::shared_ptr<DriverFibers> pools, const DriverSpec& row, DriverContext place,
-               std::string mark, bool failed_cas_is_evidence, int stderr_fd)
+               std::string key_suffix, bool failed_cas_is_evidence, int stderr_fd)
       : pools_(std::move(pools)),
-        mark_(std::move(mark)),
+        key_suffix_(std::move(key_suffix)),
         failed_cas_is_evidence_(failed_cas_is_evidence),
         stderr_fd_(stderr_fd) {
     place.waiting = this;
@@ -40,23 +40,23 @@ class DriverClient final : public SystemClient, SocketWait {
     if (fiber_ != nullptr) pools_->fibers.kill(*fiber_);
   }
 
-  void invoke(const PendingOperation& asked) override {
-    operation_ = asked.operation;
-    operation_.key += mark_;
-    for (protocols::MicroOperation& part : operation_.parts) part.key += mark_;
-    id_ = asked.id;
+  void invoke(const PendingOperation& pending) override {
+    operation_ = pending.operation;
+    operation_.key += key_suffix_;
+    for (protocols::MicroOperation& part : operation_.parts) part.key += key_suffix_;
+    id_ = pending.id;
     fiber_ = &pools_->fibers.begin([this] { outcome_ = driver_->run(operation_, id_); });
-    go_on();
+    resume_fiber();
   }
 
-  pollfd awaits() const override { return awaits_; }
+  pollfd poll_target() const override { return poll_target_; }
 
-  std::optional<Outcome> answer(const PendingOperation* /*asked*/) override {
-    if (fiber_ != nullptr) go_on();
+  std::optional<Outcome> poll_outcome(const PendingOperation* /*pending*/) override {
+    if (fiber_ != nullptr) resume_fiber();
     if (fiber_ != nullptr) return std::nullopt;
-    if (outcome_ && outcome_->ending != protocols::Ending::ok && !outcome_->is_refusal) {
+    if (outcome_ && outcome_->type != protocols::OutcomeType::ok && !outcome_->is_refusal) {
       if (failed_cas_is_evidence_ && operation_.function == protocols::Function::cas) {
-        outcome_->ending = protocols::Ending::info;
+        outcome_->type = protocols::OutcomeType::info;
       }
       const std::string line = outcome_->error + '\n';
       [[maybe_unused]] const ssize_t written = ::write(stderr_fd_, line.data(), line.size());
@@ -66,20 +66,20 @@ class DriverClient final : public SystemClient, SocketWait {
 
  private:
   void for_socket(int socket, short events) override {
-    awaits_ = {socket, events, 0};
+    poll_target_ = {socket, events, 0};
     pools_->fibers.park();
   }
 
-  void go_on() {
+  void resume_fiber() {
     std::exception_ptr failure;
     if (!pools_->fibers.resume(*fiber_, failure)) return;
     fiber_ = nullptr;
-    awaits_ = {-1, 0, 0};
+    poll_target_ = {-1, 0, 0};
     if (failure) std::rethrow_exception(failure);
   }
 
   std::shared_ptr<DriverFibers> pools_;
-  std::string mark_;
+  std::string key_suffix_;
   bool failed_cas_is_evidence_;
   int stderr_fd_;
   std::unique_ptr<Driver> driver_;
@@ -87,12 +87,13 @@ class DriverClient final : public SystemClient, SocketWait {
   std::string id_;
   sim::Fiber* fiber_ = nullptr;  // set while an operation is pending
   std::optional<Outcome> outcome_;
-  pollfd awaits_ = {-1, 0, 0};
+  pollfd poll_target_ = {-1, 0, 0};
 };
 
 }  // namespace
 
-StartClient start_drivers(const DriverPlan& plan, const std::string& mark, int stderr_fd) {
+ClientFactory driver_client_factory(const DriverPlan& plan, const std::string& key_suffix,
+                                    int stderr_fd) {
   const DriverSpec* row = find_driver(plan.addresses.front());
   const auto addresses = std::make_shared<std::vector<std::string>>(plan.addresses);
   return [=, pools = std::make_shared<DriverFibers>()](
@@ -105,8 +106,8 @@ StartClient start_drivers(const DriverPlan& plan, const std::string& mark, int s
            row->name, " driver with ", address.host,
            address.port == 0 ? "" : ':' + std::to_string(address.port));
     const DriverContext place{addresses, home, plan.workload, plan.isolation, plan.deduplicates};
-    return std::make_unique<DriverClient>(pools, *row, place, mark, plan.failed_cas_is_evidence,
-                                          stderr_fd);
+    return std::make_unique<DriverClient>(pools, *row, place, key_suffix,
+                                          plan.failed_cas_is_evidence, stderr_fd);
   };
 }
 

@@ -22,8 +22,9 @@ struct DriverPlan {
   bool failed_cas_is_evidence = false;
 };
 
-/// Returns a factory for driver clients. `mark` is the key suffix; see `request_line()`. The errors
-/// of unsuccessful operations are written to the descriptor `stderr_fd`.
-StartClient start_drivers(const DriverPlan& plan, const std::string& mark, int stderr_fd);
+/// Returns a factory for driver clients. `key_suffix` is the key suffix; see `request_line()`. The
+/// errors of unsuccessful operations are written to the descriptor `stderr_fd`.
+ClientFactory driver_client_factory(const DriverPlan& plan, const std::string& key_suffix,
+                                    int stderr_fd);
 
 }  // namespace ordeal::tools

@@ -55,10 +55,11 @@ void FaultInjector::cancel() {
   phase_ = Phase::over;
 }
 
-sim::Duration FaultInjector::time_to_next_step(std::int64_t now_ns, sim::Duration most) const {
+sim::Duration FaultInjector::time_to_next_step(std::int64_t now_ns, sim::Duration max_wait) const {
   if (phase_ == Phase::injecting || phase_ == Phase::healing) return kStepPollInterval;
-  if (phase_ == Phase::over || !due_ns_) return most;
-  return std::clamp(sim::Duration(*due_ns_ - now_ns), std::min(kStepPollInterval, most), most);
+  if (phase_ == Phase::over || !due_ns_) return max_wait;
+  return std::clamp(sim::Duration(*due_ns_ - now_ns), std::min(kStepPollInterval, max_wait),
+                    max_wait);
 }
 
 void FaultInjector::advance(std::int64_t now_ns, std::string_view writer) {
@@ -83,7 +84,7 @@ void FaultInjector::advance(std::int64_t now_ns, std::string_view writer) {
 }
 
 void FaultInjector::inject(std::int64_t now_ns, std::string_view writer) {
-  history_.note_fault(now_ns, plan_.server ? plan_.server->begin(writer) : plan_.command, false);
+  history_.record_fault(now_ns, plan_.server ? plan_.server->begin(writer) : plan_.command, false);
   if (!plan_.server) command_.start(plan_.command);
   due_ns_ = now_ns + kFaultCommandTimeout.count();
   phase_ = Phase::injecting;
@@ -126,19 +127,19 @@ void FaultInjector::await_recovery(std::int64_t now_ns) {
   if (state.kind == Step::running) return;
   phase_ = Phase::over;
   if (state.kind != Step::done) return fail(kNotHealed, state);
-  if (!heal_text_.empty()) history_.note_fault(now_ns, heal_text_, true);
+  if (!heal_text_.empty()) history_.record_fault(now_ns, heal_text_, true);
 }
 
 void FaultInjector::watch_server() {
   if (!is_watching_server_) return;
   const StepState state = plan_.server->poll_end();
-  if (state.kind == Step::failed || state.kind == Step::spoiled) fail(kNotHealed, state);
+  if (state.kind == Step::failed || state.kind == Step::tainted) fail(kNotHealed, state);
 }
 
 void FaultInjector::fail(const std::string& what, const StepState& state) {
   failures_.push_back(what + ": " + state.error);
   is_server_lost_ = std::exchange(is_watching_server_, false);
-  is_history_spoiled_ = state.kind == Step::spoiled;
+  is_history_tainted_ = state.kind == Step::tainted;
 }
 
 }  // namespace ordeal::tools

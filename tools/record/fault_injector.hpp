@@ -39,7 +39,7 @@ class BackgroundCommand {
 
 class FaultInjector {
  public:
-  /// Notes faults in `history`. A restarted server may write its output to `log_folder`.
+  /// Records faults in `history`. A restarted server may write its output to `log_folder`.
   FaultInjector(FaultPlan plan, LiveHistory& history, std::string log_folder);
 
   /// Schedules the fault. Times are those of the history.
@@ -47,16 +47,16 @@ class FaultInjector {
   /// Takes the steps that are due. Must be called often, also after is_over(), because a restarted
   /// server may exit later. `writer`: see ServerFault::begin().
   void advance(std::int64_t now_ns, std::string_view writer);
-  /// The time until advance() should be called again, up to `most`.
-  sim::Duration time_to_next_step(std::int64_t now_ns, sim::Duration most) const;
+  /// The time until advance() should be called again, up to `max_wait`.
+  sim::Duration time_to_next_step(std::int64_t now_ns, sim::Duration max_wait) const;
   /// Ends the fault as soon as possible, or drops it if it has not begun.
   void cancel();
 
   bool has_begun() const { return phase_ != Phase::waiting; }
   bool is_over() const { return phase_ == Phase::over; }
-  /// Whether the server did not come back. `spoiled`: the history must not be checked.
+  /// Whether the server did not come back. `tainted`: the history must not be checked.
   bool is_server_lost() const { return is_server_lost_; }
-  bool is_history_spoiled() const { return is_history_spoiled_; }
+  bool is_history_tainted() const { return is_history_tainted_; }
   /// The steps that failed or had no effect, each as a sentence.
   const std::vector<std::string>& failures() const { return failures_; }
 
@@ -80,7 +80,7 @@ class FaultInjector {
   bool is_cancelled_ = false;
   bool is_watching_server_ = false;
   bool is_server_lost_ = false;
-  bool is_history_spoiled_ = false;
+  bool is_history_tainted_ = false;
   std::vector<std::string> failures_;
 };
 

@@ -12,11 +12,13 @@
 namespace ordeal::tools {
 namespace {
 
-// A stream buffer that waits for more data at end of file until `is_whole` is set.
+// A stream buffer that waits for more data at end of file until `is_complete` is set.
 class GrowingText final : public std::streambuf {
  public:
-  GrowingText(const std::string& name, const std::atomic<bool>& is_whole)
-      : file_(::open(name.c_str(), O_RDONLY | O_CLOEXEC)), is_whole_(is_whole), buffer_(1 << 18) {}
+  GrowingText(const std::string& name, const std::atomic<bool>& is_complete)
+      : file_(::open(name.c_str(), O_RDONLY | O_CLOEXEC)),
+        is_complete_(is_complete),
+        buffer_(1 << 18) {}
   GrowingText(const GrowingText&) = delete;
   GrowingText& operator=(const GrowingText&) = delete;
   ~GrowingText() override { ::close(file_); }
@@ -24,19 +26,19 @@ class GrowingText final : public std::streambuf {
  private:
   int_type underflow() override {
     while (true) {
-      const bool was_healthy = is_whole_;
+      const bool was_complete = is_complete_;
       const ssize_t size = ::read(file_, buffer_.data(), buffer_.size());
       if (size > 0) {
         setg(buffer_.data(), buffer_.data(), buffer_.data() + size);
         return traits_type::to_int_type(buffer_.front());
       }
-      if (size < 0 || was_healthy) return traits_type::eof();
+      if (size < 0 || was_complete) return traits_type::eof();
       std::this_thread::sleep_for(std::chrono::milliseconds(20));
     }
   }
 
   int file_;
-  const std::atomic<bool>& is_whole_;
+  const std::atomic<bool>& is_complete_;
   std::vector<char> buffer_;
 };
 
@@ -44,7 +46,7 @@ class GrowingText final : public std::streambuf {
 
 GrowingFile::GrowingFile(const std::string& name)
     : reader_([this, name] {
-        GrowingText text(name, is_whole_);
+        GrowingText text(name, is_complete_);
         std::istream stream(&text);
         history_ = checkers::read_history(stream, "jsonl");
       }) {}
@@ -54,7 +56,7 @@ GrowingFile::~GrowingFile() {
 }
 
 checkers::HistoryFile GrowingFile::finish() {
-  is_whole_ = true;
+  is_complete_ = true;
   reader_.join();
   return std::move(history_);
 }

@@ -25,7 +25,7 @@ class GrowingFile {
   checkers::HistoryFile finish();
 
  private:
-  std::atomic<bool> is_whole_ = false;
+  std::atomic<bool> is_complete_ = false;
   checkers::HistoryFile history_;
   std::thread reader_;
 };

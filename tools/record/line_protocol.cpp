@@ -17,7 +17,7 @@ using protocols::Outcome;
 constexpr std::string_view kBetween = " \t,";
 
 // One item of a response: a value, a list, or nil.
-struct Told {
+struct ResultItem {
   std::vector<std::int64_t> values;
   bool is_list = false;
 };
@@ -28,8 +28,8 @@ bool is_nil_token(std::string_view token) {
 
 // Parses items such as "17 nil [1, 2]". Accepts the list syntax of common languages: [1 2], (1, 2)
 // or {1,2}. Returns nullopt if `text` is malformed.
-std::optional<std::vector<Told>> parse_reported(std::string_view text) {
-  std::vector<Told> told;
+std::optional<std::vector<ResultItem>> parse_reported(std::string_view text) {
+  std::vector<ResultItem> results;
   bool in_list = false;
   while (true) {
     text.remove_prefix(std::min(text.find_first_not_of(kBetween), text.size()));
@@ -39,22 +39,22 @@ std::optional<std::vector<Told>> parse_reported(std::string_view text) {
     if (opens || closes) {
       if (opens == in_list) return std::nullopt;
       in_list = opens;
-      if (opens) told.push_back({{}, true});
+      if (opens) results.push_back({{}, true});
       text.remove_prefix(1);
       continue;
     }
     const std::string_view word = text.substr(0, text.find_first_of(" \t,[](){}"));
     text.remove_prefix(word.size());
     const bool is_nothing = is_nil_token(word);
-    if (!in_list) told.emplace_back();
+    if (!in_list) results.emplace_back();
     if (is_nothing && !in_list) continue;
     std::int64_t value = 0;
     const auto [end, error] = std::from_chars(word.data(), word.data() + word.size(), value);
     if (error != std::errc() || end != word.data() + word.size()) return std::nullopt;
-    told.back().values.push_back(value);
+    results.back().values.push_back(value);
   }
   if (in_list) return std::nullopt;
-  return told;
+  return results;
 }
 
 bool sees_something(Function function) {
@@ -66,24 +66,24 @@ bool sees_something(Function function) {
 // Stores the parsed items in `outcome`. A transaction has one item per read. Other operations have
 // a single item, except that a set's elements may appear without brackets. Returns false if the
 // items do not match the operation.
-bool take_reported(const protocols::Operation& operation, std::vector<Told> told,
+bool take_reported(const protocols::Operation& operation, std::vector<ResultItem> results,
                    Outcome& outcome) {
   if (operation.function == protocols::Function::transaction) {
     std::size_t next = 0;
     for (const protocols::MicroOperation& part : operation.parts) {
       outcome.parts.emplace_back();
       if (part.function != protocols::MicroFunction::read) continue;
-      if (next == told.size()) return false;
-      outcome.parts.back() = std::move(told[next++].values);
+      if (next == results.size()) return false;
+      outcome.parts.back() = std::move(results[next++].values);
     }
-    return next == told.size();
+    return next == results.size();
   }
-  const bool is_bare = std::ranges::none_of(told, &Told::is_list);
-  if (told.empty() || (told.size() > 1 && !is_bare)) return false;
-  for (const Told& each : told) {
+  const bool is_bare = std::ranges::none_of(results, &ResultItem::is_list);
+  if (results.empty() || (results.size() > 1 && !is_bare)) return false;
+  for (const ResultItem& each : results) {
     outcome.values.insert(outcome.values.end(), each.values.begin(), each.values.end());
   }
-  if (told.size() == 1 && is_bare && !outcome.values.empty()) outcome.value = outcome.values[0];
+  if (results.size() == 1 && is_bare && !outcome.values.empty()) outcome.value = outcome.values[0];
   return true;
 }
 
@@ -97,7 +97,7 @@ bool take_messages(std::string text, Outcome& outcome) {
   if (!items) return false;
   if (items->size() == 1) return items->front().values.empty();  // nil
   for (std::size_t i = 0; i + 1 < items->size(); i += 2) {
-    const Told &offset = (*items)[i], &value = (*items)[i + 1];
+    const ResultItem &offset = (*items)[i], &value = (*items)[i + 1];
     if (offset.values.empty() || value.values.empty()) return false;
     outcome.parts.push_back({offset.values[0], value.values[0]});
   }
@@ -144,32 +144,33 @@ bool take_result(const protocols::Operation& operation, Function function, std::
 // The arguments of operations of logs and banks, which the history does not show in full. Empty
 // for other operations.
 std::string own_arguments(const protocols::Operation& operation, Function function,
-                          const std::string& mark) {
+                          const std::string& key_suffix) {
   if (operation.function == protocols::Function::send ||
       operation.function == protocols::Function::poll) {
-    return ' ' + operation.key + mark + ' ' + std::to_string(operation.value);
+    return ' ' + operation.key + key_suffix + ' ' + std::to_string(operation.value);
   }
   std::string text;
   if (function == Function::kTxn) return text;
-  for (const protocols::MicroOperation& part : operation.parts) text += ' ' + part.key + mark;
+  for (const protocols::MicroOperation& part : operation.parts) text += ' ' + part.key + key_suffix;
   if (is_bank_transfer(operation)) text += ' ' + std::to_string(operation.parts.back().value);
   return text;
 }
 
-std::string clipped_answer(std::string_view line) { return std::string(line.substr(0, 80)); }
+std::string clipped_response(std::string_view line) { return std::string(line.substr(0, 80)); }
 
 }  // namespace
 
 std::string request_line(checkers::HistoryBuilder& history, const checkers::Invocation& invocation,
-                         const protocols::Operation& operation, std::string_view mark) {
+                         const protocols::Operation& operation, std::string_view key_suffix) {
   const checkers::ValuePool& values = history.values();
   std::string line(history.function_name(invocation.function));
-  const std::string arguments = own_arguments(operation, invocation.function, std::string(mark));
+  const std::string arguments =
+      own_arguments(operation, invocation.function, std::string(key_suffix));
   if (!arguments.empty()) return line + arguments;
   const auto add = [&](Value value, bool is_key) {
     if (value.is_nil()) return;
     line += ' ' + values.plain(value);
-    if (is_key) line += mark;
+    if (is_key) line += key_suffix;
   };
   add(invocation.key, true);
   add(invocation.expected, false);
@@ -188,8 +189,8 @@ std::string request_line(checkers::HistoryBuilder& history, const checkers::Invo
   return line;
 }
 
-Outcome read_answer(const protocols::Operation& operation, Function function,
-                    std::string_view line) {
+Outcome parse_response(const protocols::Operation& operation, Function function,
+                       std::string_view line) {
   Outcome outcome = Outcome::ok();
   std::string_view rest = line;
   if (const std::size_t at = rest.rfind(" @"); at != std::string_view::npos) {
@@ -199,13 +200,13 @@ Outcome read_answer(const protocols::Operation& operation, Function function,
   const std::string_view word = rest.substr(0, rest.find_first_of(kBetween));
   rest.remove_prefix(word.size());
   if (word == "fail") {
-    outcome.ending = protocols::Ending::fail;
+    outcome.type = protocols::OutcomeType::fail;
     outcome.is_refusal = function == Function::kCas || is_bank_transfer(operation);
     outcome.error = rest.substr(std::min(rest.find_first_not_of(kBetween), rest.size()));
     return outcome;
   }
   if (word == "ok" && take_result(operation, function, rest, outcome)) return outcome;
-  return Outcome::in_doubt(clipped_answer(line));
+  return Outcome::in_doubt(clipped_response(line));
 }
 
 }  // namespace ordeal::tools

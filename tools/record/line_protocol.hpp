@@ -27,14 +27,14 @@
 
 namespace ordeal::tools {
 
-/// Returns the request line without a newline. `mark` is a suffix added to every key, so that
+/// Returns the request line without a newline. `key_suffix` is a suffix added to every key, so that
 /// different recordings do not share keys.
 std::string request_line(checkers::HistoryBuilder& history, const checkers::Invocation& invocation,
-                         const protocols::Operation& operation, std::string_view mark);
+                         const protocols::Operation& operation, std::string_view key_suffix);
 
-/// How it ended. An answer that makes no sense is an ending in doubt, with the answer as its error.
+/// Parses a response line. A malformed line is an indeterminate outcome with the line as its error.
 /// A generated id that is not a number is returned in `error` of an ok outcome without a value.
-protocols::Outcome read_answer(const protocols::Operation& operation, checkers::Function function,
-                               std::string_view line);
+protocols::Outcome parse_response(const protocols::Operation& operation,
+                                  checkers::Function function, std::string_view line);
 
 }  // namespace ordeal::tools

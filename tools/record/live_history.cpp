@@ -22,8 +22,9 @@ void add_text_member(std::string& out, std::string_view name, std::string_view t
 
 }  // namespace
 
-LiveHistory::LiveHistory(const std::string& file, const Generator& generator, std::string mark)
-    : file_(file, std::ios::binary), generator_(generator), mark_(std::move(mark)) {
+LiveHistory::LiveHistory(const std::string& file, const Generator& generator,
+                         std::string key_suffix)
+    : file_(file, std::ios::binary), generator_(generator), key_suffix_(std::move(key_suffix)) {
   text_ = "{\"format\":\"sim-history\",\"version\":1}\n";
   flush();
 }
@@ -37,51 +38,51 @@ void LiveHistory::begin(std::int64_t time_ns, std::int64_t process, std::string_
 
 PendingOperation LiveHistory::invoke(std::int64_t time_ns, std::int64_t process,
                                      const protocols::Operation& operation, OperationRole role) {
-  if (++ids_ % kWordsMax == 0) words_ = checkers::HistoryBuilder();
-  const checkers::Invocation invocation = generator_.invocation(words_, operation);
-  PendingOperation asked;
-  asked.operation = operation;
-  asked.function = invocation.function;
-  asked.role = role;
-  asked.id = std::to_string(ids_) + mark_;
-  asked.request = request_line(words_, invocation, operation, mark_);
-  if (role == OperationRole::setup) return asked;
+  if (++ids_ % kWordsMax == 0) values_ = checkers::HistoryBuilder();
+  const checkers::Invocation invocation = generator_.invocation(values_, operation);
+  PendingOperation pending;
+  pending.operation = operation;
+  pending.function = invocation.function;
+  pending.role = role;
+  pending.id = std::to_string(ids_) + key_suffix_;
+  pending.request = request_line(values_, invocation, operation, key_suffix_);
+  if (role == OperationRole::setup) return pending;
   ++operations_;
-  checkers::add_json_text(asked.subject, words_.function_name(invocation.function));
+  checkers::add_json_text(pending.subject, values_.function_name(invocation.function));
   if (!invocation.key.is_nil()) {
-    asked.subject += ",\"key\":";
-    checkers::add_json_value(asked.subject, words_.values(), invocation.key);
+    pending.subject += ",\"key\":";
+    checkers::add_json_value(pending.subject, values_.values(), invocation.key);
   }
   const bool is_cas = invocation.function == checkers::Function::kCas;
   if (is_cas) {
-    asked.value = '[';
-    checkers::add_json_value(asked.value, words_.values(), invocation.expected);
-    asked.value += ',';
+    pending.value = '[';
+    checkers::add_json_value(pending.value, values_.values(), invocation.expected);
+    pending.value += ',';
   }
-  checkers::add_json_value(asked.value, words_.values(), invocation.input);
-  if (is_cas) asked.value += ']';
+  checkers::add_json_value(pending.value, values_.values(), invocation.input);
+  if (is_cas) pending.value += ']';
   begin(time_ns, process, "invoke");
-  text_.append(asked.subject).append(",\"value\":").append(asked.value);
+  text_.append(pending.subject).append(",\"value\":").append(pending.value);
   text_ += role == OperationRole::final_read ? ",\"final\":true}\n" : "}\n";
-  return asked;
+  return pending;
 }
 
 void LiveHistory::complete(std::int64_t time_ns, std::int64_t process,
-                           const PendingOperation& asked, const protocols::Outcome& outcome) {
-  if (asked.role == OperationRole::setup) return;
-  begin(time_ns, process, checkers::completion_name(recorded_completion(outcome.ending)));
-  text_.append(asked.subject).append(",\"value\":");
-  const bool echoes =
-      asked.function == checkers::Function::kWrite || asked.function == checkers::Function::kCas;
-  const bool is_text_id = asked.operation.function == protocols::Function::generate &&
-                          outcome.ending == protocols::Ending::ok && !outcome.value;
+                           const PendingOperation& pending, const protocols::Outcome& outcome) {
+  if (pending.role == OperationRole::setup) return;
+  begin(time_ns, process, checkers::completion_name(recorded_completion(outcome.type)));
+  text_.append(pending.subject).append(",\"value\":");
+  const bool echoes = pending.function == checkers::Function::kWrite ||
+                      pending.function == checkers::Function::kCas;
+  const bool is_text_id = pending.operation.function == protocols::Function::generate &&
+                          outcome.type == protocols::OutcomeType::ok && !outcome.value;
   if (echoes) {
-    text_ += asked.value;
-  } else if (is_text_id) {  // see read_answer()
+    text_ += pending.value;
+  } else if (is_text_id) {  // see parse_response()
     checkers::add_json_text(text_, outcome.error);
   } else {
-    const checkers::Value output = generator_.output(words_, asked.operation, outcome);
-    checkers::add_json_value(text_, words_.values(), output);
+    const checkers::Value output = generator_.output(values_, pending.operation, outcome);
+    checkers::add_json_value(text_, values_.values(), output);
   }
   if (!is_text_id) add_text_member(text_, "error", outcome.error);
   add_text_member(text_, "node", outcome.served_by);
@@ -89,7 +90,7 @@ void LiveHistory::complete(std::int64_t time_ns, std::int64_t process,
   if (text_.size() > kTextMax) flush();
 }
 
-void LiveHistory::note_fault(std::int64_t time_ns, std::string_view command, bool heals) {
+void LiveHistory::record_fault(std::int64_t time_ns, std::string_view command, bool heals) {
   log_info(heals ? "healed: " : "fault: ", command);
   text_.append("{\"time\":").append(std::to_string(time_ns));
   text_.append(R"(,"process":"nemesis","type":"info","f":)")

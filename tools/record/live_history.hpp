@@ -32,18 +32,18 @@ struct PendingOperation {
 
 class LiveHistory {
  public:
-  /// Creates `file`. `mark` is the key suffix; see `request_line()`. `is_written()` returns false
-  /// if the file cannot be written.
-  LiveHistory(const std::string& file, const Generator& generator, std::string mark);
+  /// Creates `file`. `key_suffix` is the key suffix; see `request_line()`. `is_written()` returns
+  /// false if the file cannot be written.
+  LiveHistory(const std::string& file, const Generator& generator, std::string key_suffix);
 
   /// Appends an invocation event and returns the state to pass to `complete()`.
   PendingOperation invoke(std::int64_t time_ns, std::int64_t process,
                           const protocols::Operation& operation, OperationRole role);
-  /// Appends the completion event of `asked`.
-  void complete(std::int64_t time_ns, std::int64_t process, const PendingOperation& asked,
+  /// Appends the completion event of `pending`.
+  void complete(std::int64_t time_ns, std::int64_t process, const PendingOperation& pending,
                 const protocols::Outcome& outcome);
   /// Appends a nemesis event for the start or healing of a fault, and flushes.
-  void note_fault(std::int64_t time_ns, std::string_view command, bool heals);
+  void record_fault(std::int64_t time_ns, std::string_view command, bool heals);
 
   /// Writes buffered events to the file. Call periodically; events are buffered only for speed.
   void flush();
@@ -55,8 +55,8 @@ class LiveHistory {
 
   std::ofstream file_;
   const Generator& generator_;
-  std::string mark_;
-  checkers::HistoryBuilder words_;  // only interns values; stores no operations
+  std::string key_suffix_;
+  checkers::HistoryBuilder values_;  // only interns values; stores no operations
   std::string text_;
   std::uint64_t events_ = 0;
   std::uint64_t operations_ = 0;

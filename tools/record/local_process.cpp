@@ -11,13 +11,12 @@
 #include <cerrno>
 #include <charconv>
 #include <csignal>
-#include <cstring>
 #include <filesystem>
 #include <fstream>
 #include <map>
 #include <sstream>
 
-#include "tools/support/inherited_descriptors.hpp"
+#include "tools/support/subprocess.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -91,7 +90,7 @@ std::vector<fs::path> relative_paths_in(const std::vector<std::string>& command)
   return paths;
 }
 
-// Texts that end in a zero each.
+// Reads a file of NUL-terminated strings.
 std::vector<std::string> texts_in(const fs::path& path) {
   std::ifstream file(path, std::ios::binary);
   std::vector<std::string> texts;
@@ -99,16 +98,15 @@ std::vector<std::string> texts_in(const fs::path& path) {
   return texts;
 }
 
-std::vector<char*> pointers_to(const std::vector<std::string>& texts) {
-  std::vector<char*> pointers;
-  for (const std::string& text : texts) pointers.push_back(const_cast<char*>(text.c_str()));
-  pointers.push_back(nullptr);
-  return pointers;
+// Opens `file` for appending, or else /dev/null.
+Descriptor open_output(const std::string& file) {
+  const int number = ::open(file.c_str(), O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, 0644);
+  return Descriptor(number >= 0 ? number : ::open("/dev/null", O_WRONLY | O_CLOEXEC));
 }
 
 }  // namespace
 
-std::set<std::string> sockets_at(int port) {
+std::set<std::string> listening_sockets(int port) {
   std::set<std::string> sockets;
   for (const char* table : {"/proc/net/tcp", "/proc/net/tcp6"}) {
     std::ifstream file(table);
@@ -135,22 +133,22 @@ pid_t owner_of(const std::set<std::string>& sockets) {
   for (const auto& [pid, parent] : parents) {
     if (pid != ::getpid() && holds_one_of(pid, sockets)) holders.insert(pid);
   }
-  const auto eldest =
+  const auto root =
       std::ranges::find_if(holders, [&](pid_t pid) { return !holders.contains(parents.at(pid)); });
-  return eldest == holders.end() ? 0 : *eldest;
+  return root == holders.end() ? 0 : *root;
 }
 
 pid_t parent_of(pid_t pid) { return status_of(proc_path(pid)).parent; }
 
-std::vector<pid_t> family_of(pid_t eldest) {
+std::vector<pid_t> process_tree(pid_t root) {
   const std::map<pid_t, pid_t> parents = parents_of_all();
-  std::vector<pid_t> family = {eldest};
-  for (std::size_t i = 0; i < family.size(); ++i) {
+  std::vector<pid_t> tree = {root};
+  for (std::size_t i = 0; i < tree.size(); ++i) {
     for (const auto& [pid, parent] : parents) {
-      if (parent == family[i]) family.push_back(pid);
+      if (parent == tree[i]) tree.push_back(pid);
     }
   }
-  return family;
+  return tree;
 }
 
 bool all_threads_are(pid_t pid, std::string_view states) {
@@ -266,7 +264,6 @@ std::string ProcessImage::output(int descriptor, const std::string& fallback) co
 
 // Runs in the child, and must not allocate. Returns the step that failed, or null.
 const char* ProcessImage::restore_settings() const {
-  for (const int signal : {SIGPIPE, SIGINT, SIGTERM, SIGHUP}) ::signal(signal, SIG_DFL);
   ::umask(umask_);
   for (std::size_t i = 0; i < limits_.size(); ++i) {
     const auto resource = static_cast<decltype(RLIMIT_CPU)>(i);
@@ -278,7 +275,6 @@ const char* ProcessImage::restore_settings() const {
   }
   ::setpriority(PRIO_PROCESS, 0, priority_);
   if (cpus_) ::sched_setaffinity(0, sizeof *cpus_, &*cpus_);
-  if (::chdir(start_directory_.c_str()) != 0) return "cannot enter the working directory";
   const bool has_groups = ::setgroups(groups_.size(), groups_.data()) == 0 || user_ == ::geteuid();
   if (!has_groups || ::setregid(real_group_, group_) != 0 || ::setreuid(real_user_, user_) != 0) {
     return "cannot restore the user and groups";
@@ -288,28 +284,17 @@ const char* ProcessImage::restore_settings() const {
 }
 
 pid_t ProcessImage::start(const std::string& fallback_output) const {
-  const std::vector<char*> command = pointers_to(command_);
-  const std::vector<char*> environment = pointers_to(environment_);
-  const std::string outputs[] = {output(STDOUT_FILENO, fallback_output),
-                                 output(STDERR_FILENO, fallback_output)};
-  const pid_t pid = ::fork();
-  if (pid != 0) return pid;
-  ::setsid();
-  ::dup2(::open("/dev/null", O_RDONLY), STDIN_FILENO);
-  for (const int descriptor : {STDOUT_FILENO, STDERR_FILENO}) {
-    const int file = ::open(outputs[descriptor - 1].c_str(), O_WRONLY | O_APPEND | O_CREAT, 0644);
-    ::dup2(file >= 0 ? file : ::open("/dev/null", O_WRONLY), descriptor);
-  }
-  close_descriptors_on_exec();
-  const char* failure = restore_settings();
-  if (failure == nullptr) {
-    ::execve(program_.c_str(), command.data(), environment.data());
-    failure = "cannot execute the program";
-  }
-  for (const char* text : {"sim: ", failure, ": ", ::strerrordesc_np(errno), "\n"}) {
-    if (::write(STDERR_FILENO, text, std::strlen(text)) < 0) break;
-  }
-  ::_exit(127);
+  const Descriptor in(::open("/dev/null", O_RDONLY | O_CLOEXEC));
+  const Descriptor out = open_output(output(STDOUT_FILENO, fallback_output));
+  const Descriptor err = open_output(output(STDERR_FILENO, fallback_output));
+  return start_subprocess({.argv = command_,
+                           .program = program_,
+                           .directory = start_directory_,
+                           .environment = environment_,
+                           .stdio = {in.number(), out.number(), err.number()},
+                           .group = ProcessGroup::new_session,
+                           .default_signals = {SIGPIPE, SIGINT, SIGTERM, SIGHUP},
+                           .before_exec = [this] { return restore_settings(); }});
 }
 
 }  // namespace ordeal::tools

@@ -13,7 +13,7 @@
 namespace ordeal::tools {
 
 /// The sockets that listen at the TCP port, named as in /proc/PID/fd: "socket:[71]".
-std::set<std::string> sockets_at(int port);
+std::set<std::string> listening_sockets(int port);
 
 /// The process that has one of the sockets open and whose parent does not; 0 if we can see none.
 pid_t owner_of(const std::set<std::string>& sockets);
@@ -22,7 +22,7 @@ pid_t owner_of(const std::set<std::string>& sockets);
 pid_t parent_of(pid_t pid);
 
 /// The process, followed by its descendants.
-std::vector<pid_t> family_of(pid_t eldest);
+std::vector<pid_t> process_tree(pid_t root);
 
 /// Whether every thread of the process is in one of `states` (letters as in ps, such as "TZ").
 /// True if the process does not exist.

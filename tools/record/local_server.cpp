@@ -38,7 +38,8 @@ std::string within(std::chrono::seconds timeout) {
 
 }  // namespace
 
-LocalServer::LocalServer(int port, std::string& error) : port_(port), sockets_(sockets_at(port)) {
+LocalServer::LocalServer(int port, std::string& error)
+    : port_(port), sockets_(listening_sockets(port)) {
   const std::string place = "port " + std::to_string(port) + " of this machine";
   if (sockets_.empty()) {
     error = "no process is listening on " + place;
@@ -49,7 +50,7 @@ LocalServer::LocalServer(int port, std::string& error) : port_(port), sockets_(s
     error = "the process at " + place + " belongs to another user: run sim as that user or as root";
     return;
   }
-  processes_ = family_of(owner);
+  processes_ = process_tree(owner);
   image_ = ProcessImage(owner);
 }
 
@@ -77,18 +78,18 @@ StepState LocalServer::pause() {
         !wait_until(kSignalTimeout, [&] { return all_are("TtZXD"); })) {
       return {StepState::Kind::failed, name() + " did not stop" + within(kSignalTimeout)};
     }
-    stopped = std::exchange(processes_, family_of(processes_.front()));
+    stopped = std::exchange(processes_, process_tree(processes_.front()));
   }
   return {};
 }
 
-void LocalServer::wake() { signal_all(SIGCONT); }
+void LocalServer::resume() { signal_all(SIGCONT); }
 
 // A process keeps its port until the kernel has freed its memory. start() would take it for a
 // server that a supervisor has restarted.
 bool LocalServer::is_gone() const {
   const auto is_old = [this](const std::string& socket) { return sockets_.contains(socket); };
-  return has_exited(processes_.front()) && std::ranges::none_of(sockets_at(port_), is_old);
+  return has_exited(processes_.front()) && std::ranges::none_of(listening_sockets(port_), is_old);
 }
 
 StepState LocalServer::kill() {
@@ -128,7 +129,7 @@ void LocalServer::await_start() { deadline_ = Clock::now() + kListenTimeout; }
 
 void LocalServer::start(const std::string& log_file) {
   await_start();
-  if (!sockets_at(port_).empty()) return;
+  if (!listening_sockets(port_).empty()) return;
   for (const int descriptor : {STDOUT_FILENO, STDERR_FILENO}) {
     const std::string file = image_.output(descriptor, log_file);
     if (!outputs_.empty() && outputs_.front().first == file) continue;
@@ -146,7 +147,7 @@ StepState LocalServer::poll_start() {
     status_ = status;
   }
   if (restarted_ != 0 && !has_exited(restarted_)) return {};
-  const std::set<std::string> sockets = sockets_at(port_);
+  const std::set<std::string> sockets = listening_sockets(port_);
   if (!sockets.empty()) return verify_directory(owner_of(sockets));
   // The child exits with 0 before the server listens if it forks a daemon.
   if (status_.value_or(0) != 0 || (restarted_ != 0 && child_ == 0)) {
@@ -170,7 +171,7 @@ StepState LocalServer::verify_directory(pid_t pid) {
   }
   if (!listens_since_) listens_since_ = Clock::now();
   if (Clock::now() < *listens_since_ + kDirectoryTimeout) return {StepState::Kind::running};
-  return {StepState::Kind::spoiled, name() + " ran in " + image_.directory() + " and now runs in " +
+  return {StepState::Kind::tainted, name() + " ran in " + image_.directory() + " and now runs in " +
                                         directory +
                                         ": stop it, and use --heal COMMAND to start it"};
 }

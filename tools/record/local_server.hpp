@@ -19,7 +19,7 @@ struct StepState {
     running,
     done,
     failed,
-    spoiled,  ///< failed in a way that may have put false anomalies into the history
+    tainted,  ///< failed in a way that may have put false anomalies into the history
   };
   Kind kind = Kind::done;
   std::string error{};  ///< why it failed
@@ -36,10 +36,10 @@ class LocalServer {
 
   /// Stops all its processes, and returns when all their threads have stopped.
   StepState pause();
-  void wake();
+  void resume();
   /// Kills all its processes at once, and returns when they are gone.
   StepState kill();
-  /// Asks it to shut down cleanly. `signal` 0 selects SIGTERM, or SIGINT for PostgreSQL.
+  /// Signals the server to shut down cleanly. `signal` 0 selects SIGTERM, or SIGINT for PostgreSQL.
   void shut_down(int signal);
   /// Does not block. Done when the server has exited after shut_down().
   StepState poll_shutdown();

@@ -29,7 +29,7 @@ sockaddr_in loopback(int port) {
   return address;
 }
 
-void pass_on(int from, int to) {
+void forward_bytes(int from, int to) {
   std::array<char, 65536> buffer;  // NOLINT: filled by read()
   const int on = 1;
   ::setsockopt(to, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
@@ -49,10 +49,10 @@ void serve_link(int client, int to) {
   const sockaddr_in place = loopback(to);
   if (::connect(server, reinterpret_cast<const sockaddr*>(&place), sizeof place) == 0) {
     std::thread back([&] {
-      pass_on(server, client);
+      forward_bytes(server, client);
       ::shutdown(client, SHUT_RDWR);
     });
-    pass_on(client, server);
+    forward_bytes(client, server);
     ::shutdown(server, SHUT_RDWR);
     back.join();
   }
@@ -63,13 +63,13 @@ void serve_link(int client, int to) {
 }  // namespace
 
 LoopbackProxy::LoopbackProxy(int from, int to, std::string& error) {
-  const int door = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-  listener_ = Descriptor(door);
+  const int listening_socket = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+  listener_ = Descriptor(listening_socket);
   const int on = 1;
-  ::setsockopt(door, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
+  ::setsockopt(listening_socket, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
   const sockaddr_in place = loopback(from);
-  if (::bind(door, reinterpret_cast<const sockaddr*>(&place), sizeof place) != 0 ||
-      ::listen(door, SOMAXCONN) != 0) {
+  if (::bind(listening_socket, reinterpret_cast<const sockaddr*>(&place), sizeof place) != 0 ||
+      ::listen(listening_socket, SOMAXCONN) != 0) {
     error = "cannot listen at port " + std::to_string(from) + ": " + std::strerror(errno);
   } else {
     process_ = ::fork();
@@ -80,7 +80,7 @@ LoopbackProxy::LoopbackProxy(int from, int to, std::string& error) {
     ::prctl(PR_SET_PDEATHSIG, SIGKILL);
     ::setpgid(0, 0);
     ::signal(SIGPIPE, SIG_IGN);
-    ::dup2(door, kProxyListener);
+    ::dup2(listening_socket, kProxyListener);
     ::close_range(0, kProxyListener - 1, 0);
     ::close_range(kProxyListener + 1, ~0U, 0);
     while (true) {

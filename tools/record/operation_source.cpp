@@ -7,9 +7,9 @@
 namespace ordeal::tools {
 namespace {
 
-using protocols::Ending;
 using protocols::Operation;
 using protocols::Outcome;
+using protocols::OutcomeType;
 
 constexpr int kSetupAttemptsMax = 20;
 constexpr sim::Duration kSetupVisibleTimeout = std::chrono::seconds(30);
@@ -27,28 +27,30 @@ sim::WorldOptions random_options(std::uint64_t seed) {
 }  // namespace
 
 Setup::Setup(Generator& generator, std::size_t clients)
-    : generator_(generator), opening_(generator.opening(attempt_)), read_at_ns_(clients) {}
+    : generator_(generator),
+      setup_operation_(generator.setup_operation(attempt_)),
+      read_at_ns_(clients) {}
 
 bool Setup::is_over() const {
-  if (opening_) return attempt_ > kSetupAttemptsMax;
+  if (setup_operation_) return attempt_ > kSetupAttemptsMax;
   return std::ranges::none_of(read_at_ns_, [](const auto& time) { return time.has_value(); });
 }
 
 std::optional<Operation> Setup::next(std::size_t client, std::int64_t now_ns) {
-  if (!opening_) {
+  if (!setup_operation_) {
     if (!read_at_ns_[client] || now_ns < *read_at_ns_[client]) return std::nullopt;
     return generator_.final_reads().front();
   }
   const std::size_t turn = static_cast<std::size_t>(attempt_ - 1) % read_at_ns_.size();
-  if (is_opening_ || client != turn || is_over()) return std::nullopt;
-  is_opening_ = true;
-  return opening_;
+  if (is_setup_pending_ || client != turn || is_over()) return std::nullopt;
+  is_setup_pending_ = true;
+  return setup_operation_;
 }
 
-void Setup::ended(std::size_t client, const Operation& /*operation*/, const Outcome& outcome,
-                  std::int64_t now_ns) {
-  const bool is_ok = outcome.ending == Ending::ok;
-  if (!opening_) {
+void Setup::on_completion(std::size_t client, const Operation& /*operation*/,
+                          const Outcome& outcome, std::int64_t now_ns) {
+  const bool is_ok = outcome.type == OutcomeType::ok;
+  if (!setup_operation_) {
     const bool sees_all =
         is_ok && std::ranges::none_of(outcome.parts, [](const auto& part) { return part.empty(); });
     const bool is_finished = sees_all || !is_ok || now_ns > give_up_ns_;
@@ -56,8 +58,8 @@ void Setup::ended(std::size_t client, const Operation& /*operation*/, const Outc
         is_finished ? std::nullopt : std::optional(now_ns + kRepeatPauseMin.count());
     return;
   }
-  is_opening_ = false;
-  opening_ = is_ok ? std::nullopt : generator_.opening(++attempt_);
+  is_setup_pending_ = false;
+  setup_operation_ = is_ok ? std::nullopt : generator_.setup_operation(++attempt_);
   if (!is_ok) return;
   give_up_ns_ = now_ns + kSetupVisibleTimeout.count();
   std::ranges::fill(read_at_ns_, now_ns);
@@ -77,11 +79,11 @@ WorkloadSource::WorkloadSource(Generator& generator, const Workload& workload, s
                                std::uint64_t seed)
     : generator_(generator),
       workload_(workload),
-      dice_(random_options(seed)),
-      asked_(clients),
+      random_world_(random_options(seed)),
+      issued_(clients),
       due_ns_(clients) {
   for (std::size_t i = 0; i < clients; ++i) {
-    machines_.push_back(&dice_.add_node("c" + std::to_string(i + 1)));
+    machines_.push_back(&random_world_.add_node("c" + std::to_string(i + 1)));
   }
 }
 
@@ -94,19 +96,19 @@ std::optional<Operation> WorkloadSource::next(std::size_t client, std::int64_t n
     due_ns_[client] =
         std::max(due_ns_[client], now_ns - kCatchUpMax.count()) + static_cast<std::int64_t>(pause);
   }
-  const RequestContext asker{*machines_[client], client, asked_[client]};
-  ++asked_[client];
-  Operation operation = generator_.as_asked(asker, generator_.next(asker));
+  const RequestContext context{*machines_[client], client, issued_[client]};
+  ++issued_[client];
+  Operation operation = generator_.with_client_state(context, generator_.next(context));
   offsets_.fill(client, operation);
   return operation;
 }
 
-void WorkloadSource::ended(std::size_t client, const Operation& operation, const Outcome& outcome,
-                           std::int64_t /*now_ns*/) {
+void WorkloadSource::on_completion(std::size_t client, const Operation& operation,
+                                   const Outcome& outcome, std::int64_t /*now_ns*/) {
   using protocols::Function;
-  generator_.learn({*machines_[client], client, asked_[client]}, operation, outcome);
-  if (outcome.ending == Ending::info) generator_.forget(client);
-  if (outcome.ending != Ending::ok) return;
+  generator_.on_completion({*machines_[client], client, issued_[client]}, operation, outcome);
+  if (outcome.type == OutcomeType::info) generator_.on_new_process(client);
+  if (outcome.type != OutcomeType::ok) return;
   offsets_.advance(client, operation, outcome);
   if (operation.function == Function::enqueue || operation.function == Function::send ||
       (operation.function == Function::add && workload_.kind == "set")) {
@@ -164,14 +166,14 @@ std::size_t FinalReadSource::count_missing(const Operation& read, const Outcome&
   return expected.size();
 }
 
-void FinalReadSource::ended(std::size_t client, const Operation& operation, const Outcome& outcome,
-                            std::int64_t now_ns) {
+void FinalReadSource::on_completion(std::size_t client, const Operation& operation,
+                                    const Outcome& outcome, std::int64_t now_ns) {
   const auto read = std::ranges::find_if(
       reads_, [&](const Read& each) { return each.is_in_progress && each.client == client; });
   if (read == reads_.end()) return;
   read->is_in_progress = false;
   const std::size_t next_client = (client + 1) % clients_;  // it may use another node
-  if (outcome.ending != Ending::ok) {
+  if (outcome.type != OutcomeType::ok) {
     read->client = next_client;
     return;
   }
@@ -181,7 +183,7 @@ void FinalReadSource::ended(std::size_t client, const Operation& operation, cons
     read->fewest_missing = missing;
     last_progress_ns_ = read->found_ns = now_ns;
   }
-  if (generator_.leaves_more(outcome)) return;
+  if (generator_.has_more_to_read(outcome)) return;
   last_progress_ns_ = now_ns;
   const sim::Duration waited(now_ns - read->found_ns);
   if (missing == 0 || waited >= settle_) {

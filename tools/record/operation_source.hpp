@@ -21,8 +21,8 @@ class OperationSource {
   virtual ~OperationSource() = default;
   /// The client's next operation, or nothing if it has to wait.
   virtual std::optional<protocols::Operation> next(std::size_t client, std::int64_t now_ns) = 0;
-  virtual void ended(std::size_t client, const protocols::Operation& operation,
-                     const protocols::Outcome& outcome, std::int64_t now_ns) = 0;
+  virtual void on_completion(std::size_t client, const protocols::Operation& operation,
+                             const protocols::Outcome& outcome, std::int64_t now_ns) = 0;
   virtual OperationRole role() const { return OperationRole::ordinary; }
 };
 
@@ -32,20 +32,20 @@ class Setup final : public OperationSource {
  public:
   Setup(Generator& generator, std::size_t clients);
   std::optional<protocols::Operation> next(std::size_t client, std::int64_t now_ns) override;
-  void ended(std::size_t client, const protocols::Operation& operation,
-             const protocols::Outcome& outcome, std::int64_t now_ns) override;
+  void on_completion(std::size_t client, const protocols::Operation& operation,
+                     const protocols::Outcome& outcome, std::int64_t now_ns) override;
   OperationRole role() const override { return OperationRole::setup; }
 
   /// Whether the state exists, or the workload has none.
-  bool has_succeeded() const { return !opening_; }
+  bool has_succeeded() const { return !setup_operation_; }
   /// Whether it has succeeded or given up. Operations may still be in progress.
   bool is_over() const;
 
  private:
   Generator& generator_;
   int attempt_ = 1;
-  std::optional<protocols::Operation> opening_;
-  bool is_opening_ = false;
+  std::optional<protocols::Operation> setup_operation_;
+  bool is_setup_pending_ = false;
   std::int64_t give_up_ns_ = 0;
   std::vector<std::optional<std::int64_t>> read_at_ns_;  // by client; unset: it has finished
 };
@@ -71,8 +71,8 @@ class WorkloadSource final : public OperationSource {
   WorkloadSource(Generator& generator, const Workload& workload, std::size_t clients,
                  std::uint64_t seed);
   std::optional<protocols::Operation> next(std::size_t client, std::int64_t now_ns) override;
-  void ended(std::size_t client, const protocols::Operation& operation,
-             const protocols::Outcome& outcome, std::int64_t now_ns) override;
+  void on_completion(std::size_t client, const protocols::Operation& operation,
+                     const protocols::Outcome& outcome, std::int64_t now_ns) override;
 
   /// Begins no more operations.
   void stop() { is_stopped_ = true; }
@@ -82,9 +82,9 @@ class WorkloadSource final : public OperationSource {
  private:
   Generator& generator_;
   const Workload& workload_;
-  sim::World dice_;
+  sim::World random_world_;
   std::vector<sim::Node*> machines_;
-  std::vector<std::uint64_t> asked_;
+  std::vector<std::uint64_t> issued_;
   std::vector<std::int64_t> due_ns_;
   PollOffsets offsets_;
   ExpectedElements expected_, dequeued_;
@@ -101,8 +101,8 @@ class FinalReadSource final : public OperationSource {
   FinalReadSource(const Generator& generator, ExpectedElements expected, std::size_t clients,
                   sim::Duration settle, bool is_marked, std::int64_t now_ns);
   std::optional<protocols::Operation> next(std::size_t client, std::int64_t now_ns) override;
-  void ended(std::size_t client, const protocols::Operation& read,
-             const protocols::Outcome& outcome, std::int64_t now_ns) override;
+  void on_completion(std::size_t client, const protocols::Operation& read,
+                     const protocols::Outcome& outcome, std::int64_t now_ns) override;
   OperationRole role() const override {
     return is_marked_ ? OperationRole::final_read : OperationRole::ordinary;
   }
@@ -111,7 +111,7 @@ class FinalReadSource final : public OperationSource {
   std::vector<protocols::Operation> unfinished() const;
   /// The time of the last read that completed a key, found a missing element, or found nothing.
   std::int64_t last_progress_ns() const { return last_progress_ns_; }
-  /// The number of elements that completed reads waited for in vain.
+  /// The number of acknowledged elements that were still missing when their reads completed.
   std::uint64_t missing() const { return missing_; }
 
  private:

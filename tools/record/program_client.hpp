@@ -14,7 +14,7 @@ namespace ordeal::tools {
 /// Counts unrecognized response lines. Only the first three distinct lines are tracked.
 class MalformedResponses {
  public:
-  void note(const std::string& line);
+  void add(const std::string& line);
   const std::map<std::string, std::uint64_t>& lines() const { return lines_; }
 
  private:
@@ -24,24 +24,26 @@ class MalformedResponses {
 class ProgramClient final : public SystemClient {
  public:
   /// Starts the program; see `ClientProgram` for the arguments.
-  /// REQUIRES: `oddities` outlives this object.
+  /// REQUIRES: `malformed_responses` outlives this object.
   ProgramClient(const std::vector<std::string>& command, bool sends_ids, int stderr_fd,
-                MalformedResponses& oddities, std::string& error)
-      : program_(command, stderr_fd, error), sends_ids_(sends_ids), oddities_(oddities) {}
+                MalformedResponses& malformed_responses, std::string& error)
+      : program_(command, stderr_fd, error),
+        sends_ids_(sends_ids),
+        malformed_responses_(malformed_responses) {}
 
-  void invoke(const PendingOperation& asked) override;
-  pollfd awaits() const override { return {program_.output(), POLLIN, 0}; }
-  std::optional<protocols::Outcome> answer(const PendingOperation* asked) override;
+  void invoke(const PendingOperation& pending) override;
+  pollfd poll_target() const override { return {program_.output(), POLLIN, 0}; }
+  std::optional<protocols::Outcome> poll_outcome(const PendingOperation* pending) override;
 
  private:
   ClientProgram program_;
   bool sends_ids_;
-  MalformedResponses& oddities_;
+  MalformedResponses& malformed_responses_;
 };
 
 /// Starts the command; `{client}` in it is the client's number, from 1. `sends_ids`: each request
 /// ends with " id=" and the id of its operation.
-StartClient start_programs(std::vector<std::string> command, bool sends_ids, int stderr_fd,
-                           MalformedResponses& oddities);
+ClientFactory program_client_factory(std::vector<std::string> command, bool sends_ids,
+                                     int stderr_fd, MalformedResponses& malformed_responses);
 
 }  // namespace ordeal::tools

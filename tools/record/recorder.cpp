@@ -9,35 +9,36 @@
 #include <thread>
 #include <utility>
 
+#include "tools/record/client_pool.hpp"
 #include "tools/record/growing_file.hpp"
 #include "tools/record/operation_source.hpp"
 #include "tools/record/program_client.hpp"
 #include "tools/record/stderr_capture.hpp"
 #include "tools/record/stop_signal.hpp"
-#include "tools/record/working_clients.hpp"
 
 namespace ordeal::tools {
 namespace {
 
-constexpr sim::Duration kTurn = std::chrono::milliseconds(100);  // between housekeeping passes
-constexpr sim::Duration kBeginMax = std::chrono::seconds(60);    // timeout for the first success
+constexpr sim::Duration kServeInterval =
+    std::chrono::milliseconds(100);                            // between housekeeping passes
+constexpr sim::Duration kBeginMax = std::chrono::seconds(60);  // timeout for the first success
 // further wait for the other clients
 constexpr sim::Duration kOthersMax = std::chrono::seconds(10);
 constexpr sim::Duration kFinalReadTimeout = std::chrono::seconds(30);  // without any progress
 
 // The suffix of all keys of a recording: the time in milliseconds and our process id, in base 36.
 // Neither an earlier recording nor a concurrent one has the same keys.
-std::string new_key_mark() {
+std::string new_key_suffix() {
   constexpr std::uint64_t kProcessIds = 1 << 22;
   const auto now = std::chrono::system_clock::now().time_since_epoch();
   const auto now_ms = static_cast<std::uint64_t>(now / std::chrono::milliseconds(1));
-  std::string mark;
+  std::string key_suffix;
   for (auto rest = now_ms * kProcessIds + static_cast<std::uint64_t>(::getpid()); rest > 0;
        rest /= 36) {
-    mark += "0123456789abcdefghijklmnopqrstuvwxyz"[rest % 36];
+    key_suffix += "0123456789abcdefghijklmnopqrstuvwxyz"[rest % 36];
   }
-  std::ranges::reverse(mark);
-  return '_' + mark;
+  std::ranges::reverse(key_suffix);
+  return '_' + key_suffix;
 }
 
 class Recorder {
@@ -45,13 +46,14 @@ class Recorder {
   explicit Recorder(const RecordingPlan& plan)
       : plan_(plan),
         generator_(find_workload(plan.workload.kind)->make(plan.workload, plan.clients)),
-        mark_(new_key_mark()),
-        history_(plan.file, *generator_, mark_),
+        key_suffix_(new_key_suffix()),
+        history_(plan.file, *generator_, key_suffix_),
         reading_(plan.file),
         work_(*generator_, plan.workload, plan.clients, plan.seed),
-        clients_(plan.command.empty() ? start_drivers(plan.stores, mark_, stderr_capture_.file())
-                                      : start_programs(plan.command, plan.retries > 0,
-                                                       stderr_capture_.file(), oddities_),
+        clients_(plan.command.empty()
+                     ? driver_client_factory(plan.stores, key_suffix_, stderr_capture_.file())
+                     : program_client_factory(plan.command, plan.retries > 0,
+                                              stderr_capture_.file(), malformed_responses_),
                  plan.clients, plan.client_timeout, plan.retries, history_) {
     if (!plan.fault) return;
     fault_.emplace(*plan.fault, history_, std::filesystem::path(plan.file).parent_path());
@@ -69,8 +71,8 @@ class Recorder {
   Recording run() {
     if (set_up() && begin()) {
       do_work();
-      recording_.silence = clients_.longest_silence();
-      wind_down();
+      recording_.outage = clients_.longest_outage();
+      drain_pending();
       read_everything();
       if (fault_) report_fault();
     }
@@ -80,13 +82,13 @@ class Recorder {
     recording_.operations = history_.operation_count();
     recording_.retried = clients_.retried_count();
     recording_.signal = StopSignal::first();
-    recording_.oddities = oddities_.lines();
+    recording_.malformed_responses = malformed_responses_.lines();
     recording_.stderr_lines = stderr_capture_.latest();
     return std::move(recording_);
   }
 
  private:
-  void turn(OperationSource* operation_source, sim::Duration most = kTurn) {
+  void turn(OperationSource* operation_source, sim::Duration most = kServeInterval) {
     clients_.serve(operation_source,
                    fault_ ? fault_->time_to_next_step(clients_.now_ns(), most) : most);
     if (fault_) fault_->advance(clients_.now_ns(), clients_.latest_writer());
@@ -99,15 +101,15 @@ class Recorder {
            !(fault_ && fault_->is_server_lost());
   }
 
-  bool goes_on() const {
+  bool should_continue() const {
     return StopSignal::first() == 0 && clients_.error().empty() && is_worth_waiting();
   }
 
   bool set_up() {
     Setup setup(*generator_, plan_.clients);
-    while (goes_on() && (!setup.is_over() || clients_.is_any_client_busy())) turn(&setup);
+    while (should_continue() && (!setup.is_over() || clients_.is_any_client_busy())) turn(&setup);
     recording_.error = clients_.error();
-    if (recording_.error.empty() && (!setup.has_succeeded() || !goes_on())) {
+    if (recording_.error.empty() && (!setup.has_succeeded() || !should_continue())) {
       recording_.error = "cannot set up the workload: is the system up, and does the client work?";
     }
     return recording_.error.empty();
@@ -116,15 +118,16 @@ class Recorder {
   // Works until every client has had a response, or a few clients take much longer than the rest.
   bool begin() {
     std::int64_t end = clients_.now_ns() + kBeginMax.count();
-    while (goes_on() && (clients_.answered_count() < plan_.clients || clients_.ok_count() == 0) &&
-           clients_.now_ns() < end && !clients_.is_all_in_vain()) {
+    while (should_continue() &&
+           (clients_.responded_count() < plan_.clients || clients_.ok_count() == 0) &&
+           clients_.now_ns() < end && !clients_.has_only_failed()) {
       const bool is_first = clients_.ok_count() == 0;
       turn(&work_);
       if (is_first && clients_.ok_count() > 0) end = clients_.now_ns() + kOthersMax.count();
     }
-    clients_.know_start();
+    clients_.calibrate_startup_time();
     recording_.error = clients_.error();
-    if (goes_on() && clients_.ok_count() == 0) {
+    if (should_continue() && clients_.ok_count() == 0) {
       recording_.error = "no operation succeeded: is the system up, and does the client work?";
     }
     return recording_.error.empty();
@@ -133,25 +136,25 @@ class Recorder {
   void do_work() {
     if (fault_) {
       fault_->schedule(clients_.now_ns());
-      while (goes_on() && !fault_->has_begun()) turn(&work_);
+      while (should_continue() && !fault_->has_begun()) turn(&work_);
       before_fault_ = clients_.take_disturbance();
-      while (goes_on() && !fault_->is_over()) turn(&work_);
+      while (should_continue() && !fault_->is_over()) turn(&work_);
       ok_before_recovery_ = clients_.ok_count();
     }
     const std::int64_t end = clients_.now_ns() + plan_.length.count();
-    while (goes_on() && clients_.now_ns() < end) {
-      turn(&work_, std::min(kTurn, sim::Duration(end - clients_.now_ns())));
+    while (should_continue() && clients_.now_ns() < end) {
+      turn(&work_, std::min(kServeInterval, sim::Duration(end - clients_.now_ns())));
     }
   }
 
   // Heals the fault if the work ended early, and waits for the operations in progress.
-  void wind_down() {
+  void drain_pending() {
     work_.stop();
     if (fault_) fault_->cancel();
     while (fault_ && !fault_->is_over()) turn(&work_);
     while (clients_.is_any_client_busy() && is_worth_waiting()) turn(&work_);
     since_fault_ = clients_.take_disturbance();
-    clients_.renew_all();
+    clients_.restart_all();
   }
 
   void read_everything() {
@@ -164,14 +167,14 @@ class Recorder {
            clients_.now_ns() - reads.last_progress_ns() < kFinalReadTimeout.count()) {
       turn(&reads);
     }
-    clients_.renew_all();
+    clients_.restart_all();
     recording_.missing = reads.missing();
     for (const protocols::Operation& read : reads.unfinished()) {
       ++recording_.unread;
       if (read.function != protocols::Function::dequeue) continue;
       // As in Jepsen, an indeterminate drain tells the checker that elements may remain.
       clients_.record_in_doubt(
-          {.function = protocols::Function::other, .key = read.key, .word = "drain"},
+          {.function = protocols::Function::other, .key = read.key, .name = "drain"},
           "the queue was not drained");
     }
   }
@@ -179,7 +182,7 @@ class Recorder {
   void report_fault() {
     recording_.fault_failures = fault_->failures();
     recording_.is_server_lost = fault_->is_server_lost();
-    if (fault_->is_history_spoiled()) {
+    if (fault_->is_history_tainted()) {
       recording_.error = recording_.fault_failures.back();
       recording_.fault_failures.clear();
     }
@@ -197,13 +200,13 @@ class Recorder {
 
   const RecordingPlan& plan_;
   std::unique_ptr<Generator> generator_;
-  std::string mark_;
+  std::string key_suffix_;
   LiveHistory history_;
   GrowingFile reading_;
   StderrCapture stderr_capture_;
-  MalformedResponses oddities_;
+  MalformedResponses malformed_responses_;
   WorkloadSource work_;
-  WorkingClients clients_;
+  ClientPool clients_;
   std::optional<FaultInjector> fault_;
   Disturbance before_fault_, since_fault_;
   std::uint64_t ok_before_recovery_ = 0;

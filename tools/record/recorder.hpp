@@ -19,9 +19,9 @@
 
 #include "checkers/formats/read_history.hpp"
 #include "sim/core/time.hpp"
+#include "tools/record/client_pool.hpp"
 #include "tools/record/driver_client.hpp"
 #include "tools/record/fault_injector.hpp"
-#include "tools/record/working_clients.hpp"
 #include "tools/workload/workload_spec.hpp"
 
 namespace ordeal::tools {
@@ -50,10 +50,10 @@ struct Recording {
   std::string error;  ///< set if the recording failed and is unusable
   std::uint64_t operations = 0;
   checkers::HistoryFile history;  ///< the file's parsed contents
-  UnavailablePeriod silence;      ///< longest outage before the final reads
+  UnavailablePeriod outage;       ///< longest outage before the final reads
   int signal = 0;                 ///< the signal that interrupted it, or 0
   /// counts of the first few unrecognized responses
-  std::map<std::string, std::uint64_t> oddities;
+  std::map<std::string, std::uint64_t> malformed_responses;
   std::vector<std::string> stderr_lines;    ///< the last lines of the programs' stderr
   std::vector<std::string> fault_failures;  ///< see FaultInjector::failures()
   bool is_server_lost = false;              ///< it did not come back after the fault

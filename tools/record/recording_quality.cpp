@@ -5,24 +5,25 @@
 
 namespace ordeal::tools {
 
-RecordingQuality worth_of(const checkers::History& history) {
-  RecordingQuality worth;
-  worth.operations = history.operations().size();
+RecordingQuality measure_quality(const checkers::History& history) {
+  RecordingQuality quality;
+  quality.operations = history.operations().size();
   std::vector<std::int8_t> steps(history.event_end());  // change in concurrency at each event
   for (const checkers::Operation& operation : history.operations()) {
     steps[operation.invoke_event] = 1;
-    worth.length_ns = std::max(worth.length_ns, operation.invoked_ns);
-    worth.unanswered += operation.is_info();
+    quality.length_ns = std::max(quality.length_ns, operation.invoked_ns);
+    quality.indeterminate += operation.is_info();
     if (operation.is_pending()) continue;
     steps[operation.complete_event] = -1;
-    worth.length_ns = std::max(worth.length_ns, operation.completed_ns);
+    quality.length_ns = std::max(quality.length_ns, operation.completed_ns);
   }
-  std::int64_t under_way = 0;
+  std::int64_t in_flight = 0;
   for (const std::int8_t step : steps) {
-    under_way += step;
-    worth.at_once = std::max(worth.at_once, static_cast<std::uint64_t>(under_way));
+    in_flight += step;
+    quality.max_concurrency =
+        std::max(quality.max_concurrency, static_cast<std::uint64_t>(in_flight));
   }
-  return worth;
+  return quality;
 }
 
 }  // namespace ordeal::tools

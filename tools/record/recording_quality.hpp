@@ -10,11 +10,11 @@ namespace ordeal::tools {
 
 struct RecordingQuality {
   std::uint64_t operations = 0;
-  std::uint64_t unanswered = 0;  ///< indeterminate (info) operations
-  std::uint64_t at_once = 0;     ///< maximum number of concurrent operations
+  std::uint64_t indeterminate = 0;    ///< indeterminate (info) operations
+  std::uint64_t max_concurrency = 0;  ///< maximum number of concurrent operations
   std::int64_t length_ns = 0;
 };
 
-RecordingQuality worth_of(const checkers::History& history);
+RecordingQuality measure_quality(const checkers::History& history);
 
 }  // namespace ordeal::tools

@@ -40,27 +40,27 @@ ServerFault::ServerFault(std::string_view text, std::string& error, int signal)
     : kind_(*kind_in(text)), signal_(signal) {
   std::istringstream list(std::string(text.substr(kind_.name.size() + 1)) + ',');
   const bool is_cut = kind_.action == Action::cut;
-  for (std::string place; std::getline(list, place, ',');) {
-    const std::size_t equals = is_cut ? std::min(place.find('='), place.size()) : 0;
-    const Link link{is_cut ? port_in(place.substr(0, equals)) : 1,
-                    port_in(place.substr(is_cut ? std::min(equals + 1, place.size()) : 0))};
+  for (std::string endpoint; std::getline(list, endpoint, ',');) {
+    const std::size_t equals = is_cut ? std::min(endpoint.find('='), endpoint.size()) : 0;
+    const Link link{is_cut ? port_in(endpoint.substr(0, equals)) : 1,
+                    port_in(endpoint.substr(is_cut ? std::min(equals + 1, endpoint.size()) : 0))};
     if (link.from == 0 || link.to == 0) {
       error = std::string(kind_.name) + ": takes " +
-              (is_cut ? "ports such as 7000=6379" : "ports such as 6379") + ", not \"" + place +
+              (is_cut ? "ports such as 7000=6379" : "ports such as 6379") + ", not \"" + endpoint +
               '"';
       return;
     }
-    places_.push_back(link);
+    links_.push_back(link);
   }
   if (!is_cut) {  // it is enough that one of the servers is up
-    for (const Link& place : places_) {
+    for (const Link& endpoint : links_) {
       error.clear();
-      const LocalServer server(place.to, error);
+      const LocalServer server(endpoint.to, error);
       if (error.empty()) return;
     }
     return;
   }
-  for (const Link& link : places_) {
+  for (const Link& link : links_) {
     proxies_.push_back(std::make_unique<LoopbackProxy>(link.from, link.to, error));
     if (!error.empty()) return;
   }
@@ -71,35 +71,35 @@ bool ServerFault::stops_server() const {
 }
 
 bool ServerFault::needs_heal() const {
-  return stops_server() && std::ranges::any_of(places_, [&](const Link& place) {
+  return stops_server() && std::ranges::any_of(links_, [&](const Link& endpoint) {
            std::string error;
-           const LocalServer server(place.to, error);
+           const LocalServer server(endpoint.to, error);
            return error.empty() && !server.can_start();
          });
 }
 
 std::string ServerFault::begin(std::string_view writer) {
-  beginning_ = {};
+  begin_state_ = {};
   target_process_.reset();
   if (!proxies_.empty()) {
     for (const auto& proxy : proxies_) proxy->cut();
     return "cut " + std::to_string(proxies_.size()) + (proxies_.size() == 1 ? " link" : " links");
   }
-  const auto wrote = std::ranges::find_if(places_, [&](const Link& place) {
-    return writer.substr(writer.rfind(':') + 1) == std::to_string(place.to);
+  const auto wrote = std::ranges::find_if(links_, [&](const Link& endpoint) {
+    return writer.substr(writer.rfind(':') + 1) == std::to_string(endpoint.to);
   });
-  if (wrote != places_.end()) std::rotate(places_.begin(), wrote, wrote + 1);
-  for (auto place = places_.begin(); place != places_.end(); ++place) {
+  if (wrote != links_.end()) std::rotate(links_.begin(), wrote, wrote + 1);
+  for (auto endpoint = links_.begin(); endpoint != links_.end(); ++endpoint) {
     std::string error;
-    LocalServer server(place->to, error);
-    beginning_ = {StepState::Kind::failed, error};
+    LocalServer server(endpoint->to, error);
+    begin_state_ = {StepState::Kind::failed, error};
     if (!error.empty()) continue;
-    std::rotate(places_.begin(), place, place + 1);
+    std::rotate(links_.begin(), endpoint, endpoint + 1);
     if (kind_.action == Action::shut_down) {
       server.shut_down(signal_);
-      beginning_ = {StepState::Kind::running};
+      begin_state_ = {StepState::Kind::running};
     } else {
-      beginning_ = kind_.action == Action::pause ? server.pause() : server.kill();
+      begin_state_ = kind_.action == Action::pause ? server.pause() : server.kill();
     }
     target_process_ = std::move(server);
     return std::string(kind_.name) + ' ' + target_process_->name();
@@ -108,15 +108,16 @@ std::string ServerFault::begin(std::string_view writer) {
 }
 
 StepState ServerFault::poll_begin() {
-  if (beginning_.kind == StepState::Kind::running) beginning_ = target_process_->poll_shutdown();
-  return beginning_;
+  if (begin_state_.kind == StepState::Kind::running)
+    begin_state_ = target_process_->poll_shutdown();
+  return begin_state_;
 }
 
 std::string ServerFault::why_ineffective() const {
   std::string ports;
   for (std::size_t i = 0; i < proxies_.size(); ++i) {
     if (proxies_[i]->is_in_use()) return "";
-    ports += (i == 0 ? "" : " or ") + std::to_string(places_[i].from);
+    ports += (i == 0 ? "" : " or ") + std::to_string(links_[i].from);
   }
   if (ports.empty()) return "";
   return "nothing was connected to port " + ports +
@@ -125,15 +126,15 @@ std::string ServerFault::why_ineffective() const {
 
 std::string ServerFault::end(const std::optional<std::string>& log_folder) {
   for (const auto& proxy : proxies_) proxy->heal_fault();
-  if (!proxies_.empty()) return "mended";
+  if (!proxies_.empty()) return "links restored";
   if (!target_process_) return "";
   if (!stops_server()) {
-    target_process_->wake();
+    target_process_->resume();
     return "wake " + target_process_->name();
   }
-  if (beginning_.kind != StepState::Kind::done) return "";
+  if (begin_state_.kind != StepState::Kind::done) return "";
   if (log_folder) {
-    target_process_->start(*log_folder + "/server-" + std::to_string(places_.front().to) + ".log");
+    target_process_->start(*log_folder + "/server-" + std::to_string(links_.front().to) + ".log");
   } else {
     target_process_->await_start();
   }

@@ -65,10 +65,10 @@ class ServerFault {
 
   const ServerFaultKind& kind_;
   int signal_;
-  std::vector<Link> places_;  // of servers, only `to`; the affected one comes first
+  std::vector<Link> links_;  // of servers, only `to`; the affected one comes first
   std::vector<std::unique_ptr<LoopbackProxy>> proxies_;
   std::optional<LocalServer> target_process_;
-  StepState beginning_;
+  StepState begin_state_;
 };
 
 }  // namespace ordeal::tools

@@ -14,7 +14,7 @@ std::atomic<std::chrono::steady_clock::time_point> first_signal_time;
 // timeout(1) signals both the process and its group, which is one request and not two.
 constexpr auto kSameRequest = std::chrono::milliseconds(300);
 
-void note_signal(int signal) {
+void on_signal(int signal) {
   const auto now = std::chrono::steady_clock::now();
   if (first_signal == 0) {
     first_signal_time = now;
@@ -31,7 +31,7 @@ StopSignal::StopSignal() {
   is_repeated = 0;
   for (const int signal : {SIGINT, SIGTERM, SIGHUP, SIGPIPE}) {
     struct sigaction action = {};
-    action.sa_handler = signal == SIGPIPE ? SIG_IGN : &note_signal;
+    action.sa_handler = signal == SIGPIPE ? SIG_IGN : &on_signal;
     old_.emplace_back(signal, action);
     ::sigaction(signal, &action, &old_.back().second);
   }

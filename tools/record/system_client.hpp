@@ -20,19 +20,19 @@ class SystemClient {
 
   /// Starts an operation.
   /// REQUIRES: the previous operation has completed.
-  virtual void invoke(const PendingOperation& asked) = 0;
-  /// Returns the descriptor and events to poll before calling `answer()`. A descriptor of -1 means
-  /// that `answer()` can be called immediately.
-  virtual pollfd awaits() const = 0;
-  /// Returns the outcome of the pending operation `asked`, or nullopt if it is still in progress.
-  /// If `asked` is null (nothing is pending), any outcome means that this client is no longer
+  virtual void invoke(const PendingOperation& pending) = 0;
+  /// Returns the descriptor and events to poll before calling `poll_outcome()`. A descriptor of -1
+  /// means that `poll_outcome()` can be called immediately.
+  virtual pollfd poll_target() const = 0;
+  /// Returns the outcome of the operation `pending`, or nullopt if it is still in progress.
+  /// If `pending` is null (nothing is pending), any outcome means that this client is no longer
   /// usable.
-  virtual std::optional<protocols::Outcome> answer(const PendingOperation* asked) = 0;
+  virtual std::optional<protocols::Outcome> poll_outcome(const PendingOperation* pending) = 0;
 };
 
-/// Starts a client for a process: `client` counts from 0 and stays, `incarnation` counts from 0 how
-/// often it was started again. Null, with the reason in `error`, where none can be started.
-using StartClient = std::function<std::unique_ptr<SystemClient>(
+/// Creates a client. `client` is its 0-based index, and `incarnation` is the number of times it has
+/// been restarted. Returns null and sets `error` on failure.
+using ClientFactory = std::function<std::unique_ptr<SystemClient>(
     std::size_t client, std::size_t incarnation, std::string& error)>;
 
 }  // namespace ordeal::tools

@@ -10,7 +10,7 @@ bool is_of_process(const sim::TraceEvent& event) {
   return event.node != sim::kNoNode && event.kind != sim::EventKind::drop;
 }
 
-void learn(RunningClocks::VisibilityRule& mine, const RunningClocks::VisibilityRule& other) {
+void learn(LogicalClocks::Timestamp& mine, const LogicalClocks::Timestamp& other) {
   mine.lamport = std::max(mine.lamport, other.lamport);
   for (std::size_t i = 0; i < mine.clock.size(); ++i) {
     mine.clock[i] = std::max(mine.clock[i], other.clock[i]);
@@ -19,14 +19,13 @@ void learn(RunningClocks::VisibilityRule& mine, const RunningClocks::VisibilityR
 
 }  // namespace
 
-RunningClocks::RunningClocks(std::size_t processes)
+LogicalClocks::LogicalClocks(std::size_t processes)
     : now_(processes, {0, std::vector<std::uint32_t>(processes, 0)}) {}
 
-const RunningClocks::VisibilityRule* RunningClocks::pass(std::uint64_t index,
-                                                         const sim::TraceEvent& event,
-                                                         bool counts) {
+const LogicalClocks::Timestamp* LogicalClocks::pass(std::uint64_t index,
+                                                    const sim::TraceEvent& event, bool counts) {
   if (!is_of_process(event)) return nullptr;
-  VisibilityRule& mine = now_[event.node.value];
+  Timestamp& mine = now_[event.node.value];
   if (event.kind == sim::EventKind::deliver) {
     const auto message = sent_.find(event.cause);
     if (message != sent_.end()) learn(mine, message->second);
@@ -40,17 +39,17 @@ const RunningClocks::VisibilityRule* RunningClocks::pass(std::uint64_t index,
 }
 
 Causality::Causality(const std::vector<sim::TraceEvent>& events, std::size_t processes,
-                     const Counts& counts)
+                     const EventFilter& counts)
     : events_(events),
       processes_(processes),
       row_(events.size() + 1, 0),
       lamport_(1, 0),
       clocks_(processes, 0) {
-  RunningClocks running(processes);
+  LogicalClocks running(processes);
   for (std::uint64_t index = 1; index <= events.size(); ++index) {
     const sim::TraceEvent& event = events[index - 1];
     const bool is_counted = is_of_process(event) && counts(event);
-    const RunningClocks::VisibilityRule* known = running.pass(index, event, is_counted);
+    const LogicalClocks::Timestamp* known = running.pass(index, event, is_counted);
     if (!is_counted) continue;
     row_[index] = static_cast<std::uint32_t>(lamport_.size());
     lamport_.push_back(known->lamport);
@@ -71,7 +70,7 @@ std::vector<std::uint64_t> Causality::history(std::uint64_t event) const {
   return before;
 }
 
-std::vector<std::uint64_t> Causality::way(std::uint64_t first, std::uint64_t second) const {
+std::vector<std::uint64_t> Causality::causal_path(std::uint64_t first, std::uint64_t second) const {
   // Scan forward from `first`. from[i] is the predecessor of event i on the path, or 0 if i is
   // unreachable. A reached event of the same process is preferred over the send of a message.
   std::vector<std::uint64_t> from(second + 1, 0);

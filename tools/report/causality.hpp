@@ -20,37 +20,37 @@ namespace ordeal::tools {
 
 /// Maintains logical clocks incrementally, for a run whose trace is not stored. Keeps one vector
 /// clock in memory for every message sent.
-class RunningClocks {
+class LogicalClocks {
  public:
   /// The current clocks of a process, or the clocks attached to a message when it was sent.
-  struct VisibilityRule {
+  struct Timestamp {
     std::uint64_t lamport = 0;
     std::vector<std::uint32_t> clock;
   };
 
-  explicit RunningClocks(std::size_t processes);
+  explicit LogicalClocks(std::size_t processes);
 
   /// Processes the event with trace index `index`. The clocks tick only if `counts` is true.
   /// Returns the clocks of the event's process, valid until the next call, or null if the event
   /// belongs to no process.
   /// REQUIRES: events are passed in trace order.
-  const VisibilityRule* pass(std::uint64_t index, const sim::TraceEvent& event, bool counts);
+  const Timestamp* pass(std::uint64_t index, const sim::TraceEvent& event, bool counts);
 
  private:
-  std::vector<VisibilityRule> now_;                         // Indexed by process.
-  std::unordered_map<std::uint64_t, VisibilityRule> sent_;  // Keyed by the send event's index.
+  std::vector<Timestamp> now_;                         // Indexed by process.
+  std::unordered_map<std::uint64_t, Timestamp> sent_;  // Keyed by the send event's index.
 };
 
 /// Answers happened-before queries about a stored trace.
 class Causality {
  public:
   /// Selects the events at which clocks tick. Other events still propagate clock values.
-  using Counts = std::function<bool(const sim::TraceEvent&)>;
+  using EventFilter = std::function<bool(const sim::TraceEvent&)>;
 
   /// Computes the clocks of all counted events in O(events * processes) time and memory.
   /// REQUIRES: `events` is the trace of a run with `processes` machines and outlives this object.
   Causality(const std::vector<sim::TraceEvent>& events, std::size_t processes,
-            const Counts& counts);
+            const EventFilter& counts);
 
   // Events are identified by their 1-based trace index. The queries below require events for which
   // `is_counted()` is true.
@@ -69,7 +69,7 @@ class Causality {
   /// Returns a causal path from `first` to `second`, or an empty vector if there is none. Each step
   /// leads to the next event of the same process or from a send to its delivery. The path may
   /// include uncounted events.
-  std::vector<std::uint64_t> way(std::uint64_t first, std::uint64_t second) const;
+  std::vector<std::uint64_t> causal_path(std::uint64_t first, std::uint64_t second) const;
 
  private:
   const std::vector<sim::TraceEvent>& events_;

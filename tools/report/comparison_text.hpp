@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/report/compared_numbers.hpp"
+#include "tools/report/metric_comparison.hpp"
 #include "tools/scenario/difference.hpp"
 #include "tools/search/trace_divergence.hpp"
 #include "tools/support/style.hpp"
@@ -17,12 +17,11 @@ namespace ordeal::tools {
 std::string differences_text(const Style& style, const std::vector<ScenarioDifference>& all);
 
 /// Returns a table of metrics headed by `title`. `seeds` is the number of runs on each side.
-std::string numbers_text(const std::string& title, const std::vector<ComparedNumber>& all,
-                         std::uint64_t seeds);
+std::string metrics_table(const std::string& title, const std::vector<ComparedMetric>& all,
+                          std::uint64_t seeds);
 
 /// Returns the events around the first divergence of two traces, and the node states just before
-/// it. If `found_divergence` is empty, reports that all `events` events are identical.
-std::string describe_divergence(const std::optional<Divergence>& found_divergence,
-                                std::uint64_t events);
+/// it. If `divergence` is empty, reports that all `events` events are identical.
+std::string describe_divergence(const std::optional<Divergence>& divergence, std::uint64_t events);
 
 }  // namespace ordeal::tools

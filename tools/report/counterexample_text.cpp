@@ -19,42 +19,43 @@ std::string without_braces(const std::string& text) { return text.substr(1, text
 
 }  // namespace
 
-std::string small_run_text(const Scenario& small, bool is_minimal) {
+std::string counterexample_text(const Scenario& counterexample, bool is_minimal) {
   const std::string need =
       is_minimal ? "; each is required" : "; shrinking is incomplete, so some may be unnecessary";
-  return hanging("  ", "Minimal counterexample with " + size_text(small) + need + ":") +
-         elements_text(small);
+  return hanging("  ", "Minimal counterexample with " + size_text(counterexample) + need + ":") +
+         elements_text(counterexample);
 }
 
-std::string size_text(const Scenario& small) {
-  const auto operations = static_cast<std::uint64_t>(std::ranges::count_if(small.steps, &asks));
+std::string size_text(const Scenario& counterexample) {
+  const auto operations =
+      static_cast<std::uint64_t>(std::ranges::count_if(counterexample.steps, &asks));
   std::vector<std::string> parts;
   const auto add = [&](std::uint64_t count, const std::string& noun) {
     if (count != 0) parts.push_back(counted(count, noun));
   };
-  add(small.faults.size(), "fault");
+  add(counterexample.faults.size(), "fault");
   add(operations, "operation");
-  add(small.steps.size() - operations, "other step");
-  add(small.overrides.size(), "decision");
+  add(counterexample.steps.size() - operations, "other step");
+  add(counterexample.overrides.size(), "decision");
   return (parts.empty() ? "no faults or operations" : enumerated(parts)) + " on " +
-         counted(small.nodes.size(), "node");
+         counted(counterexample.nodes.size(), "node");
 }
 
-std::string elements_text(const Scenario& small) {
+std::string elements_text(const Scenario& counterexample) {
   std::vector<std::pair<sim::Time, std::string>> lines;
   sim::Time last{};
-  for (const Step& step : small.steps) {
+  for (const Step& step : counterexample.steps) {
     last = std::max(last, step.at.value_or(last));
     lines.emplace_back(last, without_braces(step_text(step)));
   }
-  for (const sim::PlannedFault& fault : small.faults) {
+  for (const sim::PlannedFault& fault : counterexample.faults) {
     const std::string text = without_braces(fault_text(fault));
     lines.emplace_back(fault.at.value_or(sim::Time{}), text.substr(text.find(", ") + 2));
   }
   std::ranges::stable_sort(lines, {}, &std::pair<sim::Time, std::string>::first);
   std::string out;
   for (const auto& [time, line] : lines) out += hanging("      ", line);
-  for (const auto& [name, value] : small.overrides) {
+  for (const auto& [name, value] : counterexample.overrides) {
     out += hanging("      ", name + " = " + value);
   }
   return out;

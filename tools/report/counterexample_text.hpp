@@ -7,15 +7,15 @@
 
 namespace ordeal::tools {
 
-/// Returns the report section on the minimal counterexample `small`. `is_minimal` means that the
-/// shrinker tried to remove every remaining element.
-std::string small_run_text(const Scenario& small, bool is_minimal);
+/// Returns the report section on the minimal counterexample `counterexample`. `is_minimal` means
+/// that the shrinker tried to remove every remaining element.
+std::string counterexample_text(const Scenario& counterexample, bool is_minimal);
 
 /// Returns a summary such as "1 fault, 3 operations and 1 decision on 3 nodes".
-std::string size_text(const Scenario& small);
+std::string size_text(const Scenario& counterexample);
 
 /// Returns one line per fault and step, in time order, followed by one line per overridden
 /// decision.
-std::string elements_text(const Scenario& small);
+std::string elements_text(const Scenario& counterexample);
 
 }  // namespace ordeal::tools

@@ -4,7 +4,7 @@
 #include <utility>
 #include <vector>
 
-#include "tools/report/story.hpp"
+#include "tools/report/violation_context.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -18,27 +18,28 @@ std::string seconds(sim::Time time) {
   return std::string(text.size() < 12 ? 12 - text.size() : 0, ' ') + text + "  ";
 }
 
-std::string bar_line(const Style& style, const FailureRate& share) {
-  const auto failed = static_cast<std::size_t>(share.failed);
-  const auto all = static_cast<std::size_t>(std::max(share.continued, 1));
+std::string bar_line(const Style& style, const FailureRate& sample) {
+  const auto failed = static_cast<std::size_t>(sample.failed);
+  const auto all = static_cast<std::size_t>(std::max(sample.continued, 1));
   const std::string percent = std::to_string(100 * failed / all) + "%";
   std::string bar;
   for (std::size_t i = 0; i < kBarColumns * failed / all; ++i) bar += style.unicode ? "▓" : "#";
-  return seconds(share.from) + std::string(4 - percent.size(), ' ') + percent + "  " + bar + '\n';
+  return seconds(sample.from) + std::string(4 - percent.size(), ' ') + percent + "  " + bar + '\n';
 }
 
 // Selects the bars to print: both ends of the decisive interval, plus an evenly spaced sample of
 // about `kBarsMax` points.
-std::vector<FailureRate> told(const FailureProbability& bound) {
-  std::vector<FailureRate> shares;
-  const std::size_t step = (bound.shares.size() + kBarsMax - 1) / kBarsMax;
-  for (std::size_t i = 0; i < bound.shares.size(); ++i) {
-    const sim::Time from = bound.shares[i].from;
-    if (i % step == 0 || from == bound.open.from || from == bound.bound.from) {
-      shares.push_back(bound.shares[i]);
+std::vector<FailureRate> displayed_samples(const FailureProbability& probability) {
+  std::vector<FailureRate> samples;
+  const std::size_t step = (probability.samples.size() + kBarsMax - 1) / kBarsMax;
+  for (std::size_t i = 0; i < probability.samples.size(); ++i) {
+    const sim::Time from = probability.samples[i].from;
+    if (i % step == 0 || from == probability.uncertain.from ||
+        from == probability.inevitable.from) {
+      samples.push_back(probability.samples[i]);
     }
   }
-  return shares;
+  return samples;
 }
 
 // Lists the last `kLinesMax` fault events and role changes in [begin, end], in time order.
@@ -63,22 +64,24 @@ std::string between(const RunResult& result, sim::Time begin, sim::Time end) {
 
 }  // namespace
 
-std::string bound_text(const Style& style, const FailureProbability& bound,
-                       const RunResult& result) {
+std::string failure_probability_text(const Style& style, const FailureProbability& probability,
+                                     const RunResult& result) {
   const std::string run = "seed " + std::to_string(result.seed);
-  const std::string tries = std::to_string(bound.open.continued);
-  if (bound.open.from == bound.bound.from) {
+  const std::string tries = std::to_string(probability.uncertain.continued);
+  if (probability.uncertain.from == probability.inevitable.from) {
     return hanging("  ", "With any randomness, " + run +
                              " fails: the cause is in the scenario, not in the timing.");
   }
   std::string out = hanging("  ", "Failure rate when " + run + " is resumed from each point with " +
                                       tries + " new seeds:");
-  for (const FailureRate& share : told(bound)) out += bar_line(style, share);
+  for (const FailureRate& sample : displayed_samples(probability)) out += bar_line(style, sample);
   const auto instant = [](sim::Time time) { return sim::seconds_text(time.time_since_epoch()); };
-  const std::string happened = between(result, bound.open.from, bound.bound.from);
+  const std::string happened =
+      between(result, probability.uncertain.from, probability.inevitable.from);
   return out +
-         hanging("  ", "The outcome was determined between " + instant(bound.open.from) + " and " +
-                           instant(bound.bound.from) + (happened.empty() ? "." : ", when")) +
+         hanging("  ", "The outcome was determined between " + instant(probability.uncertain.from) +
+                           " and " + instant(probability.inevitable.from) +
+                           (happened.empty() ? "." : ", when")) +
          happened;
 }
 

@@ -47,7 +47,7 @@ std::string in_table(std::string_view text) {
 }
 
 // Returns a label such as "PRP001 election-safety".
-std::string kind_text(const Tally::Kind& kind) {
+std::string kind_text(const SweepSummary::Kind& kind) {
   return kind.label() + (kind.code.empty() ? "" : ' ' + kind.broke);
 }
 
@@ -59,7 +59,7 @@ std::string annotation(const TestCase& test, const TestCase::Failure& failure) {
   out += ',' + property("title", test.name + ": " + kind_text(failure.kind));
   return out + "::" +
          in_command(failure.kind.title + "\nin " + grouped(failure.kind.seeds) + " of " +
-                        counted(test.seeds, "seed") + "\nagain: " + failure.again,
+                        counted(test.seeds, "seed") + "\nagain: " + failure.rerun_command,
                     "") +
          '\n';
 }
@@ -68,7 +68,7 @@ std::string row(const TestCase& test, const TestCase::Failure& failure) {
   return "| " + in_table(test.folder + '/' + test.name) + " | " +
          in_table(kind_text(failure.kind)) + "<br>" + in_table(failure.kind.title) + " | " +
          grouped(failure.kind.seeds) + " of " + grouped(test.seeds) + " | <code>" +
-         in_table(failure.again) + "</code> |\n";
+         in_table(failure.rerun_command) + "</code> |\n";
 }
 
 }  // namespace
@@ -99,9 +99,10 @@ std::string github_summary(const TestCases& cases) {
     for (const TestCase::Failure& failure : test.failures) {
       if (rows.size() < kBytesMax) rows += row(test, failure);
     }
-    const std::string page = "\n<details><summary>" + escaped(without_line_feeds(test.name)) +
-                             "</summary>\n\n<pre>\n" + escaped(test.page) + "</pre>\n</details>\n";
-    if (pages.size() + page.size() < kBytesMax) pages += page;
+    const std::string report_text =
+        "\n<details><summary>" + escaped(without_line_feeds(test.name)) + "</summary>\n\n<pre>\n" +
+        escaped(test.report_text) + "</pre>\n</details>\n";
+    if (pages.size() + report_text.size() < kBytesMax) pages += report_text;
   }
   if (failed == 0) return {};
   return "### " + grouped(failed) + " of " + counted(cases.size(), "scenario") +

@@ -19,9 +19,9 @@ std::string verdict_element(const TestCase& test) {
   if (test.status == Status::passed) return {};
   if (test.status == Status::skipped) return "<skipped>stopped before this scenario ran</skipped>";
   const std::string element = test.status == Status::failed ? "failure" : "error";
-  const Tally::Kind& first = test.failures.front().kind;
+  const SweepSummary::Kind& first = test.failures.front().kind;
   return '<' + element + attribute("message", first.title) + attribute("type", first.label()) +
-         '>' + escaped(test.page) + "</" + element + '>';
+         '>' + escaped(test.report_text) + "</" + element + '>';
 }
 
 std::string testcase_element(const TestCase& test) {
@@ -44,7 +44,7 @@ std::string junit_xml(const TestCases& cases) {
   }
   return "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n<testsuite" +
          attribute("name", "sim run") + attribute("tests", std::ssize(cases)) +
-         attribute("failures", with(Status::failed)) + attribute("errors", with(Status::unjudged)) +
+         attribute("failures", with(Status::failed)) + attribute("errors", with(Status::error)) +
          attribute("skipped", with(Status::skipped)) + attribute("time", decimal_seconds(wall_ns)) +
          ">\n" + elements + "</testsuite>\n</testsuites>\n";
 }

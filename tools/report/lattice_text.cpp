@@ -10,7 +10,7 @@ namespace ordeal::tools {
 namespace {
 
 std::string line(const std::string& lead, const std::vector<std::string>& models) {
-  return models.empty() ? std::string() : hanging("  " + lead + ": ", listed(models));
+  return models.empty() ? std::string() : hanging("  " + lead + ": ", comma_list(models));
 }
 
 }  // namespace

@@ -47,7 +47,7 @@ std::string way_text(const Style& style, std::string_view from, std::string_view
   const std::string lead = "From " + old_model + " to " + new_model + " you lose";
   const checkers::AtlasHistory* history = checkers::smallest_between(to, from);
   if (history == nullptr) return hanging("", lead + nothing_lost(from, to));
-  const std::string lanes = checkers::written_for(from, history->lanes);
+  const std::string lanes = checkers::lanes_for_model(from, history->lanes);
   std::string text = hanging("", lead + ": " + std::string(history->shows)) + '\n' +
                      lanes_text(style, "    ", *checkers::history_of(lanes).history) + '\n' +
                      hanging("  ", new_model + " allows it. " + old_model + " forbids it:");
@@ -60,7 +60,7 @@ std::string way_text(const Style& style, std::string_view from, std::string_view
                             " separates them (exhaustive search).");
   return text +
          command_lines("  Check it yourself: ",
-                       "echo '" + lanes + "' | " + as_typed("check - --checker ") + old_model);
+                       "echo '" + lanes + "' | " + sim_command("check - --checker ") + old_model);
 }
 
 // Returns a caveat if only one of the models is transactional, and otherwise an empty string.
@@ -77,7 +77,7 @@ std::string common_ground(std::string_view one, std::string_view other) {
 Json way_json(std::string_view from, std::string_view to) {
   const checkers::AtlasHistory* history = checkers::smallest_between(to, from);
   if (history == nullptr) return nullptr;
-  return {{"history", checkers::written_for(from, history->lanes)},
+  return {{"history", checkers::lanes_for_model(from, history->lanes)},
           {"shows", history->shows},
           {"size", checkers::size_of(history->lanes)},
           {"allowed_by", to},

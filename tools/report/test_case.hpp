@@ -4,18 +4,18 @@
 #include <string>
 #include <vector>
 
-#include "tools/report/tally.hpp"
+#include "tools/report/sweep_summary.hpp"
 
 namespace ordeal::tools {
 
 /// The result of one scenario over all of its seeds.
 struct TestCase {
-  /// `unjudged`: a run was broken or reached no verdict. `skipped`: the session was stopped before
+  /// `error`: a run was broken or reached no verdict. `skipped`: the session was stopped before
   /// this scenario.
-  enum class Status : std::uint8_t { passed, failed, unjudged, skipped };
+  enum class Status : std::uint8_t { passed, failed, error, skipped };
   struct Failure {
-    Tally::Kind kind;
-    std::string again;  ///< Command that reproduces the failure.
+    SweepSummary::Kind kind;
+    std::string rerun_command;  ///< Command that reproduces the failure.
   };
 
   /// Name of the directory that contains the file, or the protocol name if the file is in the
@@ -27,12 +27,12 @@ struct TestCase {
   std::uint64_t seeds = 0;  ///< Number of seeds run.
   std::int64_t wall_ns = 0;
   std::vector<Failure> failures;  ///< Ordered by first failing seed.
-  std::string page;               ///< Full report, for a monospaced font.
+  std::string report_text;        ///< Full report, for a monospaced font.
 };
 
 using TestCases = std::vector<TestCase>;
 
-/// Returns JUnit XML with one test case per scenario. An `unjudged` scenario is reported as an
+/// Returns JUnit XML with one test case per scenario. An `error` scenario is reported as an
 /// error, because it fails the job.
 ///
 /// The output uses only features that all consumers accept. A test case has at most one failure,

@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <vector>
 
-#include "tools/report/story.hpp"
+#include "tools/report/violation_context.hpp"
 #include "tools/support/numbers.hpp"
 
 namespace ordeal::tools {
 
-void WhoWaits::add(const sim::TraceEvent& event) {
+void WaitGraph::add(const sim::TraceEvent& event) {
   using enum sim::EventKind;
   const bool is_message = event.kind == send || event.kind == deliver || event.kind == drop;
   if (!is_message || event.node == event.peer) return;
@@ -23,27 +23,28 @@ void WhoWaits::add(const sim::TraceEvent& event) {
     traffic.lost = event.label;
   } else {
     ++traffic.arrived;
-    traffic.heard = event.payload;
+    traffic.last_delivered = event.payload;
   }
 }
 
-const WhoWaits::Traffic& WhoWaits::between(sim::NodeId from, sim::NodeId to) const {
+const WaitGraph::Traffic& WaitGraph::between(sim::NodeId from, sim::NodeId to) const {
   static const Traffic none;
   const auto found = traffic_.find({from, to});
   return found == traffic_.end() ? none : found->second;
 }
 
-// Returns the reason why `asker` is still waiting for `asked`. Returns an empty string if `asker`
-// is a protocol node that receives messages from `asked`.
-std::string WhoWaits::fate(sim::NodeId asker, sim::NodeId asked) const {
-  const Traffic& there = between(asker, asked);
-  const Traffic& back = between(asked, asker);
+// Returns the reason why `requester` is still waiting for `responder`. Returns an empty string if
+// `requester` is a protocol node that receives messages from `responder`.
+std::string WaitGraph::describe_link(sim::NodeId requester, sim::NodeId responder) const {
+  const Traffic& there = between(requester, responder);
+  const Traffic& back = between(responder, requester);
   const auto why = [](const Traffic& traffic) {
     return traffic.lost.empty() ? "" : " (" + traffic.lost + ")";
   };
   if (back.arrived > 0) {
-    const bool is_client = asker.value >= nodes_;
-    return is_client ? "the last response was " + back.heard.text({&result_.node_names}) : "";
+    const bool is_client = requester.value >= nodes_;
+    return is_client ? "the last response was " + back.last_delivered.text({&result_.node_names})
+                     : "";
   }
   if (there.arrived == 0) return there.type + " does not arrive" + why(there);
   if (back.sent == 0) return there.type + " arrives, but no reply is sent";
@@ -51,7 +52,7 @@ std::string WhoWaits::fate(sim::NodeId asker, sim::NodeId asked) const {
 }
 
 // Returns text such as ", leader of term 2,", or an empty string if the node has no role.
-std::string WhoWaits::role_of(sim::NodeId node) const {
+std::string WaitGraph::role_of(sim::NodeId node) const {
   std::string text;
   for (const RoleChange& change : result_.roles) {
     if (change.time > outage_.ended) break;
@@ -61,36 +62,36 @@ std::string WhoWaits::role_of(sim::NodeId node) const {
   return text;
 }
 
-protocols::Finding WhoWaits::finding() const {
-  protocols::Finding finding{"Wait-for graph, from " +
-                                 sim::seconds_text(outage_.began.time_since_epoch()) + " to " +
-                                 sim::seconds_text(outage_.ended.time_since_epoch()),
-                             {}};
-  std::vector<sim::NodeId> askers;
+protocols::Diagnostic WaitGraph::diagnostic() const {
+  protocols::Diagnostic graph{"Wait-for graph, from " +
+                                  sim::seconds_text(outage_.began.time_since_epoch()) + " to " +
+                                  sim::seconds_text(outage_.ended.time_since_epoch()),
+                              {}};
+  std::vector<sim::NodeId> requesters;
   for (const auto& [link, traffic] : traffic_) {
-    if (traffic.sent > 0 && (askers.empty() || askers.back() != link.first)) {
-      askers.push_back(link.first);
+    if (traffic.sent > 0 && (requesters.empty() || requesters.back() != link.first)) {
+      requesters.push_back(link.first);
     }
   }
-  std::stable_partition(askers.begin(), askers.end(),
+  std::stable_partition(requesters.begin(), requesters.end(),
                         [&](sim::NodeId id) { return id.value >= nodes_; });
-  for (const sim::NodeId asker : askers) {
+  for (const sim::NodeId requester : requesters) {
     // Each reason, with the peers to which it applies.
     std::vector<std::pair<std::string, std::vector<std::string>>> waits;
     for (std::uint32_t id = 0; id < result_.node_names.size(); ++id) {
-      if (between(asker, {id}).sent == 0) continue;
-      const std::string words = fate(asker, {id});
+      if (between(requester, {id}).sent == 0) continue;
+      const std::string words = describe_link(requester, {id});
       if (words.empty()) continue;
       auto same = std::ranges::find(waits, words, [](const auto& wait) { return wait.first; });
       if (same == waits.end()) same = waits.insert(waits.end(), {words, {}});
       same->second.push_back(result_.node_names[id]);
     }
     for (const auto& [words, others] : waits) {
-      finding.lines.push_back(result_.node_names[asker.value] + role_of(asker) + " waits for " +
-                              enumerated(others) + ": " + words);
+      graph.lines.push_back(result_.node_names[requester.value] + role_of(requester) +
+                            " waits for " + enumerated(others) + ": " + words);
     }
   }
-  return finding;
+  return graph;
 }
 
 }  // namespace ordeal::tools

@@ -12,11 +12,11 @@
 namespace ordeal::tools {
 
 /// Collects per-link message statistics for the duration of an outage.
-class WhoWaits {
+class WaitGraph {
  public:
   /// The first `nodes` machines run the protocol; the others are treated as clients.
   /// REQUIRES: `result` belongs to the analyzed run and outlives this object.
-  WhoWaits(const RunResult& result, std::size_t nodes, const Outage& outage)
+  WaitGraph(const RunResult& result, std::size_t nodes, const Outage& outage)
       : result_(result), nodes_(nodes), outage_(outage) {}
 
   /// Processes the next trace event. Events outside the outage are ignored.
@@ -24,20 +24,20 @@ class WhoWaits {
   /// Returns a diagnostic with lines such as "n1, leader of term 2, waits for n2 and n3:
   /// AppendEntries arrives, but the reply is lost (cut)". Clients are listed first. The
   /// diagnostic has no lines if no machine is waiting.
-  protocols::Finding finding() const;
+  protocols::Diagnostic diagnostic() const;
 
  private:
   /// Message statistics for one direction of a link.
   struct Traffic {
     std::uint64_t sent = 0;
     std::uint64_t arrived = 0;
-    std::string type;    // Type of the last message sent.
-    std::string lost;    // Reason for the last drop.
-    sim::Payload heard;  // Last message delivered.
+    std::string type;             // Type of the last message sent.
+    std::string lost;             // Reason for the last drop.
+    sim::Payload last_delivered;  // Last message delivered.
   };
 
   const Traffic& between(sim::NodeId from, sim::NodeId to) const;
-  std::string fate(sim::NodeId asker, sim::NodeId asked) const;
+  std::string describe_link(sim::NodeId requester, sim::NodeId responder) const;
   std::string role_of(sim::NodeId node) const;
 
   const RunResult& result_;

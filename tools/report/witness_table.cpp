@@ -22,7 +22,8 @@ constexpr std::size_t kColumnCount = std::tuple_size_v<Row>;
 std::string parts_lines(const Style& style, const checkers::History& history,
                         const checkers::Operation& operation) {
   const std::size_t columns = terminal().columns - kPartsIndent;
-  const std::vector<std::string> lines = wrapped(parts_text(style, history, operation), columns);
+  const std::vector<std::string> lines =
+      wrapped(micro_operations_text(style, history, operation), columns);
   const std::size_t lines_max = (kPartColumnsMax + columns - 1) / columns;
   std::string out;
   for (std::size_t i = 0; i < std::min(lines.size(), lines_max); ++i) {
@@ -47,7 +48,7 @@ Widths widths_of(const std::vector<Row>& rows) {
   return widths;
 }
 
-bool fits_the_page(const Widths& widths) {
+bool fits_terminal(const Widths& widths) {
   std::size_t total = kIndent + kMarkColumns;
   for (const std::size_t width : widths) total += width == 0 ? 0 : width + 2;
   return total <= terminal().columns;
@@ -87,7 +88,7 @@ std::string table_text(const Style& style, const checkers::History& history,
   rows.insert(rows.begin(), operation_headings());
   if (!has_servers) rows.front().back().clear();
   const Widths widths = widths_of(rows);
-  const bool is_table = fits_the_page(widths);
+  const bool is_table = fits_terminal(widths);
   std::string out;
   if (is_table) {
     out = style.painted(Tint::dim, without_trailing_blanks(line_of(rows[0], widths))) + '\n';

@@ -18,9 +18,9 @@ struct UnavailablePeriod {
 };
 
 // Returns the longest wait that still counts as normal latency.
-sim::Duration latency_threshold(const std::vector<Waiting>& waits) {
+sim::Duration latency_threshold(const std::vector<ClientWait>& waits) {
   std::vector<sim::Duration> spans;
-  for (const Waiting& wait : waits) {
+  for (const ClientWait& wait : waits) {
     if (wait.is_served) spans.push_back(wait.ended - wait.began);
   }
   if (spans.empty()) return kShortestOutage;
@@ -30,22 +30,22 @@ sim::Duration latency_threshold(const std::vector<Waiting>& waits) {
 }
 
 // Returns the gaps between responses that exceed `threshold`, in chronological order. The
-// first gap begins at the end of cluster startup and is included whatever its length.
-std::vector<UnavailablePeriod> silences_of(const std::vector<Waiting>& waits, sim::Time end,
-                                           sim::Duration threshold) {
-  std::vector<sim::Time> answers;
-  for (const Waiting& wait : waits) {
-    if (wait.is_served && wait.ended < end) answers.push_back(wait.ended);
+// first gap begins at the end of cluster startup and is included regardless of its length.
+std::vector<UnavailablePeriod> response_gaps(const std::vector<ClientWait>& waits, sim::Time end,
+                                             sim::Duration threshold) {
+  std::vector<sim::Time> response_times;
+  for (const ClientWait& wait : waits) {
+    if (wait.is_served && wait.ended < end) response_times.push_back(wait.ended);
   }
-  answers.push_back(end);
-  std::sort(answers.begin(), answers.end());
-  std::vector<UnavailablePeriod> silences;
-  sim::Time before = std::min(answers.front(), sim::Time{} + kStart);
-  for (const sim::Time answer : answers) {
-    if (answer - before > threshold || silences.empty()) silences.push_back({before, answer});
-    before = answer;
+  response_times.push_back(end);
+  std::sort(response_times.begin(), response_times.end());
+  std::vector<UnavailablePeriod> gaps;
+  sim::Time before = std::min(response_times.front(), sim::Time{} + kStart);
+  for (const sim::Time response_time : response_times) {
+    if (response_time - before > threshold || gaps.empty()) gaps.push_back({before, response_time});
+    before = response_time;
   }
-  return silences;
+  return gaps;
 }
 
 }  // namespace
@@ -55,40 +55,36 @@ std::optional<Outage> Availability::longest() const {
   return found == outages.end() ? std::nullopt : std::optional(*found);
 }
 
-Availability availability_of(const std::vector<Waiting>& waits, sim::Time end,
+Availability availability_of(const std::vector<ClientWait>& waits, sim::Time end,
                              std::optional<sim::Duration> allowed) {
   const sim::Duration threshold =
       std::min(latency_threshold(waits), allowed.value_or(kLongestWait));
-  std::vector<UnavailablePeriod> silences = silences_of(waits, end, threshold);
-  for (const Waiting& wait : waits) {
+  std::vector<UnavailablePeriod> gaps = response_gaps(waits, end, threshold);
+  for (const ClientWait& wait : waits) {
     if (wait.is_served && wait.ended - wait.began <= threshold) continue;
-    const auto is_over = [&](const UnavailablePeriod& silence) {
-      return silence.ended <= wait.began;
-    };
-    auto silence = std::partition_point(silences.begin(), silences.end(), is_over);
-    for (; silence != silences.end() && silence->began < wait.ended; ++silence) {
-      const Outage part{std::max(wait.began, silence->began), std::min(wait.ended, silence->ended)};
-      Outage& all = silence->waited ? *silence->waited : silence->waited.emplace(part);
+    const auto is_over = [&](const UnavailablePeriod& gap) { return gap.ended <= wait.began; };
+    auto gap = std::partition_point(gaps.begin(), gaps.end(), is_over);
+    for (; gap != gaps.end() && gap->began < wait.ended; ++gap) {
+      const Outage part{std::max(wait.began, gap->began), std::min(wait.ended, gap->ended)};
+      Outage& all = gap->waited ? *gap->waited : gap->waited.emplace(part);
       all = {std::min(all.began, part.began), std::max(all.ended, part.ended)};
     }
   }
   // A wait that began before the outage ended extends the outage until that wait ends, even if the
   // client was eventually served.
-  for (const Waiting& wait : waits) {
-    const auto is_over = [&](const UnavailablePeriod& silence) {
-      return silence.ended < wait.ended;
-    };
-    const auto silence = std::partition_point(silences.begin(), silences.end(), is_over);
-    if (silence == silences.end() || !silence->waited) continue;
-    Outage& all = *silence->waited;
+  for (const ClientWait& wait : waits) {
+    const auto is_over = [&](const UnavailablePeriod& gap) { return gap.ended < wait.ended; };
+    const auto gap = std::partition_point(gaps.begin(), gaps.end(), is_over);
+    if (gap == gaps.end() || !gap->waited) continue;
+    Outage& all = *gap->waited;
     if (wait.began <= all.ended && wait.ended > all.ended) all.ended = wait.ended;
   }
   Availability found;
-  found.measured = end - silences.front().began;
-  for (const UnavailablePeriod& silence : silences) {
-    if (!silence.waited || silence.waited->length() <= threshold) continue;
-    found.down += silence.waited->length();
-    found.outages.push_back(*silence.waited);
+  found.measured = end - gaps.front().began;
+  for (const UnavailablePeriod& gap : gaps) {
+    if (!gap.waited || gap.waited->length() <= threshold) continue;
+    found.down += gap.waited->length();
+    found.outages.push_back(*gap.waited);
   }
   return found;
 }

@@ -8,7 +8,7 @@
 // outage, unless it lies between two unsuccessful waits. Normal latency is not an outage either:
 // gaps shorter than half a second or three times the run's median latency are ignored, unless the
 // check sets a lower limit. Startup is also ignored, for up to a second before the first response.
-// A response that tells a blocking operation to keep waiting (e.g. for a held lock) counts as
+// A response that makes a blocking operation keep waiting (e.g. for a held lock) counts as
 // service: see ClientOptions::on_blocked.
 
 #include <optional>
@@ -19,7 +19,7 @@
 namespace ordeal::tools {
 
 /// The interval during which a client waited for one operation, and whether it was served.
-struct Waiting {
+struct ClientWait {
   sim::Time began{};
   sim::Time ended{};
   bool is_served = false;
@@ -43,7 +43,7 @@ struct Availability {
 
 /// Computes availability up to `end`. If `allowed` (the longest permitted outage) is below the
 /// usual threshold, it becomes the threshold, so that every longer outage is reported.
-Availability availability_of(const std::vector<Waiting>& waits, sim::Time end,
+Availability availability_of(const std::vector<ClientWait>& waits, sim::Time end,
                              std::optional<sim::Duration> allowed = std::nullopt);
 
 }  // namespace ordeal::tools

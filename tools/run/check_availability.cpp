@@ -30,9 +30,9 @@ std::string describe_slow_recovery(const Check& check, const Availability& found
   const sim::Duration longest = outage ? outage->length() : sim::Duration{};
   const std::string lasted = sim::seconds_text(longest);
   const auto at_least = static_cast<std::uint64_t>(check.at_least_percent);
-  const bool is_too_seldom = served * 100 < at_least * measured;
+  const bool is_below_share = served * 100 < at_least * measured;
   const bool is_too_long = check.outage_at_most && longest > *check.outage_at_most;
-  if (!is_too_seldom && !is_too_long) {
+  if (!is_below_share && !is_too_long) {
     if (at_least > 0) summary = share + " >= " + wanted;
     if (!check.outage_at_most) return "";
     summary += (at_least > 0 ? ", " : "") + ("longest outage " + lasted) +
@@ -40,7 +40,7 @@ std::string describe_slow_recovery(const Check& check, const Availability& found
     return "";
   }
   std::string text = "not available: clients were served " + share + " of the time";
-  if (is_too_seldom) text += ", " + wanted + " is required";
+  if (is_below_share) text += ", " + wanted + " is required";
   text += "; the longest outage lasted " + lasted + ", from " + instant_text(outage->began) + " on";
   if (is_too_long) {
     text += ", and " + sim::duration_text(*check.outage_at_most) + " are allowed";
@@ -50,14 +50,15 @@ std::string describe_slow_recovery(const Check& check, const Availability& found
 
 // A liveness violation: enough nodes were healthy for the whole time bound of the check, yet no
 // client was served during that time.
-struct BrokenPromise {
+struct LivenessViolation {
   Outage outage;  // the part since the nodes in `healthy` became healthy
   std::vector<sim::NodeId> healthy;
 };
 
-std::optional<BrokenPromise> broken_promise(const std::vector<Outage>& outages,
-                                            sim::Duration within, const Machines& machines,
-                                            const RunResult& result) {
+std::optional<LivenessViolation> find_liveness_violation(const std::vector<Outage>& outages,
+                                                         sim::Duration within,
+                                                         const ClusterSize& machines,
+                                                         const RunResult& result) {
   for (const Outage& outage : outages) {
     std::vector<sim::Time> beginnings = {outage.began};
     for (const sim::FaultRecord& fault : result.faults) {
@@ -82,32 +83,33 @@ std::optional<BrokenPromise> broken_promise(const std::vector<Outage>& outages,
 
 // Returns the run's waits. If the clients were idle before the final reads, an entry is added that
 // ends any outage there: without requests, nothing shows that the cluster was still unavailable.
-std::vector<Waiting> waits_split_at_final_reads(const Scenario& scenario, const RunResult& result) {
+std::vector<ClientWait> waits_split_at_final_reads(const Scenario& scenario,
+                                                   const RunResult& result) {
   sim::Time final_reads = sim::kEndOfTime;
   sim::Time workload_ended{};
-  for (const Waiting& wait : result.waits) {
+  for (const ClientWait& wait : result.waits) {
     if (wait.began >= sim::Time{} + scenario.run_time) {
       final_reads = std::min(final_reads, wait.began);
     } else {
       workload_ended = std::max(workload_ended, wait.ended);
     }
   }
-  std::vector<Waiting> waits = result.waits;
+  std::vector<ClientWait> waits = result.waits;
   if (final_reads != sim::kEndOfTime && workload_ended < final_reads) {
     waits.push_back({final_reads, final_reads, true});
   }
   return waits;
 }
 
-void check_promise(const Scenario& scenario, sim::Duration within, const RunResult& result,
-                   CheckResult& outcome) {
-  const Machines machines{scenario.nodes.size(), result.node_names.size()};
+void check_liveness(const Scenario& scenario, sim::Duration within, const RunResult& result,
+                    CheckResult& outcome) {
+  const ClusterSize machines{scenario.nodes.size(), result.node_names.size()};
   const sim::Time end = sim::Time{} + result.simulated;
   const Availability found =
       availability_of(waits_split_at_final_reads(scenario, result), end, within);
   const std::string needed =
       std::to_string(result.nodes_needed) + " of " + counted(machines.nodes, "node");
-  const auto broken = broken_promise(found.outages, within, machines, result);
+  const auto broken = find_liveness_violation(found.outages, within, machines, result);
   if (!broken) {
     outcome.summary += (outcome.summary.empty() ? "" : ", ") +
                        ("served within " + sim::duration_text(within)) + " while " + needed +
@@ -124,7 +126,7 @@ void check_promise(const Scenario& scenario, sim::Duration within, const RunResu
   std::vector<std::string> healthy;
   for (const sim::NodeId node : broken->healthy) healthy.push_back(result.node_names[node.value]);
   outcome.verdict = RunVerdict::violation;
-  outcome.code = kPromiseCode;
+  outcome.code = kLivenessCode;
   outcome.outage = broken->outage;
   outcome.title = "no client was served for " + sim::seconds_text(broken->outage.length()) +
                   ", from " + instant_text(broken->outage.began) + " on, though " +
@@ -142,7 +144,7 @@ CheckResult check_availability(const Scenario& scenario, const Check& check,
   outcome.name = "available";
   if (result.waits.empty()) {
     outcome.verdict = RunVerdict::inconclusive;
-    outcome.code = kNothingCode;
+    outcome.code = kNoEvidenceCode;
     outcome.title = "no client sent a request, so availability is unknown";
     return outcome;
   }
@@ -157,7 +159,7 @@ CheckResult check_availability(const Scenario& scenario, const Check& check,
     outcome.verdict = RunVerdict::violation;
     outcome.code = kOutageCode;
   } else if (check.served_within) {
-    check_promise(scenario, *check.served_within, result, outcome);
+    check_liveness(scenario, *check.served_within, result, outcome);
   }
   return outcome;
 }

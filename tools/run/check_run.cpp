@@ -9,8 +9,8 @@
 #include <utility>
 
 #include "checkers/core/codes.hpp"
-#include "checkers/registry/border.hpp"
 #include "checkers/registry/certify.hpp"
+#include "checkers/registry/model_bounds.hpp"
 #include "checkers/registry/registry.hpp"
 #include "tools/run/certificate_text.hpp"
 #include "tools/run/check_availability.hpp"
@@ -109,7 +109,7 @@ std::size_t checked_key_count(const checkers::History& history, const checkers::
   return keys.size();
 }
 
-CheckResult ask_checker(const Check& check, const Scenario& scenario, RunResult& result) {
+CheckResult run_checker(const Check& check, const Scenario& scenario, RunResult& result) {
   CheckResult outcome;
   outcome.check = check;
   outcome.name = check.name;
@@ -117,7 +117,7 @@ CheckResult ask_checker(const Check& check, const Scenario& scenario, RunResult&
   sim::require(row != nullptr, "a scenario's checkers must be registered");
   checkers::HistoryChecker history_checker(result.history,
                                            check_options_of(check, scenario.workload));
-  checkers::Report report = history_checker.ask(*row);
+  checkers::Report report = history_checker.check(*row);
   if (relies_on_final_reads(report) && lacks_final_state(scenario, result)) {
     if (finds_only_missing_updates(report)) return unknown_final_state(check, scenario, result);
     if (!result.has_final_reads && !result.failure && report.verdict == checkers::Verdict::kValid) {
@@ -149,7 +149,7 @@ CheckResult ask_checker(const Check& check, const Scenario& scenario, RunResult&
   return outcome;
 }
 
-CheckResult ask_property(const Check& check, const protocols::Property& property) {
+CheckResult check_property(const Check& check, const protocols::Property& property) {
   CheckResult outcome;
   outcome.check = check;
   outcome.name = property.name;
@@ -157,36 +157,38 @@ CheckResult ask_property(const Check& check, const protocols::Property& property
   if (property.kind == protocols::PropertyKind::sometimes) {
     // The scenario names this `sometimes` property explicitly, so a run in which it never held is
     // vacuous and counts as inconclusive.
-    outcome.verdict = property.looks == 0 ? RunVerdict::inconclusive : RunVerdict::pass;
-    outcome.code = property.looks == 0 ? kVacuousCode : "";
-    outcome.title = property.looks == 0 ? property.name + " never came true in this run" : "";
-    outcome.summary = "came true " + std::to_string(property.looks) + " times";
+    outcome.verdict = property.checks == 0 ? RunVerdict::inconclusive : RunVerdict::pass;
+    outcome.code = property.checks == 0 ? kVacuousCode : "";
+    outcome.title = property.checks == 0 ? property.name + " never came true in this run" : "";
+    outcome.summary = "came true " + std::to_string(property.checks) + " times";
   } else if (property.is_violated()) {
     outcome.verdict = RunVerdict::violation;
     outcome.code = kPropertyCode;
-    outcome.title = property.name + ": " + property.first_break;
+    outcome.title = property.name + ": " + property.first_violation;
   } else {
-    outcome.summary = "looked " + std::to_string(property.looks) + " times";
+    outcome.summary = "checked " + std::to_string(property.checks) + " times";
   }
   return outcome;
 }
 
 // Returns true if the run is vacuous: clients were meant to issue operations and none succeeded. An
 // operation that failed exactly as the script specified counts as evidence too.
-bool shows_nothing(const Scenario& scenario, const RunResult& result) {
+bool is_vacuous(const Scenario& scenario, const RunResult& result) {
   const bool has_clients = scenario.clients.count > 0;
-  const bool has_asking_step = std::ranges::any_of(scenario.steps, [](const Step& step) {
+  const bool has_request_step = std::ranges::any_of(scenario.steps, [](const Step& step) {
     return step.kind == StepKind::perform || step.kind == StepKind::begin;
   });
-  const bool was_to_ask = result.has_asked || has_asking_step || !scenario.workload.is_only_steps();
-  return has_clients && was_to_ask && result.operations_ok + result.operations_stated == 0;
+  const bool expects_requests =
+      result.has_requests || has_request_step || !scenario.workload.is_script_only();
+  return has_clients && expects_requests &&
+         result.operations_ok + result.operations_as_scripted == 0;
 }
 
 CheckResult nothing_succeeded(const RunResult& result) {
   CheckResult outcome;
   outcome.name = "evidence";
   outcome.verdict = RunVerdict::inconclusive;
-  outcome.code = kNothingCode;
+  outcome.code = kNoEvidenceCode;
   const std::string what =
       result.operations == 0 ? "no operation was performed"
       : result.operations == 1
@@ -202,7 +204,7 @@ void check_run(const Scenario& scenario, RunResult& result) {
   for (const Check& check : scenario.checks) {
     switch (check.kind) {
       case Check::Kind::checker:
-        result.checks.push_back(ask_checker(check, scenario, result));
+        result.checks.push_back(run_checker(check, scenario, result));
         break;
       case Check::Kind::available:
         result.checks.push_back(check_availability(scenario, check, result));
@@ -210,33 +212,33 @@ void check_run(const Scenario& scenario, RunResult& result) {
       case Check::Kind::properties:
       case Check::Kind::property:
         for (const protocols::Property& property : result.properties) {
-          const bool is_asked = check.kind == Check::Kind::property
-                                    ? property.name == check.name
-                                    : property.kind != protocols::PropertyKind::sometimes;
-          if (is_asked) result.checks.push_back(ask_property(check, property));
+          const bool is_requested = check.kind == Check::Kind::property
+                                        ? property.name == check.name
+                                        : property.kind != protocols::PropertyKind::sometimes;
+          if (is_requested) result.checks.push_back(check_property(check, property));
         }
         break;
     }
   }
-  if (shows_nothing(scenario, result)) result.checks.push_back(nothing_succeeded(result));
+  if (is_vacuous(scenario, result)) result.checks.push_back(nothing_succeeded(result));
   if (result.failure) result.verdict = RunVerdict::broken;
   for (const CheckResult& check : result.checks) {
     result.verdict = std::max(result.verdict, check.verdict);
   }
   // If the run deviated from its script, the check results say nothing about the scripted case.
-  const bool went_otherwise = result.failure && result.failure->kind == sim::FailureKind::script;
-  if (went_otherwise) result.verdict = RunVerdict::broken;
+  const bool left_script = result.failure && result.failure->kind == sim::FailureKind::script;
+  if (left_script) result.verdict = RunVerdict::broken;
 }
 
-void find_borders(const Scenario& scenario, RunResult& result) {
+void classify_histories(const Scenario& scenario, RunResult& result) {
   for (CheckResult& check : result.checks) {
     const bool is_violated = check.report && check.verdict == RunVerdict::violation;
-    if (!check.report || (!is_violated && !check.check.border)) continue;
-    const checkers::BorderLimits limits =
-        check.check.border ? checkers::kWholeBorder : checkers::BorderLimits();
+    if (!check.report || (!is_violated && !check.check.classify)) continue;
+    const checkers::ModelBoundsLimits limits =
+        check.check.classify ? checkers::kUnboundedModelLimits : checkers::ModelBoundsLimits();
     checkers::HistoryChecker history_checker(result.history,
                                              check_options_of(check.check, scenario.workload));
-    complete_border(history_checker, limits, *check.report);
+    find_model_bounds(history_checker, limits, *check.report);
   }
 }
 

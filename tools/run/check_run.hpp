@@ -11,8 +11,8 @@ namespace ordeal::tools {
 void check_run(const Scenario& scenario, RunResult& result);
 
 /// Adds the strongest satisfied and weakest violated consistency models to the report of each
-/// checker that found a violation or has `border` set. Unless `border` is set, the search is
-/// limited in operations and steps (see `checkers::BorderLimits`).
-void find_borders(const Scenario& scenario, RunResult& result);
+/// checker that found a violation or has `classify` set. Unless `classify` is set, the search is
+/// limited in operations and steps (see `checkers::ModelBoundsLimits`).
+void classify_histories(const Scenario& scenario, RunResult& result);
 
 }  // namespace ordeal::tools

@@ -6,7 +6,8 @@
 #include <set>
 #include <utility>
 
-#include "sim/faults/words.hpp"
+#include "sim/faults/fault_text.hpp"
+#include "sim/faults/registry.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -52,25 +53,29 @@ const OutcomeSpec& spec_of(FaultOutcome outcome) {
   return kOutcomes[static_cast<std::size_t>(outcome)];
 }
 
-// Why a fault of each kind can find its target and still have no effect. Other kinds either always
-// take effect or act on links.
-constexpr std::array<std::pair<std::string_view, FaultOutcome>, 7> kIdleOutcomes = {{
-    {"hold", FaultOutcome::no_matching_message},
-    {"drop", FaultOutcome::no_matching_message},
-    {"slow_node", FaultOutcome::no_event},
-    {"stall", FaultOutcome::no_sync},
-    {"write_error", FaultOutcome::no_sync},
-    {"bit_flip", FaultOutcome::file_not_read},
-    {"clock", FaultOutcome::clock_not_read},
-}};
+FaultOutcome outcome_of(sim::IdleReason reason) {
+  switch (reason) {
+    case sim::IdleReason::no_traffic:
+      return FaultOutcome::no_traffic;
+    case sim::IdleReason::no_matching_message:
+      return FaultOutcome::no_matching_message;
+    case sim::IdleReason::no_event:
+      return FaultOutcome::no_event;
+    case sim::IdleReason::no_sync:
+      return FaultOutcome::no_sync;
+    case sim::IdleReason::file_not_read:
+      return FaultOutcome::file_not_read;
+    case sim::IdleReason::clock_not_read:
+      return FaultOutcome::clock_not_read;
+  }
+  return FaultOutcome::no_traffic;
+}
 
 FaultOutcome outcome_of(const sim::FaultRecord& record) {
   if (record.has_acted) return FaultOutcome::took_effect;
   if (!record.affected_any_node) return FaultOutcome::no_target;
-  for (const auto& [kind, outcome] : kIdleOutcomes) {
-    if (kind == record.kind) return outcome;
-  }
-  return FaultOutcome::no_traffic;
+  const sim::FaultSpec* spec = sim::find_fault(record.kind);
+  return spec != nullptr ? outcome_of(spec->idle_reason) : FaultOutcome::no_traffic;
 }
 
 FaultOutcome outcome_of(sim::SkippedFault::Reason reason) {
@@ -85,7 +90,8 @@ FaultOutcome outcome_if_not_begun(const Scenario& scenario, const sim::FaultDriv
                                   const sim::PlannedFault& planned) {
   if (driver.was_disabled(planned.id)) return FaultOutcome::disabled;
   const bool is_late = planned.at && *planned.at >= sim::Time{} + scenario.run_time;
-  return planned.moment && !is_late ? FaultOutcome::trigger_not_fired : FaultOutcome::after_the_end;
+  return planned.trigger && !is_late ? FaultOutcome::trigger_not_fired
+                                     : FaultOutcome::after_the_end;
 }
 
 // Returns the requested faults, each with the outcome that it has if nothing is planned for it.
@@ -99,7 +105,7 @@ std::vector<FaultEffect> requested_faults(const Scenario& scenario) {
     if (step.kind == StepKind::fault) add(step.fault);
   }
   for (const sim::RandomFaults& generator : scenario.random_faults) {
-    const bool is_late = generator.first.value_or(generator.every_least) >= scenario.run_time;
+    const bool is_late = generator.first.value_or(generator.every_min) >= scenario.run_time;
     const auto outcome = is_late ? FaultOutcome::after_the_end : FaultOutcome::not_drawn;
     for (const std::string& kind : generator.kinds)
       effects.push_back({generator.id, kind, outcome});
@@ -111,16 +117,16 @@ std::vector<FaultEffect> requested_faults(const Scenario& scenario) {
 }
 
 // Returns "stall: n1, file: wal".
-std::string flow_text(const sim::FaultFields& words) {
+std::string flow_text(const sim::FaultFields& fields) {
   std::string text;
-  for (const auto& [key, value] : words) text += (text.empty() ? "" : ", ") + key + ": " + value;
+  for (const auto& [key, value] : fields) text += (text.empty() ? "" : ", ") + key + ": " + value;
   return text;
 }
 
 std::string flow_text(const sim::PlannedFault& planned) {
-  const std::string fault = flow_text(planned.fault->words());
-  if (!planned.moment) return fault;
-  return "at: {" + flow_text(sim::moment_words(*planned.moment)) + "}, " + fault;
+  const std::string fault = flow_text(planned.fault->fields());
+  if (!planned.trigger) return fault;
+  return "at: {" + flow_text(sim::trigger_fields(*planned.trigger)) + "}, " + fault;
 }
 
 // Returns the location and the text of a request. `kinds` selects among the kinds of a generator.
@@ -128,17 +134,17 @@ std::string request_text(const Scenario& scenario, const std::string& id,
                          const std::vector<std::string>& kinds) {
   for (const Step& step : scenario.steps) {
     if (step.kind != StepKind::fault || step.fault.id != id) continue;
-    return step.place.file + ':' + std::to_string(step.place.line) + ':' +
-           std::to_string(step.place.column) + ": {" + flow_text(step.fault) + '}';
+    return step.location.file + ':' + std::to_string(step.location.line) + ':' +
+           std::to_string(step.location.column) + ": {" + flow_text(step.fault) + '}';
   }
   const auto planned = std::ranges::find(scenario.faults, id, &sim::PlannedFault::id);
   const auto generator = std::ranges::find(scenario.random_faults, id, &sim::RandomFaults::id);
   const std::string text = planned != scenario.faults.end() ? flow_text(*planned)
                            : generator == scenario.random_faults.end()
                                ? "each: " + sim::names_text(kinds)
-                           : generator->repeated ? flow_text(generator->repeated->words())
+                           : generator->repeated ? flow_text(generator->repeated->fields())
                                                  : "random: " + sim::names_text(kinds);
-  return scenario.place.file + ": fault " + id + " {" + text + '}';
+  return scenario.location.file + ": fault " + id + " {" + text + '}';
 }
 
 }  // namespace

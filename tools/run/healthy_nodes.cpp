@@ -1,8 +1,8 @@
 #include "tools/run/healthy_nodes.hpp"
 
 #include <algorithm>
-#include <array>
-#include <string_view>
+
+#include "sim/faults/registry.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -19,11 +19,10 @@ bool is_touched(const std::vector<const sim::FaultRecord*>& faults, sim::NodeId 
 }
 
 bool is_gray_failure(const sim::FaultRecord& fault, const protocols::LeaderCondition& condition) {
-  constexpr std::array<std::string_view, 9> kDegrading = {
-      "slow", "slow_node", "throttle", "stall", "loss", "reorder", "corrupt", "hold", "drop"};
-  constexpr std::array<std::string_view, 2> kPartialCuts = {"one_way", "ring"};
-  return std::ranges::count(kDegrading, fault.kind) != 0 ||
-         (!condition.tolerates_partial_cuts && std::ranges::count(kPartialCuts, fault.kind) != 0);
+  const sim::FaultSpec* spec = sim::find_fault(fault.kind);
+  const sim::GrayFailure gray = spec != nullptr ? spec->gray_failure : sim::GrayFailure::no;
+  return gray == sim::GrayFailure::degradation ||
+         (gray == sim::GrayFailure::partial_cut && !condition.tolerates_partial_cuts);
 }
 
 // Returns true if the fault affects the node or one of its links to the other `machines`.
@@ -68,7 +67,8 @@ const sim::FaultRecord* gray_failure_of_leader(const RunResult& result, sim::Tim
 }
 
 std::vector<sim::NodeId> healthy_nodes(const std::vector<sim::FaultRecord>& faults,
-                                       const Machines& machines, sim::Time begin, sim::Time end) {
+                                       const ClusterSize& machines, sim::Time begin,
+                                       sim::Time end) {
   std::vector<const sim::FaultRecord*> active;
   std::vector<bool> is_victim(machines.all, false);
   for (const sim::FaultRecord& fault : faults) {

@@ -13,7 +13,7 @@ namespace ordeal::tools {
 
 /// The machines that faults can affect. Of `all` machines, the first `nodes` ids are protocol nodes
 /// and the rest are clients.
-struct Machines {
+struct ClusterSize {
   std::size_t nodes = 0;
   std::size_t all = 0;
 };
@@ -24,7 +24,7 @@ struct Machines {
 /// or forever if it never is. Returns an empty set if a fault affects a client, because that
 /// client's waiting time says little about the nodes.
 std::vector<sim::NodeId> healthy_nodes(const std::vector<sim::FaultRecord>& faults,
-                                       const Machines& machines, sim::Time begin, sim::Time end);
+                                       const ClusterSize& machines, sim::Time begin, sim::Time end);
 
 /// Returns a fault that breaks the protocol's leader condition between `begin` and `end`: a gray
 /// failure of a node while it has one of the condition's roles. Returns null if there is none.

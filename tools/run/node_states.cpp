@@ -10,7 +10,7 @@ constexpr std::size_t kCellsMax = 12;
 
 }  // namespace
 
-void NodeStandings::add(const sim::TraceEvent& event, sim::NodeNames names) {
+void NodeStatusTracker::add(const sim::TraceEvent& event, sim::NodeNames names) {
   using enum sim::EventKind;
   if (event.node == sim::kNoNode) return;
   Node& node = nodes_[event.node];
@@ -25,7 +25,7 @@ void NodeStandings::add(const sim::TraceEvent& event, sim::NodeNames names) {
   node.role += " of " + role_number_ + ' ' + std::to_string(event.detail);
 }
 
-void NodeStandings::set_state(sim::NodeId node, const std::vector<protocols::StateRow>& rows) {
+void NodeStatusTracker::set_state(sim::NodeId node, const std::vector<protocols::StateRow>& rows) {
   std::string text;
   for (const protocols::StateRow& row : rows) {
     const std::size_t first = row.cells.size() - std::min(row.cells.size(), kCellsMax);
@@ -35,7 +35,7 @@ void NodeStandings::set_state(sim::NodeId node, const std::vector<protocols::Sta
   nodes_[node].state = text;
 }
 
-std::vector<std::string> NodeStandings::lines() const {
+std::vector<std::string> NodeStatusTracker::lines() const {
   std::vector<std::string> lines;
   for (const auto& [id, node] : nodes_) {
     if (node.role.empty() && node.state.empty()) continue;  // a client node
@@ -47,36 +47,36 @@ std::vector<std::string> NodeStandings::lines() const {
   return lines;
 }
 
-std::vector<std::string> standings_at(sim::Time instant, const Scenario& scenario,
-                                      const protocols::ProtocolSpec& spec,
-                                      const RunOptions& options) {
-  NodeStandings standings(spec);
+std::vector<std::string> node_statuses_at(sim::Time instant, const Scenario& scenario,
+                                          const protocols::ProtocolSpec& spec,
+                                          const RunOptions& options) {
+  NodeStatusTracker statuses(spec);
   sim::World* world = nullptr;
   RunOptions until = options;
   until.on_event = [&](std::uint64_t, const sim::TraceEvent& event, sim::NodeNames names) {
-    standings.add(event, names);
+    statuses.add(event, names);
   };
   until.on_world = [&, others = options.on_world](sim::World* made) {
     world = made;
     if (made != nullptr && spec.watch_states) {
       spec.watch_states(*made, [&](const sim::Node& node, const auto& rows) {
-        standings.set_state(node.id(), rows);
+        statuses.set_state(node.id(), rows);
       });
     }
     if (others) others(made);
   };
   OngoingRun run(scenario, spec, until);
-  run.go_to(instant);
+  run.advance_to(instant);
   std::vector<std::string> names;
   for (std::uint32_t id = 0; id < world->node_count(); ++id) {
     names.push_back(world->node({id}).name());
   }
   for (std::uint32_t id = 0; id < scenario.nodes.size(); ++id) {
     const std::string state = world->node({id}).state_text({&names});
-    if (!state.empty()) standings.set_state({id}, state);
+    if (!state.empty()) statuses.set_state({id}, state);
   }
   until.on_world(nullptr);
-  return standings.lines();
+  return statuses.lines();
 }
 
 }  // namespace ordeal::tools

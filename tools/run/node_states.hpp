@@ -13,9 +13,10 @@ namespace ordeal::tools {
 
 /// Tracks the status of each node. The caller adds trace events in order, up to the instant of
 /// interest.
-class NodeStandings {
+class NodeStatusTracker {
  public:
-  explicit NodeStandings(const protocols::ProtocolSpec& spec) : role_number_(spec.role_number) {}
+  explicit NodeStatusTracker(const protocols::ProtocolSpec& spec)
+      : role_number_(spec.role_number) {}
 
   void add(const sim::TraceEvent& event, sim::NodeNames names);
   /// Records the current state of `node`.
@@ -39,10 +40,10 @@ class NodeStandings {
 };
 
 /// Runs the scenario up to `instant` and returns the nodes' status lines (see
-/// `NodeStandings::lines()`). They include the state that each node program reports through `State
-/// state() const`.
-std::vector<std::string> standings_at(sim::Time instant, const Scenario& scenario,
-                                      const protocols::ProtocolSpec& spec,
-                                      const RunOptions& options);
+/// `NodeStatusTracker::lines()`). They include the state that each node program reports through
+/// `State state() const`.
+std::vector<std::string> node_statuses_at(sim::Time instant, const Scenario& scenario,
+                                          const protocols::ProtocolSpec& spec,
+                                          const RunOptions& options);
 
 }  // namespace ordeal::tools

@@ -30,8 +30,8 @@ bool is_transaction(const checkers::Operation& operation) {
   return operation.function == checkers::Function::kTxn;
 }
 
-std::string parts_text(const Style& style, const checkers::History& history,
-                       const checkers::Operation& operation) {
+std::string micro_operations_text(const Style& style, const checkers::History& history,
+                                  const checkers::Operation& operation) {
   const bool is_known = operation.is_ok() && operation.output.is_list();
   const checkers::Value all = is_known ? operation.output : operation.input;
   if (!all.is_list()) return checkers::operation_text(history, operation);
@@ -52,12 +52,12 @@ std::string parts_text(const Style& style, const checkers::History& history,
 
 OperationCells operation_cells(const Style& style, const checkers::History& history,
                                const checkers::Operation& operation) {
-  const bool in_doubt = operation.is_info() || operation.is_pending();
+  const bool indeterminate = operation.is_info() || operation.is_pending();
   const std::string unit = checkers::has_timestamps(history) ? " s" : "";
   return {
       history.process_text(operation.process),
       checkers::invoked_text(history, operation) + unit,
-      in_doubt ? style.dash() : checkers::completed_text(history, operation) + unit,
+      indeterminate ? style.dash() : checkers::completed_text(history, operation) + unit,
       is_transaction(operation) ? "transaction" : checkers::operation_text(history, operation),
       is_transaction(operation) ? ending_cell(operation) : result_cell(style, history, operation),
       std::string(history.text(operation.served_by))};

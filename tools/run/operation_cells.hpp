@@ -19,13 +19,13 @@ OperationCells operation_headings();
 OperationCells operation_cells(const Style& style, const checkers::History& history,
                                const checkers::Operation& operation);
 
-/// Returns true for a transaction. Its micro-operations do not fit in a cell; use `parts_text()` to
-/// format them.
+/// Returns true for a transaction. Its micro-operations do not fit in a cell; use
+/// `micro_operations_text()` to format them.
 bool is_transaction(const checkers::Operation& operation);
 
 /// Formats the micro-operations of a transaction, with the values read if they are known: "r x → [1
 /// 2], append y 3".
-std::string parts_text(const Style& style, const checkers::History& history,
-                       const checkers::Operation& operation);
+std::string micro_operations_text(const Style& style, const checkers::History& history,
+                                  const checkers::Operation& operation);
 
 }  // namespace ordeal::tools

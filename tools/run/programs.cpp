@@ -4,7 +4,7 @@ namespace ordeal::tools {
 
 protocols::Settings draw_settings(const Scenario& scenario, sim::Decisions& decisions) {
   protocols::Settings settings = scenario.settings;
-  for (const auto& [setting, values] : scenario.drawn_settings) {
+  for (const auto& [setting, values] : scenario.randomized_settings) {
     const std::string name = "settings/" + setting;
     settings[setting] = values[decisions.choice(sim::Name::parse(name), values, name)];
   }

@@ -24,7 +24,7 @@ sim::WorldOptions world_options(const Scenario& scenario, const RunOptions& opti
   world.overrides = options.overrides;
   world.overrides.insert(scenario.overrides.begin(), scenario.overrides.end());
   world.randomness = scenario.randomness;
-  world.answers = options.answers;
+  world.input_bytes = options.input_bytes;
   world.network = scenario.network;
   world.disk = scenario.disk;
   world.limits = scenario.limits;
@@ -77,15 +77,16 @@ class OngoingRun::Run {
         role_number_(spec.role_number),
         world_(world_options(scenario, options)),
         cluster_{world_, {}, scenario.variant, {}} {
-    if (options.list_decisions) world_.decisions().listen();
+    if (options.list_decisions) world_.decisions().start_recording();
     versions_ = add_nodes(scenario, spec, cluster_);
     const std::size_t nodes = scenario.nodes.size();
-    nodes_needed_ = spec.serves_with ? spec.serves_with(cluster_.settings, nodes) : nodes;
+    nodes_needed_ =
+        spec.min_healthy_nodes ? spec.min_healthy_nodes(cluster_.settings, nodes) : nodes;
     if (spec.leader_condition) leader_condition_ = spec.leader_condition(cluster_.settings);
     if (spec.add_auxiliary_nodes) spec.add_auxiliary_nodes(cluster_);
     if (spec.properties) properties_ = spec.properties(cluster_);
     if (spec.client) workload_ = std::make_unique<WorkloadDriver>(cluster_, spec, scenario);
-    if (workload_ && options.list_decisions) workload_->listen();
+    if (workload_ && options.list_decisions) workload_->record_requests();
     set_clocks(scenario, world_);
     std::vector<sim::PlannedFault> plan = plan_faults(scenario, world_, options.seed, skipped_);
     if (options.list_decisions) plan_ = plan;
@@ -114,19 +115,19 @@ class OngoingRun::Run {
   }
 
   // Advances up to and including `instant`, or to the end of the run if that comes first.
-  void go_to(sim::Time instant) {
-    const std::array<Turn, 4> turns = {
-        {{scenario_.run_time / 4, &Run::end_beginning},
+  void advance_to(sim::Time instant) {
+    const std::array<Phase, 4> phases = {
+        {{scenario_.run_time / 4, &Run::end_prefix},
          {scenario_.run_time, &Run::end_faults},
-         {scenario_.run_time + scenario_.recovery_time / 2, &Run::read_everything},
+         {scenario_.run_time + scenario_.recovery_time / 2, &Run::start_final_reads},
          {scenario_.run_time + scenario_.recovery_time, &Run::end}}};
-    while (turns_taken_ < turns.size()) {
-      const Turn& next = turns[turns_taken_];
+    while (phases_done_ < phases.size()) {
+      const Phase& next = phases[phases_done_];
       const sim::Time at = sim::Time{} + next.at;
-      const bool goes_on = run_until(std::min(at, instant));
-      if (goes_on && instant < at) return;
-      ++turns_taken_;
-      if (!goes_on || !(this->*next.take)()) turns_taken_ = turns.size();
+      const bool continues = run_until(std::min(at, instant));
+      if (continues && instant < at) return;
+      ++phases_done_;
+      if (!continues || !(this->*next.take)()) phases_done_ = phases.size();
     }
   }
 
@@ -136,23 +137,23 @@ class OngoingRun::Run {
   }
 
   RunResult result() {
-    look_at_events();
+    process_new_events();
     RunResult result;
     result.seed = options_.seed;
     result.digest = world_.trace().digest();
-    result.beginning_digest = beginning_digest_.value_or(result.digest);
+    result.prefix_digest = prefix_digest_.value_or(result.digest);
     result.event_count = world_.trace().count();
     result.simulated = world_.now().time_since_epoch();
     if (workload_) {
       result.operations = workload_->operation_count();
       result.operations_ok = workload_->ok_count();
-      result.has_asked = workload_->has_asked();
+      result.has_requests = workload_->has_requests();
       result.has_final_reads = workload_->has_final_reads();
       result.waits = workload_->waits();
-      result.asked = workload_->asked();
+      result.requests = workload_->requests();
       result.history = workload_->take_history();
     }
-    if (script_) result.operations_stated = script_->stated_count();
+    if (script_) result.operations_as_scripted = script_->stated_count();
     add_faults(result);
     result.roles = std::move(roles_);
     result.failpoints.insert(world_.failpoints().begin(), world_.failpoints().end());
@@ -162,9 +163,9 @@ class OngoingRun::Run {
     if (properties_) finish_properties(result);
     result.failure = world_.failure();
     result.node_names = node_names_;
-    warn_of_unheard(result);
+    warn_of_unhandled(result);
     result.events = std::move(events_);
-    result.decisions = world_.decisions().asked();
+    result.decisions = world_.decisions().records();
     result.plan = std::move(plan_);
     result.unused_overrides = world_.decisions().unused();
     result.bad_overrides = world_.decisions().bad();
@@ -176,7 +177,7 @@ class OngoingRun::Run {
     if (!world_.failure()) properties_->finish();
     result.had_time_to_converge = properties_->had_time_to_converge();
     result.properties = properties_->all();
-    result.findings = properties_->findings();
+    result.findings = properties_->diagnostics();
     result.determinism = properties_->determinism();
     result.logs = properties_->logs();
   }
@@ -188,15 +189,15 @@ class OngoingRun::Run {
   }
 
   // Adds a warning for each message type that a node received but has no handler for.
-  void warn_of_unheard(RunResult& result) const {
-    for (const sim::World::Unheard& one : world_.unheard()) {
+  void warn_of_unhandled(RunResult& result) const {
+    for (const sim::World::UnhandledMessage& one : world_.unhandled()) {
       result.warnings.push_back("EVD007: " + node_names_[one.node.value] + " got " +
                                 std::string(one.message) +
                                 ", but its program has no handler for it: add it to sim::Handles");
     }
   }
 
-  bool has_broken(std::string_view name) const {
+  bool is_violated(std::string_view name) const {
     return properties_ && std::ranges::any_of(properties_->all(), [name](const auto& property) {
              return property.name == name && property.kind == protocols::PropertyKind::always &&
                     property.is_violated();
@@ -207,12 +208,12 @@ class OngoingRun::Run {
 
  private:
   // A phase transition at a fixed time. `take` returns false to end the run.
-  struct Turn {
+  struct Phase {
     sim::Duration at;
     bool (Run::*take)();
   };
-  bool end_beginning() {
-    beginning_digest_ = world_.trace().digest();
+  bool end_prefix() {
+    prefix_digest_ = world_.trace().digest();
     return options_.part != RunPart::beginning;
   }
   bool end_faults() {
@@ -220,11 +221,11 @@ class OngoingRun::Run {
     if (properties_ && !world_.failure()) properties_->before_healing();
     if (world_.failure() || scenario_.recovery_time == sim::Duration::zero()) return false;
     heal_all_faults(world_, *faults_, cluster_.nodes);
-    if (workload_) workload_->wind_down();
+    if (workload_) workload_->stop_new_operations();
     return true;
   }
-  bool read_everything() {
-    if (workload_) workload_->read_everything();
+  bool start_final_reads() {
+    if (workload_) workload_->start_final_reads();
     return true;
   }
   bool end() { return false; }
@@ -238,24 +239,24 @@ class OngoingRun::Run {
     constexpr std::size_t kMany = 10'000;
     while (true) {
       const sim::Time now = world_.now();
-      const bool is_last = end - now <= stretch_;
-      if (!world_.run_until(is_last ? end : now + stretch_)) return false;
-      const std::size_t seen = look_at_events();
+      const bool is_last = end - now <= batch_span_;
+      if (!world_.run_until(is_last ? end : now + batch_span_)) return false;
+      const std::size_t seen = process_new_events();
       if (is_last) return true;
-      if (seen < kFew) stretch_ *= 2;
-      if (seen > kMany) stretch_ = std::max(stretch_ / 2, sim::Duration(1));
+      if (seen < kFew) batch_span_ *= 2;
+      if (seen > kMany) batch_span_ = std::max(batch_span_ / 2, sim::Duration(1));
     }
   }
 
   // Processes the events emitted since the last call and returns their number.
-  std::size_t look_at_events() {
-    world_.trace().take_events(fresh_);
-    for (sim::TraceEvent& event : fresh_) {
+  std::size_t process_new_events() {
+    world_.trace().take_events(new_events_);
+    for (sim::TraceEvent& event : new_events_) {
       ++seen_;
       if (options_.on_event) options_.on_event(seen_, event, {&node_names_});
       if (options_.keep_events) events_.push_back(std::move(event));
     }
-    return fresh_.size();
+    return new_events_.size();
   }
 
   const Scenario& scenario_;
@@ -274,11 +275,11 @@ class OngoingRun::Run {
   std::vector<sim::SkippedFault> skipped_;
   std::vector<RoleChange> roles_;
   std::vector<std::string> node_names_;
-  std::optional<std::uint64_t> beginning_digest_;
-  std::size_t turns_taken_ = 0;
+  std::optional<std::uint64_t> prefix_digest_;
+  std::size_t phases_done_ = 0;
 
-  sim::Duration stretch_ = std::chrono::milliseconds(1);
-  std::vector<sim::TraceEvent> fresh_;  // the batch of events being processed
+  sim::Duration batch_span_ = std::chrono::milliseconds(1);
+  std::vector<sim::TraceEvent> new_events_;  // the batch of events being processed
   std::uint64_t seen_ = 0;
   std::vector<sim::TraceEvent> events_;
 };
@@ -306,15 +307,15 @@ std::vector<std::string> rarest_roles_first(const std::vector<RoleChange>& roles
   return names;
 }
 
-const char* standing_text(Standing standing) {
-  switch (standing) {
-    case Standing::none:
+const char* regression_status_text(RegressionStatus regression_status) {
+  switch (regression_status) {
+    case RegressionStatus::none:
       return "";
-    case Standing::fails:
+    case RegressionStatus::fails:
       return "fails";
-    case Standing::fixed:
+    case RegressionStatus::fixed:
       return "fixed";
-    case Standing::stale:
+    case RegressionStatus::stale:
       return "stale";
   }
   return "?";
@@ -339,14 +340,16 @@ OngoingRun::OngoingRun(const Scenario& scenario, const protocols::ProtocolSpec& 
 
 OngoingRun::~OngoingRun() = default;
 
-void OngoingRun::go_to(sim::Time instant) { run_->go_to(instant); }
+void OngoingRun::advance_to(sim::Time instant) { run_->advance_to(instant); }
 
 void OngoingRun::change_seed(std::uint64_t seed) { run_->change_seed(seed); }
 
-bool OngoingRun::has_broken(std::string_view property) const { return run_->has_broken(property); }
+bool OngoingRun::is_violated(std::string_view property) const {
+  return run_->is_violated(property);
+}
 
 RunResult OngoingRun::finish() {
-  run_->go_to(sim::kEndOfTime);
+  run_->advance_to(sim::kEndOfTime);
   if (options_.on_world) options_.on_world(nullptr);
   RunResult result = run_->result();
   if (options_.part != RunPart::all) return result;
@@ -362,14 +365,14 @@ RunResult run_scenario(const Scenario& scenario, const protocols::ProtocolSpec& 
   return OngoingRun(scenario, spec, options).finish();
 }
 
-bool meets(const Expectation& expectation, const RunResult& result) {
+bool meets_expectation(const Expectation& expectation, const RunResult& result) {
   if (expectation.inconclusive) return result.verdict == RunVerdict::inconclusive;
   if (!expectation.violation) return result.verdict == RunVerdict::pass;
   if (result.verdict != RunVerdict::violation) return false;
-  if (expectation.what.empty()) return true;
+  if (expectation.violation_name.empty()) return true;
   return std::any_of(result.checks.begin(), result.checks.end(), [&](const CheckResult& check) {
     return check.verdict == RunVerdict::violation &&
-           (check.code == expectation.what || check.name == expectation.what);
+           (check.code == expectation.violation_name || check.name == expectation.violation_name);
   });
 }
 
@@ -380,14 +383,15 @@ std::vector<FaultAttribution> blame_faults(const Scenario& scenario,
   const CheckResult* found = result.leading_check();
   if (found == nullptr || result.verdict != RunVerdict::violation) return blames;
   // All properties share one code, so a property is identified by its name.
-  const Expectation same{.violation = true, .what = found->property ? found->name : found->code};
+  const Expectation same{.violation = true,
+                         .violation_name = found->property ? found->name : found->code};
   for (const sim::FaultRecord& fault : result.faults) {
     RunOptions without = options;
     without.keep_events = false;
     without.on_event = nullptr;
     without.list_decisions = false;
     without.overrides["faults/" + fault.id + "/happens"] = "false";
-    blames.push_back({fault.id, !meets(same, run_scenario(scenario, spec, without))});
+    blames.push_back({fault.id, !meets_expectation(same, run_scenario(scenario, spec, without))});
   }
   return blames;
 }

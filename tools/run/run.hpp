@@ -38,10 +38,10 @@ const char* run_verdict_text(RunVerdict verdict);
 /// - `fails`: the failure still occurs.
 /// - `fixed`: the run reached the triggering conditions and did not fail.
 /// - `stale`: the run no longer reaches those conditions, so it proves nothing.
-enum class Standing : std::uint8_t { none, fails, fixed, stale };
+enum class RegressionStatus : std::uint8_t { none, fails, fixed, stale };
 
 /// Returns "fails", "fixed" or "stale", or an empty string for `none`.
-const char* standing_text(Standing standing);
+const char* regression_status_text(RegressionStatus regression_status);
 
 /// A callback that receives the trace events of a run in order. `index` starts at 1.
 using OnEvent =
@@ -57,11 +57,11 @@ enum class RunPart : std::uint8_t {
 /// The inputs of a run other than the scenario, and the optional outputs to collect.
 struct RunOptions {
   std::uint64_t seed = 1;
-  sim::Overrides overrides;               ///< take precedence over the scenario's overrides
-  std::span<const std::uint8_t> answers;  ///< see sim::Decisions::answer_by()
-  bool keep_events = false;               ///< fill RunResult::events
-  OnEvent on_event;                       ///< called for every event during the run
-  bool list_decisions = false;            ///< fill RunResult::decisions, plan and asked
+  sim::Overrides overrides;                   ///< take precedence over the scenario's overrides
+  std::span<const std::uint8_t> input_bytes;  ///< see sim::Decisions::use_input_bytes()
+  bool keep_events = false;                   ///< fill RunResult::events
+  OnEvent on_event;                           ///< called for every event during the run
+  bool list_decisions = false;                ///< fill RunResult::decisions, plan and requests
   RunPart part = RunPart::all;
   sim::StackPool* stacks = nullptr;
   /// Called with the world before its first event and with null after its last, e.g. for a
@@ -99,20 +99,20 @@ std::vector<std::string> rarest_roles_first(const std::vector<RoleChange>& roles
 struct RunResult {
   std::uint64_t seed = 0;
   RunVerdict verdict = RunVerdict::pass;
-  Standing standing = Standing::none;  ///< set when replaying a regression
+  RegressionStatus regression_status = RegressionStatus::none;  ///< set when replaying a regression
   std::uint64_t digest = 0;
-  std::uint64_t beginning_digest = 0;  ///< digest after the first quarter of the run
+  std::uint64_t prefix_digest = 0;  ///< digest after the first quarter of the run
   std::uint64_t event_count = 0;
   sim::Duration simulated{};
 
   checkers::History history;
   std::uint64_t operations = 0;
   std::uint64_t operations_ok = 0;
-  std::uint64_t operations_stated = 0;  ///< ended with the result stated in the script
-  bool has_asked = false;               ///< true if any client issued a request
-  bool has_final_reads = false;         ///< some client completed its final reads
-  bool had_time_to_converge = true;     ///< see Properties::had_time_to_converge()
-  std::vector<Waiting> waits;
+  std::uint64_t operations_as_scripted = 0;  ///< ended with the result stated in the script
+  bool has_requests = false;                 ///< true if any client issued a request
+  bool has_final_reads = false;              ///< some client completed its final reads
+  bool had_time_to_converge = true;          ///< see Properties::had_time_to_converge()
+  std::vector<ClientWait> waits;
   std::size_t nodes_needed = 0;  ///< healthy nodes the protocol needs to serve requests
   protocols::LeaderCondition leader_condition;
   std::vector<sim::FaultRecord> faults;
@@ -121,7 +121,7 @@ struct RunResult {
   std::set<std::string> failpoints;  ///< failpoints that were reached
   std::vector<CheckResult> checks;
   std::vector<protocols::Property> properties;  ///< all properties, even unchecked ones
-  std::vector<protocols::Finding> findings;     ///< diagnostics from the protocol
+  std::vector<protocols::Diagnostic> findings;  ///< diagnostics from the protocol
   std::string role_number;                      ///< name of a role's number, e.g. "term"
   protocols::Determinism determinism = protocols::Determinism::full;
   std::vector<protocols::NodeLog> logs;
@@ -134,7 +134,7 @@ struct RunResult {
   std::vector<sim::TraceEvent> causes;
   std::vector<sim::DecisionRecord> decisions;  ///< only with `list_decisions`
   std::vector<sim::PlannedFault> plan;         ///< likewise; includes random faults
-  std::vector<Step> asked;                     ///< likewise; the workload's requests
+  std::vector<Step> requests;                  ///< likewise; the workload's requests
   std::vector<std::string> unused_overrides;
   std::vector<sim::BadOverride> bad_overrides;
 
@@ -155,12 +155,12 @@ class OngoingRun {
   ~OngoingRun();
 
   /// Processes all events up to and including `instant`, or until the run ends.
-  void go_to(sim::Time instant);
+  void advance_to(sim::Time instant);
   /// Derives all later decisions from `seed`: delays, event order, client requests, and random
   /// faults that have not begun yet. Values fixed by the scenario or an override are unchanged.
   void change_seed(std::uint64_t seed);
   /// Returns true if the named `always` property has been violated. Such a violation is permanent.
-  bool has_broken(std::string_view property) const;
+  bool is_violated(std::string_view property) const;
   /// Runs to the end and returns the result. Call at most once.
   RunResult finish();
 
@@ -178,7 +178,7 @@ RunResult run_scenario(const Scenario& scenario, const protocols::ProtocolSpec& 
 
 /// Returns true if the result of a single run satisfies the scenario's `expect`. In a sweep over
 /// many seeds, an expected violation needs to occur in only one run.
-bool meets(const Expectation& expectation, const RunResult& result);
+bool meets_expectation(const Expectation& expectation, const RunResult& result);
 
 /// Whether a fault is necessary for a violation. `needed` is true if the run without the fault (its
 /// decision `faults/<id>/happens` overridden) no longer ends in a violation with the same code.

@@ -16,9 +16,9 @@ constexpr std::array kUnits = {"count", "nanoseconds", "hundredths"};  // Indexe
 
 std::int64_t nanoseconds(sim::Time time) { return time.time_since_epoch().count(); }
 
-Json witness_json(const std::vector<RunRecord::OperationLine>& witness) {
+Json witness_json(const std::vector<RunRecord::OperationSummary>& witness) {
   Json list = Json::array();
-  for (const RunRecord::OperationLine& each : witness) {
+  for (const RunRecord::OperationSummary& each : witness) {
     Json line = {{"client", each.client}, {"operation", each.operation}, {"result", each.result}};
     if (!each.node.empty()) line["node"] = each.node;
     line["invoked_ns"] = each.invoked_ns;
@@ -30,7 +30,7 @@ Json witness_json(const std::vector<RunRecord::OperationLine>& witness) {
 
 Json checks_json(const RunRecord& record) {
   Json list = Json::array();
-  for (const RunRecord::CheckLine& check : record.checks) {
+  for (const RunRecord::CheckSummary& check : record.checks) {
     Json line = {{"name", check.name}, {"verdict", check.verdict}};
     if (!check.code.empty()) line["code"] = check.code;
     if (!check.title.empty()) line["title"] = check.title;
@@ -38,8 +38,8 @@ Json checks_json(const RunRecord& record) {
     if (!check.witness.empty()) line["witness"] = witness_json(check.witness);
     if (!check.reasons.empty()) line["reasons"] = check.reasons;
     if (!check.certificate.empty()) line["certificate"] = check.certificate;
-    const bool has_border = !check.models_violated.empty() || !check.models_satisfied.empty();
-    if (has_border) {
+    const bool has_models = !check.models_violated.empty() || !check.models_satisfied.empty();
+    if (has_models) {
       line["models_violated"] = check.models_violated;
       line["models_satisfied"] = check.models_satisfied;
       line["models_undecided"] = check.models_undecided;
@@ -51,12 +51,12 @@ Json checks_json(const RunRecord& record) {
 
 Json faults_json(const RunRecord& record) {
   Json list = Json::array();
-  for (const RunRecord::FaultLine& fault : record.faults) {
+  for (const RunRecord::FaultSummary& fault : record.faults) {
     Json line = {
         {"id", fault.id}, {"kind", fault.kind}, {"text", fault.text}, {"began_ns", fault.began_ns}};
     if (fault.ended_ns >= 0) line["ended_ns"] = fault.ended_ns;
     if (fault.needed) line["needed"] = *fault.needed;
-    if (!fault.has_acted) line["has_acted"] = false;
+    if (!fault.has_acted) line["took_effect"] = false;
     list.push_back(std::move(line));
   }
   return list;
@@ -66,8 +66,8 @@ std::string optional_text(const Json& json, const char* member) {
   return json.value(member, std::string());
 }
 
-std::vector<RunRecord::OperationLine> witness_from_json(const Json& check) {
-  std::vector<RunRecord::OperationLine> witness;
+std::vector<RunRecord::OperationSummary> witness_from_json(const Json& check) {
+  std::vector<RunRecord::OperationSummary> witness;
   for (const Json& line : check.value("witness", Json::array())) {
     witness.push_back({line.at("client"), line.at("operation"), line.at("result"),
                        optional_text(line, "node"), line.at("invoked_ns"),
@@ -106,18 +106,18 @@ void read_lists(const Json& json, RunRecord& record) {
     record.faults.push_back({line.at("id"), line.at("kind"), line.at("text"), line.at("began_ns"),
                              line.value("ended_ns", std::int64_t{-1})});
     if (line.contains("needed")) record.faults.back().needed = line["needed"].get<bool>();
-    record.faults.back().has_acted = line.value("has_acted", true);
+    record.faults.back().has_acted = line.value("took_effect", true);
   }
   record.fault_effects = fault_effects_from_json(json);
-  record.failpoints = json.value("marks", std::vector<std::string>());
-  if (json.contains("findings")) {
-    for (const Json& finding : json["findings"]) {
+  record.failpoints = json.value("failpoints", std::vector<std::string>());
+  if (json.contains("diagnostics")) {
+    for (const Json& finding : json["diagnostics"]) {
       record.findings.push_back({finding.at("title"), finding.at("lines")});
     }
   }
   for (const Json& number : json.value("numbers", Json::array())) {
     const auto unit = std::ranges::find(kUnits, number.at("unit").get<std::string>());
-    record.numbers.push_back(
+    record.metrics.push_back(
         {number.at("name"), static_cast<Unit>(unit - kUnits.begin()), number.at("value")});
   }
   for (const Json& text : json.at("warnings")) record.warnings.push_back(text);
@@ -131,24 +131,25 @@ void read_lists(const Json& json, RunRecord& record) {
   }
 }
 
-std::vector<RunRecord::OperationLine> witness_of(const checkers::History& history,
-                                                 const checkers::Report& report) {
-  constexpr Style kPlain{.color = false, .unicode = false};
-  std::vector<RunRecord::OperationLine> witness;
+std::vector<RunRecord::OperationSummary> witness_of(const checkers::History& history,
+                                                    const checkers::Report& report) {
+  constexpr Style kUnstyled{.color = false, .unicode = false};
+  std::vector<RunRecord::OperationSummary> witness;
   for (const checkers::OperationId id : report.witness) {
     const checkers::Operation& operation = history.operation(id);
-    const auto [client, invoked, returned, asked, result, node] =
-        operation_cells(kPlain, history, operation);
-    const bool in_doubt = operation.is_info() || operation.is_pending();
-    witness.push_back({client,
-                       is_transaction(operation) ? parts_text(kPlain, history, operation) : asked,
-                       result, node, operation.invoked_ns, in_doubt ? -1 : operation.completed_ns});
+    const auto [client, invoked, returned, request, result, node] =
+        operation_cells(kUnstyled, history, operation);
+    const bool indeterminate = operation.is_info() || operation.is_pending();
+    witness.push_back(
+        {client,
+         is_transaction(operation) ? micro_operations_text(kUnstyled, history, operation) : request,
+         result, node, operation.invoked_ns, indeterminate ? -1 : operation.completed_ns});
   }
   return witness;
 }
 
-RunRecord::CheckLine line_of(const CheckResult& check, const checkers::History& history) {
-  RunRecord::CheckLine line;
+RunRecord::CheckSummary line_of(const CheckResult& check, const checkers::History& history) {
+  RunRecord::CheckSummary line;
   line.name = check.name;
   line.verdict = run_verdict_text(check.verdict);
   line.code = check.code;
@@ -169,7 +170,7 @@ void add_failure(const sim::Failure& failure, RunRecord& record) {
   const std::string first_line = failure.message.substr(0, failure.message.find('\n'));
   record.code = has_code ? first_line.substr(0, first_line.find(':')) : "";
   record.title = has_code ? first_line.substr(record.code.size() + 2) : failure.text();
-  record.broke = has_code ? record.title : failure.reason();
+  record.failure_name = has_code ? record.title : failure.reason();
   record.line = 0;
 }
 
@@ -180,13 +181,13 @@ RunRecord record_of(const Scenario& scenario, const RunResult& result) {
   record.scenario = scenario.name;
   record.seed = result.seed;
   record.verdict = result.verdict;
-  record.expected = meets(scenario.expect, result);
-  record.standing = result.standing;
+  record.expected = meets_expectation(scenario.expect, result);
+  record.regression_status = result.regression_status;
   if (const CheckResult* leading = result.leading_check()) {
     record.code = leading->code;
     record.title = leading->title;
-    record.broke = leading->name;
-    record.line = leading->check.place.line;
+    record.failure_name = leading->name;
+    record.line = leading->check.location.line;
   }
   if (result.verdict == RunVerdict::broken && result.failure) add_failure(*result.failure, record);
   record.determinism = result.determinism;
@@ -214,7 +215,7 @@ RunRecord record_of(const Scenario& scenario, const RunResult& result) {
   return record;
 }
 
-void add_borders(const RunResult& result, RunRecord& record) {
+void add_model_bounds(const RunResult& result, RunRecord& record) {
   for (std::size_t i = 0; i < result.checks.size() && i < record.checks.size(); ++i) {
     if (!result.checks[i].report) continue;
     record.checks[i].models_violated = result.checks[i].report->models_violated;
@@ -223,8 +224,8 @@ void add_borders(const RunResult& result, RunRecord& record) {
   }
 }
 
-RunRecord record_of_crash(const Scenario& scenario, std::uint64_t seed, const std::string& broke,
-                          const std::string& title) {
+RunRecord record_of_crash(const Scenario& scenario, std::uint64_t seed,
+                          const std::string& failure_name, const std::string& title) {
   RunRecord record;
   record.scenario = scenario.name;
   record.seed = seed;
@@ -232,7 +233,7 @@ RunRecord record_of_crash(const Scenario& scenario, std::uint64_t seed, const st
   record.expected = false;
   record.died = true;
   record.title = title;
-  record.broke = broke;
+  record.failure_name = failure_name;
   return record;
 }
 
@@ -252,15 +253,15 @@ Json to_json(const RunRecord& record) {
                {"seed", record.seed},
                {"verdict", run_verdict_text(record.verdict)},
                {"expected", record.expected}};
-  if (record.standing != Standing::none) json["regression"] = standing_text(record.standing);
+  if (record.regression_status != RegressionStatus::none)
+    json["regression"] = regression_status_text(record.regression_status);
   if (record.died) json["died"] = true;
   if (!record.code.empty()) json["code"] = record.code;
   if (!record.title.empty()) json["title"] = record.title;
-  if (!record.broke.empty()) json["broke"] = record.broke;
+  if (!record.failure_name.empty()) json["violated"] = record.failure_name;
   if (record.line != 0) json["line"] = record.line;
-  if (record.determinism != protocols::Determinism::full) {
+  if (record.determinism != protocols::Determinism::full)
     json["determinism"] = determinism_text(record.determinism);
-  }
   json["digest"] = sim::digest_text(record.digest);
   json["events"] = record.events;
   json["simulated_ns"] = record.simulated_ns;
@@ -270,11 +271,11 @@ Json to_json(const RunRecord& record) {
   json["ok"] = record.ok;
   json["checks"] = checks_json(record);
   add_faults_json(record, json);
-  if (!record.failpoints.empty()) json["marks"] = record.failpoints;
-  for (const protocols::Finding& finding : record.findings) {
-    json["findings"].push_back({{"title", finding.title}, {"lines", finding.lines}});
+  if (!record.failpoints.empty()) json["failpoints"] = record.failpoints;
+  for (const protocols::Diagnostic& finding : record.findings) {
+    json["diagnostics"].push_back({{"title", finding.title}, {"lines", finding.lines}});
   }
-  for (const Number& number : record.numbers) {
+  for (const Metric& number : record.metrics) {
     json["numbers"].push_back({{"name", number.name},
                                {"unit", kUnits[static_cast<std::size_t>(number.unit)]},
                                {"value", number.value}});
@@ -297,10 +298,10 @@ RunRecord record_from_json(const Json& json) {
   record.died = json.value("died", false);
   record.code = optional_text(json, "code");
   record.title = optional_text(json, "title");
-  record.broke = optional_text(json, "broke");
+  record.failure_name = optional_text(json, "violated");
   record.line = json.value("line", 0);
   using enum protocols::Determinism;
-  for (const auto each : {lockstep, unchecked, recorded}) {
+  for (const auto each : {lockstep, unchecked, nondeterministic}) {
     if (optional_text(json, "determinism") == determinism_text(each)) record.determinism = each;
   }
   parse_digest(json.at("digest"), record.digest);
@@ -322,8 +323,8 @@ const char* determinism_text(protocols::Determinism determinism) {
       return "lockstep";
     case protocols::Determinism::unchecked:
       return "unchecked";
-    case protocols::Determinism::recorded:
-      return "recorded";
+    case protocols::Determinism::nondeterministic:
+      return "nondeterministic";
   }
   return "?";
 }

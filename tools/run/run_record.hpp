@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "tools/run/run.hpp"
-#include "tools/run/run_numbers.hpp"
+#include "tools/run/run_metrics.hpp"
 #include "tools/support/json.hpp"
 
 namespace ordeal::tools {
@@ -22,7 +22,7 @@ inline constexpr std::string_view kNondeterministicCode = "EVD011";
 /// The serializable summary of one run.
 struct RunRecord {
   /// One operation of a witness, worded as in the run's report.
-  struct OperationLine {
+  struct OperationSummary {
     std::string client;
     std::string operation;
     std::string result;
@@ -31,21 +31,22 @@ struct RunRecord {
     std::int64_t returned_ns = -1;  ///< -1 if the outcome is indeterminate.
   };
   /// The result of one checker or property.
-  struct CheckLine {
+  struct CheckSummary {
     std::string name;
     std::string verdict;  ///< "pass", "violation" or "inconclusive".
     std::string code;
     std::string title;
     std::string summary;
-    std::vector<OperationLine> witness;  ///< Operations that suffice to show the violation.
-    std::vector<std::string> reasons;    ///< Why the witness is impossible.
-    std::string certificate;             ///< "certificate verified: ...", if requested.
+    std::vector<OperationSummary> witness;  ///< Operations that suffice to show the violation.
+    std::vector<std::string> reasons;       ///< Why the witness is impossible.
+    std::string certificate;                ///< "certificate verified: ...", if requested.
     /// The weakest violated, strongest satisfied and undecided models. Set only for a checker in a
-    /// run that was examined in detail, and only if the check failed or requested them (`border`).
+    /// run that was examined in detail, and only if the check failed or requested them
+    /// (`classify`).
     std::vector<std::string> models_violated, models_satisfied, models_undecided;
   };
   /// One injected fault. Times are in virtual nanoseconds.
-  struct FaultLine {
+  struct FaultSummary {
     std::string id;
     std::string kind;
     std::string text;
@@ -60,13 +61,14 @@ struct RunRecord {
   std::uint64_t seed = 0;
   RunVerdict verdict = RunVerdict::pass;
   bool expected = true;  ///< Whether this run by itself meets the scenario's `expect`.
-  Standing standing = Standing::none;  ///< Status of a regression scenario.
-  bool died = false;                   ///< The run killed its process; only a title is available.
-  std::string code;  ///< Code of the violation, or of the error that prevented a verdict.
+  RegressionStatus regression_status =
+      RegressionStatus::none;  ///< Status of a regression scenario.
+  bool died = false;           ///< The run killed its process; only a title is available.
+  std::string code;            ///< Code of the violation, or of the error that prevented a verdict.
   std::string title;
   /// The name of the leading check or property or, for a broken run, the failure message without
   /// its location. A sweep groups its seeds by this field.
-  std::string broke;
+  std::string failure_name;
   int line = 0;  ///< Line of that check in the scenario file; 0 if none.
   protocols::Determinism determinism = protocols::Determinism::full;
   std::uint64_t digest = 0;
@@ -75,12 +77,12 @@ struct RunRecord {
   std::int64_t wall_ns = 0;
   std::uint64_t operations = 0;
   std::uint64_t ok = 0;
-  std::vector<CheckLine> checks;
-  std::vector<FaultLine> faults;
+  std::vector<CheckSummary> checks;
+  std::vector<FaultSummary> faults;
   std::vector<FaultEffect> fault_effects;
   std::vector<std::string> failpoints;  ///< Failpoints that were reached.
-  std::vector<protocols::Finding> findings;
-  std::vector<Number> numbers;  ///< Metrics; empty unless the events were analyzed.
+  std::vector<protocols::Diagnostic> findings;
+  std::vector<Metric> metrics;  ///< Metrics; empty unless the events were analyzed.
   std::vector<std::string> warnings;
   std::vector<std::string> unused_overrides;
   /// An override with an invalid value, and a description of the expected value.
@@ -97,11 +99,11 @@ RunRecord record_of(const Scenario& scenario, const RunResult& result);
 
 /// Returns the record of a run that killed its process, for example by a signal or a spinning
 /// fiber. The verdict is `broken`.
-RunRecord record_of_crash(const Scenario& scenario, std::uint64_t seed, const std::string& broke,
-                          const std::string& title);
+RunRecord record_of_crash(const Scenario& scenario, std::uint64_t seed,
+                          const std::string& failure_name, const std::string& title);
 
-/// Copies the model lists computed by `find_borders()` from `result` into `record`.
-void add_borders(const RunResult& result, RunRecord& record);
+/// Copies the model lists computed by `classify_histories()` from `result` into `record`.
+void add_model_bounds(const RunResult& result, RunRecord& record);
 
 /// Returns the record as `--json` prints it.
 Json to_json(const RunRecord& record);
@@ -111,7 +113,7 @@ RunRecord record_from_json(const Json& json);
 /// Returns the list that to_json() writes under "fault_effects".
 Json fault_effects_json(const std::vector<FaultEffect>& effects);
 
-/// "full", "lockstep", "unchecked", "recorded".
+/// "full", "lockstep", "unchecked", "nondeterministic".
 const char* determinism_text(protocols::Determinism determinism);
 
 /// Parses a name returned by `run_verdict_text()`. Returns false for any other string.

@@ -41,46 +41,45 @@ class Script {
 
   /// Resumes the current step, with `cause` as the causing trace event. Only for the event handler
   /// in script.cpp.
-  void go_on_because_of(std::uint64_t cause);
+  void resume_with_cause(std::uint64_t cause);
 
  private:
   /// The progress of the current step.
   struct Progress {
     bool is_begun = false;
-    bool is_asked = false;      // `perform`, `begin`: the request was issued
+    bool is_requested = false;  // `perform`, `begin`: the request was issued
     bool is_delivered = false;  // `deliver`: the message was released
     std::uint64_t seen = 0;     // `until`: occurrences so far
     sim::Time due{};            // `wait`: the end of the wait
   };
-  struct Ended {
+  struct ScriptedOperation {
     protocols::Operation operation;
     std::optional<protocols::Outcome> outcome;  // empty while the operation is pending
   };
 
-  /// Executes steps until one has to wait. `in_a_step` is true when called from within a node's
+  /// Executes steps until one has to wait. `mid_event` is true when called from within a node's
   /// event, which continues afterwards.
-  void go_on(bool in_a_step);
-  bool attempt(const Step& step, bool in_a_step);
-  void trace_step(const Step& step, bool in_a_step);
+  void resume(bool mid_event);
+  bool attempt(const Step& step, bool mid_event);
+  void trace_step(const Step& step, bool mid_event);
   bool is_free(const Step& step) const;
   void begin_operation(const Step& step);
   bool has_ended(const Step& step);
-  bool deliver(const Step& step, bool in_a_step);
+  bool deliver(const Step& step, bool mid_event);
   bool has_happened(const Step& step);
-  void operate(const Step& step);
+  void run_command(const Step& step);
   bool is_command_awaited(const Step& command) const;
-  bool has_obeyed(const Step& step);
-  void poke(sim::Duration after = {});
+  bool has_command_finished(const Step& step);
+  void schedule_resume(sim::Duration after = {});
   void watch();
-  void on_message(sim::MessagePhase moment, std::string_view type, sim::NodeId from,
-                  sim::NodeId to);
+  void on_message(sim::MessagePhase phase, std::string_view type, sim::NodeId from, sim::NodeId to);
   void on_failpoint(std::string_view failpoint, sim::NodeId node);
   void break_run(const Step& step, const std::string& what);
-  sim::MessagePattern pattern_of(const MessageSelector& words) const;
+  sim::MessagePattern pattern_of(const MessageSelector& selector) const;
   std::size_t client_index(const std::string& name) const;
   const sim::Node& client_of(const Step& step) const;
-  void on_machine(sim::NodeId id);
-  const Step* present() const;
+  void on_lifecycle_change(sim::NodeId id);
+  const Step* current_step() const;
 
   const protocols::Cluster& cluster_;
   const protocols::ProtocolSpec& spec_;
@@ -92,10 +91,10 @@ class Script {
   std::size_t next_ = 0;
   std::uint64_t cause_ = 0;  // cause of the current action, when outside a node's event
   Progress progress_;
-  std::vector<sim::NodeId> clients_;    // the client nodes
-  std::map<std::string, Ended> asked_;  // last operation, by client name
+  std::vector<sim::NodeId> clients_;                          // the client nodes
+  std::map<std::string, ScriptedOperation> last_operations_;  // last operation, by client name
   std::uint64_t stated_ = 0;
-  bool is_operating_ = false;
+  bool is_command_running_ = false;
   std::string error_message_;  // error of the last operator command; empty on success
 };
 

@@ -9,9 +9,9 @@
 namespace ordeal::tools {
 namespace {
 
-using protocols::Ending;
 using protocols::Operation;
 using protocols::Outcome;
+using protocols::OutcomeType;
 
 void require_recorded(const std::optional<checkers::HistoryProblem>& problem) {
   sim::require(!problem.has_value(), "the workload records a well-formed history");
@@ -20,7 +20,7 @@ void require_recorded(const std::optional<checkers::HistoryProblem>& problem) {
 // Returns true if final reads should be flagged in the history. As in Maelstrom, the flag implies
 // that other reads may be stale. It is therefore set only if the scenario checks eventual
 // convergence and no `counter` check constrains every read.
-bool marks_final_reads(const Scenario& scenario) {
+bool flags_final_reads(const Scenario& scenario) {
   const auto is_of_the_end = [](const Check& check) {
     return check.model == "eventual" || check.name == "convergence";
   };
@@ -50,11 +50,11 @@ WorkloadDriver::WorkloadDriver(const protocols::Cluster& cluster,
     process.number = ++number;
     process.machine = &world_.add_node("c" + std::to_string(number));
   }
-  world_.watch_machines([this](sim::NodeId id) { on_machine(id); });
+  world_.watch_lifecycle([this](sim::NodeId id) { on_lifecycle_change(id); });
 }
 
 // A restarted client node has lost its pending operation and continues as a new process.
-void WorkloadDriver::on_machine(sim::NodeId id) {
+void WorkloadDriver::on_lifecycle_change(sim::NodeId id) {
   const auto found =
       std::find_if(processes_.begin(), processes_.end(),
                    [&](const Process& process) { return process.machine->id() == id; });
@@ -62,57 +62,57 @@ void WorkloadDriver::on_machine(sim::NodeId id) {
   if (!world_.is_up(id) || world_.is_paused(id)) found->waits_since.reset();
   const bool was_down = std::exchange(found->is_down, !world_.is_up(id));
   if (!was_down || found->is_down) return;
-  found->busy = found->is_held_back = false;
+  found->busy = found->is_suspended = false;
   renew(*found);
-  go_on(static_cast<std::size_t>(found - processes_.begin()));
+  resume(static_cast<std::size_t>(found - processes_.begin()));
 }
 
 void WorkloadDriver::start() {
-  is_open_ = !generator_->opening(1);
+  is_set_up_ = !generator_->setup_operation(1);
   for (std::size_t client = 0; client < processes_.size(); ++client) {
     Process& process = processes_[client];
     world_.start(process.machine->id());
     renew(process);
-    if (is_open_) go_on(client);
+    if (is_set_up_) resume(client);
   }
-  if (!is_open_ && !processes_.empty()) go_on(0);
+  if (!is_set_up_ && !processes_.empty()) resume(0);
 }
 
 // Starts a client's fiber. The first client performs the setup operation before any client begins
 // its workload.
-void WorkloadDriver::go_on(std::size_t client) {
+void WorkloadDriver::resume(std::size_t client) {
   sim::Node& machine = *processes_[client].machine;
-  if (is_open_ && scenario_.workload.is_only_steps()) return;
-  if (is_open_) {
+  if (is_set_up_ && scenario_.workload.is_script_only()) return;
+  if (is_set_up_) {
     machine.spawn("client", [this, client] { run(client); });
   } else if (client == 0) {
-    machine.spawn("opening", [this] { open_and_run(); });
+    machine.spawn("opening", [this] { set_up_and_run(); });
   }
 }
 
-void WorkloadDriver::open_and_run() {
-  while (!winding_down_) {
-    const Operation opening = *generator_->opening(++openings_);
+void WorkloadDriver::set_up_and_run() {
+  while (!is_stopping_) {
+    const Operation opening = *generator_->setup_operation(++setup_attempts_);
     Process& first = processes_.front();
     first.busy = true;
-    first.machine->note(Invoked{first.number, generator_->text(opening)});
+    first.machine->emit(Invoked{first.number, generator_->text(opening)});
     const Outcome outcome = first.client->perform(opening);
-    first.machine->note(Completed{first.number, outcome_text(outcome)});
+    first.machine->emit(Completed{first.number, outcome_text(outcome)});
     first.busy = false;
-    if (outcome.ending == Ending::info) renew(first);
-    is_open_ = first.has_seen_opening = outcome.ending == Ending::ok;
-    if (is_open_) break;
+    if (outcome.type == OutcomeType::info) renew(first);
+    is_set_up_ = first.has_seen_setup = outcome.type == OutcomeType::ok;
+    if (is_set_up_) break;
     first.machine->sleep(std::chrono::milliseconds(10));
   }
-  if (!is_open_) return;
-  for (std::size_t client = 0; client < processes_.size(); ++client) go_on(client);
+  if (!is_set_up_) return;
+  for (std::size_t client = 0; client < processes_.size(); ++client) resume(client);
 }
 
-void WorkloadDriver::read_everything() {
-  if (!is_open_ && !scenario_.workload.is_only_steps()) return;  // setup never succeeded
-  const FinalReads who = scenario_.workload.final_reads;
+void WorkloadDriver::start_final_reads() {
+  if (!is_set_up_ && !scenario_.workload.is_script_only()) return;  // setup never succeeded
+  const FinalReads readers = scenario_.workload.final_reads;
   for (std::size_t client = 0; client < processes_.size(); ++client) {
-    if (who == FinalReads::none || (who == FinalReads::one && client > 0)) return;
+    if (readers == FinalReads::none || (readers == FinalReads::one && client > 0)) return;
     machine(client).spawn("final reads", [this, client] { perform_final_reads(client); });
   }
 }
@@ -126,9 +126,9 @@ void WorkloadDriver::perform_final_reads(std::size_t client) {
   for (const Operation& read : generator_->final_reads()) {
     while (true) {
       const Outcome outcome = perform(client, read);
-      if (outcome.ending != Ending::ok) {
+      if (outcome.type != OutcomeType::ok) {
         machine(client).sleep(kRetryDelay);
-      } else if (!generator_->leaves_more(outcome)) {
+      } else if (!generator_->has_more_to_read(outcome)) {
         break;
       }
     }
@@ -141,12 +141,12 @@ void WorkloadDriver::run(std::size_t client) {
   const std::optional<std::int64_t>& most = scenario_.workload.operations_max;
   while (true) {
     pace(process);
-    while ((process.busy || process.is_held_back) && !winding_down_) {  // in use by the script
+    while ((process.busy || process.is_suspended) && !is_stopping_) {  // in use by the script
       process.machine->sleep(std::chrono::milliseconds(1));
     }
-    if (winding_down_ || (most && operations_ >= static_cast<std::uint64_t>(*most))) return;
-    const Operation operation = generator_->next({*process.machine, client, process.asked});
-    ++process.asked;
+    if (is_stopping_ || (most && operations_ >= static_cast<std::uint64_t>(*most))) return;
+    const Operation operation = generator_->next({*process.machine, client, process.request_count});
+    ++process.request_count;
     perform(client, operation);
   }
 }
@@ -160,48 +160,48 @@ void WorkloadDriver::pace(Process& process) {
   process.machine->sleep(process.machine->draw("pause", sim::Distribution::uniform({}, 2 * mean)));
 }
 
-Outcome WorkloadDriver::perform(std::size_t client, const Operation& asked) {
+Outcome WorkloadDriver::perform(std::size_t client, const Operation& requested) {
   Process& process = processes_[client];
   sim::require(!process.busy, "a process runs one operation at a time");
   const Operation operation =
-      generator_->as_asked({*process.machine, client, process.asked}, asked);
+      generator_->with_client_state({*process.machine, client, process.request_count}, requested);
   ++operations_;
   process.busy = true;
   process.waits_since = world_.now();
-  remember(process, operation);
+  record_request(process, operation);
   record_invocation(process, operation);
   Outcome outcome = process.client->perform(operation);
   // The set-up is not in the history, and a store with stale reads may show a new session the state
   // before it. The same result later in a session, or from a final read, means that data was lost.
-  const bool may_precede_opening = !process.has_seen_opening && !process.is_at_final_reads;
-  if (may_precede_opening && generator_->precedes_opening(operation, outcome)) {
+  const bool may_precede_opening = !process.has_seen_setup && !process.is_at_final_reads;
+  if (may_precede_opening && generator_->is_read_before_setup(operation, outcome)) {
     outcome = Outcome::refused("stale read from before the set-up");
   }
-  if (outcome.ending == Ending::ok) process.has_seen_opening = true;
+  if (outcome.type == OutcomeType::ok) process.has_seen_setup = true;
   record_completion(process, operation, outcome);
   process.busy = false;
-  generator_->learn({*process.machine, client, process.asked}, operation, outcome);
-  const bool is_served = outcome.ending == Ending::ok || outcome.is_refusal;
+  generator_->on_completion({*process.machine, client, process.request_count}, operation, outcome);
+  const bool is_served = outcome.type == OutcomeType::ok || outcome.is_refusal;
   if (is_served || process.waits_since) {
     waits_.push_back({process.waits_since.value_or(world_.now()), world_.now(), is_served});
   }
   process.waits_since.reset();
-  if (outcome.ending == Ending::ok) ++operations_ok_;
-  if (outcome.ending == Ending::info) renew(process);
+  if (outcome.type == OutcomeType::ok) ++operations_ok_;
+  if (outcome.type == OutcomeType::info) renew(process);
   return outcome;
 }
 
-void WorkloadDriver::remember(const Process& process, const Operation& operation) {
-  if (!is_listening_) return;
-  Step& step = asked_.emplace_back();
+void WorkloadDriver::record_request(const Process& process, const Operation& operation) {
+  if (!is_recording_requests_) return;
+  Step& step = requests_.emplace_back();
   step.kind = StepKind::begin;
   step.at = world_.now();
   step.client = process.machine->name();
   step.operation = operation;
 }
 
-std::vector<Waiting> WorkloadDriver::waits() const {
-  std::vector<Waiting> waits = waits_;
+std::vector<ClientWait> WorkloadDriver::waits() const {
+  std::vector<ClientWait> waits = waits_;
   for (const Process& process : processes_) {
     if (process.waits_since) waits.push_back({*process.waits_since, world_.now(), false});
   }
@@ -209,21 +209,21 @@ std::vector<Waiting> WorkloadDriver::waits() const {
 }
 
 void WorkloadDriver::record_invocation(const Process& process, const Operation& operation) {
-  process.machine->note(Invoked{process.number, generator_->text(operation)});
+  process.machine->emit(Invoked{process.number, generator_->text(operation)});
   checkers::Invocation invocation = generator_->invocation(history_, operation);
   invocation.time_ns = world_.now().time_since_epoch().count();
   invocation.process = checkers::Value::integer(process.number);
-  invocation.is_final = process.is_at_final_reads && marks_final_reads(scenario_);
+  invocation.is_final = process.is_at_final_reads && flags_final_reads(scenario_);
   require_recorded(history_.invoke(invocation));
 }
 
 void WorkloadDriver::record_completion(const Process& process, const Operation& operation,
                                        const Outcome& outcome) {
-  process.machine->note(Completed{process.number, outcome_text(outcome)});
-  checkers::Conclusion conclusion;
+  process.machine->emit(Completed{process.number, outcome_text(outcome)});
+  checkers::CompletionEvent conclusion;
   conclusion.time_ns = world_.now().time_since_epoch().count();
   conclusion.process = checkers::Value::integer(process.number);
-  conclusion.completion = recorded_completion(outcome.ending);
+  conclusion.completion = recorded_completion(outcome.type);
   conclusion.output = generator_->output(history_, operation, outcome);
   conclusion.error = outcome.error;
   conclusion.served_by = outcome.served_by;
@@ -234,8 +234,8 @@ void WorkloadDriver::record_completion(const Process& process, const Operation& 
 // indeterminate operation of the old process may still be executing.
 void WorkloadDriver::renew(Process& process) {
   if (process.client) process.number += static_cast<std::int64_t>(processes_.size());
-  generator_->forget(static_cast<std::size_t>(&process - processes_.data()));
-  process.has_seen_opening = false;
+  generator_->on_new_process(static_cast<std::size_t>(&process - processes_.data()));
+  process.has_seen_setup = false;
   const auto on_blocked = [this, &process] {
     if (!process.waits_since) return;
     waits_.push_back({*process.waits_since, world_.now(), true});

@@ -46,10 +46,10 @@ class WorkloadDriver {
   /// Starts every process.
   void start();
   /// Stops processes from starting new operations. Pending operations continue.
-  void wind_down() { winding_down_ = true; }
+  void stop_new_operations() { is_stopping_ = true; }
   /// Starts the final reads selected by `Workload::final_reads`. Each client first finishes its
   /// pending operation. The reads test that the last writes are visible to the clients.
-  void read_everything();
+  void start_final_reads();
   /// Returns true once some client has completed all of its final reads successfully.
   bool has_final_reads() const { return has_final_reads_; }
 
@@ -57,12 +57,12 @@ class WorkloadDriver {
   sim::Node& machine(std::size_t client) { return *processes_[client].machine; }
   /// Returns true if the client has a pending operation or the setup operation has not succeeded
   /// yet.
-  bool is_busy(std::size_t client) const { return !is_open_ || processes_[client].busy; }
+  bool is_busy(std::size_t client) const { return !is_set_up_ || processes_[client].busy; }
   /// Suspends or resumes generated operations for a client, so that a script step can use it.
-  void hold_back(std::size_t client, bool holds) { processes_[client].is_held_back = holds; }
-  /// Starts recording each operation as an equivalent script step. asked() returns these steps.
-  void listen() { is_listening_ = true; }
-  const std::vector<Step>& asked() const { return asked_; }
+  void set_suspended(std::size_t client, bool holds) { processes_[client].is_suspended = holds; }
+  /// Starts recording each operation as an equivalent script step. requests() returns these steps.
+  void record_requests() { is_recording_requests_ = true; }
+  const std::vector<Step>& requests() const { return requests_; }
 
   /// Performs and records one operation, blocking until it completes.
   /// REQUIRES: called from a fiber of that client's node, and the client is not busy.
@@ -71,10 +71,10 @@ class WorkloadDriver {
   std::uint64_t operation_count() const { return operations_; }
   std::uint64_t ok_count() const { return operations_ok_; }
   /// Returns true if any client issued a request, including the setup operation.
-  bool has_asked() const { return operations_ > 0 || openings_ > 0; }
+  bool has_requests() const { return operations_ > 0 || setup_attempts_ > 0; }
   /// Returns the waiting intervals of all operations, including pending ones. Waits during which
   /// the client's node was paused or down are excluded.
-  std::vector<Waiting> waits() const;
+  std::vector<ClientWait> waits() const;
   /// Finishes the history and returns it. Call at most once.
   checkers::History take_history() { return history_.finish(); }
 
@@ -83,19 +83,19 @@ class WorkloadDriver {
     sim::Node* machine = nullptr;
     std::unique_ptr<protocols::Client> client;
     std::int64_t number = 0;  // Jepsen process id; replaced after an `info` operation
-    std::uint64_t asked = 0;
+    std::uint64_t request_count = 0;
     bool busy = false;
     bool is_down = false;
-    bool is_held_back = false;
+    bool is_suspended = false;
     bool is_at_final_reads = false;
-    bool has_seen_opening = false;  // an operation of this session has succeeded
+    bool has_seen_setup = false;  // an operation of this session has succeeded
     // start of the pending operation; cleared if the node pauses or crashes
     std::optional<sim::Time> waits_since;
   };
 
-  void on_machine(sim::NodeId id);
-  void go_on(std::size_t client);
-  void open_and_run();
+  void on_lifecycle_change(sim::NodeId id);
+  void resume(std::size_t client);
+  void set_up_and_run();
   void run(std::size_t client);
   void perform_final_reads(std::size_t client);
   void pace(Process& process);
@@ -103,7 +103,7 @@ class WorkloadDriver {
   void record_completion(const Process& process, const protocols::Operation& operation,
                          const protocols::Outcome& outcome);
   void renew(Process& process);
-  void remember(const Process& process, const protocols::Operation& operation);
+  void record_request(const Process& process, const protocols::Operation& operation);
 
   const protocols::Cluster& cluster_;
   const protocols::ProtocolSpec& spec_;
@@ -114,13 +114,13 @@ class WorkloadDriver {
   std::vector<Process> processes_;
   std::uint64_t operations_ = 0;
   std::uint64_t operations_ok_ = 0;
-  std::vector<Waiting> waits_;
-  int openings_ = 0;
-  bool is_open_ = false;
-  bool winding_down_ = false;
+  std::vector<ClientWait> waits_;
+  int setup_attempts_ = 0;
+  bool is_set_up_ = false;
+  bool is_stopping_ = false;
   bool has_final_reads_ = false;
-  bool is_listening_ = false;
-  std::vector<Step> asked_;
+  bool is_recording_requests_ = false;
+  std::vector<Step> requests_;
 };
 
 }  // namespace ordeal::tools

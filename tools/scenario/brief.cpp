@@ -30,7 +30,7 @@ std::size_t end_of(const Lines& lines, std::size_t begin) {
 
 std::string brief_text(const Scenario& scenario, const protocols::ProtocolSpec& spec) {
   const std::string resolved = resolved_text(scenario);
-  const auto says_the_same = [&](const Lines& lines) {
+  const auto is_equivalent = [&](const Lines& lines) {
     const LoadedScenario read = load_scenario_text("-", text_of(lines), {spec});
     return read.scenario && read.scenario->resolved == resolved;
   };
@@ -41,7 +41,7 @@ std::string brief_text(const Scenario& scenario, const protocols::ProtocolSpec& 
     Lines shorter = lines;
     const auto begin = shorter.begin() + static_cast<std::ptrdiff_t>(i);
     shorter.erase(begin, shorter.begin() + static_cast<std::ptrdiff_t>(end_of(lines, i)));
-    if (says_the_same(shorter)) {
+    if (is_equivalent(shorter)) {
       lines = std::move(shorter);
     } else {
       ++i;

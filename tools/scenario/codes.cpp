@@ -18,7 +18,7 @@ constexpr std::array kCodes = {
     ScenarioCodeSpec{kUnknownKey, "The key is not valid here."},
     ScenarioCodeSpec{kSecondDocument,
                      "A file contains one scenario: nothing may follow a --- line."},
-    ScenarioCodeSpec{kNotPlain,
+    ScenarioCodeSpec{kUnsupportedYaml,
                      "Anchors, aliases, merge keys, tags and non-scalar keys are not supported. "
                      "Write the value out."},
     ScenarioCodeSpec{kNotText, "The file is not UTF-8 text."},
@@ -36,13 +36,13 @@ constexpr std::array kCodes = {
                      "YAML parsers do not read yes, no, on, off, true, false and null as strings. "
                      "Choose another name."},
     ScenarioCodeSpec{kBadNumber, "Not a whole number."},
-    ScenarioCodeSpec{kBadShare, "Not a percentage or fraction such as 5% or 0.05."},
+    ScenarioCodeSpec{kBadFraction, "Not a percentage or fraction such as 5% or 0.05."},
     ScenarioCodeSpec{kBadRate, "Not a rate such as 20/s or 300/min."},
     ScenarioCodeSpec{kBadSize, "Not a size such as 64KiB or 1MiB."},
     ScenarioCodeSpec{kBadChoice, "The value is not one of the allowed values."},
     ScenarioCodeSpec{kBadRange, "Not a range such as 1ms..5ms with the smaller end first."},
     ScenarioCodeSpec{kOutOfBounds, "The value is too small or too large."},
-    ScenarioCodeSpec{kBadFlag, "The value must be true or false."},
+    ScenarioCodeSpec{kBadBoolean, "The value must be true or false."},
     ScenarioCodeSpec{kBadDrift, "Not a drift such as 100ppm or -50ppm."},
     ScenarioCodeSpec{kBadName,
                      "Not a valid name. A name starts with a letter, contains only letters, "
@@ -60,17 +60,17 @@ constexpr std::array kCodes = {
     ScenarioCodeSpec{kNoSuchVariant, "The protocol has no variant of that name."},
     ScenarioCodeSpec{kNoSuchSetting, "The protocol has no setting of that name."},
     ScenarioCodeSpec{
-        kNotServed,
+        kUnsupportedOperation,
         "The protocol does not support the scenario's clients, workload or operations."},
     ScenarioCodeSpec{kNoSuchProperty, "The protocol has no property of that name."},
-    ScenarioCodeSpec{kTwice, "A name that must be unique appears twice."},
-    ScenarioCodeSpec{kCutsNothing, "The groups of the partition do not cut any link."},
+    ScenarioCodeSpec{kDuplicateItem, "A name that must be unique appears twice."},
+    ScenarioCodeSpec{kIneffectivePartition, "The groups of the partition do not cut any link."},
     ScenarioCodeSpec{kMixSumMismatch, "The percentages of a mix must add up to 100%."},
     ScenarioCodeSpec{kNothingToCheck, "The check does not apply to this scenario."},
-    ScenarioCodeSpec{kNoSuchVerdict,
+    ScenarioCodeSpec{kNoSuchViolation,
                      "No code, checker or property of that name can end a run of this "
                      "scenario."},
-    ScenarioCodeSpec{kOtherFormat,
+    ScenarioCodeSpec{kUnsupportedFormat,
                      "The file is written in a format that this version does not read."},
     ScenarioCodeSpec{kNoChange,
                      "The fault cannot change anything: a clock fault has neither drift nor step, "
@@ -80,10 +80,10 @@ constexpr std::array kCodes = {
     ScenarioCodeSpec{kNoSuchFailpoint, "The protocol has no failpoint of that name."},
     ScenarioCodeSpec{kNoSuchCommand, "The protocol has no operator command of that name."},
     ScenarioCodeSpec{
-        kNotInTurn,
+        kAwaitMismatch,
         "Only an operation or operator command that has begun can be awaited, and only once."},
     ScenarioCodeSpec{kNoSuchRole, "The protocol has no role of that name."},
-    ScenarioCodeSpec{kNoSuchSettings,
+    ScenarioCodeSpec{kUnsupportedSettings,
                      "The protocol does not support this combination of settings."},
     ScenarioCodeSpec{kCannotCheck, "The checker does not support the operations of this scenario."},
     ScenarioCodeSpec{kNoSuchVersion, "The scenario's nodes have no version of that name."},
@@ -91,10 +91,12 @@ constexpr std::array kCodes = {
     ScenarioCodeSpec{kNodeInNoGroup,
                      "A node that is in no group of a partition keeps all of its links."},
     ScenarioCodeSpec{kNoMatchingNode, "With so few nodes the fault's target is always empty."},
-    ScenarioCodeSpec{kNothingLasts, "The key sets a duration, but the fault is instantaneous."},
+    ScenarioCodeSpec{kDurationHasNoEffect,
+                     "The key sets a duration, but the fault is instantaneous."},
     ScenarioCodeSpec{kUnmetPrerequisite,
                      "The setting or variant has no effect under the other settings, the workload "
                      "and the steps."},
+    ScenarioCodeSpec{kRenamed, "The name is from version 0.1. It still works; use the new name."},
 };
 
 }  // namespace

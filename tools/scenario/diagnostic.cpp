@@ -58,39 +58,40 @@ Excerpt excerpt(const std::string& line, std::size_t column) {
   return shown;
 }
 
-std::string place_text(const SourcePlace& place) {
-  if (place.line == 0) return place.file;
-  return place.file + ":" + std::to_string(place.line) + ":" + std::to_string(place.column);
+std::string location_text(const SourceLocation& location) {
+  if (location.line == 0) return location.file;
+  return location.file + ":" + std::to_string(location.line) + ":" +
+         std::to_string(location.column);
 }
 
 }  // namespace
 
-void sort_by_place(std::vector<Diagnostic>& diagnostics) {
-  std::stable_sort(diagnostics.begin(), diagnostics.end(),
-                   [](const Diagnostic& a, const Diagnostic& b) {
-                     return std::make_tuple(a.place.line == 0, a.place.line, a.place.column) <
-                            std::make_tuple(b.place.line == 0, b.place.line, b.place.column);
-                   });
+void sort_by_location(std::vector<Diagnostic>& diagnostics) {
+  std::stable_sort(
+      diagnostics.begin(), diagnostics.end(), [](const Diagnostic& a, const Diagnostic& b) {
+        return std::make_tuple(a.location.line == 0, a.location.line, a.location.column) <
+               std::make_tuple(b.location.line == 0, b.location.line, b.location.column);
+      });
 }
 
 std::string render(const Diagnostic& diagnostic, bool color) {
   const Paint paint{color};
   const bool is_error = diagnostic.severity == Severity::error;
-  const std::string word = is_error ? "error" : "warning";
+  const std::string token = is_error ? "error" : "warning";
   std::string text =
-      listed_line(paint(is_error ? kRed : kYellow, word + "[" + diagnostic.code + "]:") + ' ',
-                  paint(kBold, sanitized(diagnostic.message)));
-  const bool has_source = diagnostic.place.line > 0 && !diagnostic.source_line.empty();
-  const std::string number = has_source ? std::to_string(diagnostic.place.line) : "";
+      list_item_line(paint(is_error ? kRed : kYellow, token + "[" + diagnostic.code + "]:") + ' ',
+                     paint(kBold, sanitized(diagnostic.message)));
+  const bool has_source = diagnostic.location.line > 0 && !diagnostic.source_line.empty();
+  const std::string number = has_source ? std::to_string(diagnostic.location.line) : "";
   const std::string gutter(has_source ? number.size() : 2, ' ');
-  if (!diagnostic.place.file.empty()) {
-    text += gutter + paint(kBlue, "--> ") + sanitized(place_text(diagnostic.place)) + "\n";
+  if (!diagnostic.location.file.empty()) {
+    text += gutter + paint(kBlue, "--> ") + sanitized(location_text(diagnostic.location)) + "\n";
   }
   const std::string guess = diagnostic.suggestion.empty()
                                 ? ""
                                 : "did you mean \"" + sanitized(diagnostic.suggestion) + "\"?";
   if (has_source) {
-    const auto column = static_cast<std::size_t>(std::max(diagnostic.place.column, 1)) - 1;
+    const auto column = static_cast<std::size_t>(std::max(diagnostic.location.column, 1)) - 1;
     const Excerpt shown = excerpt(diagnostic.source_line, column);
     const auto length = static_cast<std::size_t>(std::max(diagnostic.caret_length, 1));
     const std::string carets(std::min(length, source_columns()), '^');
@@ -102,12 +103,12 @@ std::string render(const Diagnostic& diagnostic, bool color) {
     text += gutter + paint(kBlue, " = ") + guess + "\n";
   }
   if (!diagnostic.help.empty()) {
-    text += listed_line(gutter + paint(kBlue, " = "), sanitized(diagnostic.help));
+    text += list_item_line(gutter + paint(kBlue, " = "), sanitized(diagnostic.help));
   }
   return text;
 }
 
-std::string summary_text(const std::vector<Diagnostic>& diagnostics, std::size_t left_out) {
+std::string summary_text(const std::vector<Diagnostic>& diagnostics, std::size_t omitted_count) {
   std::size_t errors = 0;
   for (const Diagnostic& diagnostic : diagnostics) {
     if (diagnostic.severity == Severity::error) ++errors;
@@ -119,7 +120,7 @@ std::string summary_text(const std::vector<Diagnostic>& diagnostics, std::size_t
   std::string text;
   if (errors > 0) text = counted(errors, "error");
   if (warnings > 0) text += (text.empty() ? "" : ", ") + counted(warnings, "warning");
-  if (left_out > 0) text += ", " + std::to_string(left_out) + " more not shown";
+  if (omitted_count > 0) text += ", " + std::to_string(omitted_count) + " more not shown";
   return text.empty() ? "nothing wrong" : text;
 }
 

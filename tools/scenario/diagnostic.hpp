@@ -24,22 +24,22 @@ struct Diagnostic {
   Severity severity = Severity::error;
   std::string code;         ///< a code from codes.hpp
   std::string message;      ///< one line, without a trailing period
-  SourcePlace place;        ///< for an option, line is 0 and file is "--set a.b=c"
-  std::string source_line;  ///< the entire line at `place`; not shown if empty
+  SourceLocation location;  ///< for an option, line is 0 and file is "--set a.b=c"
+  std::string source_line;  ///< the entire line at `location`; not shown if empty
   int caret_length = 1;     ///< in characters
   std::string suggestion;   ///< the "did you mean" replacement; may be empty
   std::string help;         ///< describes valid input; may be empty
 };
 
 /// Sorts by line and column. Diagnostics without a position in the file come last.
-void sort_by_place(std::vector<Diagnostic>& diagnostics);
+void sort_by_location(std::vector<Diagnostic>& diagnostics);
 
 /// Formats a diagnostic as shown at the top of this file, with a trailing newline. Control
 /// characters are shown as '?', and a long source line is trimmed to the part around the error.
 std::string render(const Diagnostic& diagnostic, bool color);
 
-/// Returns a summary such as "2 errors, 1 warning", or "nothing wrong". `left_out` is the number of
-/// further diagnostics that are not shown.
-std::string summary_text(const std::vector<Diagnostic>& diagnostics, std::size_t left_out);
+/// Returns a summary such as "2 errors, 1 warning", or "nothing wrong". `omitted_count` is the
+/// number of further diagnostics that are not shown.
+std::string summary_text(const std::vector<Diagnostic>& diagnostics, std::size_t omitted_count);
 
 }  // namespace ordeal::tools

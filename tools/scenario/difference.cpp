@@ -14,7 +14,7 @@ constexpr std::array<std::string_view, 4> kNoDifference = {"scenario", "about", 
 // Formats `value` as single-line YAML.
 std::string flow_text(const Value* value) {
   if (value == nullptr) return "";
-  if (value->is_scalar()) return value->is_quoted ? in_quotes(value->text) : value->text;
+  if (value->is_scalar()) return value->is_quoted ? yaml_quoted(value->text) : value->text;
   std::string text;
   for (std::size_t i = 0; i < value->items.size(); ++i) {
     text += text.empty() ? "" : ", ";
@@ -24,7 +24,7 @@ std::string flow_text(const Value* value) {
   return value->is_map() ? '{' + text + '}' : '[' + text + ']';
 }
 
-bool is_list_of_things(const Value& value) {
+bool is_list_of_collections(const Value& value) {
   return value.is_list() && std::ranges::any_of(value.items, &Value::is_map);
 }
 
@@ -36,7 +36,7 @@ class Differences {
     const bool has_both = a != nullptr && b != nullptr;
     if (has_both && a->is_map() && b->is_map()) {
       compare_keys(*a, *b, path);
-    } else if (has_both && is_list_of_things(*a) && is_list_of_things(*b)) {
+    } else if (has_both && is_list_of_collections(*a) && is_list_of_collections(*b)) {
       compare_items(*a, *b, path);
     } else {
       found.push_back({path, text_a, text_b});

@@ -12,11 +12,11 @@ using sim::Duration;
 
 // Parses the standard deviation of the logarithm, e.g. "0.5", and returns it in thousandths.
 std::optional<std::uint32_t> read_sigma(Document& document, const Value& value) {
-  if (!is_word(document, value, "sigma")) return std::nullopt;
+  if (!require_scalar(document, value, "sigma")) return std::nullopt;
   std::uint32_t thousandths = 0;
   std::uint32_t scale = 1'000;
   bool after_point = false;
-  bool is_good = true;
+  bool is_valid = true;
   for (const char c : value.text) {
     if (c == '.' && !after_point) {
       after_point = true;
@@ -25,18 +25,18 @@ std::optional<std::uint32_t> read_sigma(Document& document, const Value& value) 
       thousandths = thousandths * (after_point ? 1 : 10) +
                     static_cast<std::uint32_t>(c - '0') * (after_point ? scale : 1'000);
     } else {
-      is_good = false;
+      is_valid = false;
     }
   }
-  if (is_good && thousandths > 0 && thousandths <= 4'000) return thousandths;
-  document.error(codes::kOutOfBounds, value.place, "sigma cannot be " + value.text,
+  if (is_valid && thousandths > 0 && thousandths <= 4'000) return thousandths;
+  document.error(codes::kOutOfBounds, value.location, "sigma cannot be " + value.text,
                  "from 0.001 to 4, with at most three decimals");
   return std::nullopt;
 }
 
 std::optional<Duration> need_duration(Document& document, const Fields& fields,
                                       const std::string& key, const std::string& example) {
-  const Value* value = fields.need(key, example);
+  const Value* value = fields.require(key, example);
   if (value == nullptr) return std::nullopt;
   return read_duration(document, *value);
 }
@@ -47,8 +47,8 @@ std::optional<Distribution> read_distribution(Document& document, const Value& v
   if (!value.is_map()) {
     const std::optional<DurationRange> range = read_duration_range(document, value);
     if (!range) return std::nullopt;
-    if (range->least == range->greatest) return Distribution::constant(range->least);
-    return Distribution::uniform(range->least, range->greatest);
+    if (range->min == range->max) return Distribution::constant(range->min);
+    return Distribution::uniform(range->min, range->max);
   }
   const std::vector<std::string> kinds = {"constant", "uniform", "exponential", "lognormal"};
   const Value* kind_value = value.find("kind");
@@ -58,51 +58,50 @@ std::optional<Distribution> read_distribution(Document& document, const Value& v
     if (!kind) return std::nullopt;
   }
   const std::vector<std::string> known =
-      !kind                    ? std::vector<std::string>{"kind", "value",  "least", "greatest",
-                                                          "mean", "median", "sigma"}
+      !kind ? std::vector<std::string>{"kind", "value", "min", "max", "mean", "median", "sigma"}
       : *kind == "constant"    ? std::vector<std::string>{"kind", "value"}
-      : *kind == "uniform"     ? std::vector<std::string>{"kind", "least", "greatest"}
-      : *kind == "exponential" ? std::vector<std::string>{"kind", "mean", "least"}
-                               : std::vector<std::string>{"kind", "median", "sigma", "least"};
-  const std::string what = kind ? "the " + *kind + " distribution" : "a distribution";
-  const Fields fields(document, value, what, known);
+      : *kind == "uniform"     ? std::vector<std::string>{"kind", "min", "max"}
+      : *kind == "exponential" ? std::vector<std::string>{"kind", "mean", "min"}
+                               : std::vector<std::string>{"kind", "median", "sigma", "min"};
+  const std::string subject = kind ? "the " + *kind + " distribution" : "a distribution";
+  const Fields fields(document, value, subject, known);
   if (!kind) {
-    fields.need("kind", "{kind: exponential, mean: 5ms}");
+    fields.require("kind", "{kind: exponential, mean: 5ms}");
     return std::nullopt;
   }
-  Duration least{};
-  if (const Value* given = fields.find("least"); given != nullptr && *kind != "uniform") {
+  Duration minimum{};
+  if (const Value* given = fields.find("min"); given != nullptr && *kind != "uniform") {
     const std::optional<Duration> read = read_duration(document, *given);
     if (!read) return std::nullopt;
-    least = *read;
+    minimum = *read;
   }
   if (*kind == "constant") {
     const auto constant = need_duration(document, fields, "value", "{kind: constant, value: 5ms}");
     return constant ? std::optional(Distribution::constant(*constant)) : std::nullopt;
   }
   if (*kind == "uniform") {
-    const std::string example = "{kind: uniform, least: 1ms, greatest: 5ms}";
-    const auto from = need_duration(document, fields, "least", example);
-    const auto to = need_duration(document, fields, "greatest", example);
+    const std::string example = "{kind: uniform, min: 1ms, max: 5ms}";
+    const auto from = need_duration(document, fields, "min", example);
+    const auto to = need_duration(document, fields, "max", example);
     if (!from || !to) return std::nullopt;
     if (*from == *to) return Distribution::constant(*from);
     if (*from <= *to) return Distribution::uniform(*from, *to);
-    document.error(codes::kBadRange, fields.find("greatest")->place,
-                   "the greatest value is smaller than the least");
+    document.error(codes::kBadRange, fields.find("max")->location,
+                   "the maximum is smaller than the minimum");
     return std::nullopt;
   }
   if (*kind == "exponential") {
     const auto mean = need_duration(document, fields, "mean", "{kind: exponential, mean: 5ms}");
-    return mean ? std::optional(Distribution::exponential(*mean, least)) : std::nullopt;
+    return mean ? std::optional(Distribution::exponential(*mean, minimum)) : std::nullopt;
   }
   const std::string example = "{kind: lognormal, median: 5ms, sigma: 0.5}";
   const auto median = need_duration(document, fields, "median", example);
-  const Value* sigma_value = fields.need("sigma", example);
+  const Value* sigma_value = fields.require("sigma", example);
   if (!median || sigma_value == nullptr) return std::nullopt;
   const std::optional<std::uint32_t> sigma = read_sigma(document, *sigma_value);
   if (!sigma) return std::nullopt;
   Distribution lognormal = Distribution::lognormal(*median, *sigma);
-  lognormal.low = least;
+  lognormal.low = minimum;
   return lognormal;
 }
 

@@ -93,66 +93,68 @@ const Value* Value::find(std::string_view key) const {
   return nullptr;
 }
 
-std::vector<const Key*> Value::keys_among(const std::vector<std::string>& words) const {
+std::vector<const Key*> Value::keys_among(const std::vector<std::string>& tokens) const {
   std::vector<const Key*> found;
   for (const Key& key : keys) {
-    if (std::find(words.begin(), words.end(), key.text) != words.end()) found.push_back(&key);
+    if (std::find(tokens.begin(), tokens.end(), key.text) != tokens.end()) found.push_back(&key);
   }
   return found;
 }
 
 Document::Document(SourceText source, std::vector<SetOption> sets)
     : source_(std::move(source)), sets_(std::move(sets)) {
-  if (refuse_bad_text()) return;
+  if (reject_invalid_text()) return;
   if (!build_tree(*this, source_, -1, root_)) return;
   if (root_.kind == Value::Kind::null && !root_.is_reported) {
-    error(codes::kEmpty, Place{}, source_.name() + " is empty", "a scenario begins with sim: 1");
+    error(codes::kEmpty, YamlLocation{}, source_.name() + " is empty",
+          "a scenario begins with sim: 1");
     return;
   }
   if (!root_.is_map()) {
-    error(codes::kWrongShape, root_.place, "a scenario is a map of keys", "it begins with sim: 1");
+    error(codes::kWrongShape, root_.location, "a scenario is a map of keys",
+          "it begins with sim: 1");
     return;
   }
-  for (int set = 0; set < static_cast<int>(sets_.size()); ++set) apply(set);
+  for (int set = 0; set < static_cast<int>(sets_.size()); ++set) apply_set_option(set);
   has_tree_ = true;
 }
 
 // Rejects input that must not reach the parser: excessive size or nesting, invalid UTF-8, and tabs.
 // Returns true if it reported an error.
-bool Document::refuse_bad_text() {
+bool Document::reject_invalid_text() {
   if (source_.text().size() > kBytesMax) {
-    const auto [line, column] = source_.place_of(kBytesMax);
-    error(codes::kTooLarge, Place{line, column, 1, -1},
+    const auto [line, column] = source_.location_of(kBytesMax);
+    error(codes::kTooLarge, YamlLocation{line, column, 1, -1},
           "this file exceeds the 1 MiB limit for a scenario");
     return true;
   }
   if (const std::optional<std::size_t> bad = first_bad_byte(source_.text())) {
-    const auto [line, column] = source_.place_of(*bad);
-    error(codes::kNotText, Place{line, column, 1, -1}, "this byte is not UTF-8 text");
+    const auto [line, column] = source_.location_of(*bad);
+    error(codes::kNotText, YamlLocation{line, column, 1, -1}, "this byte is not UTF-8 text");
     return true;
   }
   if (const std::optional<std::size_t> deep = too_deep_at(source_.text())) {
-    const auto [line, column] = source_.place_of(*deep);
-    error(codes::kTooLarge, Place{line, column, 1, -1},
+    const auto [line, column] = source_.location_of(*deep);
+    error(codes::kTooLarge, YamlLocation{line, column, 1, -1},
           "more than " + std::to_string(kDepthMax) + " lists and maps are open here",
           "is a [ or a { not closed?");
     return true;
   }
   for (int line = 1; line <= source_.line_count(); ++line) {
     for (const std::size_t tab : tabs_in(source_.line(line))) {
-      error(codes::kTab, Place{line, source_.column(line, tab), 1, -1}, "a tab",
+      error(codes::kTab, YamlLocation{line, source_.column(line, tab), 1, -1}, "a tab",
             "use spaces: YAML does not define the width of a tab");
     }
   }
   return error_count_ > 0;
 }
 
-void Document::apply(int set) {
+void Document::apply_set_option(int set) {
   const SetOption& option = sets_[static_cast<std::size_t>(set)];
-  const Place place{0, 0, 1, set};
+  const YamlLocation location{0, 0, 1, set};
   Value value;
   if (option.value.size() > kBytesMax || too_deep_at(option.value)) {
-    error(codes::kTooLarge, place, "this value is too large or too deeply nested");
+    error(codes::kTooLarge, location, "this value is too large or too deeply nested");
     return;
   }
   if (!build_tree(*this, SourceText("", option.value), set, value)) return;
@@ -161,7 +163,7 @@ void Document::apply(int set) {
     if (at->is_list()) {
       const std::size_t number = item_number(part);
       if (number == 0 || number > at->items.size()) {
-        error(codes::kBadSet, place, "\"" + part + "\" is not an index of that list",
+        error(codes::kBadSet, location, "\"" + part + "\" is not an index of that list",
               "items are counted from 1, and there are " + std::to_string(at->items.size()));
         return;
       }
@@ -171,50 +173,50 @@ void Document::apply(int set) {
     if (!at->is_map()) {
       *at = Value{};
       at->kind = Value::Kind::map;
-      at->place = place;
+      at->location = location;
     }
     const auto found = std::find_if(at->keys.begin(), at->keys.end(),
                                     [&](const Key& key) { return key.text == part; });
     const auto index = static_cast<std::size_t>(found - at->keys.begin());
     if (found == at->keys.end()) {
-      at->keys.push_back({part, place});
+      at->keys.push_back({part, location});
       at->items.emplace_back();
-      at->items.back().place = place;
+      at->items.back().location = location;
     }
     at = &at->items[index];
   }
   *at = std::move(value);
 }
 
-SourcePlace Document::source_place(const Place& place) const {
-  if (place.set < 0) return {source_.name(), place.line, place.column};
-  const SetOption& option = sets_[static_cast<std::size_t>(place.set)];
+SourceLocation Document::source_location(const YamlLocation& location) const {
+  if (location.set < 0) return {source_.name(), location.line, location.column};
+  const SetOption& option = sets_[static_cast<std::size_t>(location.set)];
   return {"--set " + option.path + "=" + option.value, 0, 0};
 }
 
-Diagnostic& Document::add(Severity severity, std::string_view code, const Place& place,
+Diagnostic& Document::add(Severity severity, std::string_view code, const YamlLocation& location,
                           std::string message, std::string help) {
   Diagnostic diagnostic;
   diagnostic.severity = severity;
   diagnostic.code = code;
   diagnostic.message = std::move(message);
-  diagnostic.place = source_place(place);
-  if (place.set < 0) diagnostic.source_line = source_.line(place.line);
-  diagnostic.caret_length = place.length;
+  diagnostic.location = source_location(location);
+  if (location.set < 0) diagnostic.source_line = source_.line(location.line);
+  diagnostic.caret_length = location.length;
   diagnostic.help = std::move(help);
   diagnostics_.push_back(std::move(diagnostic));
   return diagnostics_.back();
 }
 
-Diagnostic& Document::error(std::string_view code, const Place& place, std::string message,
-                            std::string help) {
+Diagnostic& Document::error(std::string_view code, const YamlLocation& location,
+                            std::string message, std::string help) {
   ++error_count_;
-  return add(Severity::error, code, place, std::move(message), std::move(help));
+  return add(Severity::error, code, location, std::move(message), std::move(help));
 }
 
-Diagnostic& Document::warning(std::string_view code, const Place& place, std::string message,
-                              std::string help) {
-  return add(Severity::warning, code, place, std::move(message), std::move(help));
+Diagnostic& Document::warning(std::string_view code, const YamlLocation& location,
+                              std::string message, std::string help) {
+  return add(Severity::warning, code, location, std::move(message), std::move(help));
 }
 
 }  // namespace ordeal::tools

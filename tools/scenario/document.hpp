@@ -24,7 +24,7 @@ struct SetOption {
 bool read_set_option(std::string_view text, SetOption& option);
 
 /// The source location of a key or value.
-struct Place {
+struct YamlLocation {
   int line = 0;    ///< 1-based; 0 if it came from a --set option
   int column = 0;  ///< 1-based, in characters
   int length = 1;  ///< in characters
@@ -33,7 +33,7 @@ struct Place {
 
 struct Key {
   std::string text;
-  Place place;
+  YamlLocation location;
 };
 
 /// A node of the YAML tree.
@@ -43,7 +43,7 @@ struct Value {
   std::string text;          ///< a scalar's text; "null" or "~" for an explicit null
   bool is_quoted = false;    ///< distinguishes the string "no" from the boolean no
   bool is_reported = false;  ///< already reported as invalid; suppresses further errors
-  Place place;
+  YamlLocation location;
   std::vector<Key> keys;     ///< maps only; the value of keys[i] is items[i]
   std::vector<Value> items;  ///< list elements or map values
 
@@ -52,8 +52,8 @@ struct Value {
   bool is_map() const { return kind == Kind::map; }
   /// Returns the value of `key` in this map, or null if it is absent.
   const Value* find(std::string_view key) const;
-  /// Returns the keys of this map that appear in `words`, in file order.
-  std::vector<const Key*> keys_among(const std::vector<std::string>& words) const;
+  /// Returns the keys of this map that appear in `tokens`, in file order.
+  std::vector<const Key*> keys_among(const std::vector<std::string>& tokens) const;
 };
 
 /// A scenario file being loaded: its tree and the diagnostics reported so far.
@@ -65,24 +65,26 @@ class Document {
 
   bool has_tree() const { return has_tree_; }
   const Value& root() const { return root_; }
+  /// Allows upgrade_names() to edit the tree before it is parsed.
+  Value& mutable_root() { return root_; }
   const SourceText& source() const { return source_; }
   const std::vector<Diagnostic>& diagnostics() const { return diagnostics_; }
   std::size_t error_count() const { return error_count_; }
 
-  /// Adds an error or a warning at `place`. The returned reference is valid until the next
+  /// Adds an error or a warning at `location`. The returned reference is valid until the next
   /// diagnostic is added.
-  Diagnostic& error(std::string_view code, const Place& place, std::string message,
+  Diagnostic& error(std::string_view code, const YamlLocation& location, std::string message,
                     std::string help = "");
-  Diagnostic& warning(std::string_view code, const Place& place, std::string message,
+  Diagnostic& warning(std::string_view code, const YamlLocation& location, std::string message,
                       std::string help = "");
-  /// Converts `place` to a location that names the file or the `--set` option.
-  SourcePlace source_place(const Place& place) const;
+  /// Converts `location` to a location that names the file or the `--set` option.
+  SourceLocation source_location(const YamlLocation& location) const;
 
  private:
-  Diagnostic& add(Severity severity, std::string_view code, const Place& place, std::string message,
-                  std::string help);
-  bool refuse_bad_text();
-  void apply(int set);
+  Diagnostic& add(Severity severity, std::string_view code, const YamlLocation& location,
+                  std::string message, std::string help);
+  bool reject_invalid_text();
+  void apply_set_option(int set);
 
   SourceText source_;
   std::vector<SetOption> sets_;

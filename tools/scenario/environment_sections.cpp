@@ -2,7 +2,7 @@
 
 #include "sim/core/stack_pool.hpp"
 #include "tools/scenario/codes.hpp"
-#include "tools/scenario/reading.hpp"
+#include "tools/scenario/parsers.hpp"
 #include "tools/scenario/values.hpp"
 
 namespace ordeal::tools {
@@ -18,27 +18,27 @@ void take(const Fields& fields, std::string_view key, Out& out, const Read& read
   if (const auto result = read(*value)) out = static_cast<Out>(*result);
 }
 
-void take_share(Document& document, const Fields& fields, std::string_view key,
-                sim::Probability& out) {
+void take_fraction(Document& document, const Fields& fields, std::string_view key,
+                   sim::Probability& out) {
   const Value* value = fields.find(key);
   if (value == nullptr) return;
-  if (const auto parts = read_share(document, *value)) {
+  if (const auto parts = read_fraction(document, *value)) {
     out = sim::Probability::per_million(*parts);
   }
 }
 
 }  // namespace
 
-void read_clients(ParseContext& reading, const Value& value) {
-  Document& document = reading.document;
-  Clients& clients = reading.scenario.clients;
+void read_clients(ParseContext& context, const Value& value) {
+  Document& document = context.document;
+  Clients& clients = context.scenario.clients;
   const Fields fields(document, value, "\"clients\"", {"count", "per_node", "timeout", "retries"});
-  if (!fields.is_map() || fields.exclude("count", "per_node")) return;
+  if (!fields.is_map() || fields.reject_both("count", "per_node")) return;
   take(fields, "count", clients.count, [&](const Value& count) {
     return read_count(document, count, "the number of clients", 0, kClientsMax);
   });
   take(fields, "per_node", clients.count, [&](const Value& per_node) {
-    const std::uint64_t nodes = reading.scenario.nodes.size();
+    const std::uint64_t nodes = context.scenario.nodes.size();
     const std::uint64_t most = kClientsMax / (nodes == 0 ? 1 : nodes);
     auto count = read_count(document, per_node, "the number of clients for each node", 0, most);
     if (count) *count *= nodes;
@@ -48,55 +48,55 @@ void read_clients(ParseContext& reading, const Value& value) {
     return read_duration(document, timeout, std::chrono::milliseconds(1));
   });
   take(fields, "retries", clients.retries,
-       [&](const Value& retries) { return read_flag(document, retries, "\"retries\""); });
-  if (clients.count > 0 && reading.spec != nullptr && !reading.spec->client) {
-    document.error(codes::kNotServed, fields.place_of("count"),
-                   reading.spec->name + " has no clients",
+       [&](const Value& retries) { return read_bool(document, retries, "\"retries\""); });
+  if (clients.count > 0 && context.spec != nullptr && !context.spec->client) {
+    document.error(codes::kUnsupportedOperation, fields.location_of("count"),
+                   context.spec->name + " has no clients",
                    "write count: 0 or leave \"clients\" out");
   }
 }
 
-void read_network(ParseContext& reading, const Value& value) {
-  Document& document = reading.document;
-  sim::NetworkOptions& network = reading.scenario.network;
+void read_network(ParseContext& context, const Value& value) {
+  Document& document = context.document;
+  sim::NetworkOptions& network = context.scenario.network;
   const Fields fields(
       document, value, "\"network\"",
       {"latency", "loss", "duplicate", "reorder", "reorder_by", "fifo", "in_flight"});
   const auto distribution = [&](const Value& given) { return read_distribution(document, given); };
   take(fields, "latency", network.latency, distribution);
-  take_share(document, fields, "loss", network.loss);
-  take_share(document, fields, "duplicate", network.duplicate);
-  take_share(document, fields, "reorder", network.reorder);
+  take_fraction(document, fields, "loss", network.loss);
+  take_fraction(document, fields, "duplicate", network.duplicate);
+  take_fraction(document, fields, "reorder", network.reorder);
   take(fields, "reorder_by", network.reorder_by, distribution);
   take(fields, "fifo", network.fifo,
-       [&](const Value& fifo) { return read_flag(document, fifo, "\"fifo\""); });
+       [&](const Value& fifo) { return read_bool(document, fifo, "\"fifo\""); });
   if (const Value* in_flight = fields.find("in_flight")) {
-    const auto word = read_choice(document, *in_flight, "\"in_flight\"", {"lost", "arrives"});
-    if (word) {
-      network.in_flight = *word == "lost" ? sim::InFlightAtCut::lost : sim::InFlightAtCut::arrives;
+    const auto token = read_choice(document, *in_flight, "\"in_flight\"", {"lost", "arrives"});
+    if (token) {
+      network.in_flight = *token == "lost" ? sim::InFlightAtCut::lost : sim::InFlightAtCut::arrives;
     }
   }
 }
 
-void read_disk(ParseContext& reading, const Value& value) {
-  const Fields fields(reading.document, value, "\"disk\"", {"sync"});
-  take(fields, "sync", reading.scenario.disk.sync_latency,
-       [&](const Value& given) { return read_distribution(reading.document, given); });
+void read_disk(ParseContext& context, const Value& value) {
+  const Fields fields(context.document, value, "\"disk\"", {"sync"});
+  take(fields, "sync", context.scenario.disk.sync_latency,
+       [&](const Value& given) { return read_distribution(context.document, given); });
 }
 
-void read_time(ParseContext& reading, const Value& value) {
-  Document& document = reading.document;
+void read_time(ParseContext& context, const Value& value) {
+  Document& document = context.document;
   const Fields fields(document, value, "\"time\"", {"run", "recover"});
-  take(fields, "run", reading.scenario.run_time, [&](const Value& run) {
+  take(fields, "run", context.scenario.run_time, [&](const Value& run) {
     return read_duration(document, run, std::chrono::milliseconds(1));
   });
-  take(fields, "recover", reading.scenario.recovery_time,
+  take(fields, "recover", context.scenario.recovery_time,
        [&](const Value& recover) { return read_duration(document, recover); });
 }
 
-void read_limits(ParseContext& reading, const Value& value) {
-  Document& document = reading.document;
-  sim::Limits& limits = reading.scenario.limits;
+void read_limits(ParseContext& context, const Value& value) {
+  Document& document = context.document;
+  sim::Limits& limits = context.scenario.limits;
   constexpr std::uint64_t most = std::numeric_limits<std::int64_t>::max();
   const Fields fields(document, value, "\"limits\"", {"events", "events_per_instant", "stack"});
   take(fields, "events", limits.events_max, [&](const Value& events) {
@@ -105,7 +105,7 @@ void read_limits(ParseContext& reading, const Value& value) {
   take(fields, "events_per_instant", limits.events_per_instant_max, [&](const Value& events) {
     return read_count(document, events, "the number of events", 1, most);
   });
-  take(fields, "stack", reading.scenario.stack_size,
+  take(fields, "stack", context.scenario.stack_size,
        [&](const Value& size) { return read_size(document, size, 16 * 1024, 64 * 1024 * 1024); });
 }
 
@@ -114,11 +114,11 @@ bool is_decision_name(const std::string& name) {
          name.find("//") == std::string::npos && name.find('/') != std::string::npos;
 }
 
-void read_override(ParseContext& reading, const Value& value) {
-  Document& document = reading.document;
+void read_override(ParseContext& context, const Value& value) {
+  Document& document = context.document;
   if (value.is_reported) return;
   if (!value.is_map()) {
-    document.error(codes::kWrongShape, value.place,
+    document.error(codes::kWrongShape, value.location,
                    "\"override\" is a map from decisions to their values",
                    "for example {faults/2/happens: false}");
     return;
@@ -128,12 +128,12 @@ void read_override(ParseContext& reading, const Value& value) {
     const auto text = read_text(document, value.items[i], "the value of a decision");
     if (!text) continue;
     if (!is_decision_name(name)) {
-      document.error(codes::kBadName, value.keys[i].place,
+      document.error(codes::kBadName, value.keys[i].location,
                      "\"" + name + "\" is not a decision name",
                      "`sim run --decisions` lists them: faults/2/happens, n1/random/...");
       continue;
     }
-    reading.scenario.overrides[name] = *text;
+    context.scenario.overrides[name] = *text;
   }
 }
 

@@ -2,84 +2,85 @@
 
 #include "sim/faults/registry.hpp"
 #include "tools/scenario/codes.hpp"
-#include "tools/scenario/reading.hpp"
+#include "tools/scenario/parsers.hpp"
 #include "tools/scenario/values.hpp"
 #include "tools/support/suggest.hpp"
 
 namespace ordeal::tools {
 namespace {
 
-using Words = std::vector<std::string>;
+using Strings = std::vector<std::string>;
 
-Words fault_kinds() {
-  Words kinds;
+Strings fault_kinds() {
+  Strings kinds;
   for (const sim::FaultSpec& row : sim::fault_table()) kinds.emplace_back(row.kind);
   return kinds;
 }
 
 // Returns the fault kind named in `item`, or an empty string after reporting that it names none or
 // several. If a key looks like a misspelled kind, the error suggests the correction.
-std::string kind_of(ParseContext& reading, const Value& item) {
-  Words kinds = fault_kinds();
+std::string kind_of(ParseContext& context, const Value& item) {
+  Strings kinds = fault_kinds();
   kinds.push_back("random");
   kinds.push_back("each");
   const std::vector<const Key*> found = item.keys_among(kinds);
   if (found.size() == 1) return found[0]->text;
   if (found.size() > 1) {
-    reading.document.error(codes::kExclusiveKeys, found[1]->place,
+    context.document.error(codes::kExclusiveKeys, found[1]->location,
                            "a fault cannot be both " + found[0]->text + " and " + found[1]->text,
                            "write two faults");
     return "";
   }
-  const std::string help = "a fault has one of: " + listed(kinds);
-  const Words known = {"at", "at_mark", "id", "every", "lasts", "max_down", "aim", "one_by_one"};
+  const std::string help = "a fault has one of: " + comma_list(kinds);
+  const Strings known = {"at",    "at_failpoint", "id",     "every",
+                         "lasts", "max_down",     "timing", "one_by_one"};
   bool is_specified = false;
   for (const Key& key : item.keys) {
     const bool is_known = std::find(known.begin(), known.end(), key.text) != known.end();
     const bool is_detail = std::any_of(
         sim::fault_table().begin(), sim::fault_table().end(), [&](const sim::FaultSpec& row) {
-          const Words keys = keys_of_fault(std::string(row.kind));
+          const Strings keys = keys_of_fault(row);
           return row.lasts_key == key.text ||
                  std::find(keys.begin(), keys.end(), key.text) != keys.end();
         });
     if (is_known || is_detail) continue;
-    report_unknown(reading.document, codes::kUnknownKey, key.place, "unknown key", key.text, kinds,
-                   help);
+    report_unknown(context.document, codes::kUnknownKey, key.location, "unknown key", key.text,
+                   kinds, help);
     is_specified = true;
   }
   if (!is_specified) {
-    reading.document.error(codes::kMissingKey, item.place, "this fault has no kind", help);
+    context.document.error(codes::kMissingKey, item.location, "this fault has no kind", help);
   }
   return "";
 }
 
-// Parses the fault's start, `at` or `at_mark`. Returns false after reporting an error.
-bool read_beginning(ParseContext& reading, const Fields& fields, sim::PlannedFault& planned) {
-  Document& document = reading.document;
-  if (fields.exclude("at", "at_mark")) return false;
-  if (const Value* failpoint = fields.find("at_mark")) {
-    const auto name = read_failpoint(reading, *failpoint);
-    planned.moment = sim::Moment{sim::Moment::Kind::failpoint, name.value_or(""), "", 1};
+// Parses the fault's start, `at` or `at_failpoint`. Returns false after reporting an error.
+bool read_beginning(ParseContext& context, const Fields& fields, sim::PlannedFault& planned) {
+  Document& document = context.document;
+  if (fields.reject_both("at", "at_failpoint")) return false;
+  if (const Value* failpoint = fields.find("at_failpoint")) {
+    const auto name = read_failpoint(context, *failpoint);
+    planned.trigger = sim::Trigger{sim::Trigger::Kind::failpoint, name.value_or(""), "", 1};
     return name.has_value();
   }
-  const Value* at = fields.need("at", "at: 13s, or at_mark: the name of a failpoint");
+  const Value* at = fields.require("at", "at: 13s, or at_failpoint: the name of a failpoint");
   if (at == nullptr) return false;
-  if (at->is_map()) return read_at_moment(reading, *at, planned);
+  if (at->is_map()) return read_trigger(context, *at, planned);
   const auto time = read_duration(document, *at);
   if (!time) return false;
   planned.at = sim::Time{*time};
-  if (*time >= reading.scenario.run_time) {
-    document.warning(codes::kAfterTheEnd, at->place,
+  if (*time >= context.scenario.run_time) {
+    document.warning(codes::kAfterTheEnd, at->location,
                      "the fault at " + at->text + " starts after the run ends (" +
-                         sim::duration_text(reading.scenario.run_time) + ") and will never happen");
+                         sim::duration_text(context.scenario.run_time) + ") and will never happen");
   }
   return true;
 }
 
 // Returns a copy of `item` in which a duration key that belongs to another fault kind is replaced
 // by `lasts_key`. Reports each such key as an error.
-Value with_own_lasts_key(ParseContext& reading, const Value& item, const std::string& kind,
-                         const std::string& lasts_key, const Words& known) {
+Value with_own_lasts_key(ParseContext& context, const Value& item, const std::string& kind,
+                         const std::string& lasts_key, const Strings& known) {
   Value corrected_item = item;
   for (std::size_t i = 0; i < corrected_item.keys.size();) {
     Key& key = corrected_item.keys[i];
@@ -91,9 +92,9 @@ Value with_own_lasts_key(ParseContext& reading, const Value& item, const std::st
       ++i;
       continue;
     }
-    reading.document
-        .error(codes::kUnknownKey, key.place, "unknown key \"" + key.text + "\"",
-               "keys of a " + kind + " fault: " + listed(known))
+    context.document
+        .error(codes::kUnknownKey, key.location, "unknown key \"" + key.text + "\"",
+               "keys of a " + kind + " fault: " + comma_list(known))
         .suggestion = lasts_key;
     if (corrected_item.find(lasts_key) == nullptr) {
       key.text = lasts_key;
@@ -109,115 +110,117 @@ enum class Timing { planned, repeated, none };
 
 // Parses a fault of a registered kind with all its keys. On error, reports it and returns a result
 // whose `fault` is null.
-sim::PlannedFault read_tabled(ParseContext& reading, const Value& item, const std::string& kind,
+sim::PlannedFault read_tabled(ParseContext& context, const Value& item, const std::string& kind,
                               const std::string& default_id, Timing timing) {
   const sim::FaultSpec& row = *sim::find_fault(kind);
   const std::string lasts_key(row.lasts_key);
-  Words known = {"id"};
-  if (timing == Timing::planned) known.insert(known.end(), {"at", "at_mark"});
-  for (const std::string& key : keys_of_fault(kind)) known.push_back(key);
+  Strings known = {"id"};
+  if (timing == Timing::planned) known.insert(known.end(), {"at", "at_failpoint"});
+  for (const std::string& key : keys_of_fault(*sim::find_fault(kind))) known.push_back(key);
   known.push_back(lasts_key);
   if (timing != Timing::none) known.push_back(timing == Timing::planned ? "one_by_one" : "every");
-  const Value corrected_item = with_own_lasts_key(reading, item, kind, lasts_key, known);
-  const Fields fields(reading.document, corrected_item, "a " + kind + " fault", known);
+  const Value corrected_item = with_own_lasts_key(context, item, kind, lasts_key, known);
+  const Fields fields(context.document, corrected_item, "a " + kind + " fault", known);
   sim::PlannedFault planned;
-  planned.id = read_fault_id(reading, fields, default_id);
-  const bool begins = timing != Timing::planned || read_beginning(reading, fields, planned);
+  planned.id = read_fault_id(context, fields, default_id);
+  const bool begins = timing != Timing::planned || read_beginning(context, fields, planned);
   if (const Value* lasts = fields.find(lasts_key)) {
-    planned.lasts = read_duration(reading.document, *lasts, sim::Duration{1});
+    planned.lasts = read_duration(context.document, *lasts, sim::Duration{1});
   }
-  planned.fault = read_fault(reading, kind, fields);
-  const bool is_good = begins && !planned.id.empty() && is_new_fault(reading, fields, planned.id);
-  if (!is_good) planned.fault = nullptr;
+  planned.fault = read_fault(context, kind, fields);
+  const bool is_valid =
+      begins && !planned.id.empty() && check_fault_id_is_unique(context, fields, planned.id);
+  if (!is_valid) planned.fault = nullptr;
   return planned;
 }
 
 // Parses a repeating fault, such as {every: 2s..5s, crash: leader, restart_after: 1s}.
-void read_repeated(ParseContext& reading, const Value& item, const std::string& kind,
+void read_repeated(ParseContext& context, const Value& item, const std::string& kind,
                    const std::string& id) {
-  const sim::PlannedFault planned = read_tabled(reading, item, kind, id, Timing::repeated);
+  const sim::PlannedFault planned = read_tabled(context, item, kind, id, Timing::repeated);
   const auto every =
-      read_duration_range(reading.document, *item.find("every"), std::chrono::milliseconds(1));
+      read_duration_range(context.document, *item.find("every"), std::chrono::milliseconds(1));
   if (!planned.fault || !every) return;
   sim::RandomFaults random;
   random.id = planned.id;
-  random.every_least = every->least;
-  random.every_greatest = every->greatest;
+  random.every_min = every->min;
+  random.every_max = every->max;
   random.kinds = {kind};
-  random.lasts_least = random.lasts_greatest = planned.lasts.value_or(sim::Duration{});
+  random.lasts_min = random.lasts_max = planned.lasts.value_or(sim::Duration{});
   random.minority_down = false;
   random.repeated = planned.fault;
-  add_generator(reading, *item.find("every"), std::move(random));
+  add_generator(context, *item.find("every"), std::move(random));
 }
 
 // Expands {at: 5s, crash: all, one_by_one: 2s} into one fault per node: 1/n1 at 5 s, 1/n2 at 7 s,
 // and so on.
-void plan_one_by_one(ParseContext& reading, const Value& item, const std::string& kind,
+void plan_one_by_one(ParseContext& context, const Value& item, const std::string& kind,
                      const sim::PlannedFault& all) {
   const Value& given = *item.find("one_by_one");
-  const auto apart = read_duration(reading.document, given, std::chrono::milliseconds(1),
+  const auto apart = read_duration(context.document, given, std::chrono::milliseconds(1),
                                    std::chrono::hours(1'000));
   if (!apart) return;
-  if (item.find(kind)->text != "all" || all.moment || contains(keys_of_fault(kind), "nth")) {
-    reading.document.error(
-        codes::kExclusiveKeys, given.place,
+  if (item.find(kind)->text != "all" || all.trigger ||
+      sim::find_fault(kind)->value_type != sim::ParameterType::target) {
+    context.document.error(
+        codes::kExclusiveKeys, given.location,
         "\"one_by_one\" requires a fault that targets all nodes and has a start time",
         "for example {at: 5s, crash: all, one_by_one: 2s, restart_after: 500ms}");
     return;
   }
   Value single = item;
-  Words keys;
+  Strings keys;
   for (const Key& key : item.keys) keys.push_back(key.text);
   Value& target = single.items[static_cast<std::size_t>(item.find(kind) - item.items.data())];
   sim::PlannedFault planned = all;
-  for (const std::string& node : reading.scenario.nodes) {
+  for (const std::string& node : context.scenario.nodes) {
     target.text = node;
-    const Fields fields(reading.document, single, "a fault", keys);
+    const Fields fields(context.document, single, "a fault", keys);
     planned.id = all.id + "/" + node;
-    planned.fault = read_fault(reading, kind, fields);
-    if (!planned.fault || !is_new_fault(reading, fields, planned.id)) return;
-    reading.scenario.faults.push_back(planned);
+    planned.fault = read_fault(context, kind, fields);
+    if (!planned.fault || !check_fault_id_is_unique(context, fields, planned.id)) return;
+    context.scenario.faults.push_back(planned);
     *planned.at += *apart;
   }
-  if (*planned.at - *apart < sim::Time{reading.scenario.run_time}) return;
-  reading.document.warning(codes::kAfterTheEnd, given.place,
+  if (*planned.at - *apart < sim::Time{context.scenario.run_time}) return;
+  context.document.warning(codes::kAfterTheEnd, given.location,
                            "the run ends before every node has had its turn");
 }
 
-void read_written(ParseContext& reading, const Value& item, const std::string& kind,
+void read_written(ParseContext& context, const Value& item, const std::string& kind,
                   const std::string& id) {
-  if (item.find("every") != nullptr) return read_repeated(reading, item, kind, id);
-  sim::PlannedFault planned = read_tabled(reading, item, kind, id, Timing::planned);
+  if (item.find("every") != nullptr) return read_repeated(context, item, kind, id);
+  sim::PlannedFault planned = read_tabled(context, item, kind, id, Timing::planned);
   if (!planned.fault) return;
-  if (item.find("one_by_one") != nullptr) return plan_one_by_one(reading, item, kind, planned);
-  reading.scenario.faults.push_back(std::move(planned));
+  if (item.find("one_by_one") != nullptr) return plan_one_by_one(context, item, kind, planned);
+  context.scenario.faults.push_back(std::move(planned));
 }
 
 }  // namespace
 
-std::string read_fault_id(ParseContext& reading, const Fields& fields,
+std::string read_fault_id(ParseContext& context, const Fields& fields,
                           const std::string& default_value) {
   const Value* value = fields.find("id");
   if (value == nullptr) return default_value;
-  const auto id = read_text(reading.document, *value, "the id of a fault");
+  const auto id = read_text(context.document, *value, "the id of a fault");
   if (!id) return "";
   char before = '/';
-  bool is_good = id->size() <= 100 && id->back() != '/' && !is_implicit_boolean(*id);
+  bool is_valid = id->size() <= 100 && id->back() != '/' && !is_implicit_boolean(*id);
   for (const char c : *id) {
-    const bool is_word = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
-                         (c >= '0' && c <= '9') || c == '_' || c == '-';
-    is_good = is_good && (is_word || (c == '/' && before != '/'));
+    const bool require_scalar = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
+                                (c >= '0' && c <= '9') || c == '_' || c == '-';
+    is_valid = is_valid && (require_scalar || (c == '/' && before != '/'));
     before = c;
   }
-  if (is_good) return *id;
-  reading.document.error(is_implicit_boolean(*id) ? codes::kImplicitBoolean : codes::kBadName,
-                         value->place, "\"" + *id + "\" cannot be the id of a fault",
+  if (is_valid) return *id;
+  context.document.error(is_implicit_boolean(*id) ? codes::kImplicitBoolean : codes::kBadName,
+                         value->location, "\"" + *id + "\" cannot be the id of a fault",
                          "letters, digits, '_' and '-'");
   return "";
 }
 
-bool is_new_fault(ParseContext& reading, const Fields& fields, const std::string& id) {
-  const Scenario& scenario = reading.scenario;
+bool check_fault_id_is_unique(ParseContext& context, const Fields& fields, const std::string& id) {
+  const Scenario& scenario = context.scenario;
   // A generator with id 1 names its faults 1/1, 1/2, ..., so those ids conflict too.
   const bool generates = fields.find("every") != nullptr;
   const bool is_taken =
@@ -233,17 +236,18 @@ bool is_new_fault(ParseContext& reading, const Fields& fields, const std::string
       });
   if (!is_taken) return true;
   const Value* given = fields.find("id");
-  reading.document.error(codes::kTwice, given != nullptr ? given->place : fields.place(),
+  context.document.error(codes::kDuplicateItem,
+                         given != nullptr ? given->location : fields.location(),
                          "there is a fault \"" + id + "\" already",
                          "a fault without an id is identified by its position in the list");
   return false;
 }
 
-void read_faults(ParseContext& reading, const Value& value) {
+void read_faults(ParseContext& context, const Value& value) {
   if (value.is_reported) return;
   if (!value.is_list()) {
-    reading.document.error(
-        value.is_map() || value.is_scalar() ? codes::kWrongShape : codes::kNoValue, value.place,
+    context.document.error(
+        value.is_map() || value.is_scalar() ? codes::kWrongShape : codes::kNoValue, value.location,
         "\"faults\" is a list", "for example - {at: 13s, crash: n1, restart_after: 2s}");
     return;
   }
@@ -252,27 +256,26 @@ void read_faults(ParseContext& reading, const Value& value) {
     if (!item.is_map()) {
       if (item.is_reported) continue;
       const bool is_nothing = item.kind == Value::Kind::null;
-      reading.document.error(is_nothing ? codes::kNoValue : codes::kWrongShape, item.place,
+      context.document.error(is_nothing ? codes::kNoValue : codes::kWrongShape, item.location,
                              is_nothing ? "this fault is empty" : "a fault is a map of keys",
                              "for example {at: 13s, crash: n1, restart_after: 2s}");
       continue;
     }
-    const std::string kind = kind_of(reading, item);
+    const std::string kind = kind_of(context, item);
     if (kind == "random") {
-      read_random(reading, item, i + 1);
+      read_random(context, item, i + 1);
     } else if (kind == "each") {
-      read_each(reading, item, i + 1);
+      read_each(context, item, i + 1);
     } else if (!kind.empty()) {
-      read_written(reading, item, kind, std::to_string(i + 1));
+      read_written(context, item, kind, std::to_string(i + 1));
     }
   }
 }
 
-std::optional<sim::PlannedFault> read_unplanned_fault(ParseContext& reading, const Value& item,
-                                                      const std::string& kind,
-                                                      std::size_t position) {
+std::optional<sim::PlannedFault> read_fault_step(ParseContext& context, const Value& item,
+                                                 const std::string& kind, std::size_t position) {
   sim::PlannedFault fault =
-      read_tabled(reading, item, kind, "s" + std::to_string(position), Timing::none);
+      read_tabled(context, item, kind, "s" + std::to_string(position), Timing::none);
   if (!fault.fault) return std::nullopt;
   return fault;
 }

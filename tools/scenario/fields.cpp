@@ -7,57 +7,58 @@
 
 namespace ordeal::tools {
 
-std::string listed(const std::vector<std::string>& words) {
+std::string comma_list(const std::vector<std::string>& tokens) {
   std::string text;
-  for (const std::string& word : words) text += (text.empty() ? "" : ", ") + word;
+  for (const std::string& token : tokens) text += (text.empty() ? "" : ", ") + token;
   return text;
 }
 
-Diagnostic& report_unknown(Document& document, std::string_view code, const Place& place,
-                           const std::string& what, const std::string& word,
+Diagnostic& report_unknown(Document& document, std::string_view code, const YamlLocation& location,
+                           const std::string& subject, const std::string& token,
                            const std::vector<std::string>& known, const std::string& help) {
-  Diagnostic& error = document.error(code, place, what + " \"" + word + "\"", help);
-  error.suggestion = suggestion_for(word, known);
+  Diagnostic& error = document.error(code, location, subject + " \"" + token + "\"", help);
+  error.suggestion = suggestion_for(token, known);
   return error;
 }
 
-Fields::Fields(Document& document, const Value& value, std::string what,
+Fields::Fields(Document& document, const Value& value, std::string subject,
                std::vector<std::string> known)
-    : document_(document), value_(value), what_(std::move(what)), is_map_(value.is_map()) {
+    : document_(document), value_(value), what_(std::move(subject)), is_map_(value.is_map()) {
   if (value.is_reported) {
     is_map_ = false;
     return;
   }
   if (!is_map_) {
     const bool is_empty = value.kind == Value::Kind::null;
-    document.error(is_empty ? codes::kNoValue : codes::kWrongShape, value.place,
+    document.error(is_empty ? codes::kNoValue : codes::kWrongShape, value.location,
                    is_empty ? what_ + " has no value" : what_ + " is a map of keys",
-                   "keys of " + what_ + ": " + listed(known));
+                   "keys of " + what_ + ": " + comma_list(known));
     return;
   }
   for (const Key& key : value.keys) {
     if (std::find(known.begin(), known.end(), key.text) != known.end()) continue;
-    report_unknown(document, codes::kUnknownKey, key.place, "unknown key", key.text, known,
-                   "keys of " + what_ + ": " + listed(known));
-    meant_.push_back(document.diagnostics().back().suggestion);
+    report_unknown(document, codes::kUnknownKey, key.location, "unknown key", key.text, known,
+                   "keys of " + what_ + ": " + comma_list(known));
+    suggested_keys_.push_back(document.diagnostics().back().suggestion);
   }
 }
 
-const Value* Fields::need(std::string_view key, const std::string& example) const {
+const Value* Fields::require(std::string_view key, const std::string& example) const {
   const Value* value = find(key);
-  const bool is_misspelt = std::find(meant_.begin(), meant_.end(), key) != meant_.end();
+  const bool is_misspelt =
+      std::find(suggested_keys_.begin(), suggested_keys_.end(), key) != suggested_keys_.end();
   if (value == nullptr && is_map_ && !is_misspelt) {
-    document_.error(codes::kMissingKey, value_.place,
+    document_.error(codes::kMissingKey, value_.location,
                     what_ + " needs the key \"" + std::string(key) + "\"",
                     "for example " + example);
   }
   return value;
 }
 
-bool Fields::exclude(std::string_view one, std::string_view other) const {
+bool Fields::reject_both(std::string_view one, std::string_view other) const {
   if (find(one) == nullptr || find(other) == nullptr) return false;
-  const Place first = place_of(one);
-  const Place second = place_of(other);
+  const YamlLocation first = location_of(one);
+  const YamlLocation second = location_of(other);
   const bool in_order =
       std::make_pair(first.line, first.column) < std::make_pair(second.line, second.column);
   document_.error(
@@ -66,11 +67,11 @@ bool Fields::exclude(std::string_view one, std::string_view other) const {
   return true;
 }
 
-Place Fields::place_of(std::string_view key) const {
+YamlLocation Fields::location_of(std::string_view key) const {
   for (const Key& known : value_.keys) {
-    if (known.text == key) return known.place;
+    if (known.text == key) return known.location;
   }
-  return value_.place;
+  return value_.location;
 }
 
 }  // namespace ordeal::tools

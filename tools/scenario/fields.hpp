@@ -10,42 +10,43 @@
 
 namespace ordeal::tools {
 
-/// Joins `words` with commas: "a, b, c".
-std::string listed(const std::vector<std::string>& words);
+/// Joins `tokens` with commas: "a, b, c".
+std::string comma_list(const std::vector<std::string>& tokens);
 
-/// Reports that `word` is not in `known`, with a "did you mean" suggestion. `what` starts the
+/// Reports that `token` is not in `known`, with a "did you mean" suggestion. `subject` starts the
 /// message ("unknown key"), and `help` lists the valid choices. The returned reference is valid
 /// until the next diagnostic is added.
-Diagnostic& report_unknown(Document& document, std::string_view code, const Place& place,
-                           const std::string& what, const std::string& word,
+Diagnostic& report_unknown(Document& document, std::string_view code, const YamlLocation& location,
+                           const std::string& subject, const std::string& token,
                            const std::vector<std::string>& known, const std::string& help);
 
 /// A view of a YAML map that reports unknown, missing and conflicting keys to the document.
 class Fields {
  public:
-  /// Reports an error if `value` is not a map, and for each key that is not in `known`. `what`
+  /// Reports an error if `value` is not a map, and for each key that is not in `known`. `subject`
   /// names the map in messages, e.g. "a fault".
-  Fields(Document& document, const Value& value, std::string what, std::vector<std::string> known);
+  Fields(Document& document, const Value& value, std::string subject,
+         std::vector<std::string> known);
 
   /// Returns false if the value was not a valid map. All lookups then return null.
   bool is_map() const { return is_map_; }
-  const Place& place() const { return value_.place; }
+  const YamlLocation& location() const { return value_.location; }
   /// Returns the value of `key`, or null if it is absent.
   const Value* find(std::string_view key) const { return is_map_ ? value_.find(key) : nullptr; }
   /// Like find(), but reports a missing key, unless an unknown key was probably a misspelling of
   /// it. The error shows `example`.
-  const Value* need(std::string_view key, const std::string& example) const;
+  const Value* require(std::string_view key, const std::string& example) const;
   /// Reports an error and returns true if both of two mutually exclusive keys are present.
-  bool exclude(std::string_view one, std::string_view other) const;
+  bool reject_both(std::string_view one, std::string_view other) const;
   /// Returns the location of `key`, or of the map if the key is absent.
-  Place place_of(std::string_view key) const;
+  YamlLocation location_of(std::string_view key) const;
 
  private:
   Document& document_;
   const Value& value_;
   std::string what_;
   bool is_map_ = false;
-  std::vector<std::string> meant_;  // corrections suggested for unknown keys
+  std::vector<std::string> suggested_keys_;  // corrections suggested for unknown keys
 };
 
 }  // namespace ordeal::tools

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <system_error>
 
+#include "tools/scenario/upgrade.hpp"
 #include "tools/support/suggest.hpp"
 
 namespace ordeal::tools {
@@ -21,9 +22,7 @@ fs::path file_at(const fs::path& path) {
   return fs::is_regular_file(with_ending, ignored) ? with_ending : fs::path();
 }
 
-}  // namespace
-
-fs::path find_scenario(const std::string& name, const std::vector<std::string>& folders) {
+fs::path find_exact(const std::string& name, const std::vector<std::string>& folders) {
   if (name.empty()) return {};
   if (const fs::path here = file_at(name); !here.empty()) return here;
   if (fs::path(name).is_absolute()) return {};
@@ -35,7 +34,18 @@ fs::path find_scenario(const std::string& name, const std::vector<std::string>& 
   return {};
 }
 
-bool is_folder_of_scenarios(const std::string& name, const std::vector<std::string>& folders) {
+}  // namespace
+
+fs::path find_scenario(const std::string& name, const std::vector<std::string>& folders) {
+  const fs::path found = find_exact(name, folders);
+  return found.empty() ? find_exact(upgrade_scenario_path(name), folders) : found;
+}
+
+bool is_obsolete_scenario_name(const std::string& name, const std::vector<std::string>& folders) {
+  return find_exact(name, folders).empty() && !find_scenario(name, folders).empty();
+}
+
+bool is_scenario_folder(const std::string& name, const std::vector<std::string>& folders) {
   std::error_code ignored;
   const auto is_there = [&](const fs::path& folder) {
     return fs::is_directory(folder / kHere / name, ignored);
@@ -43,7 +53,7 @@ bool is_folder_of_scenarios(const std::string& name, const std::vector<std::stri
   return !name.empty() && (is_there(".") || std::ranges::any_of(folders, is_there));
 }
 
-std::vector<fs::path> scenarios_below(const fs::path& folder) {
+std::vector<fs::path> list_scenario_files(const fs::path& folder) {
   std::vector<fs::path> files;
   std::error_code ignored;
   for (const fs::directory_entry& entry : fs::recursive_directory_iterator(folder, ignored)) {
@@ -53,11 +63,11 @@ std::vector<fs::path> scenarios_below(const fs::path& folder) {
   return files;
 }
 
-std::string name_below(const fs::path& file, const fs::path& scenarios) {
+std::string scenario_name_of(const fs::path& file, const fs::path& scenarios) {
   return file.lexically_relative(scenarios).replace_extension().string();
 }
 
-std::string scenario_meant(const std::string& name, const std::vector<std::string>& folders) {
+std::string suggest_scenario(const std::string& name, const std::vector<std::string>& folders) {
   std::vector<std::string> stems;
   std::vector<std::string> names;
   const auto offer = [&](const fs::path& file, std::string called) {
@@ -72,11 +82,11 @@ std::string scenario_meant(const std::string& name, const std::vector<std::strin
   }
   std::sort(neighbours.begin(), neighbours.end());
   for (const fs::path& file : neighbours) offer(file, file.lexically_normal());
-  for (const fs::path& file : scenarios_below(kHere)) offer(file, file);
+  for (const fs::path& file : list_scenario_files(kHere)) offer(file, file);
   for (const fs::path folder : folders) {
     const fs::path scenarios = folder / kHere;
-    for (const fs::path& file : scenarios_below(scenarios))
-      offer(file, name_below(file, scenarios));
+    for (const fs::path& file : list_scenario_files(scenarios))
+      offer(file, scenario_name_of(file, scenarios));
   }
   const fs::path meant(name);
   const std::string stem =

@@ -10,25 +10,29 @@ namespace ordeal::tools {
 
 /// Returns the file for `name`, in which ".yaml" is optional, or an empty path if there is none.
 /// Searches the working directory, then each of `folders` (its scenarios/ subdirectory first). The
-/// first match wins.
+/// first match wins. A bundled scenario is also found by its name in version 0.1.
 std::filesystem::path find_scenario(const std::string& name,
                                     const std::vector<std::string>& folders);
+
+/// Returns true if find_scenario() finds `name` only because it is the old name of a scenario.
+bool is_obsolete_scenario_name(const std::string& name, const std::vector<std::string>& folders);
 
 /// Suggests a correction for a name that find_scenario() could not resolve: the same file name in
 /// another directory, or a similar spelling. The result is a name that find_scenario() accepts, or
 /// empty if there is no suggestion.
-std::string scenario_meant(const std::string& name, const std::vector<std::string>& folders);
+std::string suggest_scenario(const std::string& name, const std::vector<std::string>& folders);
 
 /// Returns true if the directory scenarios/`name` exists in the working directory or in one of
 /// `folders`.
-bool is_folder_of_scenarios(const std::string& name, const std::vector<std::string>& folders);
+bool is_scenario_folder(const std::string& name, const std::vector<std::string>& folders);
 
 /// Returns all scenario files under `folder`, recursively and sorted. Empty if the directory does
 /// not exist.
-std::vector<std::filesystem::path> scenarios_below(const std::filesystem::path& folder);
+std::vector<std::filesystem::path> list_scenario_files(const std::filesystem::path& folder);
 
 /// Returns the name under which find_scenario() finds `file`, which lies under the directory
 /// `scenarios`. Example: "raft/quiet_cluster".
-std::string name_below(const std::filesystem::path& file, const std::filesystem::path& scenarios);
+std::string scenario_name_of(const std::filesystem::path& file,
+                             const std::filesystem::path& scenarios);
 
 }  // namespace ordeal::tools

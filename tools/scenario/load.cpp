@@ -12,8 +12,9 @@
 #include "tools/exec/exec_protocol.hpp"
 #include "tools/scenario/codes.hpp"
 #include "tools/scenario/find_scenario.hpp"
+#include "tools/scenario/parsers.hpp"
 #include "tools/scenario/print.hpp"
-#include "tools/scenario/reading.hpp"
+#include "tools/scenario/upgrade.hpp"
 #include "tools/scenario/values.hpp"
 #include "tools/support/log.hpp"
 #include "tools/support/style.hpp"
@@ -26,9 +27,9 @@ std::string stem_of(const std::string& path) {
   std::string name = path.substr(path.find_last_of('/') + 1);
   name = name.substr(0, name.find('.'));
   for (char& c : name) {
-    const bool is_word = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
-                         (c >= '0' && c <= '9') || c == '_' || c == '-';
-    if (!is_word) c = '_';
+    const bool is_allowed = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
+                            (c >= '0' && c <= '9') || c == '_' || c == '-';
+    if (!is_allowed) c = '_';
   }
   const bool begins_well =
       !name.empty() && !is_implicit_boolean(name) &&
@@ -38,66 +39,68 @@ std::string stem_of(const std::string& path) {
 }
 
 void read_format(Document& document, const Fields& fields) {
-  const Value* format = fields.need("sim", "sim: 1");
-  if (format == nullptr || !is_word(document, *format, "the format")) return;
+  const Value* format = fields.require("sim", "sim: 1");
+  if (format == nullptr || !require_scalar(document, *format, "the format")) return;
   if (format->text == "1") return;
-  document.error(codes::kOtherFormat, format->place,
+  document.error(codes::kUnsupportedFormat, format->location,
                  "this version reads format 1, not \"" + format->text + "\"", "write sim: 1");
 }
 
-void read_titles(ParseContext& reading, const Fields& fields) {
+void read_name_and_description(ParseContext& context, const Fields& fields) {
   if (const Value* name = fields.find("scenario")) {
-    const auto text = read_name(reading.document, *name, "the name of a scenario");
-    if (text) reading.scenario.name = *text;
+    const auto text = read_name(context.document, *name, "the name of a scenario");
+    if (text) context.scenario.name = *text;
   }
   if (const Value* about = fields.find("about")) {
-    reading.scenario.about = read_text(reading.document, *about, "\"about\"").value_or("");
+    context.scenario.about = read_text(context.document, *about, "\"about\"").value_or("");
   }
 }
 
 // Parses the sections in dependency order, regardless of their order in the file.
-void read_parts(ParseContext& reading, const Fields& fields) {
+void read_sections(ParseContext& context, const Fields& fields) {
   const auto read = [&](std::string_view key, void (*part)(ParseContext&, const Value&)) {
-    if (const Value* value = fields.find(key)) part(reading, *value);
+    if (const Value* value = fields.find(key)) part(context, *value);
     return fields.find(key) != nullptr;
   };
-  if (const Value* nodes = fields.need("nodes", "nodes: {count: 5, run: raft}")) {
-    read_nodes(reading, *nodes);
+  if (const Value* nodes = fields.require("nodes", "nodes: {count: 5, run: raft}")) {
+    read_nodes(context, *nodes);
   }
-  default_workload(reading);
-  if (!read("clients", read_clients) && reading.spec != nullptr && !reading.spec->client) {
-    reading.scenario.clients.count = 0;
+  default_workload(context);
+  if (!read("clients", read_clients) && context.spec != nullptr && !context.spec->client) {
+    context.scenario.clients.count = 0;
   }
-  reading.scenario.network.fifo = reading.spec != nullptr && reading.spec->needs_fifo;
+  context.scenario.network.fifo = context.spec != nullptr && context.spec->needs_fifo;
   read("network", read_network);
   read("disk", read_disk);
   read("clocks", read_clocks);
-  check_exec_environment(reading, fields);
+  check_exec_environment(context, fields);
   read("workload", read_workload);
   read("time", read_time);
   read("faults", read_faults);
   read("steps", read_steps);  // may choose the workload
-  if (reading.scenario.protocol == kExec) {
-    reading.scenario.settings[kWorkloadSetting] = reading.scenario.workload.kind;
+  if (context.scenario.protocol == kExec) {
+    context.scenario.settings[kWorkloadSetting] = context.scenario.workload.kind;
   }
-  if (!read("check", read_checks)) default_checks(reading);
+  if (!read("check", read_checks)) default_checks(context);
   read("expect", read_expect);
   read("guards", read_guards);
-  if (const auto& each = reading.scenario.each_fault) {
-    reading.scenario.seeds = {1, each->combinations()};
+  if (const auto& each = context.scenario.each_fault) {
+    context.scenario.seeds = {1, each->combinations()};
   }
   if (const Value* seeds = fields.find("seeds")) {
-    const auto range = read_count_range(reading.document, *seeds, "\"seeds\"");
+    const auto range = read_count_range(context.document, *seeds, "\"seeds\"");
     const bool is_number = seeds->text.find('.') == std::string::npos;  // "20" means 1..20
-    if (range && is_number && range->greatest == 0) {
-      reading.document.error(codes::kOutOfBounds, seeds->place, "the number of seeds is at least 1",
+    if (range && is_number && range->max == 0) {
+      context.document.error(codes::kOutOfBounds, seeds->location,
+                             "the number of seeds is at least 1",
                              "to run seed 0 alone, write 0..0");
     }
-    if (range) reading.scenario.seeds = {is_number ? 1 : range->least, range->greatest};
+    if (range) context.scenario.seeds = {is_number ? 1 : range->min, range->max};
   }
-  if (const Value* randomness = fields.find("luck")) {
-    const auto word = read_choice(reading.document, *randomness, "\"luck\"", {"drawn", "none"});
-    if (word && *word == "none") reading.scenario.randomness = sim::Randomness::none;
+  if (const Value* randomness = fields.find("randomness")) {
+    const auto token =
+        read_choice(context.document, *randomness, "\"randomness\"", {"seeded", "none"});
+    if (token && *token == "none") context.scenario.randomness = sim::Randomness::none;
   }
   read("override", read_override);
   read("limits", read_limits);
@@ -106,9 +109,9 @@ void read_parts(ParseContext& reading, const Fields& fields) {
 LoadedScenario finished(const Document& document, std::optional<Scenario> scenario) {
   LoadedScenario loaded;
   loaded.diagnostics = document.diagnostics();
-  sort_by_place(loaded.diagnostics);
+  sort_by_location(loaded.diagnostics);
   if (loaded.diagnostics.size() > kDiagnosticsMax) {
-    loaded.left_out = loaded.diagnostics.size() - kDiagnosticsMax;
+    loaded.omitted_count = loaded.diagnostics.size() - kDiagnosticsMax;
     loaded.diagnostics.resize(kDiagnosticsMax);
   }
   if (document.error_count() == 0) loaded.scenario = std::move(scenario);
@@ -122,19 +125,20 @@ LoadedScenario load_scenario_text(const std::string& name, const std::string& te
                                   const std::vector<SetOption>& sets) {
   Document document(SourceText(name, text), sets);
   if (!document.has_tree()) return finished(document, std::nullopt);
+  upgrade_names(document, specs);
   Scenario scenario;
   scenario.name = stem_of(name);
-  scenario.place = {name, 1, 1};
-  ParseContext reading{document, specs, scenario};
+  scenario.location = {name, 1, 1};
+  ParseContext context{document, specs, scenario};
   const Fields fields(document, document.root(), "a scenario",
                       {"sim", "scenario", "about", "nodes", "clients", "network", "disk", "clocks",
                        "workload", "time", "faults", "steps", "check", "expect", "guards", "seeds",
-                       "luck", "override", "limits"});
+                       "randomness", "override", "limits"});
   read_format(document, fields);
-  read_titles(reading, fields);
-  read_parts(reading, fields);
+  read_name_and_description(context, fields);
+  read_sections(context, fields);
   if (document.error_count() == 0) {
-    if (reading.spec != nullptr) check_prerequisites(reading, *fields.find("nodes"));
+    if (context.spec != nullptr) check_prerequisites(context, *fields.find("nodes"));
     scenario.resolved = resolved_text(scenario);
     scenario.hash = sim::hash_bytes(scenario.resolved);
   }
@@ -149,20 +153,20 @@ LoadedScenario load_scenario(const std::string& name,
   const std::string path = found.empty() ? name : found.string();
   LoadedScenario unreadable;
   unreadable.is_unreadable = true;
-  Diagnostic& told = unreadable.diagnostics.emplace_back();
-  told.code = codes::kNotReadable;
-  told.place = {path, 0, 0};
+  Diagnostic& diagnostic = unreadable.diagnostics.emplace_back();
+  diagnostic.code = codes::kNotReadable;
+  diagnostic.location = {path, 0, 0};
   std::error_code ignored;
   if (std::filesystem::is_directory(path, ignored)) {
-    told.message = "this is a folder, not a scenario";
+    diagnostic.message = "this is a folder, not a scenario";
     return unreadable;
   }
   std::ifstream file(path, std::ios::binary);
   if (!file) {
-    told.message = std::string("cannot open the file: ") + std::strerror(errno);
-    told.suggestion = scenario_meant(name, folders);
-    if (is_folder_of_scenarios(name, folders)) {
-      told.help = "that is a folder; to list it: " + as_typed("list scenarios " + name);
+    diagnostic.message = std::string("cannot open the file: ") + std::strerror(errno);
+    diagnostic.suggestion = suggest_scenario(name, folders);
+    if (is_scenario_folder(name, folders)) {
+      diagnostic.help = "that is a folder; to list it: " + sim_command("list scenarios " + name);
     }
     return unreadable;
   }
@@ -170,10 +174,18 @@ LoadedScenario load_scenario(const std::string& name,
   std::ostringstream text;
   text << file.rdbuf();
   if (file.bad()) {
-    told.message = "cannot read the file";
+    diagnostic.message = "cannot read the file";
     return unreadable;
   }
-  return load_scenario_text(path, text.str(), specs, sets);
+  LoadedScenario loaded = load_scenario_text(path, text.str(), specs, sets);
+  if (is_obsolete_scenario_name(name, folders)) {
+    Diagnostic& warning = loaded.diagnostics.emplace_back();
+    warning.severity = Severity::warning;
+    warning.code = codes::kRenamed;
+    warning.message = rename_message(name, upgrade_scenario_path(name));
+    warning.location = {path, 0, 0};
+  }
+  return loaded;
 }
 
 }  // namespace ordeal::tools

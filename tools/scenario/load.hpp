@@ -18,7 +18,7 @@ namespace ordeal::tools {
 struct LoadedScenario {
   std::optional<Scenario> scenario;
   std::vector<Diagnostic> diagnostics;  ///< in file order; at most kDiagnosticsMax
-  std::size_t left_out = 0;             ///< diagnostics dropped beyond that limit
+  std::size_t omitted_count = 0;        ///< diagnostics dropped beyond that limit
   bool is_unreadable = false;           ///< the file is missing or cannot be read
 };
 

@@ -1,14 +1,14 @@
 #include <algorithm>
 
 #include "tools/scenario/codes.hpp"
-#include "tools/scenario/reading.hpp"
+#include "tools/scenario/parsers.hpp"
 #include "tools/scenario/values.hpp"
 
 namespace ordeal::tools {
 namespace {
 
-std::string clients_text(const ParseContext& reading) {
-  const int count = reading.scenario.clients.count;
+std::string clients_text(const ParseContext& context) {
+  const int count = context.scenario.clients.count;
   return count == 0   ? ""
          : count == 1 ? " and client c1"
                       : " and clients c1..c" + std::to_string(count);
@@ -22,54 +22,55 @@ std::string without_digits(const std::string& name) {
   return letters;
 }
 
-void report_no_such_machine(ParseContext& reading, const Place& place, const std::string& name,
-                            bool or_client, const std::vector<std::string>& words) {
-  std::vector<std::string> known = reading.scenario.nodes;
-  if (or_client) {
-    for (const std::string& client : reading.client_names()) known.push_back(client);
+void report_no_such_node(ParseContext& context, const YamlLocation& location,
+                         const std::string& name, bool allow_client,
+                         const std::vector<std::string>& tokens) {
+  std::vector<std::string> known = context.scenario.nodes;
+  if (allow_client) {
+    for (const std::string& client : context.client_names()) known.push_back(client);
   }
-  known.insert(known.end(), words.begin(), words.end());
+  known.insert(known.end(), tokens.begin(), tokens.end());
   Diagnostic& error = report_unknown(
-      reading.document, codes::kNoSuchNode, place, "there is no node", name, known,
-      "this scenario has " + reading.nodes_text() + (or_client ? clients_text(reading) : "") +
-          (words.empty()           ? ""
-           : words.back() == "all" ? "; or write any, minority or all"
-                                   : "; or write any, minority, all, or a role such as " +
-                                         (contains(words, "leader") ? "leader" : words.back())));
+      context.document, codes::kNoSuchNode, location, "there is no node", name, known,
+      "this scenario has " + context.nodes_text() + (allow_client ? clients_text(context) : "") +
+          (tokens.empty()           ? ""
+           : tokens.back() == "all" ? "; or write any, minority or all"
+                                    : "; or write any, minority, all, or a role such as " +
+                                          (contains(tokens, "leader") ? "leader" : tokens.back())));
   // A name that differs only in its number (n6 for n1) is a miscount rather than a typo, and any
   // suggestion would be arbitrary.
   if (without_digits(error.suggestion) == without_digits(name)) error.suggestion.clear();
 }
 
-// Parses a name that must be in `listed_words`. Accepts any name if the protocol lists none.
-std::optional<std::string> read_listed(ParseContext& reading, const Value& value,
-                                       std::string_view code, const std::string& what,
-                                       const std::vector<std::string>& listed_words) {
-  const auto name = read_text(reading.document, value, "the name of a " + what);
-  if (!name || reading.spec == nullptr || listed_words.empty()) return name;
-  if (contains(listed_words, *name)) return name;
-  report_unknown(reading.document, code, value.place, reading.spec->name + " has no " + what, *name,
-                 listed_words, reading.spec->name + " has: " + listed(listed_words));
+// Parses a name that must be in `declared_names`. Accepts any name if the protocol lists none.
+std::optional<std::string> read_declared_name(ParseContext& context, const Value& value,
+                                              std::string_view code, const std::string& subject,
+                                              const std::vector<std::string>& declared_names) {
+  const auto name = read_text(context.document, value, "the name of a " + subject);
+  if (!name || context.spec == nullptr || declared_names.empty()) return name;
+  if (contains(declared_names, *name)) return name;
+  report_unknown(context.document, code, value.location, context.spec->name + " has no " + subject,
+                 *name, declared_names, context.spec->name + " has: " + comma_list(declared_names));
   return std::nullopt;
 }
 
 }  // namespace
 
-bool contains(const std::vector<std::string>& words, const std::string& word) {
-  return std::find(words.begin(), words.end(), word) != words.end();
+bool contains(const std::vector<std::string>& tokens, const std::string& token) {
+  return std::find(tokens.begin(), tokens.end(), token) != tokens.end();
 }
 
-std::optional<std::string> read_message_type(ParseContext& reading, const Value& value) {
+std::optional<std::string> read_message_type(ParseContext& context, const Value& value) {
   std::vector<std::string> types;
-  if (reading.spec != nullptr) types = reading.spec->messages;
+  if (context.spec != nullptr) types = context.spec->messages;
   if (!types.empty()) types.emplace_back("all");
-  return read_listed(reading, value, codes::kNoSuchMessage, "message", types);
+  return read_declared_name(context, value, codes::kNoSuchMessage, "message", types);
 }
 
-std::optional<std::string> read_failpoint(ParseContext& reading, const Value& value) {
-  return read_listed(
-      reading, value, codes::kNoSuchFailpoint, "failpoint",
-      reading.spec == nullptr ? std::vector<std::string>{} : reading.spec->failpoints);
+std::optional<std::string> read_failpoint(ParseContext& context, const Value& value) {
+  return read_declared_name(
+      context, value, codes::kNoSuchFailpoint, "failpoint",
+      context.spec == nullptr ? std::vector<std::string>{} : context.spec->failpoints);
 }
 
 std::vector<std::string> ParseContext::client_names() const {
@@ -86,106 +87,110 @@ std::string ParseContext::nodes_text() const {
   }
   if (is_counted) return nodes.front() + ".." + nodes.back();
   if (nodes.size() > 8) return nodes.front() + ", " + nodes[1] + ", ... " + nodes.back();
-  return listed(nodes);
+  return comma_list(nodes);
 }
 
-const std::vector<std::string>& role_words() {
-  static const std::vector<std::string> words = {
+const std::vector<std::string>& common_role_names() {
+  static const std::vector<std::string> tokens = {
       "leader",  "follower", "candidate", "coordinator", "participant", "proposer", "acceptor",
       "learner", "primary",  "backup",    "replica",     "sequencer",   "head",     "tail"};
-  return words;
+  return tokens;
 }
 
-std::optional<std::string> read_machine(ParseContext& reading, const Value& value, bool or_client) {
-  if (!is_word(reading.document, value, "the name of a node")) return std::nullopt;
+std::optional<std::string> read_node_name(ParseContext& context, const Value& value,
+                                          bool allow_client) {
+  if (!require_scalar(context.document, value, "the name of a node")) return std::nullopt;
   const std::string& name = value.text;
-  if (!reading.nodes_are_known) return name;
-  const bool is_node = contains(reading.scenario.nodes, name);
-  const bool is_client = or_client && contains(reading.client_names(), name);
+  if (!context.nodes_are_known) return name;
+  const bool is_node = contains(context.scenario.nodes, name);
+  const bool is_client = allow_client && contains(context.client_names(), name);
   if (is_node || is_client) return name;
-  report_no_such_machine(reading, value.place, name, or_client, {});
+  report_no_such_node(context, value.location, name, allow_client, {});
   return std::nullopt;
 }
 
-std::optional<std::vector<std::string>> read_machines(ParseContext& reading, const Value& value,
-                                                      const std::string& what, bool or_client) {
+std::optional<std::vector<std::string>> read_node_names(ParseContext& context, const Value& value,
+                                                        const std::string& subject,
+                                                        bool allow_client) {
   if (value.is_reported) return std::nullopt;
   if (!value.is_list() || value.items.empty()) {
     const bool is_nothing = value.is_list() || value.kind == Value::Kind::null;
-    reading.document.error(is_nothing ? codes::kNoValue : codes::kWrongShape, value.place,
-                           is_nothing ? what + " is empty" : what + " is a list of nodes",
+    context.document.error(is_nothing ? codes::kNoValue : codes::kWrongShape, value.location,
+                           is_nothing ? subject + " is empty" : subject + " is a list of nodes",
                            "for example [n1, n2]");
     return std::nullopt;
   }
   std::vector<std::string> names;
-  bool is_good = true;
+  bool is_valid = true;
   for (const Value& item : value.items) {
-    const std::optional<std::string> name = read_machine(reading, item, or_client);
+    const std::optional<std::string> name = read_node_name(context, item, allow_client);
     if (!name) {
-      is_good = false;
+      is_valid = false;
     } else if (contains(names, *name)) {
-      reading.document.error(codes::kTwice, item.place, *name + " appears twice in " + what);
-      is_good = false;
+      context.document.error(codes::kDuplicateItem, item.location,
+                             *name + " appears twice in " + subject);
+      is_valid = false;
     } else {
       names.push_back(*name);
     }
   }
-  if (!is_good) return std::nullopt;
+  if (!is_valid) return std::nullopt;
   return names;
 }
 
-std::vector<std::string> roles_of(const ParseContext& reading) {
-  return reading.spec != nullptr && reading.spec->roles ? *reading.spec->roles : role_words();
+std::vector<std::string> roles_of(const ParseContext& context) {
+  return context.spec != nullptr && context.spec->roles ? *context.spec->roles
+                                                        : common_role_names();
 }
 
-std::optional<std::string> read_role(ParseContext& reading, const Value& value) {
-  const auto name = read_name(reading.document, value, "a role");
-  if (!name || reading.spec == nullptr || !reading.spec->roles) return name;
-  const std::vector<std::string>& roles = *reading.spec->roles;
+std::optional<std::string> read_role(ParseContext& context, const Value& value) {
+  const auto name = read_name(context.document, value, "a role");
+  if (!name || context.spec == nullptr || !context.spec->roles) return name;
+  const std::vector<std::string>& roles = *context.spec->roles;
   if (contains(roles, *name)) return name;
-  report_unknown(
-      reading.document, codes::kNoSuchRole, value.place, reading.spec->name + " has no role", *name,
-      roles,
-      roles.empty() ? "its nodes have no roles" : reading.spec->name + " has: " + listed(roles));
+  report_unknown(context.document, codes::kNoSuchRole, value.location,
+                 context.spec->name + " has no role", *name, roles,
+                 roles.empty() ? "its nodes have no roles"
+                               : context.spec->name + " has: " + comma_list(roles));
   return std::nullopt;
 }
 
-std::optional<sim::Target> read_target(ParseContext& reading, const Value& value) {
+std::optional<sim::Target> read_target(ParseContext& context, const Value& value) {
   using Kind = sim::Target::Kind;
-  Document& document = reading.document;
+  Document& document = context.document;
   if (value.is_map()) {
     const Fields fields(document, value, "a target", {"role", "node"});
-    if (fields.exclude("role", "node")) return std::nullopt;
+    if (fields.reject_both("role", "node")) return std::nullopt;
     if (const Value* node = fields.find("node")) {
-      const std::optional<std::string> name = read_machine(reading, *node, true);
+      const std::optional<std::string> name = read_node_name(context, *node, true);
       return name ? std::optional(sim::Target::of_node(*name)) : std::nullopt;
     }
-    const Value* role = fields.need("role", "{role: leader}");
+    const Value* role = fields.require("role", "{role: leader}");
     if (role == nullptr) return std::nullopt;
-    const std::optional<std::string> name = read_role(reading, *role);
+    const std::optional<std::string> name = read_role(context, *role);
     return name ? std::optional(sim::Target::of_role(*name)) : std::nullopt;
   }
-  if (!is_word(document, value, "a target")) return std::nullopt;
-  const std::string& word = value.text;
-  if (word == "whoever") return sim::Target{Kind::trigger_node, ""};
-  if (word == "any" || word == "minority" || word == "all") {
-    const Kind kind = word == "any" ? Kind::any : word == "all" ? Kind::all : Kind::minority;
-    if (kind == Kind::minority && reading.nodes_are_known && reading.scenario.nodes.size() < 3) {
-      document.warning(codes::kNoMatchingNode, value.place,
-                       "of " + std::to_string(reading.scenario.nodes.size()) +
+  if (!require_scalar(document, value, "a target")) return std::nullopt;
+  const std::string& token = value.text;
+  if (token == "trigger_node") return sim::Target{Kind::trigger_node, ""};
+  if (token == "any" || token == "minority" || token == "all") {
+    const Kind kind = token == "any" ? Kind::any : token == "all" ? Kind::all : Kind::minority;
+    if (kind == Kind::minority && context.nodes_are_known && context.scenario.nodes.size() < 3) {
+      document.warning(codes::kNoMatchingNode, value.location,
+                       "of " + std::to_string(context.scenario.nodes.size()) +
                            " nodes, a minority is empty: this fault will affect no node");
     }
     return sim::Target{kind, ""};
   }
-  if (contains(reading.scenario.nodes, word) || contains(reading.client_names(), word)) {
-    return sim::Target::of_node(word);
+  if (contains(context.scenario.nodes, token) || contains(context.client_names(), token)) {
+    return sim::Target::of_node(token);
   }
-  const std::vector<std::string> roles = roles_of(reading);
-  if (contains(roles, word)) return sim::Target::of_role(word);
-  if (!reading.nodes_are_known) return sim::Target::of_node(word);
-  std::vector<std::string> words = {"any", "minority", "all"};
-  words.insert(words.end(), roles.begin(), roles.end());
-  report_no_such_machine(reading, value.place, word, true, words);
+  const std::vector<std::string> roles = roles_of(context);
+  if (contains(roles, token)) return sim::Target::of_role(token);
+  if (!context.nodes_are_known) return sim::Target::of_node(token);
+  std::vector<std::string> tokens = {"any", "minority", "all"};
+  tokens.insert(tokens.end(), roles.begin(), roles.end());
+  report_no_such_node(context, value.location, token, true, tokens);
   return std::nullopt;
 }
 

@@ -4,7 +4,7 @@
 #include <sstream>
 
 #include "tools/scenario/codes.hpp"
-#include "tools/scenario/reading.hpp"
+#include "tools/scenario/parsers.hpp"
 #include "tools/scenario/values.hpp"
 #include "tools/support/parse_integer.hpp"
 #include "tools/support/suggest.hpp"
@@ -13,12 +13,12 @@
 namespace ordeal::tools {
 namespace {
 
-using protocols::Ending;
 using protocols::Function;
 using protocols::MicroFunction;
 using protocols::MicroOperation;
 using protocols::Operation;
 using protocols::OperationSyntax;
+using protocols::OutcomeType;
 
 constexpr const char* kOperations =
     "read x, write x = 1, cas x 1 -> 2, add x 1, delete x, enqueue x 1, dequeue x, acquire x, "
@@ -29,27 +29,27 @@ constexpr const char* kResults =
 
 bool is_key(const std::string& text) {
   for (const char c : text) {
-    const bool is_word = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
-                         (c >= '0' && c <= '9') || c == '_' || c == '-';
-    if (!is_word) return false;
+    const bool require_scalar = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
+                                (c >= '0' && c <= '9') || c == '_' || c == '-';
+    if (!require_scalar) return false;
   }
   return !text.empty();
 }
 
 // An operation's text, split into function name, key and remaining arguments.
-struct Spelled {
-  std::string word;
+struct OperationTokens {
+  std::string function;
   std::string key;
   std::string rest;  // "= 2", "1 -> 2", "2", ""
 };
 
-Spelled split(const std::string& text) {
+OperationTokens split(const std::string& text) {
   std::istringstream stream(text);
-  Spelled spelled;
-  stream >> spelled.word >> spelled.key;
+  OperationTokens parsed;
+  stream >> parsed.function >> parsed.key;
   std::string token;
-  while (stream >> token) spelled.rest += (spelled.rest.empty() ? "" : " ") + token;
-  return spelled;
+  while (stream >> token) parsed.rest += (parsed.rest.empty() ? "" : " ") + token;
+  return parsed;
 }
 
 // Parses "= 2".
@@ -65,18 +65,18 @@ bool parse_swap(const std::string& rest, std::int64_t& expected, std::int64_t& v
 }
 
 // Returns the custom operation names, such as "reserve", from the mixes of all workloads.
-std::vector<std::string> own_words() {
-  std::vector<std::string> words;
+std::vector<std::string> protocol_specific_functions() {
+  std::vector<std::string> tokens;
   for (const WorkloadSpec& row : workload_table()) {
     const bool is_own = std::ranges::find(row.functions, Function::other) != row.functions.end();
     for (const MixSpec& part : row.mix) {
       const bool is_known =
           std::ranges::find(protocols::function_table(), part.name,
-                            &protocols::FunctionSpec::word) != protocols::function_table().end();
-      if (is_own && !is_known) words.emplace_back(part.name);
+                            &protocols::FunctionSpec::name) != protocols::function_table().end();
+      if (is_own && !is_known) tokens.emplace_back(part.name);
     }
   }
-  return words;
+  return tokens;
 }
 
 bool parse_rest(const std::string& rest, OperationSyntax spelling, Operation& operation) {
@@ -93,63 +93,63 @@ bool parse_rest(const std::string& rest, OperationSyntax spelling, Operation& op
   return false;
 }
 
-bool parse_single(const Spelled& spelled, Operation& operation) {
-  operation.key = spelled.key;
+bool parse_single(const OperationTokens& parsed, Operation& operation) {
+  operation.key = parsed.key;
   const auto table = protocols::function_table();
-  const auto row = std::ranges::find(table, spelled.word, &protocols::FunctionSpec::word);
+  const auto row = std::ranges::find(table, parsed.function, &protocols::FunctionSpec::name);
   if (row != table.end()) {
     operation.function = row->function;
-    return parse_rest(spelled.rest, row->spelling, operation);
+    return parse_rest(parsed.rest, row->syntax, operation);
   }
   operation.function = Function::other;
-  operation.word = spelled.word;
-  return std::ranges::count(own_words(), spelled.word) > 0 &&
-         (spelled.rest.empty() || parse_integer(spelled.rest, operation.value));
+  operation.name = parsed.function;
+  return std::ranges::count(protocol_specific_functions(), parsed.function) > 0 &&
+         (parsed.rest.empty() || parse_integer(parsed.rest, operation.value));
 }
 
-bool parse_part(const Spelled& spelled, MicroOperation& part) {
-  part.key = spelled.key;
-  if (spelled.word == "read") {
+bool parse_part(const OperationTokens& parsed, MicroOperation& part) {
+  part.key = parsed.key;
+  if (parsed.function == "read") {
     part.function = MicroFunction::read;
-    return spelled.rest.empty();
+    return parsed.rest.empty();
   }
-  if (spelled.word == "write") {
+  if (parsed.function == "write") {
     part.function = MicroFunction::write;
-    return parse_assigned(spelled.rest, part.value);
+    return parse_assigned(parsed.rest, part.value);
   }
-  part.function = spelled.word == "append" ? MicroFunction::append : MicroFunction::add;
-  const bool is_known = spelled.word == "append" || spelled.word == "add";
-  return is_known && parse_integer(spelled.rest, part.value);
+  part.function = parsed.function == "append" ? MicroFunction::append : MicroFunction::add;
+  const bool is_known = parsed.function == "append" || parsed.function == "add";
+  return is_known && parse_integer(parsed.rest, part.value);
 }
 
 void report_operation(Document& document, const Value& value,
-                      const std::vector<std::string>& words) {
-  const Spelled spelled = split(value.text);
-  Diagnostic& error = document.error(codes::kBadOperation, value.place,
+                      const std::vector<std::string>& tokens) {
+  const OperationTokens parsed = split(value.text);
+  Diagnostic& error = document.error(codes::kBadOperation, value.location,
                                      "\"" + value.text + "\" is not an operation", kOperations);
-  const std::string meant = suggestion_for(spelled.word, words);
-  if (meant != spelled.word) error.suggestion = meant;
+  const std::string meant = suggestion_for(parsed.function, tokens);
+  if (meant != parsed.function) error.suggestion = meant;
 }
 
 std::optional<Operation> read_transaction(Document& document, const Value& value) {
   Operation operation;
   operation.function = Function::transaction;
-  bool is_good = true;
+  bool is_valid = true;
   for (const Value& item : value.items) {
-    if (!is_word(document, item, "a part of a transaction")) {
-      is_good = false;
+    if (!require_scalar(document, item, "a part of a transaction")) {
+      is_valid = false;
       continue;
     }
-    const Spelled spelled = split(item.text);
+    const OperationTokens parsed = split(item.text);
     MicroOperation part;
-    if (is_key(spelled.key) && parse_part(spelled, part)) {
+    if (is_key(parsed.key) && parse_part(parsed, part)) {
       operation.parts.push_back(part);
       continue;
     }
     report_operation(document, item, {"read", "write", "append", "add"});
-    is_good = false;
+    is_valid = false;
   }
-  if (!is_good) return std::nullopt;
+  if (!is_valid) return std::nullopt;
   return operation;
 }
 
@@ -173,12 +173,12 @@ std::optional<std::string> seen_of(const Value& value, bool in_transaction) {
 
 // Normalizes an expected read result: a one-element list becomes that element, and an empty list
 // becomes nil.
-std::optional<std::string> seen_by_read(const Value& value) {
+std::optional<std::string> expected_read_value(const Value& value) {
   if (value.is_list() && value.items.empty()) return "nil";
   return seen_of(value.is_list() && value.items.size() == 1 ? value.items[0] : value, false);
 }
 
-std::optional<std::string> seen_by_transaction(const Value& value) {
+std::optional<std::string> expected_transaction_values(const Value& value) {
   if (!value.is_list()) return std::nullopt;
   std::string text = "[";
   for (const Value& item : value.items) {
@@ -189,9 +189,11 @@ std::optional<std::string> seen_by_transaction(const Value& value) {
   return text + "]";
 }
 
-bool read_ending(const std::string& word, StatedResult& result) {
+bool read_ending(const std::string& word, ExpectedResult& result) {
   result.is_any = word == "any";
-  result.ending = word == "fail" ? Ending::fail : word == "info" ? Ending::info : Ending::ok;
+  result.type = word == "fail"   ? OutcomeType::fail
+                : word == "info" ? OutcomeType::info
+                                 : OutcomeType::ok;
   return word == "any" || word == "ok" || word == "fail" || word == "info";
 }
 
@@ -199,20 +201,20 @@ bool read_ending(const std::string& word, StatedResult& result) {
 
 std::optional<Operation> read_operation(Document& document, const Value& value) {
   if (value.is_list() && !value.items.empty()) return read_transaction(document, value);
-  if (!is_word(document, value, "an operation")) return std::nullopt;
-  const Spelled spelled = split(value.text);
+  if (!require_scalar(document, value, "an operation")) return std::nullopt;
+  const OperationTokens parsed = split(value.text);
   Operation operation;
-  if (is_key(spelled.key) && parse_single(spelled, operation)) return operation;
-  std::vector<std::string> words = own_words();
+  if (is_key(parsed.key) && parse_single(parsed, operation)) return operation;
+  std::vector<std::string> tokens = protocol_specific_functions();
   for (const protocols::FunctionSpec& row : protocols::function_table())
-    words.emplace_back(row.word);
-  report_operation(document, value, words);
+    tokens.emplace_back(row.name);
+  report_operation(document, value, tokens);
   return std::nullopt;
 }
 
-std::optional<StatedResult> read_result(Document& document, const Value& value,
-                                        bool is_transaction) {
-  StatedResult result;
+std::optional<ExpectedResult> read_result(Document& document, const Value& value,
+                                          bool is_transaction) {
+  ExpectedResult result;
   if (value.is_reported) return std::nullopt;
   if (value.is_scalar() && read_ending(value.text, result)) return result;
   if (value.is_map() && value.keys.size() == 1 && value.items[0].is_scalar() &&
@@ -221,10 +223,10 @@ std::optional<StatedResult> read_result(Document& document, const Value& value,
     result.error = value.items[0].text;
     return result;
   }
-  result.seen = is_transaction ? seen_by_transaction(value) : seen_by_read(value);
-  if (result.seen) return result;
+  result.value = is_transaction ? expected_transaction_values(value) : expected_read_value(value);
+  if (result.value) return result;
   Diagnostic& error =
-      document.error(codes::kBadResult, value.place, "this is not a result", kResults);
+      document.error(codes::kBadResult, value.location, "this is not a result", kResults);
   if (value.is_scalar())
     error.suggestion = suggestion_for(value.text, {"ok", "fail", "info", "any"});
   return std::nullopt;

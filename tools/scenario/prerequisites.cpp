@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "tools/scenario/codes.hpp"
-#include "tools/scenario/reading.hpp"
+#include "tools/scenario/parsers.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -10,9 +10,9 @@ namespace {
 // Returns one spelling for equal values: "0ms", "0s" and "0s..0s" all become "0s".
 std::string canonical_value(const std::string& text) {
   if (const std::size_t dots = text.find(".."); dots != std::string::npos) {
-    const std::string least = canonical_value(text.substr(0, dots));
-    const std::string greatest = canonical_value(text.substr(dots + 2));
-    return least == greatest ? least : least + ".." + greatest;
+    const std::string minimum = canonical_value(text.substr(0, dots));
+    const std::string maximum = canonical_value(text.substr(dots + 2));
+    return minimum == maximum ? minimum : minimum + ".." + maximum;
   }
   sim::Duration duration{};
   return sim::parse_duration(text, duration) ? sim::duration_text(duration) : text;
@@ -28,7 +28,7 @@ std::vector<std::string> possible_values(const Scenario& scenario, const std::st
     }
     return values;
   }
-  if (scenario.drawn_settings.contains(key)) values = scenario.drawn_settings.at(key);
+  if (scenario.randomized_settings.contains(key)) values = scenario.randomized_settings.at(key);
   if (scenario.settings.contains(key)) values.push_back(scenario.settings.at(key));
   for (const NodeVersion& version : scenario.versions) {
     if (version.settings.contains(key)) values.push_back(version.settings.at(key));
@@ -37,23 +37,23 @@ std::vector<std::string> possible_values(const Scenario& scenario, const std::st
 }
 
 // Returns true if `key` can have one of the `accepted` values; see Prerequisite::values.
-bool can_be(const ParseContext& reading, const std::string& key, std::string accepted) {
+bool can_be(const ParseContext& context, const std::string& key, std::string accepted) {
   if (accepted.empty()) {
-    const auto row = std::ranges::find(reading.spec->settings, key, &protocols::SettingSpec::name);
-    sim::require(row != reading.spec->settings.end(), "a prerequisite names an existing setting");
+    const auto row = std::ranges::find(context.spec->settings, key, &protocols::SettingSpec::name);
+    sim::require(row != context.spec->settings.end(), "a prerequisite names an existing setting");
     accepted = '!' + row->default_value;
   }
-  return std::ranges::any_of(possible_values(reading.scenario, key), [&](const std::string& value) {
+  return std::ranges::any_of(possible_values(context.scenario, key), [&](const std::string& value) {
     return accepted.starts_with('!') ? canonical_value(value) != canonical_value(accepted.substr(1))
                                      : contains(choices_of(accepted), value);
   });
 }
 
-bool is_met(const ParseContext& reading, const protocols::Prerequisite& prerequisite) {
+bool is_met(const ParseContext& context, const protocols::Prerequisite& prerequisite) {
   // Steps can perform operations that the workload does not generate.
   const bool is_scripted =
-      prerequisite.key == protocols::kNeedsWorkload && !reading.scenario.steps.empty();
-  return is_scripted || can_be(reading, prerequisite.key, prerequisite.values);
+      prerequisite.key == protocols::kNeedsWorkload && !context.scenario.steps.empty();
+  return is_scripted || can_be(context, prerequisite.key, prerequisite.values);
 }
 
 std::string condition_text(const protocols::Prerequisite& prerequisite) {
@@ -70,40 +70,40 @@ std::string condition_text(const protocols::Prerequisite& prerequisite) {
              : key + " is " + choices;
 }
 
-// `what` is "setting" or "variant".
-void check_name(ParseContext& reading, const std::string& what, const std::string& name,
-                const Place& place) {
-  for (const protocols::Prerequisite& prerequisite : reading.spec->prerequisites) {
-    if (!contains(prerequisite.names, name) || is_met(reading, prerequisite)) continue;
-    if (what == "setting" && !can_be(reading, name, "")) return;  // it only restates the default
-    reading.document.warning(
-        codes::kUnmetPrerequisite, place,
-        "the " + what + ' ' + name + " has no effect unless " + condition_text(prerequisite),
-        "change the scenario accordingly, or remove the " + what);
+// `subject` is "setting" or "variant".
+void check_name(ParseContext& context, const std::string& subject, const std::string& name,
+                const YamlLocation& location) {
+  for (const protocols::Prerequisite& prerequisite : context.spec->prerequisites) {
+    if (!contains(prerequisite.names, name) || is_met(context, prerequisite)) continue;
+    if (subject == "setting" && !can_be(context, name, "")) return;  // it only restates the default
+    context.document.warning(
+        codes::kUnmetPrerequisite, location,
+        "the " + subject + ' ' + name + " has no effect unless " + condition_text(prerequisite),
+        "change the scenario accordingly, or remove the " + subject);
     return;
   }
 }
 
-void check_program(ParseContext& reading, const Value& program) {
+void check_program(ParseContext& context, const Value& program) {
   if (const Value* variant = program.find("variant")) {
-    check_name(reading, "variant", variant->text, variant->place);
+    check_name(context, "variant", variant->text, variant->location);
   }
   if (const Value* settings = program.find("settings")) {
-    for (const Key& key : settings->keys) check_name(reading, "setting", key.text, key.place);
+    for (const Key& key : settings->keys) check_name(context, "setting", key.text, key.location);
   }
   if (const Value* versions = program.find("versions")) {
-    for (const Value& version : versions->items) check_program(reading, version);
+    for (const Value& version : versions->items) check_program(context, version);
   }
 }
 
 // A workload without its prerequisite would give false alarms, so that is an error.
-void check_workload(ParseContext& reading, const Value& nodes) {
-  if (!reading.scenario.steps.empty()) return;  // a script chooses its own operations
-  const std::string name = "workload " + reading.scenario.workload.kind;
-  for (const protocols::Prerequisite& prerequisite : reading.spec->prerequisites) {
-    if (!contains(prerequisite.names, name) || is_met(reading, prerequisite)) continue;
-    reading.document.error(codes::kNotServed, nodes.place,
-                           reading.spec->name + " does not serve the " + name + " unless " +
+void check_workload(ParseContext& context, const Value& nodes) {
+  if (!context.scenario.steps.empty()) return;  // a script chooses its own operations
+  const std::string name = "workload " + context.scenario.workload.kind;
+  for (const protocols::Prerequisite& prerequisite : context.spec->prerequisites) {
+    if (!contains(prerequisite.names, name) || is_met(context, prerequisite)) continue;
+    context.document.error(codes::kUnsupportedOperation, nodes.location,
+                           context.spec->name + " does not serve the " + name + " unless " +
                                condition_text(prerequisite),
                            "change nodes.settings or workload.kind");
   }
@@ -117,25 +117,25 @@ bool restarts_as(const Value& value, const std::string& version) {
                              [&](const Value& item) { return restarts_as(item, version); });
 }
 
-void check_versions_are_used(ParseContext& reading, const Value& nodes) {
-  for (const NodeVersion& version : reading.scenario.versions) {
-    if (!version.nodes.empty() || restarts_as(reading.document.root(), version.name)) continue;
-    reading.document.warning(
-        codes::kUnmetPrerequisite, nodes.find("versions")->place,
+void check_versions_are_used(ParseContext& context, const Value& nodes) {
+  for (const NodeVersion& version : context.scenario.versions) {
+    if (!version.nodes.empty() || restarts_as(context.document.root(), version.name)) continue;
+    context.document.warning(
+        codes::kUnmetPrerequisite, nodes.find("versions")->location,
         "the version " + version.name + " has no effect: no node runs it",
         "list its `nodes`, or add a crash with `restart_as: " + version.name + '`');
   }
 }
 
-void check_outage_bounds(ParseContext& reading) {
-  const Scenario& scenario = reading.scenario;
+void check_outage_bounds(ParseContext& context) {
+  const Scenario& scenario = context.scenario;
   for (const Check& check : scenario.checks) {
     const bool is_vacuous = (check.served_within &&
                              *check.served_within >= scenario.run_time + scenario.recovery_time) ||
                             (check.outage_at_most && *check.outage_at_most >= scenario.run_time);
     if (!is_vacuous) continue;
-    reading.document.warning(codes::kUnmetPrerequisite,
-                             reading.document.root().find("check")->place,
+    context.document.warning(codes::kUnmetPrerequisite,
+                             context.document.root().find("check")->location,
                              "the limit on outages has no effect: it is not shorter than the run",
                              "lower the limit, or raise time.run");
   }
@@ -143,11 +143,11 @@ void check_outage_bounds(ParseContext& reading) {
 
 }  // namespace
 
-void check_prerequisites(ParseContext& reading, const Value& nodes) {
-  check_program(reading, nodes);
-  check_workload(reading, nodes);
-  check_versions_are_used(reading, nodes);
-  check_outage_bounds(reading);
+void check_prerequisites(ParseContext& context, const Value& nodes) {
+  check_program(context, nodes);
+  check_workload(context, nodes);
+  check_versions_are_used(context, nodes);
+  check_outage_bounds(context);
 }
 
 }  // namespace ordeal::tools

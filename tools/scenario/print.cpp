@@ -2,8 +2,8 @@
 
 #include <string_view>
 
+#include "sim/faults/fault_text.hpp"
 #include "sim/faults/registry.hpp"
-#include "sim/faults/words.hpp"
 #include "tools/exec/exec_protocol.hpp"
 #include "tools/scenario/fields.hpp"
 
@@ -22,8 +22,8 @@ std::string rate_text(std::int64_t operations_per_minute) {
   return std::to_string(operations_per_minute) + "/min";
 }
 
-std::string final_reads_text(FinalReads who) {
-  switch (who) {
+std::string final_reads_text(FinalReads final_reads) {
+  switch (final_reads) {
     case FinalReads::none:
       return "none";
     case FinalReads::one:
@@ -47,9 +47,9 @@ std::string version_text(const NodeVersion& version, bool is_exec) {
       settings.push_back(name + ": " + value);
     }
   }
-  if (!settings.empty()) parts.push_back("settings: {" + listed(settings) + "}");
+  if (!settings.empty()) parts.push_back("settings: {" + comma_list(settings) + "}");
   if (!version.nodes.empty()) parts.push_back("nodes: " + sim::names_text(version.nodes));
-  return version.name + ": {" + listed(parts) + "}";
+  return version.name + ": {" + comma_list(parts) + "}";
 }
 
 std::string nodes_section(const Scenario& scenario) {
@@ -61,10 +61,11 @@ std::string nodes_section(const Scenario& scenario) {
   if (!scenario.variant.empty()) text += "  variant: " + scenario.variant + "\n";
   if (!scenario.settings.empty()) text += "  settings:\n";
   for (const auto& [name, value] : scenario.settings) {
-    const bool stands_elsewhere = is_exec && (name == kCommandSetting || name == kWorkloadSetting);
-    if (stands_elsewhere) continue;
-    const auto drawn = scenario.drawn_settings.find(name);
-    const bool is_drawn = drawn != scenario.drawn_settings.end();
+    const bool is_printed_elsewhere =
+        is_exec && (name == kCommandSetting || name == kWorkloadSetting);
+    if (is_printed_elsewhere) continue;
+    const auto drawn = scenario.randomized_settings.find(name);
+    const bool is_drawn = drawn != scenario.randomized_settings.end();
     text += "    " + name + ": " + (is_drawn ? sim::names_text(drawn->second) : value) + "\n";
   }
   if (!scenario.versions.empty()) text += "  versions:\n";
@@ -102,7 +103,7 @@ std::string workload_section(const Scenario& scenario) {
   const WorkloadSpec& row = *find_workload(workload.kind);
   std::string text = "workload:\n  kind: " + workload.kind +
                      "\n  rate: " + rate_text(workload.operations_per_minute) + "\n";
-  for (const NumberSpec& number : row.numbers) {
+  for (const WorkloadParameterSpec& number : row.numbers) {
     const std::string name(number.name);
     text += "  " + name + ": " + std::to_string(workload.number(name)) + "\n";
   }
@@ -118,16 +119,16 @@ std::string workload_section(const Scenario& scenario) {
   return text;
 }
 
-// Formats the value of `at`: "13s" or {mark: "voted", node: n1, count: 1, after: 3s, within:
+// Formats the value of `at`: "13s" or {failpoint: "voted", node: n1, count: 1, after: 3s, within:
 // 500ms}.
 std::string beginning_text(const sim::PlannedFault& planned) {
   const std::string at = planned.at ? duration_text(planned.at->time_since_epoch()) : "";
-  if (!planned.moment) return at;
+  if (!planned.trigger) return at;
   std::string text = "{";
-  for (const auto& [key, value] : sim::moment_words(*planned.moment)) {
-    text += key + ": " + (text.size() == 1 ? in_quotes(value) : value) + ", ";
+  for (const auto& [key, value] : sim::trigger_fields(*planned.trigger)) {
+    text += key + ": " + (text.size() == 1 ? yaml_quoted(value) : value) + ", ";
   }
-  return text + "count: " + std::to_string(planned.moment->count) +
+  return text + "count: " + std::to_string(planned.trigger->count) +
          (planned.at ? ", after: " + at : "") +
          (planned.trigger_timeout ? ", within: " + duration_text(*planned.trigger_timeout) : "") +
          "}";
@@ -136,28 +137,27 @@ std::string beginning_text(const sim::PlannedFault& planned) {
 // Formats the kind-specific keys, e.g. ", crash: n1, disk: random, restart_after: 2s".
 std::string fault_keys(const sim::Fault& fault, std::optional<sim::Duration> lasts) {
   std::string text;
-  for (const auto& [key, value] : fault.words()) text += ", " + key + ": " + value;
+  for (const auto& [key, value] : fault.fields()) text += ", " + key + ": " + value;
   const sim::FaultSpec* row = sim::find_fault(fault.kind());
   if (!lasts || row == nullptr) return text;
   return text + ", " + std::string(row->lasts_key) + ": " + duration_text(*lasts);
 }
 
 std::string random_text(const sim::RandomFaults& random) {
-  const std::string when = "{id: " + random.id + ", every: " + duration_text(random.every_least) +
-                           ".." + duration_text(random.every_greatest);
+  const std::string when = "{id: " + random.id + ", every: " + duration_text(random.every_min) +
+                           ".." + duration_text(random.every_max);
   std::optional<sim::Duration> lasts;
-  if (random.lasts_least > sim::Duration::zero()) lasts = random.lasts_least;
+  if (random.lasts_min > sim::Duration::zero()) lasts = random.lasts_min;
   if (random.repeated) return when + fault_keys(*random.repeated, lasts) + "}";
   return when + (random.first ? ", first: " + duration_text(*random.first) : "") +
          ", random: " + sim::names_text(random.kinds) +
          (random.among.empty() ? "" : ", among: " + sim::names_text(random.among)) +
-         ", lasts: " + duration_text(random.lasts_least) + ".." +
-         duration_text(random.lasts_greatest) +
+         ", lasts: " + duration_text(random.lasts_min) + ".." + duration_text(random.lasts_max) +
          ", max_down: " + (random.minority_down ? "minority" : "all") +
-         (random.aims ? ", aim: moments}" : "}");
+         (random.uses_triggers ? ", timing: triggers}" : "}");
 }
 
-std::string each_text(const sim::EachFault& each) {
+std::string each_text(const sim::FaultEnumeration& each) {
   return "{id: " + each.id + ", each: " + sim::names_text(each.kinds) +
          ", times: " + std::to_string(each.times) + ", pairs: " + (each.pairs ? "true" : "false") +
          ", lasts: " + duration_text(each.lasts) + "}";
@@ -178,8 +178,8 @@ std::string faults_section(const Scenario& scenario) {
 
 std::string available_text(const Check& check) {
   std::string text;
-  const auto add = [&text](const std::string& demand) {
-    text += (text.empty() ? "" : ", ") + demand;
+  const auto add = [&text](const std::string& requirement) {
+    text += (text.empty() ? "" : ", ") + requirement;
   };
   const bool is_timed = check.outage_at_most || check.served_within;
   if (check.at_least_percent > 0 || !is_timed) {
@@ -215,7 +215,7 @@ std::string steps_section(const Scenario& scenario) {
 
 std::string guards_section(const Scenario& scenario) {
   if (!scenario.guards) return "";
-  const Guards& guards = *scenario.guards;
+  const RegressionGuard& guards = *scenario.guards;
   std::string text = "guards:\n  breaks: " + guards.breaks + "\n";
   if (!guards.reached.empty()) text += "  reached:\n";
   for (const FailureCondition& one : guards.reached)
@@ -231,14 +231,14 @@ std::string failure_condition_text(const FailureCondition& one) {
       return "{fault: " + one.name + (one.role.empty() ? "" : ", role: " + one.role) +
              (one.node.empty() ? "" : ", node: " + one.node) + "}";
     case FailureCondition::Kind::failpoint:
-      return "{mark: " + in_quotes(one.name) + "}";
+      return "{failpoint: " + yaml_quoted(one.name) + "}";
     case FailureCondition::Kind::property:
       return "{property: " + one.name + "}";
   }
   return "";
 }
 
-std::string in_quotes(std::string_view text) {
+std::string yaml_quoted(std::string_view text) {
   std::string out = "\"";
   for (const char c : text) {
     const auto byte = static_cast<unsigned char>(c);
@@ -261,7 +261,7 @@ std::string fault_text(const sim::PlannedFault& planned) {
 
 std::string resolved_text(const Scenario& scenario) {
   std::string text = "sim: 1\nscenario: " + scenario.name + "\n";
-  if (!scenario.about.empty()) text += "about: " + in_quotes(scenario.about) + "\n";
+  if (!scenario.about.empty()) text += "about: " + yaml_quoted(scenario.about) + "\n";
   text += nodes_section(scenario) + environment_sections(scenario) + workload_section(scenario);
   text += "time: {run: " + duration_text(scenario.run_time) +
           ", recover: " + duration_text(scenario.recovery_time) + "}\n";
@@ -270,17 +270,17 @@ std::string resolved_text(const Scenario& scenario) {
   for (const Check& check : scenario.checks) text += "  - " + check_text(check) + "\n";
   const Expectation& expect = scenario.expect;
   text += "expect: ";
-  text += expect.inconclusive   ? "inconclusive"
-          : !expect.violation   ? "pass"
-          : expect.what.empty() ? "violation"
-                                : "{violation: " + expect.what + "}";
+  text += expect.inconclusive             ? "inconclusive"
+          : !expect.violation             ? "pass"
+          : expect.violation_name.empty() ? "violation"
+                                          : "{violation: " + expect.violation_name + "}";
   text += "\n" + guards_section(scenario);
   text += "seeds: " + std::to_string(scenario.seeds.first) + ".." +
           std::to_string(scenario.seeds.last) + "\n";
-  if (scenario.randomness == sim::Randomness::none) text += "luck: none\n";
+  if (scenario.randomness == sim::Randomness::none) text += "randomness: none\n";
   if (!scenario.overrides.empty()) text += "override:\n";
   for (const auto& [name, value] : scenario.overrides) {
-    text += "  " + in_quotes(name) + ": " + in_quotes(value) + "\n";
+    text += "  " + yaml_quoted(name) + ": " + yaml_quoted(value) + "\n";
   }
   text += "limits: {events: " + std::to_string(scenario.limits.events_max) +
           ", events_per_instant: " + std::to_string(scenario.limits.events_per_instant_max) +

@@ -15,10 +15,10 @@ namespace ordeal::tools {
 std::string resolved_text(const Scenario& scenario);
 
 /// Formats one item of `reached:`, e.g. "{fault: cut, role: leader, node: n1}".
-std::string failure_condition_text(const FailureCondition& one);
+std::string failure_condition_text(const FailureCondition& condition);
 
 /// Returns `text` as a double-quoted YAML string, with special characters escaped.
-std::string in_quotes(std::string_view text);
+std::string yaml_quoted(std::string_view text);
 
 /// Formats one item of `faults:`, e.g. "{id: 2, at: 13s, crash: n5, disk: random, restart_after:
 /// 2s}". Randomly generated faults are printed in the same form as explicit ones.

@@ -13,22 +13,22 @@
 namespace ordeal::tools {
 namespace {
 
-using protocols::Ending;
 using protocols::Function;
 using protocols::MicroFunction;
 using protocols::MicroOperation;
 using protocols::Operation;
 using protocols::Outcome;
+using protocols::OutcomeType;
 
 constexpr std::uint64_t kSampled = 40;  // enough operations to include each kind
 
 // An unreplicated reference object. Each key acts as a register, set, counter, list, account,
 // queue, log or lock, depending on the operation.
-class LoneObject {
+class SequentialObject {
  public:
   Outcome perform(const Operation& operation) {
     Outcome outcome;
-    outcome.ending = Ending::ok;
+    outcome.type = OutcomeType::ok;
     if (operation.function == Function::transaction) {
       for (const MicroOperation& part : operation.parts) outcome.parts.push_back(apply(part));
       return outcome;
@@ -74,15 +74,15 @@ class LoneObject {
   bool use(Key& key, const Operation& operation, Outcome& outcome) {
     switch (operation.function) {
       case Function::cas:
-        if (key.number != operation.expected) outcome.ending = Ending::fail;
-        return outcome.ending == Ending::fail;
+        if (key.number != operation.expected) outcome.type = OutcomeType::fail;
+        return outcome.type == OutcomeType::fail;
       case Function::dequeue:
         if (key.elements.empty()) return true;
         outcome.value = key.elements.front();
         key.elements.erase(key.elements.begin());
         return true;
       case Function::acquire:
-        if (std::exchange(key.is_held, true)) outcome.ending = Ending::fail;
+        if (std::exchange(key.is_held, true)) outcome.type = OutcomeType::fail;
         [[fallthrough]];
       case Function::generate:
         outcome.value = ++last_number_;
@@ -121,46 +121,46 @@ class LoneObject {
 
 checkers::History sample_history(const Scenario& scenario) {
   sim::World world{sim::WorldOptions{}};
-  RequestContext asker{world.add_node("c1")};
-  LoneObject object;
+  RequestContext context{world.add_node("c1")};
+  SequentialObject object;
   checkers::HistoryBuilder history;
   const auto generator = find_workload(scenario.workload.kind)->make(scenario.workload, 1);
   const checkers::Value process = checkers::Value::integer(1);
   std::int64_t now_ns = 0;
   const auto perform = [&](const Operation& asked) {
-    const Operation operation = generator->as_asked(asker, asked);
+    const Operation operation = generator->with_client_state(context, asked);
     checkers::Invocation invocation = generator->invocation(history, operation);
     invocation.time_ns = ++now_ns;
     invocation.process = process;
     history.invoke(invocation);
     const Outcome outcome = object.perform(operation);
-    checkers::Conclusion conclusion;
+    checkers::CompletionEvent conclusion;
     conclusion.time_ns = ++now_ns;
     conclusion.process = process;
-    conclusion.completion = recorded_completion(outcome.ending);
+    conclusion.completion = recorded_completion(outcome.type);
     conclusion.output = generator->output(history, operation, outcome);
     history.complete(conclusion);
-    generator->learn(asker, operation, outcome);
+    generator->on_completion(context, operation, outcome);
     return outcome;
   };
-  if (const auto opening = generator->opening(1)) object.perform(*opening);
+  if (const auto opening = generator->setup_operation(1)) object.perform(*opening);
   for (const Step& step : scenario.steps) {
     if (step.kind == StepKind::perform || step.kind == StepKind::begin) perform(step.operation);
   }
-  if (scenario.workload.is_only_steps()) return history.finish();
-  for (; asker.asked < kSampled; ++asker.asked) perform(generator->next(asker));
+  if (scenario.workload.is_script_only()) return history.finish();
+  for (; context.issued < kSampled; ++context.issued) perform(generator->next(context));
   if (scenario.workload.final_reads != FinalReads::none) {
     for (const Operation& read : generator->final_reads()) {
-      while (generator->leaves_more(perform(read))) {
+      while (generator->has_more_to_read(perform(read))) {
       }
     }
   }
   return history.finish();
 }
 
-std::string why_not_checked(const checkers::History& sample, const Scenario& scenario,
-                            const Check& check) {
-  if (checkers::shows_nothing(sample)) return "";
+std::string checker_rejection_reason(const checkers::History& sample, const Scenario& scenario,
+                                     const Check& check) {
+  if (checkers::has_no_ok_operation(sample)) return "";
   // Scripts pass locks between clients, which the single-client sample cannot represent.
   const bool is_of_locks = std::ranges::any_of(scenario.steps, [](const Step& step) {
     return step.operation.function == Function::acquire;
@@ -170,17 +170,18 @@ std::string why_not_checked(const checkers::History& sample, const Scenario& sce
   const auto functions = find_workload(scenario.workload.kind)->functions;
   if (std::ranges::find(functions, Function::other) != functions.end()) return "";
   checkers::HistoryChecker history_checker(sample, check_options_of(check, scenario.workload));
-  const checkers::Report report = history_checker.ask(*checkers::find_checker(check.name));
+  const checkers::Report report = history_checker.check(*checkers::find_checker(check.name));
   if (report.verdict == checkers::Verdict::kValid || report.exhausted) return "";
   return report.refusal.empty() ? report.title : report.refusal;
 }
 
-std::vector<std::string> checkers_for(const checkers::History& sample, const Scenario& scenario) {
+std::vector<std::string> compatible_checkers(const checkers::History& sample,
+                                             const Scenario& scenario) {
   std::vector<std::string> names;
   for (const checkers::CheckerSpec& row : checkers::checkers()) {
     Check check;
     check.name = row.name;
-    if (row.fits(sample) && why_not_checked(sample, scenario, check).empty())
+    if (row.fits(sample) && checker_rejection_reason(sample, scenario, check).empty())
       names.push_back(check.name);
   }
   return names;

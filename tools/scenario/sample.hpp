@@ -18,11 +18,12 @@ checkers::History sample_history(const Scenario& scenario);
 
 /// Returns the reason why the checker of `check` does not accept `sample`, or an empty string if
 /// the checker can be used for this scenario.
-std::string why_not_checked(const checkers::History& sample, const Scenario& scenario,
-                            const Check& check);
+std::string checker_rejection_reason(const checkers::History& sample, const Scenario& scenario,
+                                     const Check& check);
 
 /// Returns the names of the checkers that support `sample`.
-std::vector<std::string> checkers_for(const checkers::History& sample, const Scenario& scenario);
+std::vector<std::string> compatible_checkers(const checkers::History& sample,
+                                             const Scenario& scenario);
 
 /// Returns the checker options for applying `check` to histories of `workload`.
 checkers::CheckOptions check_options_of(const Check& check, const Workload& workload);

@@ -14,7 +14,7 @@
 #include "sim/core/decision.hpp"
 #include "sim/core/distribution.hpp"
 #include "sim/disk/disk.hpp"
-#include "sim/faults/each_fault.hpp"
+#include "sim/faults/enumeration.hpp"
 #include "sim/faults/plan.hpp"
 #include "sim/faults/random_plan.hpp"
 #include "sim/net/network.hpp"
@@ -40,16 +40,17 @@ struct Check {
   std::optional<sim::Duration> outage_at_most;  ///< `available`: longest outage allowed
   /// `available`: longest outage allowed while enough nodes are healthy
   std::optional<sim::Duration> served_within;
-  bool verify = false;  ///< checker: produce a certificate for the verdict and verify it
-  bool border = false;  ///< checker: report the strongest satisfied and weakest violated models
-  SourcePlace place;
+  bool verify = false;    ///< checker: produce a certificate for the verdict and verify it
+  bool classify = false;  ///< checker: report the strongest satisfied and weakest violated models
+  SourceLocation location;
 };
 
 /// The expected outcome of a run. If neither flag is set, a pass is expected.
 struct Expectation {
   bool violation = false;
   bool inconclusive = false;
-  std::string what;  ///< a code (LIN001), check name or property name; empty for any violation
+  std::string
+      violation_name;  ///< a code (LIN001), check name or property name; empty for any violation
 };
 
 /// A condition that held in every failing run and is a precondition of the failure, not a
@@ -67,14 +68,14 @@ struct FailureCondition {
 };
 
 /// The failure that a regression guards against, and its trigger conditions. See
-/// tools/run/trigger.hpp.
-struct Guards {
+/// tools/run/regression_conditions.hpp.
+struct RegressionGuard {
   std::string breaks;  ///< a check name, property name, violation code or kBrokenRun
   std::vector<FailureCondition> reached;
   std::uint64_t runs = 1;  ///< passing runs that must meet all conditions to count as fixed
 };
 
-/// The value of `Guards::breaks` for a run that could not continue.
+/// The value of `RegressionGuard::breaks` for a run that could not continue.
 inline constexpr std::string_view kBrokenRun = "broken";
 
 /// An inclusive range of seeds.
@@ -91,7 +92,7 @@ inline std::uint64_t seed_count(SeedRange seeds) {
 
 /// The candidate values of each randomized setting. Every run chooses one value, through the
 /// decision `settings/<name>`.
-using DrawnSettings = std::map<std::string, std::vector<std::string>>;
+using RandomizedSettings = std::map<std::string, std::vector<std::string>>;
 
 /// An alternative software version, which nodes run from the start or after a restart in place of
 /// the program in the `nodes` section.
@@ -106,11 +107,11 @@ struct NodeVersion {
 struct Scenario {
   std::string name;
   std::string about;
-  SourcePlace place;  ///< location of the file
+  SourceLocation location;  ///< location of the file
   std::string protocol;
   std::string variant;
   protocols::Settings settings;  ///< all settings; a randomized one has its first value
-  DrawnSettings drawn_settings;
+  RandomizedSettings randomized_settings;
   std::vector<NodeVersion> versions;
   std::vector<std::string> nodes;  ///< node names
   Clients clients;
@@ -129,11 +130,11 @@ struct Scenario {
       std::chrono::seconds(10);  ///< after `run_time`: faults are healed, pending operations end
   std::vector<sim::PlannedFault> faults;
   std::vector<sim::RandomFaults> random_faults;
-  std::optional<sim::EachFault> each_fault;  ///< the seed selects one of its combinations
+  std::optional<sim::FaultEnumeration> each_fault;  ///< the seed selects one of its combinations
   std::vector<Step> steps;
   std::vector<Check> checks;
   Expectation expect;
-  std::optional<Guards> guards;  ///< set for regressions
+  std::optional<RegressionGuard> guards;  ///< set for regressions
   SeedRange seeds;
   sim::Randomness randomness = sim::Randomness::drawn;
   sim::Overrides overrides;

@@ -7,7 +7,8 @@ namespace ordeal::tools {
 
 /// Returns the scenario's settings, using a non-default value wherever a random choice or a
 /// software version can supply one. The result determines which rare messages and failpoints can
-/// occur (`ProtocolSpec::rare`).
-protocols::Settings fullest_settings(const Scenario& scenario, const protocols::ProtocolSpec& spec);
+/// occur (`ProtocolSpec::conditional_names`).
+protocols::Settings settings_with_optional_features(const Scenario& scenario,
+                                                    const protocols::ProtocolSpec& spec);
 
 }  // namespace ordeal::tools

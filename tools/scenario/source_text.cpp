@@ -54,7 +54,7 @@ int SourceText::column(int number, std::size_t offset) const {
   return static_cast<int>(characters_of(before).size() + beyond) + 1;
 }
 
-std::pair<int, int> SourceText::place_of(std::size_t offset) const {
+std::pair<int, int> SourceText::location_of(std::size_t offset) const {
   int number = 1;
   std::size_t begin = 0;
   for (std::size_t i = 0; i < offset && i < text_.size(); ++i) {

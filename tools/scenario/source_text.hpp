@@ -30,7 +30,7 @@ class SourceText {
   /// Returns the 1-based column of the byte at the 0-based `offset` in line `number`.
   int column(int number, std::size_t offset) const;
   /// Returns the line and column of the byte at `offset` in the entire text.
-  std::pair<int, int> place_of(std::size_t offset) const;
+  std::pair<int, int> location_of(std::size_t offset) const;
 
  private:
   std::string name_;

@@ -9,12 +9,12 @@
 namespace ordeal::tools {
 namespace {
 
-using protocols::Ending;
 using protocols::Function;
 using protocols::MicroFunction;
 using protocols::MicroOperation;
 using protocols::Operation;
 using protocols::Outcome;
+using protocols::OutcomeType;
 
 constexpr std::array kSteps = {
     StepSpec{
@@ -79,10 +79,10 @@ std::string list_text(const std::vector<std::int64_t>& numbers) {
   return text + "]";
 }
 
-std::string messages_text(const MessageSelector& words, std::uint64_t nth) {
-  std::string text = words.type;
-  if (!words.from.empty()) text += ", from: " + words.from;
-  if (!words.to.empty()) text += ", to: " + words.to;
+std::string messages_text(const MessageSelector& tokens, std::uint64_t nth) {
+  std::string text = tokens.type;
+  if (!tokens.from.empty()) text += ", from: " + tokens.from;
+  if (!tokens.to.empty()) text += ", to: " + tokens.to;
   return text + ", nth: " + (nth == 0 ? "all" : std::to_string(nth));
 }
 
@@ -100,12 +100,12 @@ std::string until_text(const Step& step) {
   }
   const std::string node = step.node.empty() ? "" : ", node: " + step.node;
   if (step.until == UntilKind::role) return "role: " + step.name + node;
-  return "mark: " + in_quotes(step.name) + node + ", nth: " + std::to_string(step.nth);
+  return "failpoint: " + yaml_quoted(step.name) + node + ", nth: " + std::to_string(step.nth);
 }
 
 std::string fault_step_text(const sim::PlannedFault& fault) {
   std::string text;
-  for (const auto& [key, value] : fault.fault->words()) text += key + ": " + value + ", ";
+  for (const auto& [key, value] : fault.fault->fields()) text += key + ": " + value + ", ";
   const sim::FaultSpec* row = sim::find_fault(fault.fault->kind());
   if (fault.lasts && row != nullptr) {
     text += std::string(row->lasts_key) + ": " + sim::duration_text(*fault.lasts) + ", ";
@@ -115,8 +115,8 @@ std::string fault_step_text(const sim::PlannedFault& fault) {
 
 std::string command_text(const Step& step) {
   std::string text = "operator: " + step.command.name;
-  for (const auto& [word, value] : step.command.words)
-    text += ", " + word + ": " + in_quotes(value);
+  for (const auto& [token, value] : step.command.args)
+    text += ", " + token + ": " + yaml_quoted(value);
   return text + ", await: " + (step.is_awaited ? "true" : "false");
 }
 
@@ -130,14 +130,14 @@ std::string refusal_text(const Step& step) {
 
 std::span<const StepSpec> step_table() { return kSteps; }
 
-std::string result_text(const StatedResult& result) {
+std::string result_text(const ExpectedResult& result) {
   if (result.is_any) return "any";
-  if (result.ending == Ending::ok) return result.seen.value_or("ok");
-  const std::string ending = result.ending == Ending::fail ? "fail" : "info";
-  return result.error ? "{" + ending + ": " + in_quotes(*result.error) + "}" : ending;
+  if (result.type == OutcomeType::ok) return result.value.value_or("ok");
+  const std::string ending = result.type == OutcomeType::fail ? "fail" : "info";
+  return result.error ? "{" + ending + ": " + yaml_quoted(*result.error) + "}" : ending;
 }
 
-std::string seen_text(const Operation& operation, const Outcome& outcome) {
+std::string observed_value_text(const Operation& operation, const Outcome& outcome) {
   if (operation.function == Function::transaction) {
     std::string text = "[";
     for (std::size_t i = 0; i < operation.parts.size(); ++i) {
@@ -148,7 +148,7 @@ std::string seen_text(const Operation& operation, const Outcome& outcome) {
     }
     return text + "]";
   }
-  if (!protocols::row_of(operation).returns) return "ok";
+  if (!protocols::function_spec(operation).returns) return "ok";
   if (operation.function == Function::poll) {
     std::string text = "[";
     for (const std::vector<std::int64_t>& message : outcome.parts) {
@@ -162,11 +162,12 @@ std::string seen_text(const Operation& operation, const Outcome& outcome) {
   return outcome.value ? number_text(*outcome.value) : "nil";
 }
 
-bool is_as_stated(const StatedResult& stated, const Operation& operation, const Outcome& outcome) {
-  if (stated.is_any) return true;
-  if (stated.ending != outcome.ending) return false;
-  if (stated.error && *stated.error != outcome.error) return false;
-  return !stated.seen || *stated.seen == seen_text(operation, outcome);
+bool matches_expected(const ExpectedResult& expected, const Operation& operation,
+                      const Outcome& outcome) {
+  if (expected.is_any) return true;
+  if (expected.type != outcome.type) return false;
+  if (expected.error && *expected.error != outcome.error) return false;
+  return !expected.value || *expected.value == observed_value_text(operation, outcome);
 }
 
 std::string step_text(const Step& step) {
@@ -192,7 +193,7 @@ std::string step_text(const Step& step) {
       text = "until: {" + until_text(step) + "}";
       break;
     case StepKind::wait:
-      text = "wait: " + sim::duration_text(step.span);
+      text = "wait: " + sim::duration_text(step.duration);
       break;
     case StepKind::end:
       text = "end: " + step.name;

@@ -16,17 +16,17 @@
 namespace ordeal::tools {
 
 /// A 1-based location in a file. Line 0 means no location.
-struct SourcePlace {
+struct SourceLocation {
   std::string file;
   int line = 0;
   int column = 0;
 };
 
 /// The result that an operation must have for the script to continue.
-struct StatedResult {
+struct ExpectedResult {
   bool is_any = false;
-  protocols::Ending ending = protocols::Ending::ok;
-  std::optional<std::string> seen;   ///< for ok: "2", "nil", "[1, 2]"; unset matches any
+  protocols::OutcomeType type = protocols::OutcomeType::ok;
+  std::optional<std::string> value;  ///< for ok: "2", "nil", "[1, 2]"; unset matches any
   std::optional<std::string> error;  ///< for fail or info; unset matches any
 };
 
@@ -55,18 +55,18 @@ enum class UntilKind : std::uint8_t { sent, held, delivered, failpoint, role };
 /// One script step. `kind` determines which fields are used.
 struct Step {
   StepKind kind = StepKind::wait;
-  SourcePlace place;
+  SourceLocation location;
   std::optional<sim::Time> at;  ///< `perform`, `begin`: earliest start time
   std::string client;           ///< `perform`, `begin`, `await`; `await` also accepts "operator"
   protocols::Operation operation;
-  StatedResult result;
+  ExpectedResult result;
   UntilKind until = UntilKind::held;
-  MessageSelector message;  ///< `deliver`, and `until` on messages
-  std::string name;         ///< a failpoint, role or fault id
-  std::string node;         ///< for a failpoint or role; empty for any node
-  std::uint64_t nth = 1;    ///< 1-based occurrence; 0 for all
-  sim::Duration span{};     ///< `wait` only
-  sim::PlannedFault fault;  ///< has no start time
+  MessageSelector message;   ///< `deliver`, and `until` on messages
+  std::string name;          ///< a failpoint, role or fault id
+  std::string node;          ///< for a failpoint or role; empty for any node
+  std::uint64_t nth = 1;     ///< 1-based occurrence; 0 for all
+  sim::Duration duration{};  ///< `wait` only
+  sim::PlannedFault fault;   ///< has no start time
   protocols::Command command;
   bool is_awaited = true;  ///< commands only
 };
@@ -77,7 +77,7 @@ inline constexpr std::string_view kOperator = "operator";
 
 /// The documentation of one kind of step: keyword, description and example.
 struct StepSpec {
-  std::string_view word;
+  std::string_view keyword;
   std::string_view about;
   std::string_view example;
 };
@@ -90,13 +90,14 @@ std::span<const StepSpec> step_table();
 std::string step_text(const Step& step);
 
 /// Formats the result of a successful operation in script syntax: "2", "nil", "[1, 2]".
-std::string seen_text(const protocols::Operation& operation, const protocols::Outcome& outcome);
+std::string observed_value_text(const protocols::Operation& operation,
+                                const protocols::Outcome& outcome);
 
-/// Returns true if `outcome` matches the expected result `stated`.
-bool is_as_stated(const StatedResult& stated, const protocols::Operation& operation,
-                  const protocols::Outcome& outcome);
+/// Returns true if `outcome` matches the expected result `expected`.
+bool matches_expected(const ExpectedResult& expected, const protocols::Operation& operation,
+                      const protocols::Outcome& outcome);
 
 /// Formats an expected result: "ok", "1", "{fail: no majority}".
-std::string result_text(const StatedResult& result);
+std::string result_text(const ExpectedResult& result);
 
 }  // namespace ordeal::tools

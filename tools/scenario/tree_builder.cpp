@@ -24,15 +24,15 @@ class TreeBuilder final : public YAML::EventHandler {
       : document_(document), source_(source), set_(set) {}
 
   std::optional<Value> take_root() { return std::move(root_); }
-  const Place& document_start() const { return document_start_; }
+  const YamlLocation& document_start() const { return document_start_; }
   bool has_unsupported_syntax() const { return has_unsupported_syntax_; }
 
-  void OnDocumentStart(const YAML::Mark& mark) override { document_start_ = place(mark); }
+  void OnDocumentStart(const YAML::Mark& mark) override { document_start_ = location(mark); }
   void OnDocumentEnd() override {}
   void OnNull(const YAML::Mark& mark, YAML::anchor_t anchor) override {
     Value value = make(Value::Kind::null, mark, "", anchor);
-    value.text = word_for_nothing(value.place);
-    value.place.length = std::max(1, static_cast<int>(value.text.size()));
+    value.text = null_spelling(value.location);
+    value.location.length = std::max(1, static_cast<int>(value.text.size()));
     finish(std::move(value));
   }
   void OnAlias(const YAML::Mark& mark, YAML::anchor_t) override {
@@ -44,9 +44,9 @@ class TreeBuilder final : public YAML::EventHandler {
     Value value = make(Value::Kind::scalar, mark, tag, anchor);
     value.text = text;
     value.is_quoted = tag == "!";
-    value.place.length = scalar_length(value);
-    if (value.is_quoted && set_ < 0 && !is_closed(value.place)) {
-      document_.error(codes::kNotYaml, value.place, "not YAML: this quote is never closed");
+    value.location.length = scalar_length(value);
+    if (value.is_quoted && set_ < 0 && !is_closed(value.location)) {
+      document_.error(codes::kNotYaml, value.location, "not YAML: this quote is never closed");
       value.is_reported = true;
     }
     finish(std::move(value));
@@ -62,8 +62,8 @@ class TreeBuilder final : public YAML::EventHandler {
   }
   void OnMapEnd() override { close(); }
 
-  Place place(const YAML::Mark& mark) const {
-    Place at;
+  YamlLocation location(const YAML::Mark& mark) const {
+    YamlLocation at;
     at.set = set_;
     if (set_ >= 0) return at;
     at.line = std::clamp(mark.line + 1, 1, std::max(1, source_.line_count()));
@@ -85,7 +85,7 @@ class TreeBuilder final : public YAML::EventHandler {
              YAML::anchor_t anchor) {
     Value value;
     value.kind = kind;
-    value.place = place(mark);
+    value.location = location(mark);
     const bool is_tagged = !tag.empty() && tag != "?" && tag != "!";
     if (is_tagged) {
       reject(value, "tags are not supported in scenarios");
@@ -96,28 +96,28 @@ class TreeBuilder final : public YAML::EventHandler {
   }
 
   void reject(Value& value, const char* message) {
-    document_.error(codes::kNotPlain, value.place, message, "write the value out");
+    document_.error(codes::kUnsupportedYaml, value.location, message, "write the value out");
     value.is_reported = true;
     has_unsupported_syntax_ = true;
   }
 
   // Returns the null literal ("null", "~", ...) at `at`, or an empty string if the value was
   // omitted.
-  std::string word_for_nothing(const Place& at) const {
+  std::string null_spelling(const YamlLocation& at) const {
     const std::vector<std::string> line = characters_of(source_.line(at.line));
-    std::string word;
+    std::string token;
     for (std::size_t i = static_cast<std::size_t>(std::max(1, at.column)) - 1; i < line.size();
          ++i) {
       const bool belongs = line[i] == "~" || (line[i][0] >= 'A' && line[i][0] <= 'z');
       if (!belongs) break;
-      word += line[i];
+      token += line[i];
     }
-    return word == "~" || word == "null" || word == "Null" || word == "NULL" ? word : "";
+    return token == "~" || token == "null" || token == "Null" || token == "NULL" ? token : "";
   }
 
   // Returns true if the quoted string at `begin` has a closing quote. yaml-cpp accepts the end of
   // the file in its place.
-  bool is_closed(const Place& begin) const {
+  bool is_closed(const YamlLocation& begin) const {
     std::string quote;
     for (int line = begin.line; line <= source_.line_count(); ++line) {
       const std::vector<std::string> text = characters_of(source_.line(line));
@@ -145,9 +145,9 @@ class TreeBuilder final : public YAML::EventHandler {
   int scalar_length(const Value& value) const {
     const std::vector<std::string> text = characters_of(value.text);
     const int length = std::max(1, static_cast<int>(text.size()));
-    if (value.place.line == 0) return length;
-    const std::vector<std::string> line = characters_of(source_.line(value.place.line));
-    const auto begin = static_cast<std::size_t>(value.place.column - 1);
+    if (value.location.line == 0) return length;
+    const std::vector<std::string> line = characters_of(source_.line(value.location.line));
+    const auto begin = static_cast<std::size_t>(value.location.column - 1);
     const int rest = std::max(1, static_cast<int>(line.size()) - static_cast<int>(begin));
     if (!value.is_quoted || begin >= line.size()) return std::min(length, rest);
     for (std::size_t i = begin + 1; i < line.size(); ++i) {
@@ -178,16 +178,16 @@ class TreeBuilder final : public YAML::EventHandler {
       }
       parent.is_key_bad = !value.is_scalar() || value.is_reported;
       if (parent.is_key_bad && !value.is_reported) {
-        document_.error(codes::kNotPlain, value.place, "a key is a single word");
+        document_.error(codes::kUnsupportedYaml, value.location, "a key is a single word");
       }
-      if (!parent.is_key_bad) parent.value.keys.push_back({value.text, value.place});
+      if (!parent.is_key_bad) parent.value.keys.push_back({value.text, value.location});
     } else {
       parent.awaits_key = true;
       if (parent.is_key_bad) return;
       // yaml-cpp locates an omitted value at the next token. Use the key's location, which is where
       // users look.
       const bool is_missing = value.kind == Value::Kind::null && value.text.empty();
-      if (is_missing) value.place = parent.value.keys.back().place;
+      if (is_missing) value.location = parent.value.keys.back().location;
       parent.value.items.push_back(std::move(value));
     }
   }
@@ -209,9 +209,9 @@ class TreeBuilder final : public YAML::EventHandler {
         continue;
       }
       document_.error(
-          codes::kDuplicateKey, map.keys[i].place,
+          codes::kDuplicateKey, map.keys[i].location,
           "the key \"" + map.keys[i].text + "\" appears twice",
-          set_ >= 0 ? "" : "it first appears on line " + std::to_string(first->place.line));
+          set_ >= 0 ? "" : "it first appears on line " + std::to_string(first->location.line));
       map.keys.erase(map.keys.begin() + static_cast<std::ptrdiff_t>(i));
       map.items.erase(map.items.begin() + static_cast<std::ptrdiff_t>(i));
     }
@@ -220,20 +220,21 @@ class TreeBuilder final : public YAML::EventHandler {
   Document& document_;
   const SourceText& source_;
   int set_;
-  Place document_start_;
+  YamlLocation document_start_;
   std::vector<Open> open_;
   std::optional<Value> root_;
   bool has_unsupported_syntax_ = false;
 };
 
 std::string syntax_help(const std::string& message) {
-  const auto says = [&](const char* part) { return message.find(part) != std::string::npos; };
-  if (says("end of map flow") || says("flow map")) return "a { is not closed by a }";
-  if (says("end of sequence flow") || says("flow sequence")) return "a [ is not closed by a ]";
-  if (says("end of map not found") || says("end of sequence not found")) {
+  const auto mentions = [&](const char* part) { return message.find(part) != std::string::npos; };
+  if (mentions("end of map flow") || mentions("flow map")) return "a { is not closed by a }";
+  if (mentions("end of sequence flow") || mentions("flow sequence"))
+    return "a [ is not closed by a ]";
+  if (mentions("end of map not found") || mentions("end of sequence not found")) {
     return "this line is indented differently from the rest of its block";
   }
-  if (says("illegal map value")) return "quote a string that contains a colon";
+  if (mentions("illegal map value")) return "quote a string that contains a colon";
   return "";
 }
 
@@ -253,11 +254,11 @@ bool build_tree(Document& document, const SourceText& source, int set, Value& ro
     }
   } catch (const YAML::Exception& exception) {
     if (exception.msg.starts_with("the referenced anchor is not defined")) {
-      document.error(codes::kNotPlain, builder.place(exception.mark), kNoAliases,
+      document.error(codes::kUnsupportedYaml, builder.location(exception.mark), kNoAliases,
                      "write the value out, or quote a string that begins with *");
       return false;
     }
-    document.error(codes::kNotYaml, builder.place(exception.mark), "not YAML: " + exception.msg,
+    document.error(codes::kNotYaml, builder.location(exception.mark), "not YAML: " + exception.msg,
                    syntax_help(exception.msg));
     return false;
   }

@@ -40,182 +40,184 @@ bool looks_like_number(const std::string& text) {
 }
 
 // Reports why `text` is not a valid duration.
-void report_duration(Document& document, const Place& place, const std::string& text) {
+void report_duration(Document& document, const YamlLocation& location, const std::string& text) {
   if (looks_like_number(text)) {
-    document.error(codes::kNoUnit, place, "a duration needs a unit",
+    document.error(codes::kNoUnit, location, "a duration needs a unit",
                    "write " + text + "ms or " + text + "s");
     return;
   }
-  document.error(codes::kBadDuration, place, "\"" + text + "\" is not a duration",
+  document.error(codes::kBadDuration, location, "\"" + text + "\" is not a duration",
                  "a number and a unit with no space between them: 500us, 5ms, 1.5s, 2m");
 }
 
 std::optional<Duration> parse_bounded(Document& document, const Value& value,
-                                      const std::string& text, Duration least, Duration greatest) {
+                                      const std::string& text, Duration minimum, Duration maximum) {
   Duration duration{};
   if (!sim::parse_duration(text, duration)) {
-    report_duration(document, value.place, text);
+    report_duration(document, value.location, text);
     return std::nullopt;
   }
-  if (duration < least || duration > greatest) {
-    const bool is_small = duration < least;
-    document.error(codes::kOutOfBounds, value.place,
+  if (duration < minimum || duration > maximum) {
+    const bool is_small = duration < minimum;
+    document.error(codes::kOutOfBounds, value.location,
                    text + (is_small ? " is too short" : " is too long"),
-                   is_small ? "at least " + sim::duration_text(least)
-                            : "at most " + sim::duration_text(greatest));
+                   is_small ? "at least " + sim::duration_text(minimum)
+                            : "at most " + sim::duration_text(maximum));
     return std::nullopt;
   }
   return duration;
 }
 
 void report_range(Document& document, const Value& value) {
-  document.error(codes::kBadRange, value.place,
+  document.error(codes::kBadRange, value.location,
                  "the range " + value.text + " ends before it begins",
                  "the smaller end comes first");
 }
 
 }  // namespace
 
-bool is_implicit_boolean(const std::string& word) {
+bool is_implicit_boolean(const std::string& token) {
   static constexpr std::array kWords = {"y",   "n",    "yes",   "no", "on",
                                         "off", "true", "false", "~",  "null"};
-  std::string lower = word;
+  std::string lower = token;
   for (char& c : lower) {
     if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
   }
   return std::find(kWords.begin(), kWords.end(), lower) != kWords.end();
 }
 
-bool is_word(Document& document, const Value& value, const std::string& what) {
+bool require_scalar(Document& document, const Value& value, const std::string& subject) {
   if (value.is_reported) return false;
   if (value.is_scalar() && !value.text.empty()) return true;
   if (value.is_list() || value.is_map()) {
-    document.error(codes::kWrongShape, value.place,
-                   what + " is a single value, not a " + (value.is_list() ? "list" : "map"));
+    document.error(codes::kWrongShape, value.location,
+                   subject + " is a single value, not a " + (value.is_list() ? "list" : "map"));
   } else {
-    document.error(codes::kNoValue, value.place, what + " has no value");
+    document.error(codes::kNoValue, value.location, subject + " has no value");
   }
   return false;
 }
 
 std::optional<std::string> read_text(Document& document, const Value& value,
-                                     const std::string& what) {
-  if (!is_word(document, value, what)) return std::nullopt;
+                                     const std::string& subject) {
+  if (!require_scalar(document, value, subject)) return std::nullopt;
   return value.text;
 }
 
 std::optional<std::string> read_name(Document& document, const Value& value,
-                                     const std::string& what) {
+                                     const std::string& subject) {
   if (value.kind == Value::Kind::null && !value.text.empty() && !value.is_reported) {
-    document.error(codes::kImplicitBoolean, value.place,
-                   "\"" + value.text + "\" is null in YAML and cannot be " + what,
+    document.error(codes::kImplicitBoolean, value.location,
+                   "\"" + value.text + "\" is null in YAML and cannot be " + subject,
                    "choose another name");
     return std::nullopt;
   }
-  if (!is_word(document, value, what)) return std::nullopt;
+  if (!require_scalar(document, value, subject)) return std::nullopt;
   const std::string& name = value.text;
   if (is_implicit_boolean(name)) {
-    document.error(codes::kImplicitBoolean, value.place,
-                   "\"" + name + "\" is a boolean in YAML and cannot be " + what,
+    document.error(codes::kImplicitBoolean, value.location,
+                   "\"" + name + "\" is a boolean in YAML and cannot be " + subject,
                    "choose another name");
     return std::nullopt;
   }
-  const bool is_good =
+  const bool is_valid =
       (is_letter(name[0]) || name[0] == '_') && std::all_of(name.begin(), name.end(), [](char c) {
         return is_letter(c) || is_digit(c) || c == '_' || c == '-' || c == '.';
       });
-  if (is_good && name.size() <= kNameLengthMax) return name;
-  document.error(codes::kBadName, value.place, "\"" + name + "\" cannot be " + what,
-                 is_good ? "it has " + std::to_string(name.size()) + " characters; " +
-                               std::to_string(kNameLengthMax) + " are allowed"
-                         : "a letter first, then letters, digits, '_', '-' and '.'");
+  if (is_valid && name.size() <= kNameLengthMax) return name;
+  document.error(codes::kBadName, value.location, "\"" + name + "\" cannot be " + subject,
+                 is_valid ? "it has " + std::to_string(name.size()) + " characters; " +
+                                std::to_string(kNameLengthMax) + " are allowed"
+                          : "a letter first, then letters, digits, '_', '-' and '.'");
   return std::nullopt;
 }
 
 std::optional<std::string> read_choice(Document& document, const Value& value,
-                                       const std::string& what,
+                                       const std::string& subject,
                                        const std::vector<std::string>& choices) {
-  if (!is_word(document, value, what)) return std::nullopt;
+  if (!require_scalar(document, value, subject)) return std::nullopt;
   if (std::find(choices.begin(), choices.end(), value.text) != choices.end()) return value.text;
-  report_unknown(document, codes::kBadChoice, value.place, what + " cannot be", value.text, choices,
-                 choices.size() == 1 ? what + " can only be " + choices[0]
-                                     : what + " is one of: " + listed(choices));
+  report_unknown(document, codes::kBadChoice, value.location, subject + " cannot be", value.text,
+                 choices,
+                 choices.size() == 1 ? subject + " can only be " + choices[0]
+                                     : subject + " is one of: " + comma_list(choices));
   return std::nullopt;
 }
 
-std::optional<bool> read_flag(Document& document, const Value& value, const std::string& what) {
-  if (!is_word(document, value, what)) return std::nullopt;
+std::optional<bool> read_bool(Document& document, const Value& value, const std::string& subject) {
+  if (!require_scalar(document, value, subject)) return std::nullopt;
   if (value.text == "true" || value.text == "false") return value.text == "true";
-  document.error(codes::kBadFlag, value.place, what + " must be true or false, not " + value.text);
+  document.error(codes::kBadBoolean, value.location,
+                 subject + " must be true or false, not " + value.text);
   return std::nullopt;
 }
 
 std::optional<std::uint64_t> read_count(Document& document, const Value& value,
-                                        const std::string& what, std::uint64_t least,
-                                        std::uint64_t greatest) {
-  if (!is_word(document, value, what)) return std::nullopt;
+                                        const std::string& subject, std::uint64_t minimum,
+                                        std::uint64_t maximum) {
+  if (!require_scalar(document, value, subject)) return std::nullopt;
   std::uint64_t number = 0;
   const bool is_negative = value.text.starts_with("-") && looks_like_number(value.text);
   if (!is_negative && !parse_unsigned(value.text, number)) {
-    document.error(codes::kBadNumber, value.place,
-                   what + " must be a whole number, not \"" + value.text + "\"");
+    document.error(codes::kBadNumber, value.location,
+                   subject + " must be a whole number, not \"" + value.text + "\"");
     return std::nullopt;
   }
-  if (!is_negative && number >= least && number <= greatest) return number;
-  document.error(codes::kOutOfBounds, value.place, what + " cannot be " + value.text,
-                 "from " + std::to_string(least) + " to " + std::to_string(greatest));
+  if (!is_negative && number >= minimum && number <= maximum) return number;
+  document.error(codes::kOutOfBounds, value.location, subject + " cannot be " + value.text,
+                 "from " + std::to_string(minimum) + " to " + std::to_string(maximum));
   return std::nullopt;
 }
 
 std::optional<CountRange> read_count_range(Document& document, const Value& value,
-                                           const std::string& what) {
-  if (!is_word(document, value, what)) return std::nullopt;
+                                           const std::string& subject) {
+  if (!require_scalar(document, value, subject)) return std::nullopt;
   const std::string_view text = value.text;
   const std::size_t dots = text.find("..");
   CountRange range;
-  const bool is_good = dots == std::string_view::npos
-                           ? parse_unsigned(text, range.least)
-                           : parse_unsigned(text.substr(0, dots), range.least) &&
-                                 parse_unsigned(text.substr(dots + 2), range.greatest);
-  if (!is_good) {
-    document.error(codes::kBadRange, value.place, what + " cannot be \"" + value.text + "\"",
+  const bool is_valid = dots == std::string_view::npos
+                            ? parse_unsigned(text, range.min)
+                            : parse_unsigned(text.substr(0, dots), range.min) &&
+                                  parse_unsigned(text.substr(dots + 2), range.max);
+  if (!is_valid) {
+    document.error(codes::kBadRange, value.location, subject + " cannot be \"" + value.text + "\"",
                    "a range of whole numbers such as 1..200, or one number");
     return std::nullopt;
   }
-  if (dots == std::string_view::npos) range.greatest = range.least;
-  if (range.least <= range.greatest) return range;
+  if (dots == std::string_view::npos) range.max = range.min;
+  if (range.min <= range.max) return range;
   report_range(document, value);
   return std::nullopt;
 }
 
-std::optional<std::uint64_t> read_position(Document& document, const Value& value, bool or_all) {
-  if (or_all && value.is_scalar() && value.text == "all") return 0;
+std::optional<std::uint64_t> read_position(Document& document, const Value& value, bool allow_all) {
+  if (allow_all && value.is_scalar() && value.text == "all") return 0;
   return read_count(document, value, "\"nth\"", 1, 1'000'000'000);
 }
 
-std::optional<Duration> read_duration(Document& document, const Value& value, Duration least,
-                                      Duration greatest) {
-  if (!is_word(document, value, "a duration")) return std::nullopt;
-  return parse_bounded(document, value, value.text, least, greatest);
+std::optional<Duration> read_duration(Document& document, const Value& value, Duration minimum,
+                                      Duration maximum) {
+  if (!require_scalar(document, value, "a duration")) return std::nullopt;
+  return parse_bounded(document, value, value.text, minimum, maximum);
 }
 
 std::optional<DurationRange> read_duration_range(Document& document, const Value& value,
-                                                 Duration least) {
-  if (!is_word(document, value, "a range of durations")) return std::nullopt;
+                                                 Duration minimum) {
+  if (!require_scalar(document, value, "a range of durations")) return std::nullopt;
   const std::size_t dots = value.text.find("..");
   const std::string first = value.text.substr(0, dots);
   const std::string second = dots == std::string::npos ? first : value.text.substr(dots + 2);
-  const std::optional<Duration> from = parse_bounded(document, value, first, least, kLongest);
+  const std::optional<Duration> from = parse_bounded(document, value, first, minimum, kDurationMax);
   if (!from) return std::nullopt;
-  const std::optional<Duration> to = parse_bounded(document, value, second, least, kLongest);
+  const std::optional<Duration> to = parse_bounded(document, value, second, minimum, kDurationMax);
   if (!to) return std::nullopt;
   if (*from <= *to) return DurationRange{*from, *to};
   report_range(document, value);
   return std::nullopt;
 }
 
-std::optional<std::uint32_t> read_share(Document& document, const Value& value) {
-  if (!is_word(document, value, "a share")) return std::nullopt;
+std::optional<std::uint32_t> read_fraction(Document& document, const Value& value) {
+  if (!require_scalar(document, value, "a share")) return std::nullopt;
   const std::string& text = value.text;
   std::uint64_t parts = 0;
   const bool is_percent = text.ends_with('%');
@@ -224,22 +226,22 @@ std::optional<std::uint32_t> read_share(Document& document, const Value& value) 
   const bool is_read = parse_decimal(number, is_percent ? 4 : 6, parts);
   if (is_read && parts <= 1'000'000) return static_cast<std::uint32_t>(parts);
   const bool forgot_percent = is_read && !is_percent && parts <= 100'000'000;
-  document.error(codes::kBadShare, value.place, "\"" + text + "\" is not a percentage",
+  document.error(codes::kBadFraction, value.location, "\"" + text + "\" is not a percentage",
                  forgot_percent ? "write " + text + "%, or a number from 0 to 1"
                                 : "from 0% to 100% with at most four decimals, or from 0 to 1");
   return std::nullopt;
 }
 
 std::optional<int> read_percent(Document& document, const Value& value) {
-  const std::optional<std::uint32_t> parts = read_share(document, value);
+  const std::optional<std::uint32_t> parts = read_fraction(document, value);
   if (!parts) return std::nullopt;
   if (*parts % 10'000 == 0) return static_cast<int>(*parts / 10'000);
-  document.error(codes::kBadShare, value.place, value.text + " is not a whole percentage");
+  document.error(codes::kBadFraction, value.location, value.text + " is not a whole percentage");
   return std::nullopt;
 }
 
 std::optional<std::int64_t> read_rate(Document& document, const Value& value) {
-  if (!is_word(document, value, "a rate")) return std::nullopt;
+  if (!require_scalar(document, value, "a rate")) return std::nullopt;
   const std::string& text = value.text;
   if (text == "unlimited") return 0;
   const std::size_t slash = text.find('/');
@@ -252,20 +254,20 @@ std::optional<std::int64_t> read_rate(Document& document, const Value& value) {
     if (per_minute > 0 && per_minute % 1'000 == 0) {
       return static_cast<std::int64_t>(per_minute / 1'000);
     }
-    document.error(codes::kBadRate, value.place,
+    document.error(codes::kBadRate, value.location,
                    text + " is not a whole number of operations per minute",
                    "the slowest rate is 1/min");
     return std::nullopt;
   }
-  document.error(codes::kBadRate, value.place, "\"" + text + "\" is not a rate",
+  document.error(codes::kBadRate, value.location, "\"" + text + "\" is not a rate",
                  is_number && unit.empty() ? "write " + text + "/s or " + text + "/min"
                                            : "write 20/s, 300/min or unlimited");
   return std::nullopt;
 }
 
-std::optional<std::uint64_t> read_size(Document& document, const Value& value, std::uint64_t least,
-                                       std::uint64_t greatest) {
-  if (!is_word(document, value, "a size")) return std::nullopt;
+std::optional<std::uint64_t> read_size(Document& document, const Value& value,
+                                       std::uint64_t minimum, std::uint64_t maximum) {
+  if (!require_scalar(document, value, "a size")) return std::nullopt;
   struct Unit {
     std::string_view name;
     std::uint64_t bytes;
@@ -277,22 +279,24 @@ std::optional<std::uint64_t> read_size(Document& document, const Value& value, s
     if (!text.ends_with(unit.name)) continue;
     std::uint64_t number = 0;
     if (!parse_unsigned(text.substr(0, text.size() - unit.name.size()), number)) continue;
-    if (number <= greatest / unit.bytes && number * unit.bytes >= least) return number * unit.bytes;
+    if (number <= maximum / unit.bytes && number * unit.bytes >= minimum)
+      return number * unit.bytes;
     document.error(
-        codes::kOutOfBounds, value.place, "a size of " + value.text + " is out of bounds",
-        "from " + (least < 1024 ? std::to_string(least) : std::to_string(least / 1024) + "Ki") +
-            "B to " + std::to_string(greatest / 1024) + "KiB");
+        codes::kOutOfBounds, value.location, "a size of " + value.text + " is out of bounds",
+        "from " +
+            (minimum < 1024 ? std::to_string(minimum) : std::to_string(minimum / 1024) + "Ki") +
+            "B to " + std::to_string(maximum / 1024) + "KiB");
     return std::nullopt;
   }
-  document.error(codes::kBadSize, value.place, "\"" + value.text + "\" is not a size",
+  document.error(codes::kBadSize, value.location, "\"" + value.text + "\" is not a size",
                  "a whole number and B, kB, KiB, MB or MiB: 64KiB");
   return std::nullopt;
 }
 
 std::optional<std::uint64_t> read_bandwidth(Document& document, const Value& value) {
-  if (!is_word(document, value, "a bandwidth")) return std::nullopt;
+  if (!require_scalar(document, value, "a bandwidth")) return std::nullopt;
   if (!value.text.ends_with("B/s")) {
-    document.error(codes::kBadRate, value.place, "\"" + value.text + "\" is not a bandwidth",
+    document.error(codes::kBadRate, value.location, "\"" + value.text + "\" is not a bandwidth",
                    "bytes per second: 20kB/s, 1MiB/s");
     return std::nullopt;
   }
@@ -302,13 +306,13 @@ std::optional<std::uint64_t> read_bandwidth(Document& document, const Value& val
 }
 
 std::optional<std::int64_t> read_drift(Document& document, const Value& value) {
-  if (!is_word(document, value, "a drift")) return std::nullopt;
+  if (!require_scalar(document, value, "a drift")) return std::nullopt;
   const std::string_view text = value.text;
   const bool is_negative = text.starts_with('-');
   const std::size_t sign = is_negative || text.starts_with('+') ? 1 : 0;
   std::uint64_t ppm = 0;
   if (!text.ends_with("ppm") || !parse_unsigned(text.substr(sign, text.size() - sign - 3), ppm)) {
-    document.error(codes::kBadDrift, value.place, "\"" + value.text + "\" is not a drift",
+    document.error(codes::kBadDrift, value.location, "\"" + value.text + "\" is not a drift",
                    looks_like_number(value.text) ? "write " + value.text + "ppm"
                                                  : "a whole number of ppm: 100ppm, -50ppm");
     return std::nullopt;
@@ -316,7 +320,7 @@ std::optional<std::int64_t> read_drift(Document& document, const Value& value) {
   if (ppm <= static_cast<std::uint64_t>(sim::Clock::kDriftMaxPpm)) {
     return is_negative ? -static_cast<std::int64_t>(ppm) : static_cast<std::int64_t>(ppm);
   }
-  document.error(codes::kOutOfBounds, value.place, "a clock cannot drift by " + value.text,
+  document.error(codes::kOutOfBounds, value.location, "a clock cannot drift by " + value.text,
                  "by " + std::to_string(sim::Clock::kDriftMaxPpm) + "ppm at most, either way");
   return std::nullopt;
 }

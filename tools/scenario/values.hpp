@@ -18,57 +18,57 @@ namespace ordeal::tools {
 inline constexpr std::size_t kNameLengthMax = 100;
 
 /// The longest accepted duration, about eleven years. Anything longer is assumed to be a mistake.
-inline constexpr sim::Duration kLongest = std::chrono::hours(100'000);
+inline constexpr sim::Duration kDurationMax = std::chrono::hours(100'000);
 
 struct DurationRange {
-  sim::Duration least{};
-  sim::Duration greatest{};
+  sim::Duration min{};
+  sim::Duration max{};
 };
 
 struct CountRange {
-  std::uint64_t least = 0;
-  std::uint64_t greatest = 0;
+  std::uint64_t min = 0;
+  std::uint64_t max = 0;
 };
 
-/// Parses any non-empty scalar. `what` describes the value in error messages, e.g. "the name".
+/// Parses any non-empty scalar. `subject` describes the value in error messages, e.g. "the name".
 std::optional<std::string> read_text(Document& document, const Value& value,
-                                     const std::string& what);
+                                     const std::string& subject);
 /// Parses a name: letters, digits, '_', '-' and '.', starting with a letter or '_'. Rejects words
 /// that YAML treats as booleans or null.
 std::optional<std::string> read_name(Document& document, const Value& value,
-                                     const std::string& what);
+                                     const std::string& subject);
 /// Parses one of `choices`.
 std::optional<std::string> read_choice(Document& document, const Value& value,
-                                       const std::string& what,
+                                       const std::string& subject,
                                        const std::vector<std::string>& choices);
-std::optional<bool> read_flag(Document& document, const Value& value, const std::string& what);
+std::optional<bool> read_bool(Document& document, const Value& value, const std::string& subject);
 /// Parses an integer in [least, greatest].
 std::optional<std::uint64_t> read_count(Document& document, const Value& value,
-                                        const std::string& what, std::uint64_t least,
-                                        std::uint64_t greatest);
+                                        const std::string& subject, std::uint64_t minimum,
+                                        std::uint64_t maximum);
 /// Parses a range such as "1..200". "7" means 7..7.
 std::optional<CountRange> read_count_range(Document& document, const Value& value,
-                                           const std::string& what);
-/// Parses a 1-based position. If `or_all` is true, also accepts "all" and returns 0 for it.
-std::optional<std::uint64_t> read_position(Document& document, const Value& value, bool or_all);
+                                           const std::string& subject);
+/// Parses a 1-based position. If `allow_all` is true, also accepts "all" and returns 0 for it.
+std::optional<std::uint64_t> read_position(Document& document, const Value& value, bool allow_all);
 /// Parses a duration such as "150ms" in [least, greatest].
 std::optional<sim::Duration> read_duration(Document& document, const Value& value,
-                                           sim::Duration least = {},
-                                           sim::Duration greatest = kLongest);
+                                           sim::Duration minimum = {},
+                                           sim::Duration maximum = kDurationMax);
 /// Parses a range such as "1ms..5ms". "5ms" means 5ms..5ms.
 std::optional<DurationRange> read_duration_range(Document& document, const Value& value,
-                                                 sim::Duration least = {});
+                                                 sim::Duration minimum = {});
 /// Parses a distribution: "5ms" (constant), "1ms..5ms" (uniform) or {kind: ...}.
 std::optional<sim::Distribution> read_distribution(Document& document, const Value& value);
 /// Parses a fraction, "5%" or "0.05", and returns it in parts per million.
-std::optional<std::uint32_t> read_share(Document& document, const Value& value);
+std::optional<std::uint32_t> read_fraction(Document& document, const Value& value);
 /// Parses a fraction that must be an integer percentage, and returns it in percent.
 std::optional<int> read_percent(Document& document, const Value& value);
 /// Parses "20/s", "300/min" or "unlimited". Returns operations per minute, or 0 for unlimited.
 std::optional<std::int64_t> read_rate(Document& document, const Value& value);
 /// Parses a size such as "64KiB" and returns it in bytes.
-std::optional<std::uint64_t> read_size(Document& document, const Value& value, std::uint64_t least,
-                                       std::uint64_t greatest);
+std::optional<std::uint64_t> read_size(Document& document, const Value& value,
+                                       std::uint64_t minimum, std::uint64_t maximum);
 /// Parses a bandwidth such as "20kB/s" and returns it in bytes per second.
 std::optional<std::uint64_t> read_bandwidth(Document& document, const Value& value);
 /// Parses a clock drift such as "100ppm" or "-50ppm" and returns it in parts per million.
@@ -76,9 +76,9 @@ std::optional<std::int64_t> read_drift(Document& document, const Value& value);
 
 /// Returns true if `value` is a non-empty scalar. Otherwise reports an error and returns false.
 /// Every scalar parser calls this first.
-bool is_word(Document& document, const Value& value, const std::string& what);
-/// Returns true if a YAML parser could interpret `word` as a boolean or null.
-bool is_implicit_boolean(const std::string& word);
+bool require_scalar(Document& document, const Value& value, const std::string& subject);
+/// Returns true if a YAML parser could interpret `token` as a boolean or null.
+bool is_implicit_boolean(const std::string& token);
 
 /// Returns true if `name` has the form of a decision name, such as `faults/2/happens`.
 bool is_decision_name(const std::string& name);

@@ -2,29 +2,29 @@
 #include <utility>
 
 #include "tools/scenario/codes.hpp"
-#include "tools/scenario/reading.hpp"
+#include "tools/scenario/parsers.hpp"
 #include "tools/scenario/sample.hpp"
 #include "tools/scenario/values.hpp"
 
 namespace ordeal::tools {
 namespace {
 
-using Words = std::vector<std::string>;
+using Strings = std::vector<std::string>;
 
-bool is_unserved(const ParseContext& reading, const std::string& part) {
-  if (reading.spec == nullptr) return false;
-  const Words& unserved = reading.spec->unserved;
-  return std::find(unserved.begin(), unserved.end(), part) != unserved.end();
+bool is_unserved(const ParseContext& context, const std::string& part) {
+  if (context.spec == nullptr) return false;
+  const Strings& unsupported = context.spec->unsupported_functions;
+  return std::find(unsupported.begin(), unsupported.end(), part) != unsupported.end();
 }
 
 // Returns the workload with its defaults. If the protocol does not support an operation, its share
 // of the mix goes to the preceding operation.
-Workload make_default_workload(const ParseContext& reading, const WorkloadSpec& row) {
+Workload make_default_workload(const ParseContext& context, const WorkloadSpec& row) {
   Workload workload = Workload::default_value(row.name);
   std::string before;
   for (const MixSpec& part : row.mix) {
     const std::string name(part.name);
-    if (!is_unserved(reading, name)) {
+    if (!is_unserved(context, name)) {
       before = name;
     } else if (!before.empty()) {
       workload.mix[before] += std::exchange(workload.mix[name], 0);
@@ -33,118 +33,119 @@ Workload make_default_workload(const ParseContext& reading, const WorkloadSpec& 
   return workload;
 }
 
-void read_mix(ParseContext& reading, const WorkloadSpec& row, const Value& value) {
-  Document& document = reading.document;
-  Words known;
+void read_mix(ParseContext& context, const WorkloadSpec& row, const Value& value) {
+  Document& document = context.document;
+  Strings known;
   for (const MixSpec& part : row.mix) known.emplace_back(part.name);
   const Fields fields(document, value, "\"mix\"", known);
   if (!fields.is_map()) return;
   int sum = 0;
-  bool is_good = true;
+  bool is_valid = true;
   for (const std::string& name : known) {
-    int& percent = reading.scenario.workload.mix[name];
+    int& percent = context.scenario.workload.mix[name];
     percent = 0;
     const Value* given = fields.find(name);
     if (given == nullptr) continue;
     const std::optional<int> read = read_percent(document, *given);
-    is_good = is_good && read.has_value();
+    is_valid = is_valid && read.has_value();
     percent = read.value_or(0);
     sum += percent;
-    if (percent == 0 || !is_unserved(reading, name)) continue;
-    document.error(codes::kNotServed, given->place, reading.spec->name + " serves no " + name,
-                   "write " + name + ": 0%");
+    if (percent == 0 || !is_unserved(context, name)) continue;
+    document.error(codes::kUnsupportedOperation, given->location,
+                   context.spec->name + " serves no " + name, "write " + name + ": 0%");
   }
-  if (is_good && sum != 100) {
+  if (is_valid && sum != 100) {
     document.error(
-        codes::kMixSumMismatch, value.place,
+        codes::kMixSumMismatch, value.location,
         "the percentages of a mix must add up to 100%, not " + std::to_string(sum) + "%");
   }
 }
 
-void read_final_reads(ParseContext& reading, const Value& value) {
-  const auto word = read_choice(reading.document, value, "\"final_reads\"", {"none", "one", "all"});
-  if (!word) return;
-  reading.scenario.workload.final_reads = *word == "none"  ? FinalReads::none
-                                          : *word == "one" ? FinalReads::one
-                                                           : FinalReads::all;
+void read_final_reads(ParseContext& context, const Value& value) {
+  const auto token =
+      read_choice(context.document, value, "\"final_reads\"", {"none", "one", "all"});
+  if (!token) return;
+  context.scenario.workload.final_reads = *token == "none"  ? FinalReads::none
+                                          : *token == "one" ? FinalReads::one
+                                                            : FinalReads::all;
 }
 
 // Looks up the workload kind without reporting errors. The kind is needed first because it
 // determines which other keys are valid.
-const WorkloadSpec& row_of(const ParseContext& reading, const Value& value) {
+const WorkloadSpec& row_of(const ParseContext& context, const Value& value) {
   const Value* kind = value.is_map() ? value.find("kind") : nullptr;
   const WorkloadSpec* named = kind != nullptr ? find_workload(kind->text) : nullptr;
-  return named != nullptr ? *named : *find_workload(reading.scenario.workload.kind);
+  return named != nullptr ? *named : *find_workload(context.scenario.workload.kind);
 }
 
 // Reports an error if the workload kind is unknown or the protocol does not support it.
-void check_kind(ParseContext& reading, const Fields& fields, const WorkloadSpec& row) {
+void check_kind(ParseContext& context, const Fields& fields, const WorkloadSpec& row) {
   const Value* kind = fields.find("kind");
-  Words known;
+  Strings known;
   for (const WorkloadSpec& each : workload_table()) known.emplace_back(each.name);
-  if (kind != nullptr && !read_choice(reading.document, *kind, "the kind of a workload", known)) {
+  if (kind != nullptr && !read_choice(context.document, *kind, "the kind of a workload", known)) {
     return;
   }
-  if (reading.spec == nullptr) return;
-  const Words& served = reading.spec->workloads;
+  if (context.spec == nullptr) return;
+  const Strings& served = context.spec->workloads;
   if (std::find(served.begin(), served.end(), row.name) != served.end()) return;
-  reading.document.error(
-      codes::kNotServed, kind != nullptr ? kind->place : fields.place_of("kind"),
-      reading.spec->name + " does not serve the workload " + std::string(row.name),
+  context.document.error(
+      codes::kUnsupportedOperation, kind != nullptr ? kind->location : fields.location_of("kind"),
+      context.spec->name + " does not serve the workload " + std::string(row.name),
       served.empty() ? "it has no clients: leave \"workload\" out"
-                     : "it serves: " + listed(served));
+                     : "it serves: " + comma_list(served));
 }
 
 }  // namespace
 
-void default_workload(ParseContext& reading) {
-  if (reading.spec == nullptr || reading.spec->workloads.empty()) return;
-  const WorkloadSpec* row = find_workload(reading.spec->workloads.front());
+void default_workload(ParseContext& context) {
+  if (context.spec == nullptr || context.spec->workloads.empty()) return;
+  const WorkloadSpec* row = find_workload(context.spec->workloads.front());
   sim::require(row != nullptr, "a protocol's workloads must be registered");
-  reading.scenario.workload = make_default_workload(reading, *row);
+  context.scenario.workload = make_default_workload(context, *row);
 }
 
-void choose_workload_for_steps(ParseContext& reading) {
-  const Value* given = reading.document.root().find("workload");
+void choose_workload_for_steps(ParseContext& context) {
+  const Value* given = context.document.root().find("workload");
   const bool is_given = given != nullptr && given->is_map() && given->find("kind") != nullptr;
-  if (is_given || reading.spec == nullptr || reading.document.error_count() != 0) return;
-  const Workload first = reading.scenario.workload;
-  for (const std::string& kind : reading.spec->workloads) {
-    Workload& workload = reading.scenario.workload;
+  if (is_given || context.spec == nullptr || context.document.error_count() != 0) return;
+  const Workload first = context.scenario.workload;
+  for (const std::string& kind : context.spec->workloads) {
+    Workload& workload = context.scenario.workload;
     const WorkloadSpec& row = *find_workload(kind);
-    const bool is_asked = std::ranges::all_of(reading.scenario.steps, [&](const Step& step) {
-      const bool asks = step.kind == StepKind::perform || step.kind == StepKind::begin;
-      return !asks || asks_for(row, step.operation);
+    const bool is_supported = std::ranges::all_of(context.scenario.steps, [&](const Step& step) {
+      const bool is_operation = step.kind == StepKind::perform || step.kind == StepKind::begin;
+      return !is_operation || issues_operation(row, step.operation);
     });
-    if (!is_asked) continue;
-    workload = make_default_workload(reading, row);
+    if (!is_supported) continue;
+    workload = make_default_workload(context, row);
     workload.operations_max = first.operations_max;
     workload.final_reads = first.final_reads;
     Check check;
-    check.name = default_checker(reading);
+    check.name = default_checker(context);
     if (check.name.empty()) return;
-    const checkers::History sample = sample_history(reading.scenario);
-    if (why_not_checked(sample, reading.scenario, check).empty()) return;
+    const checkers::History sample = sample_history(context.scenario);
+    if (checker_rejection_reason(sample, context.scenario, check).empty()) return;
   }
-  reading.scenario.workload = first;
+  context.scenario.workload = first;
 }
 
-void read_workload(ParseContext& reading, const Value& value) {
-  Document& document = reading.document;
-  reading.workload_is_given = true;
-  const WorkloadSpec& row = row_of(reading, value);
-  Words known = {"kind", "rate"};
-  for (const NumberSpec& number : row.numbers) known.emplace_back(number.name);
+void read_workload(ParseContext& context, const Value& value) {
+  Document& document = context.document;
+  context.has_explicit_workload = true;
+  const WorkloadSpec& row = row_of(context, value);
+  Strings known = {"kind", "rate"};
+  for (const WorkloadParameterSpec& number : row.numbers) known.emplace_back(number.name);
   known.insert(known.end(), {"mix", "operations", "final_reads"});
   const Fields fields(document, value, "\"workload\"", known);
   if (!fields.is_map()) return;
-  check_kind(reading, fields, row);
-  Workload& workload = reading.scenario.workload;
-  workload = make_default_workload(reading, row);
+  check_kind(context, fields, row);
+  Workload& workload = context.scenario.workload;
+  workload = make_default_workload(context, row);
   if (const Value* rate = fields.find("rate")) {
     workload.operations_per_minute = read_rate(document, *rate).value_or(0);
   }
-  for (const NumberSpec& number : row.numbers) {
+  for (const WorkloadParameterSpec& number : row.numbers) {
     const Value* given = fields.find(number.name);
     if (given == nullptr) continue;
     const auto count = read_count(document, *given, std::string(number.about),
@@ -152,8 +153,8 @@ void read_workload(ParseContext& reading, const Value& value) {
                                   static_cast<std::uint64_t>(number.greatest));
     if (count) workload.numbers[std::string(number.name)] = static_cast<std::int64_t>(*count);
   }
-  if (const Value* mix = fields.find("mix")) read_mix(reading, row, *mix);
-  if (const Value* reads = fields.find("final_reads")) read_final_reads(reading, *reads);
+  if (const Value* mix = fields.find("mix")) read_mix(context, row, *mix);
+  if (const Value* reads = fields.find("final_reads")) read_final_reads(context, *reads);
   if (const Value* operations = fields.find("operations")) {
     const auto most =
         read_count(document, *operations, "the number of operations", 0, 1'000'000'000);

@@ -21,23 +21,23 @@
 
 #include "sim/core/decision.hpp"
 #include "sim/core/stack_pool.hpp"
-#include "tools/search/saved_memory.hpp"
+#include "tools/search/memory_snapshot.hpp"
 
 namespace ordeal::tools {
 namespace {
 
-// The state of a continuation. If it is still `under_way` when its process exits, it counts as
+// The state of a continuation. If it is still `running` when its process exits, it counts as
 // broken.
-enum class Fate : std::uint8_t { untried, under_way, passed, failed };
+enum class ContinuationOutcome : std::uint8_t { untried, running, passed, failed };
 
 struct Task {
   const Scenario& scenario;
   const protocols::ProtocolSpec& spec;
   const RunOptions& options;
-  const Expectation& claim;
+  const Expectation& property;
   const std::vector<sim::Time>& instants;
-  const ContinuationOptions& continuing;
-  std::span<Fate> fates;  // per instant and try; in shared memory
+  const ContinuationOptions& continuation_options;
+  std::span<ContinuationOutcome> outcomes;  // per instant and try; in shared memory
 };
 
 // Forks a child that runs `work` and exits; it is killed if the parent dies. Returns the child's
@@ -49,7 +49,7 @@ pid_t begin_process(const Work& work) {
   ::prctl(PR_SET_PDEATHSIG, SIGKILL);
   try {
     work();
-  } catch (...) {  // `fates` records the progress
+  } catch (...) {  // `outcomes` records the progress
   }
   ::_exit(0);
 }
@@ -77,7 +77,7 @@ class Continuer {
     ::setrlimit(RLIMIT_CORE, &kNone);
     const int nowhere = ::open("/dev/null", O_WRONLY | O_CLOEXEC);
     for (const int output : {STDOUT_FILENO, STDERR_FILENO}) ::dup2(nowhere, output);
-    SavedMemory::prepare();
+    MemorySnapshot::prepare();
     options_.seed = task.options.seed;
     options_.overrides = task.options.overrides;
     stacks_ = std::make_unique<sim::StackPool>(task.scenario.stack_size);
@@ -86,34 +86,34 @@ class Continuer {
   }
 
   void go() {
-    const auto tries = static_cast<std::size_t>(task_.continuing.tries);
+    const auto tries = static_cast<std::size_t>(task_.continuation_options.tries);
     for (std::size_t i = 0; i < task_.instants.size(); ++i) {
       give_time();
-      run_->go_to(task_.instants[i]);
-      continue_from(task_.instants[i], task_.fates.subspan(i * tries, tries));
+      run_->advance_to(task_.instants[i]);
+      continue_from(task_.instants[i], task_.outcomes.subspan(i * tries, tries));
     }
   }
 
  private:
   void give_time() const {
     itimerval limit{};
-    limit.it_value.tv_sec = task_.continuing.seconds_max;
+    limit.it_value.tv_sec = task_.continuation_options.seconds_max;
     ::setitimer(ITIMER_PROF, &limit, nullptr);
   }
 
-  void continue_from(sim::Time instant, std::span<Fate> fates) {
+  void continue_from(sim::Time instant, std::span<ContinuationOutcome> outcomes) {
     keep_stacks_ready();
     const bool is_saved = memory_.save();
-    const auto processes = static_cast<std::size_t>(task_.continuing.processes);
-    for (std::size_t i = static_cast<std::size_t>(part_); i < fates.size(); i += processes) {
-      if (fates[i] != Fate::untried) continue;
-      const auto go_on = [&] { try_seed(continuation_seed(instant, i), instant, fates[i]); };
+    const auto processes = static_cast<std::size_t>(task_.continuation_options.processes);
+    for (std::size_t i = static_cast<std::size_t>(part_); i < outcomes.size(); i += processes) {
+      if (outcomes[i] != ContinuationOutcome::untried) continue;
+      const auto go_on = [&] { try_seed(continuation_seed(instant, i), instant, outcomes[i]); };
       if (!is_saved) {
         if (const int signal = end_of(begin_process(go_on)); signal != 0) ::raise(signal);
         continue;
       }
       go_on();
-      if (!memory_.put_back()) ::_exit(0);  // a new process takes over
+      if (!memory_.restore()) ::_exit(0);  // a new process takes over
     }
   }
 
@@ -130,12 +130,13 @@ class Continuer {
     return sim::Decisions(options_.seed).bits(sim::Name("continuations") / since / number);
   }
 
-  void try_seed(std::uint64_t seed, sim::Time instant, Fate& fate) {
-    fate = Fate::under_way;
+  void try_seed(std::uint64_t seed, sim::Time instant, ContinuationOutcome& outcome) {
+    outcome = ContinuationOutcome::running;
     give_time();
     run_->change_seed(seed);
-    const bool fails = is_broken_on_the_way(instant) || meets(task_.claim, run_->finish());
-    fate = fails ? Fate::failed : Fate::passed;
+    const bool fails =
+        is_broken_on_the_way(instant) || meets_expectation(task_.property, run_->finish());
+    outcome = fails ? ContinuationOutcome::failed : ContinuationOutcome::passed;
   }
 
   // Advances in short slices and returns true as soon as the property is violated; most failures
@@ -144,8 +145,8 @@ class Continuer {
   bool is_broken_on_the_way(sim::Time instant) {
     const sim::Time end = sim::Time{} + task_.scenario.run_time + task_.scenario.recovery_time;
     while (task_.scenario.steps.empty() && instant < end) {
-      if (run_->has_broken(task_.claim.what)) return true;
-      run_->go_to(instant += std::chrono::milliseconds(100));
+      if (run_->is_violated(task_.property.violation_name)) return true;
+      run_->advance_to(instant += std::chrono::milliseconds(100));
     }
     return false;
   }
@@ -153,7 +154,7 @@ class Continuer {
   const Task& task_;
   const int part_;
   RunOptions options_;
-  SavedMemory memory_;
+  MemorySnapshot memory_;
   // State that the run modifies must be on the heap, which the snapshot restores.
   std::unique_ptr<sim::StackPool> stacks_;
   std::unique_ptr<OngoingRun> run_;
@@ -163,7 +164,7 @@ class Continuer {
 // pointless, i.e. after a timeout or an interrupt.
 bool work_together(const Task& task) {
   std::vector<pid_t> processes;
-  for (int part = 0; part < task.continuing.processes; ++part) {
+  for (int part = 0; part < task.continuation_options.processes; ++part) {
     const pid_t process = begin_process([&] { Continuer(task, part).go(); });
     if (process > 0) processes.push_back(process);
   }
@@ -177,29 +178,32 @@ bool work_together(const Task& task) {
 
 }  // namespace
 
-std::vector<FailureRate> failing_shares(const Scenario& scenario,
-                                        const protocols::ProtocolSpec& spec,
-                                        const RunOptions& options, const Expectation& claim,
-                                        const std::vector<sim::Time>& instants,
-                                        const ContinuationOptions& continuing) {
-  const auto tries = static_cast<std::size_t>(continuing.tries);
+std::vector<FailureRate> measure_failure_rates(const Scenario& scenario,
+                                               const protocols::ProtocolSpec& spec,
+                                               const RunOptions& options,
+                                               const Expectation& property,
+                                               const std::vector<sim::Time>& instants,
+                                               const ContinuationOptions& continuation_options) {
+  const auto tries = static_cast<std::size_t>(continuation_options.tries);
   const boost::interprocess::mapped_region memory =
       boost::interprocess::anonymous_shared_memory(instants.size() * tries);
-  const std::span fates(static_cast<Fate*>(memory.get_address()), memory.get_size());
-  const Task task{scenario, spec, options, claim, instants, continuing, fates};
+  const std::span outcomes(static_cast<ContinuationOutcome*>(memory.get_address()),
+                           memory.get_size());
+  const Task task{scenario, spec, options, property, instants, continuation_options, outcomes};
   // If a continuation crashes its process, new processes take over the untried ones.
-  std::ptrdiff_t left = std::ranges::count(fates, Fate::untried);
+  std::ptrdiff_t left = std::ranges::count(outcomes, ContinuationOutcome::untried);
   while (left > 0 && work_together(task)) {
-    const std::ptrdiff_t before = std::exchange(left, std::ranges::count(fates, Fate::untried));
+    const std::ptrdiff_t before =
+        std::exchange(left, std::ranges::count(outcomes, ContinuationOutcome::untried));
     if (left == before) break;
   }
   std::vector<FailureRate> shares;
   for (std::size_t i = 0; i < instants.size(); ++i) {
-    const auto count = [&](Fate fate) {
-      return static_cast<int>(std::ranges::count(fates.subspan(i * tries, tries), fate));
+    const auto count = [&](ContinuationOutcome outcome) {
+      return static_cast<int>(std::ranges::count(outcomes.subspan(i * tries, tries), outcome));
     };
-    shares.push_back({instants[i], continuing.tries - count(Fate::untried), count(Fate::failed),
-                      count(Fate::under_way)});
+    shares.push_back({instants[i], continuation_options.tries - count(ContinuationOutcome::untried),
+                      count(ContinuationOutcome::failed), count(ContinuationOutcome::running)});
   }
   return shares;
 }

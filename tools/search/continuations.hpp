@@ -25,7 +25,7 @@ struct FailureRate {
   int broken = 0;  ///< continuations that crashed or timed out
 };
 
-/// Options for failing_shares().
+/// Options for measure_failure_rates().
 struct ContinuationOptions {
   int tries = 100;    ///< continuations per instant
   int processes = 1;  ///< parallelism; does not affect the result
@@ -37,11 +37,12 @@ struct ContinuationOptions {
 /// Returns the continuation results for each of `instants`. The result depends only on the
 /// arguments. All work is done in child processes, whose output (including that of the code under
 /// test) is discarded. Throws std::system_error if no process can be created.
-/// REQUIRES: `instants` is sorted, and `claim` is a violation that the scenario checks for.
-std::vector<FailureRate> failing_shares(const Scenario& scenario,
-                                        const protocols::ProtocolSpec& spec,
-                                        const RunOptions& options, const Expectation& claim,
-                                        const std::vector<sim::Time>& instants,
-                                        const ContinuationOptions& continuing);
+/// REQUIRES: `instants` is sorted, and `property` is a violation that the scenario checks for.
+std::vector<FailureRate> measure_failure_rates(const Scenario& scenario,
+                                               const protocols::ProtocolSpec& spec,
+                                               const RunOptions& options,
+                                               const Expectation& property,
+                                               const std::vector<sim::Time>& instants,
+                                               const ContinuationOptions& continuation_options);
 
 }  // namespace ordeal::tools

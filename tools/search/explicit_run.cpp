@@ -37,15 +37,15 @@ Scenario explicit_run(const Scenario& scenario, const RunResult& result, Recover
     if (is_of_a_plan(decision.name)) continue;
     out.overrides[decision.name] = decision.value;
   }
-  for (const auto& [name, values] : std::exchange(out.drawn_settings, {})) {
+  for (const auto& [name, values] : std::exchange(out.randomized_settings, {})) {
     if (const auto drawn = out.overrides.extract("settings/" + name)) {
       out.settings[name] = drawn.mapped();
     }
   }
-  if (!scenario.steps.empty() || result.asked.empty()) return out;
-  out.steps = result.asked;
+  if (!scenario.steps.empty() || result.requests.empty()) return out;
+  out.steps = result.requests;
   out.workload.operations_max = 0;
-  if (recovery == Recovery::as_it_was) {
+  if (recovery == Recovery::unchanged) {
     std::erase_if(out.steps,
                   [&](const Step& step) { return *step.at >= sim::Time{} + out.run_time; });
     return out;

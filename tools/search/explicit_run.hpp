@@ -6,8 +6,8 @@
 namespace ordeal::tools {
 
 /// How explicit_run() represents the recovery phase: by extending the run and turning its
-/// operations into script steps (`as_steps`), or by keeping it unchanged (`as_it_was`).
-enum class Recovery : std::uint8_t { as_steps, as_it_was };
+/// operations into script steps (`as_steps`), or by keeping it unchanged (`unchanged`).
+enum class Recovery : std::uint8_t { as_steps, unchanged };
 
 /// Returns a scenario that spells out the run: the faults that affected a target, the client
 /// operations as timed steps, and every other decision as an override. A scripted scenario keeps

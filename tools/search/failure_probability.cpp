@@ -11,68 +11,68 @@ constexpr int kInstantsFirst = 16;  // initial samples after time zero
 constexpr int kParts = 4;           // subdivisions per refined interval
 constexpr sim::Duration kGapMax = std::chrono::milliseconds(1);
 
-bool fails_always(const FailureRate& share) { return share.failed == share.continued; }
-bool is_open(const FailureRate& share) { return share.failed * 4 <= share.continued * 3; }
+bool fails_always(const FailureRate& sample) { return sample.failed == sample.continued; }
+bool is_uncertain(const FailureRate& sample) { return sample.failed * 4 <= sample.continued * 3; }
 
 // Appends the instants that divide the interval from `begin` to `end` into `parts` equal parts.
 void part(sim::Time begin, sim::Time end, int parts, std::vector<sim::Time>& instants) {
   for (int i = 1; i < parts; ++i) instants.push_back(begin + (end - begin) * i / parts);
 }
 
-// The indices of the `open` and `bound` samples (see FailureProbability).
-struct Borders {
-  explicit Borders(const std::vector<FailureRate>& shares) : bound(shares.size()) {
-    while (bound > 0 && fails_always(shares[bound - 1])) --bound;
-    open = bound;
-    while (open > 0 && !is_open(shares[open - 1])) --open;
-    if (open > 0) --open;
+// The indices of the `uncertain` and `inevitable` samples (see FailureProbability).
+struct KeyPoints {
+  explicit KeyPoints(const std::vector<FailureRate>& samples) : inevitable(samples.size()) {
+    while (inevitable > 0 && fails_always(samples[inevitable - 1])) --inevitable;
+    uncertain = inevitable;
+    while (uncertain > 0 && !is_uncertain(samples[uncertain - 1])) --uncertain;
+    if (uncertain > 0) --uncertain;
   }
-  std::size_t open;
-  std::size_t bound;
+  std::size_t uncertain;
+  std::size_t inevitable;
 };
 
-// Returns the instants to sample next. Empty once the intervals after `open` and before `bound` are
-// small enough.
-std::vector<sim::Time> instants_between(const std::vector<FailureRate>& shares) {
-  const Borders borders(shares);
+// Returns the instants to sample next. Empty once the intervals after `uncertain` and before
+// `inevitable` are small enough.
+std::vector<sim::Time> instants_between(const std::vector<FailureRate>& samples) {
+  const KeyPoints key_points(samples);
   std::vector<sim::Time> instants;
-  const auto look_into = [&](std::size_t gap) {
-    const sim::Time begin = shares[gap].from;
-    const sim::Time end = shares[gap + 1].from;
+  const auto refine = [&](std::size_t gap) {
+    const sim::Time begin = samples[gap].from;
+    const sim::Time end = samples[gap + 1].from;
     if (end - begin > kGapMax) part(begin, end, kParts, instants);
   };
-  if (fails_always(shares[borders.open])) return instants;
-  if (is_open(shares[borders.open])) look_into(borders.open);
-  if (borders.bound - 1 != borders.open) look_into(borders.bound - 1);
+  if (fails_always(samples[key_points.uncertain])) return instants;
+  if (is_uncertain(samples[key_points.uncertain])) refine(key_points.uncertain);
+  if (key_points.inevitable - 1 != key_points.uncertain) refine(key_points.inevitable - 1);
   return instants;
 }
 
 }  // namespace
 
-std::optional<FailureProbability> find_bound_to_come(const Scenario& scenario,
-                                                     const protocols::ProtocolSpec& spec,
-                                                     const RunOptions& options,
-                                                     const Expectation& claim, sim::Time broken_at,
-                                                     const ContinuationOptions& continuing) {
-  std::vector<FailureRate> shares;
+std::optional<FailureProbability> find_failure_probability(
+    const Scenario& scenario, const protocols::ProtocolSpec& spec, const RunOptions& options,
+    const Expectation& property, sim::Time violated_at,
+    const ContinuationOptions& continuation_options) {
+  std::vector<FailureRate> samples;
   std::vector<sim::Time> instants = {sim::Time{}};
-  part(sim::Time{}, broken_at, kInstantsFirst, instants);
-  instants.push_back(broken_at);
+  part(sim::Time{}, violated_at, kInstantsFirst, instants);
+  instants.push_back(violated_at);
   while (!instants.empty()) {
-    for (const FailureRate& share :
-         failing_shares(scenario, spec, options, claim, instants, continuing)) {
-      if (share.continued < continuing.tries) return std::nullopt;
-      shares.push_back(share);
+    for (const FailureRate& sample :
+         measure_failure_rates(scenario, spec, options, property, instants, continuation_options)) {
+      if (sample.continued < continuation_options.tries) return std::nullopt;
+      samples.push_back(sample);
     }
-    std::ranges::sort(shares, {}, &FailureRate::from);
-    if (!fails_always(shares.back())) return std::nullopt;
-    instants = instants_between(shares);
+    std::ranges::sort(samples, {}, &FailureRate::from);
+    if (!fails_always(samples.back())) return std::nullopt;
+    instants = instants_between(samples);
   }
-  const Borders borders(shares);
-  const FailureRate open = shares[borders.open];
+  const KeyPoints key_points(samples);
+  const FailureRate uncertain = samples[key_points.uncertain];
   // If all continuations fail from the start, ignore an occasional pass at a later instant.
-  const FailureRate bound = fails_always(open) ? open : shares[borders.bound];
-  return FailureProbability{std::move(shares), open, bound};
+  const FailureRate inevitable =
+      fails_always(uncertain) ? uncertain : samples[key_points.inevitable];
+  return FailureProbability{std::move(samples), uncertain, inevitable};
 }
 
 }  // namespace ordeal::tools

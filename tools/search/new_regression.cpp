@@ -6,7 +6,7 @@
 #include <set>
 #include <vector>
 
-#include "tools/run/trigger.hpp"
+#include "tools/run/regression_conditions.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -35,7 +35,7 @@ std::vector<FailureCondition> failure_conditions_of(const Scenario& scenario,
                                                     const RunResult& result) {
   std::vector<FailureCondition> all;
   const auto add = [&](FailureCondition one) {
-    if (missing(one, result).empty()) all.push_back(std::move(one));
+    if (describe_unmet(one, result).empty()) all.push_back(std::move(one));
   };
   std::vector<std::string> nodes = scenario.nodes;
   nodes.insert(nodes.begin(), "");  // any node
@@ -58,18 +58,18 @@ struct Neighbours {
 
 Neighbours probe_neighbours(const Scenario& kept,
                             const std::vector<FailureCondition>& failure_conditions,
-                            const RunFirst& run) {
+                            const RunFirstSeed& run) {
   Neighbours neighbours;
   std::uint64_t events = 0;
   for (std::uint64_t k = 1; k <= kNeighboursMax && events < kEventsMax; ++k) {
-    const Scenario near = near_run(kept, k);
+    const Scenario near = regression_variation(kept, k);
     const RunResult result = run(near);
     events += result.event_count;
-    const bool fails = breaks(result, kept.guards->breaks);
-    if (!fails && !missing_of_trigger(near, result).empty()) continue;
+    const bool fails = shows_failure(result, kept.guards->breaks);
+    if (!fails && !describe_unmet_conditions(near, result).empty()) continue;
     std::set<std::size_t>& had = (fails ? neighbours.failed : neighbours.passed).emplace_back();
     for (std::size_t i = 0; i < failure_conditions.size(); ++i) {
-      if (missing(failure_conditions[i], result).empty()) had.insert(i);
+      if (describe_unmet(failure_conditions[i], result).empty()) had.insert(i);
     }
   }
   return neighbours;
@@ -105,9 +105,9 @@ std::vector<FailureCondition> choose(const std::vector<FailureCondition>& all,
     reached.push_back(all[chosen]);
     std::erase_if(neighbours.passed, [&](const auto& had) { return !had.contains(chosen); });
   };
-  while (const auto telling =
+  while (const auto informative =
              most_informative(neighbours, all.size(), neighbours.passed.size() * 3 / 4)) {
-    take(*telling);
+    take(*informative);
   }
   std::set<std::string> faults;
   for (const FailureCondition& one : all) faults.insert(one.name);
@@ -139,8 +139,8 @@ std::string name_of(const std::string& protocol, const std::string& what) {
 Scenario guard_against(const RunResult& failure, const Scenario& run) {
   Scenario out = run;
   out.expect = {};
-  Guards& guards = out.guards.emplace();
-  StatedResult any;
+  RegressionGuard& guards = out.guards.emplace();
+  ExpectedResult any;
   any.is_any = true;
   for (Step& step : out.steps) step.result = any;
   if (failure.verdict == RunVerdict::broken) {
@@ -163,13 +163,13 @@ Scenario guard_against(const RunResult& failure, const Scenario& run) {
 
 }  // namespace
 
-std::optional<Scenario> new_regression(const Scenario& run, const RunFirst& run_first) {
+std::optional<Scenario> new_regression(const Scenario& run, const RunFirstSeed& run_first) {
   const RunResult failure = run_first(run);
   if (!has_failed(failure)) return std::nullopt;
   Scenario regression = guard_against(failure, run);
   const RunResult result = run_first(regression);
-  Guards& guards = *regression.guards;
-  if (!breaks(result, guards.breaks)) return std::nullopt;
+  RegressionGuard& guards = *regression.guards;
+  if (!shows_failure(result, guards.breaks)) return std::nullopt;
   const std::vector<FailureCondition> failure_conditions =
       failure_conditions_of(regression, result);
   Neighbours neighbours = probe_neighbours(regression, failure_conditions, run_first);

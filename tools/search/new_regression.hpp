@@ -11,6 +11,6 @@
 namespace ordeal::tools {
 
 /// Returns a regression for the first seed of `run`, or nullopt if that run does not fail.
-std::optional<Scenario> new_regression(const Scenario& run, const RunFirst& run_first);
+std::optional<Scenario> new_regression(const Scenario& run, const RunFirstSeed& run_first);
 
 }  // namespace ordeal::tools

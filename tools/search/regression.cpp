@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "tools/run/trigger.hpp"
-#include "tools/search/run_watch.hpp"
+#include "tools/run/regression_conditions.hpp"
+#include "tools/search/watchdog.hpp"
 
 namespace ordeal::tools {
 
@@ -16,7 +16,7 @@ namespace {
 
 // Returns true if any client was served. A rejection by the replicated object counts as a response.
 bool has_answered(const RunResult& result) {
-  return std::ranges::any_of(result.waits, &Waiting::is_served);
+  return std::ranges::any_of(result.waits, &ClientWait::is_served);
 }
 
 // Scales the start times and durations of faults and steps by `times / parts`. The run time is
@@ -32,7 +32,7 @@ Scenario at_pace(Scenario scenario, int times, int parts) {
   }
   for (Step& step : scenario.steps) {
     change_time(step.at);
-    change(step.span);
+    change(step.duration);
   }
   if (times > parts) change(scenario.run_time);
   return scenario;
@@ -61,8 +61,8 @@ Scenario without_faults(Scenario scenario) {
 
 }  // namespace
 
-Scenario near_run(const Scenario& kept, std::uint64_t k) {
-  Scenario near = kept;
+Scenario regression_variation(const Scenario& regression, std::uint64_t k) {
+  Scenario near = regression;
   if (k == 0) return near;
   near.seeds = {k, k};
   near.randomness = sim::Randomness::drawn;
@@ -72,35 +72,36 @@ Scenario near_run(const Scenario& kept, std::uint64_t k) {
                            static_cast<int>(k / 9 % 3));
 }
 
-Replay replay_regression(const Scenario& kept, const RunFirst& run) {
-  const std::uint64_t most = 1'000 + 20 * kept.guards->runs;
-  Replay replay;
-  replay.scenario = kept;
+RegressionResult replay_regression(const Scenario& regression, const RunFirstSeed& run) {
+  const std::uint64_t most = 1'000 + 20 * regression.guards->runs;
+  RegressionResult replay;
+  replay.scenario = regression;
   bool is_answered = false;
-  while (replay.runs < most && replay.reached < kept.guards->runs && RunWatch::interrupted() == 0) {
-    const Scenario near = near_run(kept, replay.runs);
+  while (replay.runs < most && replay.reached < regression.guards->runs &&
+         Watchdog::interrupted() == 0) {
+    const Scenario near = regression_variation(regression, replay.runs);
     const RunResult result = run(near);
     ++replay.runs;
     if (has_failed(result)) {
-      replay.standing = Standing::fails;
-      replay.is_near = replay.runs != 1;
+      replay.regression_status = RegressionStatus::fails;
+      replay.is_variation = replay.runs != 1;
       replay.scenario = near;
       return replay;
     }
-    is_answered = is_answered || !result.has_asked || has_answered(result);
-    const std::string missing = missing_of_trigger(near, result);
+    is_answered = is_answered || !result.has_requests || has_answered(result);
+    const std::string missing = describe_unmet_conditions(near, result);
     if (replay.runs == 1) replay.missing = missing;
     if (missing.empty()) ++replay.reached;
   }
-  if (replay.reached < kept.guards->runs) {
+  if (replay.reached < regression.guards->runs) {
     if (replay.missing.empty()) {
-      replay.missing =
-          "too few runs reach the trigger; the minimum is " + std::to_string(kept.guards->runs);
+      replay.missing = "too few runs reach the trigger; the minimum is " +
+                       std::to_string(regression.guards->runs);
     }
     return replay;
   }
-  if (is_answered || has_answered(run(without_faults(kept)))) {
-    replay.standing = Standing::fixed;
+  if (is_answered || has_answered(run(without_faults(regression)))) {
+    replay.regression_status = RegressionStatus::fixed;
   } else {
     replay.missing = "no client gets a response, even without the faults";
   }

@@ -15,29 +15,30 @@
 namespace ordeal::tools {
 
 /// A callback that runs the first seed of a scenario.
-using RunFirst = std::function<RunResult(const Scenario&)>;
+using RunFirstSeed = std::function<RunResult(const Scenario&)>;
 
 /// The result of replaying a regression.
-struct Replay {
-  Standing standing = Standing::stale;
+struct RegressionResult {
+  RegressionStatus regression_status = RegressionStatus::stale;
   Scenario scenario;          ///< the run that failed, or else the stored scenario
-  bool is_near = false;       ///< true if `scenario` is a variation
+  bool is_variation = false;  ///< true if `scenario` is a variation
   std::uint64_t runs = 0;     ///< runs executed
   std::uint64_t reached = 0;  ///< runs that reached the trigger and passed
   std::string missing;        ///< why the trigger was not reached, as text
 };
 
-/// Runs `kept` and its variations, and classifies the regression as failing, fixed or stale.
-/// REQUIRES: `kept.guards` is set.
-Replay replay_regression(const Scenario& kept, const RunFirst& run);
+/// Runs `regression` and its variations, and classifies the regression as failing, fixed or stale.
+/// REQUIRES: `regression.guards` is set.
+RegressionResult replay_regression(const Scenario& regression, const RunFirstSeed& run);
 
 /// Returns true if the result indicates a bug in the protocol. A deviation from the script does not
 /// count.
 bool has_failed(const RunResult& result);
 
-/// Returns the k-th variation of `kept`; k = 0 is `kept` itself. A variation has another seed, may
-/// run at half or double speed, and may have extra clients before and after the active ones. This
-/// compensates for edits that change server timeouts or which server a client contacts.
-Scenario near_run(const Scenario& kept, std::uint64_t k);
+/// Returns the k-th variation of `regression`; k = 0 is `regression` itself. A variation has
+/// another seed, may run at half or double speed, and may have extra clients before and after the
+/// active ones. This compensates for edits that change server timeouts or which server a client
+/// contacts.
+Scenario regression_variation(const Scenario& regression, std::uint64_t k);
 
 }  // namespace ordeal::tools

@@ -12,7 +12,7 @@ enum class Way : std::uint8_t { both, down, down_a_little };
 
 // Calls `look` with each time value of the scenario. `look` may modify the value.
 template <class Look>
-void each_span(Scenario& scenario, const Look& look) {
+void for_each_time_value(Scenario& scenario, const Look& look) {
   const auto look_at = [&](sim::Time& time) {
     Span since = time.time_since_epoch();
     look(since, Way::both);
@@ -64,10 +64,10 @@ bool is_in_order(const Scenario& scenario) {
          std::ranges::none_of(scenario.faults, is_late);
 }
 
-std::size_t span_count(const Scenario& scenario) {
+std::size_t time_value_count(const Scenario& scenario) {
   std::size_t count = 0;
   Scenario copy = scenario;
-  each_span(copy, [&](Span&, Way) { ++count; });
+  for_each_time_value(copy, [&](Span&, Way) { ++count; });
   return count;
 }
 
@@ -75,7 +75,7 @@ std::vector<Scenario> rounded(const Scenario& scenario, std::size_t which) {
   std::vector<Span> values;
   const auto each = [which](Scenario& changed, const auto& act) {
     std::size_t position = 0;
-    each_span(changed, [&](Span& span, Way way) {
+    for_each_time_value(changed, [&](Span& span, Way way) {
       if (position++ == which) act(span, way);
     });
   };

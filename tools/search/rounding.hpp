@@ -14,7 +14,7 @@ bool is_in_order(const Scenario& scenario);
 
 /// Returns the number of time values that can be rounded: those of the run phases, faults, steps
 /// and overrides.
-std::size_t span_count(const Scenario& scenario);
+std::size_t time_value_count(const Scenario& scenario);
 
 /// Returns copies of `scenario` in which the time value with index `which` is replaced by nearby
 /// rounder values, roundest first. The run is never lengthened, steps keep their order, and

@@ -5,7 +5,7 @@
 
 #include "tools/run/programs.hpp"
 #include "tools/search/explicit_run.hpp"
-#include "tools/search/reducer.hpp"
+#include "tools/search/run_minimizer.hpp"
 #include "tools/search/simplify.hpp"
 #include "tools/search/small_cluster_search.hpp"
 
@@ -26,41 +26,43 @@ Scenario with_seed(Scenario scenario, std::uint64_t seed) {
 // Returns `run` reduced to three nodes, if the protocol allows that.
 Scenario with_few_nodes(Scenario run, const protocols::ProtocolSpec& spec) {
   constexpr std::size_t kNodes = 3;
-  if (may_have_nodes(run, spec, kNodes)) leave_nodes(run, kNodes);
+  if (accepts_node_count(run, spec, kNodes)) truncate_nodes(run, kNodes);
   return run;
 }
 
 // Returns a cheaper version of `run` with the same protocol and random faults: three nodes, two
 // clients and a few seconds.
 Scenario small_world(const Scenario& run, const protocols::ProtocolSpec& spec) {
-  Scenario small = with_few_nodes(run, spec);
-  small.clients.count = std::min(small.clients.count, 2);
-  small.run_time = std::min<sim::Duration>(small.run_time, std::chrono::seconds(4));
-  std::erase_if(small.faults, [&](const sim::PlannedFault& planned) {
-    return planned.at && *planned.at >= sim::Time{} + small.run_time;
+  Scenario counterexample = with_few_nodes(run, spec);
+  counterexample.clients.count = std::min(counterexample.clients.count, 2);
+  counterexample.run_time =
+      std::min<sim::Duration>(counterexample.run_time, std::chrono::seconds(4));
+  std::erase_if(counterexample.faults, [&](const sim::PlannedFault& planned) {
+    return planned.at && *planned.at >= sim::Time{} + counterexample.run_time;
   });
-  return small;
+  return counterexample;
 }
 
 class Search {
  public:
-  Search(Trials& trials, const Scenario& run, const ShrinkOptions& options)
-      : trials_(trials), run_(run), options_(options) {}
+  Search(CandidateRunner& runner, const Scenario& run, const ShrinkOptions& options)
+      : runner_(runner), run_(run), options_(options) {}
 
   // Tries scenarios from the cheapest up to the original run, until the counterexample is small.
   void go() {
     if (options_.known) shrink_explicit({*options_.known});
     if (is_small()) return;
     if (run_.steps.empty()) {
-      const Scenario small = small_world(run_, trials_.spec());
-      const Scenario little = little_world(small);
-      const FaultPool pool = faults_of(with_few_nodes(run_, trials_.spec()));
+      const Scenario counterexample = small_world(run_, runner_.spec());
+      const Scenario little = small_base_scenario(counterexample);
+      const FaultPool pool = faults_of(with_few_nodes(run_, runner_.spec()));
       const std::vector<Step> operations = operations_of(little);
       sweep(kFewTried, [&](std::uint64_t number) {
-        return few_things(little, trials_.spec(), pool, operations, number + 1);
+        return random_small_scenario(little, runner_.spec(), pool, operations, number + 1);
       });
       if (is_small()) return;
-      sweep(kSeedsTried, [&](std::uint64_t number) { return with_seed(small, number + 1); });
+      sweep(kSeedsTried,
+            [&](std::uint64_t number) { return with_seed(counterexample, number + 1); });
       if (is_small()) return;
     }
     if (!best_) shrink(run_);
@@ -77,29 +79,29 @@ class Search {
   std::vector<Step> operations_of(const Scenario& scenario) const {
     RunOptions options;
     options.list_decisions = true;
-    return run_scenario(scenario, trials_.spec(), options).asked;
+    return run_scenario(scenario, runner_.spec(), options).requests;
   }
 
-  void sweep(std::uint64_t most, const Trials::Make& make) {
+  void sweep(std::uint64_t most, const CandidateRunner::Make& make) {
     std::uint64_t next = 0;
     for (int round = 0; round < kRounds && next < most && !is_small(); ++round) {
-      std::vector<Trials::Failure> failures = failures_from(next, most, make);
+      std::vector<CandidateRunner::Failure> failures = failures_from(next, most, make);
       next = failures.size() < kFailures ? most : failures.back().number + 1;
-      std::ranges::sort(failures, {}, [](const Trials::Failure& failure) {
+      std::ranges::sort(failures, {}, [](const CandidateRunner::Failure& failure) {
         return std::tuple(failure.record.faults.size(), failure.record.operations, failure.number);
       });
       if (failures.size() > kBegins) failures.resize(kBegins);
-      for (const Trials::Failure& failure : failures) {
+      for (const CandidateRunner::Failure& failure : failures) {
         if (!is_small()) shrink(make(failure.number));
       }
     }
   }
 
-  std::vector<Trials::Failure> failures_from(std::uint64_t first, std::uint64_t most,
-                                             const Trials::Make& make) {
-    std::vector<Trials::Failure> failures;
+  std::vector<CandidateRunner::Failure> failures_from(std::uint64_t first, std::uint64_t most,
+                                                      const CandidateRunner::Make& make) {
+    std::vector<CandidateRunner::Failure> failures;
     const auto from_first = [&](std::uint64_t number) { return make(first + number); };
-    trials_.each(most - first, from_first, [&](const Trials::Failure& failure) {
+    runner_.each(most - first, from_first, [&](const CandidateRunner::Failure& failure) {
       failures.push_back(failure);
       failures.back().number += first;
       return failures.size() < kFailures;
@@ -111,25 +113,25 @@ class Search {
     RunOptions options;
     options.seed = begin.seeds.first;
     options.list_decisions = true;
-    const RunResult result = run_scenario(begin, trials_.spec(), options);
+    const RunResult result = run_scenario(begin, runner_.spec(), options);
     const std::vector<Scenario> written = {explicit_run(begin, result, Recovery::as_steps),
-                                           explicit_run(begin, result, Recovery::as_it_was)};
+                                           explicit_run(begin, result, Recovery::unchanged)};
     shrink_explicit(written);
   }
 
   // Shrinks the first scenario in `written` that reproduces the violation.
   void shrink_explicit(const std::vector<Scenario>& written) {
-    const auto broken = trials_.first(written.size(), [&](auto number) { return written[number]; });
+    const auto broken = runner_.first(written.size(), [&](auto number) { return written[number]; });
     if (!broken) return;
-    RunMinimizer smaller(trials_, written[broken->number], broken->record);
+    RunMinimizer smaller(runner_, written[broken->number], broken->record);
     const bool is_minimal = smaller.shrink();
     if (best_ && size_of(best_->scenario) <= size_of(smaller.scenario())) return;
-    best_ = ShrinkResult{smaller.scenario(), smaller.record(), is_minimal, trials_.runs(),
-                         trials_.events()};
+    best_ = ShrinkResult{smaller.scenario(), smaller.record(), is_minimal, runner_.runs(),
+                         runner_.events()};
     if (options_.on_smaller) options_.on_smaller(*best_);
   }
 
-  Trials& trials_;
+  CandidateRunner& runner_;
   const Scenario& run_;
   const ShrinkOptions& options_;
   std::optional<ShrinkResult> best_;
@@ -139,15 +141,15 @@ class Search {
 
 std::optional<ShrinkResult> shrink(const Scenario& run, const protocols::ProtocolSpec& spec,
                                    const RunRecord& failure, const ShrinkOptions& options) {
-  const ViolatedProperty claim = ViolatedProperty::of(failure);
+  const ViolatedProperty property = ViolatedProperty::of(failure);
   Scenario expecting = run;  // expects only the shrunk violation; the original run may have more
   sim::Decisions decisions(run.seeds.first, run.overrides, run.randomness);
   expecting.settings = draw_settings(run, decisions);  // fixed across all seeds tried
-  expecting.drawn_settings.clear();
-  std::string& what = expecting.expect.what;
-  if (!what.empty() && what != claim.code) what = claim.check;
-  Trials trials(spec, claim, options.limits);
-  Search search(trials, expecting, options);
+  expecting.randomized_settings.clear();
+  std::string& what = expecting.expect.violation_name;
+  if (!what.empty() && what != property.code) what = property.check;
+  CandidateRunner runner(spec, property, options.limits);
+  Search search(runner, expecting, options);
   search.go();
   return search.best();
 }

@@ -1,7 +1,7 @@
 #pragma once
 // Shrinks a run that violates a property to a minimal counterexample with the same violation.
 
-#include "tools/search/trials.hpp"
+#include "tools/search/candidate_runner.hpp"
 
 namespace ordeal::tools {
 
@@ -16,7 +16,7 @@ struct ShrinkResult {
 };
 
 struct ShrinkOptions {
-  Trials::Limits limits;
+  CandidateRunner::Limits limits;
   /// An earlier counterexample for the same failure. The result is no larger than this.
   std::optional<Scenario> known;
   /// Called with each new smallest counterexample, so that it can be saved even if the search is
@@ -27,7 +27,7 @@ struct ShrinkOptions {
 /// Searches small scenarios for the same failure, converts the smallest to a scenario without
 /// randomness, removes unnecessary parts and rounds the remaining times. Returns nullopt if no such
 /// scenario reproduced the violation within the limits. An availability violation counts only if it
-/// depends on faults (see Trials::first()).
+/// depends on faults (see CandidateRunner::first()).
 /// REQUIRES: `failure` is the record of `run`, and its verdict is a violation.
 std::optional<ShrinkResult> shrink(const Scenario& run, const protocols::ProtocolSpec& spec,
                                    const RunRecord& failure, const ShrinkOptions& options);

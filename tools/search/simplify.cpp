@@ -24,7 +24,7 @@ bool names_one_of(const std::string& text, const Names& names) {
 }
 
 bool names_one_of(const sim::Fault& fault, const Names& names) {
-  return std::ranges::any_of(fault.words(),
+  return std::ranges::any_of(fault.fields(),
                              [&](const auto& word) { return names_one_of(word.second, names); });
 }
 
@@ -126,8 +126,8 @@ class ScenarioSimplifier {
 
   void make_cluster_smaller() {
     const std::size_t nodes = scenario_.nodes.size() - 1;
-    if (may_have_nodes(scenario_, spec_, nodes)) {
-      add([&](Scenario& changed) { return leave_nodes(changed, nodes), true; });
+    if (accepts_node_count(scenario_, spec_, nodes)) {
+      add([&](Scenario& changed) { return truncate_nodes(changed, nodes), true; });
     }
     if (scenario_.clients.count > 1 && !is_used(scenario_, last_client(scenario_))) {
       add([](Scenario& changed) { return --changed.clients.count, true; });
@@ -150,7 +150,7 @@ class ScenarioSimplifier {
 
   // If all operations come from the script, most workload parameters are irrelevant.
   void make_workload_usual() {
-    if (!scenario_.workload.is_only_steps()) return;
+    if (!scenario_.workload.is_script_only()) return;
     Workload usual = Workload::default_value(scenario_.workload.kind);
     usual.operations_max = 0;
     usual.mix = scenario_.workload.mix;
@@ -175,17 +175,17 @@ class ScenarioSimplifier {
 
 }  // namespace
 
-bool may_have_nodes(const Scenario& scenario, const protocols::ProtocolSpec& spec,
-                    std::size_t count) {
+bool accepts_node_count(const Scenario& scenario, const protocols::ProtocolSpec& spec,
+                        std::size_t count) {
   const auto may_run = [&](protocols::Settings own) {
     own.insert(scenario.settings.begin(), scenario.settings.end());
-    return !spec.object || spec.object(own, count).empty();
+    return !spec.validate_settings || spec.validate_settings(own, count).empty();
   };
   return count > 0 && may_run({}) &&
          std::ranges::all_of(scenario.versions, may_run, &NodeVersion::settings);
 }
 
-void leave_nodes(Scenario& scenario, std::size_t count) {
+void truncate_nodes(Scenario& scenario, std::size_t count) {
   if (count >= scenario.nodes.size()) return;
   const Names gone(scenario.nodes.begin() + static_cast<std::ptrdiff_t>(count),
                    scenario.nodes.end());

@@ -21,11 +21,11 @@ std::vector<Scenario> simplifications(const Scenario& scenario,
 
 /// Keeps only the first `count` nodes, and removes the faults, steps and clock settings that name a
 /// removed node.
-void leave_nodes(Scenario& scenario, std::size_t count);
+void truncate_nodes(Scenario& scenario, std::size_t count);
 
 /// Returns true if the protocol accepts `count` nodes with the settings of the scenario and of each
 /// of its versions.
-bool may_have_nodes(const Scenario& scenario, const protocols::ProtocolSpec& spec,
-                    std::size_t count);
+bool accepts_node_count(const Scenario& scenario, const protocols::ProtocolSpec& spec,
+                        std::size_t count);
 
 }  // namespace ordeal::tools

@@ -2,13 +2,14 @@
 
 #include <algorithm>
 
-#include "sim/faults/aimed.hpp"
 #include "sim/faults/clock_fault.hpp"
 #include "sim/faults/crash.hpp"
 #include "sim/faults/duplicate.hpp"
 #include "sim/faults/isolate.hpp"
+#include "sim/faults/message_faults.hpp"
 #include "sim/faults/one_way.hpp"
 #include "sim/faults/pause.hpp"
+#include "sim/faults/registry.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -53,9 +54,9 @@ class Draw {
       fault.lasts = span(20, 800);
       const std::uint64_t when = below(4);
       if (when == 0 && !failpoints_.empty()) {
-        fault.moment = sim::Moment{sim::Moment::Kind::failpoint,
-                                   failpoints_[below(failpoints_.size())], "", 1};
-        fault.moment->count = 1 + below(4);
+        fault.trigger = sim::Trigger{sim::Trigger::Kind::failpoint,
+                                     failpoints_[below(failpoints_.size())], "", 1};
+        fault.trigger->count = 1 + below(4);
       } else if (when < 3 && !steps.empty()) {
         const sim::Time step = *steps[below(steps.size())].at;
         fault.at = step + span(0, 10);
@@ -107,32 +108,38 @@ class Draw {
     if (!has_roles || below(2) == 0) return sim::Target::of_node(node());
     return sim::Target::of_role((*spec_.roles)[below(spec_.roles->size())]);
   }
-  sim::MessageTarget aim() {
-    sim::MessageTarget aim;
-    aim.type = messages_.empty() ? "all" : messages_[below(messages_.size())];
-    aim.from = end_of_link();
-    aim.to = end_of_link();
-    aim.nth = below(2) == 0 ? 0 : below(4);
-    return aim;
+  sim::MessageTarget message_target() {
+    sim::MessageTarget message_target;
+    message_target.type = messages_.empty() ? "all" : messages_[below(messages_.size())];
+    message_target.from = end_of_link();
+    message_target.to = end_of_link();
+    message_target.nth = below(2) == 0 ? 0 : below(4);
+    return message_target;
   }
 
-  // Returns a fault of the given kind. Probabilistic loss, delay and reordering are replaced by a
-  // `drop` or `hold` of one message type.
+  // Returns the substitute for a fault kind. Probabilistic loss, delay and reordering are replaced
+  // by a `drop` or `hold` of one message type.
   std::shared_ptr<const sim::Fault> draw(const std::string& kind) {
-    if (kind == "crash") return std::make_shared<sim::Crash>(target(), sim::UnsyncedWrites::lose);
-    if (kind == "pause") return std::make_shared<sim::Pause>(target());
-    if (kind == "clock") {
-      const sim::Duration step = span(1, 2'000);
-      const bool is_back = below(2) == 0;
-      return std::make_shared<sim::ClockFault>(target(), 0, is_back ? -step : step);
-    }
-    if (kind == "loss" || kind == "drop") return std::make_shared<sim::Drop>(aim());
-    if (kind == "duplicate") {
-      return std::make_shared<sim::Duplicate>(sim::Probability::per_million(1'000'000),
-                                              sim::Links::all());
-    }
-    if (kind == "slow" || kind == "reorder" || kind == "hold") {
-      return std::make_shared<sim::Hold>(aim());
+    const sim::FaultSpec* fault = sim::find_fault(kind);  // Null for an alias, such as "split".
+    switch (fault != nullptr ? fault->substitute : sim::Substitute::isolate) {
+      case sim::Substitute::crash:
+        return std::make_shared<sim::Crash>(target(), sim::UnsyncedWrites::lose);
+      case sim::Substitute::pause:
+        return std::make_shared<sim::Pause>(target());
+      case sim::Substitute::clock_step: {
+        const sim::Duration step = span(1, 2'000);
+        const bool is_back = below(2) == 0;
+        return std::make_shared<sim::ClockFault>(target(), 0, is_back ? -step : step);
+      }
+      case sim::Substitute::drop:
+        return std::make_shared<sim::Drop>(message_target());
+      case sim::Substitute::hold:
+        return std::make_shared<sim::Hold>(message_target());
+      case sim::Substitute::duplicate:
+        return std::make_shared<sim::Duplicate>(sim::Probability::per_million(1'000'000),
+                                                sim::Links::all());
+      case sim::Substitute::isolate:
+        break;
     }
     return std::make_shared<sim::Isolate>(target());
   }
@@ -148,7 +155,7 @@ class Draw {
 
 }  // namespace
 
-Scenario little_world(const Scenario& scenario) {
+Scenario small_base_scenario(const Scenario& scenario) {
   Scenario little = scenario;
   little.run_time = std::min<sim::Duration>(scenario.run_time, std::chrono::seconds(2));
   little.network.latency = sim::Distribution::constant(scenario.network.latency.middle());
@@ -177,9 +184,9 @@ FaultPool faults_of(const Scenario& scenario) {
   return pool;
 }
 
-Scenario few_things(const Scenario& world, const protocols::ProtocolSpec& spec,
-                    const FaultPool& pool, const std::vector<Step>& operations,
-                    std::uint64_t number) {
+Scenario random_small_scenario(const Scenario& world, const protocols::ProtocolSpec& spec,
+                               const FaultPool& pool, const std::vector<Step>& operations,
+                               std::uint64_t number) {
   Scenario scenario = world;
   Draw draw(world, spec, pool, number);
   scenario.steps = draw.steps(operations);

@@ -8,11 +8,11 @@
 
 namespace ordeal::tools {
 
-/// Returns the base scenario for few_things(): at most two seconds long, with constant network and
-/// disk latency, and no message loss, duplication or reordering except through faults.
-Scenario little_world(const Scenario& scenario);
+/// Returns the base scenario for random_small_scenario(): at most two seconds long, with constant
+/// network and disk latency, and no message loss, duplication or reordering except through faults.
+Scenario small_base_scenario(const Scenario& scenario);
 
-/// The faults from which few_things() chooses.
+/// The faults from which random_small_scenario() chooses.
 struct FaultPool {
   std::vector<std::shared_ptr<const sim::Fault>> scripted;
   /// random kinds, plus `hold` if latency varies and `drop` if the network loses messages
@@ -25,8 +25,8 @@ FaultPool faults_of(const Scenario& scenario);
 /// from `pool`, some of them tied to a role, a message or a failpoint. `number` determines these
 /// choices and is also the scenario's seed.
 /// REQUIRES: `operations` refer only to clients of `world`.
-Scenario few_things(const Scenario& world, const protocols::ProtocolSpec& spec,
-                    const FaultPool& pool, const std::vector<Step>& operations,
-                    std::uint64_t number);
+Scenario random_small_scenario(const Scenario& world, const protocols::ProtocolSpec& spec,
+                               const FaultPool& pool, const std::vector<Step>& operations,
+                               std::uint64_t number);
 
 }  // namespace ordeal::tools

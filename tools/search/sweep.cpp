@@ -36,28 +36,28 @@ class WorkerPool {
     const std::uint64_t most = std::min(seed_count({seeds.first, seeds.last}), workers_max());
     const auto processes =
         std::clamp<std::uint64_t>(static_cast<std::uint64_t>(seeds.processes), 1, most);
-    for (std::uint64_t i = 0; i < processes; ++i) hire(workers_.emplace_back());
+    for (std::uint64_t i = 0; i < processes; ++i) start_worker(workers_.emplace_back());
   }
   WorkerPool(const WorkerPool&) = delete;
   WorkerPool& operator=(const WorkerPool&) = delete;
   ~WorkerPool() {
-    for (Worker& worker : workers_) worker.dismiss();
+    for (Worker& worker : workers_) worker.terminate();
   }
 
   SweepEnd go() {
     while (true) {
-      hand_out();
+      assign_seeds();
       wait();
       for (Worker& worker : workers_) collect(worker);
       const bool goes_on = seeds_.tick(finished_);
-      if (!hand_over()) return SweepEnd::enough;
+      if (!deliver_records()) return SweepEnd::enough;
       if (all_given_ && next_taken_ == next_given_) return SweepEnd::all;
       if (!goes_on) return SweepEnd::interrupted;
     }
   }
 
  private:
-  void hire(Worker& worker) {
+  void start_worker(Worker& worker) {
     std::vector<int> foreign;
     for (const Worker& other : workers_) other.add_descriptors(foreign);
     worker.start(seeds_, foreign);
@@ -78,11 +78,11 @@ class WorkerPool {
     return true;
   }
 
-  void hand_out() {
+  void assign_seeds() {
     for (std::size_t round = 0; round < kSeedsPerWorker; ++round) {
       for (Worker& worker : workers_) {
         std::uint64_t seed = 0;
-        if (worker.under_way().size() <= round && next_seed(seed)) worker.give(seed);
+        if (worker.pending().size() <= round && next_seed(seed)) worker.assign(seed);
       }
     }
   }
@@ -99,16 +99,16 @@ class WorkerPool {
   void collect(Worker& worker) {
     while (const auto record = worker.receive()) keep(*record);
     if (!worker.has_ended()) return;
-    std::vector<std::uint64_t> lost = worker.under_way();
+    std::vector<std::uint64_t> lost = worker.pending();
     const std::string cause = worker.cause_of_death();
     log_info("replacing a worker that ", cause);
-    if (!worker.explained_itself() && !lost.empty()) {
+    if (!worker.reported_crash() && !lost.empty()) {
       keep(seeds_.died(lost.front(), cause));
       lost.erase(lost.begin());
     }
     again_.insert(again_.end(), lost.rbegin(), lost.rend());
-    worker.dismiss();
-    hire(worker);
+    worker.terminate();
+    start_worker(worker);
   }
 
   void keep(RunRecord record) {
@@ -117,7 +117,7 @@ class WorkerPool {
     early_.emplace(seed, std::move(record));
   }
 
-  bool hand_over() {
+  bool deliver_records() {
     while (!early_.empty() && early_.begin()->first == next_taken_) {
       const RunRecord record = std::move(early_.begin()->second);
       early_.erase(early_.begin());
@@ -139,6 +139,6 @@ class WorkerPool {
 
 }  // namespace
 
-SweepEnd run_many_seeds(const SweepOptions& seeds) { return WorkerPool(seeds).go(); }
+SweepEnd run_sweep(const SweepOptions& seeds) { return WorkerPool(seeds).go(); }
 
 }  // namespace ordeal::tools

@@ -24,7 +24,7 @@ struct SweepOptions {
   /// Runs one seed. The result must depend only on the seed.
   std::function<RunRecord(std::uint64_t seed)> run;
   /// Called once in each worker before its first run. A record written to `report_fd` with
-  /// write_sudden_end() becomes the result of the current seed.
+  /// write_crash_record() becomes the result of the current seed.
   std::function<void(int report_fd)> enter_worker;
   /// Returns the record for a seed whose worker died. `message` describes the cause.
   std::function<RunRecord(std::uint64_t seed, const std::string& message)> died;
@@ -42,9 +42,9 @@ enum class SweepEnd : std::uint8_t { all, enough, interrupted };
 /// Runs the sweep. All workers have exited when it returns. Throws std::system_error if a process
 /// cannot be created.
 /// REQUIRES: all callbacks are set; only `enter_worker` is optional.
-SweepEnd run_many_seeds(const SweepOptions& seeds);
+SweepEnd run_sweep(const SweepOptions& seeds);
 
 /// Sends the record of the current run from a worker that is about to die because of that run.
-void write_sudden_end(int report_fd, const RunRecord& record);
+void write_crash_record(int report_fd, const RunRecord& record);
 
 }  // namespace ordeal::tools

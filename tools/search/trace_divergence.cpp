@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "tools/run/node_states.hpp"
-#include "tools/search/run_watch.hpp"
+#include "tools/search/watchdog.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -22,7 +22,7 @@ class Excerpt {
     options.part = RunPart::trace;
     options.on_event = [this](std::uint64_t index, const sim::TraceEvent& happened,
                               sim::NodeNames names) { look(index, happened, names); };
-    options.on_world = [this, &run, watch = RunWatch::hook()](sim::World* world) {
+    options.on_world = [this, &run, watch = Watchdog::hook()](sim::World* world) {
       if (world != nullptr && run.spec.watch_states) listen(run.spec, *world);
       watch(world);
     };
@@ -52,7 +52,7 @@ class Excerpt {
   }
 
   std::uint64_t event_;
-  NodeStandings standings_;
+  NodeStatusTracker standings_;
 };
 
 }  // namespace

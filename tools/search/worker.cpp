@@ -11,7 +11,7 @@
 #include <nlohmann/json.hpp>
 #include <system_error>
 
-#include "tools/search/run_watch.hpp"
+#include "tools/search/watchdog.hpp"
 #include "tools/support/log.hpp"
 #include "tools/support/printable.hpp"
 
@@ -19,7 +19,7 @@ namespace ordeal::tools {
 namespace {
 
 constexpr char kRecord = 'r';
-constexpr char kSuddenEnd = 's';
+constexpr char kCrashRecord = 's';
 constexpr std::size_t kFrameHead = 1 + sizeof(std::uint32_t);
 
 bool write_all(int descriptor, const char* bytes, std::size_t size) {
@@ -45,7 +45,7 @@ bool read_all(int descriptor, char* bytes, std::size_t size) {
 }
 
 bool write_frame(int descriptor, char letter, const RunRecord& record) {
-  const std::string json = on_one_line(to_json(record));
+  const std::string json = compact_json(to_json(record));
   const auto size = static_cast<std::uint32_t>(json.size());
   std::string frame(kFrameHead, letter);
   std::memcpy(frame.data() + 1, &size, sizeof size);
@@ -57,7 +57,7 @@ bool write_frame(int descriptor, char letter, const RunRecord& record) {
   if (seeds.enter_worker) seeds.enter_worker(output);
   // The terminal signals both parent and worker, but only the parent decides when to stop.
   for (const int signal : {SIGINT, SIGTERM, SIGHUP}) ::signal(signal, SIG_IGN);
-  RunWatch::forget_interrupt();
+  Watchdog::clear_interrupt();
   std::uint64_t seed = 0;
   while (read_all(input, reinterpret_cast<char*>(&seed), sizeof seed)) {
     if (!write_frame(output, kRecord, seeds.run(seed))) break;
@@ -75,8 +75,8 @@ std::array<int, 2> make_pipe() {
 
 }  // namespace
 
-void write_sudden_end(int report_fd, const RunRecord& record) {
-  write_frame(report_fd, kSuddenEnd, record);
+void write_crash_record(int report_fd, const RunRecord& record) {
+  write_frame(report_fd, kCrashRecord, record);
 }
 
 void Worker::start(const SweepOptions& seeds, const std::vector<int>& foreign) {
@@ -108,14 +108,14 @@ void Worker::start(const SweepOptions& seeds, const std::vector<int>& foreign) {
   worker_errors_ = errors[0];
   ::fcntl(from_worker_, F_SETFL, O_NONBLOCK);
   ::fcntl(worker_errors_, F_SETFL, O_NONBLOCK);
-  under_way_.clear();
+  pending_.clear();
   received_.clear();
-  last_words_.clear();
+  stderr_tail_.clear();
   ended_ = false;
-  explained_ = false;
+  reported_crash_ = false;
 }
 
-void Worker::dismiss() {
+void Worker::terminate() {
   if (to_worker_ >= 0) ::close(to_worker_);
   if (from_worker_ >= 0) ::close(from_worker_);
   if (worker_errors_ >= 0) ::close(worker_errors_);
@@ -127,8 +127,8 @@ void Worker::dismiss() {
   process_ = -1;
 }
 
-void Worker::give(std::uint64_t seed) {
-  under_way_.push_back(seed);
+void Worker::assign(std::uint64_t seed) {
+  pending_.push_back(seed);
   // Ignore SIGPIPE: a dead worker is detected later through its closed pipe.
   struct sigaction ignore {};
   struct sigaction old {};
@@ -164,8 +164,8 @@ void Worker::forward_stderr() {
     static Escaper escaper;
     const std::string shown = escaper.escape({chunk.data(), size});
     write_all(STDERR_FILENO, shown.data(), shown.size());
-    last_words_.append(chunk.data(), size);
-    if (last_words_.size() > kRemembered) last_words_.erase(0, last_words_.size() - kRemembered);
+    stderr_tail_.append(chunk.data(), size);
+    if (stderr_tail_.size() > kRemembered) stderr_tail_.erase(0, stderr_tail_.size() - kRemembered);
   }
 }
 
@@ -176,12 +176,12 @@ std::optional<RunRecord> Worker::receive() {
   std::uint32_t size = 0;
   std::memcpy(&size, received_.data() + 1, sizeof size);
   if (received_.size() < kFrameHead + size) return std::nullopt;
-  explained_ = received_[0] == kSuddenEnd;
+  reported_crash_ = received_[0] == kCrashRecord;
   const RunRecord record = record_from_json(Json::parse(received_.substr(kFrameHead, size)));
   log_debug("worker ", process_, " finished ", record.scenario, ", seed ", record.seed, ": ",
             run_verdict_text(record.verdict));
   received_.erase(0, kFrameHead + size);
-  under_way_.erase(under_way_.begin());
+  pending_.erase(pending_.begin());
   return record;
 }
 
@@ -197,9 +197,9 @@ std::string Worker::cause_of_death() {
   } else {
     cause = "ended with exit code " + std::to_string(WEXITSTATUS(status));
   }
-  while (last_words_.ends_with('\n')) last_words_.pop_back();
-  const std::size_t line = last_words_.rfind('\n');
-  const std::string last = last_words_.substr(line == std::string::npos ? 0 : line + 1);
+  while (stderr_tail_.ends_with('\n')) stderr_tail_.pop_back();
+  const std::size_t line = stderr_tail_.rfind('\n');
+  const std::string last = stderr_tail_.substr(line == std::string::npos ? 0 : line + 1);
   return last.empty() ? cause : cause + "; its last output: " + last;
 }
 

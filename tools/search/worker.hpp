@@ -21,19 +21,19 @@ class Worker {
   /// close. Throws std::system_error on failure.
   void start(const SweepOptions& seeds, const std::vector<int>& foreign);
   /// Kills the process, if any, and closes the pipes.
-  void dismiss();
+  void terminate();
 
   /// Sends `seed` to the worker to be run.
-  void give(std::uint64_t seed);
+  void assign(std::uint64_t seed);
   /// Returns the next record received, if any. Never blocks.
   std::optional<RunRecord> receive();
 
   /// Returns the seeds sent but not yet answered, starting with the one that is running.
-  const std::vector<std::uint64_t>& under_way() const { return under_way_; }
+  const std::vector<std::uint64_t>& pending() const { return pending_; }
   /// Returns true if the worker has closed its pipe, i.e. it has exited or is exiting.
   bool has_ended() const { return ended_; }
   /// Returns true if the worker sent the record of its fatal run (e.g. a livelock) before dying.
-  bool explained_itself() const { return explained_; }
+  bool reported_crash() const { return reported_crash_; }
   /// Waits for the process and describes its end, e.g. "was killed by signal 11 (Segmentation
   /// fault)", followed by its last line on stderr, if any.
   /// REQUIRES: has_ended().
@@ -52,11 +52,11 @@ class Worker {
   int to_worker_ = -1;
   int from_worker_ = -1;
   int worker_errors_ = -1;
-  std::string last_words_;  // tail of the worker's stderr, which is also forwarded
-  std::vector<std::uint64_t> under_way_;
+  std::string stderr_tail_;  // tail of the worker's stderr, which is also forwarded
+  std::vector<std::uint64_t> pending_;
   std::string received_;
   bool ended_ = false;
-  bool explained_ = false;
+  bool reported_crash_ = false;
 };
 
 }  // namespace ordeal::tools

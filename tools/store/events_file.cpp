@@ -10,7 +10,7 @@ namespace ordeal::tools {
 
 EventsWriter::EventsWriter(std::ostream& output, const std::string& scenario, std::uint64_t seed)
     : output_(output) {
-  output_ << R"({"format":"sim-events","version":1,"scenario":)" << on_one_line(scenario)
+  output_ << R"({"format":"sim-events","version":1,"scenario":)" << compact_json(scenario)
           << ",\"seed\":" << seed << ",\"digest\":\"";
   digest_at_ = output_.tellp();
   output_ << sim::digest_text(0) << "\"}\n";
@@ -69,8 +69,8 @@ std::string event_text(const std::string& line) {
   for (const char* member : {"label", "text"}) {
     if (!word(member).empty()) text += ' ' + word(member);
   }
-  if (json.contains("detail")) text += "  detail " + on_one_line(json["detail"]);
-  if (json.contains("cause")) text += "  cause " + on_one_line(json["cause"]);
+  if (json.contains("detail")) text += "  detail " + compact_json(json["detail"]);
+  if (json.contains("cause")) text += "  cause " + compact_json(json["cause"]);
   return text;
 }
 

@@ -29,7 +29,7 @@ std::string run_alone(Scenario scenario) {
 fs::path same_run_in(const fs::path& folder, const Scenario& regression,
                      const protocols::ProtocolSpec& spec) {
   const std::string wanted = run_alone(regression);
-  for (const fs::path& file : scenarios_below(folder)) {
+  for (const fs::path& file : list_scenario_files(folder)) {
     const LoadedScenario loaded = load_scenario(file, {spec});
     const bool guards = loaded.scenario && loaded.scenario->guards;
     if (guards && run_alone(*loaded.scenario) == wanted) return file;
@@ -55,12 +55,12 @@ std::string comment(const std::string& text) {
 
 }  // namespace
 
-KeptRegression keep_regression(const fs::path& folder, Scenario regression,
-                               const std::string& since, const protocols::ProtocolSpec& spec) {
-  KeptRegression kept;
+SavedRegression save_regression(const fs::path& folder, Scenario regression,
+                                const std::string& since, const protocols::ProtocolSpec& spec) {
+  SavedRegression kept;
   kept.file = same_run_in(folder, regression, spec);
-  kept.was_there = !kept.file.empty();
-  if (kept.was_there) return kept;
+  kept.already_existed = !kept.file.empty();
+  if (kept.already_existed) return kept;
   std::error_code error;
   fs::create_directories(folder, error);
   regression.name = free_name(folder, folder_name(regression.name));

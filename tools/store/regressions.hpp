@@ -11,18 +11,18 @@
 
 namespace ordeal::tools {
 
-/// The result of keep_regression().
-struct KeptRegression {
+/// The result of save_regression().
+struct SavedRegression {
   std::filesystem::path file;
-  bool was_there = false;  ///< `file` already contained the same run
-  std::string error;       ///< empty on success
+  bool already_existed = false;  ///< `file` already contained the same run
+  std::string error;             ///< empty on success
 };
 
 /// Writes `regression` to `folder`, creating the directory if necessary. The file is named after
 /// the scenario, with a numeric suffix if that name is taken. Nothing is written if the same run is
 /// already stored. `since` says when and where the failure was seen, and is written as a comment.
 /// REQUIRES: `regression.guards` is set, and the scenario uses the protocol `spec`.
-KeptRegression keep_regression(const std::filesystem::path& folder, Scenario regression,
-                               const std::string& since, const protocols::ProtocolSpec& spec);
+SavedRegression save_regression(const std::filesystem::path& folder, Scenario regression,
+                                const std::string& since, const protocols::ProtocolSpec& spec);
 
 }  // namespace ordeal::tools

@@ -22,7 +22,7 @@ std::string pretty(const Json& json) {
   return json.dump(2, ' ', false, Json::error_handler_t::replace) + '\n';
 }
 
-Json manifest_of(const Scenario& scenario, const KeptRun& run, const FolderDraft& draft) {
+Json manifest_of(const Scenario& scenario, const RunToSave& run, const FolderDraft& draft) {
   Json manifest = {{"format", "sim-run-folder"},
                    {"version", 1},
                    {"argv", run.arguments},
@@ -42,10 +42,10 @@ Json manifest_of(const Scenario& scenario, const KeptRun& run, const FolderDraft
   return manifest;
 }
 
-void write_history(const KeptRun& run, FolderDraft& draft) {
+void write_history(const RunToSave& run, FolderDraft& draft) {
   std::ofstream out(draft.file("history.jsonl"), std::ios::binary);
   const std::string header =
-      on_one_line({{"scenario", run.record.scenario}, {"seed", run.record.seed}});
+      compact_json({{"scenario", run.record.scenario}, {"seed", run.record.seed}});
   checkers::write_jsonl(*run.history, out, header.substr(1, header.size() - 2));
   out.close();
   if (!out) draft.fail("cannot write history.jsonl");
@@ -55,10 +55,10 @@ void write_history(const KeptRun& run, FolderDraft& draft) {
 // earlier execution: after a change to the protocol they would be stale.
 void preserve_added_files(FolderDraft& draft) {
   constexpr std::array kGenerated = {"scenario.yaml", "run.json",     "report.txt",
-                                     "history.jsonl", "events.jsonl", kPictureFile};
+                                     "history.jsonl", "events.jsonl", kHtmlReportFile};
   constexpr auto kOptions = fs::copy_options::recursive | fs::copy_options::copy_symlinks;
   std::error_code ignored;  // another process may be replacing the folder
-  for (const fs::directory_entry& entry : fs::directory_iterator(draft.place(), ignored)) {
+  for (const fs::directory_entry& entry : fs::directory_iterator(draft.destination(), ignored)) {
     const std::string name = entry.path().filename().string();
     const bool is_generated = name.ends_with(".log") || std::ranges::count(kGenerated, name) != 0;
     if (is_generated || fs::exists(draft.file(name), ignored)) continue;
@@ -78,7 +78,8 @@ std::string folder_name(const std::string& scenario) {
   return name;
 }
 
-Scenario alone(const Scenario& scenario, std::uint64_t seed, const sim::Overrides& overrides) {
+Scenario single_run_scenario(const Scenario& scenario, std::uint64_t seed,
+                             const sim::Overrides& overrides) {
   Scenario run = scenario;
   run.seeds = {seed, seed};
   for (const auto& [name, value] : overrides) run.overrides[name] = value;
@@ -91,28 +92,28 @@ fs::path scenario_folder(const fs::path& runs, const std::string& name) {
   std::string lower = name;  // some file systems ignore case
   for (char& c : lower) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
   // SQLite keeps campaign.sqlite-wal and other files beside the database.
-  const bool is_reserved = lower == kLatestLink || lower.starts_with(kCampaignFile);
+  const bool is_reserved = lower == kLatestLink || lower.starts_with(kDatabaseFile);
   return runs / (folder_name(name) + (is_reserved ? "+" : ""));
 }
 
 fs::path run_folder(const fs::path& runs, const Scenario& run) {
-  const fs::path place = scenario_folder(runs, run.name) / std::to_string(run.seeds.first);
+  const fs::path folder = scenario_folder(runs, run.name) / std::to_string(run.seeds.first);
   std::error_code ignored;
-  if (!fs::exists(place, ignored)) return place;
+  if (!fs::exists(folder, ignored)) return folder;
   std::string problem;
-  const std::optional<StoredRun> there = read_run(place, problem);
-  if (there && there->scenario_hash == run.hash) return place;
-  return place.string() + '-' + short_digest(run.hash);
+  const std::optional<StoredRun> there = read_run(folder, problem);
+  if (there && there->scenario_hash == run.hash) return folder;
+  return folder.string() + '-' + short_digest(run.hash);
 }
 
 RunFolder::RunFolder(fs::path runs, const Scenario& scenario, std::uint64_t seed,
                      const sim::Overrides& overrides)
     : runs_(std::move(runs)),
-      scenario_(alone(scenario, seed, overrides)),
+      scenario_(single_run_scenario(scenario, seed, overrides)),
       draft_(run_folder(runs_, scenario_)) {}
 
 std::string RunFolder::reference() const {
-  return scenario_.name + '@' + place().filename().string();
+  return scenario_.name + '@' + path().filename().string();
 }
 
 void RunFolder::begin_events() {
@@ -133,29 +134,29 @@ bool RunFolder::finish_events(std::uint64_t digest, bool was_cut_short) {
   return false;
 }
 
-void RunFolder::keep(const KeptRun& run, bool is_newest) {
+void RunFolder::keep(const RunToSave& run, bool is_newest) {
   draft_.write("scenario.yaml", scenario_.resolved);
   draft_.write("report.txt", run.report);
   if (run.history != nullptr) write_history(run, draft_);
-  if (run_folder(runs_, scenario_) == place()) preserve_added_files(draft_);
+  if (run_folder(runs_, scenario_) == path()) preserve_added_files(draft_);
   draft_.write("run.json", pretty(manifest_of(scenario_, run, draft_)));
   while (error().empty() && !draft_.publish()) {
     // The destination is occupied, either by this same run or by one that another process has
     // stored since the name was chosen.
     const fs::path free = run_folder(runs_, scenario_);
-    if (free != place()) {
+    if (free != path()) {
       draft_.move_to(free);
     } else if (draft_.replace()) {
       break;
     }
   }
   if (!error().empty() || !is_newest) return;
-  const std::string problem = point_latest(runs_, place());
+  const std::string problem = update_latest_link(runs_, path());
   if (!problem.empty()) draft_.fail(problem);
 }
 
-std::string point_latest(const fs::path& runs, const fs::path& place) {
-  return point_link(runs / kLatestLink, place.lexically_relative(runs));
+std::string update_latest_link(const fs::path& runs, const fs::path& folder) {
+  return replace_symlink(runs / kLatestLink, folder.lexically_relative(runs));
 }
 
 std::optional<StoredRun> read_run(const fs::path& folder, std::string& problem) {
@@ -174,8 +175,8 @@ std::optional<StoredRun> read_run(const fs::path& folder, std::string& problem) 
     stored.events = json.at("events");
     stored.sim = json.at("sim");
     stored.verdict = json.at("verdict");
-    stored.is_recorded = json.value("determinism", std::string()) ==
-                         determinism_text(protocols::Determinism::recorded);
+    stored.is_nondeterministic = json.value("determinism", std::string()) ==
+                                 determinism_text(protocols::Determinism::nondeterministic);
     if (parse_digest(json.at("digest"), stored.digest) &&
         parse_digest(json.at("scenario_hash"), stored.scenario_hash)) {
       return stored;

@@ -7,7 +7,7 @@
 //   report.txt      the exact terminal output
 //   history.jsonl   the client history, readable by `sim check`
 //   report.html     the report with diagrams, if the run did not pass
-//   small.yaml      for a violation, the smallest counterexample found
+//   minimal.yaml      for a violation, the smallest counterexample found
 //   events.jsonl    the trace (see events_file.hpp), if the run did not pass; otherwise it
 //                   is regenerated on demand, since the arguments determine the run
 //
@@ -29,19 +29,20 @@
 
 namespace ordeal::tools {
 
-inline constexpr const char* kPictureFile = "report.html";
+inline constexpr const char* kHtmlReportFile = "report.html";
 
 /// Entries of runs/ that are not the folder of a scenario.
 inline constexpr const char* kLatestLink = "latest";
-inline constexpr const char* kCampaignFile = "campaign.sqlite";
+inline constexpr const char* kDatabaseFile = "campaign.sqlite";
 
 /// Returns a self-contained scenario for one run, with `seed` set and `overrides` merged in. Two
 /// runs have the same hash exactly when their inputs are the same, regardless of which file and
 /// flags specified them.
-Scenario alone(const Scenario& scenario, std::uint64_t seed, const sim::Overrides& overrides);
+Scenario single_run_scenario(const Scenario& scenario, std::uint64_t seed,
+                             const sim::Overrides& overrides);
 
 /// The data to store for a finished run. Does not own its references.
-struct KeptRun {
+struct RunToSave {
   const RunRecord& record;
   /// Null if the run crashed its process or the history is not available yet.
   const checkers::History* history;
@@ -58,7 +59,7 @@ class RunFolder {
             const sim::Overrides& overrides);
 
   /// Returns the final location, e.g. "runs/raft/17".
-  const std::filesystem::path& place() const { return draft_.place(); }
+  const std::filesystem::path& path() const { return draft_.destination(); }
   /// Returns the name by which commands refer to the run, e.g. "raft@17".
   std::string reference() const;
 
@@ -76,15 +77,15 @@ class RunFolder {
 
   /// Writes the remaining files, moves the folder into place and, if `is_newest`, points
   /// runs/latest at it. An existing folder is replaced only on success. If the same run was saved
-  /// before, its small.yaml and any files that the user added are preserved.
-  void keep(const KeptRun& run, bool is_newest);
+  /// before, its minimal.yaml and any files that the user added are preserved.
+  void keep(const RunToSave& run, bool is_newest);
 
   /// Returns the first error message, or an empty string if nothing has failed.
   const std::string& error() const { return draft_.error(); }
 
  private:
   const std::filesystem::path runs_;
-  const Scenario scenario_;  // the result of alone()
+  const Scenario scenario_;  // the result of single_run_scenario()
   FolderDraft draft_;
   std::ofstream events_file_;
   std::optional<EventsWriter> events_;
@@ -99,12 +100,13 @@ std::string folder_name(const std::string& scenario);
 std::filesystem::path scenario_folder(const std::filesystem::path& runs, const std::string& name);
 
 /// Returns the directory in which `run` is or would be stored.
-/// REQUIRES: `run` was returned by alone().
+/// REQUIRES: `run` was returned by single_run_scenario().
 std::filesystem::path run_folder(const std::filesystem::path& runs, const Scenario& run);
 
-/// Points runs/latest at `place`, a run directory under `runs`. Returns an error message, or an
+/// Points runs/latest at `folder`, a run directory under `runs`. Returns an error message, or an
 /// empty string on success.
-std::string point_latest(const std::filesystem::path& runs, const std::filesystem::path& place);
+std::string update_latest_link(const std::filesystem::path& runs,
+                               const std::filesystem::path& folder);
 
 /// The contents of a stored run's manifest.
 struct StoredRun {
@@ -113,11 +115,11 @@ struct StoredRun {
   std::string scenario_file;
   std::uint64_t seed = 0;
   std::uint64_t digest = 0;
-  std::uint64_t scenario_hash = 0;  ///< hash of scenario.yaml; see alone()
+  std::uint64_t scenario_hash = 0;  ///< hash of scenario.yaml; see single_run_scenario()
   std::uint64_t events = 0;
   std::string sim;  ///< the version of `sim` that produced the run
   std::string verdict;
-  bool is_recorded = false;  ///< nondeterministic: the same arguments do not reproduce it
+  bool is_nondeterministic = false;  ///< nondeterministic: the same arguments do not reproduce it
 
   std::filesystem::path scenario_yaml() const { return folder / "scenario.yaml"; }
   std::filesystem::path history_file() const { return folder / "history.jsonl"; }

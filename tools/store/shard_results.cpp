@@ -22,7 +22,7 @@ void add_origin(const RunOrigin& origin, Json& line) {
   line["sim"] = origin.version;
 }
 
-std::string MadeRuns::add(const fs::path& place) {
+std::string ShardResults::add(const fs::path& place) {
   std::error_code error;
   if (!fs::is_directory(place, error)) return add_file(place);
   std::vector<fs::path> files;
@@ -38,7 +38,7 @@ std::string MadeRuns::add(const fs::path& place) {
   return "";
 }
 
-std::string MadeRuns::add_file(const fs::path& file) {
+std::string ShardResults::add_file(const fs::path& file) {
   std::ifstream in(file, std::ios::binary);
   if (!in) return "cannot read " + file.string();
   files_.push_back(file);
@@ -48,7 +48,7 @@ std::string MadeRuns::add_file(const fs::path& file) {
     if (in.eof()) break;  // truncated line: the writer was killed
     try {
       const Json line = Json::parse(text);
-      runs_[origin_of(line)].try_emplace(line.at("seed"), Place{files_.size() - 1, begin});
+      runs_[origin_of(line)].try_emplace(line.at("seed"), Location{files_.size() - 1, begin});
     } catch (const Json::exception&) {
       return file.string() + ':' + std::to_string(number) +
              ": expected a run, as `sim run --shard` prints it";
@@ -57,7 +57,7 @@ std::string MadeRuns::add_file(const fs::path& file) {
   return "";
 }
 
-std::optional<RunRecord> MadeRuns::find(const RunOrigin& origin, std::uint64_t seed) const {
+std::optional<RunRecord> ShardResults::find(const RunOrigin& origin, std::uint64_t seed) const {
   const auto runs = runs_.find(origin);
   if (runs == runs_.end()) return std::nullopt;
   const auto place = runs->second.find(seed);

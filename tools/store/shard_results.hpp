@@ -25,11 +25,11 @@ struct RunOrigin {
 /// Adds `origin` to a run's JSON line, making the line self-contained.
 void add_origin(const RunOrigin& origin, Json& line);
 
-class MadeRuns {
+class ShardResults {
  public:
   /// Indexes a file of run records, or all *.jsonl files under a directory. A truncated last line
   /// is ignored. Returns an error message, or an empty string on success.
-  std::string add(const std::filesystem::path& place);
+  std::string add(const std::filesystem::path& file_or_folder);
 
   /// Returns true if any indexed run has this origin.
   bool has(const RunOrigin& origin) const { return runs_.contains(origin); }
@@ -38,7 +38,7 @@ class MadeRuns {
   std::optional<RunRecord> find(const RunOrigin& origin, std::uint64_t seed) const;
 
  private:
-  struct Place {
+  struct Location {
     std::size_t file = 0;  // index into files_
     std::uint64_t begin = 0;
   };
@@ -46,7 +46,7 @@ class MadeRuns {
   std::string add_file(const std::filesystem::path& file);
 
   std::vector<std::filesystem::path> files_;
-  std::map<RunOrigin, std::map<std::uint64_t, Place>> runs_;
+  std::map<RunOrigin, std::map<std::uint64_t, Location>> runs_;
 };
 
 }  // namespace ordeal::tools

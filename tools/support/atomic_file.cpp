@@ -28,19 +28,19 @@ std::string write_contents(const fs::path& path, const std::string& lead, const 
 
 }  // namespace
 
-std::string write_file_atomically(const fs::path& place, const std::string& contents) {
-  return write_file_atomically(place, [&](std::ostream& out) {
+std::string write_file_atomically(const fs::path& path, const std::string& contents) {
+  return write_file_atomically(path, [&](std::ostream& out) {
     out << contents;
     return std::string();
   });
 }
 
-std::string write_file_atomically(const fs::path& place, const Write& write) {
-  const std::string lead = "cannot write " + place.string() + ": ";
-  log_info("writing ", place.string());
+std::string write_file_atomically(const fs::path& path, const Write& write) {
+  const std::string lead = "cannot write " + path.string() + ": ";
+  log_info("writing ", path.string());
   std::error_code error;
-  fs::path target = fs::canonical(place, error);
-  if (error) target = place;
+  fs::path target = fs::canonical(path, error);
+  if (error) target = path;
   const fs::file_status status = fs::status(target, error);
   if (fs::is_directory(status)) return lead + "it is a folder";
   if (fs::exists(status) && !fs::is_regular_file(status)) {
@@ -57,9 +57,9 @@ std::string write_file_atomically(const fs::path& place, const Write& write) {
   return failure;
 }
 
-std::string text_of_file(const std::filesystem::path& place) {
+std::string read_file_or_empty(const std::filesystem::path& path) {
   std::ostringstream text;
-  text << std::ifstream(place, std::ios::binary).rdbuf();
+  text << std::ifstream(path, std::ios::binary).rdbuf();
   return text.str();
 }
 

@@ -26,8 +26,9 @@ void write_into(FolderDraft& draft, const std::string& file, const std::string& 
 
 void copy_into(FolderDraft& draft, const fs::path& from, const fs::path& to,
                const Renames& renames) {
-  const auto copy_file = [&](const fs::path& file, const fs::path& place) {
-    write_into(draft, renamed(place.string(), renames), renamed(text_of_file(file), renames));
+  const auto copy_file = [&](const fs::path& file, const fs::path& destination) {
+    write_into(draft, renamed(destination.string(), renames),
+               renamed(read_file_or_empty(file), renames));
   };
   if (!fs::is_directory(from)) return copy_file(from, to);
   for (const auto& entry : fs::recursive_directory_iterator(from)) {

@@ -17,7 +17,7 @@
 namespace ordeal::tools {
 namespace {
 
-bool speaks_utf8(const Environment& env) {
+bool is_utf8_locale(const Environment& env) {
   for (const char* name : {"LC_ALL", "LC_CTYPE", "LANG"}) {
     if (!env.has(name)) continue;
     const std::string locale = *env.variable(name);
@@ -53,8 +53,8 @@ std::vector<std::string> shared_folders() {
   const char* const started_as = reinterpret_cast<const char*>(::getauxval(AT_EXECFN));
   const fs::path program = fs::canonical(started_as == nullptr ? "" : started_as, ignored);
   if (!program.empty()) add(program.parent_path().parent_path() / "share");
-  const std::string asked = environment_variable("XDG_DATA_DIRS").value_or("");
-  std::istringstream list(asked.empty() ? "/usr/local/share:/usr/share" : asked);
+  const std::string requested = environment_variable("XDG_DATA_DIRS").value_or("");
+  std::istringstream list(requested.empty() ? "/usr/local/share:/usr/share" : requested);
   for (std::string share; std::getline(list, share, ':');) {
     if (!share.empty()) add(share);
   }
@@ -94,7 +94,7 @@ Environment process_environment() {
 
 Style style_for(const Environment& env, const std::string& color, bool terminal) {
   Style style;
-  style.unicode = speaks_utf8(env);
+  style.unicode = is_utf8_locale(env);
   if (color != "auto") {
     style.color = color == "always";
   } else if (env.has("NO_COLOR")) {
@@ -110,8 +110,8 @@ Style style_for(const Environment& env, const std::string& color, bool terminal)
 std::filesystem::path find_shared(const Environment& env, const std::string& name) {
   std::error_code ignored;
   for (const std::string& shared : env.shared) {
-    std::filesystem::path place = std::filesystem::path(shared) / name;
-    if (std::filesystem::exists(place, ignored)) return place;
+    std::filesystem::path path = std::filesystem::path(shared) / name;
+    if (std::filesystem::exists(path, ignored)) return path;
   }
   return {};
 }

@@ -39,8 +39,8 @@ Environment process_environment();
 /// `terminal` is true and `TERM` is not "dumb". Unicode symbols are used if the locale is UTF-8.
 Style style_for(const Environment& env, const std::string& color, bool terminal);
 
-/// Returns the path of a bundled file or directory such as "guide" or "example/keeper". Empty if it
-/// is not found.
+/// Returns the path of a bundled file or directory such as "guide" or "templates/keeper". Empty if
+/// it is not found.
 std::filesystem::path find_shared(const Environment& env, const std::string& name);
 
 }  // namespace ordeal::tools

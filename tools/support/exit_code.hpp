@@ -18,7 +18,7 @@ enum class ExitCode : std::uint8_t {
   output_lost = 74,   ///< output could not be written, e.g. on a full disk
   // The command was stopped early, and no completed run had a violation.
   interrupted = 130,  ///< Ctrl-C (SIGINT)
-  reader_left = 141,  ///< the output pipe was closed, e.g. by `| head` (SIGPIPE)
+  broken_pipe = 141,  ///< the output pipe was closed, e.g. by `| head` (SIGPIPE)
   terminated = 143,   ///< SIGTERM, or the terminal was closed
 };
 
@@ -42,9 +42,9 @@ constexpr ExitCode worse(ExitCode a, ExitCode b) {
   return weight(a) < weight(b) ? b : a;
 }
 
-/// Returns the exit code for a signal reported by `RunWatch::interrupted()`.
+/// Returns the exit code for a signal reported by `Watchdog::interrupted()`.
 constexpr ExitCode interrupted_by(int signal) {
-  if (signal == SIGPIPE) return ExitCode::reader_left;
+  if (signal == SIGPIPE) return ExitCode::broken_pipe;
   return signal == SIGINT ? ExitCode::interrupted : ExitCode::terminated;
 }
 

@@ -25,12 +25,12 @@ std::string draft_suffix() {
 
 }  // namespace
 
-FolderDraft::FolderDraft(fs::path place) : place_(std::move(place)) {
-  log_info("writing the folder ", place_.string());
-  draft_ = place_.parent_path() / ("." + place_.filename().string() + draft_suffix());
+FolderDraft::FolderDraft(fs::path destination) : destination_(std::move(destination)) {
+  log_info("writing the folder ", destination_.string());
+  draft_ = destination_.parent_path() / ("." + destination_.filename().string() + draft_suffix());
   std::error_code error;
   fs::create_directories(draft_, error);
-  if (error) fail("cannot create the folder " + place_.string() + ": " + error.message());
+  if (error) fail("cannot create the folder " + destination_.string() + ": " + error.message());
 }
 
 FolderDraft::~FolderDraft() {
@@ -38,16 +38,16 @@ FolderDraft::~FolderDraft() {
   if (!published_) fs::remove_all(draft_, ignored);
 }
 
-void FolderDraft::fail(const std::string& what) {
-  if (error_.empty()) error_ = what;
+void FolderDraft::fail(const std::string& reason) {
+  if (error_.empty()) error_ = reason;
 }
 
 void FolderDraft::write(const std::string& name, const std::string& contents) {
-  log_debug("writing ", (place_ / name).string(), ", ", contents.size(), " bytes");
+  log_debug("writing ", (destination_ / name).string(), ", ", contents.size(), " bytes");
   std::ofstream out(file(name), std::ios::binary);
   out << contents;
   out.close();
-  if (!out) fail("cannot write " + (place_ / name).string());
+  if (!out) fail("cannot write " + (destination_ / name).string());
 }
 
 std::vector<std::pair<std::string, std::uintmax_t>> FolderDraft::files() const {
@@ -63,10 +63,10 @@ std::vector<std::pair<std::string, std::uintmax_t>> FolderDraft::files() const {
 bool FolderDraft::publish() {
   if (!error_.empty()) return false;
   std::error_code error;
-  fs::rename(draft_, place_, error);  // fails if the destination is not empty
+  fs::rename(draft_, destination_, error);  // fails if the destination is not empty
   std::error_code ignored;
-  if (error && !fs::exists(place_, ignored)) {
-    fail("cannot put " + place_.string() + " in its place: " + error.message());
+  if (error && !fs::exists(destination_, ignored)) {
+    fail("cannot put " + destination_.string() + " in its place: " + error.message());
   }
   published_ = !error;
   return published_;
@@ -74,23 +74,23 @@ bool FolderDraft::publish() {
 
 bool FolderDraft::replace() {
   std::error_code ignored;
-  if (::renameat2(AT_FDCWD, draft_.c_str(), AT_FDCWD, place_.c_str(), RENAME_EXCHANGE) == 0) {
+  if (::renameat2(AT_FDCWD, draft_.c_str(), AT_FDCWD, destination_.c_str(), RENAME_EXCHANGE) == 0) {
     published_ = true;
     fs::remove_all(draft_, ignored);
     return true;
   }
   const fs::path aside = draft_.string() + "-old";
   std::error_code error;
-  fs::rename(place_, aside, error);
+  fs::rename(destination_, aside, error);
   if (error && error != std::errc::no_such_file_or_directory) {
-    fail("cannot remove the old contents of " + place_.string() + ": " + error.message());
+    fail("cannot remove the old contents of " + destination_.string() + ": " + error.message());
   }
-  const bool is_there = publish();
+  const bool does_exist = publish();
   fs::remove_all(aside, ignored);
-  return is_there;
+  return does_exist;
 }
 
-std::string point_link(const fs::path& link, const fs::path& target) {
+std::string replace_symlink(const fs::path& link, const fs::path& target) {
   const fs::path fresh = link.string() + draft_suffix();
   std::error_code error;
   fs::remove(fresh, error);

@@ -13,9 +13,9 @@ namespace ordeal::tools {
 
 class FolderDraft {
  public:
-  /// Creates the draft for the destination `place`, including parent directories. Check error() for
-  /// failure.
-  explicit FolderDraft(std::filesystem::path place);
+  /// Creates the draft for the destination `destination`, including parent directories. Check
+  /// error() for failure.
+  explicit FolderDraft(std::filesystem::path destination);
   FolderDraft(const FolderDraft&) = delete;
   FolderDraft& operator=(const FolderDraft&) = delete;
   /// Removes the draft, unless it was published.
@@ -27,7 +27,7 @@ class FolderDraft {
   /// Returns the names and sizes in bytes of the files written so far, sorted by name.
   std::vector<std::pair<std::string, std::uintmax_t>> files() const;
 
-  const std::filesystem::path& place() const { return place_; }
+  const std::filesystem::path& destination() const { return destination_; }
   /// Renames the draft to its destination. Returns false if the destination is occupied or any
   /// operation has failed.
   bool publish();
@@ -35,16 +35,16 @@ class FolderDraft {
   /// system supports it, so that either the old or the new directory always exists.
   bool replace();
   /// Changes the destination.
-  /// REQUIRES: `place` has the same parent directory as the original destination.
-  void move_to(std::filesystem::path place) { place_ = std::move(place); }
+  /// REQUIRES: `destination` has the same parent directory as the original destination.
+  void move_to(std::filesystem::path destination) { destination_ = std::move(destination); }
 
   /// Returns the first error message, or an empty string if nothing has failed.
   const std::string& error() const { return error_; }
-  /// Records `what` as the error, unless there already is one.
-  void fail(const std::string& what);
+  /// Records `reason` as the error, unless there already is one.
+  void fail(const std::string& reason);
 
  private:
-  std::filesystem::path place_;
+  std::filesystem::path destination_;
   std::filesystem::path draft_;
   std::string error_;
   bool published_ = false;
@@ -52,6 +52,6 @@ class FolderDraft {
 
 /// Atomically points the symbolic link `link` at `target`, which is stored verbatim. Returns an
 /// error message, or an empty string on success.
-std::string point_link(const std::filesystem::path& link, const std::filesystem::path& target);
+std::string replace_symlink(const std::filesystem::path& link, const std::filesystem::path& target);
 
 }  // namespace ordeal::tools

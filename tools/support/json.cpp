@@ -4,7 +4,7 @@
 
 namespace ordeal::tools {
 
-std::string on_one_line(const Json& json) {
+std::string compact_json(const Json& json) {
   return json.dump(-1, ' ', false, Json::error_handler_t::replace);
 }
 

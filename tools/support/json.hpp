@@ -10,6 +10,6 @@ namespace ordeal::tools {
 using Json = nlohmann::ordered_json;
 
 /// Serializes `json` on one line, replacing invalid UTF-8 with U+FFFD.
-std::string on_one_line(const Json& json);
+std::string compact_json(const Json& json);
 
 }  // namespace ordeal::tools

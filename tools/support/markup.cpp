@@ -63,7 +63,7 @@ std::string attribute(std::string_view name, std::int64_t value) {
   return attribute(name, std::to_string(value));
 }
 
-std::size_t picture_columns(std::string_view text) {
+std::size_t display_width(std::string_view text) {
   std::size_t columns = 0;
   for (std::size_t at = 0; at < text.size();) {
     const CodePoint letter = code_point_at(text, at);

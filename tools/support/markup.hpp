@@ -20,7 +20,7 @@ std::string attribute(std::string_view name, std::int64_t value);
 
 /// Returns the width of `text` in a monospaced font. Wide characters, such as CJK, take two
 /// columns.
-std::size_t picture_columns(std::string_view text);
+std::size_t display_width(std::string_view text);
 
 /// Truncates `text` to at most `columns` columns, marking the cut with an ellipsis. Returns an
 /// empty string if `columns` is 0.

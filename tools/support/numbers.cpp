@@ -29,8 +29,8 @@ std::string grouped(std::uint64_t number) {
   return text;
 }
 
-std::string percent_text(std::uint64_t part, std::uint64_t whole) {
-  const std::uint64_t tenths = whole == 0 ? 0 : part * 1000 / whole;
+std::string percent_text(std::uint64_t part, std::uint64_t total) {
+  const std::uint64_t tenths = total == 0 ? 0 : part * 1000 / total;
   return decimal(static_cast<std::int64_t>(tenths), 1) + '%';
 }
 
@@ -73,10 +73,10 @@ std::string counted(std::uint64_t count, const std::string& noun) {
   return grouped(count) + ' ' + noun + (count == 1 ? "" : "s");
 }
 
-std::string enumerated(const std::vector<std::string>& things) {
+std::string enumerated(const std::vector<std::string>& items) {
   std::string text;
-  for (std::size_t i = 0; i < things.size(); ++i) {
-    text += (i == 0 ? "" : i + 1 == things.size() ? " and " : ", ") + things[i];
+  for (std::size_t i = 0; i < items.size(); ++i) {
+    text += (i == 0 ? "" : i + 1 == items.size() ? " and " : ", ") + items[i];
   }
   return text;
 }

@@ -10,9 +10,9 @@ namespace ordeal::tools {
 /// Inserts thousands separators: 1204 -> "1,204".
 std::string grouped(std::uint64_t number);
 
-/// Formats a percentage such as "98.1%". Rounds down, so "100.0%" means that `part` equals `whole`.
-/// Returns "0.0%" if `whole` is 0.
-std::string percent_text(std::uint64_t part, std::uint64_t whole);
+/// Formats a percentage such as "98.1%". Rounds down, so "100.0%" means that `part` equals `total`.
+/// Returns "0.0%" if `total` is 0.
+std::string percent_text(std::uint64_t part, std::uint64_t total);
 
 /// Formats simulated time at low precision: "60.0 s", "12.5 min", "20.1 h".
 /// REQUIRES: nanoseconds >= 0.
@@ -44,6 +44,6 @@ bool parse_digest(const std::string& text, std::uint64_t& digest);
 std::string counted(std::uint64_t count, const std::string& noun);
 
 /// Joins the items as an English list: "n1, n2 and n3".
-std::string enumerated(const std::vector<std::string>& things);
+std::string enumerated(const std::vector<std::string>& items);
 
 }  // namespace ordeal::tools

@@ -53,8 +53,8 @@ Terminal& terminal() {
   return of_this_process;
 }
 
-std::string as_typed(std::string_view words) {
-  return terminal().program + ' ' + std::string(words);
+std::string sim_command(std::string_view arguments) {
+  return terminal().program + ' ' + std::string(arguments);
 }
 
 std::string Style::painted(Tint tint, std::string_view text) const {
@@ -138,7 +138,7 @@ std::string hanging(const std::string& lead, std::string_view text) {
   return out;
 }
 
-std::string listed_line(const std::string& lead, std::string_view text) {
+std::string list_item_line(const std::string& lead, std::string_view text) {
   return terminal().is_screen ? hanging(lead, text) : lead + without_line_feeds(text) + '\n';
 }
 
@@ -162,15 +162,15 @@ std::string command_lines(const std::string& lead, std::string_view command) {
   return out + line + '\n';
 }
 
-std::string facts_line(const std::vector<std::string>& facts, std::size_t indent) {
+std::string facts_line(const std::vector<std::string>& items, std::size_t indent) {
   std::string out;
   std::string line;
-  for (const std::string& fact : facts) {
-    if (!line.empty() && columns_of(line) + 3 + columns_of(fact) > terminal().columns) {
+  for (const std::string& item : items) {
+    if (!line.empty() && columns_of(line) + 3 + columns_of(item) > terminal().columns) {
       out += line + '\n';
-      line = std::string(indent, ' ') + without_line_feeds(fact);
+      line = std::string(indent, ' ') + without_line_feeds(item);
     } else {
-      line += (line.empty() ? "" : "   ") + without_line_feeds(fact);
+      line += (line.empty() ? "" : "   ") + without_line_feeds(item);
     }
   }
   return out + line + '\n';

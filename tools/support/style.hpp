@@ -24,8 +24,8 @@ struct Terminal {
 /// Returns the process-wide settings.
 Terminal& terminal();
 
-/// Prefixes `words` with the program name: "replay @last" -> "sim replay @last".
-std::string as_typed(std::string_view words);
+/// Prefixes `arguments` with the program name: "replay @last" -> "sim replay @last".
+std::string sim_command(std::string_view arguments);
 
 /// Selects whether output uses color and Unicode.
 struct Style {
@@ -62,15 +62,15 @@ std::vector<std::string> wrapped(std::string_view text, std::size_t columns);
 std::string hanging(const std::string& lead, std::string_view text);
 
 /// Formats a list item like `hanging()`, but does not wrap it unless the output is a screen.
-std::string listed_line(const std::string& lead, std::string_view text);
+std::string list_item_line(const std::string& lead, std::string_view text);
 
 /// Returns `lead` followed by `command`, wrapped with backslash continuations so that it can be
 /// pasted into a shell.
 std::string command_lines(const std::string& lead, std::string_view command);
 
-/// Joins `facts` with three spaces, wrapping at the terminal width. Continuation lines are indented
+/// Joins `items` with three spaces, wrapping at the terminal width. Continuation lines are indented
 /// by `indent`.
-std::string facts_line(const std::vector<std::string>& facts, std::size_t indent);
+std::string facts_line(const std::vector<std::string>& items, std::size_t indent);
 
 /// Returns `page` with all non-ASCII characters replaced by ASCII if `style` disables Unicode.
 /// Unknown characters become "?".

@@ -104,11 +104,11 @@ constexpr Synonym kSynonyms[] = {{"nemesis", "faults"},
                                  {"start", "at"},
                                  {"begin", "at"},
                                  {"when", "at"},
-                                 {"mark", "at_mark"},
-                                 {"min", "least"},
-                                 {"max", "greatest"},
-                                 {"from", "least"},
-                                 {"to", "greatest"},
+                                 {"failpoint", "at_failpoint"},
+                                 {"minimum", "min"},
+                                 {"maximum", "max"},
+                                 {"from", "min"},
+                                 {"to", "max"},
                                  {"average", "mean"},
                                  {"stddev", "sigma"},
                                  {"property", "invariant"},
@@ -174,19 +174,19 @@ std::size_t edit_distance(std::string_view a, std::string_view b) {
 }
 
 std::string suggestion_for(std::string_view word, const std::vector<std::string>& candidates) {
-  const std::string meant = lower(word);
+  const std::string suggestion = lower(word);
   for (const Synonym& synonym : kSynonyms) {
-    if (synonym.other != meant) continue;
+    if (synonym.other != suggestion) continue;
     const auto found = std::find(candidates.begin(), candidates.end(), synonym.ours);
     if (found != candidates.end()) return *found;
   }
   // Allow fewer edits for short words: all two-letter words are within distance 2 of each other.
-  const std::size_t most =
-      meant.size() < 3 ? meant.size() / 2 : std::min<std::size_t>(2, meant.size() / 2);
+  const std::size_t most = suggestion.size() < 3 ? suggestion.size() / 2
+                                                 : std::min<std::size_t>(2, suggestion.size() / 2);
   std::string nearest;
   std::size_t least = most + 1;
   for (const std::string& candidate : candidates) {
-    const std::size_t distance = edit_distance(meant, lower(candidate));
+    const std::size_t distance = edit_distance(suggestion, lower(candidate));
     if (distance >= least) continue;
     least = distance;
     nearest = candidate;
@@ -194,11 +194,12 @@ std::string suggestion_for(std::string_view word, const std::vector<std::string>
   return nearest;
 }
 
-std::string did_you_mean(const std::string& meant) {
-  return meant.empty() ? "" : "; did you mean \"" + meant + "\"?";
+std::string did_you_mean(const std::string& suggestion) {
+  return suggestion.empty() ? "" : "; did you mean \"" + suggestion + "\"?";
 }
 
-std::string probably_meant(const std::string& word, const std::vector<std::string>& candidates) {
+std::string spelling_suggestion(const std::string& word,
+                                const std::vector<std::string>& candidates) {
   std::string near = suggestion_for(word, candidates);
   if (!near.empty() || word.size() < 2) return near;
   for (const std::string& candidate : candidates) {

@@ -17,11 +17,13 @@ std::size_t edit_distance(std::string_view a, std::string_view b);
 /// Ignores case. Returns an empty string if nothing matches.
 std::string suggestion_for(std::string_view word, const std::vector<std::string>& candidates);
 
-/// Returns the message suffix `; did you mean "faults"?`, or an empty string if `meant` is empty.
-std::string did_you_mean(const std::string& meant);
+/// Returns the message suffix `; did you mean "faults"?`, or an empty string if `suggestion` is
+/// empty.
+std::string did_you_mean(const std::string& suggestion);
 
 /// Returns a spelling suggestion for `word`: the closest candidate, or else the only candidate that
 /// starts with `word`. Empty if there is none.
-std::string probably_meant(const std::string& word, const std::vector<std::string>& candidates);
+std::string spelling_suggestion(const std::string& word,
+                                const std::vector<std::string>& candidates);
 
 }  // namespace ordeal::tools

@@ -5,7 +5,7 @@
 
 namespace ordeal::tools {
 
-/// Returns the version, such as "0.1.0".
+/// Returns the version, such as "0.2.0".
 std::string sim_version();
 /// Returns the compiler and its version, such as "g++ 12.2.0" or "clang++ 14.0.6".
 std::string compiler_text();

@@ -41,27 +41,27 @@ class Bank final : public Generator {
 
   // Each attempt uses new account names (a1.., b1..). Otherwise an indeterminate earlier attempt
   // could take effect later and create money.
-  std::optional<Operation> opening(int attempt) override {
+  std::optional<Operation> setup_operation(int attempt) override {
     series_ = static_cast<char>('a' + (attempt - 1) % 26);
     return over_all_accounts(MicroFunction::write, balance_);
   }
 
   // One transaction opens all accounts, so a read that misses only some of them is an anomaly.
-  bool precedes_opening(const Operation& operation,
-                        const protocols::Outcome& outcome) const override {
-    return outcome.ending == protocols::Ending::ok && is_audit(operation) &&
+  bool is_read_before_setup(const Operation& operation,
+                            const protocols::Outcome& outcome) const override {
+    return outcome.type == protocols::OutcomeType::ok && is_audit(operation) &&
            outcome.parts.size() == accounts_ &&
            std::ranges::all_of(outcome.parts, [](const auto& seen) { return seen.empty(); });
   }
 
-  Operation next(const RequestContext& asker) override {
-    const auto percent = static_cast<int>(asker.machine.draw_below("function", 100));
+  Operation next(const RequestContext& context) override {
+    const auto percent = static_cast<int>(context.machine.draw_below("function", 100));
     if (percent < read_percent_) return over_all_accounts(MicroFunction::read, 0);
-    const std::uint64_t from = asker.machine.draw_below("from", accounts_);
-    std::uint64_t to = asker.machine.draw_below("to", accounts_ - 1);
+    const std::uint64_t from = context.machine.draw_below("from", accounts_);
+    std::uint64_t to = context.machine.draw_below("to", accounts_ - 1);
     if (to >= from) ++to;
     const auto amount =
-        static_cast<std::int64_t>(asker.machine.draw_below("amount", transfer_max_)) + 1;
+        static_cast<std::int64_t>(context.machine.draw_below("amount", transfer_max_)) + 1;
     Operation transfer{Function::transaction, "", 0, 0};
     transfer.parts = {{MicroFunction::add, account(from), -amount},
                       {MicroFunction::add, account(to), amount}};
@@ -91,7 +91,7 @@ class Bank final : public Generator {
   Value output(checkers::HistoryBuilder& history, const Operation& operation,
                const protocols::Outcome& outcome) const override {
     if (is_transfer(operation)) return Value::nil();
-    if (!is_audit(operation) || outcome.ending != protocols::Ending::ok) {
+    if (!is_audit(operation) || outcome.type != protocols::OutcomeType::ok) {
       return recorded_output(history, operation, outcome);
     }
     std::vector<Value> pairs;
@@ -108,7 +108,7 @@ class Bank final : public Generator {
 
   std::string text(const Operation& operation) const override {
     if (is_audit(operation)) return "read all accounts";
-    if (!is_transfer(operation)) return asked_text(operation);
+    if (!is_transfer(operation)) return format_request(operation);
     return "transfer " + operation.parts[0].key + " -> " + operation.parts[1].key + " " +
            std::to_string(operation.parts[1].value);
   }

@@ -12,16 +12,17 @@ using protocols::Operation;
 class Echo final : public Generator {
  public:
   explicit Echo(std::size_t clients) : clients_(clients) {}
-  Operation next(const RequestContext& asker) override {
-    Operation operation{Function::other, "x", unique_value(asker.asked + 1, asker.index, clients_)};
-    operation.word = "echo";
+  Operation next(const RequestContext& context) override {
+    Operation operation{Function::other, "x",
+                        unique_value(context.issued + 1, context.index, clients_)};
+    operation.name = "echo";
     return operation;
   }
   std::vector<Operation> final_reads() const override { return {}; }
   // A client that reports no value has compared the response with the request itself.
   checkers::Value output(checkers::HistoryBuilder& /*history*/, const Operation& operation,
                          const protocols::Outcome& outcome) const override {
-    if (outcome.ending != protocols::Ending::ok) return checkers::Value::nil();
+    if (outcome.type != protocols::OutcomeType::ok) return checkers::Value::nil();
     return checkers::Value::integer(outcome.value.value_or(operation.value));
   }
 

@@ -12,10 +12,10 @@ namespace ordeal::tools {
 namespace {
 
 using checkers::Value;
-using protocols::Ending;
 using protocols::Function;
 using protocols::Operation;
 using protocols::Outcome;
+using protocols::OutcomeType;
 
 class Lock final : public Generator {
  public:
@@ -24,17 +24,17 @@ class Lock final : public Generator {
         write_percent_(workload.percent("write")),
         held_(clients) {}
 
-  Operation next(const RequestContext& asker) override {
-    const std::optional<Held>& held = held_[asker.index];
-    if (!held) return {Function::acquire, key_name(asker.machine.draw_below("key", keys_)), 0, 0};
-    const auto percent = static_cast<int>(asker.machine.draw_below("function", 100));
+  Operation next(const RequestContext& context) override {
+    const std::optional<Held>& held = held_[context.index];
+    if (!held) return {Function::acquire, key_name(context.machine.draw_below("key", keys_)), 0, 0};
+    const auto percent = static_cast<int>(context.machine.draw_below("function", 100));
     if (percent >= write_percent_) return {Function::release, held->key, 0, 0};
-    return {Function::write, held->key, unique_value(asker.asked + 1, asker.index, held_.size()),
-            0};
+    return {Function::write, held->key,
+            unique_value(context.issued + 1, context.index, held_.size()), 0};
   }
 
-  Operation as_asked(const RequestContext& asker, Operation operation) const override {
-    const std::optional<Held>& held = held_[asker.index];
+  Operation with_client_state(const RequestContext& context, Operation operation) const override {
+    const std::optional<Held>& held = held_[context.index];
     if (operation.function == Function::write && held && held->key == operation.key) {
       operation.expected = held->token;
     }
@@ -42,16 +42,16 @@ class Lock final : public Generator {
   }
 
   // After a rejected operation, the process assumes that it no longer holds the lock.
-  void learn(const RequestContext& asker, const Operation& operation,
-             const Outcome& outcome) override {
-    std::optional<Held>& held = held_[asker.index];
+  void on_completion(const RequestContext& context, const Operation& operation,
+                     const Outcome& outcome) override {
+    std::optional<Held>& held = held_[context.index];
     if (operation.function == Function::acquire) {
-      if (outcome.ending == Ending::ok) held = {operation.key, outcome.value.value_or(0)};
+      if (outcome.type == OutcomeType::ok) held = {operation.key, outcome.value.value_or(0)};
     } else if (operation.function == Function::release || outcome.is_refusal) {
       held.reset();
     }
   }
-  void forget(std::size_t client) override { held_[client].reset(); }
+  void on_new_process(std::size_t client) override { held_[client].reset(); }
 
   std::vector<Operation> final_reads() const override { return {}; }
 
@@ -65,7 +65,7 @@ class Lock final : public Generator {
   }
 
   std::string text(const Operation& operation) const override {
-    const std::string text = asked_text(operation);
+    const std::string text = format_request(operation);
     return operation.function == Function::write && operation.expected != 0
                ? text + " with token " + std::to_string(operation.expected)
                : text;

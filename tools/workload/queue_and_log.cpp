@@ -15,30 +15,30 @@ using protocols::Operation;
 using protocols::Outcome;
 
 // Generates producer (`put`) and consumer (`take`) operations. The final reads drain every key.
-class Conveyor : public Generator {
+class ProducerConsumer : public Generator {
  public:
-  Conveyor(Function put, Function take, const Workload& workload, int put_percent,
-           std::size_t clients)
+  ProducerConsumer(Function put, Function take, const Workload& workload, int put_percent,
+                   std::size_t clients)
       : put_(put),
         take_(take),
         keys_(static_cast<std::size_t>(workload.number("keys"))),
         put_percent_(put_percent),
         clients_(clients) {}
 
-  Operation next(const RequestContext& asker) override {
-    const auto percent = static_cast<int>(asker.machine.draw_below("function", 100));
-    const std::string key = key_name(asker.machine.draw_below("key", keys_));
+  Operation next(const RequestContext& context) override {
+    const auto percent = static_cast<int>(context.machine.draw_below("function", 100));
+    const std::string key = key_name(context.machine.draw_below("key", keys_));
     if (percent >= put_percent_) return {take_, key, 0, 0};
-    return {put_, key, unique_value(asker.asked + 1, asker.index, clients_), 0};
+    return {put_, key, unique_value(context.issued + 1, context.index, clients_), 0};
   }
 
   std::vector<Operation> final_reads() const override {
-    std::vector<Operation> takes = read_of_each(keys_);
+    std::vector<Operation> takes = read_all_keys(keys_);
     for (Operation& take : takes) take.function = take_;
     return takes;
   }
 
-  bool leaves_more(const Outcome& outcome) const override {
+  bool has_more_to_read(const Outcome& outcome) const override {
     return outcome.value.has_value() || !outcome.parts.empty();
   }
 
@@ -52,16 +52,17 @@ class Conveyor : public Generator {
 
 // Records operations in Jepsen's format. Invocations are ["send" log value] and ["poll"];
 // successful completions are ["send" log [offset value]] and ["poll" [[log [[offset value] ...]]]].
-class Log final : public Conveyor {
+class Log final : public ProducerConsumer {
  public:
   Log(const Workload& workload, std::size_t clients)
-      : Conveyor(Function::send, Function::poll, workload, workload.percent("send"), clients) {}
+      : ProducerConsumer(Function::send, Function::poll, workload, workload.percent("send"),
+                         clients) {}
 
   checkers::Invocation invocation(checkers::HistoryBuilder& history,
                                   const Operation& operation) const override {
     checkers::Invocation invocation;
-    invocation.function = history.function(protocols::row_of(operation).word);
-    const Value word = history.values().string(protocols::row_of(operation).word);
+    invocation.function = history.function(protocols::function_spec(operation).name);
+    const Value word = history.values().string(protocols::function_spec(operation).name);
     invocation.input =
         operation.function == Function::send
             ? list(history, {list(history, {word, history.values().string(operation.key),
@@ -72,8 +73,8 @@ class Log final : public Conveyor {
 
   Value output(checkers::HistoryBuilder& history, const Operation& operation,
                const Outcome& outcome) const override {
-    if (outcome.ending != protocols::Ending::ok) return invocation(history, operation).input;
-    const Value word = history.values().string(protocols::row_of(operation).word);
+    if (outcome.type != protocols::OutcomeType::ok) return invocation(history, operation).input;
+    const Value word = history.values().string(protocols::function_spec(operation).name);
     const Value log = history.values().string(operation.key);
     if (operation.function == Function::send) {
       const Value value = Value::integer(operation.value);
@@ -98,8 +99,8 @@ class Log final : public Conveyor {
 }  // namespace
 
 std::unique_ptr<Generator> make_queue(const Workload& workload, std::size_t clients) {
-  return std::make_unique<Conveyor>(Function::enqueue, Function::dequeue, workload,
-                                    workload.percent("enqueue"), clients);
+  return std::make_unique<ProducerConsumer>(Function::enqueue, Function::dequeue, workload,
+                                            workload.percent("enqueue"), clients);
 }
 
 std::unique_ptr<Generator> make_log(const Workload& workload, std::size_t clients) {

@@ -15,32 +15,33 @@ class Recipes final : public Generator {
  public:
   Recipes(const Workload& workload, std::size_t clients) : mix_(workload.mix), held_(clients) {}
 
-  Operation next(const RequestContext& asker) override {
-    if (!held_[asker.index].empty()) return {Function::release, held_[asker.index]};
-    const std::string word = draw_word(asker.machine);
+  Operation next(const RequestContext& context) override {
+    if (!held_[context.index].empty()) return {Function::release, held_[context.index]};
+    const std::string word = draw_word(context.machine);
     if (word == "acquire") return {Function::acquire, "lock"};
     if (word == "write") {
-      return {Function::write, "config", unique_value(asker.asked + 1, asker.index, held_.size())};
+      return {Function::write, "config",
+              unique_value(context.issued + 1, context.index, held_.size())};
     }
     Operation operation{Function::other, word == "share"   ? "lock"
                                          : word == "watch" ? "config"
                                                            : "group"};
-    operation.word = word;
+    operation.name = word;
     if (word == "enter") {  // a barrier opens only once, so use a new one every second
       operation.key =
-          "barrier" + std::to_string(asker.machine.clock().monotonic() / std::chrono::seconds(1));
+          "barrier" + std::to_string(context.machine.clock().monotonic() / std::chrono::seconds(1));
       operation.value = 2;
     }
     return operation;
   }
 
-  void learn(const RequestContext& asker, const Operation& operation,
-             const protocols::Outcome& outcome) override {
-    const bool takes = operation.function == Function::acquire || operation.word == "share" ||
-                       operation.word == "join" || operation.word == "enter";
-    held_[asker.index] = takes && outcome.ending == protocols::Ending::ok ? operation.key : "";
+  void on_completion(const RequestContext& context, const Operation& operation,
+                     const protocols::Outcome& outcome) override {
+    const bool takes = operation.function == Function::acquire || operation.name == "share" ||
+                       operation.name == "join" || operation.name == "enter";
+    held_[context.index] = takes && outcome.type == protocols::OutcomeType::ok ? operation.key : "";
   }
-  void forget(std::size_t client) override { held_[client].clear(); }
+  void on_new_process(std::size_t client) override { held_[client].clear(); }
   std::vector<Operation> final_reads() const override { return {}; }
 
  private:

@@ -7,12 +7,12 @@ namespace ordeal::tools {
 namespace {
 
 using checkers::Value;
-using protocols::Ending;
 using protocols::Function;
 using protocols::MicroFunction;
 using protocols::MicroOperation;
 using protocols::Operation;
 using protocols::Outcome;
+using protocols::OutcomeType;
 
 std::string_view micro_function_name(MicroFunction function) {
   switch (function) {
@@ -33,7 +33,7 @@ checkers::Function recorded_function(checkers::HistoryBuilder& history,
                                      const Operation& operation) {
   if (operation.function == Function::transaction) return checkers::Function::kTxn;
   if (operation.function == Function::remove) return checkers::Function::kWrite;
-  return history.function(protocols::row_of(operation).word);
+  return history.function(protocols::function_spec(operation).name);
 }
 
 Value read_result(checkers::HistoryBuilder& history, const Outcome& outcome, std::size_t part,
@@ -89,7 +89,7 @@ checkers::Invocation recorded_invocation(checkers::HistoryBuilder& history,
     return invocation;
   }
   invocation.key = history.values().string(operation.key);
-  if (protocols::row_of(operation).spelling != protocols::OperationSyntax::key) {
+  if (protocols::function_spec(operation).syntax != protocols::OperationSyntax::key) {
     invocation.input = Value::integer(operation.value);
   }
   if (operation.function == Function::cas) {
@@ -100,7 +100,7 @@ checkers::Invocation recorded_invocation(checkers::HistoryBuilder& history,
 
 Value recorded_output(checkers::HistoryBuilder& history, const Operation& operation,
                       const Outcome& outcome, Reads reads) {
-  if (outcome.ending != Ending::ok) return Value::nil();
+  if (outcome.type != OutcomeType::ok) return Value::nil();
   if (operation.function == Function::transaction) {
     return recorded_parts(history, operation, &outcome, reads);
   }
@@ -111,19 +111,19 @@ Value recorded_output(checkers::HistoryBuilder& history, const Operation& operat
   return outcome.values.empty() ? Value::nil() : list_of_integers(history, outcome.values);
 }
 
-checkers::Completion recorded_completion(Ending ending) {
-  switch (ending) {
-    case Ending::ok:
+checkers::Completion recorded_completion(OutcomeType type) {
+  switch (type) {
+    case OutcomeType::ok:
       return checkers::Completion::kOk;
-    case Ending::fail:
+    case OutcomeType::fail:
       return checkers::Completion::kFail;
-    case Ending::info:
+    case OutcomeType::info:
       return checkers::Completion::kInfo;
   }
   return checkers::Completion::kInfo;
 }
 
-std::string asked_text(const Operation& operation) {
+std::string format_request(const Operation& operation) {
   if (operation.function != Function::transaction) return protocols::operation_text(operation);
   std::string text = "txn [";
   for (const MicroOperation& part : operation.parts) {
@@ -135,8 +135,8 @@ std::string asked_text(const Operation& operation) {
 }
 
 std::string outcome_text(const Outcome& outcome) {
-  if (outcome.ending == Ending::fail) return "fail: " + outcome.error;
-  if (outcome.ending == Ending::info) return "info: " + outcome.error;
+  if (outcome.type == OutcomeType::fail) return "fail: " + outcome.error;
+  if (outcome.type == OutcomeType::info) return "info: " + outcome.error;
   if (!outcome.parts.empty()) {
     std::string text;
     for (const std::vector<std::int64_t>& seen : outcome.parts) {

@@ -30,10 +30,10 @@ checkers::Value recorded_output(checkers::HistoryBuilder& history,
 checkers::Value list_of_integers(checkers::HistoryBuilder& history,
                                  const std::vector<std::int64_t>& numbers);
 
-checkers::Completion recorded_completion(protocols::Ending ending);
+checkers::Completion recorded_completion(protocols::OutcomeType type);
 
 /// Formats a request, e.g. "read x", "write x = 1203", "txn [r x, append y 1203]".
-std::string asked_text(const protocols::Operation& operation);
+std::string format_request(const protocols::Operation& operation);
 
 /// Formats an outcome, e.g. "ok", "ok -> 1203", "ok -> [[1, 2], nil]", "fail: not the expected
 /// value", "info: timeout".

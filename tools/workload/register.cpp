@@ -7,9 +7,9 @@
 namespace ordeal::tools {
 namespace {
 
-using protocols::Ending;
 using protocols::Function;
 using protocols::Operation;
+using protocols::OutcomeType;
 
 class Register final : public Generator {
  public:
@@ -20,14 +20,14 @@ class Register final : public Generator {
         cas_percent_(workload.percent("cas")),
         last_seen_(clients, std::vector<std::int64_t>(keys_, 0)) {}
 
-  Operation next(const RequestContext& asker) override {
-    const auto percent = static_cast<int>(asker.machine.draw_below("function", 100));
-    const std::uint64_t key = asker.machine.draw_below("key", keys_);
-    const std::int64_t value = unique_value(asker.asked + 1, asker.index, last_seen_.size());
+  Operation next(const RequestContext& context) override {
+    const auto percent = static_cast<int>(context.machine.draw_below("function", 100));
+    const std::uint64_t key = context.machine.draw_below("key", keys_);
+    const std::int64_t value = unique_value(context.issued + 1, context.index, last_seen_.size());
     if (percent < read_percent_) return {Function::read, key_name(key), 0, 0};
     const bool deletes = percent >= read_percent_ + write_percent_ + cas_percent_;
     if (deletes) return {Function::remove, key_name(key), 0, 0};
-    const std::int64_t expected = last_seen_[asker.index][key];
+    const std::int64_t expected = last_seen_[context.index][key];
     // Write instead if no value has been seen yet: the cas would almost always fail and test
     // nothing.
     if (percent < read_percent_ + write_percent_ || expected == 0) {
@@ -36,17 +36,17 @@ class Register final : public Generator {
     return {Function::cas, key_name(key), value, expected};
   }
 
-  void learn(const RequestContext& asker, const Operation& operation,
-             const protocols::Outcome& outcome) override {
-    if (outcome.ending != Ending::ok) return;
+  void on_completion(const RequestContext& context, const Operation& operation,
+                     const protocols::Outcome& outcome) override {
+    if (outcome.type != OutcomeType::ok) return;
     const bool reads = operation.function == Function::read;
     for (std::size_t key = 0; key < keys_; ++key) {
       if (key_name(key) != operation.key) continue;
-      last_seen_[asker.index][key] = reads ? outcome.value.value_or(0) : operation.value;
+      last_seen_[context.index][key] = reads ? outcome.value.value_or(0) : operation.value;
     }
   }
 
-  std::vector<Operation> final_reads() const override { return read_of_each(keys_); }
+  std::vector<Operation> final_reads() const override { return read_all_keys(keys_); }
 
  private:
   std::size_t keys_;

@@ -37,21 +37,23 @@ constexpr std::array<Names, 1> kLockCheckers = {"mutex"};
 constexpr std::array<Names, 1> kBankCheckers = {"bank"};
 constexpr std::array<Names, 2> kTransactionCheckers = {"strict-serializable", "serializable"};
 
-constexpr NumberSpec kKeys = {"keys", 3, 1, 10'000, "the number of keys"};
-constexpr NumberSpec kFewKeys = {"keys", 1, 1, 10'000, "the number of keys"};
+constexpr WorkloadParameterSpec kKeys = {"keys", 3, 1, 10'000, "the number of keys"};
+constexpr WorkloadParameterSpec kFewKeys = {"keys", 1, 1, 10'000, "the number of keys"};
 constexpr std::array kKeyNumbers = {kKeys};
 constexpr std::array kFewKeyNumbers = {kFewKeys};
 constexpr std::array kCounterNumbers = {
-    kFewKeys, NumberSpec{"add_max", 5, 1, 1'000'000, "the maximum increment"},
-    NumberSpec{"subtract_max", 0, 0, 1'000'000, "the maximum decrement"}};
+    kFewKeys, WorkloadParameterSpec{"add_max", 5, 1, 1'000'000, "the maximum increment"},
+    WorkloadParameterSpec{"subtract_max", 0, 0, 1'000'000, "the maximum decrement"}};
 constexpr std::array kBankNumbers = {
-    NumberSpec{"accounts", 5, 2, 10'000, "the number of accounts"},
-    NumberSpec{"balance", 100, 0, 1'000'000'000, "the initial balance of each account"},
-    NumberSpec{"transfer_max", 5, 1, 1'000'000, "the maximum amount of a transfer"}};
+    WorkloadParameterSpec{"accounts", 5, 2, 10'000, "the number of accounts"},
+    WorkloadParameterSpec{"balance", 100, 0, 1'000'000'000, "the initial balance of each account"},
+    WorkloadParameterSpec{"transfer_max", 5, 1, 1'000'000, "the maximum amount of a transfer"}};
 constexpr std::array kTransactionNumbers = {
-    kKeys, NumberSpec{"parts_max", 4, 1, 64, "the maximum number of operations in a transaction"},
-    NumberSpec{"transactions_per_key", 40, 1, 1'000'000'000,
-               "the number of transactions before a client switches to new keys"}};
+    kKeys,
+    WorkloadParameterSpec{"parts_max", 4, 1, 64,
+                          "the maximum number of operations in a transaction"},
+    WorkloadParameterSpec{"transactions_per_key", 40, 1, 1'000'000'000,
+                          "the number of transactions before a client switches to new keys"}};
 
 constexpr std::array kRegisterMix = {MixSpec{"read", 50}, MixSpec{"write", 25}, MixSpec{"cas", 25},
                                      MixSpec{"delete", 0}};
@@ -172,8 +174,8 @@ constexpr std::array kWorkloads = {
 
 // Returns the built-in workloads followed by those registered with add_workload().
 std::vector<WorkloadSpec>& all_workloads() {
-  static std::vector<WorkloadSpec> rows(kWorkloads.begin(), kWorkloads.end());
-  return rows;
+  static std::vector<WorkloadSpec> specs(kWorkloads.begin(), kWorkloads.end());
+  return specs;
 }
 
 }  // namespace
@@ -185,52 +187,55 @@ const WorkloadSpec* find_workload(std::string_view name) {
   return found == all_workloads().end() ? nullptr : &*found;
 }
 
-bool add_workload(const WorkloadSpec& row) {
-  if (find_workload(row.name) != nullptr) return false;
-  all_workloads().push_back(row);
+bool add_workload(const WorkloadSpec& spec) {
+  if (find_workload(spec.name) != nullptr) return false;
+  all_workloads().push_back(spec);
   return true;
 }
 
-bool asks_for(const WorkloadSpec& row, const protocols::Operation& operation) {
+bool issues_operation(const WorkloadSpec& spec, const protocols::Operation& operation) {
   if (operation.function == protocols::Function::other) {
-    return std::ranges::find(row.mix, operation.word, &MixSpec::name) != row.mix.end();
+    return std::ranges::find(spec.mix, operation.name, &MixSpec::name) != spec.mix.end();
   }
-  return std::ranges::find(row.functions, operation.function) != row.functions.end() &&
+  return std::ranges::find(spec.functions, operation.function) != spec.functions.end() &&
          std::ranges::all_of(operation.parts, [&](const protocols::MicroOperation& part) {
-           return std::ranges::find(row.parts, part.function) != row.parts.end();
+           return std::ranges::find(spec.parts, part.function) != spec.parts.end();
          });
 }
 
 Workload Workload::default_value(std::string_view kind) {
-  const WorkloadSpec* row = find_workload(kind);
-  sim::require(row != nullptr, "a workload must be registered");
+  const WorkloadSpec* spec = find_workload(kind);
+  sim::require(spec != nullptr, "a workload must be registered");
   Workload workload;
   workload.kind = kind;
-  for (const NumberSpec& number : row->numbers) {
+  for (const WorkloadParameterSpec& number : spec->numbers) {
     workload.numbers[std::string(number.name)] = number.default_value;
   }
-  for (const MixSpec& part : row->mix) workload.mix[std::string(part.name)] = part.percent;
+  for (const MixSpec& part : spec->mix) workload.mix[std::string(part.name)] = part.percent;
   return workload;
 }
 
-std::optional<protocols::Operation> Generator::opening(int /*attempt*/) { return std::nullopt; }
+std::optional<protocols::Operation> Generator::setup_operation(int /*attempt*/) {
+  return std::nullopt;
+}
 
-bool Generator::precedes_opening(const protocols::Operation& /*operation*/,
-                                 const protocols::Outcome& /*outcome*/) const {
+bool Generator::is_read_before_setup(const protocols::Operation& /*operation*/,
+                                     const protocols::Outcome& /*outcome*/) const {
   return false;
 }
 
-protocols::Operation Generator::as_asked(const RequestContext& /*asker*/,
-                                         protocols::Operation operation) const {
+protocols::Operation Generator::with_client_state(const RequestContext& /*asker*/,
+                                                  protocols::Operation operation) const {
   return operation;
 }
 
-void Generator::forget(std::size_t /*client*/) {}
+void Generator::on_new_process(std::size_t /*client*/) {}
 
-bool Generator::leaves_more(const protocols::Outcome& /*outcome*/) const { return false; }
+bool Generator::has_more_to_read(const protocols::Outcome& /*outcome*/) const { return false; }
 
-void Generator::learn(const RequestContext& /*asker*/, const protocols::Operation& /*operation*/,
-                      const protocols::Outcome& /*outcome*/) {}
+void Generator::on_completion(const RequestContext& /*asker*/,
+                              const protocols::Operation& /*operation*/,
+                              const protocols::Outcome& /*outcome*/) {}
 
 checkers::Invocation Generator::invocation(checkers::HistoryBuilder& history,
                                            const protocols::Operation& operation) const {
@@ -244,7 +249,7 @@ checkers::Value Generator::output(checkers::HistoryBuilder& history,
 }
 
 std::string Generator::text(const protocols::Operation& operation) const {
-  return asked_text(operation);
+  return format_request(operation);
 }
 
 std::string key_name(std::size_t key) {
@@ -252,7 +257,7 @@ std::string key_name(std::size_t key) {
   return key < first.size() ? std::string(1, first[key]) : "k" + std::to_string(key + 1);
 }
 
-std::vector<protocols::Operation> read_of_each(std::size_t keys) {
+std::vector<protocols::Operation> read_all_keys(std::size_t keys) {
   std::vector<protocols::Operation> reads;
   for (std::size_t key = 0; key < keys; ++key) {
     reads.push_back({protocols::Function::read, key_name(key), 0, 0});

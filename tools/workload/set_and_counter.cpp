@@ -17,17 +17,17 @@ class Adder : public Generator {
       : keys_(static_cast<std::size_t>(workload.number("keys"))),
         read_percent_(workload.percent("read")) {}
 
-  Operation next(const RequestContext& asker) override {
-    const auto percent = static_cast<int>(asker.machine.draw_below("function", 100));
-    const std::string key = key_name(asker.machine.draw_below("key", keys_));
+  Operation next(const RequestContext& context) override {
+    const auto percent = static_cast<int>(context.machine.draw_below("function", 100));
+    const std::string key = key_name(context.machine.draw_below("key", keys_));
     if (percent < read_percent_) return {Function::read, key, 0, 0};
-    return {Function::add, key, amount(asker), 0};
+    return {Function::add, key, amount(context), 0};
   }
 
-  std::vector<Operation> final_reads() const override { return read_of_each(keys_); }
+  std::vector<Operation> final_reads() const override { return read_all_keys(keys_); }
 
  private:
-  virtual std::int64_t amount(const RequestContext& asker) const = 0;
+  virtual std::int64_t amount(const RequestContext& context) const = 0;
 
   std::size_t keys_;
   int read_percent_;
@@ -43,8 +43,8 @@ class Set final : public Adder {
   }
 
  private:
-  std::int64_t amount(const RequestContext& asker) const override {
-    return unique_value(asker.asked + 1, asker.index, clients_);
+  std::int64_t amount(const RequestContext& context) const override {
+    return unique_value(context.issued + 1, context.index, clients_);
   }
 
   std::size_t clients_;
@@ -62,14 +62,14 @@ class Counter final : public Adder {
                          const protocols::Outcome& outcome) const override {
     const checkers::Value output = recorded_output(history, operation, outcome);
     const bool is_specified =
-        operation.function == Function::read && outcome.ending == protocols::Ending::ok;
+        operation.function == Function::read && outcome.type == protocols::OutcomeType::ok;
     return is_specified && output.is_nil() ? checkers::Value::integer(0) : output;
   }
 
  private:
-  std::int64_t amount(const RequestContext& asker) const override {
+  std::int64_t amount(const RequestContext& context) const override {
     const auto amounts = static_cast<std::uint64_t>(add_max_ + subtract_max_);
-    const auto drawn = static_cast<std::int64_t>(asker.machine.draw_below("amount", amounts));
+    const auto drawn = static_cast<std::int64_t>(context.machine.draw_below("amount", amounts));
     return drawn < add_max_ ? drawn + 1 : add_max_ - drawn - 1;
   }
 

@@ -28,19 +28,20 @@ class Transactions final : public Generator {
 
   // A client moves to fresh keys based on its own transaction count, so that its operations do not
   // depend on other clients.
-  Operation next(const RequestContext& asker) override {
-    const std::uint64_t first_key = asker.asked / transactions_per_key_ * keys_;
+  Operation next(const RequestContext& context) override {
+    const std::uint64_t first_key = context.issued / transactions_per_key_ * keys_;
     keys_used_ = std::max(keys_used_, first_key + keys_);
     Operation transaction{Function::transaction, "", 0, 0};
-    const std::uint64_t parts = asker.machine.draw_below("parts", parts_max_) + 1;
+    const std::uint64_t parts = context.machine.draw_below("parts", parts_max_) + 1;
     for (std::uint64_t i = 0; i < parts; ++i) {
-      const auto percent = static_cast<int>(asker.machine.draw_below("function", 100));
-      const std::string key = key_name(first_key + asker.machine.draw_below("key", keys_));
+      const auto percent = static_cast<int>(context.machine.draw_below("function", 100));
+      const std::string key = key_name(first_key + context.machine.draw_below("key", keys_));
       if (percent < read_percent_) {
         transaction.parts.push_back({MicroFunction::read, key, 0});
       } else {
-        const std::uint64_t k = ++written_[asker.index];
-        transaction.parts.push_back({change_, key, unique_value(k, asker.index, written_.size())});
+        const std::uint64_t k = ++written_[context.index];
+        transaction.parts.push_back(
+            {change_, key, unique_value(k, context.index, written_.size())});
       }
     }
     return transaction;

@@ -41,7 +41,7 @@ struct Workload {
   /// REQUIRES: `kind` is registered.
   static Workload default_value(std::string_view kind);
   bool operator==(const Workload&) const = default;
-  bool is_only_steps() const { return operations_max == 0; }
+  bool is_script_only() const { return operations_max == 0; }
   std::int64_t number(const std::string& name) const { return numbers.at(name); }
   int percent(const std::string& name) const { return mix.at(name); }
 };
@@ -50,8 +50,8 @@ struct Workload {
 /// (`c4/random/function/12`), so adding a client does not change the other clients' operations.
 struct RequestContext {
   sim::Node& machine;
-  std::size_t index = 0;    ///< 0-based client index; kept when the process is replaced
-  std::uint64_t asked = 0;  ///< number of earlier operations
+  std::size_t index = 0;     ///< 0-based client index; kept when the process is replaced
+  std::uint64_t issued = 0;  ///< number of earlier operations
 };
 
 /// Generates the operations of one run and encodes them for the history.
@@ -63,27 +63,27 @@ class Generator {
   /// default) if none is needed. It is not recorded in the history. The driver retries with
   /// increasing `attempt` until the operation succeeds. An indeterminate attempt may take effect at
   /// any later time and must not interfere with later attempts.
-  virtual std::optional<protocols::Operation> opening(int attempt);
+  virtual std::optional<protocols::Operation> setup_operation(int attempt);
   /// Returns true if `outcome` is a successful read of the state before the opening operation.
-  virtual bool precedes_opening(const protocols::Operation& operation,
-                                const protocols::Outcome& outcome) const;
-  /// Returns the next operation for `asker`.
-  virtual protocols::Operation next(const RequestContext& asker) = 0;
+  virtual bool is_read_before_setup(const protocols::Operation& operation,
+                                    const protocols::Outcome& outcome) const;
+  /// Returns the next operation for `context`.
+  virtual protocols::Operation next(const RequestContext& context) = 0;
   /// Returns `operation` completed with the state of the process. For example, a script says "write
   /// x = 1", and the generator adds the fencing token of the lock that the process holds.
-  virtual protocols::Operation as_asked(const RequestContext& asker,
-                                        protocols::Operation operation) const;
+  virtual protocols::Operation with_client_state(const RequestContext& context,
+                                                 protocols::Operation operation) const;
   /// Called when the client continues as a new process, which holds no locks and has seen no
   /// values.
-  virtual void forget(std::size_t client);
+  virtual void on_new_process(std::size_t client);
   /// Called when an operation of this process completes.
-  virtual void learn(const RequestContext& asker, const protocols::Operation& operation,
-                     const protocols::Outcome& outcome);
+  virtual void on_completion(const RequestContext& context, const protocols::Operation& operation,
+                             const protocols::Outcome& outcome);
   /// Returns operations that together read all the data once.
   virtual std::vector<protocols::Operation> final_reads() const = 0;
   /// Returns true if more data may remain after a final read with this outcome. The driver then
   /// repeats the read.
-  virtual bool leaves_more(const protocols::Outcome& outcome) const;
+  virtual bool has_more_to_read(const protocols::Outcome& outcome) const;
 
   /// Returns the history invocation for `operation`, with function, key and values set. The driver
   /// sets the time and the process. The default encoding is in tools/workload/recording.hpp.
@@ -98,7 +98,7 @@ class Generator {
 };
 
 /// Describes an integer parameter of a workload: its default (`default_value`) and its range.
-struct NumberSpec {
+struct WorkloadParameterSpec {
   std::string_view name;  ///< "keys"
   std::int64_t default_value = 0;
   std::int64_t least = 0;
@@ -122,7 +122,7 @@ struct WorkloadSpec {
   std::span<const protocols::Function> functions;
   std::span<const protocols::MicroFunction> parts;
   std::span<const std::string_view> checkers;  ///< suitable checkers, best first
-  std::span<const NumberSpec> numbers;
+  std::span<const WorkloadParameterSpec> numbers;
   std::span<const MixSpec> mix;
   /// Creates a generator for `clients` clients.
   std::unique_ptr<Generator> (*make)(const Workload& workload, std::size_t clients);
@@ -135,11 +135,11 @@ std::span<const WorkloadSpec> workload_table();
 /// nothing if the name is taken.
 /// REQUIRES: no workload has been looked up yet, because entries may move in memory; call this at
 /// the start of main().
-/// REQUIRES: the data that `row` refers to lives until the program exits.
-bool add_workload(const WorkloadSpec& row);
+/// REQUIRES: the data that `spec` refers to lives until the program exits.
+bool add_workload(const WorkloadSpec& spec);
 
 /// Returns true if the workload issues operations of the same kind as `operation`.
-bool asks_for(const WorkloadSpec& row, const protocols::Operation& operation);
+bool issues_operation(const WorkloadSpec& spec, const protocols::Operation& operation);
 
 /// Returns the workload called `name`, or null if there is none.
 const WorkloadSpec* find_workload(std::string_view name);
@@ -147,7 +147,7 @@ const WorkloadSpec* find_workload(std::string_view name);
 /// Returns the name of the key with this 0-based index: x, y, z, k4, k5, ...
 std::string key_name(std::size_t key);
 /// Returns one read for each of the first `keys` keys.
-std::vector<protocols::Operation> read_of_each(std::size_t keys);
+std::vector<protocols::Operation> read_all_keys(std::size_t keys);
 
 /// Returns the k-th value (k starts at 1) written by the client with 0-based index `client`. Values
 /// are unique and easy to read: the 12th value of c3 is 1203. With 100 or more clients, the client

@@ -23,13 +23,15 @@ struct TokenRing {
   using Message = Token;
   static constexpr bool is_ring = true;
 
-  static State initial(Spot spot) { return {spot.self == 1 ? Holding::s1 : Holding::s0}; }
-  static void act(Spot spot, State& state, std::uint64_t, Outbox<Message>& outbox) {
+  static State initial(ProcessContext context) {
+    return {context.self == 1 ? Holding::s1 : Holding::s0};
+  }
+  static void act(ProcessContext context, State& state, std::uint64_t, Outbox<Message>& outbox) {
     if (state.state == Holding::s0) return;
     state.state = Holding::s0;
-    outbox.send(spot.after(1), Token{});
+    outbox.send(context.after(1), Token{});
   }
-  static void on(Spot, State& state, const Token&, Place, Outbox<Message>&) {
+  static void on(ProcessContext, State& state, const Token&, ProcessId, Outbox<Message>&) {
     state.state = Holding::s1;
   }
   static std::int64_t amount(const State& state) { return state.state == Holding::s1 ? 1 : 0; }

@@ -6,10 +6,10 @@
 
 namespace ordeal::protocols::chandy_lamport {
 
-struct Purse {
+struct Account {
   std::int64_t balance = 0;
 };
-BOOST_DESCRIBE_STRUCT(Purse, (), (balance))
+BOOST_DESCRIBE_STRUCT(Account, (), (balance))
 
 struct Transfer {
   std::int64_t amount = 0;
@@ -17,22 +17,24 @@ struct Transfer {
 BOOST_DESCRIBE_STRUCT(Transfer, (), (amount))
 
 struct Transfers {
-  using State = Purse;
+  using State = Account;
   using Message = Transfer;
   static constexpr bool is_ring = false;
-  static constexpr std::uint64_t kLargest = 40;
+  static constexpr std::uint64_t kMaxAmount = 40;
 
-  static State initial(Spot) { return {100}; }
-  static void act(Spot spot, State& purse, std::uint64_t choice, Outbox<Message>& outbox) {
-    const auto amount = static_cast<std::int64_t>(1 + choice / spot.count % kLargest);
-    if (amount > purse.balance) return;
-    purse.balance -= amount;
-    outbox.send(spot.other(choice), Transfer{amount});
+  static State initial(ProcessContext) { return {100}; }
+  static void act(ProcessContext context, State& account, std::uint64_t choice,
+                  Outbox<Message>& outbox) {
+    const auto amount = static_cast<std::int64_t>(1 + choice / context.count % kMaxAmount);
+    if (amount > account.balance) return;
+    account.balance -= amount;
+    outbox.send(context.other(choice), Transfer{amount});
   }
-  static void on(Spot, State& purse, const Transfer& transfer, Place, Outbox<Message>&) {
-    purse.balance += transfer.amount;
+  static void on(ProcessContext, State& account, const Transfer& transfer, ProcessId,
+                 Outbox<Message>&) {
+    account.balance += transfer.amount;
   }
-  static std::int64_t amount(const State& purse) { return purse.balance; }
+  static std::int64_t amount(const State& account) { return account.balance; }
   static std::int64_t amount(const Transfer& transfer) { return transfer.amount; }
 };
 

@@ -18,35 +18,36 @@ struct Worker {
 BOOST_DESCRIBE_STRUCT(Worker, (), (left, done))
 
 struct Work {
-  std::int64_t pieces = 0;
+  std::int64_t units = 0;
 };
-BOOST_DESCRIBE_STRUCT(Work, (), (pieces))
+BOOST_DESCRIBE_STRUCT(Work, (), (units))
 
 struct Diffusion {
   using State = Worker;
   using Message = Work;
   static constexpr bool is_ring = false;
-  static constexpr std::int64_t kPieces = 60;
+  static constexpr std::int64_t kTotalUnits = 60;
 
-  static State initial(Spot spot) { return {spot.self == 1 ? kPieces : 0, 0}; }
-  static void act(Spot spot, State& worker, std::uint64_t choice, Outbox<Message>& outbox) {
+  static State initial(ProcessContext context) { return {context.self == 1 ? kTotalUnits : 0, 0}; }
+  static void act(ProcessContext context, State& worker, std::uint64_t choice,
+                  Outbox<Message>& outbox) {
     if (worker.left == 0) return;
     --worker.left;
     ++worker.done;
-    const auto pieces = (worker.left + 1) / 2;
-    if (pieces == 0 || choice / spot.count % 3 == 0) return;
-    worker.left -= pieces;
-    outbox.send(spot.other(choice), Work{pieces});
+    const auto units = (worker.left + 1) / 2;
+    if (units == 0 || choice / context.count % 3 == 0) return;
+    worker.left -= units;
+    outbox.send(context.other(choice), Work{units});
   }
-  static void on(Spot, State& worker, const Work& work, Place, Outbox<Message>&) {
-    worker.left += work.pieces;
+  static void on(ProcessContext, State& worker, const Work& work, ProcessId, Outbox<Message>&) {
+    worker.left += work.units;
   }
   static std::int64_t amount(const State& worker) { return worker.left + worker.done; }
-  static std::int64_t amount(const Work& work) { return work.pieces; }
-  static std::string stable(const Global<Diffusion>& global) {
+  static std::int64_t amount(const Work& work) { return work.units; }
+  static std::string stable_property(const GlobalView<Diffusion>& global) {
     if (!global.are_channels_empty()) return "";
-    for (Place place = 1; place <= global.count(); ++place) {
-      if (global.of(place).left > 0) return "";
+    for (ProcessId process = 1; process <= global.count(); ++process) {
+      if (global.of(process).left > 0) return "";
     }
     return "terminated";
   }

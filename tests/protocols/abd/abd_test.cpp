@@ -9,7 +9,7 @@ namespace ordeal::tests::abd {
 namespace {
 
 using namespace quorums;
-using protocols::Ending;
+using protocols::OutcomeType;
 
 const protocols::ProtocolSpec kSpec = protocols::abd::spec();
 
@@ -17,9 +17,9 @@ TEST_CASE("any client reads the written value") {
   Cluster cluster(kSpec, {.nodes = 3});
   cluster.start();
   CHECK(cluster.perform(0, read("x")).value == std::nullopt);
-  CHECK(cluster.perform(0, write("x", 1)).ending == Ending::ok);
+  CHECK(cluster.perform(0, write("x", 1)).type == OutcomeType::ok);
   CHECK(cluster.perform(1, read("x")).value == 1);
-  CHECK(cluster.perform(1, write("x", 2)).ending == Ending::ok);
+  CHECK(cluster.perform(1, write("x", 2)).type == OutcomeType::ok);
   CHECK(cluster.perform(0, read("x")).value == 2);
   CHECK(cluster.perform(0, read("y")).value == std::nullopt);
   CHECK(cluster.error_message() == "");
@@ -29,7 +29,7 @@ TEST_CASE("a client contacts all replicas directly, without a coordinator") {
   Cluster cluster(kSpec, {.nodes = 3});
   cluster.start();
   const auto refused = cluster.perform(0, write("x", 1, "n1"));
-  CHECK(refused.ending == Ending::fail);
+  CHECK(refused.type == OutcomeType::fail);
   CHECK(refused.error == "asks all replicas, not one");
   CHECK(cluster.perform(1, read("x")).value == std::nullopt);
 }
@@ -39,20 +39,20 @@ TEST_CASE("the register tolerates an unavailable minority but not a majority") {
   cluster.start();
   cluster.isolate(1);
   cluster.isolate(2);
-  CHECK(cluster.perform(0, write("x", 1)).ending == Ending::ok);
+  CHECK(cluster.perform(0, write("x", 1)).type == OutcomeType::ok);
   CHECK(cluster.perform(1, read("x")).value == 1);
   cluster.isolate(3);
   const auto refused = cluster.perform(1, read("x"));
-  CHECK(refused.ending == Ending::fail);
+  CHECK(refused.type == OutcomeType::fail);
   CHECK(refused.error == "no majority");
-  CHECK(cluster.perform(1, write("x", 2)).ending == Ending::fail);  // no tag was chosen yet
+  CHECK(cluster.perform(1, write("x", 2)).type == OutcomeType::fail);  // no tag was chosen yet
   CHECK(cluster.error_message() == "");
 }
 
 TEST_CASE("acknowledged writes survive a replica crash") {
   Cluster cluster(kSpec, {.nodes = 3});
   cluster.start();
-  REQUIRE(cluster.perform(0, write("x", 1)).ending == Ending::ok);
+  REQUIRE(cluster.perform(0, write("x", 1)).type == OutcomeType::ok);
   cluster.world.run_for(1s);
   for (std::size_t i = 1; i <= 3; ++i)
     cluster.world.crash(cluster.id(i), sim::UnsyncedWrites::lose);
@@ -81,25 +81,26 @@ TEST_CASE("ABD keeps its properties under random faults") {
   for (std::uint64_t seed = 1; seed <= seeds(300, 20'000); ++seed) {
     CAPTURE(seed);
     Cluster cluster(kSpec, setup_for(seed));
-    cluster.undergo(many_faults(), read_or_write, 5s, 2s);
+    cluster.run_with_faults(many_faults(), read_or_write, 5s, 2s);
     REQUIRE(cluster.error_message() == "");
     CHECK(cluster.ok > 0);
     ok += cluster.ok;
-    ties += cluster.looks("writers-tied");
+    ties += cluster.checks("writers-tied");
   }
   CHECK(ok > 10'000);
   CHECK(ties > 0);
 }
 
 TEST_CASE("each broken ABD variant is caught") {
-  for (const Mistake& mistake : {Mistake{"read_without_write_back", "finished-is-on-majority", 5},
-                                 {"read_without_write_back", "later-is-not-older", 200},
-                                 {"write_without_read", "later-is-not-older", 5},
-                                 {"half_is_enough", "finished-is-on-majority", 5},
-                                 {"half_is_enough", "later-is-not-older", 50},
-                                 {"older_replaces_newer", "tags-never-go-back", 5},
-                                 {"update_without_sync", "tags-never-go-back", 50}}) {
-    expect_caught(kSpec, mistake, setup_for, read_or_write, 2s);
+  for (const BrokenVariant& broken_variant :
+       {BrokenVariant{"read_without_write_back", "finished-is-on-majority", 5},
+        {"read_without_write_back", "tags-follow-real-time", 200},
+        {"write_without_read", "tags-follow-real-time", 5},
+        {"quorum_of_half", "finished-is-on-majority", 5},
+        {"quorum_of_half", "tags-follow-real-time", 50},
+        {"older_replaces_newer", "tags-are-monotonic", 5},
+        {"update_without_sync", "tags-are-monotonic", 50}}) {
+    expect_caught(kSpec, broken_variant, setup_for, read_or_write, 2s);
   }
 }
 

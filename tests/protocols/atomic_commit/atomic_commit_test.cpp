@@ -12,7 +12,7 @@ namespace {
 
 using namespace quorums;
 using namespace protocols::atomic_commit;
-using protocols::Ending;
+using protocols::OutcomeType;
 
 const protocols::ProtocolSpec kSpec = protocols::atomic_commit::spec();
 
@@ -34,7 +34,8 @@ TEST_CASE("a transaction sees its own writes, and others see all of them") {
 TEST_CASE("committed data survives a crash of all nodes") {
   Cluster cluster(kSpec, {.nodes = 3});
   cluster.start();
-  REQUIRE(cluster.perform(0, transaction({writes("x", 1), writes("y", 2)})).ending == Ending::ok);
+  REQUIRE(cluster.perform(0, transaction({writes("x", 1), writes("y", 2)})).type ==
+          OutcomeType::ok);
   cluster.world.run_for(100ms);
   for (std::size_t i = 1; i <= 3; ++i)
     cluster.world.crash(cluster.id(i), sim::UnsyncedWrites::lose);
@@ -45,18 +46,20 @@ TEST_CASE("committed data survives a crash of all nodes") {
 }
 
 TEST_CASE("more acceptors than nodes are refused") {
-  CHECK(kSpec.object({}, 1) == "");
-  CHECK(kSpec.object({{"acceptors", "3"}}, 3) == "");
-  CHECK(kSpec.object({{"acceptors", "4"}}, 3) == "acceptors is 4, and there are 3 nodes");
+  CHECK(kSpec.validate_settings({}, 1) == "");
+  CHECK(kSpec.validate_settings({{"acceptors", "3"}}, 3) == "");
+  CHECK(kSpec.validate_settings({{"acceptors", "4"}}, 3) ==
+        "acceptors is 4, and there are 3 nodes");
 }
 
 TEST_CASE("commit and abort quorums intersect and are no larger than necessary") {
-  for (const std::string quorum : {"one", "majority", "all"}) {
+  for (const CommitQuorum quorum : {CommitQuorum::one, CommitQuorum::majority, CommitQuorum::all}) {
     Options options;
     options.protocol = Protocol::quorum;
     options.commit_quorum = quorum;
     for (std::size_t participants = 1; participants <= 6; ++participants) {
-      CHECK(options.to_commit(participants) + options.to_abort(participants) == participants + 1);
+      CHECK(options.commit_quorum_size(participants) + options.abort_quorum_size(participants) ==
+            participants + 1);
     }
   }
 }

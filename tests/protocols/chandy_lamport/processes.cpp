@@ -28,14 +28,14 @@ Processes::Processes(const Setup& setup)
   }
   properties_ = spec_.properties(cluster_);
   world.watch<spec::Assembled>(
-      [this](const spec::Assembled& fact, sim::Node&) { assembled.push_back(fact); });
-  world.watch<spec::Recorded>([this](const spec::Recorded& fact, sim::Node& node) {
-    states[node.id()] = fact.state.text({});
+      [this](const spec::Assembled& event, sim::Node&) { assembled.push_back(event); });
+  world.watch<spec::Recorded>([this](const spec::Recorded& event, sim::Node& node) {
+    states[node.id()] = event.state.text({});
   });
-  world.watch<spec::Finished>([this](const spec::Finished& fact, sim::Node& node) {
+  world.watch<spec::Finished>([this](const spec::Finished& event, sim::Node& node) {
     std::string& text = inputs[node.id()];
     text.clear();
-    for (const spec::Channel& channel : fact.channels) {
+    for (const spec::Channel& channel : event.channels) {
       for (const sim::Payload& message : channel.messages) text += message.text({});
     }
   });
@@ -44,8 +44,8 @@ Processes::Processes(const Setup& setup)
   for (const sim::NodeId node : cluster_.nodes) world.start(node);
 }
 
-void Processes::undergo(const sim::RandomFaults& faults, sim::Duration span,
-                        sim::Duration recovery) {
+void Processes::run_with_faults(const sim::RandomFaults& faults, sim::Duration span,
+                                sim::Duration recovery) {
   sim::FaultDriver driver(world, cluster_.nodes,
                           sim::draw_faults(world.decisions(), names_, {faults}, span));
   driver.arm();

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "protocols/chandy_lamport/facts.hpp"
+#include "protocols/chandy_lamport/events.hpp"
 #include "protocols/chandy_lamport/spec.hpp"
 #include "sim/faults/plan.hpp"
 #include "sim/faults/random_plan.hpp"
@@ -38,15 +38,16 @@ class Processes {
   sim::NodeId id(std::size_t number) const {
     return sim::NodeId{static_cast<std::uint32_t>(number - 1)};
   }
-  /// Sends the command `order` to process `number` so that it arrives at time `there_at`, given a
-  /// link latency of `latency`.
-  template <class Order>
-  void tell(std::size_t number, sim::Duration there_at, sim::Duration latency, Order order) {
-    world.kernel().at(sim::Time{there_at - latency},
-                      [this, number, order] { admin_->send(id(number), order); });
+  /// Sends the command `request` to process `number` so that it arrives at time `arrival_time`,
+  /// given a link latency of `latency`.
+  template <class AdminRequest>
+  void send_command_at(std::size_t number, sim::Duration arrival_time, sim::Duration latency,
+                       AdminRequest request) {
+    world.kernel().at(sim::Time{arrival_time - latency},
+                      [this, number, request] { admin_->send(id(number), request); });
   }
   /// Runs with `faults` for `span`, heals all faults and then runs for `recovery`.
-  void undergo(const sim::RandomFaults& faults, sim::Duration span, sim::Duration recovery);
+  void run_with_faults(const sim::RandomFaults& faults, sim::Duration span, sim::Duration recovery);
 
   /// Returns a description of the simulation failure or of the first violated property, or an empty
   /// string if there is neither.

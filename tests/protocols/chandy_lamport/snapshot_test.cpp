@@ -13,7 +13,7 @@ Setup two_processes(const std::string& variant = "") {
   Setup setup;
   setup.nodes = 2;
   setup.variant = variant;
-  setup.settings = {{"program", "token"}, {"pace", "0s"}, {"snapshot_every", "0s"}};
+  setup.settings = {{"program", "token"}, {"step_interval", "0s"}, {"snapshot_every", "0s"}};
   setup.network = links(10ms, 10ms);
   return setup;
 }
@@ -23,11 +23,11 @@ const std::string kS1 = "TokenState{state: s1}";
 
 // p sends the token and then starts a snapshot. q receives the token, sends it back and then
 // receives the marker.
-TEST_CASE("figure 48: the token is found in the channel back") {
+TEST_CASE("figure 48: the token is recorded in the return channel") {
   Processes processes(two_processes());
-  processes.tell(1, 10ms, kLatency, spec::Move{});          // token reaches q at 20 ms
-  processes.tell(1, 15ms, kLatency, spec::TakeSnapshot{});  // marker reaches q at 25 ms
-  processes.tell(2, 22ms, kLatency, spec::Move{});          // token reaches p at 32 ms
+  processes.send_command_at(1, 10ms, kLatency, spec::Move{});          // token reaches q at 20 ms
+  processes.send_command_at(1, 15ms, kLatency, spec::TakeSnapshot{});  // marker reaches q at 25 ms
+  processes.send_command_at(2, 22ms, kLatency, spec::Move{});          // token reaches p at 32 ms
   processes.world.run_for(100ms);
   REQUIRE(processes.assembled.size() == 1);
   CHECK(processes.states[processes.id(1)] == kS0);
@@ -35,14 +35,14 @@ TEST_CASE("figure 48: the token is found in the channel back") {
   CHECK(processes.inputs[processes.id(2)] == "");
   CHECK(processes.inputs[processes.id(1)] == "Token{}");
   CHECK(processes.error_message() == "");
-  CHECK(processes.property("channels-held-messages").looks == 1);
+  CHECK(processes.property("channels-held-messages").checks == 1);
 }
 
 TEST_CASE("footnote to figure 48: q records its state before forwarding the token") {
   Processes processes(two_processes());
-  processes.tell(1, 10ms, kLatency, spec::Move{});
-  processes.tell(1, 15ms, kLatency, spec::TakeSnapshot{});
-  processes.tell(2, 27ms, kLatency, spec::Move{});
+  processes.send_command_at(1, 10ms, kLatency, spec::Move{});
+  processes.send_command_at(1, 15ms, kLatency, spec::TakeSnapshot{});
+  processes.send_command_at(2, 27ms, kLatency, spec::Move{});
   processes.world.run_for(100ms);
   CHECK(processes.states[processes.id(1)] == kS0);
   CHECK(processes.states[processes.id(2)] == kS1);
@@ -54,9 +54,9 @@ TEST_CASE("footnote to figure 48: q records its state before forwarding the toke
 // Figures 46 and 47: global states that never occurred and that no execution can reach.
 TEST_CASE("without its channels the snapshot has no token") {
   Processes processes(two_processes("channels_not_recorded"));
-  processes.tell(1, 10ms, kLatency, spec::Move{});
-  processes.tell(1, 15ms, kLatency, spec::TakeSnapshot{});
-  processes.tell(2, 22ms, kLatency, spec::Move{});
+  processes.send_command_at(1, 10ms, kLatency, spec::Move{});
+  processes.send_command_at(1, 15ms, kLatency, spec::TakeSnapshot{});
+  processes.send_command_at(2, 22ms, kLatency, spec::Move{});
   processes.world.run_for(100ms);
   REQUIRE(processes.assembled.size() == 1);
   CHECK(processes.assembled[0].amount == 0);
@@ -68,14 +68,14 @@ TEST_CASE("without its channels the snapshot has no token") {
 
 TEST_CASE("with a marker behind the token the snapshot has two") {
   Processes processes(two_processes("marker_after_message"));
-  processes.tell(1, 10ms, kLatency, spec::TakeSnapshot{});
-  processes.tell(1, 15ms, kLatency, spec::Move{});
-  processes.tell(2, 60ms, kLatency, spec::Move{});  // makes q send its marker too
+  processes.send_command_at(1, 10ms, kLatency, spec::TakeSnapshot{});
+  processes.send_command_at(1, 15ms, kLatency, spec::Move{});
+  processes.send_command_at(2, 60ms, kLatency, spec::Move{});  // makes q send its marker too
   processes.world.run_for(100ms);
   CHECK(processes.states[processes.id(1)] == kS1);
   CHECK(processes.states[processes.id(2)] == kS1);
   CHECK(processes.breaks("cut-is-consistent"));
-  CHECK(!processes.breaks("formulations-agree"));
+  CHECK(!processes.breaks("cut-checks-agree"));
   CHECK(processes.breaks("start-reaches-snapshot"));
 }
 
@@ -84,8 +84,8 @@ TEST_CASE("where a marker overtakes the token the snapshot has none") {
   setup.network = links(10ms, 10ms, false);
   setup.overrides["net/n1>n2/Token/1/delay"] = "30ms";
   Processes processes(setup);
-  processes.tell(1, 10ms, kLatency, spec::Move{});          // token reaches q at 40 ms
-  processes.tell(1, 15ms, kLatency, spec::TakeSnapshot{});  // marker reaches q at 25 ms
+  processes.send_command_at(1, 10ms, kLatency, spec::Move{});          // token reaches q at 40 ms
+  processes.send_command_at(1, 15ms, kLatency, spec::TakeSnapshot{});  // marker reaches q at 25 ms
   processes.world.run_for(100ms);
   REQUIRE(processes.assembled.size() == 1);
   CHECK(processes.assembled[0].amount == 0);
@@ -93,11 +93,11 @@ TEST_CASE("where a marker overtakes the token the snapshot has none") {
   CHECK(processes.breaks("start-reaches-snapshot"));
 }
 
-TEST_CASE("a lost marker leaves the snapshot unfinished for ever") {
+TEST_CASE("a lost marker leaves the snapshot unfinished forever") {
   Setup setup = two_processes();
   setup.overrides["net/n1>n2/Marker/1/lost"] = "true";
   Processes processes(setup);
-  processes.tell(1, 10ms, kLatency, spec::TakeSnapshot{});
+  processes.send_command_at(1, 10ms, kLatency, spec::TakeSnapshot{});
   processes.world.run_for(3s);
   CHECK(processes.assembled.empty());
   CHECK(processes.breaks("snapshots-complete"));
@@ -105,7 +105,7 @@ TEST_CASE("a lost marker leaves the snapshot unfinished for ever") {
 
 TEST_CASE("a process that crashes in a snapshot records twice, if it comes back in time") {
   Processes processes(two_processes());
-  processes.tell(1, 10ms, kLatency, spec::TakeSnapshot{});  // marker reaches q at 20 ms
+  processes.send_command_at(1, 10ms, kLatency, spec::TakeSnapshot{});  // marker reaches q at 20 ms
   processes.world.run_for(15ms);
   processes.world.crash(processes.id(1));  // p has forgotten the snapshot when q's marker arrives
   processes.world.start(processes.id(1));
@@ -115,7 +115,7 @@ TEST_CASE("a process that crashes in a snapshot records twice, if it comes back 
 
 TEST_CASE("a process that restarts too late leaves the snapshot incomplete") {
   Processes processes(two_processes());
-  processes.tell(1, 10ms, kLatency, spec::TakeSnapshot{});
+  processes.send_command_at(1, 10ms, kLatency, spec::TakeSnapshot{});
   processes.world.run_for(15ms);
   processes.world.crash(processes.id(2));
   processes.world.run_for(10ms);
@@ -133,7 +133,7 @@ TEST_CASE("every process completes its wait if all messages are delivered") {
   SUBCASE("messages delivered") {
     processes.world.run_for(2s);
     CHECK(processes.error_message() == "");
-    CHECK(processes.property("everybody-is-served").looks == 3);
+    CHECK(processes.property("no-starvation").checks == 3);
   }
   // The first requester waits for a message from n3, and all others wait for that requester.
   SUBCASE("messages not delivered") {
@@ -143,8 +143,8 @@ TEST_CASE("every process completes its wait if all messages are delivered") {
     rule.cut = true;
     processes.world.network().add_rule(rule);
     processes.world.run_for(2s);
-    CHECK(processes.property("everybody-is-served").broken == 3);
-    CHECK(processes.error_message() == "everybody-is-served: n1 never got what it was waiting for");
+    CHECK(processes.property("no-starvation").broken == 3);
+    CHECK(processes.error_message() == "no-starvation: n1 was never served (starvation)");
   }
 }
 
@@ -156,7 +156,7 @@ Setup random_setup(std::uint64_t seed, const std::string& program) {
   setup.nodes = program == "token" ? 2 + seed % 4 : 3 + seed % 3;
   setup.settings = {{"program", program},
                     {"initiators", seed % 2 == 0 ? "1" : "3"},
-                    {"pace", seed % 3 == 0 ? "1ms..5ms" : "1ms..40ms"},
+                    {"step_interval", seed % 3 == 0 ? "1ms..5ms" : "1ms..40ms"},
                     {"snapshot_every", "20ms..200ms"}};
   setup.network = links(1ms, seed % 5 == 0 ? 200ms : 20ms);
   return setup;
@@ -166,11 +166,11 @@ Setup random_setup(std::uint64_t seed, const std::string& program) {
 sim::RandomFaults tolerated_faults() {
   sim::RandomFaults faults;
   faults.id = "1";
-  faults.every_least = 100ms;
-  faults.every_greatest = 500ms;
+  faults.every_min = 100ms;
+  faults.every_max = 500ms;
   faults.kinds = {"pause", "clock", "slow", "reorder"};
-  faults.lasts_least = 50ms;
-  faults.lasts_greatest = 500ms;
+  faults.lasts_min = 50ms;
+  faults.lasts_max = 500ms;
   return faults;
 }
 
@@ -180,12 +180,12 @@ TEST_CASE("Chandy-Lamport keeps its properties over many seeds") {
   for (std::uint64_t seed = 1; seed <= seeds(60, 20'000); ++seed) {
     CAPTURE(seed);
     Processes processes(random_setup(seed, programs[seed % 5]));
-    processes.undergo(tolerated_faults(), 1s, 2s);
+    processes.run_with_faults(tolerated_faults(), 1s, 2s);
     REQUIRE(processes.error_message() == "");
     for (const char* name :
          {"snapshot-reaches-end", "channels-held-messages", "snapshots-overlapped",
-          "cut-was-no-instant", "stable-was-detected", "true-is-detected"}) {
-      looks[name] += processes.property(name).looks;
+          "cut-not-instantaneous", "stable-was-detected", "detection-is-complete"}) {
+      looks[name] += processes.property(name).checks;
     }
   }
   for (const auto& look : looks) CHECK_MESSAGE(look.second > 20, look.first);
@@ -206,8 +206,8 @@ TEST_CASE("a cut is consistent by the messages exactly if it is by vector clocks
     setup.variant = variants[seed / 10 % 5];
     Processes processes(setup);
     processes.world.run_for(500ms);
-    REQUIRE(!processes.breaks("formulations-agree"));
-    looks += processes.property("formulations-agree").looks;
+    REQUIRE(!processes.breaks("cut-checks-agree"));
+    looks += processes.property("cut-checks-agree").checks;
     inconsistent += processes.property("cut-is-consistent").broken;
   }
   MESSAGE("cuts: " << looks << ", inconsistent: " << inconsistent);
@@ -232,7 +232,7 @@ TEST_CASE("each broken Chandy-Lamport variant is caught") {
   expect_caught("marker_after_message", "cut-is-consistent", 3);
   expect_caught("channels_not_recorded", "channels-are-exact", 3);
   expect_caught("channels_not_recorded", "amount-is-conserved", 3);
-  expect_caught("channels_not_recorded", "detected-is-true", 50, "work");
+  expect_caught("channels_not_recorded", "detection-is-sound", 50, "work");
   expect_caught("markers_not_forwarded", "snapshots-complete", 3);
   expect_caught("snapshots_mixed_up", "channels-are-exact", 10);
 }
@@ -243,7 +243,7 @@ TEST_CASE("two runs with the same seed are identical") {
     std::uint64_t digests[2];
     for (std::uint64_t& digest : digests) {
       Processes processes(random_setup(seed, "locks"));
-      processes.undergo(tolerated_faults(), 500ms, 500ms);
+      processes.run_with_faults(tolerated_faults(), 500ms, 500ms);
       digest = processes.world.trace().digest();
     }
     CHECK(digests[0] == digests[1]);

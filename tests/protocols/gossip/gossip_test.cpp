@@ -10,8 +10,8 @@ namespace {
 
 using namespace quorums;
 using namespace protocols::gossip;
-using protocols::Ending;
 using protocols::Function;
+using protocols::OutcomeType;
 
 const protocols::ProtocolSpec kSpec = protocols::gossip::spec();
 
@@ -28,11 +28,11 @@ Value some_value(std::uint64_t seed) {
     if (random_bits % 2 == 0) continue;
     const sim::NodeId node{static_cast<std::uint32_t>(i % 3)};
     const auto number = static_cast<std::int64_t>(i);
-    Value change;
-    change.tallies[node] = {i, i / 2};
-    change.elements[{node, i}] = {number % 5, random_bits % 3 == 0};
-    change.written = {number / 4, node, number};
-    merge(value, change);
+    Value delta;
+    delta.counters[node] = {i, i / 2};
+    delta.elements[{node, i}] = {number % 5, random_bits % 3 == 0};
+    delta.register_state = {number / 4, node, number};
+    merge(value, delta);
   }
   return value;
 }
@@ -55,12 +55,12 @@ TEST_CASE("CRDT merge is commutative, associative and idempotent") {
 TEST_CASE("a counter includes every node's increments, even after all nodes crash") {
   Cluster cluster(kSpec, {.nodes = 3});
   cluster.start();
-  REQUIRE(cluster.perform(0, add("x", 5, "n1")).ending == Ending::ok);
-  REQUIRE(cluster.perform(1, add("x", -7, "n2")).ending == Ending::ok);
+  REQUIRE(cluster.perform(0, add("x", 5, "n1")).type == OutcomeType::ok);
+  REQUIRE(cluster.perform(1, add("x", -7, "n2")).type == OutcomeType::ok);
   for (std::size_t i = 1; i <= 3; ++i)
     cluster.world.crash(cluster.id(i), sim::UnsyncedWrites::lose);
   cluster.start();
-  REQUIRE(cluster.perform(0, add("x", 1, "n1")).ending == Ending::ok);
+  REQUIRE(cluster.perform(0, add("x", 1, "n1")).type == OutcomeType::ok);
   cluster.world.run_for(2s);
   for (const char* node : {"n1", "n2", "n3"}) {
     CHECK(cluster.perform(2, read("x", node)).value == -1);
@@ -86,8 +86,9 @@ TEST_CASE("a set write replaces only the elements that its node has observed") {
   CHECK(cluster.error_message() == "");
 }
 
-TEST_CASE("phi grows with the silence, and more slowly where heartbeats are rare") {
-  Arrivals arrivals(0s, 100ms);
+TEST_CASE(
+    "phi grows with the time since the last heartbeat, and more slowly if heartbeats are rare") {
+  ArrivalWindow arrivals(0s, 100ms);
   CHECK_FALSE(arrivals.reaches(8, 1842ms));  // 8 * ln 10 = 18.42 intervals
   CHECK(arrivals.reaches(8, 1843ms));
   for (int i = 1; i <= 32; ++i) arrivals.add(i * 200ms, 500ms);
@@ -105,25 +106,25 @@ TEST_CASE("an operation that the data type does not support is rejected") {
 TEST_CASE("an isolated node is declared dead, and alive again when it reconnects") {
   Cluster cluster(kSpec, {.nodes = 4});
   cluster.start();
-  const auto holds_dead = [&](std::size_t who, std::size_t whom) {
-    return cluster.node(who).program<Peer>()->members().holds_dead(cluster.id(whom));
+  const auto considers_dead = [&](std::size_t observer, std::size_t subject) {
+    return cluster.node(observer).program<Peer>()->members().considers_dead(cluster.id(subject));
   };
   cluster.world.run_for(10ms);
   const std::uint32_t cut = cluster.isolate(4);
-  CHECK(cluster.run_until([&] { return holds_dead(1, 4) && holds_dead(4, 1); }, 3s));
+  CHECK(cluster.run_until([&] { return considers_dead(1, 4) && considers_dead(4, 1); }, 3s));
   cluster.heal(cut);
-  CHECK(cluster.run_until([&] { return !holds_dead(1, 4) && !holds_dead(4, 1); }, 3s));
-  CHECK_FALSE(holds_dead(1, 2));
+  CHECK(cluster.run_until([&] { return !considers_dead(1, 4) && !considers_dead(4, 1); }, 3s));
+  CHECK_FALSE(considers_dead(1, 2));
 }
 
 TEST_CASE("a node that other nodes can reach is not suspected") {
   for (const std::string helpers : {"0", "2"}) {
-    Cluster cluster(kSpec, {.nodes = 4, .settings = {{"helpers", helpers}}});
+    Cluster cluster(kSpec, {.nodes = 4, .settings = {{"indirect_probes", helpers}}});
     cluster.start();
     cluster.cut(sim::LinkSet::between({{cluster.id(1)}, {cluster.id(2)}}));
     cluster.world.run_for(5s);
     const auto& members = cluster.node(1).program<Peer>()->members().members();
-    CHECK((members.at(cluster.id(2)).belief.incarnation > 0) == (helpers == "0"));
+    CHECK((members.at(cluster.id(2)).status.incarnation > 0) == (helpers == "0"));
   }
 }
 

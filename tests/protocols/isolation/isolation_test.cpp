@@ -12,7 +12,7 @@ namespace {
 
 using namespace quorums;
 using namespace protocols::isolation;
-using protocols::Ending;
+using protocols::OutcomeType;
 
 const protocols::ProtocolSpec kSpec = protocols::isolation::spec();
 
@@ -36,7 +36,8 @@ TEST_CASE("a transaction sees its own writes, in their order, however it is isol
 TEST_CASE("only committed data survives a crash") {
   Cluster cluster(kSpec, {.nodes = 1});
   cluster.start();
-  REQUIRE(cluster.perform(0, transaction({appends("x", 1), appends("y", 1)})).ending == Ending::ok);
+  REQUIRE(cluster.perform(0, transaction({appends("x", 1), appends("y", 1)})).type ==
+          OutcomeType::ok);
   cluster.begin(1, transaction({appends("x", 2), appends("y", 2)}));
   const auto has_begun = [&] {
     const Store* store = cluster.node(1).program<Store>();
@@ -52,8 +53,8 @@ TEST_CASE("only committed data survives a crash") {
 }
 
 TEST_CASE("the store is one node") {
-  CHECK(kSpec.object({}, 1) == "");
-  CHECK(kSpec.object({}, 3) == "the store needs exactly one node, but there are 3");
+  CHECK(kSpec.validate_settings({}, 1) == "");
+  CHECK(kSpec.validate_settings({}, 3) == "the store needs exactly one node, but there are 3");
 }
 
 Setup setup_for(std::uint64_t seed) {
@@ -76,11 +77,11 @@ TEST_CASE("every concurrency control method keeps its properties under random fa
   for (std::uint64_t seed = 1; seed <= seeds(200, 20'000); ++seed) {
     CAPTURE(seed);
     Cluster cluster(kSpec, setup_for(seed));
-    cluster.undergo(faults, random_transaction, 5s, 3s);
+    cluster.run_with_faults(faults, random_transaction, 5s, 3s);
     REQUIRE(cluster.error_message() == "");
     ok += cluster.ok;
-    waited += cluster.looks("waited-for-a-lock");
-    found += cluster.looks("pivot-was-found");
+    waited += cluster.checks("waited-for-a-lock");
+    found += cluster.checks("pivot-was-found");
   }
   CHECK(ok > 5'000);
   CHECK(waited > 0);

@@ -8,9 +8,9 @@ namespace ordeal::tests::lease_lock {
 namespace {
 
 using namespace quorums;
-using protocols::Ending;
 using protocols::Function;
 using protocols::Operation;
+using protocols::OutcomeType;
 
 const protocols::ProtocolSpec kSpec = protocols::lease_lock::spec();
 
@@ -29,19 +29,19 @@ TEST_CASE("a lock has one holder until it is released") {
   cluster.start();
   CHECK(cluster.perform(0, acquire("x")).value == 1);
   const auto refused = cluster.perform(1, acquire("x"));
-  CHECK(refused.ending == Ending::fail);
+  CHECK(refused.type == OutcomeType::fail);
   CHECK(refused.is_refusal);
   CHECK(cluster.perform(1, acquire("y")).value == 2);
-  CHECK(cluster.perform(0, release("x")).ending == Ending::ok);
+  CHECK(cluster.perform(0, release("x")).type == OutcomeType::ok);
   CHECK(cluster.perform(1, acquire("x")).value == 3);
   CHECK(cluster.error_message() == "");
 }
 
-TEST_CASE("a lease ends by itself, and its holder knows") {
+TEST_CASE("a lease expires, and its holder detects the expiry") {
   Cluster cluster(kSpec, patient(3s));
   cluster.start();
   CHECK(cluster.perform(0, acquire("x")).value == 1);
-  CHECK(cluster.perform(0, write("x", 5)).ending == Ending::ok);
+  CHECK(cluster.perform(0, write("x", 5)).type == OutcomeType::ok);
   CHECK(cluster.perform(1, acquire("x")).value == 2);  // waits for the lease to expire
   CHECK(cluster.perform(0, write("x", 6)).error == "the lease has run out");
   CHECK(cluster.perform(0, release("x")).error == "the lease has run out");
@@ -59,7 +59,7 @@ TEST_CASE("a lock server that restarts grants nothing for the length of a lease"
     cluster.world.crash(cluster.id(1), sim::UnsyncedWrites::lose);
     cluster.start();
     const bool waits = setup.variant.empty();
-    CHECK((cluster.perform(1, acquire("x")).ending == Ending::fail) == waits);
+    CHECK((cluster.perform(1, acquire("x")).type == OutcomeType::fail) == waits);
     CHECK(cluster.error_message().empty() == waits);
   }
 }

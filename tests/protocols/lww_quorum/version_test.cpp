@@ -61,18 +61,18 @@ TEST_CASE("figure 43: with an entry for each client, too, nothing is lost") {
   CHECK(count_after(per_client, {v, w, z}) == 1);
 }
 
-TEST_CASE("the later timestamp wins, and the writer's name breaks ties") {
-  const Precedence by_stamp{Order::lamport, true};
+TEST_CASE("the later timestamp wins, and the writer id breaks ties") {
+  const Precedence by_timestamp{Order::lamport, true};
   Version a = version(1, {}, {});
   Version b = version(2, {}, {});
-  a.stamp = 7;
-  b.stamp = 8;
-  CHECK(by_stamp.replaces(b, a));
-  CHECK_FALSE(by_stamp.replaces(a, b));
-  a.stamp = 8;
-  CHECK(by_stamp.replaces(b, a));
-  CHECK_FALSE(by_stamp.replaces(a, b));
-  CHECK_FALSE(by_stamp.replaces(a, a));
+  a.timestamp = 7;
+  b.timestamp = 8;
+  CHECK(by_timestamp.replaces(b, a));
+  CHECK_FALSE(by_timestamp.replaces(a, b));
+  a.timestamp = 8;
+  CHECK(by_timestamp.replaces(b, a));
+  CHECK_FALSE(by_timestamp.replaces(a, b));
+  CHECK_FALSE(by_timestamp.replaces(a, a));
 }
 
 // A version supersedes another exactly if its writer had seen it, so the comparison rules of dotted
@@ -126,7 +126,7 @@ TEST_CASE("merging is idempotent and commutative") {
       for (std::uint64_t i = 1; i <= 12; ++i) {
         const std::uint64_t at = random_below(state, 3);
         Version made = version(i, {at + 1, ++counts[at]}, {});
-        made.stamp = random_below(state, 6);
+        made.timestamp = random_below(state, 6);
         if (random_below(state, 2) == 0) made.context = context_of(replicas[at]);
         all.push_back(made);
         precedence.merge(replicas[at], {made});

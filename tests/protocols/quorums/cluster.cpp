@@ -86,7 +86,7 @@ protocols::Outcome Cluster::perform(int process, const protocols::Operation& ope
 std::string Cluster::operate(const protocols::Command& command) {
   sim::Node& admin = client_machine(99);
   std::optional<std::string> error_message;
-  admin.spawn("operator", [&] { error_message = spec_.operate(cluster_, admin, command); });
+  admin.spawn("operator", [&] { error_message = spec_.run_command(cluster_, admin, command); });
   run_until([&] { return error_message.has_value(); }, 3600s);
   return error_message.value_or("no end");
 }
@@ -97,8 +97,8 @@ void Cluster::work(int process, const Next& next) {
   auto client = spec_.client(cluster_, machine, number, client_options_);
   for (std::int64_t i = 1; working_; ++i) {
     const auto outcome = client->perform(next(machine, (process + 1) * 1'000'000 + i));
-    if (outcome.ending == protocols::Ending::ok) ++ok;
-    if (outcome.ending == protocols::Ending::info) {
+    if (outcome.type == protocols::OutcomeType::ok) ++ok;
+    if (outcome.type == protocols::OutcomeType::info) {
       number += kProcesses;
       client = spec_.client(cluster_, machine, number, client_options_);
     }
@@ -106,8 +106,8 @@ void Cluster::work(int process, const Next& next) {
   }
 }
 
-void Cluster::undergo(const sim::RandomFaults& faults, const Next& next, sim::Duration span,
-                      sim::Duration recovery) {
+void Cluster::run_with_faults(const sim::RandomFaults& faults, const Next& next, sim::Duration span,
+                              sim::Duration recovery) {
   sim::FaultDriver driver(world, cluster_.nodes,
                           sim::draw_faults(world.decisions(), names_, {faults}, span));
   driver.arm();
@@ -134,7 +134,7 @@ std::string Cluster::error_message() {
 
 std::uint64_t Cluster::looks(const std::string& name) const {
   for (const protocols::Property& property : properties_->all()) {
-    if (property.name == name) return property.looks;
+    if (property.name == name) return property.checks;
   }
   return 0;
 }
@@ -142,7 +142,7 @@ std::uint64_t Cluster::looks(const std::string& name) const {
 std::uint64_t Cluster::broken(const std::string& name) {
   error_message();
   for (const protocols::Property& property : properties_->all()) {
-    if (property.name == name) return property.broken;
+    if (property.name == name) return property.violations;
   }
   return 0;
 }
@@ -154,12 +154,12 @@ std::uint64_t seeds(std::uint64_t usual, std::uint64_t nightly) {
 sim::RandomFaults many_faults() {
   sim::RandomFaults faults;
   faults.id = "1";
-  faults.every_least = 200ms;
-  faults.every_greatest = 1s;
+  faults.every_min = 200ms;
+  faults.every_max = 1s;
   faults.kinds = {"partition", "isolate", "one_way", "crash",     "pause",
                   "clock",     "slow",    "loss",    "duplicate", "reorder"};
-  faults.lasts_least = 200ms;
-  faults.lasts_greatest = 2s;
+  faults.lasts_min = 200ms;
+  faults.lasts_max = 2s;
   return faults;
 }
 
@@ -172,18 +172,18 @@ sim::NetworkOptions bad_network() {
   return network;
 }
 
-void expect_caught(const protocols::ProtocolSpec& spec, const Mistake& mistake,
+void expect_caught(const protocols::ProtocolSpec& spec, const BrokenVariant& broken_variant,
                    Setup (*setup_for)(std::uint64_t seed), const Cluster::Next& next,
                    sim::Duration recovery) {
-  CAPTURE(mistake.variant);
-  for (std::uint64_t seed = 1; seed <= mistake.within; ++seed) {
+  CAPTURE(broken_variant.variant);
+  for (std::uint64_t seed = 1; seed <= broken_variant.within; ++seed) {
     Setup setup = setup_for(seed);
-    setup.variant = mistake.variant;
+    setup.variant = broken_variant.variant;
     Cluster cluster(spec, setup);
-    cluster.undergo(many_faults(), next, 5s, recovery);
-    if (cluster.broken(mistake.property) > 0) return;
+    cluster.run_with_faults(many_faults(), next, 5s, recovery);
+    if (cluster.broken(broken_variant.property) > 0) return;
   }
-  FAIL("no seed up to ", mistake.within, " breaks ", mistake.property);
+  FAIL("no seed up to ", broken_variant.within, " breaks ", broken_variant.property);
 }
 
 }  // namespace ordeal::tests::quorums

@@ -51,7 +51,7 @@ class Cluster {
   /// rule id to pass to heal().
   std::uint32_t isolate(std::size_t number) { return cut(sim::LinkSet::touching({id(number)})); }
   std::uint32_t cut(const sim::LinkSet& links);
-  void heal(std::uint32_t rule) { world.network().lift_rule(rule); }
+  void heal(std::uint32_t rule) { world.network().remove_rule(rule); }
 
   /// Performs `operation` as client `process` and runs the simulation until it completes.
   protocols::Outcome perform(int process, const protocols::Operation& operation);
@@ -68,9 +68,9 @@ class Cluster {
   using Next = std::function<protocols::Operation(sim::Node& machine, std::int64_t fresh)>;
   /// Runs clients with operations from `next` under seeded random faults for `span`, heals all
   /// faults and then runs for `recovery`.
-  void undergo(const sim::RandomFaults& faults, const Next& next, sim::Duration span,
-               sim::Duration recovery);
-  std::size_t ok = 0;  ///< number of successful operations in undergo()
+  void run_with_faults(const sim::RandomFaults& faults, const Next& next, sim::Duration span,
+                       sim::Duration recovery);
+  std::size_t ok = 0;  ///< number of successful operations in run_with_faults()
 
   /// Returns a description of the simulation failure or of the first violated property, or an empty
   /// string if there is neither.
@@ -102,14 +102,14 @@ sim::RandomFaults many_faults();
 sim::NetworkOptions bad_network();
 
 /// A broken variant and the property that it must violate for some seed from 1 to `within`.
-struct Mistake {
+struct BrokenVariant {
   std::string variant;
   std::string property;
   std::uint64_t within;
 };
 /// Fails the test unless the variant violates the property for one of its seeds. Each run has 5 s
 /// of many_faults(), followed by `recovery`.
-void expect_caught(const protocols::ProtocolSpec& spec, const Mistake& mistake,
+void expect_caught(const protocols::ProtocolSpec& spec, const BrokenVariant& broken_variant,
                    Setup (*setup_for)(std::uint64_t seed), const Cluster::Next& next,
                    sim::Duration recovery = 3s);
 

@@ -80,7 +80,7 @@ sim::Node& Cluster::machine(const std::string& name) {
 
 void Cluster::operate(const protocols::Command& command) {
   sim::Node& admin = machine("operator");
-  admin.spawn("operate", [this, &admin, command] { spec_.operate(cluster_, admin, command); });
+  admin.spawn("operate", [this, &admin, command] { spec_.run_command(cluster_, admin, command); });
 }
 
 protocols::Outcome Cluster::perform(int process, const protocols::Operation& operation) {
@@ -109,7 +109,7 @@ void Cluster::run_process(int process, sim::Node& machine, sim::Time until, int 
     const std::string key(1, static_cast<char>('x' + which));
     const std::int64_t fresh = (process + 1) * 1'000'000 + i;
     const std::uint64_t kind = machine.draw_below("kind", 4);
-    Seen seen;
+    ObservedOperation seen;
     seen.process = process;
     seen.operation = kind < 2 ? read(key) : write(key, fresh);
     if (kind == 3 && last_seen.contains(key)) seen.operation = cas(key, last_seen[key], fresh);
@@ -118,8 +118,8 @@ void Cluster::run_process(int process, sim::Node& machine, sim::Time until, int 
     history.push_back(seen);
     history[place].outcome = client->perform(seen.operation);
     const protocols::Outcome& outcome = history[place].outcome;
-    if (outcome.ending != protocols::Ending::info) history[place].returned = world.now();
-    if (outcome.ending == protocols::Ending::ok && kind < 2 && outcome.value) {
+    if (outcome.type != protocols::OutcomeType::info) history[place].returned = world.now();
+    if (outcome.type == protocols::OutcomeType::ok && kind < 2 && outcome.value) {
       last_seen[key] = *outcome.value;
     }
     machine.sleep(machine.draw("pause", sim::Distribution::uniform(0ms, 20ms)));
@@ -127,8 +127,8 @@ void Cluster::run_process(int process, sim::Node& machine, sim::Time until, int 
 }
 
 std::string Cluster::error_message() const {
-  const std::string told = violation_message_of(world, *properties_);
-  return told.empty() ? impossible_read(history) : told;
+  const std::string violation = violation_message_of(world, *properties_);
+  return violation.empty() ? find_stale_read(history) : violation;
 }
 
 std::vector<std::string> Cluster::violated() const {
@@ -136,13 +136,13 @@ std::vector<std::string> Cluster::violated() const {
   for (const protocols::Property& property : properties_->all()) {
     if (property.is_violated()) names.push_back(property.name);
   }
-  if (!impossible_read(history).empty()) names.push_back("history");
+  if (!find_stale_read(history).empty()) names.push_back("history");
   return names;
 }
 
 std::uint64_t Cluster::looks(const std::string& name) const {
   for (const protocols::Property& property : properties_->all()) {
-    if (property.name == name) return property.looks;
+    if (property.name == name) return property.checks;
   }
   return 0;
 }
@@ -156,10 +156,11 @@ struct Observation {
   sim::Time end;
 };
 
-std::vector<Observation> observations(const std::vector<Seen>& history, const std::string& key) {
+std::vector<Observation> observations(const std::vector<ObservedOperation>& history,
+                                      const std::string& key) {
   std::vector<Observation> found;
-  for (const Seen& seen : history) {
-    if (seen.operation.key != key || seen.outcome.ending != protocols::Ending::ok) continue;
+  for (const ObservedOperation& seen : history) {
+    if (seen.operation.key != key || seen.outcome.type != protocols::OutcomeType::ok) continue;
     if (seen.operation.function == protocols::Function::read) {
       found.push_back({seen.outcome.value, seen.invoked, seen.returned});
     } else {
@@ -178,12 +179,12 @@ std::string text_of(const std::optional<std::int64_t>& value) {
 
 }  // namespace
 
-std::string impossible_read(const std::vector<Seen>& history) {
+std::string find_stale_read(const std::vector<ObservedOperation>& history) {
   for (const std::string key : {"x", "y", "z"}) {
     std::map<std::int64_t, sim::Time> written;  // value -> invocation time of its write
-    for (const Seen& seen : history) {
+    for (const ObservedOperation& seen : history) {
       if (seen.operation.key == key && seen.operation.function != protocols::Function::read &&
-          seen.outcome.ending != protocols::Ending::fail) {
+          seen.outcome.type != protocols::OutcomeType::fail) {
         written[seen.operation.value] = seen.invoked;
       }
     }
@@ -192,7 +193,7 @@ std::string impossible_read(const std::vector<Seen>& history) {
               [](const Observation& a, const Observation& b) { return a.begin < b.begin; });
     for (const Observation& later : all) {
       if (later.value && (!written.contains(*later.value) || written[*later.value] > later.end)) {
-        return key + " is " + text_of(later.value) + ", which nobody wrote";
+        return key + " is " + text_of(later.value) + ", which no client wrote";
       }
       // Values are unique, so an overwritten value can never reappear.
       std::optional<sim::Time> other_begin;  // latest start of another value before `later`

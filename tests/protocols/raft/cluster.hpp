@@ -31,7 +31,7 @@ struct Setup {
 };
 
 /// One operation as its client observed it.
-struct Seen {
+struct ObservedOperation {
   int process = 0;
   protocols::Operation operation;
   protocols::Outcome outcome;
@@ -70,7 +70,7 @@ class Cluster {
   /// pass to heal().
   std::uint32_t isolate(std::size_t number);
   std::uint32_t cut(const sim::LinkSet& links);
-  void heal(std::uint32_t cut) { world.network().lift_rule(cut); }
+  void heal(std::uint32_t cut) { world.network().remove_rule(cut); }
 
   /// Performs `operation` as client `process` and runs the simulation until it completes.
   protocols::Outcome perform(int process, const protocols::Operation& operation);
@@ -80,7 +80,7 @@ class Cluster {
   /// Starts a client on its own machine that issues random reads, writes and CAS operations until
   /// `until`.
   void start_process(int process, sim::Time until, int keys = 2);
-  std::vector<Seen> history;
+  std::vector<ObservedOperation> history;
 
   /// Returns a description of the first violated property, a simulation failure or a
   /// non-linearizable read. Empty if there is none.
@@ -106,7 +106,7 @@ class Cluster {
 /// Returns the reason why a key-value history with unique writes is not linearizable, or an empty
 /// string if none was found. The check is sound but incomplete: it compares only operations that
 /// are ordered in real time.
-std::string impossible_read(const std::vector<Seen>& history);
+std::string find_stale_read(const std::vector<ObservedOperation>& history);
 
 /// Returns the number of seeds to run: `nightly` if `ORDEAL_NIGHTLY` is set, otherwise `usual`.
 std::uint64_t seeds(std::uint64_t usual, std::uint64_t nightly);

@@ -6,13 +6,13 @@
 namespace ordeal::tests::raft {
 namespace {
 
-using protocols::Ending;
+using protocols::OutcomeType;
 
 TEST_CASE("the snapshot interval bounds the log length, in memory and on disk") {
   Cluster cluster({.servers = 3, .settings = {{"snapshot_every", "100"}}});
   cluster.start();
   for (std::int64_t i = 1; i <= 3000; ++i) {
-    REQUIRE(cluster.perform(0, write("x", i)).ending == Ending::ok);
+    REQUIRE(cluster.perform(0, write("x", i)).type == OutcomeType::ok);
   }
   cluster.world.run_for(200ms);
   for (std::size_t i = 1; i <= 3; ++i) {
@@ -22,28 +22,29 @@ TEST_CASE("the snapshot interval bounds the log length, in memory and on disk") 
     CHECK(cluster.node(i).disk().size("log") + cluster.node(i).disk().size("log.2") < 12'000);
     CHECK(cluster.raft(i)->machine().read("x") == 3000);
   }
-  CHECK(cluster.looks("snapshot-installed") == 0);  // no server fell far behind
+  CHECK(cluster.checks("snapshot-installed") == 0);  // no server fell far behind
   CHECK(cluster.error_message() == "");
 }
 
 TEST_CASE("a lagging follower receives the snapshot in chunks, then the later entries") {
-  for (const std::string piece_max : {"7", "1000"}) {
-    CAPTURE(piece_max);
+  for (const std::string snapshot_chunk_max : {"7", "1000"}) {
+    CAPTURE(snapshot_chunk_max);
     Cluster cluster(
-        {.servers = 3, .settings = {{"snapshot_every", "10"}, {"piece_max", piece_max}}});
+        {.servers = 3,
+         .settings = {{"snapshot_every", "10"}, {"snapshot_chunk_max", snapshot_chunk_max}}});
     cluster.start();
     REQUIRE(cluster.run_until_leader());
     const std::size_t away = cluster.leader() % 3 + 1;
     cluster.world.crash(cluster.id(away));
     for (std::int64_t i = 1; i <= 45; ++i) {
-      REQUIRE(cluster.perform(0, write(i % 2 == 0 ? "x" : "y", i)).ending == Ending::ok);
+      REQUIRE(cluster.perform(0, write(i % 2 == 0 ? "x" : "y", i)).type == OutcomeType::ok);
     }
     cluster.world.start(cluster.id(away));
     cluster.world.run_for(500ms);
     CHECK(cluster.raft(away)->log().before_first() >= 30);
     CHECK(cluster.raft(away)->machine().read("x") == 44);
     CHECK(cluster.raft(away)->machine().read("y") == 45);
-    CHECK(cluster.looks("snapshot-installed") == 1);
+    CHECK(cluster.checks("snapshot-installed") == 1);
     // The snapshot survives a crash, without any help from other servers.
     cluster.world.crash(cluster.id(away), sim::UnsyncedWrites::lose);
     cluster.isolate(away);

@@ -6,7 +6,7 @@
 namespace ordeal::tests::raft {
 namespace {
 
-using protocols::Ending;
+using protocols::OutcomeType;
 using protocols::raft::Role;
 
 TEST_CASE("a quiet cluster elects one leader and keeps it") {
@@ -29,7 +29,7 @@ TEST_CASE("a quiet cluster elects one leader and keeps it") {
 TEST_CASE("one server alone is its own majority") {
   Cluster cluster({.servers = 1});
   cluster.start();
-  CHECK(cluster.perform(0, write("x", 1)).ending == Ending::ok);
+  CHECK(cluster.perform(0, write("x", 1)).type == OutcomeType::ok);
   CHECK(cluster.perform(0, read("x")).value == 1);
   CHECK(cluster.error_message() == "");
 }
@@ -40,7 +40,7 @@ TEST_CASE("when the leader crashes another takes over, and the old one follows i
     Cluster cluster({.seed = seed, .servers = 3});
     cluster.start();
     REQUIRE(cluster.run_until_leader());
-    REQUIRE(cluster.perform(0, write("x", 1)).ending == Ending::ok);
+    REQUIRE(cluster.perform(0, write("x", 1)).type == OutcomeType::ok);
     const std::size_t old = cluster.leader();
     cluster.world.crash(cluster.id(old));
     REQUIRE(cluster.run_until_leader());
@@ -50,7 +50,7 @@ TEST_CASE("when the leader crashes another takes over, and the old one follows i
     cluster.world.run_for(2s);
     CHECK(cluster.raft(old)->role() == Role::follower);
     CHECK(cluster.error_message() == "");
-    CHECK(cluster.looks("leadership-changed") > 0);
+    CHECK(cluster.checks("leadership-changed") > 0);
   }
 }
 
@@ -60,8 +60,8 @@ TEST_CASE("a minority elects no leader") {
   cluster.world.run_for(10s);
   CHECK(cluster.leader() == 0);
   CHECK(cluster.raft(4)->current_term() > 10);
-  CHECK(cluster.perform(0, write("x", 1)).ending == Ending::info);
-  CHECK(cluster.perform(0, read("x")).ending == Ending::fail);
+  CHECK(cluster.perform(0, write("x", 1)).type == OutcomeType::info);
+  CHECK(cluster.perform(0, read("x")).type == OutcomeType::fail);
   cluster.world.start(cluster.id(1));
   CHECK(cluster.run_until_leader());
   CHECK(cluster.error_message() == "");
@@ -87,7 +87,7 @@ TEST_CASE("a leader that pauses is replaced, and steps down when it wakes") {
   const std::size_t old = cluster.leader();
   cluster.world.pause(cluster.id(old));
   REQUIRE(cluster.run_until([&] { return cluster.leader() != old; }));
-  CHECK(cluster.perform(0, write("x", 1)).ending == Ending::ok);
+  CHECK(cluster.perform(0, write("x", 1)).type == OutcomeType::ok);
   cluster.world.resume(cluster.id(old));
   CHECK(cluster.run_until([&] { return cluster.raft(old)->role() == Role::follower; }, 1s));
   CHECK(cluster.perform(0, read("x")).value == 1);
@@ -124,7 +124,7 @@ TEST_CASE("a server without all committed entries is not elected (5.4.1)") {
     const std::size_t behind = leader % 3 + 1;
     const std::size_t third = 6 - leader - behind;
     const std::uint32_t cut = cluster.isolate(behind);
-    REQUIRE(cluster.perform(0, write("x", 7)).ending == Ending::ok);
+    REQUIRE(cluster.perform(0, write("x", 7)).type == OutcomeType::ok);
     cluster.world.crash(cluster.id(leader));
     cluster.heal(cut);
     REQUIRE(cluster.run_until_leader());

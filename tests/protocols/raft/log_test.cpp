@@ -216,7 +216,7 @@ TEST_CASE("compaction preserves the remaining entries across any crash") {
           } else if (what == 1) {  // snapshot only synced entries, which count as committed
             const Prefix before = snapshot;
             snapshot = log.prefix(std::max(synced, snapshot.last.index));
-            log.forget_through(before.last.index);
+            log.compact_through(before.last.index);
           } else if (what == 2 && log.last_index() > std::max(synced, snapshot.last.index)) {
             log.store(log.last_index() - 1, {entry(100 + written.size(), incarnation)});
           } else {

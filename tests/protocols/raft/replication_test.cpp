@@ -7,13 +7,14 @@
 namespace ordeal::tests::raft {
 namespace {
 
-using protocols::Ending;
+using protocols::OutcomeType;
 using protocols::raft::LogIndex;
 using protocols::raft::Term;
 
 TEST_CASE("follower logs converge to the leader's log (figure 7)") {
-  using Words = std::pair<std::string, std::string>;
-  for (const Words& sizes : {Words{"1", "1"}, {"2", "1"}, {"64", "1"}, {"1", "4"}}) {
+  using SettingValues = std::pair<std::string, std::string>;
+  for (const SettingValues& sizes :
+       {SettingValues{"1", "1"}, {"2", "1"}, {"64", "1"}, {"1", "4"}}) {
     CAPTURE(sizes.first);
     CAPTURE(sizes.second);
     Cluster cluster({.servers = 7,
@@ -39,12 +40,12 @@ TEST_CASE("follower logs converge to the leader's log (figure 7)") {
       CHECK(cluster.raft(i)->log().checksum(11) == cluster.raft(1)->log().checksum(11));
       CHECK(cluster.raft(i)->commit_index() == 11);
     }
-    CHECK(cluster.looks("suffix-truncated") == 4);
+    CHECK(cluster.checks("suffix-truncated") == 4);
     CHECK(cluster.error_message() == "");
   }
 }
 
-TEST_CASE("a conflicting term is skipped at once, however long") {
+TEST_CASE("a conflicting term is skipped in one step, however long") {
   Cluster cluster({.servers = 3,
                    .settings = {{"batch_max", "1000"}, {"election_timeout", "2s..3s"}},
                    .overrides = {{"n1/random/election_timeout/1", "10ms"}}});
@@ -77,7 +78,7 @@ std::string figure_8(const std::string& variant) {
   cluster.start();
   REQUIRE(cluster.run_until([&] { return cluster.leader() == 1; }));
   REQUIRE(cluster.run_until([&] { return cluster.raft(3)->log().last_index() == 2; }));
-  const std::uint32_t silence =
+  const std::uint32_t time_since_contact =
       cluster.cut(sim::LinkSet::one_way({cluster.id(1)}, {cluster.id(2), cluster.id(3)}));
   cluster.world.run_for(20ms);  // S3's reply reaches S1, but S1's next messages are lost
   REQUIRE(cluster.leader() == 1);
@@ -85,7 +86,7 @@ std::string figure_8(const std::string& variant) {
   REQUIRE(terms(cluster.raft(3)->log()) == std::vector<Term>{1, 2});
   CHECK(cluster.raft(1)->commit_index() == (variant.empty() ? 0 : 2));
   cluster.world.crash(cluster.id(1));
-  cluster.heal(silence);
+  cluster.heal(time_since_contact);
   cluster.heal(cut);
   REQUIRE(cluster.run_until([&] { return cluster.leader() == 5; }));
   cluster.world.run_for(500ms);
@@ -115,10 +116,10 @@ TEST_CASE("a leader that crashes with unsynced entries loses only unacknowledged
     });
     cluster.start();
     REQUIRE(cluster.run_until_leader());
-    REQUIRE(cluster.perform(0, write("x", 1)).ending == Ending::ok);
+    REQUIRE(cluster.perform(0, write("x", 1)).type == OutcomeType::ok);
     const std::size_t old = cluster.leader();
     armed = true;
-    CHECK(cluster.perform(0, write("x", 2)).ending == Ending::ok);  // served by the next leader
+    CHECK(cluster.perform(0, write("x", 2)).type == OutcomeType::ok);  // served by the next leader
     CHECK(crashed);
     cluster.world.start(cluster.id(old));
     cluster.world.run_for(2s);
@@ -164,7 +165,7 @@ TEST_CASE("a follower that was down for a long time catches up in batches") {
   REQUIRE(cluster.run_until_leader());
   const std::size_t away = cluster.leader() % 3 + 1;
   cluster.world.crash(cluster.id(away));
-  for (int i = 1; i <= 100; ++i) REQUIRE(cluster.perform(0, write("x", i)).ending == Ending::ok);
+  for (int i = 1; i <= 100; ++i) REQUIRE(cluster.perform(0, write("x", i)).type == OutcomeType::ok);
   cluster.world.start(cluster.id(away));
   cluster.world.run_for(1s);
   CHECK(cluster.raft(away)->commit_index() == cluster.raft(cluster.leader())->commit_index());
@@ -180,7 +181,7 @@ TEST_CASE("nothing is acknowledged before a majority has it on disk") {
     Cluster cluster({.seed = seed, .servers = 5});
     cluster.start();
     REQUIRE(cluster.run_until_leader());
-    REQUIRE(cluster.perform(0, write("x", 1)).ending == Ending::ok);
+    REQUIRE(cluster.perform(0, write("x", 1)).type == OutcomeType::ok);
     for (std::size_t i = 1; i <= 5; ++i) {
       cluster.world.crash(cluster.id(i), sim::UnsyncedWrites::lose);
     }
@@ -204,7 +205,7 @@ TEST_CASE("message loss, duplication and reordering only delay replication") {
     for (int process = 0; process < 3; ++process) cluster.start_process(process, sim::Time{10s});
     cluster.world.run_for(12s);
     CHECK(cluster.history.size() > 100);
-    CHECK(cluster.looks("retry-deduplicated") > 0);
+    CHECK(cluster.checks("retry-deduplicated") > 0);
     CHECK(cluster.error_message() == "");
   }
 }

@@ -6,19 +6,19 @@
 namespace ordeal::tests::raft {
 namespace {
 
-using protocols::Ending;
 using protocols::Outcome;
+using protocols::OutcomeType;
 
-TEST_CASE("read, write and cas do what a register does") {
+TEST_CASE("read, write and cas have register semantics") {
   Cluster cluster({.servers = 3});
   cluster.start();
   CHECK(cluster.perform(0, read("x")).value == std::nullopt);
-  CHECK(cluster.perform(0, cas("x", 0, 1)).ending == Ending::fail);
-  CHECK(cluster.perform(0, write("x", 1)).ending == Ending::ok);
+  CHECK(cluster.perform(0, cas("x", 0, 1)).type == OutcomeType::fail);
+  CHECK(cluster.perform(0, write("x", 1)).type == OutcomeType::ok);
   CHECK(cluster.perform(1, read("x")).value == 1);
-  CHECK(cluster.perform(1, cas("x", 1, 2)).ending == Ending::ok);
+  CHECK(cluster.perform(1, cas("x", 1, 2)).type == OutcomeType::ok);
   const Outcome mismatch = cluster.perform(2, cas("x", 1, 3));
-  CHECK(mismatch.ending == Ending::fail);
+  CHECK(mismatch.type == OutcomeType::fail);
   CHECK(mismatch.error == "not the expected value");
   CHECK(cluster.perform(2, read("x")).value == 2);
   CHECK(cluster.perform(2, read("y")).value == std::nullopt);
@@ -37,21 +37,21 @@ Outcome read_from_deposed_leader(const std::string& variant) {
   REQUIRE(cluster.run_until_leader());
   const std::size_t old = cluster.leader();
   const int its_client = static_cast<int>(old) - 1;
-  REQUIRE(cluster.perform(its_client, write("x", 1)).ending == Ending::ok);
+  REQUIRE(cluster.perform(its_client, write("x", 1)).type == OutcomeType::ok);
   std::vector<sim::NodeId> others;
   for (std::size_t i = 1; i <= 3; ++i) {
     if (i != old) others.push_back(cluster.id(i));
   }
   cluster.cut(sim::LinkSet::between({{cluster.id(old)}, others}));
   REQUIRE(cluster.run_until([&] { return cluster.leader() != old; }));
-  REQUIRE(cluster.perform(static_cast<int>(cluster.leader()) - 1, write("x", 2)).ending ==
-          Ending::ok);
+  REQUIRE(cluster.perform(static_cast<int>(cluster.leader()) - 1, write("x", 2)).type ==
+          OutcomeType::ok);
   return cluster.perform(its_client, read("x"));
 }
 
 TEST_CASE("a deposed leader does not answer reads") {
   const Outcome outcome = read_from_deposed_leader("");
-  CHECK(outcome.ending == Ending::ok);  // eventually served by the new leader
+  CHECK(outcome.type == OutcomeType::ok);  // eventually served by the new leader
   CHECK(outcome.value == 2);
 }
 
@@ -61,10 +61,10 @@ TEST_CASE("a client pinned to a server stays with it, leader or not") {
   REQUIRE(cluster.run_until_leader());
   const std::size_t leader = cluster.leader();
   const std::string follower = "n" + std::to_string(leader % 3 + 1);
-  REQUIRE(cluster.perform(0, through("n" + std::to_string(leader), write("x", 1))).ending ==
-          Ending::ok);
-  CHECK(cluster.perform(0, through(follower, read("x"))).ending == Ending::fail);
-  CHECK(cluster.perform(0, through(follower, write("x", 2))).ending == Ending::info);
+  REQUIRE(cluster.perform(0, through("n" + std::to_string(leader), write("x", 1))).type ==
+          OutcomeType::ok);
+  CHECK(cluster.perform(0, through(follower, read("x"))).type == OutcomeType::fail);
+  CHECK(cluster.perform(0, through(follower, write("x", 2))).type == OutcomeType::info);
   CHECK(cluster.perform(0, read("x")).value == 1);  // no server specified: finds the leader
   CHECK(cluster.error_message() == "");
 }
@@ -82,7 +82,7 @@ TEST_CASE("a heartbeat response confirms no read that arrived after its request"
   Cluster cluster(setup);
   cluster.start();
   REQUIRE(cluster.run_until([&] { return cluster.leader() == 1; }));
-  REQUIRE(cluster.perform(0, write("x", 1)).ending == Ending::ok);
+  REQUIRE(cluster.perform(0, write("x", 1)).type == OutcomeType::ok);
   const sim::LinkSet answers =
       sim::LinkSet::one_way({cluster.id(2), cluster.id(3)}, {cluster.id(1)});
   sim::LinkRule slow;
@@ -93,22 +93,22 @@ TEST_CASE("a heartbeat response confirms no read that arrived after its request"
   cluster.world.run_for(60ms);  // one heartbeat to each follower
   cluster.cut(answers);
   REQUIRE(cluster.run_until([&] { return cluster.leader() > 1; }, 1s));
-  REQUIRE(cluster.perform(1, write("x", 2)).ending == Ending::ok);
+  REQUIRE(cluster.perform(1, write("x", 2)).type == OutcomeType::ok);
   REQUIRE(cluster.raft(1)->role() == protocols::raft::Role::leader);
-  CHECK(cluster.perform(0, read("x")).ending == Ending::fail);
+  CHECK(cluster.perform(0, read("x")).type == OutcomeType::fail);
 }
 
 // Commits and acknowledges a write, crashes the leader before any follower learns of the commit,
 // and elects n2. Returns the number of syncs that n2 has done by then.
 std::size_t change_leader(Cluster& cluster) {
-  cluster.world.decisions().listen();
+  cluster.world.decisions().start_recording();
   cluster.start();
   REQUIRE(cluster.run_until([&] { return cluster.leader() == 1; }));
-  REQUIRE(cluster.perform(0, write("x", 1)).ending == Ending::ok);
+  REQUIRE(cluster.perform(0, write("x", 1)).type == OutcomeType::ok);
   cluster.world.crash(cluster.id(1));
   REQUIRE(cluster.run_until([&] { return cluster.leader() == 2; }));
   std::size_t syncs = 0;
-  for (const sim::DecisionRecord& asked : cluster.world.decisions().asked()) {
+  for (const sim::DecisionRecord& asked : cluster.world.decisions().records()) {
     if (asked.name.starts_with("n2/disk/sync/")) ++syncs;
   }
   return syncs;
@@ -136,13 +136,13 @@ Outcome read_from_new_leader(const std::string& variant) {
 
 TEST_CASE("a new leader answers no read before an entry of its own term is committed") {
   const Outcome outcome = read_from_new_leader("");
-  CHECK(outcome.ending == Ending::ok);
+  CHECK(outcome.type == OutcomeType::ok);
   CHECK(outcome.value == 1);
 }
 
 TEST_CASE("a new leader that reads before committing misses its predecessor's last entries") {
   const Outcome outcome = read_from_new_leader("read_before_own_commit");
-  CHECK(outcome.ending == Ending::ok);
+  CHECK(outcome.type == OutcomeType::ok);
   CHECK(outcome.value == std::nullopt);
 }
 
@@ -150,7 +150,7 @@ TEST_CASE("many reads share one round of heartbeats") {
   Cluster cluster({.servers = 3});
   cluster.start();
   REQUIRE(cluster.run_until_leader());
-  REQUIRE(cluster.perform(0, write("x", 1)).ending == Ending::ok);
+  REQUIRE(cluster.perform(0, write("x", 1)).type == OutcomeType::ok);
   const auto last_index = cluster.raft(cluster.leader())->log().last_index();
   for (int process = 0; process < 5; ++process) {
     CHECK(cluster.perform(process, read("x")).value == 1);
@@ -174,25 +174,25 @@ Retried cas_whose_answer_is_lost(const std::string& variant) {
     cluster.world.crash(node);
   });
   cluster.start();
-  REQUIRE(cluster.perform(0, write("x", 1)).ending == Ending::ok);
+  REQUIRE(cluster.perform(0, write("x", 1)).type == OutcomeType::ok);
   armed = true;
   Retried retried;
   retried.outcome = cluster.perform(0, cas("x", 1, 2));
   CHECK(!armed);
   retried.error_message = cluster.error_message();
-  retried.deduplicated = cluster.looks("retry-deduplicated");
+  retried.deduplicated = cluster.checks("retry-deduplicated");
   return retried;
 }
 
 TEST_CASE("a retried command is applied once and gets its original response") {
   const Retried retried = cas_whose_answer_is_lost("");
-  CHECK(retried.outcome.ending == Ending::ok);
+  CHECK(retried.outcome.type == OutcomeType::ok);
   CHECK(retried.error_message == "");
   CHECK(retried.deduplicated > 0);
 }
 
 TEST_CASE("without the session table, a retried command sees its own effect and fails") {
-  CHECK(cas_whose_answer_is_lost("retry_applies_twice").outcome.ending == Ending::fail);
+  CHECK(cas_whose_answer_is_lost("retry_applies_twice").outcome.type == OutcomeType::fail);
 }
 
 TEST_CASE("without retries, a lost response makes the operation indeterminate") {
@@ -207,11 +207,11 @@ TEST_CASE("without retries, a lost response makes the operation indeterminate") 
     });
     cluster.start();
     REQUIRE(cluster.run_until_leader());
-    REQUIRE(cluster.perform(0, write("x", 1)).ending == Ending::ok);
+    REQUIRE(cluster.perform(0, write("x", 1)).type == OutcomeType::ok);
     armed = true;
     const Outcome outcome = cluster.perform(0, write("x", 2));
     CHECK(!armed);
-    CHECK(outcome.ending == (retries ? Ending::ok : Ending::info));
+    CHECK(outcome.type == (retries ? OutcomeType::ok : OutcomeType::info));
     CHECK(outcome.error == (retries ? "" : "timeout"));
   }
 }
@@ -222,7 +222,7 @@ TEST_CASE("a client that starts at a follower finds the leader") {
     cluster.start();
     REQUIRE(cluster.run_until_leader());
     cluster.world.run_for(100ms);
-    CHECK(cluster.perform(process, write("x", 1)).ending == Ending::ok);
+    CHECK(cluster.perform(process, write("x", 1)).type == OutcomeType::ok);
   }
 }
 

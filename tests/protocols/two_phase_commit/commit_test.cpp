@@ -12,10 +12,10 @@ namespace ordeal::tests::two_phase_commit {
 namespace {
 
 using namespace quorums;
-using protocols::Ending;
 using protocols::MicroFunction;
 using protocols::MicroOperation;
 using protocols::Operation;
+using protocols::OutcomeType;
 using protocols::two_phase_commit::Site;
 using protocols::two_phase_commit::Value;
 
@@ -48,13 +48,13 @@ struct Bank : Cluster {
     world.watch_failpoints([this](std::string_view failpoint, sim::NodeId node) {
       if (on_failpoint) on_failpoint(failpoint, node);
     });
-    REQUIRE(perform(9, transaction({writes("x", 100), writes("y", 100)})).ending == Ending::ok);
+    REQUIRE(perform(9, transaction({writes("x", 100), writes("y", 100)})).type == OutcomeType::ok);
     world.run_for(100ms);
   }
   static Setup setup(const protocols::Settings& settings, const std::string& variant,
                      std::size_t nodes) {
     Setup made{.nodes = nodes, .variant = variant, .settings = settings, .client = {2s, false}};
-    made.settings.insert({"roles", "apart"});
+    made.settings.insert({"roles", "separate"});
     return made;
   }
   /// Returns the balance of `key` at a participant, or nullopt if the node is down or lacks the
@@ -69,10 +69,11 @@ struct Bank : Cluster {
     return site == nullptr ? 0 : site->in_doubt().size();
   }
   void crash(std::size_t number) { world.crash(id(number), sim::UnsyncedWrites::lose); }
-  /// Crashes `victim` the next time node `who` reaches the failpoint `failpoint`.
-  void crash_at(const std::string& failpoint, std::size_t who, std::size_t victim) {
-    on_failpoint = [this, failpoint, who, victim](std::string_view reached, sim::NodeId node) {
-      if (reached != failpoint || node != id(who)) return;
+  /// Crashes `victim` the next time node `trigger_node` reaches the failpoint `failpoint`.
+  void crash_at(const std::string& failpoint, std::size_t trigger_node, std::size_t victim) {
+    on_failpoint = [this, failpoint, trigger_node, victim](std::string_view reached,
+                                                           sim::NodeId node) {
+      if (reached != failpoint || node != id(trigger_node)) return;
       crash(victim);
       on_failpoint = nullptr;
     };
@@ -82,7 +83,7 @@ struct Bank : Cluster {
 
 TEST_CASE("all vote, the coordinator decides, all commit (figure 24)") {
   Bank bank;
-  CHECK(bank.perform(1, transfer(30)).ending == Ending::ok);
+  CHECK(bank.perform(1, transfer(30)).type == OutcomeType::ok);
   bank.world.run_for(100ms);
   CHECK(bank.balance(2, "x") == 70);
   CHECK(bank.balance(3, "y") == 130);
@@ -95,12 +96,12 @@ TEST_CASE("all vote, the coordinator decides, all commit (figure 24)") {
 TEST_CASE("a transaction that fails on one participant aborts everywhere") {
   Bank bank;
   const auto refused = bank.perform(1, transfer(101));
-  CHECK(refused.ending == Ending::fail);
+  CHECK(refused.type == OutcomeType::fail);
   CHECK(refused.error == "aborted: overdrawn");
-  CHECK(bank.perform(1, transfer(100)).ending == Ending::ok);
-  CHECK(bank.perform(1, transfer(-200)).ending == Ending::ok);
+  CHECK(bank.perform(1, transfer(100)).type == OutcomeType::ok);
+  CHECK(bank.perform(1, transfer(-200)).type == OutcomeType::ok);
   // The second part fails after the first has succeeded.
-  CHECK(bank.perform(1, transfer(-1)).ending == Ending::fail);
+  CHECK(bank.perform(1, transfer(-1)).type == OutcomeType::fail);
   CHECK(bank.perform(2, transaction({reads("x"), reads("y")})).parts ==
         std::vector<Value>{{200}, {0}});
   CHECK(bank.error_message() == "");
@@ -124,7 +125,7 @@ TEST_CASE("a participant that fails before its vote: the coordinator aborts, for
   bank.crash_at("voted_yes", 2, 3);  // n3 has not voted yet, or its vote is lost
   bank.isolate(3);
   const auto outcome = bank.perform(1, transfer(30));
-  CHECK(outcome.ending == Ending::fail);
+  CHECK(outcome.type == OutcomeType::fail);
   CHECK(outcome.error == "aborted: a participant was silent");
   bank.world.run_for(500ms);
   CHECK(bank.in_doubt(2) == 0);
@@ -135,20 +136,20 @@ TEST_CASE("a participant that fails before its vote: the coordinator aborts, for
 TEST_CASE("a participant that crashes after voting yes commits after restarting") {
   Bank bank;
   bank.crash_at("all_voted_yes", 1, 3);
-  CHECK(bank.perform(1, transfer(30)).ending == Ending::ok);
+  CHECK(bank.perform(1, transfer(30)).type == OutcomeType::ok);
   bank.world.run_for(5s);
   CHECK(bank.balance(2, "x") == 70);
   CHECK(bank.balance(3, "y") == std::nullopt);
   bank.start();
   CHECK(bank.run_until([&] { return bank.balance(3, "y") == 130; }));
-  CHECK(bank.looks("in-doubt-over-a-restart") == 1);
+  CHECK(bank.checks("in-doubt-across-restart") == 1);
   CHECK(bank.error_message() == "");
 }
 
 TEST_CASE("a restarted participant queries the outcome if the coordinator cannot send it") {
   Bank bank;
   bank.crash_at("all_voted_yes", 1, 3);
-  CHECK(bank.perform(1, transfer(30)).ending == Ending::ok);
+  CHECK(bank.perform(1, transfer(30)).type == OutcomeType::ok);
   const auto deaf = bank.cut(sim::LinkSet::one_way({bank.id(3)}, {bank.id(1)}));
   bank.start();
   bank.world.run_for(1s);
@@ -161,7 +162,7 @@ TEST_CASE("a restarted participant queries the outcome if the coordinator cannot
 TEST_CASE("a coordinator crash after prepare blocks participants and conflicting transactions") {
   Bank bank;
   bank.crash_at("all_voted_yes", 1, 1);
-  CHECK(bank.perform(1, transfer(30)).ending == Ending::info);
+  CHECK(bank.perform(1, transfer(30)).type == OutcomeType::info);
   bank.world.run_for(60s);
   CHECK(bank.in_doubt(2) == 1);
   CHECK(bank.in_doubt(3) == 1);
@@ -171,8 +172,8 @@ TEST_CASE("a coordinator crash after prepare blocks participants and conflicting
   CHECK(bank.in_doubt(2) == 0);
   CHECK(bank.in_doubt(3) == 0);
   CHECK(bank.balance(2, "x") == 100);
-  CHECK(bank.looks("learned-by-asking") == 2);
-  CHECK(bank.perform(1, transfer(10)).ending == Ending::ok);
+  CHECK(bank.checks("learned-by-inquiry") == 2);
+  CHECK(bank.perform(1, transfer(10)).type == OutcomeType::ok);
   CHECK(bank.error_message() == "");
 }
 
@@ -205,7 +206,7 @@ TEST_CASE("the blocking window is reported with in-doubt participants, locks and
 TEST_CASE("a coordinator that crashes after deciding resumes after restarting") {
   Bank bank;
   bank.crash_at("decided", 1, 1);
-  CHECK(bank.perform(1, transfer(30)).ending == Ending::info);
+  CHECK(bank.perform(1, transfer(30)).type == OutcomeType::info);
   bank.world.run_for(60s);
   CHECK(bank.in_doubt(2) == 1);
   CHECK(bank.in_doubt(3) == 1);
@@ -213,14 +214,14 @@ TEST_CASE("a coordinator that crashes after deciding resumes after restarting") 
   bank.world.run_for(1s);
   CHECK(bank.balance(2, "x") == 70);
   CHECK(bank.balance(3, "y") == 130);
-  CHECK(bank.looks("coordinator-resumed") == 1);
+  CHECK(bank.checks("coordinator-resumed") == 1);
   CHECK(bank.error_message() == "");
 }
 
 TEST_CASE("cooperative termination needs only one participant that knows the outcome") {
   for (const bool peers : {true, false}) {
     CAPTURE(peers);
-    Bank bank(protocols::Settings{{"asks", peers ? "everybody" : "coordinator"}});
+    Bank bank(protocols::Settings{{"termination", peers ? "cooperative" : "coordinator"}});
     std::uint32_t cut = 0;
     bank.on_failpoint = [&](std::string_view failpoint, sim::NodeId) {
       if (failpoint == "decided") cut = bank.cut(sim::LinkSet::one_way({bank.id(1)}, {bank.id(3)}));
@@ -231,7 +232,7 @@ TEST_CASE("cooperative termination needs only one participant that knows the out
     CHECK(bank.balance(2, "x") == 70);
     CHECK(bank.balance(3, "y") == (peers ? 130 : 100));
     CHECK(bank.in_doubt(3) == (peers ? 0 : 1));
-    CHECK(bank.looks("learned-from-a-peer") == (peers ? 1 : 0));
+    CHECK(bank.checks("learned-from-a-peer") == (peers ? 1 : 0));
     bank.on_failpoint = nullptr;
     bank.heal(cut);
     bank.start();
@@ -286,7 +287,7 @@ TEST_CASE("an operator's heuristic decision on an in-doubt transaction can be wr
   bank.world.run_for(1s);
   CHECK(bank.balance(2, "x") == 70);
   CHECK(bank.balance(3, "y") == 100);  // the 30 transferred are lost
-  CHECK(bank.looks("heuristic-damage") > 0);
+  CHECK(bank.checks("heuristic-damage") > 0);
   CHECK(bank.error_message().starts_with("agreement: "));
   CHECK(bank.operate({"decide", {{"at", "n9"}, {"outcome", "abort"}}}) != "");
   CHECK(bank.operate({"decide", {{"at", "n2"}, {"outcome", "maybe"}}}) != "");
@@ -295,42 +296,42 @@ TEST_CASE("an operator's heuristic decision on an in-doubt transaction can be wr
 TEST_CASE("damage that no operator caused is a violation") {
   for (const bool by_operator : {true, false}) {
     CAPTURE(by_operator);
-    Bank bank({}, by_operator ? "" : "abort_alone_in_doubt");
+    Bank bank({}, by_operator ? "" : "unilateral_abort_in_doubt");
     bank.crash_at("decided", 1, 1);
     bank.perform(1, transfer(30));
     bank.world.run_for(1s);
     if (by_operator) bank.operate({"decide", {{"at", "n3"}, {"outcome", "abort"}}});
     bank.start();
     bank.world.run_for(1s);
-    CHECK(bank.looks("heuristic-damage") > 0);
-    CHECK((bank.broken("damage-is-the-operators") > 0) == !by_operator);
+    CHECK(bank.checks("heuristic-damage") > 0);
+    CHECK((bank.broken("damage-needs-heuristic-decision") > 0) == !by_operator);
   }
 }
 
 TEST_CASE("a deadlock is either prevented or resolved by aborting one transaction") {
-  for (const char* how : {"detection", "wound_wait", "ordered"}) {
-    CAPTURE(how);
-    Bank bank(protocols::Settings{{"deadlocks", how}});
+  for (const char* source_text : {"detection", "wound_wait", "ordered"}) {
+    CAPTURE(source_text);
+    Bank bank(protocols::Settings{{"deadlocks", source_text}});
     const auto first = bank.begin(1, transaction({writes("x", 1), writes("y", 1)}));
     const auto second = bank.begin(2, transaction({writes("y", 2), writes("x", 2)}));
     bank.world.run_for(2s);
-    const int ok = (first->ending == Ending::ok) + (second->ending == Ending::ok);
+    const int ok = (first->type == OutcomeType::ok) + (second->type == OutcomeType::ok);
     const int refused = (first->error == "aborted: a participant refused") +
                         (second->error == "aborted: a participant refused");
-    CHECK(ok == (std::string(how) == "ordered" ? 2 : 1));
+    CHECK(ok == (std::string(source_text) == "ordered" ? 2 : 1));
     CHECK(ok + refused == 2);
     CHECK(bank.error_message() == "");
   }
 }
 
 TEST_CASE("without deadlock handling, both transactions wait forever") {
-  Bank bank({}, "wait_for_ever");
+  Bank bank({}, "no_deadlock_detection");
   const auto first = bank.begin(1, transaction({writes("x", 1), writes("y", 1)}));
   const auto second = bank.begin(2, transaction({writes("y", 2), writes("x", 2)}));
   bank.world.run_for(60s);
   CHECK(first->error == "timeout");
   CHECK(second->error == "timeout");
-  CHECK(bank.error_message().starts_with("no-circle-lasts: "));
+  CHECK(bank.error_message().starts_with("deadlocks-are-resolved: "));
 }
 
 Operation random_transaction(sim::Node& machine, std::int64_t fresh) {
@@ -353,17 +354,17 @@ TEST_CASE("two-phase commit keeps its properties under random faults") {
     CAPTURE(seed);
     Setup setup{.seed = seed, .nodes = 2 + seed % 3};
     if (seed % 2 == 0) setup.network = bad_network();
-    if (seed % 3 == 0) setup.settings["roles"] = "apart";
+    if (seed % 3 == 0) setup.settings["roles"] = "separate";
     if (seed % 5 == 0) setup.settings["deadlocks"] = "wound_wait";
     if (seed % 7 == 0) setup.settings["deadlocks"] = "ordered";
     if (seed % 11 == 0) setup.disk.sync_latency = sim::Distribution::uniform(1ms, 30ms);
     sim::RandomFaults faults = many_faults();
     faults.minority_down = false;
     Cluster cluster(kSpec, setup);
-    cluster.undergo(faults, random_transaction, 5s, 3s);
+    cluster.run_with_faults(faults, random_transaction, 5s, 3s);
     REQUIRE(cluster.error_message() == "");
     ok += cluster.ok;
-    learned += cluster.looks("learned-by-asking");
+    learned += cluster.checks("learned-by-inquiry");
   }
   CHECK(ok > 3'000);
   CHECK(learned > 0);

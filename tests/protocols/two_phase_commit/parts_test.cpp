@@ -10,65 +10,71 @@ namespace ordeal::tests::two_phase_commit {
 namespace {
 
 using namespace protocols::two_phase_commit;
-using protocols::is_youngest_in_a_circle;
+using protocols::is_deadlock_victim;
 using protocols::LockTable;
 
-TransactionId born(std::int64_t when) { return {when, sim::NodeId{0}, 1, 1}; }
+TransactionId started_at(std::int64_t when) { return {when, sim::NodeId{0}, 1, 1}; }
 
 TEST_CASE("a lock for reading is shared, one for writing is not (figure 20)") {
   LockTable<TransactionId> locks;
-  CHECK(locks.acquire(born(1), "x", false));
-  CHECK(locks.acquire(born(2), "x", false));
-  CHECK_FALSE(locks.acquire(born(3), "x", true));
-  CHECK(locks.in_the_way_of(born(3)) == std::vector{born(1), born(2)});
-  CHECK(locks.acquire(born(3), "y", true));
-  CHECK_FALSE(locks.acquire(born(1), "y", false));
-  CHECK_FALSE(locks.acquire(born(2), "y", true));
-  CHECK(locks.acquire(born(3), "y", false));  // already holds the lock
-  locks.release(born(3));
-  CHECK(locks.acquire(born(1), "y", false));
+  CHECK(locks.acquire(started_at(1), "x", false));
+  CHECK(locks.acquire(started_at(2), "x", false));
+  CHECK_FALSE(locks.acquire(started_at(3), "x", true));
+  CHECK(locks.blockers_of(started_at(3)) == std::vector{started_at(1), started_at(2)});
+  CHECK(locks.acquire(started_at(3), "y", true));
+  CHECK_FALSE(locks.acquire(started_at(1), "y", false));
+  CHECK_FALSE(locks.acquire(started_at(2), "y", true));
+  CHECK(locks.acquire(started_at(3), "y", false));  // already holds the lock
+  locks.release(started_at(3));
+  CHECK(locks.acquire(started_at(1), "y", false));
 }
 
 TEST_CASE("a sole reader can upgrade its lock; two readers cannot") {
   LockTable<TransactionId> locks;
-  CHECK(locks.acquire(born(1), "x", false));
-  CHECK(locks.acquire(born(1), "x", true));
-  CHECK_FALSE(locks.acquire(born(2), "x", false));
-  locks.release(born(1));
-  CHECK(locks.acquire(born(1), "x", false));
-  CHECK(locks.acquire(born(2), "x", false));
-  CHECK_FALSE(locks.acquire(born(1), "x", true));
-  CHECK_FALSE(locks.acquire(born(2), "x", true));
-  CHECK(locks.edges() == Edges{{born(1), born(2)}, {born(2), born(1)}});
+  CHECK(locks.acquire(started_at(1), "x", false));
+  CHECK(locks.acquire(started_at(1), "x", true));
+  CHECK_FALSE(locks.acquire(started_at(2), "x", false));
+  locks.release(started_at(1));
+  CHECK(locks.acquire(started_at(1), "x", false));
+  CHECK(locks.acquire(started_at(2), "x", false));
+  CHECK_FALSE(locks.acquire(started_at(1), "x", true));
+  CHECK_FALSE(locks.acquire(started_at(2), "x", true));
+  CHECK(locks.edges() == Edges{{started_at(1), started_at(2)}, {started_at(2), started_at(1)}});
 }
 
 TEST_CASE("read locks are released separately from write locks, and releasing cancels waits") {
   LockTable<TransactionId> locks;
-  locks.acquire(born(1), "x", false);
-  locks.acquire(born(1), "y", true);
-  CHECK_FALSE(locks.acquire(born(2), "x", true));
-  locks.release_reads(born(1));
-  CHECK(locks.acquire(born(2), "x", true));
-  CHECK_FALSE(locks.acquire(born(2), "y", false));
-  CHECK(locks.edges() == Edges{{born(2), born(1)}});
-  locks.release(born(2));
+  locks.acquire(started_at(1), "x", false);
+  locks.acquire(started_at(1), "y", true);
+  CHECK_FALSE(locks.acquire(started_at(2), "x", true));
+  locks.release_reads(started_at(1));
+  CHECK(locks.acquire(started_at(2), "x", true));
+  CHECK_FALSE(locks.acquire(started_at(2), "y", false));
+  CHECK(locks.edges() == Edges{{started_at(2), started_at(1)}});
+  locks.release(started_at(2));
   CHECK(locks.edges().empty());
-  CHECK(locks.acquire(born(3), "x", true));
+  CHECK(locks.acquire(started_at(3), "x", true));
 }
 
 TEST_CASE("the youngest transaction of each deadlock cycle aborts") {
-  const Edges circle{
-      {born(1), born(3)}, {born(3), born(2)}, {born(2), born(1)}, {born(4), born(3)}};
-  CHECK_FALSE(is_youngest_in_a_circle(circle, born(1)));
-  CHECK_FALSE(is_youngest_in_a_circle(circle, born(2)));
-  CHECK(is_youngest_in_a_circle(circle, born(3)));
-  CHECK_FALSE(is_youngest_in_a_circle(circle, born(4)));  // waits for the cycle but is not in it
-  CHECK_FALSE(is_youngest_in_a_circle({{born(2), born(1)}, {born(3), born(2)}}, born(3)));
+  const Edges cycle{{started_at(1), started_at(3)},
+                    {started_at(3), started_at(2)},
+                    {started_at(2), started_at(1)},
+                    {started_at(4), started_at(3)}};
+  CHECK_FALSE(is_deadlock_victim(cycle, started_at(1)));
+  CHECK_FALSE(is_deadlock_victim(cycle, started_at(2)));
+  CHECK(is_deadlock_victim(cycle, started_at(3)));
+  CHECK_FALSE(is_deadlock_victim(cycle, started_at(4)));  // waits for the cycle but is not in it
+  CHECK_FALSE(is_deadlock_victim({{started_at(2), started_at(1)}, {started_at(3), started_at(2)}},
+                                 started_at(3)));
   // Two cycles share a transaction, and each has its own youngest member.
-  const Edges two{{born(2), born(1)}, {born(1), born(2)}, {born(2), born(5)}, {born(5), born(2)}};
-  CHECK(is_youngest_in_a_circle(two, born(2)));
-  CHECK(is_youngest_in_a_circle(two, born(5)));
-  CHECK_FALSE(is_youngest_in_a_circle(two, born(1)));
+  const Edges two{{started_at(2), started_at(1)},
+                  {started_at(1), started_at(2)},
+                  {started_at(2), started_at(5)},
+                  {started_at(5), started_at(2)}};
+  CHECK(is_deadlock_victim(two, started_at(2)));
+  CHECK(is_deadlock_victim(two, started_at(5)));
+  CHECK_FALSE(is_deadlock_victim(two, started_at(1)));
 }
 
 TEST_CASE("consecutive keys are placed on consecutive nodes") {
@@ -93,12 +99,12 @@ TEST_CASE("the log recovers durable records, counts incarnations and keeps posit
   in_an_incarnation([&] {
     Wal wal(node, 3);
     wal.recover(take);
-    CHECK(wal.life() == 1);
+    CHECK(wal.incarnation() == 1);
     CHECK(wal.reserve(2));
     CHECK_FALSE(wal.reserve(2));
-    wal.append({RecordKind::prepared, born(1), 7, {}, {}});
+    wal.append({RecordKind::prepared, started_at(1), 7, {}, {}});
     wal.sync();
-    wal.append({RecordKind::committed, born(1), 0, {}, {}});
+    wal.append({RecordKind::committed, started_at(1), 0, {}, {}});
     CHECK(wal.reserve(1));
     CHECK_FALSE(wal.reserve(1));
     wal.release(1);
@@ -108,7 +114,7 @@ TEST_CASE("the log recovers durable records, counts incarnations and keeps posit
   in_an_incarnation([&] {
     Wal wal(node, 3);
     wal.recover(take);
-    CHECK(wal.life() == 2);
+    CHECK(wal.incarnation() == 2);
     CHECK(wal.reserve(2));  // one of three slots is in use
     CHECK_FALSE(wal.reserve(1));
   });

@@ -1,5 +1,5 @@
 # linearizable: stale read: a read returned a value that had already been overwritten
-# Kept 2026-12-23 with sim 0.1.0, of first_reader_keeps_it_to_itself@1.
+# Kept 2026-12-23 with sim 0.1.0, of new_old_inversion@1.
 # Run it: sim run tests/regressions/kept/abd_stale_read.yaml
 sim: 1
 scenario: abd_stale_read
@@ -25,4 +25,4 @@ guards:
     - {fault: stuck}
     - {fault: s7}
   runs: 28
-luck: none
+randomness: none

@@ -30,4 +30,4 @@ guards:
     - {fault: m18}
     - {fault: m19}
   runs: 46
-luck: none
+randomness: none

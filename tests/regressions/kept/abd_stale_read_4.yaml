@@ -18,4 +18,4 @@ check:
 guards:
   breaks: linearizable
   runs: 20
-luck: none
+randomness: none

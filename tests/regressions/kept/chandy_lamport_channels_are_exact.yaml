@@ -16,4 +16,4 @@ check:
 guards:
   breaks: channels-are-exact
   runs: 20
-luck: none
+randomness: none

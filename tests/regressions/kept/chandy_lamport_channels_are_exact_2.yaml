@@ -19,6 +19,6 @@ check:
 guards:
   breaks: channels-are-exact
   runs: 21
-luck: none
+randomness: none
 override:
   "n3/random/every/9": "40ms"

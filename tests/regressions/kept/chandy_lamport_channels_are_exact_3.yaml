@@ -1,7 +1,7 @@
 # channels-are-exact: of the channel from 2 to 1 [] was recorded, and [Transfer{amount: 1},
 # Transfer{amount: 1}, Transfer{amount: 1}, Transfer{amount: 1}, Transfer{amount: 1},
 # Transfer{amount: 1}, Transfer{amount: 1}, Transfer{amount: 1}] was in it
-# Kept 2026-12-23 with sim 0.1.0, of work_under_way_passes_for_done@1.
+# Kept 2026-12-23 with sim 0.1.0, of false_termination@1.
 # Run it: sim run tests/regressions/kept/chandy_lamport_channels_are_exact_3.yaml
 sim: 1
 scenario: chandy_lamport_channels_are_exact_3
@@ -17,4 +17,4 @@ check:
 guards:
   breaks: channels-are-exact
   runs: 20
-luck: none
+randomness: none

@@ -14,4 +14,4 @@ check:
 guards:
   breaks: cut-is-consistent
   runs: 21
-luck: none
+randomness: none

@@ -13,4 +13,4 @@ check:
 guards:
   breaks: snapshots-complete
   runs: 20
-luck: none
+randomness: none

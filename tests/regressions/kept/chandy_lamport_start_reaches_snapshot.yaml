@@ -13,4 +13,4 @@ check:
 guards:
   breaks: start-reaches-snapshot
   runs: 22
-luck: none
+randomness: none

@@ -31,4 +31,4 @@ guards:
   reached:
     - {fault: 1/1}
   runs: 402
-luck: none
+randomness: none

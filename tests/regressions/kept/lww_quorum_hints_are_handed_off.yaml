@@ -1,4 +1,4 @@
-# hints-are-handed-off: n2 still has 1 hints for others
+# hints-are-handed-off: n2 still has 1 undelivered hints
 # Kept 2026-12-23 with sim 0.1.0, of hints_never_delivered@1.
 # Run it: sim run tests/regressions/kept/lww_quorum_hints_are_handed_off.yaml
 sim: 1
@@ -20,4 +20,4 @@ guards:
   reached:
     - {fault: f1}
   runs: 20
-luck: none
+randomness: none

@@ -1,13 +1,13 @@
 # quorums-intersect: n2 read x from 2 replicas, none of which has write 1 of process 2 (1),
 # acknowledged before it began
-# Kept 2026-12-23 with sim 0.1.0, of acknowledge_at_once@1.
+# Kept 2026-12-23 with sim 0.1.0, of acknowledge_without_quorum@1.
 # Run it: sim run tests/regressions/kept/lww_quorum_quorums_intersect.yaml
 sim: 1
 scenario: lww_quorum_quorums_intersect
 nodes:
   ids: [n1, n2, n3]
   run: lww_quorum
-  variant: acknowledge_at_once
+  variant: acknowledge_without_quorum
 workload:
   kind: register
   mix: {read: 60%, write: 40%, cas: 0%}
@@ -24,6 +24,6 @@ check:
 guards:
   breaks: quorums-intersect
   runs: 287
-luck: none
+randomness: none
 override:
   "net/n1>n2/Fetched/1/delay": "500us"

@@ -27,4 +27,4 @@ guards:
   reached:
     - {fault: f1}
   runs: 20
-luck: none
+randomness: none

@@ -20,4 +20,4 @@ check:
 guards:
   breaks: siblings-are-not-lost
   runs: 20
-luck: none
+randomness: none

@@ -23,4 +23,4 @@ guards:
   reached:
     - {fault: f1}
   runs: 36
-luck: none
+randomness: none

@@ -6,7 +6,7 @@ scenario: lww_quorum_unwritten_value
 nodes:
   ids: [n1, n2, n3]
   run: lww_quorum
-  variant: too_few_is_failure
+  variant: no_quorum_is_failure
 clients: {count: 1, timeout: 1s, retries: true}
 workload:
   kind: register
@@ -14,7 +14,7 @@ workload:
   operations: 0
 time: {run: 1s, recover: 2s}
 faults:
-  - {id: f1, at: {mark: "write_unsynced", count: 1}, partition: [[n1], [n2], [n3]]}
+  - {id: f1, at: {failpoint: "write_unsynced", count: 1}, partition: [[n1], [n2], [n3]]}
 steps:
   - {at: 500ms, begin: write x = 1, client: c1}
 check:
@@ -24,4 +24,4 @@ guards:
   reached:
     - {fault: f1}
   runs: 20
-luck: none
+randomness: none

@@ -6,7 +6,7 @@ scenario: lww_quorum_unwritten_value_2
 nodes:
   ids: [n1, n2]
   run: lww_quorum
-  variant: too_few_is_failure
+  variant: no_quorum_is_failure
 clients: {count: 2, timeout: 20s, retries: false}
 time: {run: 500ms, recover: 0s}
 steps:
@@ -20,4 +20,4 @@ guards:
   reached:
     - {fault: unheard}
   runs: 20
-luck: none
+randomness: none

@@ -23,7 +23,7 @@ guards:
     - {fault: f2, role: leader, node: n3}
     - {fault: f1, role: leader}
   runs: 105
-luck: none
+randomness: none
 override:
   "n1/random/election_timeout/1": "270ms"
   "n1/random/election_timeout/2": "210ms"

@@ -37,7 +37,7 @@ guards:
     - {fault: 1/12, role: leader, node: n3}
     - {fault: 1/3, role: leader, node: n3}
   runs: 60
-luck: none
+randomness: none
 override:
   "n1/random/election_timeout/4": "240ms"
   "n3/random/election_timeout/1": "165ms"

@@ -10,7 +10,7 @@ nodes:
 clients: {count: 1, timeout: 1s, retries: true}
 time: {run: 2s, recover: 0s}
 faults:
-  - {id: f1, at: {mark: "entry_appended_unsynced", count: 4}, isolate: n1, heal_after: 1s}
+  - {id: f1, at: {failpoint: "entry_appended_unsynced", count: 4}, isolate: n1, heal_after: 1s}
 steps:
   - {at: 500ms, begin: cas y 1 -> 2, client: c1}
 check:
@@ -20,6 +20,6 @@ guards:
   reached:
     - {fault: f1, role: follower, node: n1}
   runs: 20
-luck: none
+randomness: none
 override:
   "n3/random/election_timeout/3": "150ms"

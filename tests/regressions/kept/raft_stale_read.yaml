@@ -26,7 +26,7 @@ guards:
   reached:
     - {fault: f1, role: leader}
   runs: 28
-luck: none
+randomness: none
 override:
   "n1/random/election_timeout/1": "150ms"
   "n3/random/election_timeout/1": "210ms"

@@ -28,6 +28,6 @@ guards:
   reached:
     - {fault: f1, role: leader}
   runs: 30
-luck: none
+randomness: none
 override:
   "n3/random/election_timeout/1": "180ms"

@@ -1,18 +1,18 @@
 # agreement: n2 has aborted transaction n1/1, and its coordinator decided to commit
-# Kept 2026-12-23 with sim 0.1.0, of abort_alone_in_doubt@9.
+# Kept 2026-12-23 with sim 0.1.0, of unilateral_abort_in_doubt@9.
 # Run it: sim run tests/regressions/kept/two_phase_commit_agreement.yaml
 sim: 1
 scenario: two_phase_commit_agreement
 nodes:
   ids: [n1, n2]
   run: two_phase_commit
-  variant: abort_alone_in_doubt
+  variant: unilateral_abort_in_doubt
   settings:
-    roles: apart
+    roles: separate
 clients: {count: 1, timeout: 1s, retries: true}
 time: {run: 2s, recover: 0s}
 faults:
-  - {id: f1, at: {mark: "decided", count: 1}, isolate: {role: participant}}
+  - {id: f1, at: {failpoint: "decided", count: 1}, isolate: {role: participant}}
 steps:
   - {at: 1s, begin: [append z 1], client: c1}
 check:
@@ -22,4 +22,4 @@ guards:
   reached:
     - {fault: f1}
   runs: 20
-luck: none
+randomness: none

@@ -8,10 +8,10 @@ nodes:
   run: two_phase_commit
   variant: decision_without_sync
   settings:
-    roles: apart
+    roles: separate
 time: {run: 2s, recover: 2s}
 faults:
-  - {id: f1, at: {mark: "decided", count: 4}, crash: {role: coordinator}, disk: lose-unsynced}
+  - {id: f1, at: {failpoint: "decided", count: 4}, crash: {role: coordinator}, disk: lose-unsynced}
 steps:
   - {at: 1s, begin: [read y, read y], client: c1}
   - {at: 1s, begin: [read x, read x, append x 1], client: c1}
@@ -24,4 +24,4 @@ guards:
   reached:
     - {fault: f1}
   runs: 20
-luck: none
+randomness: none

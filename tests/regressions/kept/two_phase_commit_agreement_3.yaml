@@ -38,4 +38,4 @@ check:
 guards:
   breaks: agreement
   runs: 60
-luck: none
+randomness: none

@@ -16,7 +16,7 @@ workload:
 time: {run: 2s, recover: 0s}
 faults:
   - {id: f1, at: 1s, drop: Abort, nth: all}
-  - {id: f3, at: {mark: "voted_yes", count: 1}, drop: Vote, nth: all}
+  - {id: f3, at: {failpoint: "voted_yes", count: 1}, drop: Vote, nth: all}
 steps:
   - {at: 1s, begin: [append z 1], client: c1}
 check:
@@ -27,4 +27,4 @@ guards:
     - {fault: f1}
     - {fault: f3}
   runs: 20
-luck: none
+randomness: none

@@ -8,7 +8,7 @@ nodes:
   run: two_phase_commit
   variant: take_over_by_guess
   settings:
-    roles: apart
+    roles: separate
 clients: {count: 1, timeout: 1s, retries: true}
 time: {run: 620ms, recover: 0s}
 steps:
@@ -26,4 +26,4 @@ guards:
     - {fault: coordinator}
     - {fault: witness}
   runs: 20
-luck: none
+randomness: none

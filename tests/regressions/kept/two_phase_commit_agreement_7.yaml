@@ -8,7 +8,7 @@ nodes:
   run: two_phase_commit
   variant: take_over_by_guess
   settings:
-    roles: apart
+    roles: separate
 workload:
   kind: list-append
   mix: {read: 20%, append: 80%}
@@ -16,7 +16,7 @@ workload:
   operations: 0
 time: {run: 2s, recover: 0s}
 faults:
-  - {id: f1, at: {mark: "decided", count: 3}, isolate: n1}
+  - {id: f1, at: {failpoint: "decided", count: 3}, isolate: n1}
 steps:
   - {at: 1s, begin: [read z], client: c1}
   - {at: 1100ms, begin: [append y 1, append z 2], client: c2}
@@ -28,4 +28,4 @@ guards:
   reached:
     - {fault: f1}
   runs: 20
-luck: none
+randomness: none

@@ -1,6 +1,6 @@
 # serializable: anti-dependency cycle (G2): transactions missed each other's writes in a circle
 # (write skew)
-# Kept 2026-12-23 with sim 0.1.0, of both_doctors_leave@1.
+# Kept 2026-12-23 with sim 0.1.0, of write_skew_without_read_locks@1.
 # Run it: sim run tests/regressions/kept/two_phase_commit_anti_dependency_cycle_G2.yaml
 sim: 1
 scenario: two_phase_commit_anti_dependency_cycle_G2
@@ -18,4 +18,4 @@ check:
 guards:
   breaks: serializable
   runs: 26
-luck: none
+randomness: none

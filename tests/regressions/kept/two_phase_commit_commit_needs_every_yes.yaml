@@ -1,12 +1,12 @@
 # commit-needs-every-yes: n2 commits transaction n2/1 without a yes vote from n1
-# Kept 2026-12-23 with sim 0.1.0, of silence_is_yes@2.
+# Kept 2026-12-23 with sim 0.1.0, of timeout_is_yes@2.
 # Run it: sim run tests/regressions/kept/two_phase_commit_commit_needs_every_yes.yaml
 sim: 1
 scenario: two_phase_commit_commit_needs_every_yes
 nodes:
   ids: [n1, n2]
   run: two_phase_commit
-  variant: silence_is_yes
+  variant: timeout_is_yes
 clients: {count: 1, timeout: 2s, retries: true}
 time: {run: 2s, recover: 0s}
 faults:
@@ -20,4 +20,4 @@ guards:
   reached:
     - {fault: f1}
   runs: 20
-luck: none
+randomness: none

@@ -1,12 +1,12 @@
 # commits-are-forgotten: n1 is still announcing that transaction n1/1 is committed
-# Kept 2026-12-23 with sim 0.1.0, of remember_for_ever@1.
+# Kept 2026-12-23 with sim 0.1.0, of never_forget_commits@1.
 # Run it: sim run tests/regressions/kept/two_phase_commit_commits_are_forgotten.yaml
 sim: 1
 scenario: two_phase_commit_commits_are_forgotten
 nodes:
   ids: [n1]
   run: two_phase_commit
-  variant: remember_for_ever
+  variant: never_forget_commits
 clients: {count: 1, timeout: 2s, retries: true}
 time: {run: 2s, recover: 2s}
 steps:
@@ -16,4 +16,4 @@ check:
 guards:
   breaks: commits-are-forgotten
   runs: 20
-luck: none
+randomness: none

@@ -19,6 +19,6 @@ check:
 guards:
   breaks: strict-serializable
   runs: 55
-luck: none
+randomness: none
 override:
   "net/c2>n3/Execute/1/duplicated": "true"

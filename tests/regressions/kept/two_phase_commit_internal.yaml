@@ -17,4 +17,4 @@ check:
 guards:
   breaks: strict-serializable
   runs: 21
-luck: none
+randomness: none

@@ -1,5 +1,5 @@
 # serial-at-lock-point: transaction n1/3 read y = [100] where the order of lock points has [150]
-# Kept 2026-12-23 with sim 0.1.0, of money_is_under_way@1.
+# Kept 2026-12-23 with sim 0.1.0, of read_skew_during_commit@1.
 # Run it: sim run tests/regressions/kept/two_phase_commit_serial_at_lock_point.yaml
 sim: 1
 scenario: two_phase_commit_serial_at_lock_point
@@ -8,7 +8,7 @@ nodes:
   run: two_phase_commit
   variant: read_without_lock
   settings:
-    roles: apart
+    roles: separate
 clients: {count: 2, timeout: 10s, retries: true}
 workload:
   kind: rw-register
@@ -27,4 +27,4 @@ guards:
   reached:
     - {fault: late}
   runs: 20
-luck: none
+randomness: none

@@ -9,7 +9,7 @@ nodes:
   variant: unlock_at_restart
 time: {run: 1s, recover: 0s}
 faults:
-  - {id: f1, at: {mark: "committed", count: 2}, crash: n1, disk: lose-unsynced, restart_after: 200ms}
+  - {id: f1, at: {failpoint: "committed", count: 2}, crash: n1, disk: lose-unsynced, restart_after: 200ms}
 steps:
   - {at: 500ms, begin: [append y 1, read x, read y], client: c1}
   - {at: 500ms, begin: [read x, read x, append x 2], client: c1}
@@ -21,4 +21,4 @@ guards:
   reached:
     - {fault: f1}
   runs: 33
-luck: none
+randomness: none

@@ -18,4 +18,4 @@ check:
 guards:
   breaks: bank
   runs: 45
-luck: none
+randomness: none

@@ -1,2 +1,2 @@
-# A scenario that somebody meant to write.
+# A scenario that contains only comments.
 

@@ -9,9 +9,9 @@ guards:
     - {fault: cuts, node: n1, role: leader}
     - {fault: cut, node: n7, role: leader}
     - {fault: cut, node: n1}
-    - {mark: votes}
+    - {failpoint: votes}
     - {property: election_safety}
-    - {mark: voted, node: n1}
+    - {failpoint: voted, node: n1}
     - {role: leader}
     - cut
   runs: 0

@@ -1,4 +1,4 @@
-# What a command needs, where the room says so.
+# Operator commands with arguments that the protocol rejects.
 sim: 1
 nodes: {count: 3, run: raft}
 steps:

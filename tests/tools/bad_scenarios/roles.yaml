@@ -1,4 +1,4 @@
-# Roles are the room's own, where it tells them.
+# Roles must be among those that the protocol declares.
 sim: 1
 nodes: {count: 3, run: registers}
 faults:

@@ -7,7 +7,7 @@ steps:
   - {hold: AppendEntry, from: n1}
   - {drop: AppendEntries, from: n1, to: n9}
   - {deliver: RequestVotes, to: c1}
-  - {until: {mark: apended}}
+  - {until: {failpoint: apended}}
   - {end: s4}
   - {crash: n1, id: first}
   - {end: frist}

@@ -10,4 +10,4 @@ steps:
   - {begin: read x, client: c2, result: 1}
   - {until: {hold: AppendEntries}}
   - {until: held}
-  - {until: {mark: appended, from: n1}}
+  - {until: {failpoint: appended, from: n1}}

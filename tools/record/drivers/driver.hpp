@@ -47,7 +47,7 @@ struct DriverContext {
   std::shared_ptr<std::vector<std::string>> addresses;
   /// Index of the preferred address. If that node is unreachable, or is a read-only replica and the
   /// operation writes, the next suitable address is used.
-  std::size_t home = 0;
+  std::size_t preferred_address = 0;
   std::string workload;   ///< e.g. "list-append"
   std::string isolation;  ///< e.g. "repeatable read"; empty for the store's default
   /// Whether the store saves the result of each write under the operation's id, atomically with the
@@ -63,8 +63,8 @@ struct DriverSpec {
   std::span<const std::string_view> isolations;
   /// Returns why the driver is unavailable and what to install, or an empty string if it is
   /// available.
-  std::string (*absence)();
-  std::unique_ptr<Driver> (*make)(const DriverContext& place);
+  std::string (*unavailable_reason)();
+  std::unique_ptr<Driver> (*make)(const DriverContext& context);
 };
 
 std::span<const DriverSpec> driver_table();
@@ -72,7 +72,7 @@ std::span<const DriverSpec> driver_table();
 const DriverSpec* find_driver(std::string_view address);
 
 /// Returns true if `operation` is read-only, so that a read-only replica can serve it.
-bool only_reads(const protocols::Operation& operation);
+bool is_read_only(const protocols::Operation& operation);
 
 /// Whether `operation` moves money between two accounts of the bank workload.
 bool is_bank_transfer(const protocols::Operation& operation);

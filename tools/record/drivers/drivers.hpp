@@ -8,12 +8,12 @@
 
 namespace ordeal::tools {
 
-std::unique_ptr<Driver> make_postgres(const DriverContext& place);
-std::string absence_of_postgres();
+std::unique_ptr<Driver> make_postgres(const DriverContext& context);
+std::string postgres_unavailable_reason();
 
-std::unique_ptr<Driver> make_mariadb(const DriverContext& place);
-std::string absence_of_mariadb();
+std::unique_ptr<Driver> make_mariadb(const DriverContext& context);
+std::string mariadb_unavailable_reason();
 
-std::unique_ptr<Driver> make_redis(const DriverContext& place);
+std::unique_ptr<Driver> make_redis(const DriverContext& context);
 
 }  // namespace ordeal::tools

@@ -55,26 +55,26 @@ bool is_sql_refusal(unsigned error) {
   return std::ranges::find(kKnown, error) != std::end(kKnown);
 }
 
-class MariadbLink final : public SqlLink {
+class MariadbConnection final : public SqlConnection {
  public:
-  MariadbLink(const std::string& address, SocketWait& waiting)
+  MariadbConnection(const std::string& address, SocketWait& waiting)
       : waiting_(waiting),
         address_(read_store_address(address)),
         link_(libmariadb().init(nullptr)) {
     libmariadb().options(link_, MYSQL_OPT_NONBLOCK, nullptr);
     libmariadb().options(link_, MYSQL_READ_DEFAULT_GROUP, "client");
   }
-  MariadbLink(const MariadbLink&) = delete;
-  MariadbLink& operator=(const MariadbLink&) = delete;
-  ~MariadbLink() override {
+  MariadbConnection(const MariadbConnection&) = delete;
+  MariadbConnection& operator=(const MariadbConnection&) = delete;
+  ~MariadbConnection() override {
     // Cancel a pending call instead of waiting for it.
     if (is_waiting_) libmariadb().cancel(link_);
     libmariadb().close(link_);
   }
 
-  SqlAnswer ask(const std::string& statement) override {
+  SqlResult execute(const std::string& statement) override {
     if (!is_connected_ && !connect()) {
-      return {SqlAnswer::End::refused, {}, libmariadb().error_text(link_)};
+      return {SqlResult::End::refused, {}, libmariadb().error_text(link_)};
     }
     int failed = 0;
     finish(libmariadb().query_start(&failed, link_, statement.data(), statement.size()),
@@ -84,20 +84,20 @@ class MariadbLink final : public SqlLink {
       finish(libmariadb().result_start(&result, link_),
              [&](int events) { return libmariadb().result_cont(&result, link_, events); });
     }
-    SqlAnswer answer{SqlAnswer::End::done};
+    SqlResult response{SqlResult::End::done};
     if (const unsigned error = libmariadb().error_number(link_); error != 0) {
-      answer.end = is_sql_refusal(error) ? SqlAnswer::End::refused : SqlAnswer::End::unknown;
-      answer.error = libmariadb().error_text(link_);
-      is_usable_ = answer.end == SqlAnswer::End::refused && error != ER_OPTION_PREVENTS_STATEMENT &&
-                   error != ER_UNKNOWN_COM_ERROR;
+      response.end = is_sql_refusal(error) ? SqlResult::End::refused : SqlResult::End::unknown;
+      response.error = libmariadb().error_text(link_);
+      is_usable_ = response.end == SqlResult::End::refused &&
+                   error != ER_OPTION_PREVENTS_STATEMENT && error != ER_UNKNOWN_COM_ERROR;
     }
-    answer.has_changed_rows = failed == 0 && libmariadb().affected_rows(link_) > 0;
-    if (result == nullptr) return answer;
+    response.has_changed_rows = failed == 0 && libmariadb().affected_rows(link_) > 0;
+    if (result == nullptr) return response;
     while (const MYSQL_ROW row = libmariadb().fetch_row(result)) {
-      answer.values.emplace_back(row[0] == nullptr ? "" : row[0]);
+      response.values.emplace_back(row[0] == nullptr ? "" : row[0]);
     }
     libmariadb().free_result(result);
-    return answer;
+    return response;
   }
 
   bool is_usable() const override { return is_connected_ && is_usable_; }
@@ -108,12 +108,13 @@ class MariadbLink final : public SqlLink {
 
  private:
   bool connect() {
-    const auto given = [](const std::string& word) {
+    const auto text_or_null = [](const std::string& word) {
       return word.empty() ? nullptr : word.c_str();
     };
     MYSQL* connected = nullptr;
-    finish(libmariadb().connect_start(&connected, link_, given(address_.host), given(address_.user),
-                                      given(address_.password), given(address_.name),
+    finish(libmariadb().connect_start(&connected, link_, text_or_null(address_.host),
+                                      text_or_null(address_.user), text_or_null(address_.password),
+                                      text_or_null(address_.name),
                                       static_cast<unsigned>(address_.port), nullptr, 0),
            [&](int events) { return libmariadb().connect_cont(&connected, link_, events); });
     is_connected_ = connected != nullptr;
@@ -143,10 +144,11 @@ class MariadbLink final : public SqlLink {
 };
 
 constexpr SqlDialect kMariadb = {
-    .connect = [](const std::string& address, SocketWait& waiting) -> std::unique_ptr<SqlLink> {
-      return std::make_unique<MariadbLink>(address, waiting);
+    .connect = [](const std::string& address,
+                  SocketWait& waiting) -> std::unique_ptr<SqlConnection> {
+      return std::make_unique<MariadbConnection>(address, waiting);
     },
-    .takes_no_writes = "select @@global.read_only",
+    .read_only_query = "select @@global.read_only",
     .begin_takes_isolation = false,
     .always_autocommits = false,
     .on_conflict = "on duplicate key update",
@@ -157,12 +159,12 @@ constexpr SqlDialect kMariadb = {
 
 }  // namespace
 
-std::unique_ptr<Driver> make_mariadb(const DriverContext& place) {
-  return make_sql_driver(place, kMariadb);
+std::unique_ptr<Driver> make_mariadb(const DriverContext& context) {
+  return make_sql_driver(context, kMariadb);
 }
 
-std::string absence_of_mariadb() {
-  return libmariadb().library.is_there()
+std::string mariadb_unavailable_reason() {
+  return libmariadb().library.is_loaded()
              ? ""
              : "MariaDB's client library is missing: apt install libmariadb3";
 }
@@ -175,7 +177,7 @@ namespace ordeal::tools {
 
 std::unique_ptr<Driver> make_mariadb(const DriverContext& /*place*/) { return nullptr; }
 
-std::string absence_of_mariadb() {
+std::string mariadb_unavailable_reason() {
   return "this sim was built without MariaDB's client library: apt install libmariadb-dev, and "
          "build "
          "again";

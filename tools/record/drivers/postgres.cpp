@@ -58,25 +58,25 @@ bool is_refusal(std::string_view state) {
   return false;
 }
 
-class PostgresLink final : public SqlLink {
+class PostgresConnection final : public SqlConnection {
  public:
-  PostgresLink(const std::string& address, SocketWait& waiting)
+  PostgresConnection(const std::string& address, SocketWait& waiting)
       : waiting_(waiting), link_(libpq().connect_start(address.c_str())) {
     libpq().set_notice_processor(
         link_, [](void*, const char*) {}, nullptr);
   }
-  PostgresLink(const PostgresLink&) = delete;
-  PostgresLink& operator=(const PostgresLink&) = delete;
-  ~PostgresLink() override { libpq().finish(link_); }
+  PostgresConnection(const PostgresConnection&) = delete;
+  PostgresConnection& operator=(const PostgresConnection&) = delete;
+  ~PostgresConnection() override { libpq().finish(link_); }
 
-  SqlAnswer ask(const std::string& statement) override {
-    if (!is_connected_ && !connect()) return {SqlAnswer::End::refused, {}, error()};
-    SqlAnswer answer{SqlAnswer::End::done};
-    if (libpq().send_query(link_, statement.c_str()) == 0 || !hear(answer)) {
+  SqlResult execute(const std::string& statement) override {
+    if (!is_connected_ && !connect()) return {SqlResult::End::refused, {}, error()};
+    SqlResult response{SqlResult::End::done};
+    if (libpq().send_query(link_, statement.c_str()) == 0 || !receive_result(response)) {
       is_usable_ = false;
-      return {SqlAnswer::End::unknown, {}, error()};
+      return {SqlResult::End::unknown, {}, error()};
     }
-    return answer;
+    return response;
   }
 
   bool is_usable() const override { return is_connected_ && is_usable_; }
@@ -99,9 +99,9 @@ class PostgresLink final : public SqlLink {
 
   std::string error() const { return first_line(libpq().error_message(link_)); }
 
-  // Flushes the query and collects its results in `answer`. Returns false if the connection is
+  // Flushes the query and collects its results in `response`. Returns false if the connection is
   // lost.
-  bool hear(SqlAnswer& answer) {
+  bool receive_result(SqlResult& response) {
     for (int left = 1; left > 0;) {
       left = libpq().flush(link_);
       if (left < 0) return false;
@@ -114,23 +114,23 @@ class PostgresLink final : public SqlLink {
       }
       PGresult* result = libpq().get_result(link_);
       if (result == nullptr) return libpq().status(link_) == CONNECTION_OK;
-      take(*result, answer);
+      take(*result, response);
       libpq().clear(result);
     }
   }
 
-  void take(PGresult& result, SqlAnswer& answer) {
+  void take(PGresult& result, SqlResult& response) {
     const std::string_view rows = libpq().cmd_tuples(&result);
-    answer.has_changed_rows = !rows.empty() && rows != "0";
+    response.has_changed_rows = !rows.empty() && rows != "0";
     const char* state = libpq().result_error_field(&result, PG_DIAG_SQLSTATE);
     if (state != nullptr) {
       constexpr std::string_view kReadOnly = "25006";
-      answer.end = is_refusal(state) ? SqlAnswer::End::refused : SqlAnswer::End::unknown;
-      answer.error = libpq().result_error_field(&result, PG_DIAG_MESSAGE_PRIMARY);
+      response.end = is_refusal(state) ? SqlResult::End::refused : SqlResult::End::unknown;
+      response.error = libpq().result_error_field(&result, PG_DIAG_MESSAGE_PRIMARY);
       if (state == kReadOnly) is_usable_ = false;
     }
     for (int row = 0; row < libpq().ntuples(&result); ++row) {
-      answer.values.emplace_back(libpq().getvalue(&result, row, 0));
+      response.values.emplace_back(libpq().getvalue(&result, row, 0));
     }
   }
 
@@ -141,10 +141,11 @@ class PostgresLink final : public SqlLink {
 };
 
 constexpr SqlDialect kPostgres = {
-    .connect = [](const std::string& address, SocketWait& waiting) -> std::unique_ptr<SqlLink> {
-      return std::make_unique<PostgresLink>(address, waiting);
+    .connect = [](const std::string& address,
+                  SocketWait& waiting) -> std::unique_ptr<SqlConnection> {
+      return std::make_unique<PostgresConnection>(address, waiting);
     },
-    .takes_no_writes = "select case current_setting('transaction_read_only') when 'on' then 1 end",
+    .read_only_query = "select case current_setting('transaction_read_only') when 'on' then 1 end",
     .begin_takes_isolation = true,
     .always_autocommits = true,
     .on_conflict = "on conflict (k) do update set",
@@ -155,13 +156,13 @@ constexpr SqlDialect kPostgres = {
 
 }  // namespace
 
-std::unique_ptr<Driver> make_postgres(const DriverContext& place) {
-  return make_sql_driver(place, kPostgres);
+std::unique_ptr<Driver> make_postgres(const DriverContext& context) {
+  return make_sql_driver(context, kPostgres);
 }
 
-std::string absence_of_postgres() {
-  return libpq().library.is_there() ? ""
-                                    : "PostgreSQL's client library is missing: apt install libpq5";
+std::string postgres_unavailable_reason() {
+  return libpq().library.is_loaded() ? ""
+                                     : "PostgreSQL's client library is missing: apt install libpq5";
 }
 
 }  // namespace ordeal::tools
@@ -172,7 +173,7 @@ namespace ordeal::tools {
 
 std::unique_ptr<Driver> make_postgres(const DriverContext& /*place*/) { return nullptr; }
 
-std::string absence_of_postgres() {
+std::string postgres_unavailable_reason() {
   return "this sim was built without PostgreSQL's client library: apt install libpq-dev, and build "
          "again";
 }

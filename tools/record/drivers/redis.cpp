@@ -16,10 +16,10 @@
 namespace ordeal::tools {
 namespace {
 
-using protocols::Ending;
 using protocols::Operation;
 using protocols::Outcome;
-using Command = RedisLink::Command;
+using protocols::OutcomeType;
+using Command = RedisConnection::Command;
 
 constexpr int kRedisPort = 6379;
 constexpr int kRedirectsMax = 5;
@@ -48,18 +48,18 @@ std::string member_address(const std::string& known, const std::string& member) 
 
 class RedisDriver final : public Driver {
  public:
-  explicit RedisDriver(const DriverContext& place) : place_(place) {}
+  explicit RedisDriver(const DriverContext& context) : context_(context) {}
 
   Outcome run(const Operation& operation, const std::string& id) override {
-    const bool reads = only_reads(operation);
+    const bool reads = is_read_only(operation);
     const RedisRequest request =
-        redis_request(operation, place_.workload, place_.deduplicates && !reads ? id : "");
+        redis_request(operation, context_.workload, context_.deduplicates && !reads ? id : "");
     std::string why;
     std::string address = owners_[request.hash_tag];
-    if (address.empty()) address = address_for(!reads || place_.workload == "set", why);
+    if (address.empty()) address = address_for(!reads || context_.workload == "set", why);
     Outcome outcome = address.empty() ? Outcome::failed(why) : send(operation, request, address);
-    if (reads && outcome.ending == Ending::info) outcome.ending = Ending::fail;
-    if (outcome.ending != Ending::ok && !outcome.is_refusal) {  // there may have been a failover
+    if (reads && outcome.type == OutcomeType::info) outcome.type = OutcomeType::fail;
+    if (outcome.type != OutcomeType::ok && !outcome.is_refusal) {  // there may have been a failover
       nodes_.clear();
       owners_.clear();
     }
@@ -68,8 +68,8 @@ class RedisDriver final : public Driver {
 
  private:
   struct Node {
-    std::unique_ptr<RedisLink> link;
-    bool takes_writes = false;
+    std::unique_ptr<RedisConnection> link;
+    bool accepts_writes = false;
   };
 
   // Sends the request and follows redirects. A node that redirects has executed nothing: within
@@ -82,12 +82,12 @@ class RedisDriver final : public Driver {
       if (node == nullptr) return Outcome::failed(why);
       std::vector<Command> commands = request.commands;
       if (is_asking) commands.insert(commands.begin(), Command{"ASKING"});
-      const std::vector<RedisReply> replies = node->link->ask(commands);
+      const std::vector<RedisReply> replies = node->link->execute(commands);
       const auto redirect = std::ranges::find_if(replies, is_redirect);
       Outcome outcome = replies.size() < commands.size() ? Outcome::in_doubt(node->link->why())
                                                          : outcome_of(operation, replies.back());
       outcome.served_by = node->link->node();
-      if (outcome.ending != Ending::fail || redirect == replies.end()) return outcome;
+      if (outcome.type != OutcomeType::fail || redirect == replies.end()) return outcome;
       address = member_address(address, redirect->text.substr(redirect->text.rfind(' ') + 1));
       log_debug("Redis redirect: ", redirect->text);
       is_asking = redirect->text.starts_with("ASK");  // applies to this request alone
@@ -103,13 +103,13 @@ class RedisDriver final : public Driver {
 
   // Returns the home address, or the next one that is reachable and suitable; empty if none is.
   std::string address_for(bool writes, std::string& why) {
-    const std::size_t count = place_.addresses->size();
+    const std::size_t count = context_.addresses->size();
     for (std::size_t i = 0; i < count; ++i) {
-      std::string address = (*place_.addresses)[(place_.home + i) % count];
+      std::string address = (*context_.addresses)[(context_.preferred_address + i) % count];
       const Node* node = node_at(address, why);
       if (node == nullptr) continue;
-      if (!writes || node->takes_writes) return address;
-      if (why.empty()) why = node->link->node() + " takes no writes";
+      if (!writes || node->accepts_writes) return address;
+      if (why.empty()) why = node->link->node() + " is read-only";
     }
     return "";
   }
@@ -124,35 +124,35 @@ class RedisDriver final : public Driver {
     const StoreAddress address = read_store_address(text);
     const std::string host = address.host.empty() ? "127.0.0.1" : address.host;
     auto link = open(host, address.port == 0 ? kRedisPort : address.port, address);
-    RedisReply role = link->ask({"ROLE"});
+    RedisReply role = link->execute({"ROLE"});
     if (is_called(role, "sentinel")) {
       const std::vector<RedisReply>& known = role.elements.back().elements;
       const std::string name =
           !address.name.empty() || known.empty() ? address.name : known[0].text;
-      const RedisReply master = link->ask({"SENTINEL", "GET-MASTER-ADDR-BY-NAME", name});
+      const RedisReply master = link->execute({"SENTINEL", "GET-MASTER-ADDR-BY-NAME", name});
       if (master.elements.size() != 2) {
-        why = link->node() + " knows no master \"" + name + '"';
+        why = link->node() + " does not monitor the master \"" + name + '"';
         return false;
       }
       link = open(master.elements[0].text, std::stoi(master.elements[1].text), address);
-      role = link->ask({"ROLE"});
+      role = link->execute({"ROLE"});
     } else if (!role.is_error() && !address.name.empty()) {
-      RedisReply selected = link->ask({"SELECT", address.name});
+      RedisReply selected = link->execute({"SELECT", address.name});
       if (selected.is_error()) role = std::move(selected);
     }
     if (role.is_error()) {
       why = role.text;
       return false;
     }
-    node.takes_writes = discover_cluster(*link, text) || !is_called(role, "slave");
+    node.accepts_writes = discover_cluster(*link, text) || !is_called(role, "slave");
     node.link = std::move(link);
     return true;
   }
 
   // Adds the other members of the node's cluster to the shared addresses, so that clients go on
   // when the user's addresses are down. Returns false if the node is not in a cluster.
-  bool discover_cluster(RedisLink& link, const std::string& address) const {
-    const RedisReply members = link.ask(Command{"CLUSTER", "NODES"});
+  bool discover_cluster(RedisConnection& link, const std::string& address) const {
+    const RedisReply members = link.execute(Command{"CLUSTER", "NODES"});
     if (members.kind != RedisReply::Kind::text) return false;
     std::istringstream lines(members.text);
     for (std::string line; std::getline(lines, line);) {
@@ -160,18 +160,19 @@ class RedisDriver final : public Driver {
       std::istringstream(line) >> name >> endpoint;
       if (endpoint.empty() || endpoint.starts_with(':')) continue;
       const std::string member = member_address(address, endpoint.substr(0, endpoint.find('@')));
-      if (std::ranges::count(*place_.addresses, member) == 0) place_.addresses->push_back(member);
+      if (std::ranges::count(*context_.addresses, member) == 0)
+        context_.addresses->push_back(member);
     }
     return true;
   }
 
-  std::unique_ptr<RedisLink> open(const std::string& host, int port,
-                                  const StoreAddress& address) const {
-    auto link = std::make_unique<RedisLink>(host, port, *place_.waiting);
+  std::unique_ptr<RedisConnection> open(const std::string& host, int port,
+                                        const StoreAddress& address) const {
+    auto link = std::make_unique<RedisConnection>(host, port, *context_.waiting);
     if (address.password.empty()) return link;
     Command login = {"AUTH", address.password};
     if (!address.user.empty()) login.insert(login.begin() + 1, address.user);
-    link->ask(login);  // a failed login shows up in the next reply
+    link->execute(login);  // a failed login shows up in the next reply
     return link;
   }
 
@@ -179,15 +180,15 @@ class RedisDriver final : public Driver {
     return !role.elements.empty() && role.elements[0].text == name;
   }
 
-  DriverContext place_;
+  DriverContext context_;
   std::map<std::string, Node> nodes_;          // by address
   std::map<std::string, std::string> owners_;  // by hash tag: the address that MOVED named
 };
 
 }  // namespace
 
-std::unique_ptr<Driver> make_redis(const DriverContext& place) {
-  return std::make_unique<RedisDriver>(place);
+std::unique_ptr<Driver> make_redis(const DriverContext& context) {
+  return std::make_unique<RedisDriver>(context);
 }
 
 }  // namespace ordeal::tools

@@ -10,7 +10,7 @@ using protocols::MicroFunction;
 using protocols::MicroOperation;
 using protocols::Operation;
 using protocols::Outcome;
-using Command = RedisLink::Command;
+using Command = RedisConnection::Command;
 
 std::vector<std::int64_t> numbers_of(const RedisReply& reply) {
   std::vector<std::int64_t> numbers;

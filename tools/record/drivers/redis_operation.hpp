@@ -4,12 +4,13 @@
 #include <string>
 #include <vector>
 
-#include "tools/record/drivers/redis_link.hpp"
+#include "tools/record/drivers/redis_connection.hpp"
 
 namespace ordeal::tools {
 
 struct RedisRequest {
-  std::vector<RedisLink::Command> commands;  ///< to be pipelined; the last reply is the result
+  std::vector<RedisConnection::Command>
+      commands;  ///< to be pipelined; the last reply is the result
   /// All keys of the request are in the cluster's hash slot of this text. The keys of transactions
   /// share one hash tag, because Redis Cluster has no transactions across slots.
   std::string hash_tag;

@@ -14,8 +14,8 @@ constexpr std::string_view kWorkloads[] = {"set", "register",   "list-append", "
                                            "log", "unique-ids", "bank"};
 
 constexpr DriverSpec kDrivers[] = {
-    {"PostgreSQL", kPostgresSchemes, kIsolations, &absence_of_postgres, &make_postgres},
-    {"MariaDB and MySQL", kMariadbSchemes, kIsolations, &absence_of_mariadb, &make_mariadb},
+    {"PostgreSQL", kPostgresSchemes, kIsolations, &postgres_unavailable_reason, &make_postgres},
+    {"MariaDB and MySQL", kMariadbSchemes, kIsolations, &mariadb_unavailable_reason, &make_mariadb},
     {"Redis", kRedisSchemes, {}, [] { return std::string(); }, &make_redis},
 };
 
@@ -31,7 +31,7 @@ const DriverSpec* find_driver(std::string_view address) {
   return row == std::end(kDrivers) ? nullptr : row;
 }
 
-bool only_reads(const protocols::Operation& operation) {
+bool is_read_only(const protocols::Operation& operation) {
   if (operation.function != protocols::Function::transaction) {
     return operation.function == protocols::Function::read ||
            operation.function == protocols::Function::poll;

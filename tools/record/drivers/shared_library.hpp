@@ -12,10 +12,10 @@ class SharedLibrary {
  public:
   /// Loads the library `name`, e.g. "libpq.so.5". It is never unloaded.
   explicit SharedLibrary(const char* name) : handle_(::dlopen(name, RTLD_NOW | RTLD_LOCAL)) {
-    log_info("loading the client library ", name, ": ", is_there() ? "ok" : ::dlerror());
+    log_info("loading the client library ", name, ": ", is_loaded() ? "ok" : ::dlerror());
   }
 
-  bool is_there() const { return handle_ != nullptr; }
+  bool is_loaded() const { return handle_ != nullptr; }
 
   /// A symbol's address, which converts to any function pointer type. Null if the library is not
   /// loaded.

@@ -10,7 +10,7 @@
 
 namespace ordeal::tools {
 
-struct SqlAnswer {
+struct SqlResult {
   enum class End {
     done,
     refused,  ///< the statement definitely had no effect
@@ -23,12 +23,12 @@ struct SqlAnswer {
 };
 
 /// A connection to a SQL database.
-class SqlLink {
+class SqlConnection {
  public:
-  virtual ~SqlLink() = default;
+  virtual ~SqlConnection() = default;
   /// Executes one statement. If the connection cannot be established, returns `refused` with the
   /// reason.
-  virtual SqlAnswer ask(const std::string& statement) = 0;
+  virtual SqlResult execute(const std::string& statement) = 0;
   /// Returns false if the connection is lost or the node has stopped accepting writes.
   virtual bool is_usable() const = 0;
   virtual std::string node() const = 0;  ///< e.g. "127.0.0.1:5432"
@@ -36,8 +36,8 @@ class SqlLink {
 
 /// The parts of a SQL driver that are specific to one database.
 struct SqlDialect {
-  std::unique_ptr<SqlLink> (*connect)(const std::string& address, SocketWait& waiting);
-  const char* takes_no_writes;  ///< query that returns "1" on a read-only node
+  std::unique_ptr<SqlConnection> (*connect)(const std::string& address, SocketWait& waiting);
+  const char* read_only_query;  ///< query that returns "1" on a read-only node
   /// Whether `begin` accepts an isolation level. If not, `set transaction` precedes it.
   bool begin_takes_isolation;
   /// Whether a statement outside a transaction commits regardless of the session's settings.
@@ -50,6 +50,6 @@ struct SqlDialect {
   const char* standby_isolation;  ///< strongest level on a read-only standby, or null
 };
 
-std::unique_ptr<Driver> make_sql_driver(const DriverContext& place, const SqlDialect& dialect);
+std::unique_ptr<Driver> make_sql_driver(const DriverContext& context, const SqlDialect& dialect);
 
 }  // namespace ordeal::tools

@@ -74,16 +74,16 @@ bool has_several_statements(const Operation& operation) {
 
 SqlOperation::Numbers SqlOperation::query(const std::string& statement) {
   Numbers numbers;
-  if (answer_.end != SqlAnswer::End::done) return numbers;
-  answer_ = link_.ask(statement);
-  for (const std::string& value : answer_.values) add_numbers(value, numbers);
+  if (last_result_.end != SqlResult::End::done) return numbers;
+  last_result_ = link_.execute(statement);
+  for (const std::string& value : last_result_.values) add_numbers(value, numbers);
   return numbers;
 }
 
 // Returns whether the statement changed a row.
 bool SqlOperation::change(const std::string& statement) {
   query(statement);
-  return answer_.has_changed_rows;
+  return last_result_.has_changed_rows;
 }
 
 // Inserts a row, or sets its value to the expression `existing`.

@@ -19,16 +19,16 @@ bool has_several_statements(const protocols::Operation& operation);
 class SqlOperation {
  public:
   /// REQUIRES: all arguments outlive the object.
-  SqlOperation(SqlLink& link, const SqlDialect& dialect, const std::string& workload)
+  SqlOperation(SqlConnection& link, const SqlDialect& dialect, const std::string& workload)
       : link_(link), dialect_(dialect), workload_(workload) {}
 
   /// Returns an ok outcome, or a refusal, after which the caller must roll back. The outcome is
-  /// meaningless if last_answer() is an error.
+  /// meaningless if last_result() is an error.
   protocols::Outcome run(const protocols::Operation& operation, const std::string& id);
   /// Like run(), and saves the result under `id`. If there is a saved result, only returns that.
   protocols::Outcome run_once(const protocols::Operation& operation, const std::string& id);
-  /// The answer to the last statement that was sent.
-  const SqlAnswer& last_answer() const { return answer_; }
+  /// The result of the last statement that was sent.
+  const SqlResult& last_result() const { return last_result_; }
 
  private:
   using Numbers = std::vector<std::int64_t>;
@@ -42,10 +42,10 @@ class SqlOperation {
   protocols::Outcome send(const protocols::Operation& operation);
   protocols::Outcome poll(const protocols::Operation& operation);
 
-  SqlLink& link_;
+  SqlConnection& link_;
   const SqlDialect& dialect_;
   const std::string& workload_;
-  SqlAnswer answer_{SqlAnswer::End::done};
+  SqlResult last_result_{SqlResult::End::done};
 };
 
 }  // namespace ordeal::tools

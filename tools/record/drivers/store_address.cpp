@@ -18,10 +18,10 @@ std::string decoded(std::string_view text) {
   return plain;
 }
 
-// Returns the part of `text` before `mark`, and removes it and `mark` from `text`. Consumes all of
-// `text` if `mark` is absent.
-std::string_view cut(std::string_view& text, char mark) {
-  const std::string_view before = text.substr(0, text.find(mark));
+// Returns the part of `text` before `separator`, and removes it and `separator` from `text`.
+// Consumes all of `text` if `separator` is absent.
+std::string_view cut(std::string_view& text, char separator) {
+  const std::string_view before = text.substr(0, text.find(separator));
   text.remove_prefix(before.size() == text.size() ? before.size() : before.size() + 1);
   return before;
 }
@@ -33,21 +33,23 @@ StoreAddress read_store_address(std::string_view text) {
   if (const std::size_t at = text.find("://"); at != std::string_view::npos) {
     text.remove_prefix(at + 3);
   }
-  std::string_view place = cut(text, '/');
+  std::string_view authority = cut(text, '/');
   address.name = decoded(cut(text, '?'));
-  if (const std::size_t at = place.rfind('@'); at != std::string_view::npos) {
-    std::string_view who = place.substr(0, at);
-    place.remove_prefix(at + 1);
-    address.user = decoded(cut(who, ':'));
-    address.password = decoded(who);
+  if (const std::size_t at = authority.rfind('@'); at != std::string_view::npos) {
+    std::string_view credentials = authority.substr(0, at);
+    authority.remove_prefix(at + 1);
+    address.user = decoded(cut(credentials, ':'));
+    address.password = decoded(credentials);
   }
-  const std::size_t colon = place.rfind(':');
-  if (colon != std::string_view::npos && place.find(']', colon) == std::string_view::npos) {
-    std::from_chars(place.data() + colon + 1, place.data() + place.size(), address.port);
-    place = place.substr(0, colon);
+  const std::size_t colon = authority.rfind(':');
+  if (colon != std::string_view::npos && authority.find(']', colon) == std::string_view::npos) {
+    std::from_chars(authority.data() + colon + 1, authority.data() + authority.size(),
+                    address.port);
+    authority = authority.substr(0, colon);
   }
-  if (place.starts_with('[') && place.ends_with(']')) place = place.substr(1, place.size() - 2);
-  address.host = place;
+  if (authority.starts_with('[') && authority.ends_with(']'))
+    authority = authority.substr(1, authority.size() - 2);
+  address.host = authority;
   return address;
 }
 

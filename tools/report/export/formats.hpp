@@ -18,7 +18,7 @@ struct ExportedRun {
   const RunResult& result;  ///< Need not contain the events.
   /// Replays the run and passes every event to the callback, so that a run of any length can be
   /// exported with little memory.
-  std::function<void(const OnEvent&)> retell;
+  std::function<void(const OnEvent&)> replay_events;
 };
 
 /// Describes one export format.
@@ -27,7 +27,7 @@ struct ExportFormat {
   std::string_view name;
   std::string_view about;
   void (*write)(const ExportedRun& run, std::ostream& output);
-  bool is_of_clients = false;  ///< Covers only client operations, so the run must have some.
+  bool needs_clients = false;  ///< Covers only client operations, so the run must have some.
 };
 
 /// Returns all supported formats.

@@ -141,11 +141,11 @@ class JepsenHistory {
   // input.
   void add_value(const Operation& operation, bool is_completion) {
     const ValuePool& pool = history_.values();
-    const Value told = is_completion && operation.is_ok() && !operation.output.is_nil()
-                           ? operation.output
-                           : operation.input;
-    if (operation.function == Function::kTxn) return add_transaction(line_, pool, told);
-    if (operation.function != Function::kCas) return add_edn(line_, pool, told);
+    const Value reported_value = is_completion && operation.is_ok() && !operation.output.is_nil()
+                                     ? operation.output
+                                     : operation.input;
+    if (operation.function == Function::kTxn) return add_transaction(line_, pool, reported_value);
+    if (operation.function != Function::kCas) return add_edn(line_, pool, reported_value);
     line_ += '[';
     add_edn(line_, pool, operation.expected);
     line_ += ' ';

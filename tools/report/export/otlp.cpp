@@ -119,7 +119,7 @@ class OperationTraces {
   }
 
   // Attributes an event to the span at `place`. Timers and wake-ups only propagate causality.
-  // `note` events and message drops are recorded as span events.
+  // `emit` events and message drops are recorded as span events.
   void happen(std::uint64_t index, const sim::TraceEvent& event, SpanPlace place,
               sim::NodeNames names) {
     using enum sim::EventKind;
@@ -128,7 +128,7 @@ class OperationTraces {
     if (event.kind == timer || event.kind == wake) return;
     Span& span = at(place);
     span.end = std::max(span.end, event.time);
-    if (event.kind != note && event.kind != drop) return;
+    if (event.kind != emit && event.kind != drop) return;
     std::string name(event.payload.type().name);
     if (event.kind == drop) name += " to " + names.of(event.node) + ": " + event.label;
     span.members["events"].push_back(
@@ -192,7 +192,7 @@ class OperationTraces {
       resources.push_back(
           {{"resource", {{"attributes", attributes}}}, {"scopeSpans", Json::array({scope})}});
     }
-    output_ << on_one_line(Json{{"resourceSpans", resources}}) << '\n';
+    output_ << compact_json(Json{{"resourceSpans", resources}}) << '\n';
   }
 
   const ExportedRun& run_;
@@ -207,7 +207,7 @@ class OperationTraces {
 
 void write_otlp(const ExportedRun& run, std::ostream& output) {
   OperationTraces traces(run, output);
-  run.retell(std::bind_front(&OperationTraces::add, &traces));
+  run.replay_events(std::bind_front(&OperationTraces::add, &traces));
   traces.finish(sim::Time(run.result.simulated));
 }
 

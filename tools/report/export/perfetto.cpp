@@ -38,7 +38,7 @@ std::string in_quotes(std::string_view text) {
 
 // Returns the "args" member of a slice. The indices are the ones that `sim trace` uses:
 //   {"event":193,"cause":192,"text":"Committed{through: 2, term: 1}"}
-std::string told(std::uint64_t index, std::uint64_t cause, const std::string& text = {}) {
+std::string args_json(std::uint64_t index, std::uint64_t cause, const std::string& text = {}) {
   std::string members = "\"event\":" + std::to_string(index);
   if (cause != 0) members += ",\"cause\":" + std::to_string(cause);
   if (!text.empty()) members += ",\"text\":" + in_quotes(text);
@@ -111,13 +111,13 @@ class Machine {
   }
 
   void finish(sim::Time end) {
-    end_moment();
+    end_slice();
     leave_states(end);
   }
 
  private:
   /// The steps that result from one cause at one instant.
-  struct Moment {
+  struct Slice {
     sim::Time time;
     std::vector<std::uint64_t> steps;
     std::string begin;  ///< Name for the slice, which is opened at the first visible event.
@@ -125,45 +125,46 @@ class Machine {
   };
 
   bool belongs(const sim::TraceEvent& event) const {
-    return event.time == moment_.time &&
-           std::ranges::find(moment_.steps, event.cause) != moment_.steps.end();
+    return event.time == slice_.time &&
+           std::ranges::find(slice_.steps, event.cause) != slice_.steps.end();
   }
-  void begin_moment(std::uint64_t index, const sim::TraceEvent& event) {
-    end_moment();
-    moment_ = {event.time, {index}, std::string(sim::kind_text(event.kind)), false};
+  void begin_slice(std::uint64_t index, const sim::TraceEvent& event) {
+    end_slice();
+    slice_ = {event.time, {index}, std::string(sim::kind_text(event.kind)), false};
   }
-  void end_moment() {
-    if (moment_.is_open) file_.add('E', events_, moment_.time, "");
-    moment_ = {};
+  void end_slice() {
+    if (slice_.is_open) file_.add('E', events_, slice_.time, "");
+    slice_ = {};
   }
   void go_on(std::uint64_t index, const sim::TraceEvent& event) {
-    if (!belongs(event)) return begin_moment(index, event);
-    moment_.steps.push_back(index);
+    if (!belongs(event)) return begin_slice(index, event);
+    slice_.steps.push_back(index);
   }
 
   // Handles the delivery, drop or hold of a message.
   void arrive(std::uint64_t index, const sim::TraceEvent& event, sim::NodeNames names) {
-    begin_moment(index, event);
+    begin_slice(index, event);
     std::string name = std::string(event.payload.type().name) + " from " + names.of(event.peer);
     if (event.kind == EventKind::drop) name += ": " + event.label;
     if (event.kind == EventKind::hold) name += ": held";
-    file_.add('B', events_, event.time, name, told(index, event.cause, event.payload.text(names)));
-    moment_.is_open = true;
+    file_.add('B', events_, event.time, name,
+              args_json(index, event.cause, event.payload.text(names)));
+    slice_.is_open = true;
     const bool is_over = event.kind != EventKind::hold && event.cause != 0;
     if (is_over) file_.arrow('f', events_, event.time, event.cause);
-    if (event.kind != EventKind::deliver) end_moment();
+    if (event.kind != EventKind::deliver) end_slice();
   }
 
   void act(std::uint64_t index, const sim::TraceEvent& event, sim::NodeNames names) {
-    if (!belongs(event)) begin_moment(event.cause, event);
-    if (!moment_.is_open) file_.add('B', events_, event.time, moment_.begin);
-    moment_.is_open = true;
+    if (!belongs(event)) begin_slice(event.cause, event);
+    if (!slice_.is_open) file_.add('B', events_, event.time, slice_.begin);
+    slice_.is_open = true;
     const bool is_sending = event.kind == EventKind::send;
     std::string name(event.payload ? event.payload.type().name : sim::kind_text(event.kind));
     if (!event.label.empty()) name += ' ' + event.label;
     if (is_sending) name += " to " + names.of(event.peer);
     file_.add('X', events_, event.time, name,
-              ",\"dur\":0" + told(index, event.cause, event.payload.text(names)));
+              ",\"dur\":0" + args_json(index, event.cause, event.payload.text(names)));
     if (is_sending) file_.arrow('s', events_, event.time, index);
   }
 
@@ -192,7 +193,7 @@ class Machine {
   }
   void enter_state(std::uint64_t index, const sim::TraceEvent& event, std::string_view name,
                    const std::string& text = {}) {
-    file_.add('B', state_, event.time, name, told(index, event.cause, text));
+    file_.add('B', state_, event.time, name, args_json(index, event.cause, text));
     ++states_;
   }
   void leave_state(sim::Time time, const std::string& more = {}) {
@@ -207,7 +208,7 @@ class Machine {
   TraceFile& file_;
   Track events_, state_;
   const std::string& role_number_;
-  Moment moment_;
+  Slice slice_;
   int states_ = 0;  // Nesting depth of open state slices.
 };
 
@@ -218,7 +219,7 @@ void write_faults(const RunResult& result, sim::Time end, std::size_t process, T
     if (!fault.affected_any_node) continue;
     const std::string id = ",\"cat\":\"fault\",\"id\":" + std::to_string(i + 1);
     const Track track{process, process};
-    file.add('b', track, fault.began, fault.text, id + told(fault.began_event, 0));
+    file.add('b', track, fault.began, fault.text, id + args_json(fault.began_event, 0));
     file.add('e', track, fault.ended.value_or(end), fault.text, id);
   }
 }
@@ -241,14 +242,15 @@ void write_perfetto(const ExportedRun& run, std::ostream& output) {
   }
   const std::size_t world = names.size() + 1;
   write_faults(run.result, end, world, file);
-  run.retell([&](std::uint64_t index, const sim::TraceEvent& event, sim::NodeNames node_names) {
-    if (event.node != sim::kNoNode) {
-      machines[event.node.value].add(index, event, node_names);
-    } else if (event.kind != EventKind::fault) {
-      file.add('i', {world, world}, event.time, event.label,
-               ",\"s\":\"g\"" + told(index, event.cause));
-    }
-  });
+  run.replay_events(
+      [&](std::uint64_t index, const sim::TraceEvent& event, sim::NodeNames node_names) {
+        if (event.node != sim::kNoNode) {
+          machines[event.node.value].add(index, event, node_names);
+        } else if (event.kind != EventKind::fault) {
+          file.add('i', {world, world}, event.time, event.label,
+                   ",\"s\":\"g\"" + args_json(index, event.cause));
+        }
+      });
   for (Machine& machine : machines) machine.finish(end);
 }
 

@@ -83,7 +83,7 @@ void write_operations(const checkers::History& history, std::int64_t& last, std:
         {"Return", is_in_doubt ? last : intervals[id].end},
         {"Outcome", is_in_doubt ? kUnknown : "ok"},
         {"Metadata", history.text(operation.served_by)}};
-    output << separator << on_one_line(json);
+    output << separator << compact_json(json);
     separator = ",\n";
   }
 }
@@ -100,10 +100,10 @@ void write_porcupine(const ExportedRun& run, std::ostream& output) {
     if (!fault.affected_any_node) continue;
     const std::int64_t end = fault.ended ? fault.ended->time_since_epoch().count() : last;
     output << separator
-           << on_one_line(Json{{"Tag", "faults"},
-                               {"Start", fault.began.time_since_epoch().count()},
-                               {"End", end},
-                               {"Description", fault.text}});
+           << compact_json(Json{{"Tag", "faults"},
+                                {"Start", fault.began.time_since_epoch().count()},
+                                {"End", end},
+                                {"Description", fault.text}});
     separator = ",\n";
   }
   output << "]}\n";

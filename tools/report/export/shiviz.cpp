@@ -32,7 +32,7 @@ bool is_in_log(const sim::TraceEvent& event) {
     case resume:
     case send:
     case deliver:
-    case note:
+    case emit:
     case role:
       return event.node != sim::kNoNode;
     default:
@@ -40,7 +40,7 @@ bool is_in_log(const sim::TraceEvent& event) {
   }
 }
 
-std::string words_of(const sim::TraceEvent& event, sim::NodeNames names) {
+std::string description_of(const sim::TraceEvent& event, sim::NodeNames names) {
   std::string words(sim::kind_text(event.kind));
   if (!event.label.empty()) words += ' ' + event.label;
   if (event.payload) words += ' ' + event.payload.text(names);
@@ -58,20 +58,20 @@ std::string clock_of(const std::vector<std::uint32_t>& clock, sim::NodeNames nam
   for (std::uint32_t process = 0; process < clock.size(); ++process) {
     if (clock[process] > 0) json[names.of(sim::NodeId{process})] = clock[process];
   }
-  return on_one_line(json);
+  return compact_json(json);
 }
 
 }  // namespace
 
 void write_shiviz(const ExportedRun& run, std::ostream& output) {
   output << kExpression << "\n\n";
-  RunningClocks clocks(run.result.node_names.size());
-  run.retell([&](std::uint64_t index, const sim::TraceEvent& event, sim::NodeNames names) {
+  LogicalClocks clocks(run.result.node_names.size());
+  run.replay_events([&](std::uint64_t index, const sim::TraceEvent& event, sim::NodeNames names) {
     const bool counts = is_in_log(event);
-    const RunningClocks::VisibilityRule* known = clocks.pass(index, event, counts);
+    const LogicalClocks::Timestamp* known = clocks.pass(index, event, counts);
     if (!counts) return;
-    output << sim::seconds_text(event.time.time_since_epoch()) << ' ' << words_of(event, names)
-           << '\n'
+    output << sim::seconds_text(event.time.time_since_epoch()) << ' '
+           << description_of(event, names) << '\n'
            << names.of(event.node) << ' ' << clock_of(known->clock, names) << '\n';
   });
 }

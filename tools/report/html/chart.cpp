@@ -10,7 +10,7 @@ namespace {
 // A centered label beyond this would be clipped.
 constexpr std::int64_t kNearEdge = kChartEdge * 19 / 20;
 
-std::string text_of_place(ChartPlace place) {
+std::string point_text(ChartPoint place) {
   return std::to_string(place.first) + ' ' + std::to_string(kChartEdge - place.second);
 }
 
@@ -40,17 +40,17 @@ std::int64_t log2_of(std::int64_t value) {
 
 }  // namespace
 
-std::string box_path(ChartPlace lower_left, ChartPlace upper_right) {
-  return 'M' + text_of_place(lower_left) + 'V' + std::to_string(kChartEdge - upper_right.second) +
+std::string box_path(ChartPoint lower_left, ChartPoint upper_right) {
+  return 'M' + point_text(lower_left) + 'V' + std::to_string(kChartEdge - upper_right.second) +
          'H' + std::to_string(upper_right.first) + 'V' +
          std::to_string(kChartEdge - lower_left.second) + 'z';
 }
 
 // Draws each dot as a zero-length line with round caps, which stays circular when the chart is
 // stretched.
-std::string dots_path(const std::set<ChartPlace>& dots) {
+std::string dots_path(const std::set<ChartPoint>& dots) {
   std::string path;
-  for (const ChartPlace& dot : dots) path += 'M' + text_of_place(dot) + "h0";
+  for (const ChartPoint& dot : dots) path += 'M' + point_text(dot) + "h0";
   return path;
 }
 
@@ -59,7 +59,7 @@ std::string chart_markup(const Chart& chart) {
   for (const Tick& tick : chart.scale) {
     scale += "<text x=\"100%\" dy=\"4\"" + attribute("y", share(kChartEdge - tick.at)) + '>' +
              escaped(tick.text) + "</text>";
-    lines += 'M' + text_of_place({0, tick.at}) + 'H' + std::to_string(kChartEdge);
+    lines += 'M' + point_text({0, tick.at}) + 'H' + std::to_string(kChartEdge);
   }
   for (const Series& series : chart.series) marks += path_markup(series.css, series.path);
   for (const Tick& tick : chart.times) {
@@ -92,7 +92,7 @@ std::int64_t round_number(std::int64_t least) {
   }
 }
 
-std::int64_t place_on_log_scale(std::int64_t value, std::int64_t bottom, std::int64_t top) {
+std::int64_t log_scale_position(std::int64_t value, std::int64_t bottom, std::int64_t top) {
   if (value <= bottom) return 0;
   return (log2_of(value) - log2_of(bottom)) * kChartEdge / (log2_of(top) - log2_of(bottom));
 }

@@ -14,7 +14,7 @@ namespace ordeal::tools {
 /// Chart coordinates run from 0 at the lower left corner to `kChartEdge` on both axes, regardless
 /// of the size on screen.
 inline constexpr std::int64_t kChartEdge = 1000;
-using ChartPlace = std::pair<std::int64_t, std::int64_t>;
+using ChartPoint = std::pair<std::int64_t, std::int64_t>;
 
 /// An axis label at chart coordinate `at`.
 struct Tick {
@@ -39,9 +39,9 @@ struct Chart {
 };
 
 /// Returns the SVG path data of a rectangle.
-std::string box_path(ChartPlace lower_left, ChartPlace upper_right);
+std::string box_path(ChartPoint lower_left, ChartPoint upper_right);
 /// Returns the SVG path data of a set of dots.
-std::string dots_path(const std::set<ChartPlace>& dots);
+std::string dots_path(const std::set<ChartPoint>& dots);
 
 /// Returns the HTML of the chart and its axes.
 std::string chart_markup(const Chart& chart);
@@ -53,6 +53,6 @@ std::int64_t round_number(std::int64_t least);
 
 /// Maps `value` from [bottom, top] to [0, kChartEdge] on a logarithmic scale.
 /// REQUIRES: 0 < bottom < top.
-std::int64_t place_on_log_scale(std::int64_t value, std::int64_t bottom, std::int64_t top);
+std::int64_t log_scale_position(std::int64_t value, std::int64_t bottom, std::int64_t top);
 
 }  // namespace ordeal::tools

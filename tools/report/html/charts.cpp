@@ -5,8 +5,8 @@
 #include <map>
 #include <set>
 
-#include "tools/report/compared_numbers.hpp"
 #include "tools/report/html/chart.hpp"
+#include "tools/report/metric_comparison.hpp"
 #include "tools/support/markup.hpp"
 #include "tools/support/numbers.hpp"
 
@@ -41,7 +41,8 @@ void pile_up(Layers& layers) {
 
 // Converts a bucket's count to a rate per second, in hundredths.
 std::int64_t per_second(const ChartedRun& run, std::uint64_t count) {
-  return static_cast<std::int64_t>(count) * 100'000'000 / (run.counts.part().count() / 1000);
+  return static_cast<std::int64_t>(count) * 100'000'000 /
+         (run.counts.bucket_width().count() / 1000);
 }
 
 // Returns the latency in nanoseconds. A pending operation is measured up to the end of the run.
@@ -128,7 +129,7 @@ std::string Charts::latencies() const {
   while (decades.back() < most) decades.push_back(decades.back() * 10);
   while (decades.size() > 2 && decades[1] <= least) decades.erase(decades.begin());
   const auto y_of = [&](std::int64_t value) {
-    return place_on_log_scale(value, decades.front(), decades.back());
+    return log_scale_position(value, decades.front(), decades.back());
   };
   std::vector<Tick> scale;
   for (const std::int64_t at : decades) {
@@ -136,7 +137,7 @@ std::string Charts::latencies() const {
   }
   std::vector<std::vector<Series>> of_runs;
   for (const ChartedRun& run : runs_) {
-    std::array<std::set<ChartPlace>, kOutcomes.size()> dots;
+    std::array<std::set<ChartPoint>, kOutcomes.size()> dots;
     for (const checkers::Operation& operation : run.result.history.operations()) {
       const std::int64_t y = y_of(latency_of(run, operation)) / kDotStep * kDotStep;
       dots[outcome_of(operation)].emplace(x_of(operation.invoked_ns), y);
@@ -151,7 +152,7 @@ std::string Charts::latencies() const {
 
 std::string Charts::bars(const ChartedRun& run, const ByPart& from, const ByPart& to,
                          std::int64_t top) const {
-  const std::int64_t part_ns = run.counts.part().count();
+  const std::int64_t part_ns = run.counts.bucket_width().count();
   const auto y_of = [&](std::uint64_t count) { return per_second(run, count) * kChartEdge / top; };
   std::string path;
   for (std::size_t part = 0; part < to.size(); ++part) {
@@ -199,7 +200,8 @@ std::string Charts::operations() const {
     Layers& layers = of_runs.emplace_back();
     for (const checkers::Operation& operation : run.result.history.operations()) {
       ByPart& counts = layers[outcome_of(operation)];
-      const auto part = static_cast<std::size_t>(operation.invoked_ns / run.counts.part().count());
+      const auto part =
+          static_cast<std::size_t>(operation.invoked_ns / run.counts.bucket_width().count());
       if (counts.size() <= part) counts.resize(part + 1);
       ++counts[part];
     }
@@ -212,7 +214,7 @@ std::string Charts::operations() const {
 std::string Charts::messages() const {
   std::map<std::string_view, std::uint64_t> sent;
   for (const ChartedRun& run : runs_) {
-    for (const RunCounts::Sent& type : run.counts.sent()) sent[type.type] += type.all;
+    for (const EventCounts::Sent& type : run.counts.sent()) sent[type.type] += type.all;
   }
   std::vector<std::string_view> types;
   for (const auto& [type, count] : sent) types.push_back(type);
@@ -224,10 +226,10 @@ std::string Charts::messages() const {
   std::vector<Layers> of_runs;
   for (const ChartedRun& run : runs_) {
     Layers& layers = of_runs.emplace_back();
-    for (const RunCounts::Sent& type : run.counts.sent()) {
+    for (const EventCounts::Sent& type : run.counts.sent()) {
       const auto rank =
           static_cast<std::size_t>(std::ranges::find(types, type.type) - types.begin());
-      add_to(layers[std::min(rank, layers.size() - 1)], type.by_part);
+      add_to(layers[std::min(rank, layers.size() - 1)], type.by_bucket);
     }
     pile_up(layers);
   }
@@ -248,7 +250,7 @@ std::string Charts::roles() const {
   }
   std::vector<std::vector<Series>> of_runs;
   for (const ChartedRun& run : runs_) {
-    std::set<ChartPlace> dots;
+    std::set<ChartPoint> dots;
     for (const RoleChange& change : run.result.roles) {
       dots.emplace(x_of(change.time.time_since_epoch().count()), rows[change.role]);
     }
@@ -266,14 +268,14 @@ std::string cells(const std::vector<std::string>& texts, const std::string& elem
 
 std::string table_of(const std::vector<ChartedRun>& runs) {
   const auto numbers = [&](std::size_t i) {
-    return numbers_of(runs[i].scenario, runs[i].result, runs[i].counts);
+    return metrics_of(runs[i].scenario, runs[i].result, runs[i].counts);
   };
   std::string rows;
   if (runs.size() == 1) {
-    for (const Number& number : numbers(0)) rows += cells({number.name, number_text(number)}, "td");
+    for (const Metric& number : numbers(0)) rows += cells({number.name, number_text(number)}, "td");
   } else {
     rows = cells({"", runs[0].name, runs[1].name, ""}, "th");
-    for (const ComparedNumber& number : compared({numbers(0)}, {numbers(1)})) {
+    for (const ComparedMetric& number : compare_metrics({numbers(0)}, {numbers(1)})) {
       rows += cells({number.name, number.values[0], number.values[1], number.ratio}, "td");
     }
   }

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "tools/run/run.hpp"
-#include "tools/run/run_numbers.hpp"
+#include "tools/run/run_metrics.hpp"
 #include "tools/scenario/scenario.hpp"
 
 namespace ordeal::tools {
@@ -17,7 +17,7 @@ struct ChartedRun {
   std::string name;  ///< For example, "A". Empty if there is only one run.
   const Scenario& scenario;
   const RunResult& result;
-  const RunCounts& counts;  ///< Counts over all events of the run.
+  const EventCounts& counts;  ///< Counts over all events of the run.
 };
 
 /// Returns an HTML section with charts of latency, operations per second, messages per second and

@@ -26,7 +26,7 @@ class Selector {
       choose_neighbours();
     }
     std::ranges::sort(selection_.operations, {}, &DrawnOperation::id);
-    count_left_out();
+    count_omitted();
     return std::move(selection_);
   }
 
@@ -149,35 +149,35 @@ class Selector {
   // Returns the index in `ids` of the operation at whose invocation concurrency was highest.
   // Indeterminate operations are not counted, because they would stay in progress forever.
   std::size_t busiest_of(const std::vector<OperationId>& ids) const {
-    std::priority_queue<EventNumber, std::vector<EventNumber>, std::greater<>> under_way;
+    std::priority_queue<EventNumber, std::vector<EventNumber>, std::greater<>> pending;
     std::size_t busiest = 0;
     std::size_t most = 0;
     for (std::size_t i = 0; i < ids.size(); ++i) {
       const Operation& operation = history_.operation(ids[i]);
-      while (!under_way.empty() && under_way.top() < operation.invoke_event) under_way.pop();
-      if (!operation.is_info()) under_way.push(operation.complete_event);
-      if (under_way.size() <= most) continue;
-      most = under_way.size();
+      while (!pending.empty() && pending.top() < operation.invoke_event) pending.pop();
+      if (!operation.is_info()) pending.push(operation.complete_event);
+      if (pending.size() <= most) continue;
+      most = pending.size();
       busiest = i;
     }
     return busiest;
   }
 
-  void count_left_out() {
+  void count_omitted() {
     auto& drawn = selection_.operations;
     auto next = drawn.begin();
-    std::uint64_t left_out = 0;
+    std::uint64_t omitted = 0;
     for (OperationId id = 0; id < history_.operations().size(); ++id) {
       if (next != drawn.end() && next->id == id) {
-        next->left_out_before = left_out;
-        (next == drawn.begin() ? selection_.before : selection_.between) += left_out;
-        left_out = 0;
+        next->omitted_before = omitted;
+        (next == drawn.begin() ? selection_.before : selection_.between) += omitted;
+        omitted = 0;
         ++next;
       } else {
-        ++(is_in_scope(history_.operation(id)) ? left_out : selection_.other_keys);
+        ++(is_in_scope(history_.operation(id)) ? omitted : selection_.other_keys);
       }
     }
-    selection_.after = left_out;
+    selection_.after = omitted;
   }
 
   const checkers::History& history_;

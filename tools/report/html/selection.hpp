@@ -20,7 +20,7 @@ struct CheckedHistory {
   const checkers::History& history;
   const checkers::Report& report;
   const checkers::Certification* certification = nullptr;  ///< Null if not certified.
-  std::span<const checkers::FaultNote> faults = {};        ///< Faults injected into the system.
+  std::span<const checkers::RecordedFault> faults = {};    ///< Faults injected into the system.
 };
 
 /// Limits on the operations drawn: members of the witness, operations concurrent with them, and the
@@ -40,7 +40,7 @@ struct DrawnOperation {
   Part part = Part::plain;
   /// Number of omitted operations invoked since the previous drawn operation. If `Selection::key`
   /// is set, only operations on that key are counted.
-  std::uint64_t left_out_before = 0;
+  std::uint64_t omitted_before = 0;
 };
 
 struct Selection {

@@ -128,8 +128,9 @@ Json operations_of(const RunResult& result, std::int64_t from, std::int64_t to) 
     const OperationCells cells = operation_cells(Style{}, result.history, operation);
     const auto lane = std::ranges::find(result.node_names, cells[0]);
     if (lane == result.node_names.end()) continue;
-    const std::string what =
-        is_transaction(operation) ? parts_text(Style{}, result.history, operation) : cells[3];
+    const std::string what = is_transaction(operation)
+                                 ? micro_operations_text(Style{}, result.history, operation)
+                                 : cells[3];
     all.push_back({{"lane", lane - result.node_names.begin()},
                    {"from", operation.invoked_ns},
                    {"to", is_open ? Json() : Json(operation.completed_ns)},
@@ -174,10 +175,10 @@ bool SpaceTime::is_full() const { return is_over_ && events_.size() >= kKeptMax;
 
 void SpaceTime::add(std::uint64_t index, const sim::TraceEvent& event) {
   all_ = index;
-  is_over_ = event.time > moment_.time;
+  is_over_ = event.time > focus_.time;
   if (is_full()) return;
   events_.push_back({index, event});
-  if (!is_over_ && events_.size() > kKeptBeforeMax) forget_first();
+  if (!is_over_ && events_.size() > kKeptBeforeMax) drop_oldest();
 }
 
 // Encodes each row as one line with tab-separated fields: name, settled cells, unsettled cells.
@@ -203,11 +204,11 @@ void SpaceTime::add_clock(sim::Time now, const sim::Node& node) {
   clocks_.push_back({node.id(), now, shown, clock.is_frozen() ? -1'000'000 : clock.drift_ppm()});
 }
 
-void SpaceTime::add_cut(std::uint64_t index, const std::string& cut, const std::string& words) {
-  if (!is_full()) cuts_.push_back({index, cut, words});
+void SpaceTime::add_cut(std::uint64_t index, const std::string& cut, const std::string& cut_label) {
+  if (!is_full()) cuts_.push_back({index, cut, cut_label});
 }
 
-void SpaceTime::forget_first() {
+void SpaceTime::drop_oldest() {
   using enum sim::EventKind;
   const sim::TraceEvent& event = events_.front().event;
   if (event.node != sim::kNoNode) {
@@ -227,24 +228,24 @@ void SpaceTime::forget_first() {
 
 // Returns the index in `events_` of the last drawn event up to the focus point. A client that
 // records a response may send its next request at the same instant, so if a node is given, its
-// first `note` event at that instant is chosen.
-std::size_t SpaceTime::key_event_index() const {
-  std::size_t place = 0;
+// first `emit` event at that instant is chosen.
+std::size_t SpaceTime::focus_event_index() const {
+  std::size_t position = 0;
   bool is_noted = false;
-  for (std::size_t i = 0; i < events_.size() && events_[i].event.time <= moment_.time; ++i) {
+  for (std::size_t i = 0; i < events_.size() && events_[i].event.time <= focus_.time; ++i) {
     const auto& [index, event] = events_[i];
     if (!is_drawn(event.kind)) continue;
-    const bool is_there = moment_.node == sim::kNoNode || event.node == moment_.node;
-    if (moment_.event != 0 ? index > moment_.event : !is_there || is_noted) continue;
-    place = i;
-    is_noted = moment_.node != sim::kNoNode && event.time == moment_.time &&
-               event.kind == sim::EventKind::note;
+    const bool is_there = focus_.node == sim::kNoNode || event.node == focus_.node;
+    if (focus_.event != 0 ? index > focus_.event : !is_there || is_noted) continue;
+    position = i;
+    is_noted = focus_.node != sim::kNoNode && event.time == focus_.time &&
+               event.kind == sim::EventKind::emit;
   }
-  return place;
+  return position;
 }
 
-const sim::TraceEvent* SpaceTime::key_event() const {
-  return events_.empty() ? nullptr : &events_[key_event_index()].event;
+const sim::TraceEvent* SpaceTime::focus_event() const {
+  return events_.empty() ? nullptr : &events_[focus_event_index()].event;
 }
 
 std::vector<SpaceTime::Arrow> SpaceTime::last_arrows(std::size_t most) const {
@@ -252,10 +253,10 @@ std::vector<SpaceTime::Arrow> SpaceTime::last_arrows(std::size_t most) const {
   const std::uint64_t first = events_.front().index;
   std::set<std::size_t> causes;  // Indices into `events_`, including the focus event.
   std::set<sim::NodeId> lanes;
-  for (std::size_t place = key_event_index(); causes.insert(place).second;) {
-    const sim::TraceEvent& event = events_[place].event;
+  for (std::size_t position = focus_event_index(); causes.insert(position).second;) {
+    const sim::TraceEvent& event = events_[position].event;
     lanes.insert(event.node);
-    if (event.cause >= first) place = event.cause - first;
+    if (event.cause >= first) position = event.cause - first;
   }
   std::vector<Arrow> arrows;
   std::size_t others = 0;
@@ -275,8 +276,8 @@ std::vector<SpaceTime::Arrow> SpaceTime::last_arrows(std::size_t most) const {
 
 // Returns the message delivered or dropped at `events_[place]`, if any. Messages from a node to
 // itself are ignored.
-std::optional<SpaceTime::Arrow> SpaceTime::arrow_to(std::size_t place) const {
-  const sim::TraceEvent& event = events_[place].event;
+std::optional<SpaceTime::Arrow> SpaceTime::arrow_to(std::size_t position) const {
+  const sim::TraceEvent& event = events_[position].event;
   const std::uint64_t first = events_.front().index;
   const bool is_lost = event.kind == sim::EventKind::drop;
   const bool is_end = is_lost || event.kind == sim::EventKind::deliver;
@@ -297,8 +298,8 @@ std::string SpaceTime::data(const Scenario& scenario, const protocols::ProtocolS
   // For each kept event, its 1-based row in the output or, if it is not drawn, the row of its
   // nearest drawn cause.
   std::vector<std::size_t> shown(events_.size());
-  const std::size_t telling = events_.empty() ? 0 : key_event_index();
-  std::size_t count = 0, moment = 0;
+  const std::size_t focus_index = events_.empty() ? 0 : focus_event_index();
+  std::size_t count = 0, focus = 0;
   for (std::size_t i = 0; i < events_.size(); ++i) {
     const auto& [index, event] = events_[i];
     const std::uint64_t first = events_.front().index;
@@ -309,10 +310,10 @@ std::string SpaceTime::data(const Scenario& scenario, const protocols::ProtocolS
         event.cause >= first && differ(event, events_[event.cause - first].event);
     columns.add(index, event, cause == 0 ? 0 : count + 1 - cause, is_damaged);
     shown[i] = ++count;
-    if (i <= telling) moment = count - 1;
+    if (i <= focus_index) focus = count - 1;
   }
-  Json out = {{"from", from}, {"to", nanoseconds(end)}, {"moment", moment}};
-  out["tells"] = moment_.time != sim::Time{};
+  Json out = {{"from", from}, {"to", nanoseconds(end)}, {"focus", focus}};
+  out["hasFocus"] = focus_.time != sim::Time{};
   out["usual"] = usual_latency(scenario.network.latency).count();
   out["roles"] = spec.roles.value_or(std::vector<std::string>());
   out["lanes"] = Json::array();
@@ -343,7 +344,8 @@ std::string SpaceTime::data(const Scenario& scenario, const protocols::ProtocolS
   out["cuts"] = Json::array();
   for (const CutPart& part : cuts_) {
     if (part.index > events_.back().index) break;
-    out["cuts"].push_back({part.index, columns.number_of(part.cut), columns.number_of(part.words)});
+    out["cuts"].push_back(
+        {part.index, columns.number_of(part.cut), columns.number_of(part.cut_label)});
   }
   columns.write(out);
   std::string text = Escaper().escape(out.dump(-1, ' ', false, Json::error_handler_t::replace));

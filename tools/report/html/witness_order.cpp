@@ -28,7 +28,7 @@ DrawnOrder drawn_order(const CheckedHistory& evaluated, const Selection& selecti
   DrawnOrder drawn;
   if (evaluated.report.verdict != checkers::Verdict::kValid) return drawn;
   const auto orders = known_orders(evaluated);
-  drawn.keeps_time = evaluated.history.has_real_time();
+  drawn.respects_real_time = evaluated.history.has_real_time();
   bool has_snapshots = false;
   if (evaluated.certification != nullptr) {
     has_snapshots = evaluated.certification->certificate.has_snapshots;
@@ -45,8 +45,8 @@ DrawnOrder drawn_order(const CheckedHistory& evaluated, const Selection& selecti
       const checkers::Operation& operation = evaluated.history.operation(id);
       after = std::max(after, operation.invoke_event);
       if (!is_drawn[id]) continue;
-      if (after >= operation.effect_before()) drawn.keeps_time = false;
-      PlaceInOrder place{id, std::to_string(i + 1), i > 0 && is_drawn[order[i - 1]], after};
+      if (after >= operation.effect_before()) drawn.respects_real_time = false;
+      OrderPosition place{id, std::to_string(i + 1), i > 0 && is_drawn[order[i - 1]], after};
       if (has_snapshots) {
         const bool is_second = std::ranges::find(seen, id) != seen.end();
         place.number += is_second ? "w" : "r";

@@ -11,7 +11,7 @@
 namespace ordeal::tools {
 
 /// The position of one operation in the order.
-struct PlaceInOrder {
+struct OrderPosition {
   checkers::OperationId id = 0;
   /// "7", or "7r" and "9w" for the read and write points of a transaction that appears twice.
   std::string number;
@@ -22,12 +22,12 @@ struct PlaceInOrder {
 };
 
 struct DrawnOrder {
-  std::vector<PlaceInOrder> places;  ///< Grouped by order, then by position.
-  std::uint64_t orders = 0;          ///< Number of orders drawn, one per key.
-  std::uint64_t size = 0;            ///< Total length of those orders.
+  std::vector<OrderPosition> places;  ///< Grouped by order, then by position.
+  std::uint64_t orders = 0;           ///< Number of orders drawn, one per key.
+  std::uint64_t size = 0;             ///< Total length of those orders.
   bool is_commit_order = false;
   /// Every operation can take effect between its invocation and completion.
-  bool keeps_time = true;
+  bool respects_real_time = true;
 };
 
 /// Returns the positions of the drawn operations. The result is empty if no order is known or if

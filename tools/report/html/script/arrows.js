@@ -2,38 +2,38 @@
 // message ends in a cross, a delayed one is dashed, a duplicated one has two lines, and a corrupted
 // one has a kink. A held message waits beside the receiver's lane until it is released.
 
-const kThrong = 800;  // Above this many visible messages, draw plain lines only.
+const kDenseThreshold = 800;  // Above this many visible messages, draw plain lines only.
 const kHeldApart = 11;
 
 function drawCross(x, y, colour) {
   path([[x - 4, y - 4], [x + 4, y + 4]], colour, 2);
   path([[x + 4, y - 4], [x - 4, y + 4]], colour, 2);
 }
-// Draws one arrow. `look` has the same flags as a message. For a held message, `look.wait` is the x
+// Draws one arrow. `appearance` has the same flags as a message. For a held message, `look.wait` is the x
 // coordinate at which the hold ends.
-function drawArrow(from, to, look, colour, width) {
+function drawArrow(from, to, appearance, colour, width) {
   const angle = Math.atan2(to.y - from.y, to.x - from.x);
   const aside = (part, by) => [from.x + (to.x - from.x) * part - by * Math.sin(angle),
     from.y + (to.y - from.y) * part + by * Math.cos(angle)];
-  const points = look.isDamaged ? [aside(0, 0), aside(0.4, 0), aside(0.52, 7), aside(0.48, -7),
+  const points = appearance.isDamaged ? [aside(0, 0), aside(0.4, 0), aside(0.52, 7), aside(0.48, -7),
     aside(0.6, 0), aside(1, 0)] : [aside(0, 0), aside(1, 0)];
-  const dash = look.isLate ? [9, 5] : look.isUnderWay ? [2, 4] : [];
-  if (look.isDoubled) {
+  const dash = appearance.isLate ? [9, 5] : appearance.isInFlight ? [2, 4] : [];
+  if (appearance.isDuplicated) {
     for (const by of [-2, 2]) path(points.map(([x, y]) => [x - by * Math.sin(angle),
       y + by * Math.cos(angle)]), colour, width, dash);
   } else {
     path(points, colour, width, dash);
   }
-  if (look.wait !== undefined) {
+  if (appearance.wait !== undefined) {
     line(to.x - 5, to.y, to.x + 5, to.y, colour, 3);
-    line(to.x, to.y, look.wait, to.y, colour, width + 0.4, [2, 3]);
-    if (look.end === kNone) return;
+    line(to.x, to.y, appearance.wait, to.y, colour, width + 0.4, [2, 3]);
+    if (appearance.end === kNone) return;
     const lane = to.y + Math.sign(to.y - from.y) * kHeldApart;
-    line(look.wait, to.y, look.wait, lane, colour, width);
-    arrowhead(look.wait, lane, Math.sign(to.y - from.y) * Math.PI / 2, colour);
-  } else if (look.isLost) {
+    line(appearance.wait, to.y, appearance.wait, lane, colour, width);
+    arrowhead(appearance.wait, lane, Math.sign(to.y - from.y) * Math.PI / 2, colour);
+  } else if (appearance.isLost) {
     drawCross(to.x, to.y, colour);
-  } else if (!look.isUnderWay) {
+  } else if (!appearance.isInFlight) {
     arrowhead(to.x, to.y, angle, colour);
   }
 }
@@ -47,46 +47,46 @@ function placeArrow(one) {
   if (one.hold !== kNone) {
     const y = lane - Math.sign(lane - from.y) * kHeldApart;
     const wait = xOf(one.end === kNone ? run.to : at[one.end]);
-    return { from, to: { x: xOf(at[one.hold]), y }, look: { ...one, wait } };
+    return { from, to: { x: xOf(at[one.hold]), y }, appearance: { ...one, wait } };
   }
-  if (one.end === kNone) return { from, to: part(0.3, from.x + 30), look: { isUnderWay: true } };
+  if (one.end === kNone) return { from, to: part(0.3, from.x + 30), appearance: { isInFlight: true } };
   const x = xOf(at[one.end]);
-  return { from, to: one.isLost ? part(0.75, x) : { x, y: lane }, look: one };
+  return { from, to: one.isLost ? part(0.75, x) : { x, y: lane }, appearance: one };
 }
 
-function drawMessages(seen) {
+function drawMessages(viewport) {
   const shown = [];
-  for (let i = placeIn(reach, seen.from); i < messages.length && sentAt[i] <= seen.to; ++i) {
+  for (let i = lowerBound(latestEnd, viewport.from); i < messages.length && sentAt[i] <= viewport.to; ++i) {
     if (!isHidden(messages[i])) shown.push(messages[i]);
   }
-  if (shown.length > kThrong) return drawThrong(shown);
-  const hasWords = shown.length < 100;
+  if (shown.length > kDenseThreshold) return drawDense(shown);
+  const hasLabels = shown.length < 100;
   const labels = [];
   shown.forEach((one) => {
     const isNear = !related || related[one.send];
-    if (!isNear && only.checked) return;
-    const { from, to, look } = placeArrow(one);
+    if (!isNear && onlyPastCheckbox.checked) return;
+    const { from, to, appearance } = placeArrow(one);
     const isCause = chain.has(one.end === kNone ? one.send : one.end);
     const isFound = matches(one.send);
-    const colour = ink[isFound ? "rw" : one.isLost || one.isDamaged ? "bad-edge"
+    const colour = colors[isFound ? "rw" : one.isLost || one.isDamaged ? "bad-edge"
       : one.hold !== kNone || one.isLate ? "doubt-edge" : isCause ? "look-edge" : "soft"];
-    pen.globalAlpha = isNear ? 1 : 0.16;
-    drawArrow(from, to, look, colour, isFound || isCause ? 2.6 : 1.1);
-    pen.globalAlpha = 1;
-    if (hasWords && isNear) labels.push({ one, from, to, isCause });
+    ctx.globalAlpha = isNear ? 1 : 0.16;
+    drawArrow(from, to, appearance, colour, isFound || isCause ? 2.6 : 1.1);
+    ctx.globalAlpha = 1;
+    if (hasLabels && isNear) labels.push({ one, from, to, isCause });
   });
   drawTypes(labels);
 }
 
 // Draws many messages as plain lines, skipping lines that would cover an earlier one.
-function drawThrong(shown) {
+function drawDense(shown) {
   // Minimum gap in pixels, and lines per path (long paths are slow to draw).
   const kApart = 3, kBatch = 400;
   for (const isLost of [false, true]) {
-    pen.strokeStyle = isLost ? ink["bad-edge"] : ink.soft;
-    pen.lineWidth = 0.7;
-    pen.setLineDash([]);
-    pen.beginPath();
+    ctx.strokeStyle = isLost ? colors["bad-edge"] : colors.soft;
+    ctx.lineWidth = 0.7;
+    ctx.setLineDash([]);
+    ctx.beginPath();
     const last = new Int32Array(lanes.length * lanes.length).fill(-kApart);
     let drawn = 0;
     shown.forEach((one) => {
@@ -95,13 +95,13 @@ function drawThrong(shown) {
       const x = xOf(at[one.send]);
       if (x - last[pair] < kApart) return;
       last[pair] = x;
-      pen.moveTo(x, lanes[from].middle);
-      pen.lineTo(xOf(at[one.end]), lanes[to].middle);
+      ctx.moveTo(x, lanes[from].middle);
+      ctx.lineTo(xOf(at[one.end]), lanes[to].middle);
       if (++drawn % kBatch) return;
-      pen.stroke();
-      pen.beginPath();
+      ctx.stroke();
+      ctx.beginPath();
     });
-    pen.stroke();
+    ctx.stroke();
   }
 }
 
@@ -117,7 +117,7 @@ function drawTypes(labels) {
       if (taken.some((box) => Math.abs(box.y - y) < 12 && box.x < x + wide + 6 &&
         x < box.x + box.wide + 6)) continue;
       taken.push({ x, y, wide });
-      wordsOnCard(one.type, x, y, ink[one.isLost ? "bad-ink" : isCause ? "look-ink" : "soft"]);
+      drawOutlinedText(one.type, x, y, colors[one.isLost ? "bad-ink" : isCause ? "look-ink" : "soft"]);
       return;
     }
   });

@@ -1,6 +1,6 @@
 // Decodes the run data written by space_time.cpp into tables of events, messages, roles and node
-// states. The other scripts query these tables; this file does no layout. If `run.tells` is true,
-// `run.moment` is the event at which the run failed. Otherwise it is the start of the run.
+// states. The other scripts query these tables; this file does no layout. If `run.hasFocus` is true,
+// `run.focus` is the event at which the run failed. Otherwise it is the start of the run.
 
 const run = JSON.parse(document.getElementById("run").textContent);
 const kNone = -1;
@@ -20,7 +20,7 @@ const isEnd = { deliver: true, drop: true, hold: true };
 const typeOf = (text) => text.split("{")[0];
 
 // Returns the index of the first element of `sorted` that is not less than `value`.
-function placeIn(sorted, value) {
+function lowerBound(sorted, value) {
   let low = 0, high = sorted.length;
   while (low < high) {
     const middle = (low + high) >> 1;
@@ -28,7 +28,7 @@ function placeIn(sorted, value) {
   }
   return low;
 }
-const eventAt = (time) => placeIn(at, time);
+const eventAt = (time) => lowerBound(at, time);
 
 // One entry per copy of a sent message. `hold` is the event at which the copy was held, and `end`
 // is the event at which it was delivered or dropped.
@@ -51,44 +51,44 @@ for (let i = 0; i < count; ++i) {
   const known = copies.get(i) || [{ send: i, end: kNone, hold: kNone, isLost: false }];
   known.forEach((message) => {
     message.type = typeOf(textOf(i));
-    message.isDoubled = known.length > 1;
+    message.isDuplicated = known.length > 1;
     message.isLate = message.end !== kNone && !message.isLost && message.hold === kNone &&
       laneOf(i) !== run.peer[i] && at[message.end] - at[i] > run.usual;
     if (run.peer[i] >= 0 && laneOf(i) >= 0) messages.push(message);
   });
 }
 const sentAt = Float64Array.from(messages, (message) => at[message.send]);
-const reach = new Float64Array(messages.length);  // Latest end time among messages 0..i.
+const latestEnd = new Float64Array(messages.length);  // Latest end time among messages 0..i.
 messages.forEach(({ send, end, hold }, i) => {
   const last = end !== kNone ? at[end] : hold !== kNone ? run.to : at[send];
-  reach[i] = Math.max(last, i ? reach[i - 1] : 0);
+  latestEnd[i] = Math.max(last, i ? latestEnd[i - 1] : 0);
 });
 
 // For each lane, the intervals of constant role and status (up, down or paused).
-const stretches = run.lanes.map(() => []);
-// Per lane, `note` events and the crashes that invalidate them.
-const told = run.lanes.map(() => []);
+const roleSpans = run.lanes.map(() => []);
+// Per lane, `emit` events and the crashes that invalidate them.
+const loggedEvents = run.lanes.map(() => []);
 const states = run.lanes.map(({ role, up }) => ({ role, up, since: run.from, event: kNone }));
-function turn(lane, event, time, change) {
+function changeState(lane, event, time, change) {
   const { since, ...state } = states[lane];
-  stretches[lane].push({ from: since, to: time, ...state });
+  roleSpans[lane].push({ from: since, to: time, ...state });
   Object.assign(states[lane], change, { since: time, event });
 }
 for (let i = 0; i < count; ++i) {
   const lane = laneOf(i);
   if (lane < 0) continue;
   const kind = kindOf(i);
-  if (kind === "role") turn(lane, i, at[i], { role: textOf(i) });
-  if (kind === "crash") turn(lane, i, at[i], { role: "", up: "down" });
-  if (kind === "pause") turn(lane, i, at[i], { up: "paused" });
-  if (kind === "start" || kind === "resume") turn(lane, i, at[i], { up: "" });
-  if (kind === "note" || kind === "crash") told[lane].push(i);
+  if (kind === "role") changeState(lane, i, at[i], { role: textOf(i) });
+  if (kind === "crash") changeState(lane, i, at[i], { role: "", up: "down" });
+  if (kind === "pause") changeState(lane, i, at[i], { up: "paused" });
+  if (kind === "start" || kind === "resume") changeState(lane, i, at[i], { up: "" });
+  if (kind === "emit" || kind === "crash") loggedEvents[lane].push(i);
 }
-run.lanes.forEach((lane, i) => turn(i, count, run.to, {}));
+run.lanes.forEach((lane, i) => changeState(i, count, run.to, {}));
 
 // Per lane, state snapshots and the event from which each applies.
-const held = run.lanes.map(() => []);
-run.states.forEach(([lane, since, words]) => held[lane].push({ since, words }));
+const stateHistory = run.lanes.map(() => []);
+run.states.forEach(([lane, since, textId]) => stateHistory[lane].push({ since, textId }));
 
 // For each node, the intervals in which its clock differed from virtual time.
 const clocks = run.lanes.map(() => []);
@@ -101,21 +101,21 @@ clocks.forEach((readings, lane) => {
   clocks[lane] = readings.filter(({ from, to, shown, rate }) =>
     to > from && (rate !== 1 || Math.abs(shown - from) > 1000));
 });
-const shownBy = ({ from, shown, rate }, time) => shown + (time - from) * rate;
+const clockReadingAt = ({ from, shown, rate }, time) => shown + (time - from) * rate;
 
 // Cuts: groups of related events on several nodes, such as a global snapshot. The protocol defines
 // them.
 const cuts = new Map();
-run.cuts.forEach(([index, name, words]) => {
-  const event = placeIn(number, index);
+run.cuts.forEach(([index, name, textId]) => {
+  const event = lowerBound(number, index);
   if (!cuts.has(name)) cuts.set(name, { name: run.texts[name - 1], parts: [] });
-  cuts.get(name).parts.push({ event, words: words ? run.texts[words - 1] : "" });
+  cuts.get(name).parts.push({ event, label: textId ? run.texts[textId - 1] : "" });
 });
 
 // Returns an array indexed by event. It holds 1 for `event` and for all events that happened before
-// it (Lamport 1978), by lane order or by cause. Unless `isAlone` is set, it holds 2 for the events
+// it (Lamport 1978), by lane order or by cause. Unless `onlyPast` is set, it holds 2 for the events
 // that `event` could have influenced.
-function relatedTo(event, isAlone) {
+function relatedTo(event, onlyPast) {
   const related = new Uint8Array(count);
   const before = new Uint8Array(run.lanes.length), caused = new Uint8Array(count);
   caused[event] = 1;
@@ -126,7 +126,7 @@ function relatedTo(event, isAlone) {
     if (lane >= 0) before[lane] = 1;
     if (run.cause[i]) caused[i - run.cause[i]] = 1;
   }
-  if (isAlone) return related;
+  if (onlyPast) return related;
   const after = new Uint8Array(run.lanes.length);
   if (laneOf(event) >= 0) after[laneOf(event)] = 1;
   for (let i = event + 1; i < count; ++i) {

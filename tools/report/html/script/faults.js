@@ -18,63 +18,63 @@ function placeFaults(faults) {
   return free.length;
 }
 
-// Sets `fault.parted` to the lanes that the fault separates from the lane below. If there are none,
-// sets `fault.ties` to the affected links.
+// Sets `fault.cutBelow` to the lanes that the fault separates from the lane below. If there are none,
+// sets `fault.linkArrows` to the affected links.
 function findLinks(fault) {
   const is = (from, to) => fault.links.some(({ side, hit }) =>
     hit.some(([a, b]) => a === (side[from] || 0) && b === (side[to] || 0)));
-  const concerned = order.filter((lane) => fault.links.some(({ side }) => side[lane]));
+  const affected = order.filter((lane) => fault.links.some(({ side }) => side[lane]));
   const isNext = (upper, lower) => order.slice(order.indexOf(upper) + 1, order.indexOf(lower))
     .every((between) => run.lanes[between].client);
-  fault.parted = concerned.filter((upper, i) => {
-    const lower = concerned[i + 1];
+  fault.cutBelow = affected.filter((upper, i) => {
+    const lower = affected[i + 1];
     return lower !== undefined && isNext(upper, lower) && is(upper, lower) && is(lower, upper);
   });
-  fault.ties = [];
-  if (fault.parted.length) return;
-  concerned.forEach((from) => concerned.forEach((to) => {
+  fault.linkArrows = [];
+  if (fault.cutBelow.length) return;
+  affected.forEach((from) => affected.forEach((to) => {
     if (from === to || !is(from, to)) return;
-    const back = fault.ties.find((tie) => tie.from === to && tie.to === from);
-    if (back) back.isMutual = true; else fault.ties.push({ from, to, isMutual: false });
+    const back = fault.linkArrows.find((linkArrow) => linkArrow.from === to && linkArrow.to === from);
+    if (back) back.isMutual = true; else fault.linkArrows.push({ from, to, isMutual: false });
   }));
 }
 
 function shade(from, top, to, bottom, strength) {
-  pen.globalAlpha = strength;
-  pen.fillStyle = ink["doubt-edge"];
-  pen.fillRect(from, top, to - from, bottom - top);
-  pen.globalAlpha = 1;
+  ctx.globalAlpha = strength;
+  ctx.fillStyle = colors["doubt-edge"];
+  ctx.fillRect(from, top, to - from, bottom - top);
+  ctx.globalAlpha = 1;
 }
-function drawTie({ from, to, isMutual }, x) {
-  const begin = lanes[from].middle, end = lanes[to].middle, way = Math.sign(end - begin);
-  line(x, begin, x, end, ink["doubt-edge"], 2.4, [3, 3]);
-  arrowhead(x, end, Math.PI / 2 * way, ink["doubt-edge"]);
-  if (isMutual) arrowhead(x, begin, -Math.PI / 2 * way, ink["doubt-edge"]);
+function drawLinkArrow({ from, to, isMutual }, x) {
+  const begin = lanes[from].middle, end = lanes[to].middle, direction = Math.sign(end - begin);
+  line(x, begin, x, end, colors["doubt-edge"], 2.4, [3, 3]);
+  arrowhead(x, end, Math.PI / 2 * direction, colors["doubt-edge"]);
+  if (isMutual) arrowhead(x, begin, -Math.PI / 2 * direction, colors["doubt-edge"]);
 }
-function drawFault(seen, fault) {
-  const from = Math.max(seen.left - 8, xOf(fault.from));
-  const to = Math.min(seen.right + 8, Math.max(xOf(fault.from) + 3, xOf(fault.end)));
+function drawFault(viewport, fault) {
+  const from = Math.max(viewport.left - 8, xOf(fault.from));
+  const to = Math.min(viewport.right + 8, Math.max(xOf(fault.from) + 3, xOf(fault.end)));
   if (!fault.nodes.length && !fault.links.length) shade(from, kAxis, to, height, 0.1);
   fault.nodes.forEach((node) => shade(from, lanes[node].top, to, lanes[node].bottom, 0.2));
-  fault.parted.forEach((upper) => {
+  fault.cutBelow.forEach((upper) => {
     const top = lanes[upper].bottom - kBand / 2;
     shade(from, top, to, top + kBand, 0.12);
-    pen.fillStyle = hatching;
-    pen.fillRect(from, top, to - from, kBand);
+    ctx.fillStyle = hatching;
+    ctx.fillRect(from, top, to - from, kBand);
   });
-  const aside = Math.max(from, seen.left) + 10 + 18 * fault.row;
-  fault.ties.forEach((tie, i) => drawTie(tie, aside + 9 * i));
+  const aside = Math.max(from, viewport.left) + 10 + 18 * fault.row;
+  fault.linkArrows.forEach((linkArrow, i) => drawLinkArrow(linkArrow, aside + 9 * i));
 
   const top = kAxis + fault.row * kFaultRow;
-  pen.fillStyle = ink.doubt;
-  pen.fillRect(from, top, to - from, kFaultRow - 3);
-  line(from, top, from, top + kFaultRow - 3, ink["doubt-edge"], 2);
-  const start = Math.max(from, seen.left);
-  words(fault.text, start + 5, top + 7.5, ink["doubt-ink"], Math.min(to, seen.right) - start - 6);
+  ctx.fillStyle = colors.doubt;
+  ctx.fillRect(from, top, to - from, kFaultRow - 3);
+  line(from, top, from, top + kFaultRow - 3, colors["doubt-edge"], 2);
+  const start = Math.max(from, viewport.left);
+  drawText(fault.text, start + 5, top + 7.5, colors["doubt-ink"], Math.min(to, viewport.right) - start - 6);
 }
-function drawFaults(seen) {
+function drawFaults(viewport) {
   run.faults.forEach((fault) => {
-    if (fault.from <= seen.to && fault.end >= seen.from) drawFault(seen, fault);
+    if (fault.from <= viewport.to && fault.end >= viewport.from) drawFault(viewport, fault);
   });
 }
 

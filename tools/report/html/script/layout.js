@@ -15,18 +15,18 @@ let scale = 1;  // Pixels per nanosecond.
 // folded.
 let knots = { time: [], x: [], folds: [] };
 const spans = run.operations.concat(run.faults);
-const moments = Float64Array.from(new Set([run.from, run.to].concat(Array.from(at),
+const instants = Float64Array.from(new Set([run.from, run.to].concat(Array.from(at),
   spans.flatMap(({ from, to }) => [from, to === null ? run.to : to]))))
   .filter((time) => time >= run.from && time <= run.to).sort();
 
 function placeTime() {
   knots = { time: [], x: [], folds: [] };
   let x = 12, isFolded = true;
-  for (let i = 0; i < moments.length; ++i) {
-    const next = i + 1 < moments.length ? (moments[i + 1] - moments[i]) * scale : 0;
+  for (let i = 0; i < instants.length; ++i) {
+    const next = i + 1 < instants.length ? (instants[i + 1] - instants[i]) * scale : 0;
     const folds = next > kFold;
-    if (folds || isFolded || i + 1 === moments.length) {
-      knots.time.push(moments[i]);
+    if (folds || isFolded || i + 1 === instants.length) {
+      knots.time.push(instants[i]);
       knots.x.push(x);
       knots.folds.push(folds);
     }
@@ -36,7 +36,7 @@ function placeTime() {
   canvas.parentNode.style.width = Math.ceil(x + 24) + "px";
 }
 function knotAt(sorted, value) {
-  const place = placeIn(sorted, value);
+  const place = lowerBound(sorted, value);
   return sorted[place] === value ? place : Math.max(0, place - 1);
 }
 function xOf(time) {
@@ -88,5 +88,5 @@ function placeLanes(top) {
   height += 8;
   names.style.height = view.style.height = canvas.style.height = height + "px";
 }
-const isOff = (i) => laneOf(i) >= 0 && lanes[laneOf(i)].isHidden;
+const isInHiddenLane = (i) => laneOf(i) >= 0 && lanes[laneOf(i)].isHidden;
 

@@ -2,9 +2,9 @@
 // fills the view, then scrolls to the failure, if any.
 
 function chooseScale() {
-  const travels = messages.filter(({ end, isLost }) => end !== kNone && !isLost)
+  const latencies = messages.filter(({ end, isLost }) => end !== kNone && !isLost)
     .map(({ send, end }) => at[end] - at[send]).filter((time) => time > 0).sort((a, b) => a - b);
-  scale = Math.min(0.05, 40 / (travels[travels.length >> 1] || (run.to - run.from) / 20 || 1));
+  scale = Math.min(0.05, 40 / (latencies[latencies.length >> 1] || (run.to - run.from) / 20 || 1));
   placeTime();
   while (canvas.parentNode.clientWidth < view.clientWidth && scale < 0.05) {
     scale *= 1.3;
@@ -12,15 +12,15 @@ function chooseScale() {
   }
 }
 
-readInk();
+readColors();
 makeLegend();
-drawSigns();
+drawSymbols();
 chooseScale();
 listen();
-show(at[run.moment], 0.8);
+show(at[run.focus], 0.8);
 if (!follow()) {
-  select(run.moment);
-  if (!run.tells) related = null;  // The run did not fail, so dim no events.
+  select(run.focus);
+  if (!run.hasFocus) related = null;  // The run did not fail, so dim no events.
 }
 drawNow();
 figure.dataset.ready = "yes";

@@ -1,0 +1,196 @@
+#include <map>
+#include <optional>
+#include <set>
+#include <utility>
+#include <vector>
+
+#include "checkers/verify/reference_model.hpp"
+#include "checkers/verify/reference_workloads.hpp"
+
+namespace ordeal::checkers {
+namespace {
+
+using Balances = std::vector<std::pair<Value, Value>>;
+
+Balances balances_of(const History& history, const Operation& read) {
+  Balances all;
+  for (const Value row : elements_in(history, read.output)) {
+    const auto pair = elements_in(history, row);
+    if (pair.size() == 2) all.emplace_back(pair[0], pair[1]);
+  }
+  return all;
+}
+
+std::optional<ExactSum> sum_of(const Balances& balances) {
+  ExactSum sum = 0;
+  for (const auto& [account, balance] : balances) {
+    if (!balance.is_integer()) return std::nullopt;
+    sum += balance.as_integer();
+  }
+  return sum;
+}
+
+// Prefix sums over amounts of one sign, each counted from a given event. After `sum_up()`,
+// `before()` returns the sum of the amounts before an event.
+class Amounts {
+ public:
+  void add(EventNumber event, ExactSum amount) { rows_.emplace_back(event, amount); }
+  void sum_up() {
+    std::ranges::sort(rows_);
+    ExactSum sum = 0;
+    for (auto& row : rows_) row.second = sum += row.second;
+  }
+  ExactSum before(EventNumber event) const {
+    const auto at =
+        std::ranges::lower_bound(rows_, event, {}, [](const auto& row) { return row.first; });
+    return at == rows_.begin() ? 0 : (at - 1)->second;
+  }
+
+ private:
+  std::vector<std::pair<EventNumber, ExactSum>> rows_;
+};
+
+// Identifies the final reads of a counter. In the `eventual` model, only these must reflect all
+// adds.
+struct FinalReads {
+  explicit FinalReads(const History& history) {
+    std::map<ProcessId, EventNumber> last;
+    for (const Operation& operation : history.operations()) {
+      const bool is_read = operation.function == Function::kRead;
+      if (is_read) last[operation.process] = operation.invoke_event;
+      if (operation.is_final) named.insert(operation.invoke_event);
+      if (!is_read) added = std::max(added, operation.invoke_event);
+      if (!is_read && !operation.is_pending()) added = std::max(added, operation.complete_event);
+    }
+    for (const auto& [process, event] : last) last_ones.insert(event);
+  }
+  bool has(const Operation& read) const {
+    if (!named.empty()) return named.contains(read.invoke_event);
+    return last_ones.contains(read.invoke_event) && read.invoke_event > added;
+  }
+
+  std::set<EventNumber> named, last_ones;
+  EventNumber added = 0;
+};
+
+}  // namespace
+
+ExactSum amount_added(const Operation& operation) {
+  const Function function = operation.function;
+  if (function == Function::kRead) return 0;
+  const ExactSum usual = function == Function::kAdd ? 0 : 1;
+  const ExactSum amount = operation.input.is_integer() ? operation.input.as_integer() : usual;
+  return function == Function::kDecrement ? -amount : amount;
+}
+
+// Every read must sum to the total, and may contain only accounts that appear in a transfer or in
+// the first read with the correct sum. If no total was configured, the most frequent sum is used;
+// ties go to the sum that was read first.
+CheckOutcome reference_check_bank(const History& history, const VerdictClaim& claim) {
+  std::vector<Balances> reads;
+  std::set<Value> accounts;
+  for (const Operation& operation : history.operations()) {
+    if (operation.function == Function::kRead) {
+      const bool is_informative = operation.is_ok() && operation.output.is_list();
+      if (is_informative) reads.push_back(balances_of(history, operation));
+      continue;
+    }
+    const auto parts = elements_in(history, operation.input);
+    for (std::size_t i = 0; i < parts.size() && i < 2; ++i) accounts.insert(parts[i]);
+  }
+  std::map<ExactSum, std::uint64_t> votes;
+  for (const Balances& read : reads) {
+    if (const auto sum = sum_of(read)) ++votes[*sum];
+  }
+  std::optional<ExactSum> total = claim.total;
+  for (const Balances& read : reads) {
+    const auto sum = claim.total ? std::nullopt : sum_of(read);
+    if (sum && (!total || votes[*sum] > votes[*total])) total = sum;
+  }
+  const auto model = std::ranges::find_if(
+      reads, [&](const Balances& read) { return total && sum_of(read) == total; });
+  const bool knows_accounts = model != reads.end();
+  if (knows_accounts) {
+    for (const auto& [account, balance] : *model) accounts.insert(account);
+  }
+  const bool forbids_debts = claim.switches.negative_balance == NegativeBalance::kForbidden;
+  return violated_if(std::ranges::any_of(reads, [&](const Balances& read) {
+    const bool is_wrong = std::ranges::any_of(read, [&](const auto& row) {
+      return row.second.is_nil() || (forbids_debts && row.second.as_integer() < 0) ||
+             (knows_accounts && !accounts.contains(row.first));
+    });
+    const auto sum = sum_of(read);
+    return is_wrong || (sum && sum != total);
+  }));
+}
+
+// Returns true if `missing` is not the sum of the certain adds plus some subset of the
+// indeterminate adds. Returns false if there are too many sums to try.
+bool is_no_sum(const History& history, const VerdictClaim& claim, const Operation& read,
+               ExactSum missing) {
+  std::set<ExactSum> sums = {0};
+  for (const Operation& add : history.operations()) {
+    const ExactSum amount = amount_added(add);
+    const bool is_in_time = add.key == read.key && add.invoke_event < read.complete_event;
+    const bool is_certain = add.is_ok() && add.complete_event < read.invoke_event;
+    if (amount == 0 || !is_in_time || !may_have_happened(add, claim)) continue;
+    if (is_certain) missing -= amount;
+    if (is_certain) continue;
+    std::set<ExactSum> more;
+    for (const ExactSum sum : sums) more.insert(sum + amount);
+    sums.merge(more);
+    if (sums.size() > 100'000) return false;
+  }
+  return !sums.contains(missing);
+}
+
+// A read must return at least the sum of the adds that completed before it began, and at most the
+// sum of the adds that may have taken effect before it completed; for negative amounts the bounds
+// are swapped. In the `eventual` model, a non-final read may miss any add.
+CheckOutcome reference_check_counter(const History& history, const VerdictClaim& claim) {
+  struct Counter {
+    Amounts certain_up, certain_down, possible_up, possible_down;
+  };
+  std::map<KeyId, Counter> counters;
+  for (const Operation& operation : history.operations()) {
+    const ExactSum amount = amount_added(operation);
+    Counter& counter = counters[operation.key];
+    if (operation.is_ok()) {
+      (amount > 0 ? counter.certain_up : counter.certain_down)
+          .add(operation.complete_event, amount);
+    }
+    if (!may_have_happened(operation, claim)) continue;
+    (amount > 0 ? counter.possible_up : counter.possible_down).add(operation.invoke_event, amount);
+  }
+  for (auto& [key, counter] : counters) {
+    for (Amounts* amounts : {&counter.certain_up, &counter.certain_down, &counter.possible_up,
+                             &counter.possible_down}) {
+      amounts->sum_up();
+    }
+  }
+  const FinalReads final(history);
+  return violated_if(std::ranges::any_of(history.operations(), [&](const Operation& read) {
+    const bool is_read = read.function == Function::kRead;
+    const bool may_miss = claim.model == "eventual" && !final.has(read);
+    const EventNumber known = may_miss ? 0 : read.invoke_event;
+    if (!read.is_ok() || (!is_read && read.output.is_nil())) return false;
+    if (read.output.is_nil() && claim.switches.nil_read == NilRead::kMatchesAnything) return false;
+    const Counter& counter = counters.at(read.key);
+    const ExactSum own = amount_added(read);
+    const ExactSum up = counter.certain_up.before(known) + (own > 0 ? own : 0);
+    const ExactSum down = counter.certain_down.before(known) + (own > 0 ? 0 : own);
+    const Value initial = claim.switches.initial_of(read.key);
+    const ExactSum begin = initial.is_integer() ? initial.as_integer() : 0;
+    const ExactSum lowest = begin + up + counter.possible_down.before(read.complete_event);
+    const ExactSum highest = begin + down + counter.possible_up.before(read.complete_event);
+    if (read.output.is_nil()) return lowest > 0 || highest < 0;
+    if (!read.output.is_integer()) return true;
+    const bool returns_previous = read.function == Function::kFetchAdd;
+    const ExactSum number = read.output.as_integer() + (returns_previous ? own : 0);
+    const ExactSum more = number - begin;
+    return number < lowest || number > highest ||
+           (claim.model == "eventual" && final.has(read) && is_no_sum(history, claim, read, more));
+  }));
+}
+
+}  // namespace ordeal::checkers

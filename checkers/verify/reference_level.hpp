@@ -1,0 +1,49 @@
+#pragma once
+
+#include <string_view>
+
+namespace ordeal::checkers {
+
+// The verifier's own definition of an isolation level, independent of the checker's.
+struct ReferenceLevel {
+  // The widest class of dependency cycles that the level forbids; each class includes the earlier
+  // ones. In order: G0, G1c, G-single, G-nonadjacent and G2.
+  enum class Cycle { kWrites, kFlow, kSingleAntiDependency, kNonadjacentAntiDependencies, kAny };
+  // The order that the level respects in addition to the dependencies.
+  enum class Order { kFree, kProcess, kRealtime };
+  // The points at which a transaction appears in an order.
+  enum class TimestampRule {
+    kSinglePoint,        // one point for its reads and writes
+    kSnapshotAndCommit,  // a snapshot and a later commit
+    kOverlapping,        // like `kSnapshotAndCommit`, but others may write its keys in between
+    kCommit,             // only its commit; reads may be stale
+    kVersions,           // only its writes; reads are unconstrained
+  };
+  // Families of non-cycle anomalies; verify_anomaly.cpp lists their members.
+  enum Family : unsigned {
+    kShape = 1,         // inconsistent version order, or a missed own write
+    kDirty = 2,         // a read of uncommitted data
+    kNonMonotonic = 4,  // a later read observes an older state
+    kFractured = 8,     // two reads disagree about another transaction
+    kInternal = 16,
+    kLostUpdate = 32,
+    kCausal = 64,  // a read misses a write that precedes it by wr and process order
+  };
+
+  std::string_view name;
+  Cycle cycle;
+  Order order;
+  TimestampRule timestamp_rule;
+  unsigned families;
+
+  bool forbids(Family family) const { return (families & family) != 0; }
+  bool requires_order() const { return timestamp_rule <= TimestampRule::kOverlapping; }
+  bool keeps_processes(bool applies_to_all_levels) const {
+    return applies_to_all_levels || order != Order::kFree;
+  }
+};
+
+// Returns the level called `name`, or null if there is none.
+const ReferenceLevel* find_reference_level(std::string_view name);
+
+}  // namespace ordeal::checkers

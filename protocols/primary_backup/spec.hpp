@@ -1,0 +1,16 @@
+#pragma once
+// Describes primary-backup and chain replication (`primary_backup`) to the test harness.
+
+#include "protocols/api/protocol_spec.hpp"
+#include "protocols/primary_backup/server.hpp"
+
+namespace ordeal::protocols::primary_backup {
+
+/// Returns the options selected by the cluster's settings and variant.
+Options options_of(const Cluster& cluster);
+
+/// Returns the protocol descriptor: settings, variants, and factories for nodes, clients and
+/// properties.
+ProtocolSpec spec();
+
+}  // namespace ordeal::protocols::primary_backup

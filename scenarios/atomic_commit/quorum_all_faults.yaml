@@ -1,0 +1,22 @@
+# Quorum commit stays atomic under any mix of faults.
+sim: 1
+scenario: quorum_all_faults
+about: >-
+  Same faults as all_faults, with `protocol: quorum`.
+nodes: {count: 4, run: atomic_commit, settings: {protocol: quorum}}
+clients: {count: 4, timeout: 2s}
+network: {latency: 1ms..5ms, loss: 1%, duplicate: 2%, reorder: 2%}
+workload: {kind: list-append, rate: 20/s, keys: 4}
+time: {run: 10s, recover: 3s}
+faults:
+  - every: 300ms..1500ms
+    random: [partition, isolate, one_way, crash, pause, clock, slow, loss, duplicate, reorder]
+    lasts: 200ms..2s
+    max_down: all
+    timing: triggers
+  - {every: 500ms..2s, random: [crash, pause, isolate], among: clients, lasts: 200ms..2s}
+check:
+  - strict-serializable
+  - invariants
+expect: pass
+seeds: 1..20

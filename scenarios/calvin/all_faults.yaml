@@ -1,0 +1,23 @@
+# Calvin is strictly serializable under any mix of faults, because all nodes follow one log.
+sim: 1
+scenario: all_faults
+about: >-
+  The seed selects the faults: crashes that lose unsynced writes, partitions of every shape, pauses,
+  clock faults, and message delay, loss, duplication and reordering. A scheduler keeps nothing on
+  disk, so it loses all its state in a crash.
+nodes: {count: 4, run: calvin}
+clients: {count: 4, timeout: 2s}
+network: {latency: 1ms..5ms, loss: 1%, duplicate: 2%, reorder: 2%}
+faults:
+  - every: 500ms..2s
+    random: [partition, isolate, one_way, crash, pause, clock, slow, loss, duplicate, reorder]
+    lasts: 200ms..2s
+    max_down: all
+    timing: triggers
+workload: {kind: list-append, rate: 20/s, keys: 4}
+time: {run: 10s, recover: 3s}
+check:
+  - strict-serializable
+  - invariants
+expect: pass
+seeds: 1..50

@@ -1,0 +1,24 @@
+# Two-phase locking of rows and ranges is strictly serializable under any mix of faults.
+sim: 1
+scenario: all_faults
+about: >-
+  The seed selects the faults: store crashes that lose unsynced writes, clients that disappear
+  during transactions, pauses of both, clock faults, partitions, and message delay, loss,
+  duplication and reordering.
+nodes: {count: 1, run: isolation}
+clients: {count: 4, timeout: 1s}
+network: {latency: 1ms..5ms, loss: 1%, duplicate: 2%, reorder: 2%}
+workload: {kind: list-append, rate: 20/s, keys: 4}
+time: {run: 10s, recover: 2s}
+faults:
+  - every: 500ms..2s
+    random: [crash, pause, clock, slow, loss, duplicate, reorder]
+    lasts: 100ms..1s
+    max_down: all
+    timing: triggers
+  - {every: 500ms..2s, random: [crash, pause, isolate], among: clients, lasts: 200ms..3s}
+check:
+  - strict-serializable
+  - invariants
+expect: pass
+seeds: 1..50

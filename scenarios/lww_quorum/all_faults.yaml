@@ -1,0 +1,22 @@
+# Dotted version vectors lose no writes and converge under any mix of faults.
+sim: 1
+scenario: all_faults
+about: >-
+  Five nodes store three replicas of each key. The seed selects the faults: crashes of a minority
+  that lose unsynced writes, partitions, pauses, clock faults, and message delay, loss, duplication
+  and reordering.
+nodes: {count: 5, run: lww_quorum, settings: {order: siblings}}
+clients: {count: 4, timeout: 1s}
+network: {latency: 1ms..5ms, loss: 2%, duplicate: 2%, reorder: 5%}
+workload: {kind: register, rate: 10/s, keys: 3, mix: {read: 40%, write: 60%, cas: 0%}}
+time: {run: 10s, recover: 8s}
+faults:
+  - every: 500ms..2s
+    random: [partition, isolate, one_way, crash, pause, clock, slow, loss, duplicate, reorder]
+    lasts: 300ms..3s
+    max_down: minority
+    timing: triggers
+check:
+  - invariants
+expect: pass
+seeds: 1..50

@@ -1,0 +1,23 @@
+# The only extra delay of a transaction is the commit wait of twice the clock uncertainty.
+sim: 1
+scenario: commit_wait_is_only_delay
+about: >-
+  Message delivery and disk syncs take 1 ms each. The client timeout and the event limit are set to
+  the expected cost of the protocol, so extra delays or messages fail the run.
+nodes: {count: 4, run: spanner}
+clients: {count: 1, timeout: 25ms, retries: false}
+network: {latency: 1ms}
+disk: {sync: 1ms}
+workload: {kind: rw-register}
+time: {run: 2s, recover: 0s}
+limits: {events: 1000}
+steps:
+  - {wait: 1s}
+  - {perform: [write x = 1, write y = 2], client: c1}
+  - {wait: 13ms}
+  - {perform: [read x, read y], client: c1, result: [1, 2]}
+check:
+  - strict-serializable
+  - invariants
+expect: pass
+seeds: 1..10

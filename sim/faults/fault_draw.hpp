@@ -1,0 +1,59 @@
+#pragma once
+// Defines the interface through which a fault kind draws a random instance of itself. The
+// generators in random_plan.hpp implement it.
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/core/time.hpp"
+#include "sim/faults/fault.hpp"
+
+namespace ordeal::sim {
+
+/// The ways in which a fault makes a node unavailable. No node is stopped by two faults at once.
+enum class Unavailability : std::uint8_t { disconnected, stopped };
+
+/// The random choices for one generated fault. Each is the decision `faults/<id>/<k>/<purpose>`, so
+/// renaming a purpose changes the run of every seed. Make at most one choice per expression,
+/// because evaluation order differs between compilers.
+class FaultDraw {
+ public:
+  /// Some of nodes(), and the others.
+  struct Split {
+    std::vector<std::string> chosen;
+    std::vector<std::string> rest;
+  };
+
+  virtual ~FaultDraw() = default;
+
+  /// Returns the index of one of `choices`.
+  virtual std::size_t choose_index(const std::string& purpose,
+                                   const std::vector<std::string>& choices) = 0;
+  /// Returns one of `choices`.
+  std::string choose(const std::string& purpose, const std::vector<std::string>& choices) {
+    return choices[choose_index(purpose, choices)];
+  }
+  /// Returns a uniform integer in [0, count).
+  virtual std::size_t index(const std::string& purpose, std::size_t count) = 0;
+  /// Returns a uniform duration in [least, greatest].
+  virtual Duration duration(const std::string& purpose, Duration least, Duration greatest) = 0;
+
+  /// Returns the names of the nodes that may be targeted.
+  virtual const std::vector<std::string>& nodes() const = 0;
+  /// Returns true if there are at least `count` nodes. Otherwise the caller must return no fault,
+  /// and the cluster's size is reported as the reason.
+  virtual bool require_nodes(std::size_t count) = 0;
+  /// Chooses the target of a fault that leaves the node available.
+  virtual Target choose_target() = 0;
+  /// Chooses a node that becomes unavailable. Returns nullopt if too many are unavailable already.
+  virtual std::optional<Target> take_down_one(Unavailability how) = 0;
+  /// Chooses up to `count` nodes to disconnect: fewer, or none, if too many would be unavailable.
+  virtual Split disconnect(std::size_t count) = 0;
+  /// Returns RandomFaults::uses_triggers.
+  virtual bool uses_triggers() const = 0;
+};
+
+}  // namespace ordeal::sim

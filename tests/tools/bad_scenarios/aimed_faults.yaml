@@ -1,8 +1,0 @@
-sim: 1
-nodes: {count: 3, run: raft}
-faults:
-  - {at: 1s, hold: AppendEntry, from: leader, release_after: 1s}
-  - {at: 1s, drop: RequestVote, from: c9}
-  - {at: 1s, drop: RequestVote, nth: first}
-  - {every: 1s, random: [drop, crash]}
-  - {at_mark: vote_stored, crash: n1}

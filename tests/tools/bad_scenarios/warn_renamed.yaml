@@ -1,0 +1,3 @@
+sim: 1
+nodes: {count: 3, run: raft}
+luck: none

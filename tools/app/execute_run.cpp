@@ -1,0 +1,281 @@
+#include "tools/app/execute_run.hpp"
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <chrono>
+#include <deque>
+#include <filesystem>
+#include <fstream>
+#include <functional>
+
+#include "tools/exec/exec_protocol.hpp"
+#include "tools/report/html/run_report_html.hpp"
+#include "tools/report/wait_graph.hpp"
+#include "tools/run/check_run.hpp"
+#include "tools/search/watchdog.hpp"
+#include "tools/store/events_file.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+RunOptions options_of(const ExecuteOptions& requested, sim::StackPool& stacks) {
+  RunOptions options;
+  options.seed = requested.seed;
+  options.overrides = requested.overrides;
+  options.keep_events = requested.events;
+  options.list_decisions = requested.decisions;
+  options.stacks = &stacks;
+  options.on_world = Watchdog::hook();
+  return options;
+}
+
+// Returns an unlinked temporary file, which disappears when the stream is closed.
+std::fstream scratch_file() {
+  namespace fs = std::filesystem;
+  std::error_code ignored;
+  const fs::path path = fs::temp_directory_path(ignored) / ("sim-" + std::to_string(::getpid()));
+  std::fstream file(path, std::ios::in | std::ios::out | std::ios::trunc | std::ios::binary);
+  fs::remove(path, ignored);
+  return file;
+}
+
+// Runs the scenario twice and describes the first event that differs.
+std::string difference_text(const ValidatedScenario& validated, const ExecuteOptions& requested,
+                            std::uint64_t events, sim::StackPool& stacks) {
+  constexpr std::uint64_t kEventsMax = 4'000'000;  // more would fill the disk
+  if (events > kEventsMax) return "The divergence was not located: the run has too many events.";
+  std::fstream file = scratch_file();
+  EventsWriter writer(file, validated.scenario.name, requested.seed);
+  retrace(validated, requested, std::bind_front(&EventsWriter::add, &writer), stacks);
+  file.seekg(0);
+  EventsComparison comparison(file);
+  retrace(validated, requested, std::bind_front(&EventsComparison::add, &comparison), stacks);
+  const auto difference = comparison.finish();
+  if (!difference) return "The divergence was not located: two more runs were identical.";
+  const auto side = [](const std::string& text) { return text.empty() ? "(no event)" : text; };
+  return "Event " + std::to_string(difference->index) + " was \"" + side(difference->stored) +
+         "\" one time and \"" + side(difference->now) + "\" another.";
+}
+
+// Returns how often to repeat a run of exec programs. A short run may depend on a single coin flip,
+// which one repetition misses half of the time; a long run has many chances to diverge.
+std::uint64_t repetitions_of(const Scenario& scenario, const RunResult& result) {
+  constexpr std::uint64_t kBudgetEvents = 2'000;
+  constexpr std::uint64_t kEventsPerLaunch = 100;  // the cost of starting a program
+  if (result.failure) return 1;
+  const std::uint64_t cost = result.event_count + kEventsPerLaunch * scenario.nodes.size();
+  return std::max<std::uint64_t>(kBudgetEvents / cost, 1);
+}
+
+// Repeats a run whose events were kept. Returns a sentence about the first event that differs, or
+// nothing if the traces are equal.
+std::optional<std::string> first_divergence(const ValidatedScenario& validated,
+                                            const ExecuteOptions& requested,
+                                            const RunResult& result, sim::StackPool& stacks) {
+  std::optional<std::string> found;
+  const auto compare = [&](std::uint64_t index, const sim::TraceEvent& event,
+                           sim::NodeNames names) {
+    if (found || index > result.events.size()) return;
+    const sim::TraceEvent& original = result.events[index - 1];
+    if (original.chain == event.chain) return;
+    found = "Event " + std::to_string(index) + " was `" + sim::Trace::text(original, names) +
+            "` in one run and `" + sim::Trace::text(event, names) + "` in the other.";
+  };
+  if (retrace(validated, requested, compare, stacks) == result.digest) return std::nullopt;
+  return found.value_or("One run has more events than the other.");
+}
+
+// Installs observers for diagram data that trace events lack: node states, cuts (groups of related
+// events) and clock readings.
+void record_node_states(const protocols::ProtocolSpec& spec, sim::World& world,
+                        SpaceTime& space_time) {
+  if (spec.watch_states) {
+    spec.watch_states(world, [&](const sim::Node& node, const auto& rows) {
+      space_time.add_state(world.trace().count(), node, rows);
+    });
+  }
+  if (spec.watch_cuts) {
+    spec.watch_cuts(world, [&](const std::string& cut, const std::string& words) {
+      space_time.add_cut(world.trace().count(), cut, words);
+    });
+  }
+  const auto look = [&](const sim::Node& node) { space_time.add_clock(world.now(), node); };
+  world.watch_clocks(look);
+  for (std::uint32_t id = 0; id < world.node_count(); ++id) look(world.node(sim::NodeId{id}));
+}
+
+// Extends `options` so that `traced` receives the run's events and the node states reported by the
+// protocol.
+void film(const ValidatedScenario& validated, TracedRun& traced, RunOptions& options) {
+  options.on_event = [&traced, others = options.on_event](
+                         std::uint64_t index, const sim::TraceEvent& event, sim::NodeNames names) {
+    traced.space_time.add(index, event);
+    traced.counts.add(event);
+    if (others) others(index, event, names);
+  };
+  options.on_world = [&, others = options.on_world](sim::World* world) {
+    if (world != nullptr) record_node_states(*validated.spec, *world, traced.space_time);
+    if (others) others(world);
+  };
+}
+
+}  // namespace
+
+FinishedRun execute_run(const ValidatedScenario& validated, const ExecuteOptions& requested,
+                        sim::StackPool& stacks, const OnEvent& on_event) {
+  const auto begin = std::chrono::steady_clock::now();
+  FinishedRun run;
+  RunOptions options = options_of(requested, stacks);
+  options.on_event = on_event;
+  // External programs may behave differently on a rerun, so retain their events.
+  options.keep_events = options.keep_events || validated.scenario.protocol == kExec;
+  run.result = run_scenario(validated.scenario, *validated.spec, options);
+  const auto wall = std::chrono::steady_clock::now() - begin;
+  run.record = record_of(validated.scenario, run.result);
+  run.record.wall_ns = std::chrono::duration_cast<std::chrono::nanoseconds>(wall).count();
+  return run;
+}
+
+std::uint64_t retrace(const ValidatedScenario& validated, const ExecuteOptions& requested,
+                      const OnEvent& on_event, sim::StackPool& stacks, TracedRun* traced) {
+  RunOptions options = options_of(requested, stacks);
+  options.on_event = on_event;
+  options.part = RunPart::trace;
+  if (traced != nullptr) film(validated, *traced, options);
+  return run_scenario(validated.scenario, *validated.spec, options).digest;
+}
+
+std::uint64_t replay_stored_events(const RunResult& result, const OnEvent& on_event,
+                                   TracedRun* traced) {
+  for (std::size_t i = 0; i < result.events.size(); ++i) {
+    if (traced != nullptr) traced->space_time.add(i + 1, result.events[i]);
+    if (traced != nullptr) traced->counts.add(result.events[i]);
+    if (on_event) on_event(i + 1, result.events[i], {&result.node_names});
+  }
+  return result.digest;
+}
+
+TracedRun empty_traced_run(const ValidatedScenario& validated, const RunResult& result) {
+  return {SpaceTime(focus_point(result)), EventCounts(bucket_width_of(validated.scenario))};
+}
+
+TracedRun traced(const ValidatedScenario& validated, const ExecuteOptions& requested,
+                 const RunResult& result, sim::StackPool& stacks) {
+  TracedRun traced = empty_traced_run(validated, result);
+  if (result.determinism == protocols::Determinism::nondeterministic) {
+    replay_stored_events(result, nullptr, &traced);
+  } else {
+    retrace(validated, requested, nullptr, stacks, &traced);
+  }
+  return traced;
+}
+
+bool prefix_is_deterministic(const ValidatedScenario& validated, const ExecuteOptions& requested,
+                             const RunResult& result, sim::StackPool& stacks) {
+  RunOptions options = options_of(requested, stacks);
+  options.part = RunPart::beginning;
+  return run_scenario(validated.scenario, *validated.spec, options).digest == result.prefix_digest;
+}
+
+void check_exec_determinism(const ValidatedScenario& validated, const ExecuteOptions& requested,
+                            FinishedRun& run, sim::StackPool& stacks) {
+  using enum protocols::Determinism;
+  if (run.result.determinism != unchecked) return;
+  std::optional<std::string> divergence;
+  for (auto left = repetitions_of(validated.scenario, run.result); left > 0 && !divergence;
+       --left) {
+    divergence = first_divergence(validated, requested, run.result, stacks);
+    if (Watchdog::interrupted()) return;
+  }
+  run.result.determinism = run.record.determinism = divergence ? nondeterministic : lockstep;
+  if (!divergence || run.result.failure)
+    return;  // a program may die at a different point each time
+  run.result.warnings.push_back(
+      std::string(kNondeterministicCode) +
+      ": the programs are nondeterministic: the same seed gave two different traces, so the "
+      "verdict "
+      "may differ next time. " +
+      *divergence +
+      " Seed random generators from SIM_SEED and the node's name, and do not read the real clock.");
+  run.record.warnings = run.result.warnings;
+}
+
+void mark_nondeterministic(const ValidatedScenario& validated, const ExecuteOptions& requested,
+                           FinishedRun& run, sim::StackPool& stacks) {
+  sim::Failure failure;
+  failure.kind = sim::FailureKind::contract;
+  failure.message = "nondeterminism: two runs with the same arguments differ. " +
+                    difference_text(validated, requested, run.result.event_count, stacks);
+  failure.node = "the world";
+  failure.fiber = "-";
+  failure.seed = run.result.seed;
+  run.result.failure = failure;
+  run.result.verdict = RunVerdict::broken;
+  run.record.verdict = RunVerdict::broken;
+  run.record.expected = false;
+  run.record.code.clear();
+  run.record.title = failure.text();
+}
+
+void classify_histories(const ValidatedScenario& validated, FinishedRun& run) {
+  classify_histories(validated.scenario, run.result);
+  add_model_bounds(run.result, run.record);
+}
+
+void find_causes(const ValidatedScenario& validated, const ExecuteOptions& requested,
+                 FinishedRun& run, sim::StackPool& stacks) {
+  constexpr std::size_t kCausesMax = 8;
+  constexpr std::size_t kRecentMax = 10'000;  // most causes lie within this many events
+  const CheckResult* leading = run.result.leading_check();
+  if (leading == nullptr || !leading->property) return;
+  std::vector<sim::TraceEvent>& causes = run.result.causes;
+  std::uint64_t wanted = leading->property->first_violation_event;
+  while (wanted != 0 && causes.size() < kCausesMax && !Watchdog::interrupted()) {
+    std::deque<sim::TraceEvent> recent;  // window that ends at event `wanted`
+    const auto remember = [&](std::uint64_t index, const sim::TraceEvent& event, sim::NodeNames) {
+      if (index > wanted) return;
+      recent.push_back(event);
+      if (recent.size() > kRecentMax) recent.pop_front();
+    };
+    retrace(validated, requested, remember, stacks);
+    if (recent.empty()) return;
+    const std::uint64_t first = wanted - recent.size() + 1;
+    while (wanted >= first && wanted != 0 && causes.size() < kCausesMax) {
+      causes.push_back(recent[wanted - first]);
+      wanted = causes.back().cause;
+    }
+  }
+}
+
+void find_waits(const ValidatedScenario& validated, const ExecuteOptions& requested,
+                FinishedRun& run, sim::StackPool& stacks) {
+  constexpr sim::Duration kBefore = std::chrono::seconds(1);
+  const CheckResult* leading = run.result.leading_check();
+  if (leading == nullptr || leading->verdict != RunVerdict::violation) return;
+  std::optional<Outage> span = leading->outage;
+  // Exclude the end of the outage, so that the events that ended it are not reported as its cause.
+  if (span && leading->check.served_within) {
+    span->ended = std::min(span->ended, span->began + *leading->check.served_within);
+  }
+  const auto& property = leading->property;
+  if (property && property->kind == protocols::PropertyKind::eventually) {
+    span = {property->first_violation_at - kBefore, property->first_violation_at};
+  }
+  if (!span || Watchdog::interrupted()) return;
+  WaitGraph waits(run.result, validated.scenario.nodes.size(), *span);
+  const auto add = [&](std::uint64_t, const sim::TraceEvent& event, sim::NodeNames) {
+    waits.add(event);
+  };
+  if (run.result.determinism == protocols::Determinism::nondeterministic) {
+    replay_stored_events(run.result, add, nullptr);
+  } else {
+    retrace(validated, requested, add, stacks);
+  }
+  protocols::Diagnostic diagnostic = waits.diagnostic();
+  if (diagnostic.lines.empty()) return;
+  run.result.findings.push_back(std::move(diagnostic));
+  run.record.findings = run.result.findings;
+}
+
+}  // namespace ordeal::tools

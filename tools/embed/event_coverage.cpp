@@ -1,0 +1,26 @@
+#include "tools/embed/event_coverage.hpp"
+
+#include <memory>
+#include <string_view>
+
+namespace ordeal::tools {
+
+void count_event_pairs(sim::World& world, std::span<std::uint8_t> counters) {
+  if (counters.empty()) return;
+  const auto count = [counters, last = std::make_shared<std::uint64_t>(0)](std::string_view what,
+                                                                           const sim::Node& node) {
+    const std::uint64_t now = sim::fold(sim::hash_bytes(what), sim::hash_bytes(node.role()));
+    std::uint8_t& counter = counters[sim::below(sim::fold(*last, now), counters.size())];
+    if (counter < 255) ++counter;
+    *last = now;
+  };
+  world.watch_roles([count](sim::Node& node) { count("role", node); });
+  world.watch_all_events([count](std::string_view type, sim::Node& node) { count(type, node); });
+  world.watch_failpoints(
+      [count, &world](std::string_view mark, sim::NodeId id) { count(mark, world.node(id)); });
+  world.watch_lifecycle([count, &world](sim::NodeId id) {
+    count(!world.is_up(id) ? "down" : world.is_paused(id) ? "paused" : "up", world.node(id));
+  });
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,38 @@
+#pragma once
+// Diagnoses common mistakes in external node programs. Each message says what was observed, what
+// was expected, and how to fix it in the program's language.
+
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace ordeal::tools {
+
+enum class NodeError {
+  ended,             ///< the program exited before the run ended
+  not_json,          ///< an output line is not a valid message
+  no_newline,        ///< a response has no trailing newline
+  not_flushed,       ///< a response stayed buffered until stdin was closed
+  no_init_response,  ///< no response to `init`
+  no_destination,    ///< a message was sent to an unknown node
+  wrong_response,    ///< a client received a malformed response
+  never_waits,       ///< the program does not wait for more input
+};
+
+struct NodeErrorSpec {
+  NodeError error_kind;
+  std::string_view code;   ///< e.g. "NODE002"
+  std::string_view about;  ///< one sentence for `sim list codes`
+};
+
+/// Returns the descriptors of all mistakes.
+std::span<const NodeErrorSpec> node_error_table();
+
+/// Formats a diagnostic: the code and `title` ("NODE002: n1 wrote ..."), the indented `details`
+/// lines, and a fix for the language inferred from `command`.
+std::string node_error_text(NodeError error_kind, const std::string& title,
+                            const std::vector<std::string>& details,
+                            const std::vector<std::string>& command);
+
+}  // namespace ordeal::tools

@@ -1,0 +1,15 @@
+title: Echo
+question: How does a node communicate with the outside world?
+checks:
+  - name: answers
+    about: every request gets a reply with the same payload
+    scenario: answers.yaml
+    hints:
+      - The client waits for a reply whose in_reply_to field holds the msg_id of its request.
+      - node.reply(message, ...) sets in_reply_to for you. What else must the reply contain besides its type?
+      - node.reply(message, type="echo_ok", echo=message["body"]["echo"])
+  - name: all nodes
+    about: each of three nodes replies, however slow the network is
+    scenario: all_nodes.yaml
+    hints:
+      - Does your program keep state from an earlier request or from another client?

@@ -1,0 +1,24 @@
+# many nodes: each node knows only the values from its own client
+from node import Node
+
+node = Node()
+values = []
+
+
+@node.on("topology")
+def topology(message):
+    node.reply(message, type="topology_ok")
+
+
+@node.on("broadcast")
+def broadcast(message):
+    values.append(message["body"]["message"])
+    node.reply(message, type="broadcast_ok")
+
+
+@node.on("read")
+def read(message):
+    node.reply(message, type="read_ok", messages=values)
+
+
+node.run()

@@ -1,0 +1,45 @@
+# late holder: counts tokens per client, so tokens of different clients are not comparable
+from node import Node
+
+node = Node()
+holders = {}  # lock -> (client, token)
+last_tokens = {}  # by client
+seen = {}  # lock -> the highest token seen in a write
+
+
+@node.on("acquire")
+def acquire(message):
+    lock = message["body"]["lock"]
+    if lock in holders:
+        return node.error(message, 22, "held by another client")
+    client = message["src"]
+    last_tokens[client] = last_tokens.get(client, 0) + 1
+    grant = holders[lock] = (client, last_tokens[client])
+    node.after(1, lambda: end_lease(lock, grant))
+    node.reply(message, type="acquire_ok", token=last_tokens[client])
+
+
+def end_lease(lock, grant):
+    if holders.get(lock) == grant:
+        del holders[lock]
+
+
+@node.on("release")
+def release(message):
+    lock = message["body"]["lock"]
+    if lock not in holders or holders[lock][0] != message["src"]:
+        return node.error(message, 22, "not the holder")
+    del holders[lock]
+    node.reply(message, type="release_ok")
+
+
+@node.on("write")
+def write(message):
+    lock, token = message["body"]["lock"], message["body"]["token"]
+    if token < seen.get(lock, 0):
+        return node.error(message, 22, "stale fencing token")
+    seen[lock] = token
+    node.reply(message, type="write_ok")
+
+
+node.run()

@@ -1,0 +1,32 @@
+# full lease: the timer of a released lease ends the next lease
+from node import Node
+
+node = Node()
+holders = {}  # lock -> client
+
+
+@node.on("acquire")
+def acquire(message):
+    lock = message["body"]["lock"]
+    if lock in holders:
+        return node.error(message, 22, "held by another client")
+    holders[lock] = message["src"]
+    node.after(1, lambda: holders.pop(lock, None))
+    node.reply(message, type="acquire_ok")
+
+
+@node.on("release")
+def release(message):
+    lock = message["body"]["lock"]
+    if holders.get(lock) != message["src"]:
+        return node.error(message, 22, "not the holder")
+    del holders[lock]
+    node.reply(message, type="release_ok")
+
+
+@node.on("write")
+def write(message):
+    node.reply(message, type="write_ok")
+
+
+node.run()

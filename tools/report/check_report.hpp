@@ -1,0 +1,31 @@
+#pragma once
+// Formats the report that `sim check` prints for a history.
+
+#include <string>
+
+#include "checkers/core/verdict.hpp"
+#include "checkers/history/history.hpp"
+#include "checkers/registry/certify.hpp"
+#include "tools/run/run_record.hpp"
+#include "tools/support/style.hpp"
+
+namespace ordeal::tools {
+
+/// Returns the full report, without the closing totals. `file` is the path as the user typed it,
+/// and `format` is the format in which the file was parsed. `certification` is null if verification
+/// was not requested.
+std::string check_report(const Style& style, const std::string& file, const std::string& format,
+                         const checkers::History& history, const checkers::Report& report,
+                         const checkers::Certification* certification);
+
+/// Returns a one-line report, used when many files are checked.
+std::string check_report_line(const Style& style, const std::string& file,
+                              const checkers::History& history, const checkers::Report& report,
+                              const checkers::Certification* certification);
+
+/// Returns the report as JSON. If the certificate was rejected, the verdict is "unknown".
+Json check_json(const std::string& file, const std::string& format,
+                const checkers::History& history, const checkers::Report& report,
+                const checkers::Certification* certification);
+
+}  // namespace ordeal::tools

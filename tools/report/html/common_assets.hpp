@@ -1,0 +1,14 @@
+#pragma once
+// Provides the style sheet (light, dark and print) and the script shared by all diagram pages. The
+// script only adds interaction; all information is visible without it.
+
+#include <string>
+#include <string_view>
+
+namespace ordeal::tools {
+
+std::string common_css();  ///< Returns the CSS.
+/// Returns the JavaScript, which contains no HTML markup characters.
+std::string_view common_javascript();
+
+}  // namespace ordeal::tools

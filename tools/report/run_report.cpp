@@ -1,0 +1,271 @@
+#include "tools/report/run_report.hpp"
+
+#include <algorithm>
+
+#include "tools/report/exhaustion_text.hpp"
+#include "tools/report/lattice_text.hpp"
+#include "tools/report/violation_context.hpp"
+#include "tools/report/witness_table.hpp"
+#include "tools/support/numbers.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+constexpr std::size_t kFaultLinesMax = 8;
+constexpr std::size_t kRoleLinesMax = 6;
+constexpr std::size_t kDiagnosticLinesMax = 12;
+constexpr std::size_t kEventLinesMax = 40;
+
+struct VerdictSign {
+  std::string sign;
+  std::string word;
+  Tint tint;
+};
+
+VerdictSign sign_of(const Style& style, const Scenario& scenario, const RunRecord& record) {
+  if (record.regression_status == RegressionStatus::fails)
+    return {style.cross(), "FAILS", Tint::bad};
+  if (record.regression_status == RegressionStatus::fixed)
+    return {style.tick(), "FIXED", Tint::good};
+  if (record.regression_status == RegressionStatus::stale) return {"?", "STALE", Tint::doubt};
+  const std::string& wanted = scenario.expect.violation_name;
+  switch (record.verdict) {
+    case RunVerdict::pass:
+      if (record.expected) return {style.tick(), "", Tint::good};
+      return {style.cross(),
+              scenario.expect.inconclusive ? "PASSED, but an inconclusive run was expected"
+                                           : "PASSED, but a violation was expected",
+              Tint::bad};
+    case RunVerdict::violation:
+      if (record.expected) return {style.tick(), "VIOLATION, as expected", Tint::good};
+      if (!scenario.expect.violation || wanted.empty())
+        return {style.cross(), "VIOLATION", Tint::bad};
+      return {style.cross(), "VIOLATION, not the expected " + wanted, Tint::bad};
+    case RunVerdict::inconclusive:
+      if (record.expected) return {style.tick(), "INCONCLUSIVE, as expected", Tint::good};
+      return {"?", "INCONCLUSIVE", Tint::doubt};
+    case RunVerdict::broken:
+      return {"!", "BROKEN", Tint::bad};
+  }
+  return {"?", "", Tint::doubt};
+}
+
+// Returns the source location of the check in the scenario:
+//   --> file:21:5  check: linearizable (key "x")
+std::string place_line(const Scenario& scenario, const CheckResult& check) {
+  const SourceLocation& place = check.check.location;
+  std::string line = "  --> " + (place.file.empty() ? scenario.location.file : place.file);
+  if (place.line > 0) {
+    line += ':' + std::to_string(place.line) + ':' + std::to_string(place.column);
+  }
+  std::string asked = "check: " + check.name;
+  if (check.report && !check.report->key.empty()) asked += " (key \"" + check.report->key + "\")";
+  return columns_of(line) + 2 + columns_of(asked) <= terminal().columns
+             ? line + "  " + asked + '\n'
+             : line + "\n      " + asked + '\n';
+}
+
+std::string error_line(const Style& style, const std::string& code, const std::string& title) {
+  const std::string lead = "error[" + code + "]:";
+  return hanging(style.painted(Tint::bad, lead) + ' ', title);
+}
+
+// Returns the status of every check, such as "linearizable ✓ 3 keys   election-safety ✓".
+std::string checks_line(const Style& style, const RunResult& result) {
+  std::vector<std::string> facts;
+  for (const CheckResult& check : result.checks) {
+    const bool passed = check.verdict == RunVerdict::pass;
+    const std::string sign = passed ? style.painted(Tint::good, style.tick())
+                                    : style.painted(Tint::doubt, run_verdict_text(check.verdict));
+    const bool is_plain = check.property || check.summary.empty();
+    facts.push_back(check.name + ' ' + sign + (is_plain ? "" : ' ' + check.summary));
+  }
+  if (facts.empty()) return "";
+  facts.front().insert(0, 2, ' ');
+  return facts_line(facts, 2);
+}
+
+std::string also_violated(const RunReportInput& input, const CheckResult& leading) {
+  std::string out;
+  for (const CheckResult& check : input.result.checks) {
+    if (&check == &leading || check.verdict != RunVerdict::violation) continue;
+    out += hanging("  also " + check.code + ": ", check.title);
+  }
+  return out.empty() ? out : '\n' + out;
+}
+
+std::string commands_text(const Style& style, const std::vector<NextCommand>& commands) {
+  std::string out;
+  for (const NextCommand& next : commands) {
+    out += command_lines("  " + padded(next.purpose, 9), style.painted(Tint::strong, next.command));
+  }
+  return out;
+}
+
+// Prefixes a non-empty section with a blank line.
+std::string part(const std::string& text) { return text.empty() ? text : '\n' + text; }
+
+std::string property_text(const RunReportInput& input, const protocols::Property& property) {
+  const std::string out =
+      hanging("  ", "First violated at " +
+                        sim::seconds_text(property.first_violation_at.time_since_epoch()) +
+                        (property.first_violation_event == 0
+                             ? ""
+                             : ", event " + grouped(property.first_violation_event)) +
+                        "; checked " + counted(property.checks, "time") + ", false " +
+                        counted(property.violations, "time") + '.');
+  return out + part(causes_text(input.result));
+}
+
+std::string violation_text(const RunReportInput& input) {
+  const CheckResult& check = *input.result.leading_check();
+  std::string out = '\n' + error_line(input.style, check.code, check.title);
+  out += place_line(input.scenario, check);
+  if (check.report) out += part(witness_text(input.style, input.result.history, *check.report));
+  if (check.property) out += part(property_text(input, *check.property));
+  const Window window = window_of(input.result, check);
+  if (input.scenario.randomness == sim::Randomness::none) {
+    out += part(event_summary_text(input.style, input.result, window, kEventLinesMax));
+    return out + also_violated(input, check) + part(input.counterexample);
+  }
+  out += part(faults_text(input.style, input.result, window, input.attributions, kFaultLinesMax));
+  if (check.report || check.property || check.outage) {
+    out += part(roles_text(input.result, check, window, kRoleLinesMax));
+  }
+  return out + also_violated(input, check) + part(input.counterexample);
+}
+
+std::string certificates_text(const RunResult& result) {
+  std::string out;
+  for (const CheckResult& check : result.checks) {
+    if (!check.certificate.empty()) out += hanging("  " + check.name + ": ", check.certificate);
+  }
+  return out;
+}
+
+// Lists the weakest violated and strongest satisfied models for the checks that request them
+// (`classify`) and for the reported violation. Identical lists are printed once.
+std::string model_bounds_text(const RunResult& result) {
+  std::vector<std::string> bounds_texts;
+  const CheckResult* leading = result.leading_check();
+  for (const CheckResult& check : result.checks) {
+    const bool is_explained = &check == leading && check.verdict == RunVerdict::violation;
+    if (!check.report || (!is_explained && !check.check.classify)) continue;
+    const std::string bounds = lattice_text(*check.report);
+    if (std::ranges::find(bounds_texts, bounds) == bounds_texts.end())
+      bounds_texts.push_back(bounds);
+  }
+  std::string out;
+  for (const std::string& bounds : bounds_texts) out += bounds;
+  return out;
+}
+
+std::string inconclusive_text(const RunReportInput& input) {
+  const CheckResult* check = input.result.leading_check();
+  if (check == nullptr) return {};
+  std::string out;
+  if (!check->report || !check->report->exhausted) {
+    out = hanging("  " + check->name + ": ", check->title);
+  } else {
+    out = hanging("  " + check->name + ": ", exhaustion_text(*check->report->exhausted) + '.');
+  }
+  return out;
+}
+
+// Formats the failure of an external program. The first line has the form "NODE002: n1 wrote ...";
+// further lines are copied verbatim.
+std::string program_text(const Style& style, const std::string& message) {
+  const std::size_t colon = message.find(": ");
+  const std::size_t end = std::min(message.find('\n'), message.size());
+  return '\n' +
+         error_line(style, message.substr(0, colon), message.substr(colon + 2, end - colon - 2)) +
+         (end == message.size() ? "" : message.substr(end + 1) + '\n');
+}
+
+std::string broken_text(const RunReportInput& input) {
+  if (!input.result.failure) return {};
+  const sim::Failure& failure = *input.result.failure;
+  if (failure.kind == sim::FailureKind::program) return program_text(input.style, failure.message);
+  std::string out = '\n' + hanging("  ", failure.reason());
+  out += "    node   " + failure.node + '\n';
+  out += "    fiber  " + failure.fiber + '\n';
+  out += "    event  " + grouped(failure.event) + ", at " +
+         sim::seconds_text(failure.time.time_since_epoch()) + '\n';
+  return out + "    seed   " + std::to_string(failure.seed) + '\n';
+}
+
+}  // namespace
+
+std::string header_text(const Style& style, const Scenario& scenario, const RunRecord& record) {
+  const VerdictSign verdict = sign_of(style, scenario, record);
+  std::string head = style.painted(verdict.tint, verdict.sign) + ' ' + scenario.name + "  seed " +
+                     std::to_string(record.seed);
+  if (!verdict.word.empty()) head += "  " + style.painted(verdict.tint, verdict.word);
+  std::vector<std::string> facts = {head};
+  if (record.events == 0) return facts_line(facts, 2);
+  facts.push_back(simulated_text(record.simulated_ns) + " simulated in " +
+                  wall_text(record.wall_ns));
+  if (record.operations != 0) {
+    facts.push_back(counted(record.operations, "op") + " (" +
+                    percent_text(record.ok, record.operations) + " ok)");
+  }
+  if (!record.faults.empty()) facts.push_back(counted(record.faults.size(), "fault"));
+  facts.push_back("trace " + short_digest(record.digest));
+  if (record.determinism != protocols::Determinism::full) {
+    facts.push_back(determinism_text(record.determinism));
+  }
+  return facts_line(facts, 2);
+}
+
+std::string warnings_text(const Style& style, const RunRecord& record) {
+  std::string out;
+  for (const std::string& warning : record.warnings) {
+    const std::size_t colon = warning.find(": ");
+    const bool has_code = colon != std::string::npos && warning.find(' ') > colon;
+    const std::string lead = has_code ? "warning[" + warning.substr(0, colon) + "]:" : "warning:";
+    const std::string text = has_code ? warning.substr(colon + 2) : warning;
+    out += hanging("  " + style.painted(Tint::doubt, lead) + ' ', text);
+  }
+  return out;
+}
+
+std::string expectation_text(const Expectation& expectation) {
+  if (expectation.inconclusive) return "expected an inconclusive run";
+  if (!expectation.violation) return "expected a pass";
+  return expectation.violation_name.empty() ? "expected a violation"
+                                            : "expected violation " + expectation.violation_name;
+}
+
+std::string run_report(const RunReportInput& input) {
+  std::string out = header_text(input.style, input.scenario, input.record);
+  switch (input.record.verdict) {
+    case RunVerdict::pass:
+      out += checks_line(input.style, input.result);
+      break;
+    case RunVerdict::inconclusive:
+      out += inconclusive_text(input) + checks_line(input.style, input.result);
+      break;
+    case RunVerdict::broken:
+      out += broken_text(input);
+      break;
+    case RunVerdict::violation:
+      // Print the scenario's description only for the expected violation. It is irrelevant to any
+      // other failure.
+      if (input.record.expected && !input.scenario.about.empty()) {
+        out += '\n' + hanging("  ", input.scenario.about);
+      }
+      out += violation_text(input);
+      break;
+  }
+  const std::string bounds_texts = model_bounds_text(input.result);
+  out += input.record.verdict == RunVerdict::pass ? bounds_texts : part(bounds_texts);
+  const std::string certificates = certificates_text(input.result);
+  out += input.record.verdict == RunVerdict::pass ? certificates : part(certificates);
+  out += part(protocol_diagnostics_text(input.result.findings, kDiagnosticLinesMax));
+  const std::string warnings = warnings_text(input.style, input.record);
+  const bool is_short = input.record.verdict == RunVerdict::pass;
+  out += is_short ? warnings : part(warnings);
+  return out + part(commands_text(input.style, input.commands));
+}
+
+}  // namespace ordeal::tools

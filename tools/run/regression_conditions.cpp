@@ -1,0 +1,81 @@
+#include "tools/run/regression_conditions.hpp"
+
+#include <algorithm>
+#include <map>
+
+#include "sim/faults/registry.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+const sim::FaultRecord* find_record(const RunResult& result, const std::string& fault) {
+  const auto found = std::ranges::find(result.faults, fault, &sim::FaultRecord::id);
+  return found == result.faults.end() || !found->affected_any_node ? nullptr : &*found;
+}
+
+std::map<std::string, std::string> roles_at(const RunResult& result,
+                                            const sim::FaultRecord& record) {
+  std::map<std::string, std::string> roles;
+  for (const RoleChange& change : result.roles) {
+    if (change.event < record.began_event) roles[change.node] = change.role;
+  }
+  return roles;
+}
+
+std::string describe_unmet_fault(const FailureCondition& condition, const RunResult& result) {
+  const sim::FaultRecord* record = find_record(result, condition.name);
+  if (record == nullptr) return "fault " + condition.name + " affected no node";
+  const sim::FaultSpec* spec = sim::find_fault(record->kind);
+  const bool is_gate = spec != nullptr && spec->idle_reason == sim::IdleReason::no_matching_message;
+  if (is_gate && !record->has_acted) return "fault " + condition.name + " matched no message";
+  if (condition.role.empty()) return "";
+  const std::map<std::string, std::string> roles = roles_at(result, *record);
+  const auto has_role = [&](const auto& holder) {
+    return holder.second == condition.role &&
+           (condition.node.empty() || holder.first == condition.node);
+  };
+  if (std::ranges::any_of(roles, has_role)) return "";
+  return (condition.node.empty() ? "no node was " : condition.node + " was not ") + condition.role +
+         " when fault " + condition.name + " began";
+}
+
+}  // namespace
+
+bool shows_failure(const RunResult& result, const std::string& what) {
+  if (what == kBrokenRun) return result.verdict == RunVerdict::broken;
+  return std::ranges::any_of(result.checks, [&](const CheckResult& check) {
+    return check.verdict == RunVerdict::violation && (check.code == what || check.name == what);
+  });
+}
+
+std::string describe_unmet(const FailureCondition& condition, const RunResult& result) {
+  switch (condition.kind) {
+    case FailureCondition::Kind::fault:
+      return describe_unmet_fault(condition, result);
+    case FailureCondition::Kind::failpoint:
+      return result.failpoints.contains(condition.name)
+                 ? ""
+                 : "no node reached the failpoint " + condition.name;
+    case FailureCondition::Kind::property: {
+      const auto found =
+          std::ranges::find(result.properties, condition.name, &protocols::Property::name);
+      const bool was_checked = found != result.properties.end() && found->checks > 0;
+      return was_checked ? "" : condition.name + " was never satisfied or exercised";
+    }
+  }
+  return "";
+}
+
+std::string describe_unmet_conditions(const Scenario& scenario, const RunResult& result) {
+  if (result.failure) return result.failure->message;
+  for (const CheckResult& check : result.checks) {
+    const bool is_unknown = check.verdict == RunVerdict::inconclusive;
+    if (is_unknown && check.name == scenario.guards->breaks) return check.title;
+  }
+  for (const FailureCondition& condition : scenario.guards->reached) {
+    if (std::string what = describe_unmet(condition, result); !what.empty()) return what;
+  }
+  return "";
+}
+
+}  // namespace ordeal::tools

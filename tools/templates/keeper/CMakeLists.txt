@@ -1,0 +1,16 @@
+cmake_minimum_required(VERSION 3.25)
+project(keeper LANGUAGES CXX)
+if(NOT CMAKE_BUILD_TYPE)
+  set(CMAKE_BUILD_TYPE Release)
+endif()
+
+find_package(ordeal REQUIRED)
+file(GLOB_RECURSE sources CONFIGURE_DEPENDS src/*.cpp)
+add_executable(keeper ${sources})
+target_include_directories(keeper PRIVATE src)
+target_link_libraries(keeper PRIVATE ordeal::tools)
+target_precompile_headers(keeper PRIVATE <ordeal/ordeal.hpp>)  # shortens rebuilds
+
+# ctest runs each scenario.
+enable_testing()
+ordeal_add_scenarios(keeper scenarios)
