@@ -107,7 +107,7 @@ History known_history(const fs::path& path) {
   return std::move(*file.history);
 }
 
-bool shows(const Report& report, const std::string& anomaly) {
+bool has_anomaly_with_prefix(const Report& report, const std::string& anomaly) {
   return std::any_of(report.anomalies.begin(), report.anomalies.end(),
                      [&](const AnomalyReport& found) { return found.name.rfind(anomaly, 0) == 0; });
 }
@@ -125,7 +125,7 @@ TEST_CASE("Elle's cases: the same anomalies are found, apart from listed differe
     CHECK(report.refusal == "");
     for (const std::string& anomaly : row.anomalies) {
       CAPTURE(anomaly);
-      CHECK(shows(report, anomaly));
+      CHECK(has_anomaly_with_prefix(report, anomaly));
     }
     if (row.valid == ":unknown") CHECK(report.verdict == Verdict::kUnknown);
     if (row.valid == "false") CHECK(report.verdict == Verdict::kInvalid);
@@ -133,7 +133,7 @@ TEST_CASE("Elle's cases: the same anomalies are found, apart from listed differe
     if (row.valid == "true" && requested == std::string::npos) {
       CHECK(report.verdict == Verdict::kValid);
     } else if (row.valid == "true") {
-      CHECK(!shows(report, names_in(row.options.substr(requested + 10)).front()));
+      CHECK(!has_anomaly_with_prefix(report, names_in(row.options.substr(requested + 10)).front()));
     }
   }
 }

@@ -19,7 +19,7 @@ Report evaluate(const History& history, const std::string& level) {
   return find_checker(level)->check(history, {});
 }
 
-bool shows(const Report& report, const std::string& anomaly) {
+bool has_anomaly(const Report& report, const std::string& anomaly) {
   return std::any_of(report.anomalies.begin(), report.anomalies.end(),
                      [&](const AnomalyReport& found) { return found.name == anomaly; });
 }
@@ -33,7 +33,7 @@ TEST_CASE("every anomaly is found by name in its canonical history") {
     const Report report = evaluate(history, "strict-serializable");
     CHECK(report.refusal == "");
     CHECK(report.verdict == Verdict::kInvalid);
-    CHECK(shows(report, canonical.anomaly));
+    CHECK(has_anomaly(report, canonical.anomaly));
     std::string found;
     for (const auto& anomaly : report.anomalies) found += anomaly.name + ' ';
     std::string violated;

@@ -139,8 +139,8 @@ TEST_CASE("the point after which a failure is inevitable is found to the millise
   REQUIRE(found);
   CHECK(found->inevitable.from >= sim::Time{} + 2s);
   CHECK(found->inevitable.from <= sim::Time{} + 2001ms);
-  CHECK(found->open.from >= sim::Time{} + 1999ms);
-  CHECK(found->open.from < sim::Time{} + 2s);
+  CHECK(found->uncertain.from >= sim::Time{} + 1999ms);
+  CHECK(found->uncertain.from < sim::Time{} + 2s);
   RunOptions passes;
   while (meets_expectation(kHeadsTwice, run_scenario(scenario_of(), coins(), passes)))
     ++passes.seed;

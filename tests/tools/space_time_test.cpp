@@ -42,7 +42,7 @@ TEST_CASE("events that only relay a cause are hidden, and their effects inherit 
   space_time.add(1, event_at(1ms, start, 0));
   space_time.add(2, event_at(2ms, timer, 0, 1));
   space_time.add(3, event_at(2ms, wake, 0, 2));
-  space_time.add(4, event_at(3ms, note, 0, 3, "</script>"));
+  space_time.add(4, event_at(3ms, emit, 0, 3, "</script>"));
   const std::string text = space_time.data({}, {}, {});
   CHECK(text.find('<') == std::string::npos);
   const json run = data_of(space_time);
@@ -59,7 +59,7 @@ TEST_CASE("a long run keeps the events around the focus point and the state befo
   SpaceTime space_time({sim::Time{} + 100s, 100'000});
   space_time.add(1, event_at(1ms, role, 1, 0, "leader"));
   space_time.add(2, event_at(1ms, crash, 0));
-  for (std::uint64_t i = 3; i <= kAll; ++i) space_time.add(i, event_at(i * 1ms, note, 1));
+  for (std::uint64_t i = 3; i <= kAll; ++i) space_time.add(i, event_at(i * 1ms, emit, 1));
   CHECK(space_time.all() == kAll);
   CHECK(space_time.kept() == 50'000);
   const json run = data_of(space_time);
@@ -143,8 +143,8 @@ TEST_CASE("when a response and the next request coincide, the response is the ke
   using enum sim::EventKind;
   SpaceTime space_time({sim::Time{} + 1s, 0, sim::NodeId{0}});
   space_time.add(1, event_at(1s, deliver, 0));
-  space_time.add(2, event_at(1s, note, 0, 1, "Completed"));
-  space_time.add(3, event_at(1s, note, 0, 2, "Invoked"));
+  space_time.add(2, event_at(1s, emit, 0, 1, "Completed"));
+  space_time.add(3, event_at(1s, emit, 0, 2, "Invoked"));
   space_time.add(4, event_at(1s, send, 0, 3));
   CHECK(space_time.focus_event()->label == "Completed");
 }
@@ -185,7 +185,7 @@ TEST_CASE("the static diagram shows messages that led to the key event, and lost
   add(3, send, 0, 2, 0);
   add(4, deliver, 2, 0, 3);  // n3 does not affect n2
   add(5, drop, 2, 1, 2);     // n2's message to n3 is lost
-  add(6, note, 1, 1, 2);
+  add(6, emit, 1, 1, 2);
   const auto arrows = space_time.last_arrows(9);
   REQUIRE(arrows.size() == 2);
   CHECK((arrows[0].to == sim::NodeId{1} && !arrows[0].is_lost));
@@ -195,7 +195,7 @@ TEST_CASE("the static diagram shows messages that led to the key event, and lost
 TEST_CASE("a cut includes only retained events") {
   using enum sim::EventKind;
   SpaceTime space_time({sim::Time{} + 1s, 0});
-  space_time.add(1, event_at(1ms, note, 0));
+  space_time.add(1, event_at(1ms, emit, 0));
   space_time.add_cut(1, "n1/1", "commits");
   space_time.add_cut(2, "n1/1", "aborts");
   const json run = data_of(space_time);

@@ -143,7 +143,7 @@ TEST_CASE("every process completes its wait if all messages are delivered") {
     rule.cut = true;
     processes.world.network().add_rule(rule);
     processes.world.run_for(2s);
-    CHECK(processes.property("no-starvation").broken == 3);
+    CHECK(processes.property("no-starvation").violations == 3);
     CHECK(processes.error_message() == "no-starvation: n1 was never served (starvation)");
   }
 }
@@ -208,7 +208,7 @@ TEST_CASE("a cut is consistent by the messages exactly if it is by vector clocks
     processes.world.run_for(500ms);
     REQUIRE(!processes.breaks("cut-checks-agree"));
     looks += processes.property("cut-checks-agree").checks;
-    inconsistent += processes.property("cut-is-consistent").broken;
+    inconsistent += processes.property("cut-is-consistent").violations;
   }
   MESSAGE("cuts: " << looks << ", inconsistent: " << inconsistent);
   CHECK(inconsistent > 20);

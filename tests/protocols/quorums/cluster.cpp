@@ -132,7 +132,7 @@ std::string Cluster::error_message() {
   return violation_message_of(world, *properties_);
 }
 
-std::uint64_t Cluster::looks(const std::string& name) const {
+std::uint64_t Cluster::checks(const std::string& name) const {
   for (const protocols::Property& property : properties_->all()) {
     if (property.name == name) return property.checks;
   }

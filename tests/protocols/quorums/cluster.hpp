@@ -76,7 +76,7 @@ class Cluster {
   /// string if there is neither.
   std::string error_message();
   /// Returns how often `property` was evaluated, or 0 if there is no such property.
-  std::uint64_t looks(const std::string& property) const;
+  std::uint64_t checks(const std::string& property) const;
   /// Returns how often `property` was violated, or 0 if there is no such property.
   std::uint64_t broken(const std::string& property);
 

@@ -140,7 +140,7 @@ std::vector<std::string> Cluster::violated() const {
   return names;
 }
 
-std::uint64_t Cluster::looks(const std::string& name) const {
+std::uint64_t Cluster::checks(const std::string& name) const {
   for (const protocols::Property& property : properties_->all()) {
     if (property.name == name) return property.checks;
   }

@@ -88,7 +88,7 @@ class Cluster {
   /// Returns the names of all violated properties, plus "history" if a read is not linearizable.
   std::vector<std::string> violated() const;
   /// Returns how often `property` was evaluated.
-  std::uint64_t looks(const std::string& property) const;
+  std::uint64_t checks(const std::string& property) const;
   protocols::Properties& properties() { return *properties_; }
 
  private:

@@ -78,7 +78,7 @@ TEST_CASE("the youngest transaction of each deadlock cycle aborts") {
 }
 
 TEST_CASE("consecutive keys are placed on consecutive nodes") {
-  Options options;
+  protocols::two_phase_commit::Options options;
   options.participants = {sim::NodeId{1}, sim::NodeId{2}, sim::NodeId{3}};
   CHECK(options.owner_of("x") == sim::NodeId{1});
   CHECK(options.owner_of("y") == sim::NodeId{2});
