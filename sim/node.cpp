@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/inbox.hpp"
+#include "sim/net/transport.hpp"
 #include "sim/world.hpp"
 
 namespace ordeal::sim {
@@ -138,6 +139,11 @@ void Node::remove_inbox(AnyInbox& inbox) {
   if (*link != nullptr) *link = inbox.next;
 }
 
+Transport& Node::transport() {
+  if (!transport_) transport_ = std::make_unique<Transport>(kernel_, id_);
+  return *transport_;
+}
+
 Disk& Node::disk() {
   if (!disk_) disk_ = std::make_unique<Disk>(kernel_, id_, world_.disk_options());
   return *disk_;
@@ -195,8 +201,10 @@ void Node::start_incarnation() {
 void Node::end_incarnation(UnsyncedWrites rule) {
   kernel_.end_incarnation(id_, [this] { program_.reset(); });
   inboxes_ = nullptr;
+  on_shutdown_ = nullptr;
   role_.clear();
   role_number_ = 0;
+  if (transport_) transport_->crash();
   if (disk_) disk_->crash(rule);
 }
 

@@ -9,6 +9,7 @@
 
 #include <cstdint>
 #include <cstring>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -27,6 +28,7 @@ namespace ordeal::sim {
 
 class World;
 class AnyInbox;
+class Transport;
 
 /// An RPC request: a described struct that declares its response type as `Reply`.
 template <class M>
@@ -124,6 +126,13 @@ class Node {
   // For the World and simulator internals
   Kernel& kernel() { return kernel_; }
   World& world() { return world_; }
+  /// Returns the node's TCP and UDP ports. Protocol code uses sim/stream.hpp instead.
+  Transport& transport();
+  /// Returns the slot that owns the node's process::Host, which outlives its incarnations.
+  std::shared_ptr<void>& host() { return host_; }
+  /// Returns the slot for the action with which the current program begins a clean shutdown. The
+  /// action runs on a new fiber; see World::shut_down().
+  std::function<void()>& on_shutdown() { return on_shutdown_; }
   /// Sets the factory for the programs of future incarnations.
   /// REQUIRES: the node is down, because a running program may refer to data owned by its factory.
   void set_factory(std::shared_ptr<const ProgramFactory> factory) { factory_ = std::move(factory); }
@@ -168,10 +177,13 @@ class Node {
   std::shared_ptr<const ProgramFactory> factory_;
   std::unique_ptr<Program> program_;
   std::unique_ptr<Disk> disk_;
+  std::unique_ptr<Transport> transport_;
+  std::shared_ptr<void> host_;  // Uses the disk and the transport, so it is destroyed first.
   std::vector<Counter> counters_;
   AnyInbox* inboxes_ = nullptr;                // Head of the list, oldest first.
   std::vector<const PayloadType*> collected_;  // Message types that have ever had an inbox.
   std::string role_;
+  std::function<void()> on_shutdown_;
 };
 
 template <class F>

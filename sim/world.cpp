@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/net/transport.hpp"
+
 namespace ordeal::sim {
 
 World::World(WorldOptions options)
@@ -43,11 +45,17 @@ void World::add_version(NodeId id, const std::string& version,
 
 void World::install(NodeId id, const std::string& version) {
   const auto found = versions_.find({id, version});
-  if (found != versions_.end()) node(id).set_factory(found->second);
+  if (found == versions_.end()) return;
+  if (shutdowns_.contains(id)) {
+    shutdowns_[id].version = version;
+  } else {
+    node(id).set_factory(found->second);
+  }
 }
 
 void World::start(NodeId id) {
   Machine& machine = kernel_.machine(id);
+  if (shutdowns_.contains(id)) shutdowns_[id].restarts = true;
   if (machine.up) return;
   machine.up = true;
   machine.refuses_calls = false;
@@ -62,6 +70,18 @@ void World::crash(NodeId id, UnsyncedWrites rule) {
   kernel_.in_hub([this, id, rule] { end_incarnation(id, rule); });
 }
 
+void World::shut_down(NodeId id) {
+  if (!is_up(id) || !shutdowns_.try_emplace(id).second) return;
+  if (!node(id).on_shutdown()) return kill(id);
+  node(id).spawn("shutdown", node(id).on_shutdown());
+}
+
+void World::kill(NodeId id) {
+  if (!is_up(id)) return;
+  kernel_.machine(id).refuses_calls = true;
+  crash(id, UnsyncedWrites::keep);
+}
+
 void World::end_incarnation(NodeId id, UnsyncedWrites rule) {
   Machine& machine = kernel_.machine(id);
   if (!machine.up) return;
@@ -74,6 +94,10 @@ void World::end_incarnation(NodeId id, UnsyncedWrites rule) {
   kernel_.drop_held(id);  // Events held during a pause are lost.
   node(id).end_incarnation(rule);
   notify_lifecycle_watchers(id);
+  if (const auto shutdown = shutdowns_.extract(id)) {
+    install(id, shutdown.mapped().version);
+    if (shutdown.mapped().restarts) start(id);
+  }
 }
 
 void World::pause(NodeId id, ClocksInPause clocks) {
@@ -148,6 +172,8 @@ void World::retime_timers(NodeId id, const std::function<Duration(Duration)>& fr
 }
 
 void World::receive(NodeId to, NodeId from, Payload&& message, CallTag call) {
+  if (call.id == CallTag::kSegment) [[unlikely]]
+    return node(to).transport().receive(from, message.get<Segment>());
   if (!call.is_reply()) {
     node(to).receive(from, std::move(message), call);
     return;

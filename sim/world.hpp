@@ -111,6 +111,12 @@ class World {
   /// and its unsynced writes are handled according to `rule`. Messages it has already sent are
   /// still delivered. Does nothing if the node is down.
   void crash(NodeId id, UnsyncedWrites rule = UnsyncedWrites::random);
+  /// Like crash(), but only the program dies: unsynced writes are kept, and calls are refused.
+  void kill(NodeId id);
+  /// Shuts the node down cleanly, which ends with kill(). If the
+  /// program has set Node::on_shutdown(), the node stays up until it calls kill(); start() and
+  /// install() then take effect at that time. Does nothing if the node is down.
+  void shut_down(NodeId id);
   /// Suspends the node's fibers. Events that come due meanwhile are held until resume(). Does
   /// nothing if the node is down or already paused.
   void pause(NodeId id, ClocksInPause clocks = ClocksInPause::run);
@@ -208,6 +214,11 @@ class World {
   // Keyed by the hash of the name. Never iterated.
   boost::unordered_flat_map<std::uint64_t, NodeId> ids_;
   std::map<std::pair<NodeId, std::string>, std::shared_ptr<const ProgramFactory>> versions_;
+  struct Shutdown {
+    bool restarts = false;
+    std::string version = {};
+  };
+  std::map<NodeId, Shutdown> shutdowns_;  // Those in progress.
   std::vector<std::unique_ptr<Node>> nodes_;
 };
 

@@ -10,6 +10,8 @@ namespace ordeal::protocols {
 class Client {
  public:
   virtual ~Client() = default;
+  /// Blocks until the service has started. Called before each operation is recorded as invoked.
+  virtual void await_service() {}
   /// Performs `operation` and returns its outcome. Blocks the calling fiber for at most the
   /// client's timeout plus one message round trip. May return OutcomeType::fail only if the
   /// operation certainly did not and never will take effect.

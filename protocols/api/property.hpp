@@ -41,7 +41,8 @@ struct Diagnostic {
 
 /// The extent to which a run is determined by its scenario, seed and overrides.
 enum class Determinism : std::uint8_t {
-  full,  ///< Fully deterministic, on every machine.
+  full,          ///< Fully deterministic, on every machine.
+  same_machine,  ///< Deterministic with the same binaries on one machine, for traced programs.
   /// Deterministic as far as its external programs are; they act only in response to messages.
   lockstep,
   unchecked,         ///< Appears to be `lockstep`, but the run was not repeated to confirm that.
@@ -70,6 +71,11 @@ class Properties {
   virtual bool had_time_to_converge() const { return true; }
   /// Returns additional diagnostics after the run. Most protocols have none.
   virtual std::vector<Diagnostic> diagnostics() const { return {}; }
+  /// Returns warnings that may affect the verdict, each starting with its code and a colon.
+  virtual std::vector<std::string> warnings() const { return {}; }
+  /// Called at the end of the run. To run a check that takes simulated time, returns how much
+  /// longer to run, and is then called again. Returns zero to end the run.
+  virtual sim::Duration extend_run() { return {}; }
   virtual Determinism determinism() const { return Determinism::full; }
   /// Returns the logs of the programs that write any.
   virtual std::vector<NodeLog> logs() const { return {}; }

@@ -28,6 +28,8 @@ struct NamePart {
   std::string_view text;
   std::uint64_t hash;
   consteval NamePart(const char* part) : text(part), hash(hash_bytes(part)) {}  // NOLINT: a literal
+  /// Makes a component from text that is known only at run time and outlives the World.
+  constexpr explicit NamePart(const std::string& part) : text(part), hash(hash_bytes(part)) {}
 };
 
 /// The name of a decision, stored as a hash that is computed one path component at a time.

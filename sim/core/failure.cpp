@@ -24,6 +24,8 @@ const char* failure_kind_text(FailureKind kind) {
       return "exit called";
     case FailureKind::program:
       return "a node's program failed";
+    case FailureKind::spin:
+      return "spinning thread";
   }
   return "?";
 }

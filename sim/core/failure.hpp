@@ -23,6 +23,7 @@ enum class FailureKind : std::uint8_t {
   signal,          ///< Protocol code caused a fatal signal.
   exit,            ///< Protocol code called exit().
   program,         ///< An external program run by a node failed.
+  spin,            ///< A thread of a traced program ran for too long without a system call.
 };
 
 /// Returns a description of `kind`, e.g. "livelock" or "contract failed".

@@ -38,7 +38,8 @@ enum class ResumeOrder : std::uint8_t { in_order, timers_first, messages_first }
 /// The kernel's state for one node.
 struct Machine {
   std::string name;
-  Name root;  ///< Name(name), the prefix of the node's decision names.
+  std::string group;  ///< The node group of the scenario that it belongs to, if any.
+  Name root;          ///< Name(name), the prefix of the node's decision names.
   /// Incarnation number, incremented at each start. Events of earlier incarnations are dropped.
   std::uint32_t incarnation = 0;
   bool up = false;

@@ -115,9 +115,11 @@ bool Disk::try_sync(const std::string& name) {
     kernel_.block();
   }
   if (kernel_.is_ending()) return true;
-  if (has(SyncFault::Kind::fails, name)) {
+  if (has(SyncFault::Kind::fails, name) ||
+      (external_ == nullptr && has(SyncFault::Kind::full, name))) {
     ++disrupted_syncs_[name];
     kernel_.record(EventKind::disk, node_, kNoNode, fold(number, hash_bytes(name)), kFailed);
+    ++failed_writes_;
     file->pending.clear();
     file->size = file->durable.size();
     return false;
@@ -132,6 +134,14 @@ bool Disk::try_sync(const std::string& name) {
   });
   // That rename and all earlier ones are now durable.
   renames_.erase(renames_.begin(), newest.base());
+  return true;
+}
+
+bool Disk::refuses_growth(const std::string& name) {
+  const bool is_full = has(SyncFault::Kind::full, name);
+  if (!is_full) return false;
+  ++disrupted_syncs_[name];
+  ++failed_writes_;
   return true;
 }
 
@@ -163,6 +173,7 @@ bool Disk::crashed_by_failed_sync() const {
 }
 
 std::vector<std::string> Disk::files() const {
+  if (external_ != nullptr) return external_->files();
   std::vector<std::string> names;
   for (const auto& [name, file] : files_) {
     if (!file->durable.empty()) names.push_back(name);
@@ -171,9 +182,10 @@ std::vector<std::string> Disk::files() const {
 }
 
 void Disk::flip(const std::string& name, std::uint64_t bit) {
+  kernel_.record(EventKind::disk, node_, kNoNode, fold(bit, hash_bytes(name)), kFlip);
+  if (external_ != nullptr) return external_->flip(name, bit);
   std::string& content = files_.at(name)->durable;
   require(bit / 8 < content.size(), "a flipped bit must be inside the file");
-  kernel_.record(EventKind::disk, node_, kNoNode, fold(bit, hash_bytes(name)), kFlip);
   content[bit / 8] =
       static_cast<char>(static_cast<unsigned char>(content[bit / 8]) ^ 1U << bit % 8);
 }
@@ -186,18 +198,21 @@ bool Disk::keeps(std::uint64_t number, UnsyncedWrites rule) {
   });
 }
 
-// Applies a torn write: each sector is kept or lost by its own decision, e.g.
-// `n1/disk/17/sector/2/kept`.
+bool Disk::keeps_sector(std::uint64_t number, std::uint64_t sector) {
+  const Name name = root_ / number / kSectors / sector / kKept;
+  return kernel_.decisions().chance(name, Probability::per_million(500'000), [&] {
+    return kernel_.name_of(node_) + "/disk/" + std::to_string(number) + "/sector/" +
+           std::to_string(sector) + "/kept";
+  });
+}
+
 void Disk::tear(std::string& content, const Change& change) {
   std::uint64_t sector = 0;
   for (std::uint64_t at = change.offset; at < change.end(); ++sector) {
     const std::uint64_t next = std::min(change.end(), (at / kSector + 1) * kSector);
-    const Name name = root_ / change.number / kSectors / sector / kKept;
-    const bool is_kept = kernel_.decisions().chance(name, Probability::per_million(500'000), [&] {
-      return kernel_.name_of(node_) + "/disk/" + std::to_string(change.number) + "/sector/" +
-             std::to_string(sector) + "/kept";
-    });
-    if (is_kept) apply(content, {0, false, at, change.bytes.substr(at - change.offset, next - at)});
+    if (keeps_sector(change.number, sector)) {
+      apply(content, {0, false, at, change.bytes.substr(at - change.offset, next - at)});
+    }
     at = next;
   }
 }
@@ -205,6 +220,7 @@ void Disk::tear(std::string& content, const Change& change) {
 void Disk::crash(UnsyncedWrites rule) {
   opened_ = nullptr;
   stalled_.clear();
+  if (external_ != nullptr) external_->crash(rule);
   if (rule == UnsyncedWrites::wipe) {
     files_.clear();
     renames_.clear();

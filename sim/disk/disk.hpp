@@ -32,6 +32,7 @@ struct SyncFault {
   enum class Kind : std::uint8_t {
     stalls,  ///< Syncs block until the fault ends.
     fails,   ///< Syncs fail, and their data does not reach the disk.
+    full,    ///< Files of traced programs cannot grow. For other programs, the same as `fails`.
   };
   Kind kind = Kind::stalls;
   std::string file;  ///< The affected file, or empty for all files.
@@ -45,6 +46,20 @@ struct DiskOptions {
       Distribution::uniform(std::chrono::microseconds(200), std::chrono::milliseconds(2));
 
   bool operator==(const DiskOptions&) const = default;
+};
+
+/// Files that are stored outside of a Disk, such as those of traced programs. The Disk forwards
+/// crashes and faults to them; each method has the contract of the Disk method of the same name.
+class ExternalFiles {
+ public:
+  virtual void crash(UnsyncedWrites rule) = 0;
+  virtual std::vector<std::string> files() const = 0;
+  virtual std::uint64_t durable_size(const std::string& name) const = 0;
+  virtual void flip(const std::string& name, std::uint64_t bit) = 0;
+  virtual std::uint64_t read_count(const std::string& name) const = 0;
+
+ protected:
+  ~ExternalFiles() = default;
 };
 
 /// A set of named files. The disk belongs to the node rather than to an incarnation, so a restarted
@@ -99,7 +114,7 @@ class Disk {
   /// Returns the size in bytes of the file's durable contents.
   /// REQUIRES: the file exists.
   std::uint64_t durable_size(const std::string& name) const {
-    return files_.at(name)->durable.size();
+    return external_ != nullptr ? external_->durable_size(name) : files_.at(name)->durable.size();
   }
   /// Flips one bit of the file's durable contents.
   /// REQUIRES: bit < 8 * durable_size(name).
@@ -108,7 +123,23 @@ class Disk {
   /// or has failed.
   std::uint64_t disrupted_syncs(const std::string& name) const;
   /// Returns how many times read() has returned the content of a file with this name.
-  std::uint64_t read_count(const std::string& name) const { return reads_[name]; }
+  std::uint64_t read_count(const std::string& name) const {
+    return external_ != nullptr ? external_->read_count(name) : reads_[name];
+  }
+
+  // For external files
+  /// Returns how many syncs have failed and how often refuses_growth() has returned true.
+  std::uint64_t failed_writes() const { return failed_writes_; }
+  /// Makes `files` the contents of this disk. try_sync() then only simulates latency and faults.
+  /// REQUIRES: `files` outlives all further calls.
+  void use_external(ExternalFiles& files) { external_ = &files; }
+  /// Returns true if a fault keeps the file from growing, and counts that as a disrupted sync.
+  bool refuses_growth(const std::string& name);
+  /// Returns true if `rule` keeps change `number` at a crash, by the decision `<node>/disk/N/kept`.
+  bool keeps(std::uint64_t number, UnsyncedWrites rule);
+  /// Returns true if a torn write keeps its `sector`, counted from 0, by a decision such as
+  /// `n1/disk/17/sector/2/kept`.
+  bool keeps_sector(std::uint64_t number, std::uint64_t sector);
 
  private:
   struct Change {
@@ -134,15 +165,16 @@ class Disk {
   bool has(SyncFault::Kind kind, const std::string& name) const;
   void change(const std::string& name, File& file, Change&& change);
   static void apply(std::string& content, const Change& change);
-  bool keeps(std::uint64_t number, UnsyncedWrites rule);
   void tear(std::string& content, const Change& change);
 
   Kernel& kernel_;
   NodeId node_;
   const DiskOptions& options_;
+  ExternalFiles* external_ = nullptr;
   Name root_;  // Decision name prefix, e.g. `n1/disk`.
   std::uint64_t changes_ = 0;
   std::uint64_t syncs_ = 0;
+  std::uint64_t failed_writes_ = 0;
   std::map<std::string, std::shared_ptr<File>> files_;
   // Caches the most recently opened entry of files_, which is usually the next one too.
   decltype(files_)::value_type* opened_ = nullptr;

@@ -12,8 +12,8 @@ class ActiveCrash final : public ActiveFault {
   Victims victims() const override { return {victims_, {}}; }
   void begin(FaultContext& context) override {
     for (const NodeId victim : victims_) {
-      context.world().crash(victim, rule_);
       context.world().kernel().machine(victim).refuses_calls = options_.refuses_calls;
+      context.world().crash(victim, rule_);
       context.world().install(victim, options_.version);
     }
   }

@@ -42,7 +42,8 @@ class ActiveDiskFault final : public ActiveFault {
 }  // namespace
 
 std::string DiskFault::kind() const {
-  return sync_fault_.kind == SyncFault::Kind::stalls ? "stall" : "write_error";
+  constexpr const char* kKinds[] = {"stall", "write_error", "disk_full"};
+  return kKinds[static_cast<std::size_t>(sync_fault_.kind)];
 }
 
 FaultFields DiskFault::fields() const {
@@ -60,8 +61,9 @@ std::unique_ptr<ActiveFault> DiskFault::prepare(FaultContext& context, const std
     text = what + " of " + target_phrase(target_) + ": no matching node";
     return nullptr;
   }
-  const bool stalls = sync_fault_.kind == SyncFault::Kind::stalls;
-  text = what + " of " + context.text(victims) + (stalls ? " stalls" : " takes no writes");
+  constexpr const char* kEffects[] = {" stalls", " takes no writes", " is full"};
+  text =
+      what + " of " + context.text(victims) + kEffects[static_cast<std::size_t>(sync_fault_.kind)];
   return std::make_unique<ActiveDiskFault>(std::move(victims), sync_fault_);
 }
 
@@ -110,6 +112,18 @@ FaultSpec write_error_spec() {
       .facility = Facility::disk,
       .idle_reason = IdleReason::no_sync,
   };
+}
+
+FaultSpec disk_full_spec() {
+  FaultSpec spec = write_error_spec();
+  spec.kind = "disk_full";
+  spec.about =
+      "fills a disk: the files of unmodified servers cannot grow (ENOSPC); for C++ protocols, the "
+      "same as write_error";
+  spec.example = "disk_full: n1, for: 2s";
+  spec.make = make_disk_fault<SyncFault::Kind::full>;
+  spec.draw = draw_disk_fault<SyncFault::Kind::full>;
+  return spec;
 }
 
 }  // namespace ordeal::sim

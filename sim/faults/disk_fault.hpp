@@ -14,7 +14,7 @@ class DiskFault final : public Fault {
  public:
   DiskFault(Target target, SyncFault sync_fault)
       : target_(std::move(target)), sync_fault_(std::move(sync_fault)) {}
-  /// Returns "stall" or "write_error".
+  /// Returns "stall", "write_error" or "disk_full".
   std::string kind() const override;
   FaultFields fields() const override;
   std::unique_ptr<ActiveFault> prepare(FaultContext& context, const std::string& name,
@@ -30,5 +30,8 @@ FaultSpec stall_spec();
 
 /// Returns the declaration of the fault kind `write_error`.
 FaultSpec write_error_spec();
+
+/// Returns the declaration of the fault kind `disk_full`.
+FaultSpec disk_full_spec();
 
 }  // namespace ordeal::sim

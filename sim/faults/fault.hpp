@@ -32,6 +32,7 @@ struct Target {
   };
   Kind kind = Kind::node;
   std::string name;
+  std::string group = {};  ///< If not empty, only nodes of this group match; see Machine::group.
 
   static Target of_node(std::string name) { return {Kind::node, std::move(name)}; }
   static Target of_role(std::string role) { return {Kind::role, std::move(role)}; }

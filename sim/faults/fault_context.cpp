@@ -12,6 +12,12 @@ NodeId FaultContext::choose(const std::vector<NodeId>& from, const std::string& 
 }
 
 std::vector<NodeId> FaultContext::resolve(const Target& target, const std::string& fault) const {
+  if (!target.group.empty()) {
+    FaultContext members = *this;
+    std::erase_if(members.nodes_,
+                  [&](NodeId id) { return world_.kernel().machine(id).group != target.group; });
+    return members.resolve({target.kind, target.name}, fault);
+  }
   switch (target.kind) {
     case Target::Kind::node:
       return find({target.name});

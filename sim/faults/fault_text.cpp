@@ -58,6 +58,10 @@ std::vector<std::pair<std::string, std::string>> trigger_fields(const Trigger& t
 }
 
 std::string target_text(const Target& target) {
+  if (!target.group.empty()) {
+    const bool is_role = target.kind == Target::Kind::role;
+    return target.group + '.' + (is_role ? target.name : target_text({target.kind, ""}));
+  }
   switch (target.kind) {
     case Target::Kind::node:
       return target.name;
@@ -76,6 +80,8 @@ std::string target_text(const Target& target) {
 }
 
 std::string target_phrase(const Target& target) {
+  if (!target.group.empty())
+    return target_phrase({target.kind, target.name}) + " of " + target.group;
   switch (target.kind) {
     case Target::Kind::node:
       return target.name;

@@ -18,6 +18,7 @@
 #include "sim/faults/ring.hpp"
 #include "sim/faults/slow.hpp"
 #include "sim/faults/slow_node.hpp"
+#include "sim/faults/stop.hpp"
 #include "sim/faults/throttle.hpp"
 
 namespace ordeal::sim {
@@ -25,10 +26,11 @@ namespace ordeal::sim {
 std::span<const FaultSpec> fault_table() {
   // The order determines which kind a seed draws for `random: all`, so append new kinds at the end.
   static const std::array table = {
-      partition_spec(), isolate_spec(), one_way_spec(),     ring_spec(),      crash_spec(),
-      pause_spec(),     slow_spec(),    loss_spec(),        duplicate_spec(), reorder_spec(),
-      clock_spec(),     stall_spec(),   write_error_spec(), bit_flip_spec(),  slow_node_spec(),
-      throttle_spec(),  corrupt_spec(), hold_spec(),        drop_spec(),
+      partition_spec(), isolate_spec(),   one_way_spec(),     ring_spec(),      crash_spec(),
+      pause_spec(),     slow_spec(),      loss_spec(),        duplicate_spec(), reorder_spec(),
+      clock_spec(),     stall_spec(),     write_error_spec(), bit_flip_spec(),  slow_node_spec(),
+      throttle_spec(),  corrupt_spec(),   hold_spec(),        drop_spec(),      kill_spec(),
+      shutdown_spec(),  disk_full_spec(),
   };
   return table;
 }

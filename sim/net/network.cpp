@@ -236,7 +236,9 @@ bool Network::reaches_node(Event& event) {
   if (gates_) [[unlikely]] {
     if (stays_at_gate(event)) return false;
   }
-  const bool up = kernel_.machine(to).up;
+  // The operating system still answers segments after only the process has died.
+  const bool up = kernel_.machine(to).up ||
+                  (kernel_.machine(to).refuses_calls && event.words[2] == CallTag::kSegment);
   // A message held at a paused node (extra != 0) has already left the link.
   const bool cut = options_.in_flight == InFlightAtCut::lost && !rules_.empty() && from != to &&
                    event.release_order == 0 && is_cut(from, to);

@@ -47,6 +47,8 @@ struct NetworkOptions {
 /// Identifies the RPC that a request or reply belongs to. `id` is 0 for a one-way message.
 struct CallTag {
   static constexpr std::uint64_t kReplyBit = std::uint64_t{1} << 63;
+  /// The tag of a Segment, which goes to the node's Transport. No RPC has this tag.
+  static constexpr std::uint64_t kSegment = 1;
   std::uint64_t id = 0;
   bool is_reply() const { return (id & kReplyBit) != 0; }
 };

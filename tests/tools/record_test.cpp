@@ -5,8 +5,8 @@
 #include "tests/checkers/history_text.hpp"
 #include "tests/checkers/read_text.hpp"
 #include "tools/record/anomaly_counts.hpp"
-#include "tools/record/line_protocol.hpp"
 #include "tools/record/recording_quality.hpp"
+#include "tools/workload/line_protocol.hpp"
 #include "tools/workload/recording.hpp"
 
 using namespace ordeal;

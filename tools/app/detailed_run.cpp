@@ -4,6 +4,7 @@
 #include <functional>
 
 #include "tools/app/counterexample_file.hpp"
+#include "tools/deploy/deployment_protocol.hpp"
 #include "tools/exec/exec_protocol.hpp"
 #include "tools/report/counterexample_text.hpp"
 #include "tools/report/html/run_report_html.hpp"
@@ -155,7 +156,8 @@ std::vector<FaultAttribution> DetailedRun::attributions() {
 void DetailedRun::find_counterexample() {
   const bool has_time = !session_.is_interrupted() && !Watchdog::interrupted();
   const bool is_small = run_.result.regression_status != RegressionStatus::none;
-  if (validated_.scenario.protocol == kExec) return;  // external programs are too slow
+  if (runs_external_programs(validated_.scenario.protocol))
+    return;  // external programs are too slow
   if (run_.result.verdict != RunVerdict::violation || !has_time || is_small) return;
   // `sim shrink` searches for longer, so its file is replaced only by a better one.
   std::optional<Scenario> known;

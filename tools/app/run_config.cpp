@@ -1,11 +1,11 @@
 #include "tools/app/run_config.hpp"
 
-#include "tools/exec/exec_protocol.hpp"
+#include "tools/deploy/deployment_protocol.hpp"
 
 namespace ordeal::tools {
 
 int RunFlags::stall_limit(const Scenario& scenario) const {
-  return scenario.protocol == kExec ? 10 * stall_seconds : stall_seconds;
+  return runs_external_programs(scenario.protocol) ? 10 * stall_seconds : stall_seconds;
 }
 
 bool RunFlags::replays(const Scenario& scenario) const {

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "tools/exec/exec_protocol.hpp"
+#include "tools/deploy/deployment_protocol.hpp"
 #include "tools/scenario/load.hpp"
 #include "tools/support/usage_error.hpp"
 
@@ -20,7 +20,8 @@ std::optional<UsageError> read_sets(const std::vector<std::string>& sets,
 
 std::vector<protocols::ProtocolSpec> permitted_protocols(std::vector<protocols::ProtocolSpec> specs,
                                                          const Environment& env) {
-  std::erase_if(specs, [&](const auto& spec) { return env.no_exec && spec.name == kExec; });
+  std::erase_if(specs,
+                [&](const auto& spec) { return env.no_exec && runs_external_programs(spec.name); });
   return specs;
 }
 

@@ -8,6 +8,7 @@
 
 #include "tools/cli/commands.hpp"
 #include "tools/cli/usage.hpp"
+#include "tools/deploy/deployment_protocol.hpp"
 #include "tools/exec/exec_protocol.hpp"
 #include "tools/report/atlas_markdown.hpp"
 #include "tools/search/watchdog.hpp"
@@ -152,6 +153,7 @@ int run_cli(const std::vector<std::string>& arguments,
   set_log_level(LogLevel::kOff);
   std::vector<protocols::ProtocolSpec> all_specs = specs;
   all_specs.push_back(exec_protocol());
+  all_specs.push_back(deployment_protocol());
   try {
     const ExitCode exit = dispatch(arguments, all_specs, env);
     env.out << std::flush;

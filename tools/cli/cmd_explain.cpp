@@ -6,7 +6,7 @@
 #include "tools/cli/reference_flags.hpp"
 #include "tools/cli/run_flags.hpp"
 #include "tools/cli/usage.hpp"
-#include "tools/exec/exec_protocol.hpp"
+#include "tools/deploy/deployment_protocol.hpp"
 #include "tools/report/counterexample_text.hpp"
 #include "tools/report/failure_probability_text.hpp"
 #include "tools/report/run_report.hpp"
@@ -38,7 +38,8 @@ sim::Time broken_at(const RunResult& result) {
 // found. Uses the original run, because the minimal counterexample has no randomness left to vary.
 std::string resumed_runs_text(const Style& style, const ReferencedRun& referenced) {
   const ValidatedScenario& validated = referenced.scenario;
-  if (validated.scenario.protocol == kExec) return "";  // external programs cannot be rewound
+  if (runs_external_programs(validated.scenario.protocol))
+    return "";  // external programs cannot be rewound
   sim::StackPool stacks(validated.scenario.stack_size);
   const RunResult result =
       execute_run(validated, {referenced.seed, {}, false, false}, stacks).result;

@@ -18,6 +18,7 @@ constexpr std::array kNodeErrors = {
                   "a node's program sent a message to an unknown destination"},
     NodeErrorSpec{NodeError::never_waits, "NODE007",
                   "a node's program received a message and never read the next one"},
+    NodeErrorSpec{NodeError::cannot_start, "NODE008", "a server or a client program did not start"},
     NodeErrorSpec{NodeError::wrong_response, "RPC001",
                   "a client received a response that does not match its request"},
 };

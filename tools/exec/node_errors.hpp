@@ -18,6 +18,7 @@ enum class NodeError {
   no_destination,    ///< a message was sent to an unknown node
   wrong_response,    ///< a client received a malformed response
   never_waits,       ///< the program does not wait for more input
+  cannot_start,      ///< a server or client program cannot be started
 };
 
 struct NodeErrorSpec {

@@ -4,8 +4,8 @@
 
 #include "checkers/formats/json_text.hpp"
 #include "checkers/formats/write_jsonl.hpp"
-#include "tools/record/line_protocol.hpp"
 #include "tools/support/log.hpp"
+#include "tools/workload/line_protocol.hpp"
 #include "tools/workload/recording.hpp"
 
 namespace ordeal::tools {

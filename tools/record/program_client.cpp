@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "tools/record/line_protocol.hpp"
+#include "tools/workload/line_protocol.hpp"
 
 namespace ordeal::tools {
 

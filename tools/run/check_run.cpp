@@ -221,7 +221,10 @@ void check_run(const Scenario& scenario, RunResult& result) {
     }
   }
   if (is_vacuous(scenario, result)) result.checks.push_back(nothing_succeeded(result));
-  if (result.failure) result.verdict = RunVerdict::broken;
+  if (result.failure) {
+    const bool spins = result.failure->kind == sim::FailureKind::spin;
+    result.verdict = spins ? RunVerdict::inconclusive : RunVerdict::broken;
+  }
   for (const CheckResult& check : result.checks) {
     result.verdict = std::max(result.verdict, check.verdict);
   }

@@ -180,6 +180,7 @@ class OngoingRun::Run {
     result.findings = properties_->diagnostics();
     result.determinism = properties_->determinism();
     result.logs = properties_->logs();
+    result.warnings = properties_->warnings();
   }
 
   void add_faults(RunResult& result) {
@@ -228,7 +229,13 @@ class OngoingRun::Run {
     if (workload_) workload_->start_final_reads();
     return true;
   }
-  bool end() { return false; }
+  bool end() {
+    while (properties_) {
+      const sim::Duration extension = properties_->extend_run();
+      if (extension == sim::Duration::zero() || !run_until(world_.now() + extension)) break;
+    }
+    return false;
+  }
 
   // Like World::run_until(). If events are being observed, advances in short time slices so that
   // few events are buffered. Observers are not called when an event is emitted, because that

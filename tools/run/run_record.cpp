@@ -319,6 +319,8 @@ const char* determinism_text(protocols::Determinism determinism) {
   switch (determinism) {
     case protocols::Determinism::full:
       return "full";
+    case protocols::Determinism::same_machine:
+      return "same_machine";
     case protocols::Determinism::lockstep:
       return "lockstep";
     case protocols::Determinism::unchecked:

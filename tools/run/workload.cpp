@@ -167,6 +167,7 @@ Outcome WorkloadDriver::perform(std::size_t client, const Operation& requested) 
       generator_->with_client_state({*process.machine, client, process.request_count}, requested);
   ++operations_;
   process.busy = true;
+  process.client->await_service();
   process.waits_since = world_.now();
   record_request(process, operation);
   record_invocation(process, operation);

@@ -2,6 +2,7 @@
 #include <filesystem>
 #include <map>
 
+#include "tools/deploy/deployment_protocol.hpp"
 #include "tools/exec/exec_protocol.hpp"
 #include "tools/scenario/codes.hpp"
 #include "tools/scenario/parsers.hpp"
@@ -39,7 +40,7 @@ void read_ids(ParseContext& context, const Value& value) {
       is_valid = false;
       continue;
     }
-    if (is_client_name(*name) || is_reserved_name(*name)) {
+    if (is_reserved_node_name(*name)) {
       context.document.error(codes::kBadName, item.location,
                              "\"" + *name + "\" cannot be the name of a node",
                              is_client_name(*name) ? "c1, c2, ... are the clients"
@@ -71,6 +72,7 @@ void read_protocol(ParseContext& context, const Value& value) {
   }
   std::vector<std::string> known;
   for (const protocols::ProtocolSpec& spec : context.specs) {
+    if (spec.name == kDeployment) continue;  // selected by node groups
     known.push_back(spec.name);
     if (spec.name == name) context.spec = &spec;
   }
@@ -94,16 +96,6 @@ std::string read_variant(ParseContext& context, const Value& value) {
   return "";
 }
 
-// Resolves one argument of a command line. A file next to the scenario takes precedence over a file
-// in the working directory.
-std::string word_of_command(const ParseContext& context, const std::string& token) {
-  const std::filesystem::path beside =
-      std::filesystem::path(context.document.source().name()).parent_path() / token;
-  std::error_code ignored;
-  return std::filesystem::is_regular_file(beside, ignored) ? beside.lexically_normal().string()
-                                                           : token;
-}
-
 void read_command_line(ParseContext& context, const Value& value, protocols::Settings& settings) {
   if (value.is_reported) return;
   if (!value.is_list() || value.items.empty()) {
@@ -116,7 +108,7 @@ void read_command_line(ParseContext& context, const Value& value, protocols::Set
   for (const Value& item : value.items) {
     const auto token = read_text(context.document, item, "an argument of the command");
     if (!token) return;
-    command.push_back(word_of_command(context, *token));
+    command.push_back(resolve_argument(context, *token));
   }
   context.spec = protocols::find_protocol(context.specs, kExec);
   if (context.spec == nullptr) {
@@ -203,6 +195,18 @@ void read_program(ParseContext& context, const Fields& fields) {
 
 }  // namespace
 
+std::string resolve_argument(const ParseContext& context, const std::string& token) {
+  const std::filesystem::path beside =
+      std::filesystem::path(context.document.source().name()).parent_path() / token;
+  std::error_code ignored;
+  return std::filesystem::is_regular_file(beside, ignored) ? beside.lexically_normal().string()
+                                                           : token;
+}
+
+bool is_reserved_node_name(const std::string& name) {
+  return is_client_name(name) || is_reserved_name(name);
+}
+
 std::optional<std::string> read_version_name(ParseContext& context, const Value& value) {
   const auto name = read_text(context.document, value, "a version");
   std::vector<std::string> known;
@@ -216,6 +220,8 @@ std::optional<std::string> read_version_name(ParseContext& context, const Value&
 }
 
 void read_nodes(ParseContext& context, const Value& value) {
+  if (value.is_list() && !value.items.empty() && value.items.front().is_map())
+    return read_node_groups(context, value);
   const Fields fields(context.document, value, "\"nodes\"",
                       {"count", "ids", "run", "exec", "variant", "settings", "versions"});
   if (!fields.is_map()) return;

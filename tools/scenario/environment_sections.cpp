@@ -32,7 +32,13 @@ void take_fraction(Document& document, const Fields& fields, std::string_view ke
 void read_clients(ParseContext& context, const Value& value) {
   Document& document = context.document;
   Clients& clients = context.scenario.clients;
-  const Fields fields(document, value, "\"clients\"", {"count", "per_node", "timeout", "retries"});
+  std::vector<std::string> keys = {"count", "per_node", "timeout"};
+  if (context.groups.empty()) {
+    keys.emplace_back("retries");
+  } else {
+    keys.insert(keys.end(), {"command", "env"});
+  }
+  const Fields fields(document, value, "\"clients\"", keys);
   if (!fields.is_map() || fields.reject_both("count", "per_node")) return;
   take(fields, "count", clients.count, [&](const Value& count) {
     return read_count(document, count, "the number of clients", 0, kClientsMax);
@@ -49,6 +55,7 @@ void read_clients(ParseContext& context, const Value& value) {
   });
   take(fields, "retries", clients.retries,
        [&](const Value& retries) { return read_bool(document, retries, "\"retries\""); });
+  if (!context.groups.empty()) read_client_program(context, fields);
   if (clients.count > 0 && context.spec != nullptr && !context.spec->client) {
     document.error(codes::kUnsupportedOperation, fields.location_of("count"),
                    context.spec->name + " has no clients",

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "sim/core/hash.hpp"
+#include "tools/deploy/deployment_protocol.hpp"
 #include "tools/exec/exec_protocol.hpp"
 #include "tools/scenario/codes.hpp"
 #include "tools/scenario/find_scenario.hpp"
@@ -56,6 +57,14 @@ void read_name_and_description(ParseContext& context, const Fields& fields) {
   }
 }
 
+// A server's crash must fail the run even if the scenario lists only checkers.
+void always_check_properties(Scenario& scenario) {
+  if (std::ranges::count(scenario.checks, Check::Kind::properties, &Check::kind) != 0) return;
+  std::erase_if(scenario.checks,
+                [](const Check& check) { return check.kind == Check::Kind::property; });
+  scenario.checks.emplace_back().kind = Check::Kind::properties;
+}
+
 // Parses the sections in dependency order, regardless of their order in the file.
 void read_sections(ParseContext& context, const Fields& fields) {
   const auto read = [&](std::string_view key, void (*part)(ParseContext&, const Value&)) {
@@ -66,7 +75,8 @@ void read_sections(ParseContext& context, const Fields& fields) {
     read_nodes(context, *nodes);
   }
   default_workload(context);
-  if (!read("clients", read_clients) && context.spec != nullptr && !context.spec->client) {
+  if (!read("clients", read_clients) && context.spec != nullptr &&
+      (!context.spec->client || !context.groups.empty())) {
     context.scenario.clients.count = 0;
   }
   context.scenario.network.fifo = context.spec != nullptr && context.spec->needs_fifo;
@@ -78,10 +88,11 @@ void read_sections(ParseContext& context, const Fields& fields) {
   read("time", read_time);
   read("faults", read_faults);
   read("steps", read_steps);  // may choose the workload
-  if (context.scenario.protocol == kExec) {
+  if (runs_external_programs(context.scenario.protocol)) {
     context.scenario.settings[kWorkloadSetting] = context.scenario.workload.kind;
   }
   if (!read("check", read_checks)) default_checks(context);
+  if (!context.groups.empty()) always_check_properties(context.scenario);
   read("expect", read_expect);
   read("guards", read_guards);
   if (const auto& each = context.scenario.each_fault) {

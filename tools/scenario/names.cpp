@@ -123,6 +123,12 @@ std::optional<std::vector<std::string>> read_node_names(ParseContext& context, c
   std::vector<std::string> names;
   bool is_valid = true;
   for (const Value& item : value.items) {
+    if (const auto group = context.groups.find(item.text); group != context.groups.end()) {
+      for (const std::string& member : group->second) {
+        if (!contains(names, member)) names.push_back(member);
+      }
+      continue;
+    }
     const std::optional<std::string> name = read_node_name(context, item, allow_client);
     if (!name) {
       is_valid = false;
@@ -155,6 +161,23 @@ std::optional<std::string> read_role(ParseContext& context, const Value& value) 
   return std::nullopt;
 }
 
+// Parses a target within a node group: "zk.leader", "zk.any", "zk.minority" or "zk.all".
+static std::optional<sim::Target> read_group_target(ParseContext& context, const Value& value) {
+  using Kind = sim::Target::Kind;
+  const std::string group = value.text.substr(0, value.text.find('.'));
+  std::map<std::string, sim::Target> targets = {{group + ".any", {Kind::any, "", group}},
+                                                {group + ".minority", {Kind::minority, "", group}},
+                                                {group + ".all", {Kind::all, "", group}}};
+  for (const std::string& role : roles_of(context))
+    targets[group + '.' + role] = {Kind::role, role, group};
+  if (targets.contains(value.text)) return targets[value.text];
+  std::vector<std::string> known;
+  for (const auto& entry : targets) known.push_back(entry.first);
+  report_unknown(context.document, codes::kNoSuchNode, value.location, "there is no target",
+                 value.text, known, "targets in this group: " + comma_list(known));
+  return std::nullopt;
+}
+
 std::optional<sim::Target> read_target(ParseContext& context, const Value& value) {
   using Kind = sim::Target::Kind;
   Document& document = context.document;
@@ -172,6 +195,10 @@ std::optional<sim::Target> read_target(ParseContext& context, const Value& value
   }
   if (!require_scalar(document, value, "a target")) return std::nullopt;
   const std::string& token = value.text;
+  if (context.groups.contains(token.substr(0, token.find('.'))) &&
+      !contains(context.scenario.nodes, token)) {
+    return read_group_target(context, value);
+  }
   if (token == "trigger_node") return sim::Target{Kind::trigger_node, ""};
   if (token == "any" || token == "minority" || token == "all") {
     const Kind kind = token == "any" ? Kind::any : token == "all" ? Kind::all : Kind::minority;

@@ -23,6 +23,9 @@ struct ParseContext {
   const protocols::ProtocolSpec* spec = nullptr;  ///< null until the protocol is known
   bool nodes_are_known = false;                   ///< if false, node names cannot be validated
   bool has_explicit_workload = false;
+  /// For node groups: the protocol, with the roles and failpoints that the scenario declares.
+  std::optional<protocols::ProtocolSpec> declared_spec = {};
+  std::map<std::string, std::vector<std::string>> groups = {};  ///< the nodes of each node group
 
   /// Returns the names of the client nodes.
   std::vector<std::string> client_names() const;
@@ -35,6 +38,17 @@ void read_nodes(ParseContext& context, const Value& value);
 void read_clocks(ParseContext& context, const Value& value);
 /// Parses the name of a software version declared in the scenario.
 std::optional<std::string> read_version_name(ParseContext& context, const Value& value);
+
+/// Returns true if `name` is that of a client or a fault target, so that no node may have it.
+bool is_reserved_node_name(const std::string& name);
+/// Returns the path of `token` if it names a file beside the scenario, and otherwise `token`.
+std::string resolve_argument(const ParseContext& context, const std::string& token);
+
+// node_groups.cpp
+/// Parses `nodes` in its list form, which declares groups of unmodified servers.
+void read_node_groups(ParseContext& context, const Value& value);
+/// Parses the keys of `clients` that describe the client program of node groups.
+void read_client_program(ParseContext& context, const Fields& fields);
 
 // settings.cpp
 /// Adds the settings in the map `value` to `settings`. A list of values is also stored in `drawn`;

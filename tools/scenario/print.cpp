@@ -1,11 +1,15 @@
 #include "tools/scenario/print.hpp"
 
+#include <nlohmann/json.hpp>
 #include <string_view>
 
 #include "sim/faults/fault_text.hpp"
 #include "sim/faults/registry.hpp"
+#include "tools/deploy/deployment.hpp"
+#include "tools/deploy/deployment_protocol.hpp"
 #include "tools/exec/exec_protocol.hpp"
 #include "tools/scenario/fields.hpp"
+#include "tools/support/json.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -52,7 +56,33 @@ std::string version_text(const NodeVersion& version, bool is_exec) {
   return version.name + ": {" + comma_list(parts) + "}";
 }
 
+// Formats each key of `object` as "key: value", between `separator`s. JSON values are valid YAML.
+std::string keys_text(const Json& object, const std::string& separator) {
+  std::string text;
+  for (const auto& [key, value] : object.items()) {
+    text += (text.empty() ? "" : separator) + key + ": " + compact_json(value);
+  }
+  return text;
+}
+
+std::string node_groups_section(const Scenario& scenario) {
+  std::string text = "nodes:\n";
+  for (const Json& group : Json::parse(scenario.settings.at(kGroupsSetting))) {
+    text += "  - " + keys_text(group, "\n    ") + '\n';
+  }
+  return text;
+}
+
+// Returns the keys of `clients` that depend on the kind of nodes, each after a comma.
+std::string client_keys(const Scenario& scenario) {
+  if (scenario.protocol != kDeployment) return ", retries: " + flag_text(scenario.clients.retries);
+  const auto program = scenario.settings.find(kClientSetting);
+  return program == scenario.settings.end() ? ""
+                                            : ", " + keys_text(Json::parse(program->second), ", ");
+}
+
 std::string nodes_section(const Scenario& scenario) {
+  if (scenario.protocol == kDeployment) return node_groups_section(scenario);
   std::string text = "nodes:\n  ids: " + sim::names_text(scenario.nodes) + "\n";
   const bool is_exec = scenario.protocol == kExec;
   text +=
@@ -80,7 +110,7 @@ std::string environment_sections(const Scenario& scenario) {
   const bool are_lost = network.in_flight == sim::InFlightAtCut::lost;
   std::string text = "clients: {count: " + std::to_string(scenario.clients.count) +
                      ", timeout: " + duration_text(scenario.clients.timeout) +
-                     ", retries: " + flag_text(scenario.clients.retries) + "}\n";
+                     client_keys(scenario) + "}\n";
   text += "network:\n  latency: " + distribution_text(network.latency) +
           "\n  loss: " + percent_text(network.loss) +
           "\n  duplicate: " + percent_text(network.duplicate) +

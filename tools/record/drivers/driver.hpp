@@ -74,9 +74,6 @@ const DriverSpec* find_driver(std::string_view address);
 /// Returns true if `operation` is read-only, so that a read-only replica can serve it.
 bool is_read_only(const protocols::Operation& operation);
 
-/// Whether `operation` moves money between two accounts of the bank workload.
-bool is_bank_transfer(const protocols::Operation& operation);
-
 /// Returns the workloads that all drivers support.
 std::span<const std::string_view> driver_workloads();
 

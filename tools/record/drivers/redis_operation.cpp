@@ -2,6 +2,8 @@
 
 #include <charconv>
 
+#include "tools/workload/line_protocol.hpp"
+
 namespace ordeal::tools {
 namespace {
 

@@ -41,10 +41,6 @@ bool is_read_only(const protocols::Operation& operation) {
   });
 }
 
-bool is_bank_transfer(const protocols::Operation& operation) {
-  return !operation.parts.empty() && operation.parts[0].function == protocols::MicroFunction::add;
-}
-
 std::span<const std::string_view> driver_workloads() { return kWorkloads; }
 
 }  // namespace ordeal::tools

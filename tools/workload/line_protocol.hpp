@@ -37,4 +37,7 @@ std::string request_line(checkers::HistoryBuilder& history, const checkers::Invo
 protocols::Outcome parse_response(const protocols::Operation& operation,
                                   checkers::Function function, std::string_view line);
 
+/// Returns true if `operation` moves money between two accounts of the bank workload.
+bool is_bank_transfer(const protocols::Operation& operation);
+
 }  // namespace ordeal::tools

@@ -1,11 +1,9 @@
-#include "tools/record/line_protocol.hpp"
+#include "tools/workload/line_protocol.hpp"
 
 #include <algorithm>
 #include <charconv>
 #include <optional>
 #include <vector>
-
-#include "tools/record/drivers/driver.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -207,6 +205,10 @@ Outcome parse_response(const protocols::Operation& operation, Function function,
   }
   if (word == "ok" && take_result(operation, function, rest, outcome)) return outcome;
   return Outcome::in_doubt(clipped_response(line));
+}
+
+bool is_bank_transfer(const protocols::Operation& operation) {
+  return !operation.parts.empty() && operation.parts[0].function == protocols::MicroFunction::add;
 }
 
 }  // namespace ordeal::tools

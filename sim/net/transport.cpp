@@ -1,0 +1,148 @@
+#include "sim/net/transport.hpp"
+
+#include <utility>
+
+#include "sim/world.hpp"
+
+namespace ordeal::sim {
+namespace {
+
+// Segment::endpoint of a datagram, and of the reset that reports a closed UDP port.
+constexpr std::uint64_t kNoEndpoint = 0;
+
+Interfaces interface_of(const SocketAddress& peer) {
+  return peer.is_loopback ? Interfaces::loopback : Interfaces::external;
+}
+
+// Returns the socket that is open on `port` on one of `interfaces`, or null.
+template <class Socket>
+std::shared_ptr<Socket> find_port(const std::multimap<std::uint16_t, std::weak_ptr<Socket>>& ports,
+                                  std::uint16_t port, Interfaces interfaces) {
+  for (auto [entry, end] = ports.equal_range(port); entry != end; ++entry) {
+    std::shared_ptr<Socket> socket = entry->second.lock();
+    if (!socket) continue;
+    if (static_cast<int>(socket->interfaces) & static_cast<int>(interfaces)) return socket;
+  }
+  return nullptr;
+}
+
+template <class Socket>
+std::shared_ptr<Socket> open_port(std::multimap<std::uint16_t, std::weak_ptr<Socket>>& ports,
+                                  std::uint16_t port, Interfaces interfaces) {
+  if (find_port(ports, port, interfaces)) return nullptr;
+  std::erase_if(ports, [](const auto& entry) { return entry.second.expired(); });
+  auto socket = std::make_shared<Socket>();
+  socket->interfaces = interfaces;
+  ports.emplace(port, socket);
+  return socket;
+}
+
+}  // namespace
+
+Listener::~Listener() {
+  for (const std::shared_ptr<Connection>& connection : pending) connection->abort();
+}
+
+std::uint16_t Transport::ephemeral_port() {
+  constexpr std::uint64_t kFirst = 32768, kCount = 28232;  // ip_local_port_range
+  while (true) {
+    const auto port = static_cast<std::uint16_t>(kFirst + ports_taken_++ % kCount);
+    if (!is_listening(port) && !find_port(datagram_ports_, port, Interfaces::all)) return port;
+  }
+}
+
+bool Transport::is_listening(std::uint16_t port, Interfaces interfaces) const {
+  return find_port(listeners_, port, interfaces) != nullptr;
+}
+
+std::shared_ptr<Listener> Transport::listen(std::uint16_t port, Interfaces interfaces) {
+  return open_port(listeners_, port, interfaces);
+}
+
+std::shared_ptr<Connection> Transport::connect(SocketAddress peer, std::uint16_t port) {
+  const std::uint64_t endpoint = std::uint64_t{node_.value} << 40 | ++connections_made_ << 1;
+  auto connection = std::make_shared<Connection>(*this, endpoint, port, peer);
+  connections_[endpoint] = connection;
+  connection->open(Connection::State::connecting);
+  return connection;
+}
+
+std::shared_ptr<DatagramPort> Transport::bind(std::uint16_t port, Interfaces interfaces) {
+  return open_port(datagram_ports_, port, interfaces);
+}
+
+void Transport::send_datagram(std::uint16_t port, SocketAddress to, std::string bytes) {
+  send(to.node, {SegmentKind::datagram, kNoEndpoint, port, to.port, to.is_loopback, 0, 0, 0,
+                 std::move(bytes)});
+}
+
+void Transport::receive(NodeId from, const Segment& segment) {
+  const SocketAddress peer{from, segment.source_port, segment.is_loopback};
+  if (segment.endpoint == kNoEndpoint) return receive_datagram(peer, segment);
+  const std::uint64_t endpoint = segment.endpoint ^ 1;
+  if (const auto found = connections_.find(endpoint); found != connections_.end()) {
+    return std::shared_ptr(found->second)->receive(segment);  // The copy keeps it alive.
+  }
+  const auto listener = find_port(listeners_, segment.port, interface_of(peer));
+  if (segment.kind != SegmentKind::syn || !listener) return refuse(from, segment);
+  if (listener->pending.size() > listener->backlog) return;
+  auto connection = std::make_shared<Connection>(*this, endpoint, segment.port, peer);
+  connections_[endpoint] = connection;
+  connection->open(Connection::State::accepting);
+}
+
+void Transport::receive_datagram(const SocketAddress& from, const Segment& segment) {
+  const auto port = find_port(datagram_ports_, segment.port, interface_of(from));
+  if (!port) return refuse(from.node, segment);
+  if (segment.kind == SegmentKind::reset) {
+    if (port->on_refused) port->on_refused(from);
+  } else if (port->queued.size() < DatagramPort::kQueuedMax) {
+    port->queued.push_back({from, segment.bytes});
+    if (port->on_change) port->on_change();
+  }
+}
+
+void Transport::refuse(NodeId from, const Segment& segment) {
+  if (segment.kind == SegmentKind::reset) return;
+  const std::uint64_t endpoint = segment.endpoint == kNoEndpoint ? 0 : segment.endpoint ^ 1;
+  send(from, {SegmentKind::reset, endpoint, segment.port, segment.source_port, segment.is_loopback,
+              0, 0, 0, ""});
+}
+
+bool Transport::offer(const std::shared_ptr<Connection>& connection) {
+  const auto listener = find_port(listeners_, connection->port(), interface_of(connection->peer()));
+  if (!listener) {
+    connection->send(SegmentKind::reset);
+    connection->abort();
+    return false;
+  }
+  if (listener->pending.size() > listener->backlog) return false;
+  listener->pending.push_back(connection);
+  if (listener->on_change) listener->on_change();
+  return true;
+}
+
+void Transport::crash() {
+  listeners_.clear();
+  datagram_ports_.clear();
+  const bool is_machine_running = kernel_.machine(node_).refuses_calls;
+  for (const auto& [endpoint, connection] : std::map(connections_)) {
+    connection->on_change = nullptr;
+    if (is_machine_running) {
+      connection->close();
+    } else {
+      connection->finish(StreamError::none);
+    }
+  }
+}
+
+bool Transport::is_paused() const { return kernel_.machine(node_).paused; }
+
+void Transport::send(NodeId to, Segment segment) {
+  const Machine& machine = kernel_.machine(node_);
+  if (!machine.up && !machine.refuses_calls) return;
+  kernel_.world->network().send(node_, to, segment_payload(std::move(segment)),
+                                CallTag{CallTag::kSegment});
+}
+
+}  // namespace ordeal::sim

@@ -1,0 +1,206 @@
+#include "sim/process/call.hpp"
+
+#include <linux/audit.h>
+#include <linux/seccomp.h>
+#include <sys/mman.h>
+#include <sys/socket.h>
+
+#include <algorithm>
+#include <cstddef>
+#include <filesystem>
+
+namespace ordeal::sim::process {
+namespace {
+
+constexpr std::size_t kCallNumbers = 512;
+
+// Calls that programs are known to use and that are not simulated, for reporting them by name.
+#define ORDEAL_CALL(name) \
+  { SYS_##name, #name }
+constexpr std::pair<long, const char*> kUnsupportedCalls[] = {
+    ORDEAL_CALL(adjtimex),      ORDEAL_CALL(chroot),       ORDEAL_CALL(clock_adjtime),
+    ORDEAL_CALL(clock_settime), ORDEAL_CALL(inotify_init), ORDEAL_CALL(inotify_init1),
+    ORDEAL_CALL(io_setup),      ORDEAL_CALL(mknod),        ORDEAL_CALL(mknodat),
+    ORDEAL_CALL(mount),         ORDEAL_CALL(mq_open),      ORDEAL_CALL(msgget),
+    ORDEAL_CALL(ptrace),        ORDEAL_CALL(semget),       ORDEAL_CALL(setns),
+    ORDEAL_CALL(settimeofday),  ORDEAL_CALL(tee),          ORDEAL_CALL(unshare),
+    ORDEAL_CALL(vmsplice),      ORDEAL_CALL(execveat),     ORDEAL_CALL(seccomp)};
+#undef ORDEAL_CALL
+
+// Indexed by the number of the call; null for an unknown one.
+const std::array<const CallSpec*, kCallNumbers>& call_table() {
+  static const auto table = [] {
+    std::array<const CallSpec*, kCallNumbers> specs{};
+    for (const auto area :
+         {descriptor_calls, file_system_calls, machine_calls, poll_calls, process_calls,
+          signal_calls, socket_calls, time_calls, transfer_calls}) {
+      for (const CallSpec& spec : area()) specs.at(static_cast<std::size_t>(spec.number)) = &spec;
+    }
+    return specs;
+  }();
+  return table;
+}
+
+std::string call_name(std::uint64_t number) {
+  for (const auto& [known, name] : kUnsupportedCalls) {
+    if (static_cast<std::uint64_t>(known) == number) return name;
+  }
+  return "number " + std::to_string(number);
+}
+
+std::string link_target(const std::string& path) {
+  std::error_code ignored;
+  return std::filesystem::read_symlink(path, ignored);
+}
+
+}  // namespace
+
+Result dispatch(System& system, Thread& thread) {
+  Call call{system, thread, thread.process, thread.tracee, thread.wait, thread.tracee.arguments()};
+  const std::uint64_t number = thread.tracee.call_number();
+  const CallSpec* spec = number < kCallNumbers ? call_table()[number] : nullptr;
+  if (spec == nullptr) return call.refuse("system call " + call_name(number), ENOSYS);
+  try {
+    return spec->handler(call);
+  } catch (const BadAddress&) {
+    return -EFAULT;
+  } catch (const CallError& error) {
+    return -error.number;
+  }
+}
+
+std::vector<sock_filter> seccomp_filter() {
+  const auto load = [](std::size_t offset) -> sock_filter {
+    return BPF_STMT(BPF_LD | BPF_W | BPF_ABS, static_cast<std::uint32_t>(offset));
+  };
+  constexpr sock_filter kAllow = BPF_STMT(BPF_RET, SECCOMP_RET_ALLOW);
+  std::vector<sock_filter> filter = {
+      load(offsetof(seccomp_data, arch)), BPF_JUMP(BPF_JMP | BPF_JEQ, AUDIT_ARCH_X86_64, 1, 0),
+      BPF_STMT(BPF_RET, SECCOMP_RET_ERRNO | ENOSYS), load(offsetof(seccomp_data, nr))};
+  for (const CallSpec* spec : call_table()) {
+    if (spec == nullptr || spec->handler != nullptr) continue;
+    const auto number = static_cast<std::uint32_t>(spec->number);
+    filter.insert(filter.end(), {BPF_JUMP(BPF_JMP | BPF_JEQ, number, 0, 1), kAllow});
+  }
+  // Private mappings are frequent and need no handler.
+  filter.insert(filter.end(), {BPF_JUMP(BPF_JMP | BPF_JEQ, SYS_mmap, 0, 3),
+                               load(offsetof(seccomp_data, args) + 3 * sizeof(std::uint64_t)),
+                               BPF_JUMP(BPF_JMP | BPF_JSET, MAP_SHARED, 1, 0), kAllow,
+                               BPF_STMT(BPF_RET, SECCOMP_RET_TRACE)});
+  return filter;
+}
+
+// Descriptors
+
+std::shared_ptr<File> Call::file(int descriptor) const {
+  const auto found = process.files.find(descriptor);
+  return found == process.files.end() ? nullptr : found->second;
+}
+
+bool Call::is_open(int descriptor) const {
+  struct stat status {};
+  return ::lstat(tracee.proc_path("fd/" + std::to_string(descriptor)).c_str(), &status) == 0;
+}
+
+Result Call::open(std::shared_ptr<File> opened, std::uint64_t flags) const {
+  if (flags & O_NONBLOCK) opened->flags |= O_NONBLOCK;
+  const Result descriptor =
+      tracee.execute(SYS_socket, {AF_UNIX, SOCK_STREAM | (flags & O_CLOEXEC), 0});
+  return install(descriptor, std::move(opened));
+}
+
+Result Call::open_pair(std::pair<std::shared_ptr<File>, std::shared_ptr<File>> files,
+                       std::uint64_t flags, Address out) const {
+  const Result error =
+      tracee.execute(SYS_socketpair, {AF_UNIX, SOCK_STREAM | (flags & O_CLOEXEC), 0, out});
+  if (error != 0) return error;
+  const auto descriptors = tracee.get<std::array<int, 2>>(out);
+  if (flags & O_NONBLOCK) {
+    files.first->flags |= O_NONBLOCK;
+    files.second->flags |= O_NONBLOCK;
+  }
+  install(descriptors[0], files.first);
+  install(descriptors[1], files.second);
+  return 0;
+}
+
+Result Call::install(Result descriptor, std::shared_ptr<File> opened) const {
+  if (descriptor < 0) return descriptor;
+  const auto replaced = process.files.extract(static_cast<int>(descriptor));
+  if (opened) process.files.emplace(descriptor, std::move(opened));
+  return descriptor;
+}
+
+void forget_closed_files(Thread& thread) {
+  std::erase_if(thread.process.files, [&](const auto& entry) {
+    struct stat status {};
+    const std::string path = thread.tracee.proc_path("fd/" + std::to_string(entry.first));
+    return ::lstat(path.c_str(), &status) != 0;
+  });
+}
+
+Descriptor Call::borrow(int descriptor) const {
+  const Descriptor handle(::syscall(SYS_pidfd_open, process.host_id, 0));
+  return Descriptor(::syscall(SYS_pidfd_getfd, handle.number(), descriptor, 0));
+}
+
+std::string Call::resolve(int folder, const std::string& path) const {
+  if (path.empty()) return {};
+  std::string absolute = path.substr(0, path.find_last_not_of('/') + 1);
+  if (path[0] != '/') {
+    const std::string entry = folder == AT_FDCWD ? "cwd" : "fd/" + std::to_string(folder);
+    absolute = link_target(tracee.proc_path(entry)) + '/' + absolute;
+  }
+  const std::size_t slash = absolute.rfind('/');
+  if (slash == std::string::npos) return "/";
+  const Descriptor parent = system.sandbox().open(absolute.substr(0, slash + 1), O_PATH);
+  if (!parent) return {};
+  const std::string real = link_target("/proc/self/fd/" + std::to_string(parent.number()));
+  return (real == "/" ? "" : real) + absolute.substr(slash);
+}
+
+Result Call::refuse(const std::string& feature, int error) const {
+  system.report_unsupported(feature + " (refused)");
+  return -error;
+}
+
+// Waiting
+
+Result Call::block(std::optional<Duration> timeout, Result on_timeout) const {
+  if (!timeout) return kBlock;
+  if (!wait.deadline && *timeout <= Duration::zero()) return on_timeout;
+  if (!wait.deadline) wait.deadline = system.monotonic() + system.with_slack(*timeout);
+  return system.monotonic() >= *wait.deadline ? on_timeout : kBlock;
+}
+
+Result Call::block_until(Duration time, bool is_wall_clock, Result on_timeout) const {
+  const Duration left = time - (is_wall_clock ? system.wall() : system.monotonic());
+  if (left <= Duration::zero()) return on_timeout;
+  wait.deadline = system.monotonic() + system.with_slack(left);
+  return kBlock;
+}
+
+Result Call::block_on(const std::shared_ptr<File>& awaited, Duration timeout) const {
+  if (awaited->flags & O_NONBLOCK) return -EAGAIN;
+  wait.files = {awaited};
+  wait.is_restartable = true;
+  return timeout > Duration::zero() ? block(timeout, -EAGAIN) : kBlock;
+}
+
+std::optional<Duration> Call::timeout_at(Address address) const {
+  if (address == 0) return std::nullopt;
+  return duration_of(tracee.get<timespec>(address));
+}
+
+Duration duration_of(const timespec& time) {
+  constexpr std::time_t kSecondsMax = 4'000'000'000;
+  if (time.tv_sec < 0 || time.tv_nsec < 0 || time.tv_nsec >= 1'000'000'000) throw CallError{EINVAL};
+  return std::chrono::seconds(std::min(time.tv_sec, kSecondsMax)) + Duration(time.tv_nsec);
+}
+
+timespec timespec_of(Duration time) {
+  const std::int64_t ns = std::max<std::int64_t>(time.count(), 0);
+  return {ns / 1'000'000'000, ns % 1'000'000'000};
+}
+
+}  // namespace ordeal::sim::process

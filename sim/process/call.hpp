@@ -1,0 +1,106 @@
+#pragma once
+// Defines the context of a system call handler and the table of handlers. To simulate another call,
+// write its handler in the calls_*.cpp file of its area and add it to that file's table.
+
+#include <linux/filter.h>
+#include <sys/syscall.h>
+
+#include <array>
+#include <ctime>
+#include <memory>
+#include <optional>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "sim/process/file.hpp"
+#include "sim/process/system.hpp"
+
+namespace ordeal::sim::process {
+
+/// Thrown by a handler, or by a function that it calls, to fail the call with an error number.
+struct CallError {
+  int number;
+};
+
+/// One run of the handler of a system call.
+struct Call {
+  /// Returns the argument with this index, from 0, as an `int`.
+  int integer(std::size_t index) const { return static_cast<int>(arguments[index]); }
+  std::uint64_t operator[](std::size_t index) const { return arguments[index]; }
+
+  /// Returns the emulated or observed file, or null if only the kernel knows the descriptor.
+  std::shared_ptr<File> file(int descriptor) const;
+  /// Returns the file as a T. Throws CallError with EBADF, or with `error` for another kind of
+  /// file.
+  template <class T>
+  std::shared_ptr<T> file_as(int descriptor, int error) const {
+    if (auto found = std::dynamic_pointer_cast<T>(file(descriptor))) return found;
+    throw CallError{is_open(descriptor) ? error : EBADF};
+  }
+  bool is_open(int descriptor) const;
+  /// Allocates a descriptor for `opened` and returns it. `flags` may hold O_CLOEXEC and O_NONBLOCK.
+  Result open(std::shared_ptr<File> opened, std::uint64_t flags) const;
+  /// Opens two files and stores their descriptors at `out`.
+  Result open_pair(std::pair<std::shared_ptr<File>, std::shared_ptr<File>> files,
+                   std::uint64_t flags, Address out) const;
+  /// Makes `descriptor`, unless it is negative, refer to `opened`, which may be null. Returns it.
+  Result install(Result descriptor, std::shared_ptr<File> opened) const;
+
+  /// Returns kBlock until `timeout` has passed since the call began, and then `on_timeout`. An
+  /// empty timeout never passes.
+  Result block(std::optional<Duration> timeout, Result on_timeout) const;
+  /// Like block(), for a reading of the wall clock or of the monotonic clock.
+  Result block_until(Duration time, bool is_wall_clock, Result on_timeout) const;
+  /// Waits for a change of `awaited` as a read or a write does. Returns -EAGAIN if the file is
+  /// non-blocking or `timeout` has passed; zero means no timeout.
+  Result block_on(const std::shared_ptr<File>& awaited, Duration timeout) const;
+  /// Returns the `struct timespec` at `address`, or nothing if that is null.
+  std::optional<Duration> timeout_at(Address address) const;
+
+  /// Returns the absolute form of `path`, which is relative to the descriptor `folder`, with links
+  /// resolved in all but its last component. Empty if the parent folder does not exist.
+  std::string resolve(int folder, const std::string& path) const;
+  /// Returns the tracer's own descriptor for the open file description of `descriptor`.
+  Descriptor borrow(int descriptor) const;
+  /// Records that `feature` is not simulated and returns -`error`.
+  Result refuse(const std::string& feature, int error) const;
+
+  System& system;
+  Thread& thread;
+  Process& process;
+  Tracee& tracee;
+  Wait& wait;
+  std::array<std::uint64_t, 6> arguments;
+};
+
+struct CallSpec {
+  long number;
+  /// Null if the call is harmless and deterministic; it then runs without stopping the thread.
+  Result (*handler)(Call& call);
+};
+
+std::span<const CallSpec> descriptor_calls();
+std::span<const CallSpec> file_system_calls();
+std::span<const CallSpec> machine_calls();
+std::span<const CallSpec> poll_calls();
+std::span<const CallSpec> process_calls();
+std::span<const CallSpec> signal_calls();
+std::span<const CallSpec> socket_calls();
+std::span<const CallSpec> time_calls();
+std::span<const CallSpec> transfer_calls();
+
+/// Runs the handler of the thread's pending call. A call without one is reported and refused.
+Result dispatch(System& system, Thread& thread);
+/// Returns the seccomp program that stops a thread at every call that needs a handler.
+std::vector<sock_filter> seccomp_filter();
+
+/// Removes the files whose descriptors the kernel has closed, e.g. in execve().
+void forget_closed_files(Thread& thread);
+
+/// Converts a time, limited to about 126 years. Throws CallError with EINVAL if it is invalid.
+Duration duration_of(const timespec& time);
+/// Converts a time. A negative one becomes zero.
+timespec timespec_of(Duration time);
+
+}  // namespace ordeal::sim::process

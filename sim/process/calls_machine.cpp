@@ -1,0 +1,134 @@
+// Handles the system calls that describe the machine or manage memory. Programs see one processor
+// and 4 GiB of memory.
+
+#include <sys/prctl.h>
+#include <sys/resource.h>
+#include <sys/sysinfo.h>
+#include <sys/times.h>
+
+#include "sim/process/call.hpp"
+
+namespace ordeal::sim::process {
+namespace {
+
+constexpr Duration kClockTick = std::chrono::milliseconds(10);
+
+Result sys_getrandom(Call& call) {
+  const std::size_t count = std::min<std::uint64_t>(call[1], 1 << 25);
+  call.tracee.write(call[0], call.system.random_bytes(count));
+  return static_cast<Result>(count);
+}
+
+Result sys_getrusage(Call& call) {
+  rusage usage{};
+  if (call.integer(0) != RUSAGE_CHILDREN) {
+    const timespec time =
+        timespec_of(call.integer(0) == RUSAGE_THREAD ? call.thread.processor_time
+                                                     : call.process.processor_time);
+    usage.ru_utime = {time.tv_sec, time.tv_nsec / 1000};
+  }
+  call.tracee.put(call[1], usage);
+  return 0;
+}
+
+Result sys_times(Call& call) {
+  call.tracee.put(call[0], tms{call.process.processor_time / kClockTick, 0, 0, 0});
+  return call.system.monotonic() / kClockTick;
+}
+
+Result sys_sysinfo(Call& call) {
+  struct sysinfo machine {};
+  machine.uptime = timespec_of(call.system.monotonic()).tv_sec;
+  machine.totalram = machine.freeram = std::uint64_t{4} << 30;
+  machine.procs = 1;
+  machine.mem_unit = 1;
+  call.tracee.put(call[0], machine);
+  return 0;
+}
+
+Result sys_sched_getaffinity(Call& call) {
+  if (call[1] < sizeof(std::uint64_t)) return -EINVAL;
+  call.tracee.put(call[2], std::uint64_t{1});
+  return sizeof(std::uint64_t);
+}
+
+Result sys_getcpu(Call& call) {
+  call.tracee.put(call[0], 0);
+  call.tracee.put(call[1], 0);
+  return 0;
+}
+
+Result sys_prctl(Call& call) {
+  switch (call.integer(0)) {
+    case PR_SET_DUMPABLE:  // The tracer needs the process's files in /proc.
+      return 0;
+    case PR_SET_TSC:
+    case PR_SET_SECCOMP:
+    case PR_SET_CHILD_SUBREAPER:
+      return call.refuse("prctl option " + std::to_string(call.integer(0)), EINVAL);
+    default:
+      return kNative;
+  }
+}
+
+// Priorities and memory barriers mean nothing while one thread runs at a time.
+Result succeed(Call&) { return 0; }
+// Programs probe for these optional features, and fall back to calls that are simulated.
+Result lack_feature(Call&) { return -ENOSYS; }
+
+constexpr CallSpec kMachineCalls[] = {
+    {SYS_getcpu, sys_getcpu},
+    {SYS_getpriority, [](Call&) { return Result{20}; }},
+    {SYS_getrandom, sys_getrandom},
+    {SYS_getrusage, sys_getrusage},
+    {SYS_prctl, sys_prctl},
+    {SYS_sched_getaffinity, sys_sched_getaffinity},
+    {SYS_sysinfo, sys_sysinfo},
+    {SYS_times, sys_times},
+    {SYS_ioprio_get, succeed},
+    {SYS_ioprio_set, succeed},
+    {SYS_membarrier, succeed},
+    {SYS_sched_setaffinity, succeed},
+    {SYS_sched_setparam, succeed},
+    {SYS_sched_setscheduler, succeed},
+    {SYS_setpriority, succeed},
+    {SYS_clone3, lack_feature},
+    {SYS_copy_file_range, lack_feature},
+    {SYS_get_mempolicy, lack_feature},
+    {SYS_io_uring_setup, lack_feature},
+    {SYS_mbind, lack_feature},
+    {SYS_openat2, lack_feature},
+    {SYS_perf_event_open, lack_feature},
+    {SYS_pidfd_open, lack_feature},
+    {SYS_pkey_alloc, lack_feature},
+    {SYS_rseq, lack_feature},
+    {SYS_set_mempolicy, lack_feature},
+    {SYS_splice, lack_feature},
+    {SYS_statx, lack_feature},
+    {SYS_brk, nullptr},
+    {SYS_madvise, nullptr},
+    {SYS_mincore, nullptr},
+    {SYS_mlock, nullptr},
+    {SYS_mlock2, nullptr},
+    {SYS_mlockall, nullptr},
+    {SYS_mprotect, nullptr},
+    {SYS_mremap, nullptr},
+    {SYS_munlock, nullptr},
+    {SYS_munlockall, nullptr},
+    {SYS_munmap, nullptr},
+    {SYS_shmat, nullptr},
+    {SYS_shmctl, nullptr},
+    {SYS_shmdt, nullptr},
+    {SYS_shmget, nullptr},
+    {SYS_uname, nullptr},
+    {SYS_sched_get_priority_max, nullptr},
+    {SYS_sched_get_priority_min, nullptr},
+    {SYS_sched_getparam, nullptr},
+    {SYS_sched_getscheduler, nullptr},
+};
+
+}  // namespace
+
+std::span<const CallSpec> machine_calls() { return kMachineCalls; }
+
+}  // namespace ordeal::sim::process

@@ -1,0 +1,43 @@
+#pragma once
+// Defines an owning file descriptor, and the error that the tracer throws when the operating system
+// refuses one of its own calls.
+
+#include <unistd.h>
+
+#include <cerrno>
+#include <string>
+#include <system_error>
+#include <utility>
+
+namespace ordeal::sim::process {
+
+/// Closes a descriptor of this process when destroyed. A negative number means none.
+class Descriptor {
+ public:
+  Descriptor() = default;
+  explicit Descriptor(long number) : number_(static_cast<int>(number)) {}
+  Descriptor(Descriptor&& other) noexcept : number_(std::exchange(other.number_, -1)) {}
+  Descriptor& operator=(Descriptor other) noexcept {
+    std::swap(number_, other.number_);
+    return *this;
+  }
+  ~Descriptor() {
+    if (number_ >= 0) ::close(number_);
+  }
+
+  explicit operator bool() const { return number_ >= 0; }
+  int number() const { return number_; }
+
+ private:
+  int number_ = -1;
+};
+
+/// Returns `result` if it is not negative. Otherwise throws std::system_error with errno and the
+/// text "cannot `action`".
+template <class Number>
+Number checked(Number result, const char* action) {
+  if (result >= 0) return result;
+  throw std::system_error(errno, std::generic_category(), std::string("cannot ") + action);
+}
+
+}  // namespace ordeal::sim::process

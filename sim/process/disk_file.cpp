@@ -1,0 +1,60 @@
+#include "sim/process/disk_file.hpp"
+
+namespace ordeal::sim::process {
+
+Result DiskFile::write_at(std::string_view bytes, std::optional<off_t> offset) {
+  const off_t old_size = size();
+  const off_t begin = (flags & O_APPEND) != 0 ? old_size
+                      : offset                ? *offset
+                                              : ::lseek(shared_.number(), 0, SEEK_CUR);
+  if (begin < 0) return -EINVAL;
+  if (bytes.empty()) return 0;
+  Node& node = system().node();
+  if (begin + std::ssize(bytes) > old_size && node.disk().refuses_growth(name_)) return -ENOSPC;
+  system().journal().before_write(inode_, begin, bytes.size());
+  system().modified[inode_->number] = system().wall();
+  node.kernel().record(EventKind::disk, node.id(), kNoNode,
+                       fold(static_cast<std::uint64_t>(begin), hash_bytes(bytes)),
+                       NamePart("write"));
+  const ssize_t count = offset ? ::pwrite(shared_.number(), bytes.data(), bytes.size(), *offset)
+                               : ::write(shared_.number(), bytes.data(), bytes.size());
+  return count < 0 ? -errno : count;
+}
+
+Result DiskFile::truncate(off_t new_size) {
+  if (new_size < 0) return -EINVAL;
+  system().journal().before_truncation(inode_, new_size);
+  system().modified[inode_->number] = system().wall();
+  return ::ftruncate(shared_.number(), new_size) == 0 ? 0 : -errno;
+}
+
+// Other threads keep running during the sync, so it has a fiber of its own.
+Result sync_to_disk(Call& call, std::optional<ino_t> inode, const std::string& name) {
+  call.wait.is_interruptible = false;
+  if (std::exchange(call.wait.has_started, true)) return call.wait.result.value_or(kBlock);
+  System& system = call.system;
+  const std::uint64_t covered = system.journal().last_change();
+  system.node().spawn("fsync", [&system, id = call.thread.id, inode, covered, name] {
+    system.node().reached(kBeforeSync);
+    const bool is_durable = system.node().disk().try_sync(name);
+    if (is_durable) {
+      system.journal().commit(inode, covered);
+      system.node().reached(kAfterSync);
+    } else if (inode) {
+      system.journal().roll_back(*inode);
+    }
+    if (Thread* thread = system.find_thread(id)) {
+      thread->wait.result = is_durable ? 0 : -EIO;
+      system.wake(*thread);
+    }
+  });
+  return kBlock;
+}
+
+std::optional<std::string> name_on_disk(const std::string& path) {
+  const std::string prefix = std::string(kDataFolder) + '/';
+  if (!path.starts_with(prefix)) return std::nullopt;
+  return path.substr(prefix.size());
+}
+
+}  // namespace ordeal::sim::process

@@ -1,0 +1,83 @@
+#include "sim/process/file.hpp"
+
+#include <sys/epoll.h>
+
+#include <algorithm>
+
+namespace ordeal::sim::process {
+
+File::~File() {
+  for (Epoll* watcher : watchers_) watcher->on_close(*this);
+}
+
+void File::changed(std::uint32_t events) {
+  system_.wake_waiters_of(*this);
+  for (Epoll* watcher : watchers_) watcher->on_change(*this, events);
+}
+
+Epoll::~Epoll() {
+  for (const Interest& interest : interests_) std::erase(interest.file->watchers_, this);
+}
+
+Result Epoll::control(int operation, int descriptor, File& file, Event event) {
+  auto interest = std::ranges::find_if(interests_, [&](const Interest& each) {
+    return each.descriptor == descriptor && each.file == &file;
+  });
+  const bool is_known = interest != interests_.end();
+  if (is_known == (operation == EPOLL_CTL_ADD)) return is_known ? -EEXIST : -ENOENT;
+  if (operation == EPOLL_CTL_DEL) {
+    file.watchers_.erase(std::ranges::find(file.watchers_, this));
+    std::erase(ready_, &*interest);
+    interests_.erase(interest);
+    return 0;
+  }
+  if (!is_known) {
+    interest = interests_.insert(interests_.end(), {descriptor, &file, {}});
+    file.watchers_.push_back(this);
+  }
+  interest->event = {event.events | EPOLLERR | EPOLLHUP, event.user_value};
+  enqueue(*interest);
+  return 0;
+}
+
+void Epoll::enqueue(Interest& interest) {
+  if (std::ranges::count(ready_, &interest) == 0) ready_.push_back(&interest);
+  changed(POLLIN);
+}
+
+void Epoll::on_change(const File& file, std::uint32_t events) {
+  for (Interest& interest : interests_) {
+    if (interest.file == &file && (interest.event.events & events) != 0) enqueue(interest);
+  }
+}
+
+void Epoll::on_close(const File& file) {
+  std::erase_if(ready_, [&](const Interest* interest) { return interest->file == &file; });
+  interests_.remove_if([&](const Interest& interest) { return interest.file == &file; });
+}
+
+std::vector<Epoll::Event> Epoll::collect(Thread& thread, std::size_t limit) {
+  std::vector<Event> events;
+  for (std::size_t left = ready_.size(); left > 0 && events.size() < limit; --left) {
+    Interest& interest = *ready_.front();
+    ready_.pop_front();
+    const std::uint32_t present = interest.file->poll(thread) & interest.event.events;
+    if (present == 0) continue;
+    events.push_back({present, interest.event.user_value});
+    if (interest.event.events & EPOLLONESHOT) {
+      interest.event.events = 0;
+    } else if ((interest.event.events & EPOLLET) == 0) {
+      ready_.push_back(&interest);
+    }
+  }
+  return events;
+}
+
+std::uint32_t Epoll::poll(Thread& thread) {
+  const auto has_event = [&](const Interest* interest) {
+    return (interest->file->poll(thread) & interest->event.events) != 0;
+  };
+  return std::ranges::any_of(ready_, has_event) ? POLLIN : 0;
+}
+
+}  // namespace ordeal::sim::process

@@ -1,0 +1,100 @@
+#pragma once
+// Defines the base class of open files that the simulator emulates or observes. The real kernel
+// still allocates descriptor numbers: an idle Unix socket holds the number of each emulated file.
+
+#include <fcntl.h>
+#include <poll.h>
+#include <sys/stat.h>
+
+#include <cstdint>
+#include <deque>
+#include <list>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/process/system.hpp"
+
+namespace ordeal::sim::process {
+
+class Epoll;
+
+/// An open file description. It is closed when the last pointer to it is destroyed. No method
+/// blocks: -EAGAIN means that the caller may wait for changed() and try again.
+class File {
+ public:
+  explicit File(System& system) : system_(system) {}
+  File(const File&) = delete;
+  File& operator=(const File&) = delete;
+  virtual ~File();
+
+  /// Returns the events of poll(2) that `thread` would see now.
+  virtual std::uint32_t poll(Thread& /*thread*/) { return POLLIN | POLLOUT; }
+  /// Stores up to `limit` bytes in `out` and returns their number, or a negative error number. A
+  /// datagram returns its full length. With `peek`, the bytes stay in the file.
+  virtual Result read(std::string& /*out*/, std::size_t /*limit*/, bool /*peek*/) {
+    return -EINVAL;
+  }
+  /// Returns the number of bytes accepted, or a negative error number.
+  virtual Result write(std::string_view /*bytes*/) { return -EINVAL; }
+  /// Returns the result of the FIONREAD request.
+  virtual std::size_t readable_bytes() const { return 0; }
+  /// Returns the type bits of stat(2), or 0 if the descriptor is real and the kernel knows best.
+  virtual mode_t type() const { return S_IFIFO; }
+  /// Called when a signal has been sent to a process that has this file open.
+  virtual void on_signal() {}
+
+  /// Wakes the threads and epoll instances that wait for one of `events`.
+  void changed(std::uint32_t events);
+
+  int flags = O_RDWR;          ///< As returned by F_GETFL.
+  Duration receive_timeout{};  ///< SO_RCVTIMEO; zero for none.
+  Duration send_timeout{};     ///< SO_SNDTIMEO; zero for none.
+
+ protected:
+  System& system() const { return system_; }
+
+ private:
+  friend class Epoll;
+
+  System& system_;
+  std::vector<Epoll*> watchers_;
+};
+
+/// An instance of epoll(7). Like the kernel's, it queues a file when an event occurs and polls it
+/// when events are collected, which yields both level-triggered and edge-triggered behavior.
+class Epoll final : public File {
+ public:
+  struct Event {
+    std::uint32_t events;
+    std::uint64_t user_value;
+  };
+
+  using File::File;
+  ~Epoll() override;
+
+  /// Implements epoll_ctl(2) for `file`, which is open as `descriptor`.
+  Result control(int operation, int descriptor, File& file, Event event);
+  /// Removes and returns up to `limit` events.
+  std::vector<Event> collect(Thread& thread, std::size_t limit);
+  std::uint32_t poll(Thread& thread) override;
+
+  // For File
+  void on_change(const File& file, std::uint32_t events);
+  void on_close(const File& file);
+
+ private:
+  struct Interest {
+    int descriptor;
+    File* file;
+    Event event;  // No events once a one-shot interest has fired.
+  };
+
+  void enqueue(Interest& interest);
+
+  std::list<Interest> interests_;
+  std::deque<Interest*> ready_;
+};
+
+}  // namespace ordeal::sim::process

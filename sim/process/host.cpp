@@ -1,0 +1,98 @@
+#include "sim/process/host.hpp"
+
+#include <sys/wait.h>
+
+#include <algorithm>
+#include <cstring>
+#include <filesystem>
+
+#include "sim/net/transport.hpp"
+#include "sim/process/pipe.hpp"
+#include "sim/process/sandbox_root.hpp"
+#include "sim/process/socket.hpp"
+#include "sim/process/system.hpp"
+
+namespace ordeal::sim::process {
+
+std::string ExitStatus::text() const {
+  if (signal == 0) return "exit code " + std::to_string(code);
+  const char* name = ::sigabbrev_np(signal);
+  return "signal " + (name != nullptr ? std::string("SIG") + name : std::to_string(signal));
+}
+
+bool ExitStatus::is_crash() const {
+  constexpr int kSignals[] = {SIGSEGV, SIGBUS, SIGILL, SIGFPE, SIGTRAP, SIGABRT};
+  return std::ranges::count(kSignals, signal) != 0;
+}
+
+Host& Host::create(Node& node, const HostOptions& options) {
+  if (of(node) == nullptr) node.host() = std::make_shared<Host>(node, options);
+  return *of(node);
+}
+
+Host::Host(Node& node, const HostOptions& options)
+    : system_(std::make_unique<System>(node, options)) {}
+
+Host::~Host() = default;
+
+JobId Host::start(Command command) { return system_->start_job(std::move(command)); }
+
+bool Host::is_running(JobId job) const { return system_->first_process_of(job) != nullptr; }
+
+void Host::write_input(JobId job, std::string_view bytes) {
+  const Process* process = system_->first_process_of(job);
+  if (process != nullptr && process->job->input) process->job->input->write(bytes);
+}
+
+void Host::send_signal(JobId job, int signal) {
+  if (Process* process = system_->first_process_of(job)) system_->raise(*process, signal);
+}
+
+void Host::kill(JobId job) {
+  system_->abandon(job);
+  while (Process* process = system_->first_process_of(job)) system_->kill(*process);
+}
+
+void Host::write_file(const std::string& path, const std::string& contents) {
+  write_host_file(system_->sandbox().outside_path(kDataFolder + ('/' + path)), contents);
+}
+
+bool Host::has_file(const std::string& path) const {
+  return std::filesystem::exists(system_->sandbox().outside_path(kDataFolder + ('/' + path)));
+}
+
+void Host::clear_disk() { system_->journal().power_cut(UnsyncedWrites::wipe); }
+
+void Host::sync_disk() {
+  system_->journal().commit(std::nullopt, system_->journal().last_change());
+}
+
+bool Host::is_listening(std::uint16_t port) const {
+  return system_->node().transport().is_listening(port);
+}
+
+const std::set<std::string>& Host::unsupported() const { return system_->unsupported(); }
+
+std::string address_text(NodeId node) {
+  const std::uint32_t address = ip_address_of(node);
+  std::string text = std::to_string(address >> 24);
+  for (const int shift : {16, 8, 0}) text += '.' + std::to_string(address >> shift & 255);
+  return text;
+}
+
+const std::string& tracing_obstacle() {
+  static const std::string obstacle = []() -> std::string {
+    try {
+      World world({});
+      Node& node = world.add_node("probe");
+      world.start(node.id());
+      Host::create(node, {}).start({{"/bin/true"}});
+      return "";
+    } catch (const std::exception& error) {
+      return error.what();
+    }
+  }();
+  return obstacle;
+}
+
+}  // namespace ordeal::sim::process

@@ -1,0 +1,122 @@
+#pragma once
+// Runs unmodified x86-64 Linux programs on a simulated node. The programs are real processes, but
+// only one of their threads runs at a time, and the simulator answers the system calls that involve
+// time, randomness, the network, waiting or durability. With the same binaries on the same machine,
+// a seed therefore always produces the same run. docs/design/unmodified_programs.md has the design.
+//
+//   process::Host& host = process::Host::create(node, {});
+//   host.start({.arguments = {"redis-server", "--port", "6379"}, .environment =
+//   {"PATH=/usr/bin"}});
+//
+// The node with id i has the address 10.0.0.(i + 1), and its name resolves to that address. Every
+// fault of the node applies. A crash kills all programs; the caller starts them again.
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <memory>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/node.hpp"
+
+namespace ordeal::sim::process {
+
+class System;
+
+/// The failpoints that every host reaches: before a sync of a file takes effect, and after.
+inline constexpr NamePart kBeforeSync = "fsync";
+inline constexpr NamePart kAfterSync = "synced";
+
+/// How a process ended.
+struct ExitStatus {
+  int code = 0;    ///< The exit code, if `signal` is 0.
+  int signal = 0;  ///< The signal that killed it, or 0.
+
+  bool is_success() const { return code == 0 && signal == 0; }
+  /// Returns true for SIGSEGV, SIGBUS, SIGILL, SIGFPE, SIGTRAP and SIGABRT.
+  bool is_crash() const;
+  /// Returns e.g. "exit code 1" or "signal SIGSEGV".
+  std::string text() const;
+};
+
+/// A program to run. The callbacks run on a fiber of the node while all threads are stopped. They
+/// may call the Host, and may crash the node, but must not block for long.
+struct Command {
+  std::vector<std::string> arguments;  ///< The first is looked up in the PATH of `environment`.
+  std::vector<std::string> environment = {};  ///< "NAME=value"; nothing is inherited.
+  /// If true, standard input waits for Host::write_input(). Otherwise it is empty.
+  bool has_input = false;
+  /// Called with the bytes of each write to standard output (1) or standard error (2).
+  std::function<void(int stream, std::string_view bytes)> on_output = {};
+  /// Called when the program and all of its descendants have ended, with the status of the first
+  /// process, or of the last if the first succeeded. Not called after Host::kill() or a crash of
+  /// the node.
+  std::function<void(ExitStatus)> on_exit = {};
+  /// Called when a descendant crashes; see ExitStatus::is_crash().
+  std::function<void(ExitStatus)> on_child_crash = {};
+};
+
+/// Identifies a started program together with its descendants. Never 0.
+using JobId = std::uint64_t;
+
+struct HostOptions {
+  /// Absolute paths that programs must be able to read even if they are below /tmp or /run.
+  std::vector<std::string> visible_paths = {};
+  /// Maps paths below /run to the absolute host folders that appear there, read-only. A run then
+  /// does not depend on where those folders are.
+  std::map<std::string, std::string> mounts = {};
+};
+
+/// The operating system of one node. It belongs to the node and outlives its incarnations. All
+/// methods must be called on the thread that created it. They throw std::runtime_error if the real
+/// operating system fails.
+class Host {
+ public:
+  /// Returns the node's host, creating it first if there is none.
+  /// REQUIRES: all nodes have been added to the world, so that their names can be resolved.
+  static Host& create(Node& node, const HostOptions& options);
+  /// Returns the node's host, or null.
+  static Host* of(Node& node) { return static_cast<Host*>(node.host().get()); }
+  Host(Node& node, const HostOptions& options);
+  ~Host();
+
+  /// Starts a program in /data, the node's disk. Throws std::system_error if it cannot be executed.
+  /// REQUIRES: the node is up.
+  JobId start(Command command);
+  /// Returns true if a process of the job is alive. The next three do nothing otherwise.
+  bool is_running(JobId job) const;
+  void write_input(JobId job, std::string_view bytes);
+  /// Sends a signal other than SIGKILL or SIGSTOP to the oldest process of the job.
+  void send_signal(JobId job, int signal);
+  /// Kills all processes of the job.
+  void kill(JobId job);
+
+  /// Creates a durable file and its folders. `path` is relative to /data.
+  void write_file(const std::string& path, const std::string& contents);
+  bool has_file(const std::string& path) const;
+  /// Durably removes everything from the disk. REQUIRES: no program is running.
+  void clear_disk();
+  /// Makes everything on the disk durable, as sync(1) does, without taking time.
+  void sync_disk();
+  /// Returns true if a program listens on the TCP port.
+  bool is_listening(std::uint16_t port) const;
+
+  /// Describes each system call, flag or option that a program used and that is not simulated, e.g.
+  /// "system call io_setup (refused)". These may affect the verdict.
+  const std::set<std::string>& unsupported() const;
+
+ private:
+  std::unique_ptr<System> system_;
+};
+
+/// Returns the IPv4 address of a node, e.g. "10.0.0.1".
+std::string address_text(NodeId node);
+
+/// Returns an empty string if this machine can run traced programs, and otherwise the reason and
+/// the remedy. The first call takes a few milliseconds.
+const std::string& tracing_obstacle();
+
+}  // namespace ordeal::sim::process

@@ -1,0 +1,176 @@
+// Implements the creation and the end of the processes and threads of a System.
+
+#include <asm/prctl.h>
+#include <elf.h>
+#include <fcntl.h>
+#include <sys/mman.h>
+#include <sys/syscall.h>
+#include <sys/wait.h>
+
+#include <algorithm>
+#include <csignal>
+
+#include "sim/process/call.hpp"
+#include "sim/process/pipe.hpp"
+#include "sim/process/special_files.hpp"
+#include "sim/process/system.hpp"
+
+namespace ordeal::sim::process {
+namespace {
+
+// Replaces the kernel's vDSO and random bytes in the auxiliary vector, which follows the arguments
+// and the environment on the new program's stack (System V ABI for x86-64, section 3.4.1).
+void rewrite_auxiliary_vector(Tracee& tracee, const std::string& random_bytes) {
+  const Address stack = tracee.registers().rsp;
+  Address at = stack + 8 * (tracee.get<std::uint64_t>(stack) + 2);
+  while (tracee.get<Address>(at) != 0) at += 8;
+  for (at += 8;; at += sizeof(Elf64_auxv_t)) {
+    const auto entry = tracee.get<Elf64_auxv_t>(at);
+    if (entry.a_type == AT_NULL) return;
+    if (entry.a_type == AT_SYSINFO_EHDR) tracee.put(at + 8, kVdsoAddress);
+    if (entry.a_type == AT_RANDOM) tracee.write(entry.a_un.a_val, random_bytes);
+  }
+}
+
+void map_clock(Tracee& tracee) {
+  const Address path = tracee.registers().rsp - 512;
+  tracee.write(path, std::string(kClockFile) + '\0');
+  const auto file = static_cast<std::uint64_t>(tracee.execute(SYS_open, {path, O_RDWR}));
+  const Result mapped =
+      tracee.execute(SYS_mmap, {kClockAddress, kClockFileBytes, PROT_READ | PROT_WRITE | PROT_EXEC,
+                                MAP_SHARED | MAP_FIXED, file, 0});
+  if (mapped != kClockAddress) throw std::runtime_error("only x86-64 programs can be traced");
+  tracee.execute(SYS_close, {file});
+  tracee.store_registers();
+}
+
+}  // namespace
+
+JobId System::start_job(Command command) {
+  if (!idle_) boot();
+  update_clock();
+  const Sandbox::Launch launch = sandbox_.launch(command.arguments, command.environment);
+  Tracee tracee(launch.host_id);
+  tracee.attach();
+  sandbox_.release();
+  if (const int error = tracee.run_to_program()) {
+    throw std::system_error(error, std::generic_category(), "cannot run " + command.arguments[0]);
+  }
+  const auto job = std::make_shared<Job>(Job{++sequence_, std::move(command), launch.id});
+  std::erase_if(jobs_, [](const auto& entry) { return entry.second.expired(); });
+  jobs_[job->id] = job;
+  Process& process = processes_.emplace_back(Process{launch.id, launch.host_id, 0, launch.id, job});
+  Thread& thread = threads_.emplace_back(Thread{tracee, launch.id, process});
+  auto [reader, writer] = make_pipe(*this, SIZE_MAX);
+  if (job->command.has_input) job->input = writer;
+  process.files = {{0, reader},
+                   {1, std::make_shared<OutputFile>(*this, job, 1)},
+                   {2, std::make_shared<OutputFile>(*this, job, 2)}};
+  prepare_program(thread);
+  make_runnable(thread);
+  return job->id;
+}
+
+void System::abandon(JobId job) {
+  if (const std::shared_ptr<Job> found = jobs_[job].lock()) found->is_abandoned = true;
+}
+
+void System::prepare_program(Thread& thread) {
+  Process& process = thread.process;
+  rewrite_auxiliary_vector(thread.tracee, random_bytes(16));
+  map_clock(thread.tracee);
+  for (SignalAction& action : process.actions) action = {action.handler == 1 ? Address{1} : 0};
+  process.timers.erase(process.timers.lower_bound(0), process.timers.end());
+  thread.clear_on_exit = 0;
+  forget_closed_files(thread);
+  release_vfork_waiter(process);
+}
+
+Thread& System::adopt(Thread& parent, pid_t id, std::uint64_t flags) {
+  Tracee tracee(parent.tracee.created());
+  tracee.await_creation(parent.tracee);
+  Process* process = &parent.process;
+  if ((flags & CLONE_THREAD) == 0) {
+    process = &processes_.emplace_back(Process{id, tracee.id(), process->id, process->group,
+                                               process->job, process->files, process->actions});
+    if (flags & CLONE_VFORK) process->vfork_waiter = parent.id;
+  }
+  Thread& thread = threads_.emplace_back(Thread{tracee, id, *process});
+  thread.may_have_signals = parent.may_have_signals;
+  make_runnable(thread);
+  return thread;
+}
+
+void System::release_vfork_waiter(Process& process) {
+  Thread* waiter = find_thread(std::exchange(process.vfork_waiter, 0));
+  if (waiter == nullptr) return;
+  waiter->wait.result = process.id;
+  wake(*waiter);
+}
+
+void System::remove_thread(Thread& thread) {
+  cancel_timer(thread.wait.timer);
+  std::erase(runnable_, &thread);
+  thread.is_blocked = false;
+  thread.wait = {};  // Closing its files may wake other threads.
+  threads_.remove_if([&](const Thread& each) { return &each == &thread; });
+}
+
+void System::kill(Process& process) {
+  ::kill(process.host_id, SIGKILL);
+  remove_process(process);
+}
+
+void System::remove_process(Process& process) {
+  for (auto next = threads_.begin(); next != threads_.end();) {
+    Thread& thread = *next++;
+    if (&thread.process != &process) continue;
+    if (thread.tracee.id() != process.host_id) thread.tracee.reap();
+    remove_thread(thread);
+  }
+  const int status = Tracee(process.host_id).reap();
+  while (!process.files.empty()) process.files.erase(process.files.begin());
+  release_vfork_waiter(process);
+  if (Process* parent = find_process(process.parent)) notice_signal(*parent);  // SIGCHLD
+  for (Thread& thread : threads_) {
+    // The kernel may have released robust futexes, and signaled children that asked for it.
+    if (thread.wait.is_futex_shared && thread.wait.futex != 0)
+      wake_futex(nullptr, thread.wait.futex, 1);
+    if (thread.process.parent == process.id) notice_signal(thread.process, &thread);
+  }
+  report_exit(process, status);
+  processes_.remove_if([&](const Process& each) { return &each == &process; });
+}
+
+void System::report_exit(const Process& process, int wait_status) {
+  const std::shared_ptr<Job> job = process.job;
+  const ExitStatus status{WIFEXITED(wait_status) ? WEXITSTATUS(wait_status) : 0,
+                          WIFSIGNALED(wait_status) ? WTERMSIG(wait_status) : 0};
+  const bool is_first = process.id == job->first_process;
+  const bool is_last = std::ranges::count(processes_, job, &Process::job) == 1;
+  if (is_first || (is_last && job->status.is_success())) job->status = status;
+  if (is_last) job->input.reset();
+  defer([job, status, is_first, is_last] {
+    const Command& command = job->command;
+    if (!job->is_abandoned && !is_first && status.is_crash() && command.on_child_crash) {
+      command.on_child_crash(status);
+    }
+    if (!job->is_abandoned && is_last && command.on_exit) command.on_exit(job->status);
+  });
+}
+
+void System::raise(Process& process, int signal) {
+  ::kill(process.host_id, signal);
+  notice_signal(process);
+}
+
+void System::notice_signal(Process& process, const Thread* thread) {
+  for (Thread& each : threads_) {
+    if (&each.process != &process || (thread != nullptr && &each != thread)) continue;
+    each.may_have_signals = true;
+    wake(each);
+  }
+  for (const auto& [number, file] : process.files) file->on_signal();
+}
+
+}  // namespace ordeal::sim::process

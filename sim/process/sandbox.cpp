@@ -1,0 +1,223 @@
+#include "sim/process/sandbox.hpp"
+
+#include <fcntl.h>
+#include <linux/openat2.h>
+#include <linux/seccomp.h>
+#include <sched.h>
+#include <sys/personality.h>
+#include <sys/prctl.h>
+#include <sys/resource.h>
+#include <sys/socket.h>
+#include <sys/stat.h>
+#include <sys/syscall.h>
+#include <sys/wait.h>
+
+#include <algorithm>
+#include <csignal>
+#include <cstring>
+#include <filesystem>
+#include <stdexcept>
+
+#include "sim/process/sandbox_root.hpp"
+
+namespace ordeal::sim::process {
+namespace {
+
+// The descriptor of the control socket inside the sandbox. Its messages are:
+//   init to tracer: "+" once the sandbox is ready, or an error message
+//   tracer to init: the arguments, then the environment, each string followed by a null byte and
+//                   preceded by 'a' or 'e'
+//   child to tracer: its process id; the tracer replies when it has attached
+constexpr int kControl = 3;
+constexpr std::size_t kRequestBytesMax = 128 * 1024;
+constexpr const char* kRemedy =
+    ". Running unmodified programs needs unprivileged user namespaces. On Ubuntu 24.04 and "
+    "GitHub's "
+    "runners, enable them with `sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0`; in "
+    "Docker, add `--security-opt seccomp=unconfined --security-opt apparmor=unconfined "
+    "--security-opt systempaths=unconfined`";
+
+// Unlike fork(), runs no handlers of this process's libraries.
+pid_t clone_process(long flags) {
+  return static_cast<pid_t>(::syscall(SYS_clone, flags | SIGCHLD, 0, 0, 0, 0));
+}
+
+void send_message(int socket, const std::string& message) {
+  checked(::send(socket, message.data(), message.size(), MSG_NOSIGNAL), "reach the sandbox");
+}
+
+// Returns an empty message if the other end has closed. Stores the sender's id if requested.
+std::string receive_message(int socket, pid_t* sender = nullptr) {
+  std::string message(kRequestBytesMax, '\0');
+  iovec piece{message.data(), message.size()};
+  alignas(cmsghdr) char control[CMSG_SPACE(sizeof(ucred))] = {};
+  msghdr header{nullptr, 0, &piece, 1, control, sizeof control, 0};
+  ssize_t size = 0;
+  while ((size = ::recvmsg(socket, &header, 0)) < 0 && errno == EINTR) continue;
+  message.resize(static_cast<std::size_t>(std::max<ssize_t>(size, 0)));
+  if (sender != nullptr) std::memcpy(sender, control + CMSG_LEN(0), sizeof *sender);
+  return message;
+}
+
+void set_limit(int resource, rlim_t value) {
+  rlimit limit{};
+  ::getrlimit(resource, &limit);
+  limit.rlim_cur = limit.rlim_max = std::min(value, limit.rlim_max);
+  ::setrlimit(resource, &limit);
+}
+
+// Gives programs the same process state whatever the state of `sim` was.
+void reset_process_state() {
+  const std::uint64_t default_action[4] = {};
+  for (int signal = 1; signal <= 64; ++signal) {
+    ::syscall(SYS_rt_sigaction, signal, default_action, nullptr, 8);
+  }
+  sigset_t none;
+  ::sigemptyset(&none);
+  ::sigprocmask(SIG_SETMASK, &none, nullptr);
+  set_limit(RLIMIT_NOFILE, 16384);
+  set_limit(RLIMIT_STACK, 8 << 20);
+  set_limit(RLIMIT_CORE, 0);
+  ::umask(022);
+  ::setsid();
+}
+
+[[noreturn]] void execute_request(std::string& request, std::vector<sock_filter> filter) {
+  std::vector<char*> arguments, environment;
+  for (std::size_t at = 0; at < request.size(); at = request.find('\0', at) + 1) {
+    (request[at] == 'a' ? arguments : environment).push_back(&request[at + 1]);
+  }
+  arguments.push_back(nullptr);
+  environment.push_back(nullptr);
+  ::signal(SIGCHLD, SIG_DFL);
+  ::setsid();
+  send_message(kControl, std::to_string(::getpid()));
+  receive_message(kControl);
+  ::close(kControl);
+  // Placeholders for the emulated standard streams; see Call::open().
+  for (int number = 0; number < 3; ++number) ::socket(AF_UNIX, SOCK_STREAM, 0);
+  environ = environment.data();
+  const sock_fprog program{static_cast<unsigned short>(filter.size()), filter.data()};
+  const bool is_ready =
+      ::chdir(kDataFolder) == 0 && ::personality(ADDR_NO_RANDOMIZE) >= 0 &&
+      ::prctl(PR_SET_TSC, PR_TSC_SIGSEGV) == 0 && ::prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0 &&
+      ::syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, SECCOMP_FILTER_FLAG_SPEC_ALLOW, &program) ==
+          0;
+  if (is_ready) ::execvp(arguments[0], arguments.data());
+  ::_exit(errno);
+}
+
+[[noreturn]] void run_init(const SandboxOptions& options, int control, uid_t user, gid_t group) {
+  ::prctl(PR_SET_PDEATHSIG, SIGKILL);
+  ::dup2(control, kControl);
+  ::syscall(SYS_close_range, 0, kControl - 1, 0);
+  ::syscall(SYS_close_range, kControl + 1, ~0U, 0);
+  try {
+    reset_process_state();
+    // Programs run as `nobody`, because many servers refuse to run as root.
+    write_host_file("/proc/self/setgroups", "deny");
+    write_host_file("/proc/self/uid_map", "65534 " + std::to_string(user) + " 1");
+    write_host_file("/proc/self/gid_map", "65534 " + std::to_string(group) + " 1");
+    checked(::sethostname(options.host_name.data(),
+                          std::min<std::size_t>(options.host_name.size(), 64)),
+            "set the host name");
+    enter_sandbox_root(options);
+    ::signal(SIGCHLD, SIG_IGN);  // The kernel then reaps orphans at a deterministic point.
+    send_message(kControl, "+");
+    for (std::string request; !(request = receive_message(kControl)).empty();) {
+      // The child has the socket to itself until it has executed the program or died.
+      const pid_t child = checked(clone_process(CLONE_VFORK), "start a process");
+      if (child == 0) execute_request(request, options.seccomp_filter);
+    }
+  } catch (const std::exception& error) {
+    ::send(kControl, error.what(), std::strlen(error.what()), MSG_NOSIGNAL);
+  }
+  ::_exit(0);
+}
+
+}  // namespace
+
+Sandbox::Sandbox(const SandboxOptions& options) {
+  int sockets[2];
+  checked(::socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, sockets), "create a socket");
+  control_ = Descriptor(sockets[0]);
+  Descriptor inner(sockets[1]);
+  const int on = 1;
+  ::setsockopt(control_.number(), SOL_SOCKET, SO_PASSCRED, &on, sizeof on);
+  const uid_t user = ::geteuid();
+  const gid_t group = ::getegid();
+  init_ = clone_process(CLONE_NEWUSER | CLONE_NEWPID | CLONE_NEWNS | CLONE_NEWNET | CLONE_NEWUTS |
+                        CLONE_NEWIPC);
+  if (init_ < 0) {
+    throw std::runtime_error(std::string("cannot create namespaces: ") + std::strerror(errno) +
+                             kRemedy);
+  }
+  if (init_ == 0) run_init(options, inner.number(), user, group);
+  inner = {};
+  const std::string reply = receive_message(control_.number());
+  root_ = Descriptor(::open(outside_path("/").c_str(), O_PATH | O_CLOEXEC));
+  if (reply != "+" || !root_) {
+    stop();
+    throw std::runtime_error((reply.size() > 1 ? reply : "cannot enter the sandbox") + kRemedy);
+  }
+  for (const char* folder : {kDataFolder, "/", "/tmp", "/dev", "/proc"}) {
+    struct stat status {};
+    ::stat(outside_path(folder).c_str(), &status);
+    devices_.push_back(status.st_dev);
+  }
+}
+
+Sandbox::~Sandbox() { stop(); }
+
+void Sandbox::stop() {
+  ::kill(init_, SIGKILL);
+  while (::waitpid(init_, nullptr, 0) < 0 && errno == EINTR) continue;
+}
+
+Sandbox::Launch Sandbox::launch(const std::vector<std::string>& command,
+                                const std::vector<std::string>& environment) {
+  std::string request;
+  for (const std::string& argument : command) request += 'a' + argument + '\0';
+  for (const std::string& variable : environment) request += 'e' + variable + '\0';
+  if (request.size() > kRequestBytesMax) throw std::runtime_error("the command line is too long");
+  send_message(control_.number(), request);
+  Launch launch{};
+  const std::string reply = receive_message(control_.number(), &launch.host_id);
+  launch.id = static_cast<pid_t>(std::strtol(reply.c_str(), nullptr, 10));
+  if (launch.id <= 0) throw std::runtime_error("the sandbox has ended: " + reply);
+  return launch;
+}
+
+void Sandbox::release() { send_message(control_.number(), "+"); }
+
+Descriptor Sandbox::open(const std::string& path, int flags, mode_t mode) const {
+  const open_how how{static_cast<std::uint64_t>(flags | O_CLOEXEC), mode, RESOLVE_IN_ROOT};
+  long number = 0;
+  // EAGAIN means that a mount or rename elsewhere on the host raced with the lookup.
+  do {
+    number = ::syscall(SYS_openat2, root_.number(), path.c_str(), &how, sizeof how);
+  } while (number < 0 && errno == EAGAIN);
+  return Descriptor(number);
+}
+
+std::string Sandbox::outside_path(const std::string& path) const {
+  return "/proc/" + std::to_string(init_) + "/root" + path;
+}
+
+dev_t Sandbox::device_number(dev_t device) const {
+  const auto found = std::ranges::find(devices_, device);
+  return found == devices_.end() ? 0 : static_cast<dev_t>(found - devices_.begin() + 1);
+}
+
+void Sandbox::clear_scratch_space() const {
+  for (const char* folder : {"/tmp", "/dev/shm"}) {
+    for (const auto& entry : std::filesystem::directory_iterator(outside_path(folder))) {
+      struct stat status {};
+      ::lstat(entry.path().c_str(), &status);
+      std::error_code ignored;
+      if (device_number(status.st_dev) != 0) std::filesystem::remove_all(entry.path(), ignored);
+    }
+  }
+}
+
+}  // namespace ordeal::sim::process

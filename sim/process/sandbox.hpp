@@ -1,0 +1,78 @@
+#pragma once
+// Isolates the programs of one node in Linux namespaces, without root. They have their own process
+// ids and host name, no network, and this view of the file system:
+//
+//   /data            the node's disk and the working directory; it survives restarts
+//   /tmp, /dev/shm   private scratch space; a power cut empties it
+//   everything else  the host's files, read-only; /run and /sys are nearly empty
+//
+// The first process of the namespace only starts programs. It dies with this process, even after
+// SIGKILL, and the kernel then removes every process and mount of the sandbox.
+
+#include <linux/filter.h>
+#include <sys/types.h>
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "sim/process/descriptor.hpp"
+
+namespace ordeal::sim::process {
+
+inline constexpr const char* kDataFolder = "/data";
+/// Holds the substitutes for the files of /proc that would reveal the host's state.
+inline constexpr const char* kFixedFiles = "/run/ordeal";
+
+struct SandboxOptions {
+  std::string host_name;
+  std::string hosts_file;  ///< The contents of /etc/hosts.
+  /// Absolute host paths that must be readable even if they are in a folder that the sandbox hides,
+  /// such as /tmp.
+  std::vector<std::string> visible_paths;
+  std::map<std::string, std::string> mounts;  ///< See HostOptions.
+  std::vector<sock_filter> seccomp_filter;
+};
+
+class Sandbox {
+ public:
+  /// Throws std::runtime_error, with the reason and the remedy, if namespaces are not available.
+  explicit Sandbox(const SandboxOptions& options);
+  Sandbox(const Sandbox&) = delete;
+  Sandbox& operator=(const Sandbox&) = delete;
+  /// REQUIRES: this process has reaped all programs that it traces in the sandbox.
+  ~Sandbox();
+
+  /// A process that will execute a program once it is released.
+  struct Launch {
+    pid_t host_id;  ///< Its id outside the sandbox.
+    pid_t id;
+  };
+  /// Creates a process for `command`, whose first word is looked up in the PATH of `environment`.
+  /// The caller attaches to it and then calls release(). If the program cannot be executed, the
+  /// process exits with the error number as its status.
+  Launch launch(const std::vector<std::string>& command,
+                const std::vector<std::string>& environment);
+  void release();
+
+  /// Opens the absolute `path` as the sandbox sees it. Returns none, with errno set, on failure.
+  Descriptor open(const std::string& path, int flags, mode_t mode = 0) const;
+  /// Returns the name under which this process can reach `path`.
+  /// REQUIRES: `path` is absolute and contains no symbolic link except in its last component.
+  std::string outside_path(const std::string& path) const;
+  /// Returns a small stable number for a file system of the sandbox, and 0 for one of the host.
+  dev_t device_number(dev_t device) const;
+  bool is_data_device(dev_t device) const { return device == devices_.front(); }
+  /// Empties /tmp and /dev/shm.
+  void clear_scratch_space() const;
+
+ private:
+  void stop();
+
+  pid_t init_ = -1;
+  Descriptor control_;
+  Descriptor root_;
+  std::vector<dev_t> devices_;  // The first is that of /data.
+};
+
+}  // namespace ordeal::sim::process

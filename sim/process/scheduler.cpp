@@ -1,0 +1,214 @@
+// Implements the processor of a System: choosing threads, running them, and handling their stops.
+
+#include <sys/syscall.h>
+
+#include <bit>
+#include <csignal>
+
+#include "sim/process/call.hpp"
+#include "sim/process/system.hpp"
+
+namespace ordeal::sim::process {
+namespace {
+
+constexpr std::int64_t kSystemCallNs = 1000;
+constexpr std::int64_t kClockReadsPerCall = 1000;
+constexpr std::uint64_t kQuantumMax = 32;  // In system calls.
+// The limit on how far running threads take the shared clock ahead of the node's.
+constexpr Duration kLeadMax = std::chrono::microseconds(100);
+constexpr Address kIgnoreSignal = 1;  // SIG_IGN
+constexpr SignalSet kIgnoredByDefault =
+    signal_bit(SIGCHLD) | signal_bit(SIGURG) | signal_bit(SIGWINCH) | signal_bit(SIGCONT);
+constexpr SignalSet kStopByDefault =
+    signal_bit(SIGSTOP) | signal_bit(SIGTSTP) | signal_bit(SIGTTIN) | signal_bit(SIGTTOU);
+
+bool is_ignored(const Process& process, int signal) {
+  const Address handler = process.actions[static_cast<std::size_t>(signal)].handler;
+  return handler == kIgnoreSignal || (handler == 0 && (kIgnoredByDefault & signal_bit(signal)));
+}
+
+}  // namespace
+
+// Coarse timers make a run faster, but hide short races, so one incarnation in four has fine ones.
+void System::boot() {
+  const bool has_fine_timers = node_.draw_below("timer_slack", 4) == 3;
+  timer_slack_ = std::chrono::microseconds(has_fine_timers ? 50 : 1000);
+  const Machine& machine = node_.kernel().machine(node_.id());
+  random_state_ = fold(fold(machine.root.key(), machine.incarnation),
+                       node_.draw_below("entropy", std::uint64_t{1} << 62));
+  idle_.emplace(node_);
+  node_.spawn("processor", [this] { run_processor(); });
+}
+
+void System::make_runnable(Thread& thread) {
+  runnable_.push_back(&thread);
+  if (idle_) idle_->wake_one();
+}
+
+void System::wake(Thread& thread) {
+  if (!thread.has_exited && std::exchange(thread.is_blocked, false)) make_runnable(thread);
+}
+
+void System::run_processor() {
+  const auto until = [this](Duration time) { return time - kUptime - node_.clock().monotonic(); };
+  while (true) {
+    while (!deferred_.empty()) {
+      const std::function<void()> action = std::move(deferred_.front());
+      deferred_.pop_front();
+      action();
+    }
+    if (until(monotonic()) > kLeadMax) node_.sleep(until(monotonic()));
+    update_clock();
+    while (!timers_.empty() && timers_.begin()->first.first <= monotonic()) {
+      timers_.extract(timers_.begin()).mapped()();
+    }
+    if (!runnable_.empty()) {
+      run_turn(pick_thread());
+    } else if (deferred_.empty()) {
+      timers_.empty() ? idle_->wait() : void(idle_->wait(until(timers_.begin()->first.first)));
+    }
+  }
+}
+
+Thread& System::pick_thread() {
+  const std::size_t count = runnable_.size();
+  const std::uint64_t index = count == 1 ? 0 : node_.draw_below("thread", count);
+  const auto chosen = runnable_.begin() + static_cast<std::ptrdiff_t>(index);
+  Thread& thread = **chosen;
+  runnable_.erase(chosen);
+  return thread;
+}
+
+// A thread is preempted only on entry to a system call, before the call has any effect.
+void System::run_turn(Thread& thread) {
+  const Duration turn_end = monotonic() + kLeadMax;
+  std::optional<std::uint64_t> calls_left;  // Drawn once another thread is waiting.
+  try {
+    while (!thread.is_in_call || handle_call(thread)) {
+      const Duration before = monotonic();
+      clock_->reads_left = kClockReadsPerCall;
+      const Tracee::Stop stop = thread.tracee.resume(std::exchange(thread.signal_to_deliver, 0));
+      clock_->monotonic_ns += kSystemCallNs;
+      thread.processor_time += monotonic() - before;
+      thread.process.processor_time += monotonic() - before;
+      if (!handle_stop(thread, stop)) return;
+      if (!calls_left && !runnable_.empty()) {
+        calls_left = kQuantumMax - node_.draw_below("quantum", kQuantumMax);
+      }
+      const bool is_over = (calls_left && --*calls_left == 0) || monotonic() >= turn_end;
+      if (is_over) return runnable_.push_back(&thread);
+    }
+  } catch (const TraceeLost&) {
+    node_.kernel().fail(
+        FailureKind::exception,
+        "a process of " + node_.name() + " was killed from outside or hung in the kernel");
+  }
+}
+
+// Returns true if the thread goes on at once.
+bool System::handle_call(Thread& thread) {
+  Result result = dispatch(*this, thread);
+  if (result == kGone) return false;
+  if (result == kBlock && thread.may_have_signals) result = interrupt(thread);
+  Wait& wait = thread.wait;
+  if (result == kBlock) {
+    thread.is_blocked = true;
+    if (wait.timer && wait.timer->first != wait.deadline) cancel_timer(wait.timer);
+    if (wait.deadline && !wait.timer) {
+      wait.timer = add_timer(*wait.deadline, [this, &thread] { wake(thread); });
+    }
+    return false;
+  }
+  cancel_timer(wait.timer);
+  wait = {};
+  thread.is_in_call = false;
+  if (result == kNative) return true;  // No other thread may run before the kernel has acted.
+  if (result != kAnswered) thread.tracee.finish_call(result);
+  if (!deferred_.empty()) runnable_.push_back(&thread);
+  return deferred_.empty();
+}
+
+// Ends a blocked call if a signal is to be delivered, as signal(7) describes. Returns kBlock if
+// not.
+Result System::interrupt(Thread& thread) {
+  const Wait& wait = thread.wait;
+  Tracee& tracee = thread.tracee;
+  if (!wait.is_interruptible) return kBlock;
+  SignalSet signals = tracee.pending_signals();
+  thread.may_have_signals = signals != 0;
+  if (signals == 0) return kBlock;
+  signals &=
+      ~(wait.signal_mask != 0 ? tracee.get<SignalSet>(wait.signal_mask) : tracee.blocked_signals());
+  while (signals != 0 && is_ignored(thread.process, std::countr_zero(signals) + 1)) {
+    signals &= signals - 1;
+  }
+  if (signals == 0) return kBlock;
+  if (wait.transferred > 0) return static_cast<Result>(wait.transferred);
+  // Only the kernel can run a handler with a temporary mask and restore the old mask afterwards.
+  if (wait.signal_mask != 0) return tracee.execute(SYS_rt_sigsuspend, {wait.signal_mask, 8});
+  const auto signal = static_cast<std::size_t>(std::countr_zero(signals) + 1);
+  if (wait.is_restartable && !wait.deadline &&
+      (thread.process.actions[signal].flags & SA_RESTART)) {
+    tracee.restart_call();
+    return kAnswered;
+  }
+  if (wait.deadline) tracee.put(wait.remaining_time, timespec_of(*wait.deadline - monotonic()));
+  return -EINTR;
+}
+
+// Returns false if the thread is gone.
+bool System::handle_stop(Thread& thread, Tracee::Stop stop) {
+  using enum Tracee::Stop::Kind;
+  if (stop.kind == system_call) return thread.is_in_call = true;
+  if (stop.kind == spin) {
+    node_.kernel().fail(FailureKind::spin,
+                        "thread " + std::to_string(thread.id) + " of " +
+                            thread.process.job->command.arguments.front() + " on " + node_.name() +
+                            " ran for " + std::to_string(TracerThread::kSpinSeconds) +
+                            " s without a system call; threads are preempted only at system calls");
+    return false;
+  }
+  if (stop.kind == exit) {
+    remove_process(thread.process);
+    return false;
+  }
+  if (stop.signal == 0 || (stop.signal == SIGSEGV && emulate_time_stamp_counter(thread)))
+    return true;
+  SignalAction& action = thread.process.actions[static_cast<std::size_t>(stop.signal)];
+  if (action.handler == 0 && (kStopByDefault & signal_bit(stop.signal))) {
+    report_unsupported("stopping a process by a signal (ignored)");
+    return true;
+  }
+  if (action.handler > kIgnoreSignal && (action.flags & SA_RESETHAND)) action = {};
+  thread.signal_to_deliver = stop.signal;
+  return true;
+}
+
+// Handles the trap of rdtsc or rdtscp, for a counter of 2 GHz. Returns false for any other SIGSEGV.
+bool System::emulate_time_stamp_counter(Thread& thread) {
+  Tracee& tracee = thread.tracee;
+  if (!tracee.is_protection_fault()) return false;
+  const std::uint64_t code = tracee.next_code();
+  const bool is_rdtscp = (code & 0xffffff) == 0xf9010f;
+  if (!is_rdtscp && (code & 0xffff) != 0x310f) return false;
+  // If SIGSEGV was blocked, the kernel has unblocked it and removed the program's handler.
+  const SignalAction& action = thread.process.actions[SIGSEGV];
+  if (action.handler != 0) {
+    constexpr Address kOld = kScratchAddress + sizeof action;
+    tracee.put(kScratchAddress, action);
+    tracee.execute(SYS_rt_sigaction, {SIGSEGV, kScratchAddress, kOld, 8});
+    if (action.handler != kIgnoreSignal && tracee.get<SignalAction>(kOld).handler == 0) {
+      tracee.set_blocked_signals(tracee.blocked_signals() | signal_bit(SIGSEGV));
+    }
+  }
+  const auto cycles = 2 * static_cast<std::uint64_t>(clock_->monotonic_ns);
+  user_regs_struct& registers = tracee.registers();
+  registers.rax = cycles & 0xffffffff;
+  registers.rdx = cycles >> 32;
+  if (is_rdtscp) registers.rcx = 0;
+  registers.rip += is_rdtscp ? 3 : 2;
+  tracee.store_registers();
+  return true;
+}
+
+}  // namespace ordeal::sim::process

@@ -1,0 +1,172 @@
+#include "sim/process/system.hpp"
+
+#include <fcntl.h>
+#include <sys/mman.h>
+
+#include <algorithm>
+#include <filesystem>
+
+#include "sim/process/call.hpp"
+
+namespace ordeal::sim::process {
+namespace {
+
+SandboxOptions sandbox_options(Node& node, const HostOptions& options) {
+  std::string hosts = "127.0.0.1 localhost\n";
+  for (std::uint32_t i = 0; i < node.world().node_count(); ++i) {
+    hosts += address_text({i}) + ' ' + node.world().node({i}).name() + '\n';
+  }
+  return {node.name(), hosts, options.visible_paths, options.mounts, seccomp_filter()};
+}
+
+std::string data_path(const Sandbox& sandbox, const std::string& name) {
+  return sandbox.outside_path(kDataFolder + ('/' + name));
+}
+
+}  // namespace
+
+System::System(Node& node, const HostOptions& options)
+    : node_(node),
+      tracer_thread_(TracerThread::acquire()),
+      sandbox_(sandbox_options(node, options)),
+      journal_(node, sandbox_) {
+  const Descriptor file = sandbox_.open(kClockFile, O_RDWR);
+  void* page = ::mmap(nullptr, kPageBytes, PROT_READ | PROT_WRITE, MAP_SHARED, file.number(), 0);
+  checked(page == MAP_FAILED ? -1 : 0, "map the clock of a node");
+  clock_ = static_cast<SharedClock*>(page);
+  node.disk().use_external(*this);
+  // A deadline on the wall clock moves when the clock is stepped.
+  node.world().watch_clocks([this](const Node& adjusted) {
+    if (&adjusted != &node_) return;
+    for (Thread& thread : threads_) wake(thread);
+  });
+}
+
+System::~System() {
+  kill_all();
+  ::munmap(clock_, kPageBytes);
+}
+
+// Running a thread advances the shared clock, which may therefore be slightly ahead of the node's.
+void System::update_clock() {
+  const Clock& clock = node_.clock();
+  const Duration elapsed = clock.monotonic();
+  const Duration stepped = clock.wall().time_since_epoch() - Clock::kWallStart - elapsed;
+  clock_->monotonic_ns = std::max(monotonic(), kUptime + elapsed).count();
+  clock_->wall_offset_ns = (kEpoch - kUptime + stepped).count();
+}
+
+TimerId System::add_timer(Duration due, std::function<void()> action) {
+  return timers_.emplace(TimerId{due, ++sequence_}, std::move(action)).first->first;
+}
+
+void System::cancel_timer(std::optional<TimerId>& timer) {
+  if (timer) timers_.erase(*timer);
+  timer.reset();
+}
+
+std::string System::random_bytes(std::size_t count) {
+  std::string bytes;
+  while (bytes.size() < count) {
+    const std::uint64_t bits = mix(random_state_ += 0x9e3779b97f4a7c15ULL);
+    bytes.append(reinterpret_cast<const char*>(&bits), std::min(sizeof bits, count - bytes.size()));
+  }
+  return bytes;
+}
+
+Thread* System::find_thread(pid_t id) {
+  const auto found = std::ranges::find(threads_, id, &Thread::id);
+  return found == threads_.end() ? nullptr : &*found;
+}
+
+Process* System::find_process(pid_t id) {
+  const auto found = std::ranges::find(processes_, id, &Process::id);
+  return found == processes_.end() ? nullptr : &*found;
+}
+
+Process* System::first_process_of(JobId job) {
+  const auto found =
+      std::ranges::find(processes_, job, [](const Process& process) { return process.job->id; });
+  return found == processes_.end() ? nullptr : &*found;
+}
+
+void System::wake_waiters_of(const File& file) {
+  for (Thread& thread : threads_) {
+    if (!thread.is_blocked) continue;
+    for (const std::shared_ptr<File>& awaited : thread.wait.files) {
+      if (awaited.get() == &file) wake(thread);
+    }
+  }
+}
+
+// Two processes may map a shared futex at different addresses, but never at different offsets
+// within a page. All waiters at that offset are woken; futex(2) allows spurious wake-ups.
+int System::wake_futex(const Process* process, Address address, int count, std::uint32_t bits) {
+  std::vector<Thread*> waiters;
+  for (Thread& thread : threads_) {
+    const Wait& wait = thread.wait;
+    if (wait.futex == 0 || wait.is_futex_shared != (process == nullptr)) continue;
+    const bool matches = process == nullptr ? (wait.futex - address) % kPageBytes == 0
+                                            : &thread.process == process && wait.futex == address;
+    if (matches && (wait.futex_bits & bits) != 0) waiters.push_back(&thread);
+  }
+  std::ranges::sort(waiters, {}, [](const Thread* thread) { return thread->wait.futex_order; });
+  int woken = 0;
+  for (Thread* thread : waiters) {
+    if (process != nullptr && woken == count) break;
+    thread->wait.futex = 0;
+    thread->wait.result = 0;
+    wake(*thread);
+    ++woken;
+  }
+  return std::min(woken, count);
+}
+
+// Faults
+
+void System::kill_all() {
+  idle_.reset();
+  for (Process& process : processes_) process.job->is_abandoned = true;
+  while (!processes_.empty()) kill(processes_.back());
+  timers_.clear();
+  deferred_.clear();
+}
+
+// A killed process leaves the page cache intact, so its unsynced writes are still at risk later.
+void System::crash(UnsyncedWrites rule) {
+  kill_all();
+  const bool is_machine_running = node_.kernel().machine(node_.id()).refuses_calls;
+  if (is_machine_running && rule == UnsyncedWrites::keep) return;
+  journal_.power_cut(rule);
+  sandbox_.clear_scratch_space();
+}
+
+std::vector<std::string> System::files() const {
+  const std::string folder = data_path(sandbox_, "");
+  std::vector<std::string> names;
+  for (const auto& entry : std::filesystem::recursive_directory_iterator(folder)) {
+    if (entry.is_symlink() || !entry.is_regular_file() || entry.file_size() == 0) continue;
+    names.push_back(entry.path().string().substr(folder.size()));
+  }
+  std::ranges::sort(names);
+  return names;
+}
+
+std::uint64_t System::durable_size(const std::string& name) const {
+  return std::filesystem::file_size(data_path(sandbox_, name));
+}
+
+void System::flip(const std::string& name, std::uint64_t bit) {
+  const auto inode = journal_.find(data_path(sandbox_, name));
+  const auto offset = static_cast<off_t>(bit / 8);
+  const char flipped = static_cast<char>(read_range(inode->file, offset, 1).at(0) ^ 1 << bit % 8);
+  checked(::pwrite(inode->file.number(), &flipped, 1, offset), "flip a bit of a node's file");
+  damaged_files.try_emplace(name);
+}
+
+std::uint64_t System::read_count(const std::string& name) const {
+  const auto found = damaged_files.find(name);
+  return found == damaged_files.end() ? 0 : found->second;
+}
+
+}  // namespace ordeal::sim::process

@@ -1,0 +1,219 @@
+#pragma once
+// Defines the state of a simulated operating system: its processes, threads, scheduler, clock and
+// timers. This header is internal to sim/process/; see host.hpp for the interface.
+//
+// One fiber per node plays the processor. It picks a runnable thread by the decision
+// `<node>/random/thread/<k>` and runs it until it blocks or has made `<node>/random/quantum/<k>`
+// system calls. A blocked call is not suspended in the middle: its handler runs again whenever the
+// thread is woken, and finds its earlier state in Thread::wait.
+
+#include <deque>
+#include <functional>
+#include <list>
+#include <map>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "sim/process/host.hpp"
+#include "sim/process/journal.hpp"
+#include "sim/process/sandbox.hpp"
+#include "sim/process/tracee.hpp"
+#include "sim/process/tracer_thread.hpp"
+#include "sim/process/vdso.hpp"
+#include "sim/sync.hpp"
+
+namespace ordeal::sim::process {
+
+class File;
+class IntervalTimer;
+class Socket;
+struct Process;
+struct Thread;
+
+/// The result of a system call: a value, a negative error number, or one of the constants below.
+using Result = std::int64_t;
+inline constexpr Result kBlock = -10001;   ///< The thread waits, and the handler runs again later.
+inline constexpr Result kNative = -10002;  ///< The real kernel executes the call.
+inline constexpr Result kAnswered = -10003;  ///< The handler has set the thread's registers.
+inline constexpr Result kGone = -10004;      ///< The thread no longer exists.
+
+/// The due time on the monotonic clock, and a sequence number.
+using TimerId = std::pair<Duration, std::uint64_t>;
+
+/// The state of a system call between the runs of its handler.
+struct Wait {
+  std::optional<Duration> deadline;  ///< On the monotonic clock.
+  std::optional<TimerId> timer;
+  std::vector<std::shared_ptr<File>> files;  ///< A change of one of these wakes the thread.
+  Address futex = 0;
+  bool is_futex_shared = false;
+  std::uint32_t futex_bits = 0;
+  std::uint64_t futex_order = 0;
+  /// Set by the first run of a handler that starts something, such as a handshake or a sync.
+  bool has_started = false;
+  std::optional<Result> result;  ///< Set by the event that completes the call.
+  std::size_t transferred = 0;   ///< Bytes read or written so far.
+  bool is_interruptible = true;
+  bool is_restartable = false;  ///< SA_RESTART applies.
+  Address signal_mask = 0;      ///< Replaces the thread's mask during the call; 0 if none.
+  Address remaining_time = 0;   ///< Receives the rest of an interrupted sleep; 0 if not wanted.
+};
+
+struct Thread {
+  Tracee tracee;
+  pid_t id;  ///< Inside the sandbox, as are all ids except Tracee::id().
+  Process& process;
+  bool is_in_call = false;
+  bool is_blocked = false;
+  bool has_exited = false;  ///< Only the first thread of a process lingers in this state.
+  bool may_have_signals = false;
+  int signal_to_deliver = 0;
+  Address clear_on_exit = 0;  ///< See set_tid_address(2).
+  Duration processor_time{};
+  Wait wait = {};
+};
+
+/// The kernel's `struct sigaction`.
+struct SignalAction {
+  Address handler = 0;
+  std::uint64_t flags = 0;
+  Address restorer = 0;
+  SignalSet mask = 0;
+};
+
+struct Job {
+  JobId id;
+  Command command;
+  pid_t first_process = 0;
+  std::shared_ptr<File> input = nullptr;
+  ExitStatus status = {};
+  bool is_abandoned = false;  ///< No more callbacks are wanted.
+};
+
+struct Process {
+  pid_t id;
+  pid_t host_id;
+  pid_t parent;  ///< 0 if the parent is not traced.
+  pid_t group;
+  std::shared_ptr<Job> job;
+  /// The descriptors that are emulated or observed. The real kernel handles all others.
+  std::map<int, std::shared_ptr<File>> files = {};
+  std::array<SignalAction, 65> actions = {};  ///< By signal number.
+  /// The timers of timer_create(2) by id, and that of setitimer(2) as -1.
+  std::map<int, std::shared_ptr<IntervalTimer>> timers = {};
+  pid_t vfork_waiter = 0;  ///< The thread that waits for this process to execute or exit.
+  Duration processor_time{};
+};
+
+class System final : ExternalFiles {
+ public:
+  /// The monotonic clock at the start of a run, and the time of day then: 2026-01-01 00:00:00 UTC.
+  static constexpr Duration kUptime = std::chrono::seconds(1000);
+  static constexpr Duration kEpoch = std::chrono::seconds(1'767'225'600);
+
+  System(Node& node, const HostOptions& options);
+  ~System();
+
+  Node& node() { return node_; }
+  Sandbox& sandbox() { return sandbox_; }
+  Journal& journal() { return journal_; }
+
+  // Time and randomness
+  Duration monotonic() const { return Duration(clock_->monotonic_ns); }
+  Duration wall() const { return monotonic() + Duration(clock_->wall_offset_ns); }
+  /// Brings the clock up to date with the node's. Needed outside of the processor's fiber.
+  void update_clock();
+  /// Lengthens a timeout to the timer resolution of this incarnation.
+  Duration with_slack(Duration timeout) const { return std::max(timeout, timer_slack_); }
+  TimerId add_timer(Duration due, std::function<void()> action);
+  void cancel_timer(std::optional<TimerId>& timer);
+  std::string random_bytes(std::size_t count);
+
+  // Scheduling
+  std::list<Thread>& threads() { return threads_; }
+  std::list<Process>& processes() { return processes_; }
+  Thread* find_thread(pid_t id);
+  Process* find_process(pid_t id);
+  Process* first_process_of(JobId job);
+  /// Makes a blocked thread run its handler again.
+  void wake(Thread& thread);
+  void wake_waiters_of(const File& file);
+  /// Wakes up to `count` threads that wait on the futex at `address` with one of `bits`, and
+  /// returns their number. `process` is null for a futex that processes share.
+  int wake_futex(const Process* process, Address address, int count, std::uint32_t bits = ~0U);
+  std::uint64_t next_sequence_number() { return ++sequence_; }
+  /// Ends the current thread's turn after its call, and then runs `action`.
+  void defer(std::function<void()> action) { deferred_.push_back(std::move(action)); }
+
+  // Processes and signals (lifecycle.cpp)
+  JobId start_job(Command command);
+  /// Suppresses all further callbacks of the job, even if it has just ended.
+  void abandon(JobId job);
+  /// Adds the thread that `parent` has just created with the flags of clone(2).
+  Thread& adopt(Thread& parent, pid_t id, std::uint64_t flags);
+  /// Sets up the clock and the random bytes of a program that has just been executed.
+  void prepare_program(Thread& thread);
+  void remove_thread(Thread& thread);
+  /// Waits until a dying process is entirely gone, and removes it.
+  void remove_process(Process& process);
+  void kill(Process& process);
+  /// Sends a signal to the process.
+  void raise(Process& process, int signal);
+  /// Records that a signal has been sent to the process, or only to `thread` unless that is null.
+  void notice_signal(Process& process, const Thread* thread = nullptr);
+
+  // Files
+  /// Modification times by the inode number on the disk; see stat(2).
+  std::map<ino_t, Duration> modified;
+  /// Unix sockets by their abstract name, or by the device and inode of their path.
+  std::map<std::string, std::weak_ptr<Socket>> unix_names;
+  /// For each file with a flipped bit, the number of times it has been opened since.
+  std::map<std::string, std::uint64_t> damaged_files;
+
+  /// Records a use of something that is not simulated; see Host::unsupported().
+  void report_unsupported(std::string description) { unsupported_.insert(std::move(description)); }
+  const std::set<std::string>& unsupported() const { return unsupported_; }
+
+ private:
+  // ExternalFiles
+  void crash(UnsyncedWrites rule) override;
+  std::vector<std::string> files() const override;
+  std::uint64_t durable_size(const std::string& name) const override;
+  void flip(const std::string& name, std::uint64_t bit) override;
+  std::uint64_t read_count(const std::string& name) const override;
+
+  void boot();
+  void kill_all();
+  void make_runnable(Thread& thread);
+  void run_processor();
+  Thread& pick_thread();
+  void run_turn(Thread& thread);
+  bool handle_call(Thread& thread);
+  Result interrupt(Thread& thread);
+  bool handle_stop(Thread& thread, Tracee::Stop stop);
+  bool emulate_time_stamp_counter(Thread& thread);
+  void release_vfork_waiter(Process& process);
+  void report_exit(const Process& process, int wait_status);
+
+  Node& node_;
+  std::shared_ptr<TracerThread> tracer_thread_;
+  Sandbox sandbox_;
+  Journal journal_;
+  SharedClock* clock_ = nullptr;
+  std::optional<WaitQueue> idle_;  // Exists while the processor's fiber does.
+  Duration timer_slack_{};
+  std::uint64_t random_state_ = 0;
+  std::uint64_t sequence_ = 0;
+  std::map<TimerId, std::function<void()>> timers_;
+  std::deque<std::function<void()>> deferred_;
+  std::map<JobId, std::weak_ptr<Job>> jobs_;
+  std::deque<Thread*> runnable_;
+  std::list<Thread> threads_;     // Oldest first.
+  std::list<Process> processes_;  // Oldest first.
+  std::set<std::string> unsupported_;
+};
+
+}  // namespace ordeal::sim::process

@@ -1,0 +1,282 @@
+#include "sim/process/tracee.hpp"
+
+#include <sched.h>
+#include <sys/ptrace.h>
+#include <sys/wait.h>
+
+#include <algorithm>
+#include <climits>
+#include <csignal>
+#include <cstring>
+
+#include "sim/process/tracer_thread.hpp"
+#include "sim/process/vdso.hpp"
+
+namespace ordeal::sim::process {
+namespace {
+
+constexpr int kCallStop = SIGTRAP | 0x80;
+constexpr std::uint64_t kSyscallInstruction = 0x050f;
+constexpr std::uint64_t kSyscallInstructionBytes = 2;
+constexpr std::uint64_t kNoCall = ~std::uint64_t{0};
+
+using Register = unsigned long long user_regs_struct::*;
+constexpr Register kArgumentRegisters[] = {&user_regs_struct::rdi, &user_regs_struct::rsi,
+                                           &user_regs_struct::rdx, &user_regs_struct::r10,
+                                           &user_regs_struct::r8,  &user_regs_struct::r9};
+
+int event_of(int status) { return status >> 16; }
+bool is_dying(int status) { return !WIFSTOPPED(status) || event_of(status) == PTRACE_EVENT_EXIT; }
+
+// Returns the parts of `pieces` that hold at most `limit` bytes after the first `skip`.
+std::vector<iovec> slice(std::span<const iovec> pieces, std::size_t skip, std::size_t& limit) {
+  std::vector<iovec> parts;
+  std::size_t total = 0;
+  for (const iovec& piece : pieces) {
+    const std::size_t skipped = std::min(skip, piece.iov_len);
+    const std::size_t size = std::min(piece.iov_len - skipped, limit - total);
+    skip -= skipped;
+    total += size;
+    const Address begin = reinterpret_cast<Address>(piece.iov_base) + skipped;
+    if (size > 0) parts.push_back({reinterpret_cast<void*>(begin), size});
+  }
+  limit = total;
+  return parts;
+}
+
+void require_transferred(ssize_t count, std::size_t size) {
+  if (count != static_cast<ssize_t>(size)) throw BadAddress{};
+}
+
+}  // namespace
+
+void Tracee::attach() const {
+  constexpr long kOptions = PTRACE_O_TRACESECCOMP | PTRACE_O_TRACESYSGOOD | PTRACE_O_TRACECLONE |
+                            PTRACE_O_TRACEFORK | PTRACE_O_TRACEEXEC | PTRACE_O_TRACEEXIT |
+                            PTRACE_O_EXITKILL;
+  checked(::ptrace(PTRACE_SEIZE, id_, 0, kOptions),
+          "trace a process (is `sim` itself being traced, or is kernel.yama.ptrace_scope 3?)");
+}
+
+int Tracee::run_to_program() {
+  for (int status = wait(); event_of(status) != PTRACE_EVENT_EXEC; status = wait()) {
+    if (!WIFSTOPPED(status)) return WIFEXITED(status) ? WEXITSTATUS(status) : EINTR;
+    ::ptrace(PTRACE_CONT, id_, 0, event_of(status) == 0 ? WSTOPSIG(status) : 0);
+  }
+  run_to_call_exit();
+  load_registers();
+  return 0;
+}
+
+void Tracee::await_creation(const Tracee& parent) {
+  if (is_dying(wait())) throw TraceeLost{};
+  load_registers();
+  for (const Register each : kArgumentRegisters) registers_.*each = parent.registers_.*each;
+  store_registers();
+}
+
+int Tracee::reap() const {
+  while (true) {
+    ::ptrace(PTRACE_CONT, id_, 0, 0);
+    const int status = wait();
+    if (!WIFSTOPPED(status)) return status;
+  }
+}
+
+int Tracee::wait() const {
+  int status = SIGKILL;  // The status if the thread is already gone.
+  while (::waitpid(id_, &status, __WALL) < 0 && errno == EINTR) continue;
+  return status;
+}
+
+void Tracee::load_registers() { ::ptrace(PTRACE_GETREGS, id_, 0, &registers_); }
+void Tracee::store_registers() const { ::ptrace(PTRACE_SETREGS, id_, 0, &registers_); }
+
+Tracee::Stop Tracee::resume(int signal) {
+  unmodified_result_.reset();
+  TracerThread::begin_watch(id_);
+  ::ptrace(PTRACE_CONT, id_, 0, signal);
+  const int status = wait();
+  if (TracerThread::end_watch()) return {Stop::Kind::spin};
+  if (is_dying(status)) return {Stop::Kind::exit};
+  load_registers();
+  is_at_call_entry_ = event_of(status) == PTRACE_EVENT_SECCOMP;
+  if (is_at_call_entry_) return {Stop::Kind::system_call};
+  return {Stop::Kind::signal, event_of(status) == 0 ? WSTOPSIG(status) : 0};
+}
+
+std::array<std::uint64_t, 6> Tracee::arguments() const {
+  std::array<std::uint64_t, 6> values{};
+  for (std::size_t i = 0; i < values.size(); ++i) values[i] = registers_.*kArgumentRegisters[i];
+  return values;
+}
+
+int Tracee::step() const {
+  TracerThread::begin_watch(id_);
+  ::ptrace(PTRACE_SYSCALL, id_, 0, 0);
+  const int status = wait();
+  if (TracerThread::end_watch() || is_dying(status)) throw TraceeLost{};
+  return status;
+}
+
+std::int64_t Tracee::run_to_call_exit() {
+  is_at_call_entry_ = false;
+  for (int status = step(); WSTOPSIG(status) != kCallStop; status = step()) {
+    unsigned long message = 0;
+    ::ptrace(PTRACE_GETEVENTMSG, id_, 0, &message);
+    created_ = static_cast<pid_t>(message);
+  }
+  return ::ptrace(PTRACE_PEEKUSER, id_, offsetof(user_regs_struct, rax), 0);
+}
+
+std::int64_t Tracee::execute() {
+  if (is_at_call_entry_) return *(unmodified_result_ = run_to_call_exit());
+  const auto [a, b, c, d, e, f] = arguments();
+  return execute(static_cast<long>(call_number()), {a, b, c, d, e, f});
+}
+
+std::int64_t Tracee::execute(long number, std::initializer_list<std::uint64_t> arguments) {
+  unmodified_result_.reset();
+  user_regs_struct changed = registers_;
+  changed.rax = static_cast<std::uint64_t>(number);
+  changed.orig_rax = is_at_call_entry_ ? changed.rax : kNoCall;
+  const Register* next = kArgumentRegisters;
+  for (const std::uint64_t argument : arguments) changed.** next++ = argument;
+  ::ptrace(PTRACE_SETREGS, id_, 0, &changed);
+  if (is_at_call_entry_) return run_to_call_exit();
+  // Run a temporary `syscall` instruction. No signal handler may run before it.
+  const std::uint64_t code = next_code();
+  const SignalSet blocked = blocked_signals();
+  set_blocked_signals(~SignalSet{0});
+  ::ptrace(PTRACE_POKETEXT, id_, registers_.rip, (code & ~0xffffULL) | kSyscallInstruction);
+  while (WSTOPSIG(step()) != kCallStop) continue;
+  ::ptrace(PTRACE_POKETEXT, id_, registers_.rip, code);
+  const std::int64_t result = run_to_call_exit();
+  set_blocked_signals(blocked);
+  return result;
+}
+
+// The kernel completes the call only after the tracer has reaped the other threads, and it reports
+// the completion under the id of the process. All of them must therefore be polled.
+std::int64_t Tracee::execute_program(pid_t process, const std::vector<pid_t>& others) {
+  is_at_call_entry_ = false;
+  ::ptrace(PTRACE_SYSCALL, id_, 0, 0);
+  std::vector<pid_t> threads = others;
+  threads.push_back(id_);
+  for (std::size_t i = 0;; i = (i + 1) % threads.size()) {
+    int status = 0;
+    const pid_t stopped = ::waitpid(threads[i], &status, __WALL | (others.empty() ? 0 : WNOHANG));
+    if (stopped <= 0) {
+      ::sched_yield();
+    } else if (event_of(status) == PTRACE_EVENT_EXEC) {
+      break;
+    } else if (stopped != id_) {
+      ::ptrace(PTRACE_CONT, stopped, 0, 0);
+    } else if (is_dying(status)) {
+      throw TraceeLost{};
+    } else {
+      return ::ptrace(PTRACE_PEEKUSER, id_, offsetof(user_regs_struct, rax), 0);
+    }
+  }
+  id_ = process;
+  run_to_call_exit();
+  load_registers();
+  return 0;
+}
+
+void Tracee::finish_call(std::int64_t result) {
+  if (unmodified_result_ == result) return;
+  registers_.rax = static_cast<std::uint64_t>(result);
+  // After execute(), the number stays so that the kernel can restart an interrupted call.
+  if (is_at_call_entry_) registers_.orig_rax = kNoCall;
+  store_registers();
+}
+
+void Tracee::restart_call() {
+  registers_.rax = std::exchange(registers_.orig_rax, kNoCall);
+  registers_.rip -= kSyscallInstructionBytes;
+  store_registers();
+}
+
+SignalSet Tracee::blocked_signals() const {
+  SignalSet blocked = 0;
+  ::ptrace(PTRACE_GETSIGMASK, id_, sizeof blocked, &blocked);
+  return blocked;
+}
+
+void Tracee::set_blocked_signals(SignalSet blocked) const {
+  ::ptrace(PTRACE_SETSIGMASK, id_, sizeof blocked, &blocked);
+}
+
+SignalSet Tracee::pending_signals() const {
+  SignalSet pending = 0;
+  siginfo_t queued[16];
+  for (const std::uint32_t queue : {0U, unsigned{PTRACE_PEEKSIGINFO_SHARED}}) {
+    __ptrace_peeksiginfo_args range{0, queue, std::size(queued)};
+    for (long count = range.nr; count == range.nr; range.off += std::size(queued)) {
+      count = ::ptrace(PTRACE_PEEKSIGINFO, id_, &range, queued);
+      for (long i = 0; i < count; ++i) pending |= signal_bit(queued[i].si_signo);
+    }
+  }
+  return pending;
+}
+
+bool Tracee::is_protection_fault() const {
+  siginfo_t details{};
+  ::ptrace(PTRACE_GETSIGINFO, id_, 0, &details);
+  return details.si_signo == SIGSEGV && details.si_code == SI_KERNEL;
+}
+
+void Tracee::read(Address address, void* out, std::size_t size) const {
+  if (size == 0) return;
+  const iovec local{out, size}, remote{reinterpret_cast<void*>(address), size};
+  require_transferred(::process_vm_readv(id_, &local, 1, &remote, 1, 0), size);
+}
+
+void Tracee::write(Address address, std::string_view bytes) const {
+  const iovec piece{reinterpret_cast<void*>(address), bytes.size()};
+  scatter({&piece, 1}, 0, bytes);
+}
+
+std::string Tracee::gather(std::span<const iovec> pieces, std::size_t skip,
+                           std::size_t limit) const {
+  const std::vector<iovec> parts = slice(pieces, skip, limit);
+  std::string bytes(limit, '\0');
+  if (limit == 0) return bytes;
+  const iovec local{bytes.data(), limit};
+  require_transferred(::process_vm_readv(id_, &local, 1, parts.data(), parts.size(), 0), limit);
+  return bytes;
+}
+
+void Tracee::scatter(std::span<const iovec> pieces, std::size_t skip,
+                     std::string_view bytes) const {
+  std::size_t size = bytes.size();
+  const std::vector<iovec> parts = slice(pieces, skip, size);
+  if (size == 0) return;
+  const iovec local{const_cast<char*>(bytes.data()), size};
+  require_transferred(::process_vm_writev(id_, &local, 1, parts.data(), parts.size(), 0), size);
+}
+
+std::string Tracee::read_string(Address address) const {
+  std::string text;
+  while (text.size() < PATH_MAX) {
+    char chunk[256];
+    const Address at = address + text.size();
+    const std::size_t size = std::min(sizeof chunk, kPageBytes - at % kPageBytes);
+    read(at, chunk, size);
+    const std::size_t length = ::strnlen(chunk, size);
+    text.append(chunk, length);
+    if (length < size) break;
+  }
+  return text;
+}
+
+std::uint64_t Tracee::next_code() const {
+  return static_cast<std::uint64_t>(::ptrace(PTRACE_PEEKTEXT, id_, registers_.rip, 0));
+}
+
+std::string Tracee::proc_path(const std::string& entry) const {
+  return "/proc/" + std::to_string(id_) + '/' + entry;
+}
+
+}  // namespace ordeal::sim::process

@@ -1,0 +1,130 @@
+#pragma once
+// Controls one traced thread: its memory, its registers and its execution. This is the only code
+// that calls ptrace(2). A traced thread runs only inside the methods of this class, so at most one
+// runs at a time.
+
+#include <sys/types.h>
+#include <sys/uio.h>
+#include <sys/user.h>
+
+#include <array>
+#include <cstdint>
+#include <initializer_list>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/process/descriptor.hpp"
+
+namespace ordeal::sim::process {
+
+/// An address in a traced process.
+using Address = std::uint64_t;
+/// A set of signals, in which bit n - 1 stands for signal n.
+using SignalSet = std::uint64_t;
+constexpr SignalSet signal_bit(int signal) { return SignalSet{1} << (signal - 1); }
+
+/// Thrown when a system call's argument points to invalid memory. The call then returns EFAULT.
+struct BadAddress {};
+/// Thrown when a thread dies where it cannot cause that itself, e.g. because the host lacks memory.
+struct TraceeLost {};
+
+class Tracee {
+ public:
+  /// The reason a thread stopped.
+  struct Stop {
+    enum class Kind : std::uint8_t {
+      system_call,  ///< It is about to make a call that the seccomp filter traps.
+      signal,       ///< It is about to receive `signal`.
+      exit,         ///< Its process is dying.
+      spin,         ///< It ran for too long without stopping; see TracerThread.
+    };
+    Kind kind;
+    int signal = 0;
+  };
+
+  /// `id` is the thread's id outside the sandbox.
+  explicit Tracee(pid_t id) : id_(id) {}
+  pid_t id() const { return id_; }
+
+  // Starting and ending
+  /// Attaches to a process from Sandbox::launch(). Throws std::system_error on failure.
+  void attach() const;
+  /// Runs an attached process until it has executed its program. Returns 0, or the error number.
+  int run_to_program();
+  /// Waits for a thread that `parent` has just created, and gives it the parent's arguments.
+  void await_creation(const Tracee& parent);
+  /// Waits until the thread, which must be dying or about to exit, is gone. Returns its wait
+  /// status. REQUIRES: for the first thread of a process, all other threads are gone.
+  int reap() const;
+
+  // Running
+  /// Runs the thread until its next stop, first delivering `signal` unless it is 0.
+  Stop resume(int signal);
+  std::uint64_t call_number() const { return registers_.orig_rax; }
+  std::array<std::uint64_t, 6> arguments() const;
+  /// Makes the kernel execute the pending call and returns its result or negative error number.
+  std::int64_t execute();
+  /// Like execute(), but makes another call. May be used at any stop and any number of times.
+  std::int64_t execute(long number, std::initializer_list<std::uint64_t> arguments);
+  /// Returns the host's id of the thread that the last execute() created.
+  pid_t created() const { return created_; }
+  /// Executes the pending execve(). On success, `others`, the other threads of the process, are
+  /// gone, and this thread has the id `process`.
+  std::int64_t execute_program(pid_t process, const std::vector<pid_t>& others);
+  /// Ends the pending call with `result`. The kernel does not execute it unless execute() was used.
+  void finish_call(std::int64_t result);
+  /// Makes the thread repeat the pending call, after the handlers of any pending signals.
+  void restart_call();
+
+  // Registers and signals
+  user_regs_struct& registers() { return registers_; }
+  void store_registers() const;
+  SignalSet blocked_signals() const;
+  void set_blocked_signals(SignalSet blocked) const;
+  /// Returns the signals that are pending for this thread or its process.
+  SignalSet pending_signals() const;
+  /// Returns true if the signal of the last stop was caused by a privileged instruction.
+  bool is_protection_fault() const;
+
+  // Memory. All of these throw BadAddress.
+  void read(Address address, void* out, std::size_t size) const;
+  void write(Address address, std::string_view bytes) const;
+  /// Returns up to `limit` bytes from `pieces`, after the first `skip`.
+  std::string gather(std::span<const iovec> pieces, std::size_t skip, std::size_t limit) const;
+  /// Writes `bytes` to `pieces`, after the first `skip` bytes.
+  void scatter(std::span<const iovec> pieces, std::size_t skip, std::string_view bytes) const;
+  std::string read_string(Address address) const;
+  template <class T>
+  T get(Address address) const {
+    T value;
+    read(address, &value, sizeof value);
+    return value;
+  }
+  /// Does nothing if `address` is null, which system calls use for an unwanted result.
+  template <class T>
+  void put(Address address, const T& value) const {
+    if (address != 0) write(address, {reinterpret_cast<const char*>(&value), sizeof value});
+  }
+  /// Returns the eight bytes of code at the instruction pointer.
+  std::uint64_t next_code() const;
+
+  /// Returns the path of `entry` in the thread's folder of the host's /proc.
+  std::string proc_path(const std::string& entry) const;
+
+ private:
+  int wait() const;
+  int step() const;
+  std::int64_t run_to_call_exit();
+  void load_registers();
+
+  pid_t id_;
+  user_regs_struct registers_{};  // As of the last stop, unaffected by execute().
+  bool is_at_call_entry_ = false;
+  std::optional<std::int64_t> unmodified_result_;  // Of the pending call, if the kernel made it.
+  pid_t created_ = 0;
+};
+
+}  // namespace ordeal::sim::process

@@ -1,0 +1,45 @@
+#pragma once
+// Prepares the calling thread for tracing. Nothing here affects the course of a run.
+
+#include <sched.h>
+#include <sys/types.h>
+
+#include <ctime>
+#include <memory>
+
+#include "sim/process/descriptor.hpp"
+
+namespace ordeal::sim::process {
+
+/// While an instance exists:
+/// - The thread and the programs that it starts share one processor. Only one of them runs at a
+///   time, and switching on one processor is several times as fast as waking another.
+/// - A watchdog stops a traced thread that runs for kSpinSeconds of processor time, or blocks in
+/// the
+///   kernel for kBlockedSeconds, without a traced system call.
+class TracerThread {
+ public:
+  static constexpr int kSpinSeconds = 5;
+  static constexpr int kBlockedSeconds = 60;
+
+  /// Returns the instance of the calling thread, creating it if there is none.
+  static std::shared_ptr<TracerThread> acquire();
+  TracerThread();
+  TracerThread(const TracerThread&) = delete;
+  TracerThread& operator=(const TracerThread&) = delete;
+  ~TracerThread();
+
+  /// Notifies the watchdog that the traced thread `id` is about to run.
+  static void begin_watch(pid_t id);
+  /// Returns true if the watchdog has stopped the thread since begin_watch().
+  static bool end_watch();
+
+ private:
+  void claim_processor();
+
+  cpu_set_t processors_before_{};
+  Descriptor claim_;
+  timer_t timer_{};
+};
+
+}  // namespace ordeal::sim::process

@@ -1,0 +1,100 @@
+#include "tools/deploy/deployment_protocol.hpp"
+
+#include "sim/net/segment.hpp"
+#include "tools/deploy/deployment_state.hpp"
+#include "tools/deploy/line_client.hpp"
+#include "tools/deploy/server.hpp"
+#include "tools/exec/exec_protocol.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+class DeploymentProperties final : public protocols::Properties {
+ public:
+  explicit DeploymentProperties(const protocols::Cluster& cluster)
+      : world_(cluster.world), servers_(cluster.nodes), state_(DeploymentState::of(cluster)) {
+    world_.watch<ServerFailed>([this](const ServerFailed& event, sim::Node& node) {
+      violated(no_crash_, node.name() + ' ' + event.reason, world_.now(), world_.trace().count());
+      if (!diagnostics_.empty()) return;
+      diagnostics_.push_back(
+          {"The log of " + node.name() + " before that", state_->log_tail(node.id())});
+    });
+  }
+
+  void finish() override {
+    held(no_crash_);
+    for (const sim::NodeId id : servers_) {
+      sim::Node& node = world_.node(id);
+      const std::string& after = state_->deployment().group_of(id.value).after;
+      if (state_->started_nodes.contains(node.name()) || all()[no_crash_].is_violated()) continue;
+      if (after.empty() || state_->has_started(after)) {
+        return state_->fail_to_start(node, node.name() + " never became ready");
+      }
+    }
+    if (state_->has_client_responded || world_.find("c1") == nullptr) return;
+    std::vector<std::string> lines = state_->log_tail(world_.find("c1")->id());
+    if (lines.empty())
+      lines.emplace_back("It is empty. Does the client flush its output after each line?");
+    diagnostics_.push_back({"No client answered a request. The log of c1", lines});
+  }
+
+  std::vector<protocols::Diagnostic> diagnostics() const override { return diagnostics_; }
+  protocols::Determinism determinism() const override {
+    return protocols::Determinism::same_machine;
+  }
+  std::vector<std::string> warnings() const override {
+    return unsupported_feature_warnings(world_);
+  }
+
+  std::vector<protocols::NodeLog> logs() const override {
+    std::vector<protocols::NodeLog> logs;
+    for (const auto& [node, text] : state_->logs())
+      logs.push_back({world_.node(node).name(), text});
+    return logs;
+  }
+
+ private:
+  sim::World& world_;
+  std::vector<sim::NodeId> servers_;
+  std::shared_ptr<DeploymentState> state_;
+  const std::size_t no_crash_ = declare("no-crash", protocols::PropertyKind::always);
+  std::vector<protocols::Diagnostic> diagnostics_;
+};
+
+}  // namespace
+
+protocols::ProtocolSpec deployment_protocol() {
+  protocols::ProtocolSpec spec;
+  spec.name = kDeployment;
+  spec.about = "unmodified Linux servers: nodes: [{name: db, count: 3, command: [COMMAND]}]";
+  spec.workloads = {"register",   "set",  "counter", "queue",       "log",
+                    "unique-ids", "lock", "bank",    "list-append", "rw-register"};
+  spec.messages = sim::segment_type_names();
+  spec.failpoints = {std::string(sim::process::kBeforeSync.text),
+                     std::string(sim::process::kAfterSync.text)};
+  spec.roles.emplace();
+  spec.needs_fifo = true;
+  spec.boot = [](const protocols::Cluster& cluster, sim::NodeId) {
+    const auto version = cluster.settings.find(kVersionSetting);
+    return sim::runs<Server>(DeploymentState::of(cluster),
+                             version != cluster.settings.end() ? version->second : "");
+  };
+  spec.add_auxiliary_nodes = [](const protocols::Cluster& cluster) {
+    const Deployment& deployment = DeploymentState::of(cluster)->deployment();
+    for (const sim::NodeId node : cluster.nodes) {
+      cluster.world.kernel().machine(node).group = deployment.group_of(node.value).name;
+    }
+  };
+  spec.client = make_line_client;
+  spec.properties =
+      [](const protocols::Cluster& cluster) -> std::unique_ptr<protocols::Properties> {
+    return std::make_unique<DeploymentProperties>(cluster);
+  };
+  return spec;
+}
+
+bool runs_external_programs(const std::string& protocol) {
+  return protocol == kExec || protocol == kDeployment;
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,43 @@
+#pragma once
+// Turns the command lines of a scenario into commands for a traced host, such that a run depends on
+// the programs but not on the user's environment or on the location of the scenario:
+// - Programs get a fixed environment, plus the scenario's variables.
+// - A program is looked up in the user's PATH, but is run from the system's folders if it is the
+//   same file there.
+// - An argument that names a file is replaced by its path below /run/files, where its folder is
+//   mounted.
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "sim/process/host.hpp"
+
+namespace ordeal::tools {
+
+class Launcher {
+ public:
+  /// Prepares all command lines that any node may run.
+  explicit Launcher(const std::vector<std::vector<std::string>>& command_lines);
+
+  /// Returns the node's host, creating it first if needed. Fails the run if tracing is unavailable.
+  /// REQUIRES: called from a fiber.
+  sim::process::Host& host(sim::Node& node) const;
+  /// Returns the command for `arguments`, without callbacks.
+  sim::process::Command command(std::vector<std::string> arguments,
+                                const std::map<std::string, std::string>& variables) const;
+
+ private:
+  void add_file(const std::string& argument);
+  void add_program(const std::string& name);
+
+  sim::process::HostOptions options_;
+  std::map<std::string, std::string> files_;     // The paths in the sandbox, by argument.
+  std::map<std::string, std::string> programs_;  // Likewise, for programs found in PATH.
+};
+
+/// Returns a warning for each feature of Linux that a traced program used and that is not
+/// simulated.
+std::vector<std::string> unsupported_feature_warnings(sim::World& world);
+
+}  // namespace ordeal::tools
