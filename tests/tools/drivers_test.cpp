@@ -10,8 +10,8 @@
 #include <csignal>
 #include <thread>
 
-#include "tools/record/drivers/driver.hpp"
-#include "tools/record/drivers/store_address.hpp"
+#include "tools/drivers/driver.hpp"
+#include "tools/drivers/store_address.hpp"
 #include "tools/record/server_fault.hpp"
 
 using namespace ordeal;

@@ -6,8 +6,8 @@
 #include <chrono>
 #include <utility>
 
+#include "tools/drivers/driver.hpp"
 #include "tools/record/client_program.hpp"
-#include "tools/record/drivers/driver.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "sim/core/fiber.hpp"
-#include "tools/record/drivers/store_address.hpp"
+#include "tools/drivers/store_address.hpp"
 #include "tools/support/log.hpp"
 
 namespace ordeal::tools {

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/record/drivers/driver.hpp"
+#include "tools/drivers/driver.hpp"
 #include "tools/record/system_client.hpp"
 
 namespace ordeal::tools {

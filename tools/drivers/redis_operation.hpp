@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/record/drivers/redis_connection.hpp"
+#include "tools/drivers/redis_connection.hpp"
 
 namespace ordeal::tools {
 

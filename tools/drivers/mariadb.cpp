@@ -1,7 +1,7 @@
 // Implements the driver for MariaDB and MySQL, using MariaDB's client library.
 
-#include "tools/record/drivers/drivers.hpp"
-#include "tools/record/drivers/sql.hpp"
+#include "tools/drivers/drivers.hpp"
+#include "tools/drivers/sql.hpp"
 
 #ifdef ORDEAL_MARIADB
 #include <mysql.h>
@@ -10,8 +10,8 @@
 
 #include <algorithm>
 
-#include "tools/record/drivers/shared_library.hpp"
-#include "tools/record/drivers/store_address.hpp"
+#include "tools/drivers/shared_library.hpp"
+#include "tools/drivers/store_address.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -1,7 +1,7 @@
 // Implements the PostgreSQL driver, using libpq.
 
-#include "tools/record/drivers/drivers.hpp"
-#include "tools/record/drivers/sql.hpp"
+#include "tools/drivers/drivers.hpp"
+#include "tools/drivers/sql.hpp"
 
 #ifdef ORDEAL_POSTGRES
 #include <libpq-fe.h>
@@ -10,7 +10,7 @@
 #include <cstring>
 #include <utility>
 
-#include "tools/record/drivers/shared_library.hpp"
+#include "tools/drivers/shared_library.hpp"
 
 namespace ordeal::tools {
 namespace {

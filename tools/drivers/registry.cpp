@@ -1,6 +1,6 @@
 #include <algorithm>
 
-#include "tools/record/drivers/drivers.hpp"
+#include "tools/drivers/drivers.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/record/drivers/driver.hpp"
+#include "tools/drivers/driver.hpp"
 
 namespace ordeal::tools {
 

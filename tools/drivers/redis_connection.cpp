@@ -1,4 +1,4 @@
-#include "tools/record/drivers/redis_connection.hpp"
+#include "tools/drivers/redis_connection.hpp"
 
 #include <netdb.h>
 #include <netinet/in.h>

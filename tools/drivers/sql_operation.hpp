@@ -4,7 +4,7 @@
 #include <span>
 #include <string>
 
-#include "tools/record/drivers/sql.hpp"
+#include "tools/drivers/sql.hpp"
 
 namespace ordeal::tools {
 

@@ -8,9 +8,9 @@
 #include <sstream>
 #include <utility>
 
-#include "tools/record/drivers/drivers.hpp"
-#include "tools/record/drivers/redis_operation.hpp"
-#include "tools/record/drivers/store_address.hpp"
+#include "tools/drivers/drivers.hpp"
+#include "tools/drivers/redis_operation.hpp"
+#include "tools/drivers/store_address.hpp"
 #include "tools/support/log.hpp"
 
 namespace ordeal::tools {

@@ -4,7 +4,7 @@
 #include <memory>
 #include <string>
 
-#include "tools/record/drivers/driver.hpp"
+#include "tools/drivers/driver.hpp"
 
 namespace ordeal::tools {
 

@@ -1,6 +1,6 @@
-#include "tools/record/drivers/sql.hpp"
+#include "tools/drivers/sql.hpp"
 
-#include "tools/record/drivers/sql_operation.hpp"
+#include "tools/drivers/sql_operation.hpp"
 
 namespace ordeal::tools {
 namespace {

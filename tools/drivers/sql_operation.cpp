@@ -1,4 +1,4 @@
-#include "tools/record/drivers/sql_operation.hpp"
+#include "tools/drivers/sql_operation.hpp"
 
 #include <charconv>
 #include <string_view>

@@ -1,4 +1,4 @@
-#include "tools/record/drivers/redis_operation.hpp"
+#include "tools/drivers/redis_operation.hpp"
 
 #include <charconv>
 

@@ -1,4 +1,4 @@
-#include "tools/record/drivers/store_address.hpp"
+#include "tools/drivers/store_address.hpp"
 
 #include <charconv>
 
