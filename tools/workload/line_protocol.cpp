@@ -8,7 +8,6 @@
 namespace ordeal::tools {
 namespace {
 
-using checkers::Function;
 using checkers::Value;
 using protocols::Outcome;
 
@@ -55,9 +54,10 @@ std::optional<std::vector<ResultItem>> parse_reported(std::string_view text) {
   return results;
 }
 
-bool sees_something(Function function) {
-  constexpr Function kBlind[] = {Function::kWrite, Function::kCas,     Function::kAppend,
-                                 Function::kAdd,   Function::kEnqueue, Function::kRelease};
+bool sees_something(checkers::Function function) {
+  constexpr checkers::Function kBlind[] = {
+      checkers::Function::kWrite, checkers::Function::kCas,     checkers::Function::kAppend,
+      checkers::Function::kAdd,   checkers::Function::kEnqueue, checkers::Function::kRelease};
   return std::ranges::find(kBlind, function) == std::end(kBlind);
 }
 
@@ -116,12 +116,12 @@ bool take_id(std::string_view text, Outcome& outcome) {
 }
 
 // Parses the text after `ok`. Returns false if it is not a result of the operation.
-bool take_result(const protocols::Operation& operation, Function function, std::string_view text,
-                 Outcome& outcome) {
+bool take_result(const protocols::Operation& operation, checkers::Function function,
+                 std::string_view text, Outcome& outcome) {
   const bool is_bare = text.find_first_not_of(kBetween) == std::string_view::npos;
   if (!sees_something(function) || is_bank_transfer(operation)) return true;
-  if (is_bare &&
-      (function == Function::kAcquire || operation.function == protocols::Function::send)) {
+  if (is_bare && (function == checkers::Function::kAcquire ||
+                  operation.function == protocols::Function::send)) {
     return true;
   }
   if (operation.function == protocols::Function::poll) {
@@ -131,7 +131,7 @@ bool take_result(const protocols::Operation& operation, Function function, std::
     return !is_bare && take_id(text, outcome);
   auto items = parse_reported(text);
   if (!items) return false;
-  if (function == Function::kRead && !operation.parts.empty() && items->size() == 1) {
+  if (function == checkers::Function::kRead && !operation.parts.empty() && items->size() == 1) {
     const std::vector<std::int64_t> balances = std::move(items->front().values);  // as one list
     items->clear();
     for (const std::int64_t balance : balances) items->push_back({{balance}});
@@ -141,14 +141,14 @@ bool take_result(const protocols::Operation& operation, Function function, std::
 
 // The arguments of operations of logs and banks, which the history does not show in full. Empty
 // for other operations.
-std::string own_arguments(const protocols::Operation& operation, Function function,
+std::string own_arguments(const protocols::Operation& operation, checkers::Function function,
                           const std::string& key_suffix) {
   if (operation.function == protocols::Function::send ||
       operation.function == protocols::Function::poll) {
     return ' ' + operation.key + key_suffix + ' ' + std::to_string(operation.value);
   }
   std::string text;
-  if (function == Function::kTxn) return text;
+  if (function == checkers::Function::kTxn) return text;
   for (const protocols::MicroOperation& part : operation.parts) text += ' ' + part.key + key_suffix;
   if (is_bank_transfer(operation)) text += ' ' + std::to_string(operation.parts.back().value);
   return text;
@@ -187,7 +187,7 @@ std::string request_line(checkers::HistoryBuilder& history, const checkers::Invo
   return line;
 }
 
-Outcome parse_response(const protocols::Operation& operation, Function function,
+Outcome parse_response(const protocols::Operation& operation, checkers::Function function,
                        std::string_view line) {
   Outcome outcome = Outcome::ok();
   std::string_view rest = line;
@@ -199,7 +199,7 @@ Outcome parse_response(const protocols::Operation& operation, Function function,
   rest.remove_prefix(word.size());
   if (word == "fail") {
     outcome.type = protocols::OutcomeType::fail;
-    outcome.is_refusal = function == Function::kCas || is_bank_transfer(operation);
+    outcome.is_refusal = function == checkers::Function::kCas || is_bank_transfer(operation);
     outcome.error = rest.substr(std::min(rest.find_first_not_of(kBetween), rest.size()));
     return outcome;
   }
