@@ -35,7 +35,7 @@ clients:
 workload: {kind: set, rate: 100/s, mix: {add: 100%, read: 0%}}
 time: {run: 30s, recover: 30s}
 faults:
-  - {at: 14s, pause: redis1, for: 3s}
+  - {at: 14s, pause: redis1, resume_after: 3s}
 check: [set]
 expect: violation
 seeds: 1..10
