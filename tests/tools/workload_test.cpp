@@ -299,6 +299,7 @@ TEST_CASE("adding a client does not change the other clients' requests") {
     // In these workloads, requests depend on earlier responses: a CAS's expected value, or whether
     // the lock is held.
     if (row.name == "register" || row.name == "lock" || row.name == "recipes") continue;
+    if (row.name == "commands") continue;  // only for unmodified servers
     const std::string kind = std::string(row.name) + ", final_reads: none";
     const RunResult two = run(scenario(kind, "clients: {count: 2}\n"));
     const RunResult three = run(scenario(kind, "clients: {count: 3}\n"));

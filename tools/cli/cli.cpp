@@ -9,6 +9,7 @@
 #include "tools/cli/commands.hpp"
 #include "tools/cli/usage.hpp"
 #include "tools/deploy/deployment_protocol.hpp"
+#include "tools/drivers/driver_program.hpp"
 #include "tools/exec/exec_protocol.hpp"
 #include "tools/report/atlas_markdown.hpp"
 #include "tools/search/watchdog.hpp"
@@ -122,6 +123,11 @@ ExitCode dispatch(const std::vector<std::string>& arguments,
   if (verb == "--reference" && alone) return env.out << reference_markdown(), ExitCode::ok;
   if (arguments == std::vector<std::string>{"--reference", "atlas"}) {
     return env.out << atlas_markdown(), ExitCode::ok;
+  }
+  if (verb == kDriverFlag) {
+    const bool is_valid =
+        run_driver_program({arguments.begin() + 1, arguments.end()}, env.in, env.out, env.err);
+    return is_valid ? ExitCode::ok : ExitCode::usage;
   }
   if (verb == "--version" && alone) return cmd_version({}, specs, env);
   if ((verb == "-v" || verb == "-vv" || verb == "--verbose") && !alone &&

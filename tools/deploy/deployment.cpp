@@ -1,10 +1,13 @@
 #include "tools/deploy/deployment.hpp"
 
 #include <csignal>
+#include <filesystem>
 #include <nlohmann/json.hpp>
 #include <stdexcept>
 
 #include "sim/process/host.hpp"
+#include "tools/drivers/driver_program.hpp"
+#include "tools/exec/exec_protocol.hpp"
 #include "tools/support/json.hpp"
 
 namespace ordeal::tools {
@@ -13,6 +16,16 @@ namespace {
 Probe probe_of(const Json& json) {
   return {json.value("log", ""), json.value<std::uint16_t>("port", 0),
           json.value("command", Arguments())};
+}
+
+Recovery recovery_of(const Json& json) {
+  Recovery recovery;
+  recovery.state = json.value("state", Arguments());
+  if (json.contains("after")) sim::parse_duration(json["after"], recovery.after);
+  if (json.contains("within")) sim::parse_duration(json["within"], recovery.within);
+  recovery.hold_back = json.value("hold_back", "");
+  recovery.restarts = json.value("restart", true);
+  return recovery;
 }
 
 NodeGroup node_group_of(const Json& json) {
@@ -37,6 +50,7 @@ NodeGroup node_group_of(const Json& json) {
   if (json.contains("restart")) sim::parse_duration(json["restart"], group.restart.emplace());
   group.stop_signal = json.value("stop_signal", group.stop_signal);
   group.packages = json.value("packages", Arguments());
+  if (json.contains("recovery")) group.recovery = recovery_of(json["recovery"]);
   return group;
 }
 
@@ -113,6 +127,10 @@ Deployment::Deployment(const protocols::Settings& settings) {
   const Json client = Json::parse(settings.at(kClientSetting));
   client_command = client.value("command", Arguments());
   client_environment = client.value("env", Variables());
+  client_urls = client.value("connect", Arguments());
+  if (client_urls.empty() || !settings.contains(kWorkloadSetting)) return;
+  client_command = {std::filesystem::read_symlink("/proc/self/exe"), kDriverFlag,
+                    settings.at(kWorkloadSetting), client.value("isolation", "default")};
 }
 
 const NodeGroup& Deployment::group_of(std::size_t node) const {

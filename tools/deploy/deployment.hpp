@@ -15,7 +15,7 @@ namespace ordeal::tools {
 
 // The settings that hold a deployment.
 inline constexpr const char* kGroupsSetting = "groups";    ///< The list under `nodes`.
-inline constexpr const char* kClientSetting = "client";    ///< `command` and `env` of `clients`.
+inline constexpr const char* kClientSetting = "client";    ///< The program of `clients`.
 inline constexpr const char* kVersionSetting = "version";  ///< A key of NodeGroup::versions.
 
 using Arguments = std::vector<std::string>;
@@ -26,6 +26,15 @@ struct Probe {
   std::string log;         ///< A POSIX extended regular expression that a log line matches.
   std::uint16_t port = 0;  ///< The server listens on this TCP port.
   Arguments command;       ///< This command, run on the node, succeeds.
+};
+
+/// The options of the recovery check; see recovery_check.hpp.
+struct Recovery {
+  Arguments state;  ///< Prints the state of the server on the node where it runs.
+  sim::Duration after = std::chrono::hours(3);  ///< The time between the last write and the check.
+  sim::Duration within = std::chrono::minutes(1);  ///< The time that replicas get to converge.
+  std::string hold_back;  ///< A node that is paused throughout the workload.
+  bool restarts = true;
 };
 
 /// Nodes that run the same server. All texts may contain placeholders; see expand_placeholders().
@@ -45,6 +54,7 @@ struct NodeGroup {
   std::optional<sim::Duration> restart;
   std::string stop_signal = "SIGTERM";
   std::vector<std::string> packages;  ///< The Debian packages that provide the programs.
+  std::optional<Recovery> recovery;
 };
 
 struct Deployment {
@@ -55,7 +65,10 @@ struct Deployment {
   const NodeGroup& group_of(std::size_t node) const;
 
   std::vector<NodeGroup> groups;
+  /// For a built-in driver, the first arguments of tools/drivers/driver_program.hpp, up to
+  /// ISOLATION.
   Arguments client_command;
+  Arguments client_urls;  ///< `connect`; empty unless the clients use a built-in driver.
   Variables client_environment;
 };
 

@@ -1,8 +1,11 @@
 #include "tools/deploy/deployment_protocol.hpp"
 
+#include <algorithm>
+
 #include "sim/net/segment.hpp"
 #include "tools/deploy/deployment_state.hpp"
 #include "tools/deploy/line_client.hpp"
+#include "tools/deploy/recovery_check.hpp"
 #include "tools/deploy/server.hpp"
 #include "tools/exec/exec_protocol.hpp"
 
@@ -12,7 +15,12 @@ namespace {
 class DeploymentProperties final : public protocols::Properties {
  public:
   explicit DeploymentProperties(const protocols::Cluster& cluster)
-      : world_(cluster.world), servers_(cluster.nodes), state_(DeploymentState::of(cluster)) {
+      : world_(cluster.world),
+        servers_(cluster.nodes),
+        state_(DeploymentState::of(cluster)),
+        recovery_(cluster, std::bind_front(&DeploymentProperties::on_recovery_result, this)) {
+    for (const char* name : recovery_.properties())
+      declare(name, protocols::PropertyKind::eventually);
     world_.watch<ServerFailed>([this](const ServerFailed& event, sim::Node& node) {
       violated(no_crash_, node.name() + ' ' + event.reason, world_.now(), world_.trace().count());
       if (!diagnostics_.empty()) return;
@@ -20,6 +28,8 @@ class DeploymentProperties final : public protocols::Properties {
           {"The log of " + node.name() + " before that", state_->log_tail(node.id())});
     });
   }
+
+  sim::Duration extend_run() override { return recovery_.advance(); }
 
   void finish() override {
     held(no_crash_);
@@ -43,7 +53,11 @@ class DeploymentProperties final : public protocols::Properties {
     return protocols::Determinism::same_machine;
   }
   std::vector<std::string> warnings() const override {
-    return unsupported_feature_warnings(world_);
+    std::vector<std::string> warnings = unsupported_feature_warnings(world_);
+    for (const auto& [name, error] : state_->command_errors) {
+      if (error) warnings.push_back("EVD025: no " + name + " command succeeded: " + *error);
+    }
+    return warnings;
   }
 
   std::vector<protocols::NodeLog> logs() const override {
@@ -54,11 +68,21 @@ class DeploymentProperties final : public protocols::Properties {
   }
 
  private:
+  void on_recovery_result(const char* name,
+                          const std::optional<RecoveryCheck::Violation>& violation) {
+    const auto property = static_cast<std::size_t>(
+        std::ranges::find(all(), name, &protocols::Property::name) - all().begin());
+    if (!violation) return held(property);
+    violated(property, violation->description, world_.now(), world_.trace().count());
+    diagnostics_.push_back(violation->details);
+  }
+
   sim::World& world_;
   std::vector<sim::NodeId> servers_;
   std::shared_ptr<DeploymentState> state_;
   const std::size_t no_crash_ = declare("no-crash", protocols::PropertyKind::always);
   std::vector<protocols::Diagnostic> diagnostics_;
+  RecoveryCheck recovery_;
 };
 
 }  // namespace
@@ -67,8 +91,8 @@ protocols::ProtocolSpec deployment_protocol() {
   protocols::ProtocolSpec spec;
   spec.name = kDeployment;
   spec.about = "unmodified Linux servers: nodes: [{name: db, count: 3, command: [COMMAND]}]";
-  spec.workloads = {"register",   "set",  "counter", "queue",       "log",
-                    "unique-ids", "lock", "bank",    "list-append", "rw-register"};
+  spec.workloads = {"register", "set",  "counter",     "queue",       "log",     "unique-ids",
+                    "lock",     "bank", "list-append", "rw-register", "commands"};
   spec.messages = sim::segment_type_names();
   spec.failpoints = {std::string(sim::process::kBeforeSync.text),
                      std::string(sim::process::kAfterSync.text)};

@@ -19,6 +19,7 @@ std::vector<Arguments> command_lines(const Deployment& deployment) {
   for (const NodeGroup& group : deployment.groups) {
     lines.insert(lines.end(), {group.command, group.setup});
     if (group.ready) lines.push_back(group.ready->command);
+    if (group.recovery) lines.push_back(group.recovery->state);
     for (const auto& [role, probe] : group.roles) lines.push_back(probe.command);
     for (const auto& [name, command] : group.versions) lines.push_back(command);
   }

@@ -73,6 +73,9 @@ class DeploymentState {
   std::set<std::string> started_nodes;  ///< The nodes that have been ready at some time.
   std::set<std::string> ready_nodes;    ///< The nodes that have been ready since their last start.
   bool has_client_responded = false;
+  /// By the first word of the user's commands: nothing if one has succeeded, or else the last
+  /// error.
+  std::map<std::string, std::optional<std::string>> command_errors;
   std::uint64_t role_changes = 0;
 
  private:

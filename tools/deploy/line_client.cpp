@@ -3,6 +3,7 @@
 #include "sim/sync.hpp"
 #include "tools/deploy/deployment_state.hpp"
 #include "tools/exec/exec_protocol.hpp"
+#include "tools/workload/commands.hpp"
 #include "tools/workload/line_protocol.hpp"
 #include "tools/workload/workload_spec.hpp"
 
@@ -13,14 +14,24 @@ using protocols::Outcome;
 
 class LineClient final : public protocols::Client {
  public:
-  LineClient(const protocols::Cluster& cluster, sim::Node& machine, sim::Duration timeout)
+  LineClient(const protocols::Cluster& cluster, sim::Node& machine, int process,
+             sim::Duration timeout)
       : machine_(machine),
         state_(DeploymentState::of(cluster)),
         timeout_(timeout),
-        changed_(machine) {
+        changed_(machine),
+        arguments_(state_->deployment().client_command) {
     const std::string& kind = cluster.settings.at(kWorkloadSetting);
     workload_ = Workload::default_value(kind);
     encoder_ = find_workload(kind)->make(workload_, 1);
+    const Arguments& urls = state_->deployment().client_urls;
+    if (urls.empty()) return;
+    // As in `sim record`, a client moves on to the next URL after an indeterminate operation.
+    const std::size_t clients = cluster.world.node_count() - cluster.nodes.size();
+    const auto index = static_cast<std::size_t>(process - 1);
+    arguments_.push_back(std::to_string(process));
+    arguments_.push_back(std::to_string(index % clients + index / clients));
+    arguments_.insert(arguments_.end(), urls.begin(), urls.end());
   }
   ~LineClient() override {
     if (job_ != 0) state_->host(machine_).kill(job_);
@@ -30,7 +41,33 @@ class LineClient final : public protocols::Client {
     while (!state_->has_started()) machine_.sleep(std::chrono::milliseconds(10));
   }
 
-  Outcome perform(const protocols::Operation& operation) override {
+  Outcome perform(const protocols::Operation& requested) override {
+    protocols::Operation operation = requested;
+    const bool is_poll = operation.function == protocols::Function::poll;
+    if (is_poll) operation.value = poll_offsets_[operation.key];
+    Outcome outcome = exchange(operation);
+    const bool is_ok = outcome.type == protocols::OutcomeType::ok;
+    if (is_poll && is_ok && !outcome.parts.empty()) {
+      poll_offsets_[operation.key] = outcome.parts.back().front() + 1;
+    }
+    // A reason after `fail`, such as "connection refused", must not count as service.
+    if (outcome.type == protocols::OutcomeType::fail) {
+      outcome.is_refusal =
+          outcome.error.empty() &&
+          (outcome.is_refusal || operation.function == protocols::Function::acquire);
+      if (outcome.error.empty()) outcome.error = "refused";
+    }
+    if (is_user_command(operation)) {
+      auto& error =
+          state_->command_errors.try_emplace(operation.key.substr(0, operation.key.find(' ')), "")
+              .first->second;
+      if (error) error = is_ok ? std::nullopt : std::optional(outcome.error);
+    }
+    return outcome;
+  }
+
+ private:
+  Outcome exchange(const protocols::Operation& operation) {
     await_service();
     if (job_ == 0 || status_) launch();
     if (!responses_.empty()) return Outcome::in_doubt("a line without a request: " + responses_[0]);
@@ -49,10 +86,9 @@ class LineClient final : public protocols::Client {
     return Outcome::in_doubt("the client ended with " + status_->text());
   }
 
- private:
   void launch() {
     status_.reset();
-    sim::process::Command command = state_->command(machine_, state_->deployment().client_command);
+    sim::process::Command command = state_->command(machine_, arguments_);
     command.has_input = true;
     command.on_output = [this, log = command.on_output, output = LineBuffer()](
                             int stream, std::string_view bytes) mutable {
@@ -74,6 +110,8 @@ class LineClient final : public protocols::Client {
   Workload workload_;
   std::unique_ptr<Generator> encoder_;  // Only encodes operations.
   sim::Condition changed_;
+  Arguments arguments_;
+  std::map<std::string, std::int64_t> poll_offsets_;  // The next offset of each log.
   sim::process::JobId job_ = 0;
   std::optional<sim::process::ExitStatus> status_;  // Set once the program has ended.
   std::vector<std::string> responses_;
@@ -82,9 +120,9 @@ class LineClient final : public protocols::Client {
 }  // namespace
 
 std::unique_ptr<protocols::Client> make_line_client(const protocols::Cluster& cluster,
-                                                    sim::Node& machine, int /*process*/,
+                                                    sim::Node& machine, int process,
                                                     const protocols::ClientOptions& options) {
-  return std::make_unique<LineClient>(cluster, machine, options.timeout);
+  return std::make_unique<LineClient>(cluster, machine, process, options.timeout);
 }
 
 }  // namespace ordeal::tools

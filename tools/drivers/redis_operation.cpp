@@ -1,7 +1,10 @@
 #include "tools/drivers/redis_operation.hpp"
 
 #include <charconv>
+#include <iomanip>
+#include <sstream>
 
+#include "tools/workload/commands.hpp"
 #include "tools/workload/line_protocol.hpp"
 
 namespace ordeal::tools {
@@ -24,6 +27,14 @@ std::vector<std::int64_t> numbers_of(const RedisReply& reply) {
   if (reply.kind == RedisReply::Kind::text) add(reply.text);
   for (const RedisReply& element : reply.elements) add(element.text);
   return numbers;
+}
+
+// Splits at spaces, except within double quotes.
+Command split_command(const std::string& line) {
+  Command command;
+  std::istringstream stream(line);
+  for (std::string argument; stream >> std::quoted(argument);) command.push_back(argument);
+  return command;
 }
 
 // In the commands below, the second argument is the only key.
@@ -101,6 +112,7 @@ Command script_command(const Operation& operation, const std::vector<Command>& c
 
 RedisRequest redis_request(const Operation& operation, const std::string& workload,
                            const std::string& id) {
+  if (is_user_command(operation)) return {{split_command(operation.key)}, ""};
   const bool is_transaction = operation.function == Function::transaction;
   RedisRequest request{{}, is_transaction ? "sim" : operation.key};
   const std::string prefix = '{' + request.hash_tag + '}';
@@ -119,6 +131,7 @@ RedisRequest redis_request(const Operation& operation, const std::string& worklo
 
 Outcome redis_outcome(const Operation& operation, const RedisReply& reply) {
   Outcome outcome = Outcome::ok();
+  if (is_user_command(operation)) return outcome;
   if (operation.function == Function::read) {
     outcome.values = numbers_of(reply);
     if (reply.kind == RedisReply::Kind::text) outcome.value = outcome.values[0];

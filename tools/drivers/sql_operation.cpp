@@ -127,6 +127,9 @@ Outcome SqlOperation::run(const Operation& operation, const std::string& id) {
       return send(operation);
     case Function::poll:
       return poll(operation);
+    case Function::other:  // a user's command
+      query(operation.key);
+      return Outcome::ok();
     default:
       return run_parts(operation);
   }

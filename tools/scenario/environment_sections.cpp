@@ -36,7 +36,7 @@ void read_clients(ParseContext& context, const Value& value) {
   if (context.groups.empty()) {
     keys.emplace_back("retries");
   } else {
-    keys.insert(keys.end(), {"command", "env"});
+    keys.insert(keys.end(), {"command", "connect", "isolation", "env"});
   }
   const Fields fields(document, value, "\"clients\"", keys);
   if (!fields.is_map() || fields.reject_both("count", "per_node")) return;

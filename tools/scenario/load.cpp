@@ -91,6 +91,7 @@ void read_sections(ParseContext& context, const Fields& fields) {
   if (runs_external_programs(context.scenario.protocol)) {
     context.scenario.settings[kWorkloadSetting] = context.scenario.workload.kind;
   }
+  if (!context.groups.empty()) check_deployment(context, fields);
   if (!read("check", read_checks)) default_checks(context);
   if (!context.groups.empty()) always_check_properties(context.scenario);
   read("expect", read_expect);

@@ -109,6 +109,26 @@ class GroupReader {
     return arguments == nullptr ? Json() : Json{{"command", command(*arguments)}};
   }
 
+  Json recovery(const Value& value) {
+    const Fields fields(document_, value, "\"recovery\"",
+                        {"state", "after", "within", "hold_back", "restart"});
+    fields.require("state", "recovery: {state: [PROGRAM, ...]}");
+    Json object = Json::object();
+    add_keys(fields,
+             {{"state", &GroupReader::command},
+              {"after", &GroupReader::delay},
+              {"within", &GroupReader::delay},
+              {"hold_back", &GroupReader::text},
+              {"restart", &GroupReader::flag}},
+             object);
+    return object;
+  }
+
+  Json urls(const Value& value) {
+    return value.is_list() ? texts(value) : Json::array({text(value)});
+  }
+  Json flag(const Value& value) { return read_bool(document_, value, "this value").value_or(true); }
+
   Json port(const Value& value) {
     return read_count(document_, value, "a port", 1, 65535).value_or(1);
   }
@@ -183,7 +203,8 @@ const std::vector<GroupReader::KeySpec>& group_keys() {
       {"ready", &GroupReader::probe},        {"after", &GroupReader::text},
       {"roles", &GroupReader::roles},        {"failpoints", &GroupReader::failpoints},
       {"versions", &GroupReader::versions},  {"restart", &GroupReader::delay},
-      {"stop_signal", &GroupReader::signal}, {"packages", &GroupReader::texts}};
+      {"stop_signal", &GroupReader::signal}, {"packages", &GroupReader::texts},
+      {"recovery", &GroupReader::recovery}};
   return keys;
 }
 
@@ -279,10 +300,20 @@ void read_node_groups(ParseContext& context, const Value& value) {
 
 void read_client_program(ParseContext& context, const Fields& fields) {
   if (context.spec == nullptr || context.scenario.clients.count == 0) return;
-  fields.require("command", "clients: {count: 5, command: [python3, client.py, \"{address}\"]}");
+  if (fields.reject_both("command", "connect") || fields.reject_both("command", "isolation"))
+    return;
+  if (fields.find("connect") == nullptr) {
+    fields.require("command",
+                   "command: [python3, client.py, \"{db.address}\"], or for a built-in driver, "
+                   "connect: \"redis://{db.address}\"");
+  }
   Json program = Json::object();
   GroupReader(context, Deployment(context.scenario.settings).groups)
-      .add_keys(fields, {{"command", &GroupReader::command}, {"env", &GroupReader::variables}},
+      .add_keys(fields,
+                {{"command", &GroupReader::command},
+                 {"connect", &GroupReader::urls},
+                 {"isolation", &GroupReader::text},
+                 {"env", &GroupReader::variables}},
                 program);
   context.scenario.settings[kClientSetting] = compact_json(program);
 }

@@ -8,6 +8,7 @@
 #include "tools/scenario/values.hpp"
 #include "tools/support/parse_integer.hpp"
 #include "tools/support/suggest.hpp"
+#include "tools/workload/commands.hpp"
 #include "tools/workload/workload_spec.hpp"
 
 namespace ordeal::tools {
@@ -203,6 +204,11 @@ std::optional<Operation> read_operation(Document& document, const Value& value) 
   if (value.is_list() && !value.items.empty()) return read_transaction(document, value);
   if (!require_scalar(document, value, "an operation")) return std::nullopt;
   const OperationTokens parsed = split(value.text);
+  if (parsed.function == "command" && !parsed.key.empty() &&
+      value.text.find('\n') == std::string::npos) {
+    return user_command(value.text.substr(
+        value.text.find(parsed.key, value.text.find("command") + parsed.function.size())));
+  }
   Operation operation;
   if (is_key(parsed.key) && parse_single(parsed, operation)) return operation;
   std::vector<std::string> tokens = protocol_specific_functions();

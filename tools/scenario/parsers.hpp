@@ -50,6 +50,12 @@ void read_node_groups(ParseContext& context, const Value& value);
 /// Parses the keys of `clients` that describe the client program of node groups.
 void read_client_program(ParseContext& context, const Fields& fields);
 
+// deployment_checks.cpp
+/// Reports a recovery check that could not run, and a built-in driver that cannot do what the
+/// scenario asks. `fields` is the whole scenario.
+/// REQUIRES: all sections up to `steps` have been parsed.
+void check_deployment(ParseContext& context, const Fields& fields);
+
 // settings.cpp
 /// Adds the settings in the map `value` to `settings`. A list of values is also stored in `drawn`;
 /// lists are an error if `drawn` is null.

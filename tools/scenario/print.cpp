@@ -10,6 +10,7 @@
 #include "tools/exec/exec_protocol.hpp"
 #include "tools/scenario/fields.hpp"
 #include "tools/support/json.hpp"
+#include "tools/workload/commands.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -142,7 +143,11 @@ std::string workload_section(const Scenario& scenario) {
     const std::string name(part.name);
     mix += (mix.empty() ? "" : ", ") + name + ": " + std::to_string(workload.percent(name)) + "%";
   }
-  text += "  mix: {" + mix + "}\n  final_reads: " + final_reads_text(workload.final_reads) + "\n";
+  if (workload.kind != kCommandsWorkload) text += "  mix: {" + mix + "}\n";
+  const std::vector<std::string> commands = user_commands(workload);
+  if (!commands.empty()) text += "  commands:\n";
+  for (const std::string& command : commands) text += "    - " + yaml_quoted(command) + '\n';
+  text += "  final_reads: " + final_reads_text(workload.final_reads) + "\n";
   if (workload.operations_max) {
     text += "  operations: " + std::to_string(*workload.operations_max) + "\n";
   }

@@ -5,6 +5,7 @@
 
 #include "sim/faults/registry.hpp"
 #include "tools/scenario/print.hpp"
+#include "tools/workload/commands.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -63,6 +64,7 @@ std::string part_text(const MicroOperation& part) {
 }
 
 std::string spelled(const Operation& operation) {
+  if (is_user_command(operation)) return yaml_quoted(protocols::operation_text(operation));
   if (operation.function != Function::transaction) return protocols::operation_text(operation);
   std::string text = "[";
   for (const MicroOperation& part : operation.parts) {

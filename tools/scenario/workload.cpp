@@ -1,10 +1,12 @@
 #include <algorithm>
+#include <stdexcept>
 #include <utility>
 
 #include "tools/scenario/codes.hpp"
 #include "tools/scenario/parsers.hpp"
 #include "tools/scenario/sample.hpp"
 #include "tools/scenario/values.hpp"
+#include "tools/workload/commands.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -58,6 +60,33 @@ void read_mix(ParseContext& context, const WorkloadSpec& row, const Value& value
     document.error(
         codes::kMixSumMismatch, value.location,
         "the percentages of a mix must add up to 100%, not " + std::to_string(sum) + "%");
+  }
+}
+
+void read_user_commands(ParseContext& context, const Value& value) {
+  Document& document = context.document;
+  if (!value.is_reported && (!value.is_list() || value.items.empty())) {
+    document.error(codes::kWrongShape, value.location, "expected a list that is not empty",
+                   "for example [\"SET k{key} {value}\", \"DEL k{key}\"]");
+    return;
+  }
+  for (const Value& item : value.items) {
+    if (!require_scalar(document, item, "a command")) continue;
+    if (item.text.find('\n') != std::string::npos ||
+        item.text.find_first_not_of(' ') == std::string::npos) {
+      document.error(codes::kWrongShape, item.location, "a command is one line that is not empty",
+                     "to fold a long command, begin it with >-");
+      continue;
+    }
+    try {
+      add_user_command(context.scenario.workload, item.text);
+    } catch (const std::invalid_argument& error) {
+      document.error(codes::kBadName, item.location,
+                     std::string("unknown placeholder ") + error.what(),
+                     std::string("there are {key}, {value}, {client} and ranges such as {1..9}; "
+                                 "for literal braces, write {") +
+                         error.what() + '}');
+    }
   }
 }
 
@@ -136,7 +165,8 @@ void read_workload(ParseContext& context, const Value& value) {
   const WorkloadSpec& row = row_of(context, value);
   Strings known = {"kind", "rate"};
   for (const WorkloadParameterSpec& number : row.numbers) known.emplace_back(number.name);
-  known.insert(known.end(), {"mix", "operations", "final_reads"});
+  known.insert(known.end(),
+               {row.name == kCommandsWorkload ? "commands" : "mix", "operations", "final_reads"});
   const Fields fields(document, value, "\"workload\"", known);
   if (!fields.is_map()) return;
   check_kind(context, fields, row);
@@ -153,6 +183,7 @@ void read_workload(ParseContext& context, const Value& value) {
                                   static_cast<std::uint64_t>(number.greatest));
     if (count) workload.numbers[std::string(number.name)] = static_cast<std::int64_t>(*count);
   }
+  if (const Value* commands = fields.find("commands")) read_user_commands(context, *commands);
   if (const Value* mix = fields.find("mix")) read_mix(context, row, *mix);
   if (const Value* reads = fields.find("final_reads")) read_final_reads(context, *reads);
   if (const Value* operations = fields.find("operations")) {

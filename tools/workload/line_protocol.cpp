@@ -5,6 +5,8 @@
 #include <optional>
 #include <vector>
 
+#include "tools/workload/commands.hpp"
+
 namespace ordeal::tools {
 namespace {
 
@@ -119,7 +121,8 @@ bool take_id(std::string_view text, Outcome& outcome) {
 bool take_result(const protocols::Operation& operation, checkers::Function function,
                  std::string_view text, Outcome& outcome) {
   const bool is_bare = text.find_first_not_of(kBetween) == std::string_view::npos;
-  if (!sees_something(function) || is_bank_transfer(operation)) return true;
+  if (!sees_something(function) || is_bank_transfer(operation) || is_user_command(operation))
+    return true;
   if (is_bare && (function == checkers::Function::kAcquire ||
                   operation.function == protocols::Function::send)) {
     return true;
@@ -160,6 +163,7 @@ std::string clipped_response(std::string_view line) { return std::string(line.su
 
 std::string request_line(checkers::HistoryBuilder& history, const checkers::Invocation& invocation,
                          const protocols::Operation& operation, std::string_view key_suffix) {
+  if (is_user_command(operation)) return operation.key;
   const checkers::ValuePool& values = history.values();
   std::string line(history.function_name(invocation.function));
   const std::string arguments =

@@ -15,10 +15,12 @@
 //   generate id      ok 17          a number, or any other single token
 //   transfer a b 5   ok             or `fail` if account a has less than 5
 //   read a b c       ok 95 105 100  the balances of these accounts
+//   ANY COMMAND      ok ANY TEXT    in the `commands` workload
 //
 // `fail` means that the operation never takes effect. After any other response, or none, it is
 // indeterminate. An optional ` @` suffix names the serving node: `ok 17 @n2`.
 
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -36,6 +38,15 @@ std::string request_line(checkers::HistoryBuilder& history, const checkers::Invo
 /// A generated id that is not a number is returned in `error` of an ok outcome without a value.
 protocols::Outcome parse_response(const protocols::Operation& operation,
                                   checkers::Function function, std::string_view line);
+
+/// Returns the operation that a request line of `workload` stands for. Returns nothing if the line
+/// is malformed, deletes a register, or belongs to the `queue`, `lock` or `commands` workload.
+std::optional<protocols::Operation> parse_request(const std::string& line,
+                                                  std::string_view workload);
+
+/// Returns the response line, without a newline, for an operation of parse_request() or a user's
+/// command. A refusal is a bare `fail`.
+std::string response_line(const protocols::Operation& operation, const protocols::Outcome& outcome);
 
 /// Returns true if `operation` moves money between two accounts of the bank workload.
 bool is_bank_transfer(const protocols::Operation& operation);

@@ -62,6 +62,7 @@ constexpr std::array kQueueMix = {MixSpec{"enqueue", 50}, MixSpec{"dequeue", 50}
 constexpr std::array kLogMix = {MixSpec{"send", 50}, MixSpec{"poll", 50}};
 constexpr std::array kIdMix = {MixSpec{"generate", 100}};
 constexpr std::array kEchoMix = {MixSpec{"echo", 100}};
+constexpr std::array kCommandMix = {MixSpec{"command", 100}};
 constexpr std::array kHolderMix = {MixSpec{"release", 50}, MixSpec{"write", 50}};
 constexpr std::array kRecipeMix = {
     MixSpec{"acquire", 20}, MixSpec{"share", 25}, MixSpec{"join", 5}, MixSpec{"members", 10},
@@ -170,6 +171,15 @@ constexpr std::array kWorkloads = {
     WorkloadSpec{"rw-register", "transactions that write single values and read them", "txn",
                  kTransactions, kWriteParts, kTransactionCheckers, kTransactionNumbers, kWriteMix,
                  &make_rw_register},
+    WorkloadSpec{"commands",
+                 "sends the scenario's own commands to unmodified servers",
+                 "command",
+                 kEchoFunctions,
+                 {},
+                 {},
+                 kKeyNumbers,
+                 kCommandMix,
+                 &make_commands},
 };
 
 // Returns the built-in workloads followed by those registered with add_workload().

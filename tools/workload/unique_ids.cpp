@@ -14,6 +14,14 @@ class UniqueIds final : public Generator {
     return {Function::generate, "id", 0, 0};
   }
   std::vector<Operation> final_reads() const override { return {}; }
+  // parse_response() returns an id that is not a number in `error`.
+  checkers::Value output(checkers::HistoryBuilder& history, const Operation& operation,
+                         const protocols::Outcome& outcome) const override {
+    const bool is_text =
+        outcome.type == protocols::OutcomeType::ok && !outcome.value && !outcome.error.empty();
+    return is_text ? history.values().string(outcome.error)
+                   : Generator::output(history, operation, outcome);
+  }
 };
 
 }  // namespace

@@ -20,5 +20,6 @@ std::unique_ptr<Generator> make_lock(const Workload& workload, std::size_t clien
 std::unique_ptr<Generator> make_bank(const Workload& workload, std::size_t clients);
 std::unique_ptr<Generator> make_list_append(const Workload& workload, std::size_t clients);
 std::unique_ptr<Generator> make_rw_register(const Workload& workload, std::size_t clients);
+std::unique_ptr<Generator> make_commands(const Workload& workload, std::size_t clients);
 
 }  // namespace ordeal::tools
