@@ -1,0 +1,36 @@
+# A late replica of Redis 8.8.0 drops stream entries that its master has stored.
+sim: 1
+scenario: redis_idempotent_xadd
+about: >-
+  Needs Redis 8.8.0 first on PATH (conda-forge: redis-server=8.8.0). The master forgets the id of
+  an idempotent XADD after a second and rightly stores a later XADD with that id. A replica that
+  was held back, and the replay of the log, decide again by their own clock and drop the entry.
+  The controls pass: remove "IDMP p {key}", or remove hold_back and write restart: false.
+nodes:
+  - name: redis
+    count: 2
+    command: [redis-server, redis.conf, --include, "{name}.conf"]
+    files:
+      redis.conf: |
+        protected-mode no
+        appendonly yes
+        appendfsync always
+        repl-diskless-sync-delay 0
+        stream-idmp-duration 1
+      redis1.conf: ""
+      redis2.conf: replicaof {redis1.address} 6379
+    ready: {log: "Synchronization with replica .* succeeded|sync: Finished with success"}
+    recovery:
+      state: [redis-cli, -e, --eval, clients/redis_state.lua]
+      after: 3h
+      within: 10s
+      hold_back: redis2
+clients: {count: 1, connect: "redis://{redis1.address}"}
+workload:
+  kind: commands
+  rate: 5/s
+  keys: 3
+  commands: ["XADD s IDMP p {key} * n {value}"]
+time: {run: 10s, recover: 1s}
+expect: {violation: replicas-agree}
+seeds: 1..3
