@@ -13,8 +13,8 @@ nodes:
 clients: {count: 1, connect: "redis://{redis.address}"}
 workload:
   kind: commands
-  rate: 50/s
-  keys: 10
+  rate: 100/s
+  keys: 30
   commands:
     - HSET h{key} f {value}
     - HEXPIRE h{key} 3600 FIELDS 1 f

@@ -25,8 +25,8 @@ nodes:
 clients: {count: 1, connect: "redis://{redis1.address}"}
 workload:
   kind: commands
-  rate: 50/s
-  keys: 10
+  rate: 100/s
+  keys: 30
   commands:
     - SET k{key} {value}
     - EXPIRE k{key} 3600

@@ -34,7 +34,7 @@ constexpr std::array kRuns = {
     OwnCodeSpec{"EVD012",
                 "the run did not read the final state, so lost updates could not be checked"},
     OwnCodeSpec{"EVD020", "a traced program used a system call or option that is not simulated"},
-    OwnCodeSpec{"EVD025", "a command of the `commands` workload never succeeded"},
+    OwnCodeSpec{"EVD027", "a command of the `commands` workload never succeeded"},
     OwnCodeSpec{"RUN001", "no such run is saved, or its folder cannot be read"},
     OwnCodeSpec{"RUN002", "the run does not fail, so there is nothing to keep or shrink"},
     OwnCodeSpec{"RUN003", "no smaller run was found that fails in the same way"},

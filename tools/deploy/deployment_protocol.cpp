@@ -55,7 +55,7 @@ class DeploymentProperties final : public protocols::Properties {
   std::vector<std::string> warnings() const override {
     std::vector<std::string> warnings = unsupported_feature_warnings(world_);
     for (const auto& [name, error] : state_->command_errors) {
-      if (error) warnings.push_back("EVD025: no " + name + " command succeeded: " + *error);
+      if (error) warnings.push_back("EVD027: no " + name + " command succeeded: " + *error);
     }
     return warnings;
   }
