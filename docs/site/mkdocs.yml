@@ -23,6 +23,7 @@ nav:
       - guide/09_your_own_protocol.md
       - gallery.md
   - How-to guides:
+      - guide/25_test_your_own_server.md
       - guide/06_checking_histories.md
       - guide/07_workloads_and_sessions.md
       - guide/10_external_programs.md
@@ -58,6 +59,7 @@ nav:
   - Design:
       - design/architecture.md
       - design/determinism.md
+      - design/unmodified_programs.md
       - design/scripts.md
       - design/triggered_faults.md
       - design/shrinking.md

@@ -20,6 +20,15 @@ void set_size(const Descriptor& file, off_t size) {
   checked(::ftruncate(file.number(), size), "resize a node's file");
 }
 
+// Returns the offset, at least `begin`, from which the file is only a hole. Servers truncate large
+// preallocated logs, and saving those zeros would dominate the cost of a run.
+off_t end_of_contents(const Descriptor& file, off_t begin) {
+  for (off_t next = 0; (next = ::lseek(file.number(), begin, SEEK_DATA)) >= 0;) {
+    begin = ::lseek(file.number(), next, SEEK_HOLE);
+  }
+  return begin;
+}
+
 // Opens a file for writing even if its mode forbids that.
 Descriptor open_as_owner(const std::string& path, mode_t mode) {
   const bool is_restricted = (mode & 0600) != 0600;
@@ -83,7 +92,8 @@ void Journal::add_change(const std::shared_ptr<Inode>& inode, bool is_truncation
                          off_t length) {
   write_back_old_changes();
   const off_t size = size_of(inode->file);
-  const off_t replaced = is_truncation ? size - offset : std::min(length, size - offset);
+  const off_t replaced = is_truncation ? end_of_contents(inode->file, offset) - offset
+                                       : std::min(length, size - offset);
   inode->changes.push_back({++changes_, node_.kernel().now(), is_truncation, offset, length, size,
                             read_range(inode->file, offset, replaced)});
   dirty_[inode->number] = inode;
