@@ -122,8 +122,8 @@ void warn_if_digest_differs(const ReferencedRun& run, std::uint64_t digest, Envi
   if (!run.stored || run.stored->digest == digest) return;
   const Style style = style_for(env, "auto", env.err_is_terminal);
   env.err << list_item_line(style.painted(Tint::doubt, "warning:") + ' ',
-                            "this is not the trace of the run that was kept; " +
-                                sim_command("replay") + " shows where they diverge");
+                            "this is not the trace of the saved run; " + sim_command("replay") +
+                                " shows where they diverge");
 }
 
 }  // namespace ordeal::tools
