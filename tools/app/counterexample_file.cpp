@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "tools/app/execute_run.hpp"
+#include "tools/deploy/program_files.hpp"
 #include "tools/report/counterexample_text.hpp"
 #include "tools/scenario/brief.hpp"
 #include "tools/scenario/load.hpp"
@@ -72,7 +73,10 @@ std::optional<CounterexampleFile> shrink_to_file(const ReferencedRun& run,
   options.limits = {processor_count(), kSearchedEventsMax};
   options.known = read_counterexample_file(file, spec);
   options.on_smaller = [&](const ShrinkResult& counterexample) {
-    problem = write_file_atomically(file, counterexample_file_text(counterexample, spec));
+    ShrinkResult stored = counterexample;
+    stored.scenario.settings =
+        settings_for_folder(stored.scenario.settings, std::filesystem::path(file).parent_path());
+    problem = write_file_atomically(file, counterexample_file_text(stored, spec));
   };
   auto counterexample =
       shrink(single_run_scenario(run.scenario.scenario, run.seed, {}), spec, *failure, options);

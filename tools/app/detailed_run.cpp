@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <functional>
+#include <nlohmann/json.hpp>
 
 #include "tools/app/counterexample_file.hpp"
 #include "tools/deploy/deployment_protocol.hpp"
+#include "tools/deploy/program_files.hpp"
 #include "tools/exec/exec_protocol.hpp"
 #include "tools/report/counterexample_text.hpp"
 #include "tools/report/html/run_report_html.hpp"
@@ -78,6 +80,15 @@ void DetailedRun::conclude(const RegressionResult& replay) {
   if (replay.is_variation) {
     result.warnings.push_back("the saved run passes after an edit, but this similar run fails");
   }
+  const protocols::Settings& settings = validated_.scenario.settings;
+  if (validated_.scenario.protocol == kDeployment && settings.contains(kBinariesSetting)) {
+    const std::string changed =
+        changed_binaries_text(Json::parse(settings.at(kBinariesSetting)), settings);
+    if (!changed.empty()) {
+      result.warnings.push_back("EVD025: changed since the failure was kept: " + changed +
+                                "; if that is intended, update or remove guards.binaries");
+    }
+  }
   if (replay.regression_status != RegressionStatus::fails) {
     // the check added below covers all runs
     std::erase_if(result.checks, [](const CheckResult& check) {
@@ -113,12 +124,21 @@ void DetailedRun::rerun(bool keeps_events) {
     if (keeps_events && !passed()) trace_again(true);
     return;
   }
-  const bool is_same = passed()
+  const bool is_server_failure =
+      validated_.scenario.protocol == kDeployment && record().verdict != RunVerdict::pass;
+  const bool is_same = passed() && !is_server_failure
                            ? prefix_is_deterministic(validated_, requested_, run_.result, stacks_)
                            : trace_again(keeps_events) == run_.result.digest;
   if (is_same || Watchdog::interrupted()) return;
   mark_nondeterministic(validated_, requested_, run_, stacks_);
   if (keeps_events) run_.record.digest = run_.result.digest = trace_again(true);
+}
+
+void DetailedRun::confirm_failure() {
+  const bool has_failed = record().verdict > RunVerdict::inconclusive;
+  if (validated_.scenario.protocol != kDeployment || !has_failed) return;
+  if (trace_again(false) == run_.result.digest || Watchdog::interrupted()) return;
+  mark_nondeterministic(validated_, requested_, run_, stacks_);
 }
 
 void DetailedRun::examine(ExamineOptions examine_options) {
@@ -127,6 +147,7 @@ void DetailedRun::examine(ExamineOptions examine_options) {
                     requested_.overrides);
   }
   check_determinism();
+  if (!examine_options.reruns) confirm_failure();
   if (examine_options.reruns) {
     rerun(examine_options.saves && run_.result.event_count <= kKeptEventsMax);
     find_causes(validated_, requested_, run_, stacks_);

@@ -31,6 +31,10 @@ class DetailedRun {
   /// See check_exec_determinism(). examine() includes this.
   void check_determinism() { check_exec_determinism(validated_, requested_, run_, stacks_); }
 
+  /// Repeats a failed run of unmodified servers, and marks it as broken if the traces differ. Does
+  /// nothing for other runs. examine() includes this.
+  void confirm_failure();
+
   /// Selects how much work `examine()` does.
   struct ExamineOptions {
     bool reruns;  ///< rerun to check determinism and to find the causes of a failure

@@ -9,8 +9,10 @@
 #include <fstream>
 #include <functional>
 
+#include "tools/deploy/deployment_protocol.hpp"
 #include "tools/exec/exec_protocol.hpp"
 #include "tools/report/html/run_report_html.hpp"
+#include "tools/report/server_timeline.hpp"
 #include "tools/report/wait_graph.hpp"
 #include "tools/run/check_run.hpp"
 #include "tools/search/watchdog.hpp"
@@ -120,6 +122,44 @@ void film(const ValidatedScenario& validated, TracedRun& traced, RunOptions& opt
   };
 }
 
+// A verdict that cannot be reproduced is withdrawn, but the report still mentions it.
+void mark_servers_nondeterministic(const ValidatedScenario& validated,
+                                   const ExecuteOptions& requested, FinishedRun& run,
+                                   sim::StackPool& stacks) {
+  sim::Failure& failure = run.result.failure.emplace();
+  failure.kind = sim::FailureKind::program;
+  failure.message =
+      std::string(kNondeterministicCode) + ": two runs with the same seed differed\n" +
+      hanging("  ", "The first run ended in " + std::string(run_verdict_text(run.record.verdict)) +
+                        (run.record.title.empty() ? "." : ": " + run.record.title + '.')) +
+      hanging("  ", difference_text(validated, requested, run.result.event_count, stacks)) +
+      hanging("  ",
+              "A program may use the processor's random number instructions, or read a file of "
+              "this machine that changes.");
+  failure.message.pop_back();
+  run.result.verdict = RunVerdict::broken;
+  run.result.checks.clear();
+  const std::int64_t wall_ns = run.record.wall_ns;
+  run.record = record_of(validated.scenario, run.result);
+  run.record.wall_ns = wall_ns;
+  run.record.determinism = protocols::Determinism::nondeterministic;
+}
+
+// Adds the logs and connections around a violation to the diagnostics of `run`.
+void add_server_timeline(const ValidatedScenario& validated, const ExecuteOptions& requested,
+                         FinishedRun& run, sim::StackPool& stacks) {
+  if (run.result.verdict != RunVerdict::violation || Watchdog::interrupted()) return;
+  ServerTimeline timeline(run.result, window_of(run.result, *run.result.leading_check()));
+  const auto add = [&](std::uint64_t, const sim::TraceEvent& event, sim::NodeNames) {
+    timeline.add(event);
+  };
+  retrace(validated, requested, add, stacks);
+  protocols::Diagnostic diagnostic = timeline.diagnostic();
+  if (diagnostic.lines.empty()) return;
+  run.result.findings.insert(run.result.findings.begin(), std::move(diagnostic));
+  run.record.findings = run.result.findings;
+}
+
 }  // namespace
 
 FinishedRun execute_run(const ValidatedScenario& validated, const ExecuteOptions& requested,
@@ -157,7 +197,8 @@ std::uint64_t replay_stored_events(const RunResult& result, const OnEvent& on_ev
 }
 
 TracedRun empty_traced_run(const ValidatedScenario& validated, const RunResult& result) {
-  return {SpaceTime(focus_point(result)), EventCounts(bucket_width_of(validated.scenario))};
+  return {SpaceTime(focus_point(result), validated.scenario.protocol == kDeployment),
+          EventCounts(bucket_width_of(validated.scenario))};
 }
 
 TracedRun traced(const ValidatedScenario& validated, const ExecuteOptions& requested,
@@ -203,6 +244,9 @@ void check_exec_determinism(const ValidatedScenario& validated, const ExecuteOpt
 
 void mark_nondeterministic(const ValidatedScenario& validated, const ExecuteOptions& requested,
                            FinishedRun& run, sim::StackPool& stacks) {
+  if (validated.scenario.protocol == kDeployment) {
+    return mark_servers_nondeterministic(validated, requested, run, stacks);
+  }
   sim::Failure failure;
   failure.kind = sim::FailureKind::contract;
   failure.message = "nondeterminism: two runs with the same arguments differ. " +
@@ -227,6 +271,9 @@ void find_causes(const ValidatedScenario& validated, const ExecuteOptions& reque
                  FinishedRun& run, sim::StackPool& stacks) {
   constexpr std::size_t kCausesMax = 8;
   constexpr std::size_t kRecentMax = 10'000;  // most causes lie within this many events
+  if (validated.scenario.protocol == kDeployment) {
+    return add_server_timeline(validated, requested, run, stacks);
+  }
   const CheckResult* leading = run.result.leading_check();
   if (leading == nullptr || !leading->property) return;
   std::vector<sim::TraceEvent>& causes = run.result.causes;

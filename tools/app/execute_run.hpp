@@ -81,7 +81,8 @@ void mark_nondeterministic(const ValidatedScenario& validated, const ExecuteOpti
 void classify_histories(const ValidatedScenario& validated, FinishedRun& run);
 
 /// If a property determines the verdict, stores the chain of events that caused its violation in
-/// `run.result.causes`, for the report. May rerun the scenario.
+/// `run.result.causes`, for the report. For unmodified servers, whose events have no
+/// such chains, adds their logs and connections to the diagnostics instead. May rerun the scenario.
 void find_causes(const ValidatedScenario& validated, const ExecuteOptions& requested,
                  FinishedRun& run, sim::StackPool& stacks);
 

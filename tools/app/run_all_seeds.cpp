@@ -66,6 +66,8 @@ class SweepRunner {
     if (session_.flags().keep == Keep::all && !Watchdog::interrupted()) {
       run.examine({!run.passed(), true});
       run.print_outcome(false);
+    } else {
+      run.confirm_failure();
     }
     return run.record();
   }

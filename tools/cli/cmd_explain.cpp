@@ -7,6 +7,7 @@
 #include "tools/cli/run_flags.hpp"
 #include "tools/cli/usage.hpp"
 #include "tools/deploy/deployment_protocol.hpp"
+#include "tools/exec/exec_protocol.hpp"
 #include "tools/report/counterexample_text.hpp"
 #include "tools/report/failure_probability_text.hpp"
 #include "tools/report/run_report.hpp"
@@ -38,8 +39,7 @@ sim::Time broken_at(const RunResult& result) {
 // found. Uses the original run, because the minimal counterexample has no randomness left to vary.
 std::string resumed_runs_text(const Style& style, const ReferencedRun& referenced) {
   const ValidatedScenario& validated = referenced.scenario;
-  if (runs_external_programs(validated.scenario.protocol))
-    return "";  // external programs cannot be rewound
+  if (validated.scenario.protocol == kExec) return "";  // external programs cannot be rewound
   sim::StackPool stacks(validated.scenario.stack_size);
   const RunResult result =
       execute_run(validated, {referenced.seed, {}, false, false}, stacks).result;
@@ -49,9 +49,11 @@ std::string resumed_runs_text(const Style& style, const ReferencedRun& reference
   const Expectation expectation{.violation = true,
                                 .violation_name = check.code == "PRP001" ? check.name : check.code};
   const std::uint64_t tries = kContinuedEvents / std::max<std::uint64_t>(result.event_count, 1);
-  const auto bound = find_failure_probability(
-      validated.scenario, *validated.spec, options, expectation, broken_at(result),
-      {static_cast<int>(std::clamp<std::uint64_t>(tries, 20, 100)), processor_count(), 10});
+  ContinuationOptions continuations{static_cast<int>(std::clamp<std::uint64_t>(tries, 20, 100)),
+                                    processor_count(), 10};
+  if (validated.scenario.protocol == kDeployment) continuations = {4, processor_count(), 300};
+  const auto bound = find_failure_probability(validated.scenario, *validated.spec, options,
+                                              expectation, broken_at(result), continuations);
   return bound ? '\n' + failure_probability_text(style, *bound, result) : "";
 }
 

@@ -4,6 +4,7 @@
 #include "tools/cli/commands.hpp"
 #include "tools/cli/reference_flags.hpp"
 #include "tools/cli/usage.hpp"
+#include "tools/deploy/deployment_protocol.hpp"
 #include "tools/report/html/run_report_html.hpp"
 #include "tools/report/run_report.hpp"
 #include "tools/report/violation_context.hpp"
@@ -39,11 +40,13 @@ std::string output_path(const OpenArgs& args, const ReferencedRun& run) {
 }
 
 // For a violation, tries to find a minimal counterexample. If the scenario has no randomness, and
-// so is already reduced, instead marks the necessary faults in `run.record` and returns nullopt.
+// so is already reduced, or has unmodified servers, instead marks the necessary faults in
+// `run.record` and returns nullopt.
 std::optional<ShrinkResult> find_need(const ValidatedScenario& validated, FinishedRun& run,
                                       sim::StackPool& stacks) {
   if (run.result.verdict != RunVerdict::violation || Watchdog::interrupted()) return {};
-  if (validated.scenario.randomness == sim::Randomness::drawn) {
+  const bool is_cheap = validated.scenario.protocol != kDeployment;
+  if (validated.scenario.randomness == sim::Randomness::drawn && is_cheap) {
     return quick_shrink(single_run_scenario(validated.scenario, run.result.seed, {}),
                         *validated.spec, run.record);
   }

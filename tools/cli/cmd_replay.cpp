@@ -66,6 +66,8 @@ Comparison compare_with_stored(const ValidatedScenario& validated, const StoredR
   if (stored.sim != sim_version()) {
     comparison.remark = "it was made by sim " + stored.sim + ", and this is " + sim_version();
   }
+  const std::string changed = changed_binaries_text(stored.binaries, validated.scenario.settings);
+  if (!changed.empty()) comparison.remark = "changed since the run was saved: " + changed;
   return comparison;
 }
 

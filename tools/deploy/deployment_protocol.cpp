@@ -28,7 +28,8 @@ class DeploymentProperties final : public protocols::Properties {
       const std::string& after = state_->deployment().group_of(id.value).after;
       if (state_->started_nodes.contains(node.name()) || all()[no_crash_].is_violated()) continue;
       if (after.empty() || state_->has_started(after)) {
-        return state_->fail_to_start(node, node.name() + " never became ready");
+        return state_->fail_to_start(node,
+                                     node.name() + " never became ready" + unmet_condition(id));
       }
     }
     if (state_->has_client_responded || world_.find("c1") == nullptr) return;
@@ -54,6 +55,14 @@ class DeploymentProperties final : public protocols::Properties {
   }
 
  private:
+  std::string unmet_condition(sim::NodeId node) const {
+    const std::optional<Probe>& ready = state_->deployment().group_of(node.value).ready;
+    if (!ready) return "";
+    if (ready->port != 0) return ": it does not listen on port " + std::to_string(ready->port);
+    if (!ready->log.empty()) return ": no line of its log matches \"" + ready->log + '"';
+    return ": the command under \"ready\" never succeeded";
+  }
+
   sim::World& world_;
   std::vector<sim::NodeId> servers_;
   std::shared_ptr<DeploymentState> state_;

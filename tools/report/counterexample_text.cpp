@@ -58,6 +58,12 @@ std::string elements_text(const Scenario& counterexample) {
   for (const auto& [name, value] : counterexample.overrides) {
     out += hanging("      ", name + " = " + value);
   }
+  if (counterexample.randomness == sim::Randomness::drawn) {
+    out += hanging("      ",
+                   "with seed " + std::to_string(counterexample.seeds.first) + " and " +
+                       counted(static_cast<std::uint64_t>(counterexample.clients.count), "client") +
+                       ", for " + sim::duration_text(counterexample.run_time));
+  }
   return out;
 }
 

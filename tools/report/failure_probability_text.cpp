@@ -69,6 +69,11 @@ std::string failure_probability_text(const Style& style, const FailureProbabilit
   const std::string run = "seed " + std::to_string(result.seed);
   const std::string tries = std::to_string(probability.uncertain.continued);
   if (probability.uncertain.from == probability.inevitable.from) {
+    constexpr int kConclusiveTries = 20;
+    if (probability.uncertain.continued < kConclusiveTries) {
+      return hanging("  ", "With each of " + tries + " other seeds, the run fails too: the cause " +
+                               "is probably in the scenario, not in the timing.");
+    }
     return hanging("  ", "With any randomness, " + run +
                              " fails: the cause is in the scenario, not in the timing.");
   }

@@ -2,8 +2,10 @@
 
 #include <algorithm>
 
+#include "tools/deploy/deployment_protocol.hpp"
 #include "tools/report/exhaustion_text.hpp"
 #include "tools/report/lattice_text.hpp"
+#include "tools/report/server_timeline.hpp"
 #include "tools/report/violation_context.hpp"
 #include "tools/report/witness_table.hpp"
 #include "tools/support/numbers.hpp"
@@ -160,6 +162,14 @@ std::string model_bounds_text(const RunResult& result) {
   return out;
 }
 
+std::string spin_text(const RunReportInput& input) {
+  return '\n' + error_line(input.style, input.record.code, input.record.title) +
+         hanging("  ", "The run stopped at " +
+                           sim::seconds_text(input.result.failure->time.time_since_epoch()) +
+                           ". If the thread waits for another one, make it sleep or yield, for "
+                           "example by turning off the program's busy polling.");
+}
+
 std::string inconclusive_text(const RunReportInput& input) {
   const CheckResult* check = input.result.leading_check();
   if (check == nullptr) return {};
@@ -211,7 +221,9 @@ std::string header_text(const Style& style, const Scenario& scenario, const RunR
   }
   if (!record.faults.empty()) facts.push_back(counted(record.faults.size(), "fault"));
   facts.push_back("trace " + short_digest(record.digest));
-  if (record.determinism != protocols::Determinism::full) {
+  if (record.determinism == protocols::Determinism::same_machine) {
+    facts.back() += " on this machine";
+  } else if (record.determinism != protocols::Determinism::full) {
     facts.push_back(determinism_text(record.determinism));
   }
   return facts_line(facts, 2);
@@ -243,6 +255,10 @@ std::string run_report(const RunReportInput& input) {
       out += checks_line(input.style, input.result);
       break;
     case RunVerdict::inconclusive:
+      if (input.result.failure && input.result.failure->kind == sim::FailureKind::spin) {
+        out += spin_text(input);
+        break;
+      }
       out += inconclusive_text(input) + checks_line(input.style, input.result);
       break;
     case RunVerdict::broken:
@@ -261,7 +277,9 @@ std::string run_report(const RunReportInput& input) {
   out += input.record.verdict == RunVerdict::pass ? bounds_texts : part(bounds_texts);
   const std::string certificates = certificates_text(input.result);
   out += input.record.verdict == RunVerdict::pass ? certificates : part(certificates);
-  out += part(protocol_diagnostics_text(input.result.findings, kDiagnosticLinesMax));
+  const std::size_t lines_max =
+      input.scenario.protocol == kDeployment ? kTimelineLinesMax : kDiagnosticLinesMax;
+  out += part(protocol_diagnostics_text(input.result.findings, lines_max));
   const std::string warnings = warnings_text(input.style, input.record);
   const bool is_short = input.record.verdict == RunVerdict::pass;
   out += is_short ? warnings : part(warnings);

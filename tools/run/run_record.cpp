@@ -190,6 +190,13 @@ RunRecord record_of(const Scenario& scenario, const RunResult& result) {
     record.line = leading->check.location.line;
   }
   if (result.verdict == RunVerdict::broken && result.failure) add_failure(*result.failure, record);
+  if (result.verdict == RunVerdict::inconclusive && result.failure &&
+      result.failure->kind == sim::FailureKind::spin) {
+    record.code = "EVD026";
+    record.title = result.failure->reason();
+    record.failure_name = sim::failure_kind_text(result.failure->kind);
+    record.line = 0;
+  }
   record.determinism = result.determinism;
   record.digest = result.digest;
   record.events = result.event_count;
@@ -301,7 +308,7 @@ RunRecord record_from_json(const Json& json) {
   record.failure_name = optional_text(json, "violated");
   record.line = json.value("line", 0);
   using enum protocols::Determinism;
-  for (const auto each : {lockstep, unchecked, nondeterministic}) {
+  for (const auto each : {same_machine, lockstep, unchecked, nondeterministic}) {
     if (optional_text(json, "determinism") == determinism_text(each)) record.determinism = each;
   }
   parse_digest(json.at("digest"), record.digest);

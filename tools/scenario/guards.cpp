@@ -2,10 +2,13 @@
 // conditions that show that a run exercised that failure's trigger.
 
 #include <algorithm>
+#include <nlohmann/json.hpp>
 
+#include "tools/deploy/program_files.hpp"
 #include "tools/scenario/codes.hpp"
 #include "tools/scenario/parsers.hpp"
 #include "tools/scenario/values.hpp"
+#include "tools/support/json.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -64,6 +67,19 @@ void read_reached(ParseContext& context, const Value& value, RegressionGuard& gu
   }
 }
 
+void read_binaries(ParseContext& context, const Value& value) {
+  if (!value.is_map() && !value.is_reported) {
+    context.document.error(codes::kWrongShape, value.location,
+                           "\"binaries\" is a map from file names to hashes",
+                           "sim keep writes it; you may also remove it");
+  }
+  BinaryHashes hashes;
+  for (std::size_t i = 0; i < value.keys.size(); ++i) {
+    hashes[value.keys[i].text] = read_text(context.document, value.items[i], "a hash").value_or("");
+  }
+  context.scenario.settings[kBinariesSetting] = compact_json(hashes);
+}
+
 }  // namespace
 
 std::vector<std::string> fault_ids(const Scenario& scenario) {
@@ -77,7 +93,9 @@ std::vector<std::string> fault_ids(const Scenario& scenario) {
 
 void read_guards(ParseContext& context, const Value& value) {
   Document& document = context.document;
-  const Fields fields(document, value, "\"guards\"", {"breaks", "reached", "runs"});
+  Strings keys = {"breaks", "reached", "runs"};
+  if (!context.groups.empty()) keys.emplace_back("binaries");
+  const Fields fields(document, value, "\"guards\"", keys);
   if (!fields.is_map()) return;
   const Expectation& expect = context.scenario.expect;
   if (expect.violation || expect.inconclusive) {
@@ -92,6 +110,7 @@ void read_guards(ParseContext& context, const Value& value) {
   if (const Value* runs = fields.find("runs")) {
     guards.runs = read_count(document, *runs, "\"runs\"", 1, 1'000'000).value_or(1);
   }
+  if (const Value* binaries = fields.find("binaries")) read_binaries(context, *binaries);
   context.scenario.guards = std::move(guards);
 }
 

@@ -8,6 +8,7 @@
 #include "tools/deploy/deployment.hpp"
 #include "tools/deploy/deployment_protocol.hpp"
 #include "tools/deploy/log_pattern.hpp"
+#include "tools/deploy/program_files.hpp"
 #include "tools/scenario/codes.hpp"
 #include "tools/scenario/parsers.hpp"
 #include "tools/scenario/values.hpp"
@@ -54,7 +55,15 @@ class GroupReader {
 
   Json command(const Value& value) {
     Json arguments = texts(value);
-    for (Json& argument : arguments) argument = resolve_argument(context_, argument);
+    const auto folder = std::filesystem::path(document_.source().name()).parent_path();
+    for (Json& argument : arguments) {
+      // The result does not depend on how the scenario's own path is spelled.
+      const std::filesystem::path path = argument.get<std::string>();
+      std::error_code ignored;
+      if (path.is_relative() && std::filesystem::is_regular_file(folder / path, ignored)) {
+        argument = relative_file(folder / path, ".");
+      }
+    }
     return arguments;
   }
 

@@ -7,6 +7,7 @@
 #include "sim/faults/registry.hpp"
 #include "tools/deploy/deployment.hpp"
 #include "tools/deploy/deployment_protocol.hpp"
+#include "tools/deploy/program_files.hpp"
 #include "tools/exec/exec_protocol.hpp"
 #include "tools/scenario/fields.hpp"
 #include "tools/support/json.hpp"
@@ -250,7 +251,15 @@ std::string guards_section(const Scenario& scenario) {
   if (!guards.reached.empty()) text += "  reached:\n";
   for (const FailureCondition& one : guards.reached)
     text += "    - " + failure_condition_text(one) + "\n";
-  return text + "  runs: " + std::to_string(guards.runs) + "\n";
+  text += "  runs: " + std::to_string(guards.runs) + "\n";
+  const auto binaries = scenario.settings.find(kBinariesSetting);
+  if (scenario.protocol != kDeployment || binaries == scenario.settings.end()) return text;
+  const BinaryHashes hashes = Json::parse(binaries->second);
+  if (!hashes.empty()) text += "  binaries:\n";
+  for (const auto& [name, hash] : hashes) {
+    text += "    " + yaml_quoted(name) + ": " + yaml_quoted(hash) + "\n";
+  }
+  return text;
 }
 
 }  // namespace

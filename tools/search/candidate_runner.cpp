@@ -46,7 +46,7 @@ bool ViolatedProperty::is_reproduced_by(const RunRecord& record) const {
 }
 
 bool CandidateRunner::is_over() const {
-  return events_ >= limits_.events_max || Watchdog::interrupted() != 0;
+  return events_ >= limits_.events_max || runs_ >= limits_.runs_max || Watchdog::interrupted() != 0;
 }
 
 // Returns true if the scenario passes without its faults. The time bounds are halved, so that a
@@ -110,7 +110,7 @@ void CandidateRunner::each(std::uint64_t count, const Make& make,
     ++runs_;
     events_ += record.events;
     if (property_.is_reproduced_by(record) && !take({record.seed, record})) return false;
-    return events_ < limits_.events_max;
+    return events_ < limits_.events_max && runs_ < limits_.runs_max;
   };
   many.tick = [](std::uint64_t) { return Watchdog::interrupted() == 0; };
   run_sweep(many);

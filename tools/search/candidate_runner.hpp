@@ -39,7 +39,8 @@ class CandidateRunner {
  public:
   struct Limits {
     int processes = 1;
-    std::uint64_t events_max = 0;  ///< total budget of simulated events
+    std::uint64_t events_max = 0;         ///< total budget of simulated events
+    std::uint64_t runs_max = UINT64_MAX;  ///< total budget of candidates
   };
   /// Returns the candidate with the given 0-based number. Its first seed is run.
   using Make = std::function<Scenario(std::uint64_t)>;
@@ -60,7 +61,7 @@ class CandidateRunner {
   void each(std::uint64_t count, const Make& make, const std::function<bool(const Failure&)>& take);
 
   const protocols::ProtocolSpec& spec() const { return spec_; }
-  /// Returns true if the user interrupted or the event budget is exhausted.
+  /// Returns true if the user interrupted or a budget is exhausted.
   bool is_over() const;
   std::uint64_t runs() const { return runs_; }
   std::uint64_t events() const { return events_; }

@@ -21,6 +21,7 @@
 
 #include "sim/core/decision.hpp"
 #include "sim/core/stack_pool.hpp"
+#include "tools/deploy/deployment_protocol.hpp"
 #include "tools/search/memory_snapshot.hpp"
 
 namespace ordeal::tools {
@@ -77,15 +78,16 @@ class Continuer {
     ::setrlimit(RLIMIT_CORE, &kNone);
     const int nowhere = ::open("/dev/null", O_WRONLY | O_CLOEXEC);
     for (const int output : {STDOUT_FILENO, STDERR_FILENO}) ::dup2(nowhere, output);
-    MemorySnapshot::prepare();
+    if (task.scenario.protocol != kDeployment) MemorySnapshot::prepare();
     options_.seed = task.options.seed;
     options_.overrides = task.options.overrides;
     stacks_ = std::make_unique<sim::StackPool>(task.scenario.stack_size);
     options_.stacks = stacks_.get();
-    run_ = std::make_unique<OngoingRun>(task.scenario, task.spec, options_);
   }
 
   void go() {
+    if (task_.scenario.protocol == kDeployment) return replay_each();
+    run_ = std::make_unique<OngoingRun>(task_.scenario, task_.spec, options_);
     const auto tries = static_cast<std::size_t>(task_.continuation_options.tries);
     for (std::size_t i = 0; i < task_.instants.size(); ++i) {
       give_time();
@@ -99,6 +101,22 @@ class Continuer {
     itimerval limit{};
     limit.it_value.tv_sec = task_.continuation_options.seconds_max;
     ::setitimer(ITIMER_PROF, &limit, nullptr);
+  }
+
+  // Neither a snapshot nor fork() copies traced processes, so each continuation repeats the run up
+  // to its instant.
+  void replay_each() {
+    const auto tries = static_cast<std::size_t>(task_.continuation_options.tries);
+    const auto processes = static_cast<std::size_t>(task_.continuation_options.processes);
+    for (auto i = static_cast<std::size_t>(part_); i < task_.outcomes.size(); i += processes) {
+      if (task_.outcomes[i] != ContinuationOutcome::untried) continue;
+      const sim::Time instant = task_.instants[i / tries];
+      give_time();
+      run_ = std::make_unique<OngoingRun>(task_.scenario, task_.spec, options_);
+      run_->advance_to(instant);
+      try_seed(continuation_seed(instant, i % tries), instant, task_.outcomes[i]);
+      run_.reset();
+    }
   }
 
   void continue_from(sim::Time instant, std::span<ContinuationOutcome> outcomes) {

@@ -9,9 +9,9 @@ bool is_of_a_plan(const std::string& decision) {
   return decision.starts_with("faults/") && decision.ends_with("/happens");
 }
 
-// Returns the faults that affected a target, ordered by start time. A fault that lasted until the
-// end of the fault phase gets a duration that heals it at that time.
-std::vector<sim::PlannedFault> faults_of(const Scenario& scenario, const RunResult& result) {
+}  // namespace
+
+std::vector<sim::PlannedFault> effective_faults(const Scenario& scenario, const RunResult& result) {
   std::vector<sim::PlannedFault> faults;
   for (const sim::FaultRecord& record : result.faults) {
     const auto planned = std::ranges::find(result.plan, record.id, &sim::PlannedFault::id);
@@ -23,15 +23,13 @@ std::vector<sim::PlannedFault> faults_of(const Scenario& scenario, const RunResu
   return faults;
 }
 
-}  // namespace
-
 Scenario explicit_run(const Scenario& scenario, const RunResult& result, Recovery recovery) {
   Scenario out = scenario;
   out.seeds = {1, 1};
   out.randomness = sim::Randomness::none;
   out.random_faults.clear();
   out.each_fault.reset();
-  out.faults = faults_of(scenario, result);
+  out.faults = effective_faults(scenario, result);
   out.overrides.clear();
   for (const sim::DecisionRecord& decision : result.decisions) {
     if (is_of_a_plan(decision.name)) continue;

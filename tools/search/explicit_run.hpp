@@ -16,4 +16,9 @@ enum class Recovery : std::uint8_t { as_steps, unchanged };
 /// REQUIRES: `result` is a run of `scenario` with `list_decisions` set.
 Scenario explicit_run(const Scenario& scenario, const RunResult& result, Recovery recovery);
 
+/// Returns the faults that affected a target, ordered by start time. A fault that lasted until the
+/// end of the fault phase gets a duration that heals it at that time.
+/// REQUIRES: `result` comes from a run of `scenario` with `list_decisions`.
+std::vector<sim::PlannedFault> effective_faults(const Scenario& scenario, const RunResult& result);
+
 }  // namespace ordeal::tools

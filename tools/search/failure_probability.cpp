@@ -4,12 +4,23 @@
 #include <chrono>
 #include <cstddef>
 
+#include "tools/deploy/deployment_protocol.hpp"
+
 namespace ordeal::tools {
 namespace {
 
-constexpr int kInstantsFirst = 16;  // initial samples after time zero
-constexpr int kParts = 4;           // subdivisions per refined interval
-constexpr sim::Duration kGapMax = std::chrono::milliseconds(1);
+// How densely a run is sampled.
+struct Resolution {
+  int first_parts;        // initial samples after time zero
+  int parts;              // subdivisions per refined interval
+  sim::Duration gap_max;  // an interval of this length is not refined
+};
+
+// A continuation of unmodified servers costs a whole run.
+Resolution resolution_of(const Scenario& scenario, sim::Time violated_at) {
+  if (scenario.protocol != kDeployment) return {16, 4, std::chrono::milliseconds(1)};
+  return {4, 2, violated_at.time_since_epoch() / 15};
+}
 
 bool fails_always(const FailureRate& sample) { return sample.failed == sample.continued; }
 bool is_uncertain(const FailureRate& sample) { return sample.failed * 4 <= sample.continued * 3; }
@@ -33,13 +44,14 @@ struct KeyPoints {
 
 // Returns the instants to sample next. Empty once the intervals after `uncertain` and before
 // `inevitable` are small enough.
-std::vector<sim::Time> instants_between(const std::vector<FailureRate>& samples) {
+std::vector<sim::Time> instants_between(const std::vector<FailureRate>& samples,
+                                        const Resolution& resolution) {
   const KeyPoints key_points(samples);
   std::vector<sim::Time> instants;
   const auto refine = [&](std::size_t gap) {
     const sim::Time begin = samples[gap].from;
     const sim::Time end = samples[gap + 1].from;
-    if (end - begin > kGapMax) part(begin, end, kParts, instants);
+    if (end - begin > resolution.gap_max) part(begin, end, resolution.parts, instants);
   };
   if (fails_always(samples[key_points.uncertain])) return instants;
   if (is_uncertain(samples[key_points.uncertain])) refine(key_points.uncertain);
@@ -53,9 +65,10 @@ std::optional<FailureProbability> find_failure_probability(
     const Scenario& scenario, const protocols::ProtocolSpec& spec, const RunOptions& options,
     const Expectation& property, sim::Time violated_at,
     const ContinuationOptions& continuation_options) {
+  const Resolution resolution = resolution_of(scenario, violated_at);
   std::vector<FailureRate> samples;
   std::vector<sim::Time> instants = {sim::Time{}};
-  part(sim::Time{}, violated_at, kInstantsFirst, instants);
+  part(sim::Time{}, violated_at, resolution.first_parts, instants);
   instants.push_back(violated_at);
   while (!instants.empty()) {
     for (const FailureRate& sample :
@@ -65,7 +78,7 @@ std::optional<FailureProbability> find_failure_probability(
     }
     std::ranges::sort(samples, {}, &FailureRate::from);
     if (!fails_always(samples.back())) return std::nullopt;
-    instants = instants_between(samples);
+    instants = instants_between(samples, resolution);
   }
   const KeyPoints key_points(samples);
   const FailureRate uncertain = samples[key_points.uncertain];

@@ -19,8 +19,8 @@ struct FailureProbability {
 
 /// Samples the failure rate at instants up to `violated_at`, by which the run had violated
 /// `property`. Samples are evenly spaced at first, then refined around the key points down to one
-/// millisecond. The rate need not be monotonic. Returns nullopt if the failure was not certain by
-/// `violated_at` or the search was cut short.
+/// millisecond, or a sixteenth of the time for unmodified servers. The rate need not be monotonic.
+/// Returns nullopt if the failure was not certain by `violated_at` or the search was cut short.
 std::optional<FailureProbability> find_failure_probability(
     const Scenario& scenario, const protocols::ProtocolSpec& spec, const RunOptions& options,
     const Expectation& property, sim::Time violated_at,

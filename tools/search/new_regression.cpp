@@ -2,11 +2,16 @@
 
 #include <algorithm>
 #include <map>
+#include <nlohmann/json.hpp>
 #include <optional>
 #include <set>
 #include <vector>
 
+#include "tools/deploy/deployment.hpp"
+#include "tools/deploy/deployment_protocol.hpp"
+#include "tools/deploy/program_files.hpp"
 #include "tools/run/regression_conditions.hpp"
+#include "tools/support/json.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -18,6 +23,9 @@ constexpr std::size_t kFaultsMax = 4;             // with more faults, no single
 // an edit reduces the failure rate to a tenth, the chance of missing the bug is 1 in 7; at a
 // quarter, it is below 1 in 100.
 constexpr std::uint64_t kFailuresDue = 20;
+// Runs of unmodified servers take seconds, so there are fewer of them.
+constexpr std::uint64_t kServerNeighboursMax = 8;
+constexpr std::uint64_t kServerFailuresDue = 5;
 
 // Returns the run's roles, rarest first: the presence of a leader is more informative than that of
 // a follower. Returns an empty list if no node ever changed its role.
@@ -61,7 +69,8 @@ Neighbours probe_neighbours(const Scenario& kept,
                             const RunFirstSeed& run) {
   Neighbours neighbours;
   std::uint64_t events = 0;
-  for (std::uint64_t k = 1; k <= kNeighboursMax && events < kEventsMax; ++k) {
+  const std::uint64_t most = kept.protocol == kDeployment ? kServerNeighboursMax : kNeighboursMax;
+  for (std::uint64_t k = 1; k <= most && events < kEventsMax; ++k) {
     const Scenario near = regression_variation(kept, k);
     const RunResult result = run(near);
     events += result.event_count;
@@ -139,6 +148,9 @@ std::string name_of(const std::string& protocol, const std::string& what) {
 Scenario guard_against(const RunResult& failure, const Scenario& run) {
   Scenario out = run;
   out.expect = {};
+  const bool has_servers = run.protocol == kDeployment;
+  const std::string system = has_servers ? Deployment(run.settings).groups[0].name : run.protocol;
+  if (has_servers) out.settings[kBinariesSetting] = compact_json(binary_hashes(run.settings));
   RegressionGuard& guards = out.guards.emplace();
   ExpectedResult any;
   any.is_any = true;
@@ -146,15 +158,17 @@ Scenario guard_against(const RunResult& failure, const Scenario& run) {
   if (failure.verdict == RunVerdict::broken) {
     guards.breaks = kBrokenRun;
     out.about = failure.failure->text();
-    out.name = name_of(out.protocol, out.about);
+    out.name = name_of(system, out.about);
     return out;
   }
   const CheckResult& broken = *failure.leading_check();
   guards.breaks = broken.name;
-  out.name = name_of(out.protocol, broken.title);
+  out.name = name_of(system, broken.title);
   out.about = broken.property ? broken.title : broken.name + ": " + broken.title;
   out.checks = {broken.check};
-  if (broken.property) {
+  if (has_servers) {  // Their properties are always checked.
+    if (!broken.property) out.checks.emplace_back().kind = Check::Kind::properties;
+  } else if (broken.property) {
     out.checks.front().kind = Check::Kind::property;
     out.checks.front().name = broken.name;
   }
@@ -176,7 +190,8 @@ std::optional<Scenario> new_regression(const Scenario& run, const RunFirstSeed& 
   guards.reached = choose(failure_conditions, neighbours);
   const std::uint64_t failed = neighbours.failed.size() + 1;
   const std::uint64_t reached = neighbours.passed.size() + failed;
-  guards.runs = (kFailuresDue * reached + failed - 1) / failed;
+  const std::uint64_t due = run.protocol == kDeployment ? kServerFailuresDue : kFailuresDue;
+  guards.runs = (due * reached + failed - 1) / failed;
   return regression;
 }
 

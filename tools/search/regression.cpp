@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "tools/deploy/deployment_protocol.hpp"
 #include "tools/run/regression_conditions.hpp"
 #include "tools/search/watchdog.hpp"
 
@@ -9,7 +10,8 @@ namespace ordeal::tools {
 
 bool has_failed(const RunResult& result) {
   if (result.verdict == RunVerdict::violation) return true;
-  return result.failure && result.failure->kind != sim::FailureKind::script;
+  return result.failure && result.failure->kind != sim::FailureKind::script &&
+         result.failure->kind != sim::FailureKind::spin;
 }
 
 namespace {
@@ -66,6 +68,8 @@ Scenario regression_variation(const Scenario& regression, std::uint64_t k) {
   if (k == 0) return near;
   near.seeds = {k, k};
   near.randomness = sim::Randomness::drawn;
+  // The faults must keep their durations relative to the timeouts of unmodified servers.
+  if (near.protocol == kDeployment) return near;
   if (k % 3 == 1) near = at_pace(std::move(near), 2, 1);
   if (k % 3 == 2) near = at_pace(std::move(near), 1, 2);
   return with_more_clients(std::move(near), static_cast<int>(k / 3 % 3),
@@ -73,7 +77,9 @@ Scenario regression_variation(const Scenario& regression, std::uint64_t k) {
 }
 
 RegressionResult replay_regression(const Scenario& regression, const RunFirstSeed& run) {
-  const std::uint64_t most = 1'000 + 20 * regression.guards->runs;
+  const std::uint64_t most = regression.protocol == kDeployment
+                                 ? 4 * regression.guards->runs
+                                 : 1'000 + 20 * regression.guards->runs;
   RegressionResult replay;
   replay.scenario = regression;
   bool is_answered = false;
@@ -82,6 +88,10 @@ RegressionResult replay_regression(const Scenario& regression, const RunFirstSee
     const Scenario near = regression_variation(regression, replay.runs);
     const RunResult result = run(near);
     ++replay.runs;
+    if (result.failure && result.failure->kind == sim::FailureKind::spin) {
+      replay.missing = result.failure->message;
+      return replay;
+    }
     if (has_failed(result)) {
       replay.regression_status = RegressionStatus::fails;
       replay.is_variation = replay.runs != 1;

@@ -78,6 +78,11 @@ bool RunMinimizer::shrink() {
   return false;
 }
 
+void RunMinimizer::remove_unnecessary_items() {
+  const auto remove = [this](Part part) { return remove_items(part); };
+  while (std::ranges::count_if(kAllParts, remove) > 0) continue;
+}
+
 // Replaces the scenario with the first of `count` candidates that reproduces the violation. Returns
 // false if none does.
 bool RunMinimizer::accept(std::uint64_t count, const CandidateRunner::Make& make,

@@ -26,6 +26,8 @@ class RunMinimizer {
   /// Shrinks until nothing can be removed or `runner` is over. Returns true if the result is
   /// minimal: removing any single fault, step or override was tried and eliminates the violation.
   bool shrink();
+  /// Like shrink(), but only removes faults, steps and overrides.
+  void remove_unnecessary_items();
 
   const Scenario& scenario() const { return scenario_; }
   const RunRecord& record() const { return record_; }

@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <tuple>
 
+#include "tools/deploy/deployment_protocol.hpp"
 #include "tools/run/programs.hpp"
 #include "tools/search/explicit_run.hpp"
 #include "tools/search/run_minimizer.hpp"
+#include "tools/search/server_shrink.hpp"
 #include "tools/search/simplify.hpp"
 #include "tools/search/small_cluster_search.hpp"
 
@@ -148,7 +150,11 @@ std::optional<ShrinkResult> shrink(const Scenario& run, const protocols::Protoco
   expecting.randomized_settings.clear();
   std::string& what = expecting.expect.violation_name;
   if (!what.empty() && what != property.code) what = property.check;
-  CandidateRunner runner(spec, property, options.limits);
+  const bool has_servers = run.protocol == kDeployment;
+  CandidateRunner::Limits limits = options.limits;
+  if (has_servers) limits.runs_max = std::min(limits.runs_max, kServerShrinkRunsMax);
+  CandidateRunner runner(spec, property, limits);
+  if (has_servers) return shrink_server_run(runner, expecting, options);
   Search search(runner, expecting, options);
   search.go();
   return search.best();

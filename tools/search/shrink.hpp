@@ -7,7 +7,7 @@ namespace ordeal::tools {
 
 /// A counterexample found by shrink(), and the cost of the search.
 struct ShrinkResult {
-  Scenario scenario;  ///< has no randomness; independent of the seed
+  Scenario scenario;  ///< has no randomness, unless it has node groups
   RunRecord record;   ///< the result of running `scenario`
   /// True if removing any single fault, step or override was tried and eliminates the violation.
   bool is_minimal = false;
@@ -28,6 +28,7 @@ struct ShrinkOptions {
 /// randomness, removes unnecessary parts and rounds the remaining times. Returns nullopt if no such
 /// scenario reproduced the violation within the limits. An availability violation counts only if it
 /// depends on faults (see CandidateRunner::first()).
+/// A run with node groups is shrunk by shrink_server_run() instead.
 /// REQUIRES: `failure` is the record of `run`, and its verdict is a violation.
 std::optional<ShrinkResult> shrink(const Scenario& run, const protocols::ProtocolSpec& spec,
                                    const RunRecord& failure, const ShrinkOptions& options);

@@ -3,6 +3,7 @@
 #include <sys/time.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <cstdlib>
 #include <cstring>
@@ -55,9 +56,14 @@ void on_alarm(int) {
     seconds_without_event = 0;
     return;
   }
-  if (++seconds_without_event < stall_limit) return;
+  // The tracer has its own watchdog for unmodified servers, which names the thread and needs
+  // longer.
+  constexpr int kServerStallSeconds = 100;
+  const bool has_servers = world->node_count() > 0 && !world->kernel().machine({0}).group.empty();
+  const int limit = has_servers ? std::max(stall_limit, kServerStallSeconds) : stall_limit;
+  if (++seconds_without_event < limit) return;
   report(world->kernel(), sim::FailureKind::livelock,
-         "the code under test ran for " + std::to_string(stall_limit) +
+         "the code under test ran for " + std::to_string(limit) +
              " s of wall-clock time without waiting for anything");
 }
 

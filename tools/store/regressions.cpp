@@ -3,6 +3,7 @@
 #include <system_error>
 #include <utility>
 
+#include "tools/deploy/program_files.hpp"
 #include "tools/scenario/brief.hpp"
 #include "tools/scenario/find_scenario.hpp"
 #include "tools/scenario/load.hpp"
@@ -65,6 +66,7 @@ SavedRegression save_regression(const fs::path& folder, Scenario regression,
   fs::create_directories(folder, error);
   regression.name = free_name(folder, folder_name(regression.name));
   kept.file = folder / (regression.name + ".yaml");
+  regression.settings = settings_for_folder(regression.settings, folder);
   const std::string head = comment(std::exchange(regression.about, "")) + comment(since) +
                            comment("Run it: sim run " + kept.file.string());
   kept.error = write_file_atomically(kept.file, head + brief_text(regression, spec));

@@ -9,6 +9,7 @@
 #include "checkers/formats/write_jsonl.hpp"
 #include "sim/core/hash.hpp"
 #include "sim/trace/trace.hpp"
+#include "tools/deploy/program_files.hpp"
 #include "tools/scenario/print.hpp"
 #include "tools/support/numbers.hpp"
 #include "tools/support/version.hpp"
@@ -34,6 +35,8 @@ Json manifest_of(const Scenario& scenario, const RunToSave& run, const FolderDra
                    {"scenario_hash", sim::digest_text(scenario.hash)},
                    {"overrides", Json::object()}};
   for (const auto& [name, value] : scenario.overrides) manifest["overrides"][name] = value;
+  for (const auto& [name, hash] : binary_hashes(scenario.settings))
+    manifest["binaries"][name] = hash;
   manifest.update(to_json(run.record));
   manifest["files"] = Json::array();
   for (const auto& [name, bytes] : draft.files()) {
@@ -135,7 +138,9 @@ bool RunFolder::finish_events(std::uint64_t digest, bool was_cut_short) {
 }
 
 void RunFolder::keep(const RunToSave& run, bool is_newest) {
-  draft_.write("scenario.yaml", scenario_.resolved);
+  Scenario stored = scenario_;
+  stored.settings = settings_for_folder(stored.settings, path());
+  draft_.write("scenario.yaml", resolved_text(stored));
   draft_.write("report.txt", run.report);
   if (run.history != nullptr) write_history(run, draft_);
   if (run_folder(runs_, scenario_) == path()) preserve_added_files(draft_);
@@ -175,6 +180,7 @@ std::optional<StoredRun> read_run(const fs::path& folder, std::string& problem) 
     stored.events = json.at("events");
     stored.sim = json.at("sim");
     stored.verdict = json.at("verdict");
+    stored.binaries = json.value("binaries", BinaryHashes());
     stored.is_nondeterministic = json.value("determinism", std::string()) ==
                                  determinism_text(protocols::Determinism::nondeterministic);
     if (parse_digest(json.at("digest"), stored.digest) &&

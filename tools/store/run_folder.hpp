@@ -22,6 +22,7 @@
 #include <string>
 #include <vector>
 
+#include "tools/deploy/program_files.hpp"
 #include "tools/run/run.hpp"
 #include "tools/run/run_record.hpp"
 #include "tools/store/events_file.hpp"
@@ -120,6 +121,7 @@ struct StoredRun {
   std::string sim;  ///< the version of `sim` that produced the run
   std::string verdict;
   bool is_nondeterministic = false;  ///< nondeterministic: the same arguments do not reproduce it
+  BinaryHashes binaries;             ///< Empty unless the scenario has node groups.
 
   std::filesystem::path scenario_yaml() const { return folder / "scenario.yaml"; }
   std::filesystem::path history_file() const { return folder / "history.jsonl"; }

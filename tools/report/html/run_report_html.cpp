@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "tools/deploy/deployment_protocol.hpp"
 #include "tools/report/counterexample_text.hpp"
 #include "tools/report/html/charts.hpp"
 #include "tools/report/html/history_report.hpp"
@@ -97,6 +98,22 @@ std::string counterexample_section(const RunHtmlInput& run) {
          "</pre>\n";
 }
 
+// Returns the log of each program, collapsed. Only the end of a long log is included.
+std::string logs_section(const RunResult& result) {
+  constexpr std::size_t kBytesMax = 100'000;
+  std::string out;
+  for (const protocols::NodeLog& log : result.logs) {
+    if (log.text.empty()) continue;
+    const std::string text =
+        log.text.size() <= kBytesMax
+            ? log.text
+            : "...\n" + log.text.substr(log.text.find('\n', log.text.size() - kBytesMax) + 1);
+    out += "<details><summary>" + escaped(log.node) + "</summary><pre class=\"reading\">" +
+           escaped(text) + "</pre></details>\n";
+  }
+  return out.empty() ? out : "<section><h2>Logs</h2>\n" + out + "</section>\n";
+}
+
 // Returns a history diagram for each checker that found a violation.
 std::string operations_of(const RunHtmlInput& run) {
   HistoryDiagramInput diagram{
@@ -119,7 +136,18 @@ FocusPoint focus_point(const RunResult& result) {
   FocusPoint focus{window_of(result, *check).end};
   if (check->property) focus.event = check->property->first_violation_event;
   if (check->report && check->report->culprit) {
-    const checkers::Operation& culprit = result.history.operation(*check->report->culprit);
+    // A busy server loses a write long before the final read shows it, and a diagram cannot hold
+    // both. It then opens at the write.
+    const Window window = window_of(result, *check);
+    const bool opens_early = result.determinism == protocols::Determinism::same_machine &&
+                             window.end - window.begin > std::chrono::seconds(5);
+    const checkers::Operation& culprit = result.history.operation(
+        opens_early && !check->report->witness.empty() ? check->report->witness.front()
+                                                       : *check->report->culprit);
+    if (opens_early) {
+      focus.time = sim::Time(
+          sim::Duration(culprit.is_pending() ? culprit.invoked_ns : culprit.completed_ns));
+    }
     const auto lane =
         std::ranges::find(result.node_names, result.history.process_text(culprit.process));
     if (lane != result.node_names.end()) {
@@ -138,6 +166,7 @@ std::string run_report_html(const RunHtmlInput& run) {
                     std::to_string(run.record.seed) + "</span></h1>\n";
   out += summary_section(run) + space_time_of(run) + counterexample_section(run) + "</section>\n";
   out += operations_of(run) + charts_section({{"", run.scenario, run.result, run.counts}});
+  if (run.scenario.protocol == kDeployment) out += logs_section(run.result);
   out += "<section><h2>Text report</h2>\n<pre class=\"reading\">" + escaped(run.report) +
          "</pre></section>\n<script type=\"application/json\" id=\"run\">" +
          run.space_time.data(run.scenario, run.spec, run.result) + "</script>\n";

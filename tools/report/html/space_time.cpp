@@ -6,6 +6,7 @@
 #include <unordered_map>
 
 #include "checkers/history/describe.hpp"
+#include "sim/net/segment.hpp"
 #include "tools/run/operation_cells.hpp"
 #include "tools/run/run_record.hpp"
 #include "tools/support/printable.hpp"
@@ -22,6 +23,11 @@ std::int64_t nanoseconds(sim::Time time) { return time.time_since_epoch().count(
 bool is_drawn(sim::EventKind kind) {
   using enum sim::EventKind;
   return kind != timer && kind != wake && kind != disk && kind != failpoint && kind != operation;
+}
+
+bool is_bare_ack(const sim::TraceEvent& event) {
+  return event.payload && event.payload.holds<sim::Segment>() &&
+         event.payload.get<sim::Segment>().kind == sim::SegmentKind::ack;
 }
 
 bool is_node(const Scenario& scenario, const std::string& name) {
@@ -173,11 +179,22 @@ Json faults_of(const RunResult& result, std::int64_t from, std::int64_t to) {
 
 bool SpaceTime::is_full() const { return is_over_ && events_.size() >= kKeptMax; }
 
+// Returns the position in `events_` of the event with this trace index, if it is kept.
+std::optional<std::size_t> SpaceTime::position_of(std::uint64_t index) const {
+  const auto found = std::ranges::lower_bound(events_, index, {}, &Kept::index);
+  if (found == events_.end() || found->index != index) return std::nullopt;
+  return static_cast<std::size_t>(found - events_.begin());
+}
+
 void SpaceTime::add(std::uint64_t index, const sim::TraceEvent& event) {
-  all_ = index;
+  const bool is_skipped = is_sparse_ && (!is_drawn(event.kind) || is_bare_ack(event));
+  const std::uint64_t cause = is_sparse_ ? stand_ins_[event.cause] : event.cause;
+  if (is_sparse_) stand_ins_.push_back(is_skipped ? cause : index);
+  if (is_skipped) return;
+  all_ = is_sparse_ ? all_ + 1 : index;
   is_over_ = event.time > focus_.time;
   if (is_full()) return;
-  events_.push_back({index, event});
+  events_.emplace_back(Kept{index, event}).event.cause = cause;
   if (!is_over_ && events_.size() > kKeptBeforeMax) drop_oldest();
 }
 
@@ -250,13 +267,12 @@ const sim::TraceEvent* SpaceTime::focus_event() const {
 
 std::vector<SpaceTime::Arrow> SpaceTime::last_arrows(std::size_t most) const {
   if (events_.empty()) return {};
-  const std::uint64_t first = events_.front().index;
   std::set<std::size_t> causes;  // Indices into `events_`, including the focus event.
   std::set<sim::NodeId> lanes;
   for (std::size_t position = focus_event_index(); causes.insert(position).second;) {
     const sim::TraceEvent& event = events_[position].event;
     lanes.insert(event.node);
-    if (event.cause >= first) position = event.cause - first;
+    position = position_of(event.cause).value_or(position);
   }
   std::vector<Arrow> arrows;
   std::size_t others = 0;
@@ -278,11 +294,11 @@ std::vector<SpaceTime::Arrow> SpaceTime::last_arrows(std::size_t most) const {
 // itself are ignored.
 std::optional<SpaceTime::Arrow> SpaceTime::arrow_to(std::size_t position) const {
   const sim::TraceEvent& event = events_[position].event;
-  const std::uint64_t first = events_.front().index;
+  const std::optional<std::size_t> cause = position_of(event.cause);
   const bool is_lost = event.kind == sim::EventKind::drop;
   const bool is_end = is_lost || event.kind == sim::EventKind::deliver;
-  if (!is_end || event.cause < first || event.node == event.peer) return {};
-  return Arrow{events_[event.cause - first].event.time,
+  if (!is_end || !cause || event.node == event.peer) return {};
+  return Arrow{events_[*cause].event.time,
                event.time,
                event.peer,
                event.node,
@@ -302,12 +318,11 @@ std::string SpaceTime::data(const Scenario& scenario, const protocols::ProtocolS
   std::size_t count = 0, focus = 0;
   for (std::size_t i = 0; i < events_.size(); ++i) {
     const auto& [index, event] = events_[i];
-    const std::uint64_t first = events_.front().index;
-    const std::size_t cause = event.cause < first ? 0 : shown[event.cause - first];
+    const std::optional<std::size_t> position = position_of(event.cause);
+    const std::size_t cause = position ? shown[*position] : 0;
     shown[i] = cause;
     if (!is_drawn(event.kind)) continue;
-    const bool is_damaged =
-        event.cause >= first && differ(event, events_[event.cause - first].event);
+    const bool is_damaged = position && differ(event, events_[*position].event);
     columns.add(index, event, cause == 0 ? 0 : count + 1 - cause, is_damaged);
     shown[i] = ++count;
     if (i <= focus_index) focus = count - 1;

@@ -26,7 +26,10 @@ struct FocusPoint {
 /// cut to 50,000 events, of which at most 40,000 precede the focus point.
 class SpaceTime {
  public:
-  explicit SpaceTime(const FocusPoint& focus) : focus_(focus) {}
+  /// If `is_sparse`, events that are not drawn and bare TCP acknowledgments are neither kept nor
+  /// counted. They are most of the events of unmodified servers.
+  explicit SpaceTime(const FocusPoint& focus, bool is_sparse = false)
+      : focus_(focus), is_sparse_(is_sparse) {}
 
   /// Adds the next event of the trace.
   void add(std::uint64_t index, const sim::TraceEvent& event);
@@ -88,11 +91,16 @@ class SpaceTime {
   };
 
   bool is_full() const;
+  std::optional<std::size_t> position_of(std::uint64_t index) const;
   std::size_t focus_event_index() const;
   std::optional<Arrow> arrow_to(std::size_t position) const;
   void drop_oldest();
 
   FocusPoint focus_;
+  bool is_sparse_;
+  // If sparse: for each trace index, the event itself or, if it was skipped, its nearest other
+  // cause.
+  std::vector<std::uint64_t> stand_ins_ = {0};
   std::deque<Kept> events_;
   std::uint64_t all_ = 0;
   bool is_over_ = false;        // The focus point has passed.

@@ -50,7 +50,7 @@ function loggedEventsAt(lane, event) {
     const i = loggedEvents[lane][k];
     if (kindOf(i) === "crash") break;
     const type = typeOf(textOf(i));
-    if (!latest.has(type)) latest.set(type, i);
+    if (!latest.has(type) && !isLog(i)) latest.set(type, i);
   }
   return Array.from(latest.values());
 }
@@ -69,6 +69,11 @@ function addStatesAt(event) {
       run.texts[state.textId - 1].split("\n").forEach((each) => stateRow(cell, each));
     }
     loggedEventsAt(index, event).forEach((i) => add(cell, "span", textOf(i), i === event ? "new" : ""));
+    const logged = lowerBound(logEvents[index], event + 1);
+    logEvents[index].slice(Math.max(0, logged - 4), logged).forEach((i) => {
+      add(cell, "a", seconds(at[i]) + "  " + logLineOf(i), i === event ? "new" : "").href =
+        "#e=" + number[i];
+    });
   });
 }
 

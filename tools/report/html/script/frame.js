@@ -32,6 +32,7 @@ function drawNow() {
   drawFaults(viewport);
   lanes.forEach((lane, i) => drawLane(viewport, lane, i));
   drawMessages(viewport);
+  drawLogs(viewport);
   drawClocks(viewport);
   drawCuts(viewport);
   drawEvents(viewport);

@@ -63,6 +63,24 @@ function drawLane(viewport, lane, index) {
     if (one.lane === index && isVisible(one)) drawOperation(viewport, lane, one);
   });
 }
+// Writes log lines below their lanes. Each line is cut off where the next one begins, and a line
+// without room is skipped.
+function drawLogs(viewport) {
+  const kColumnsMin = 24;
+  logEvents.forEach((events, index) => {
+    if (lanes[index].isHidden || run.lanes[index].client) return;
+    const shown = [];
+    for (let k = lowerBound(events, eventAt(viewport.from)); at[events[k]] <= viewport.to; ++k) {
+      const x = xOf(at[events[k]]), last = shown[shown.length - 1];
+      if (!last || x - last.x >= kColumnsMin * kColumn) shown.push({ x, text: logLineOf(events[k]) });
+    }
+    shown.forEach(({ x, text }, k) => {
+      const most = k + 1 < shown.length ? Math.floor((shown[k + 1].x - x) / kColumn) - 1 : Infinity;
+      drawOutlinedText(text.length > most ? text.slice(0, most - 1) + "\u2026" : text, x,
+        lanes[index].middle + 14, colors.ink);
+    });
+  });
+}
 function drawClocks(viewport) {
   clocks.forEach((readings, index) => readings.forEach((reading) => {
     const isVisible = reading.from <= viewport.to && reading.to >= viewport.from;

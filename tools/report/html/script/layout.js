@@ -77,6 +77,8 @@ function nameButton(i, middle) {
 }
 function placeLanes(top) {
   const names = figure.querySelector(".lane-names");
+  const longest = Math.max(...run.lanes.map(({ name }) => name.length));
+  names.style.width = Math.min(140, Math.max(62, 7.3 * longest + 18)) + "px";
   height = top;
   order.forEach((i) => {
     const tall = run.lanes[i].client ? 36 : 56;

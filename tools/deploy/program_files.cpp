@@ -1,0 +1,116 @@
+#include "tools/deploy/program_files.hpp"
+
+#include <fstream>
+#include <functional>
+#include <nlohmann/json.hpp>
+#include <set>
+#include <sstream>
+
+#include "sim/core/hash.hpp"
+#include "sim/trace/trace.hpp"
+#include "tools/deploy/deployment.hpp"
+#include "tools/exec/launcher.hpp"
+#include "tools/support/json.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+// Calls `visit` with each command line in `json`.
+void visit_command_lines(Json& json, const std::function<void(Json&)>& visit) {
+  if (!json.is_structured()) return;
+  for (const auto& [key, value] : json.items()) {
+    const bool is_command_line = (key == "command" || key == "setup") && value.is_array();
+    is_command_line ? visit(value) : visit_command_lines(value, visit);
+  }
+}
+
+// Returns `settings` after `visit` has seen, and possibly changed, each of their command lines.
+protocols::Settings with_command_lines(protocols::Settings settings,
+                                       const std::function<void(Json&)>& visit) {
+  if (!settings.contains(kGroupsSetting)) return settings;
+  for (const char* name : {kGroupsSetting, kClientSetting}) {
+    if (!settings.contains(name)) continue;
+    Json json = Json::parse(settings[name]);
+    visit_command_lines(json, visit);
+    settings[name] = compact_json(json);
+  }
+  return settings;
+}
+
+bool is_regular(const std::string& path) {
+  std::error_code ignored;
+  return std::filesystem::is_regular_file(path, ignored);
+}
+
+// Returns the file that a node executes for `name`, or `name` if there is none.
+std::string program_path(const std::string& name) {
+  if (is_regular(name)) return name;
+  const Arguments arguments = {name};
+  return Launcher({arguments}).command(arguments, {}).arguments.front();
+}
+
+std::uint64_t fold_file(std::uint64_t hash, const std::string& path) {
+  std::ifstream file(path, std::ios::binary);
+  std::string chunk(1 << 16, '\0');
+  while (file.read(chunk.data(), std::ssize(chunk)).gcount() > 0) {
+    hash =
+        sim::fold(hash, sim::hash_bytes({chunk.data(), static_cast<std::size_t>(file.gcount())}));
+  }
+  return hash;
+}
+
+}  // namespace
+
+BinaryHashes binary_hashes(const protocols::Settings& settings) {
+  std::set<std::string> seen;
+  std::map<std::string, std::uint64_t> hashes;
+  const auto add = [&](const std::string& path) {
+    if (!is_regular(path) || !seen.insert(path).second) return;
+    std::uint64_t& hash = hashes[std::filesystem::path(path).filename()];
+    hash = fold_file(hash, path);
+  };
+  with_command_lines(settings, [&](const Json& line) {
+    const Arguments arguments = line;
+    add(program_path(arguments.front()));
+    for (std::size_t i = 1; i < arguments.size(); ++i) {
+      add(arguments[i]);
+      if (arguments[i - 1] != "-c" || !arguments.front().ends_with("sh")) continue;
+      std::istringstream script(arguments[i]);
+      for (std::string word; script >> word;) add(program_path(word));
+    }
+  });
+  BinaryHashes texts;
+  for (const auto& [name, hash] : hashes) texts[name] = sim::digest_text(hash);
+  return texts;
+}
+
+std::string changed_binaries_text(const BinaryHashes& recorded,
+                                  const protocols::Settings& settings) {
+  const BinaryHashes current = binary_hashes(settings);
+  std::string text;
+  for (const auto& [name, hash] : recorded) {
+    const std::string now = current.contains(name) ? current.at(name) : "missing";
+    if (now != hash) text += (text.empty() ? "" : ", ") + name + " (now " + now + ')';
+  }
+  return text;
+}
+
+std::string relative_file(const std::filesystem::path& file, const std::filesystem::path& folder) {
+  namespace fs = std::filesystem;
+  std::error_code error;
+  const fs::path here = fs::current_path(error);
+  const fs::path parent = fs::proximate((here / file).parent_path(), here / folder, error);
+  return error ? file : (parent / file.filename()).lexically_normal();
+}
+
+protocols::Settings settings_for_folder(protocols::Settings settings,
+                                        const std::filesystem::path& folder) {
+  return with_command_lines(std::move(settings), [&](Json& line) {
+    for (Json& argument : line) {
+      const std::string path = argument;
+      if (!path.starts_with('/') && is_regular(path)) argument = relative_file(path, folder);
+    }
+  });
+}
+
+}  // namespace ordeal::tools

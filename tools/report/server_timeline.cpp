@@ -1,0 +1,86 @@
+#include "tools/report/server_timeline.hpp"
+
+#include <algorithm>
+
+#include "sim/net/segment.hpp"
+#include "tools/deploy/deployment_state.hpp"
+#include "tools/support/numbers.hpp"
+
+namespace ordeal::tools {
+
+ServerTimeline::ServerTimeline(const RunResult& result, const Window& window)
+    : result_(result), window_{window.begin - std::chrono::seconds(1), window.end} {
+  for (const sim::FaultRecord& fault : result.faults) {
+    if (fault.affected_any_node && fault.began <= window.begin) window_.begin = fault.began;
+  }
+}
+
+void ServerTimeline::add(const sim::TraceEvent& event) {
+  if (event.time < window_.begin || event.time > window_.end) return;
+  if (event.kind == sim::EventKind::fault) return add_entry(event, event.label);
+  if (!event.payload) return;
+  if (event.payload.holds<Log>()) return add_entry(event, event.payload.get<Log>().line);
+  if (event.payload.holds<sim::Segment>() && event.node != event.peer) add_segment(event);
+}
+
+// `event.node` is the receiver. The ephemeral port is left out, so that retries have the same text.
+void ServerTimeline::add_segment(const sim::TraceEvent& event) {
+  using enum sim::SegmentKind;
+  const sim::Segment& segment = event.payload.get<sim::Segment>();
+  const bool is_lost = event.kind == sim::EventKind::drop;
+  if (event.kind != sim::EventKind::deliver && !(is_lost && segment.kind == syn)) return;
+  if (segment.kind == ack || segment.kind == syn_ack) return;
+  const std::string from = "<- " + result_.node_names[event.peer.value] + ' ';
+  if (segment.kind == bytes || segment.kind == datagram) {
+    return add_entry(event, from + event.payload.text({&result_.node_names}), true);
+  }
+  const std::uint16_t port =
+      segment.kind == syn ? segment.port : std::min(segment.port, segment.source_port);
+  add_entry(event, from + std::string(event.payload.type().name) + ", port " +
+                       std::to_string(port) + (is_lost ? ", lost" : ""));
+}
+
+void ServerTimeline::add_entry(const sim::TraceEvent& event, std::string text, bool is_data) {
+  constexpr std::ptrdiff_t kDataMax = 4;
+  constexpr std::size_t kColumns = 160;
+  if (text.size() > kColumns) {
+    std::size_t end = kColumns;
+    while (end > 0 && (text[end] & 0xc0) == 0x80) --end;  // Do not split a UTF-8 sequence.
+    text.replace(end, std::string::npos, " ...");
+  }
+  Entry entry{event.time, event.node == sim::kNoNode ? "" : result_.node_names[event.node.value],
+              std::move(text), is_data};
+  if (event.kind == sim::EventKind::fault) entry.node = "fault";
+  const auto recent =
+      entries_.end() - std::min<std::ptrdiff_t>(std::ssize(entries_), kTimelineLinesMax);
+  const auto same = std::find_if(recent, entries_.end(), [&](const Entry& other) {
+    return !is_data && other.node == entry.node && other.text == entry.text;
+  });
+  if (same != entries_.end()) return void(++same->count);
+  if (is_data && data_count_++ >= kDataMax) {
+    auto oldest = entries_.end();
+    for (std::ptrdiff_t seen = 0; seen < kDataMax;) seen += (--oldest)->is_data;
+    entries_.erase(oldest);
+  }
+  entries_.push_back(std::move(entry));
+}
+
+protocols::Diagnostic ServerTimeline::diagnostic() const {
+  constexpr std::size_t kLast = 8;
+  constexpr std::size_t kFirst = kTimelineLinesMax - kLast - 1;
+  std::size_t width = 0;
+  for (const Entry& entry : entries_) width = std::max(width, entry.node.size());
+  std::vector<std::string> lines;
+  for (const Entry& entry : entries_) {
+    lines.push_back(sim::seconds_text(entry.time.time_since_epoch()) + "  " +
+                    padded(entry.node, width) + "  " + entry.text +
+                    (entry.count == 1 ? "" : " (" + counted(entry.count, "time") + ')'));
+  }
+  if (lines.size() > kTimelineLinesMax) {
+    lines[kFirst] = "... " + counted(lines.size() - kFirst - kLast, "line") + " omitted";
+    lines.erase(lines.begin() + kFirst + 1, lines.end() - kLast);
+  }
+  return {"Logs and connections", lines};
+}
+
+}  // namespace ordeal::tools
