@@ -47,6 +47,7 @@ ProgressLine::~ProgressLine() {
 void show_progress_line(const sim::World& world) {
   if (!live.on) return;
   const std::int64_t now_ms = world.now().time_since_epoch().count() / 1'000'000;
+  live.whole_ms = std::max(live.whole_ms, now_ms);  // A recovery check extends the run.
   const int tenths = static_cast<int>(now_ms * 10 / live.whole_ms);
   if (!live.rewrites && tenths == live.tenths_printed && live.shown) return;
   live.tenths_printed = tenths;

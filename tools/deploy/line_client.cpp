@@ -3,6 +3,7 @@
 #include "sim/sync.hpp"
 #include "tools/deploy/deployment_state.hpp"
 #include "tools/exec/exec_protocol.hpp"
+#include "tools/support/exit_code.hpp"
 #include "tools/workload/commands.hpp"
 #include "tools/workload/line_protocol.hpp"
 #include "tools/workload/workload_spec.hpp"
@@ -82,6 +83,10 @@ class LineClient final : public protocols::Client {
       return parse_response(operation, invocation.function, std::exchange(responses_, {}).front());
     }
     if (!status_) return Outcome::in_doubt("timeout");
+    if (!state_->deployment().client_urls.empty() &&
+        status_->code == static_cast<int>(ExitCode::usage)) {
+      state_->fail_to_start(machine_, "the built-in driver cannot run");
+    }
     machine_.sleep(std::chrono::milliseconds(100));  // Starting a program is expensive; back off.
     return Outcome::in_doubt("the client ended with " + status_->text());
   }

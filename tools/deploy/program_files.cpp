@@ -19,7 +19,8 @@ namespace {
 void visit_command_lines(Json& json, const std::function<void(Json&)>& visit) {
   if (!json.is_structured()) return;
   for (const auto& [key, value] : json.items()) {
-    const bool is_command_line = (key == "command" || key == "setup") && value.is_array();
+    const bool is_command_line =
+        (key == "command" || key == "setup" || key == "state") && value.is_array();
     is_command_line ? visit(value) : visit_command_lines(value, visit);
   }
 }

@@ -11,6 +11,12 @@ constexpr sim::Duration kRecoveryTick = std::chrono::milliseconds(50);
 constexpr sim::Duration kReadingInterval = std::chrono::seconds(1);
 constexpr std::size_t kStateBytesMax = 64 << 20;
 
+std::string wait_text(sim::Duration span) {
+  constexpr std::chrono::hours kHour(1);
+  return span % kHour == sim::Duration::zero() ? std::to_string(span / kHour) + 'h'
+                                               : sim::duration_text(span);
+}
+
 }  // namespace
 
 RecoveryCheck::RecoveryCheck(const protocols::Cluster& cluster, Report report)
@@ -65,8 +71,7 @@ sim::Duration RecoveryCheck::pause_servers() {
     world_.kill({id});
   }
   for (const sim::NodeId node : servers_) {
-    state_->log(world_.node(node),
-                "[sim] recovery check: paused for " + sim::duration_text(after_));
+    state_->log(world_.node(node), "[sim] recovery check: paused for " + wait_text(after_));
     world_.pause(node);
   }
   return then(&RecoveryCheck::resume_servers, after_);
@@ -186,9 +191,8 @@ RecoveryCheck::Violation RecoveryCheck::unreadable(const Replica& replica,
 }
 
 std::optional<RecoveryCheck::Violation> RecoveryCheck::violation_in(const Group& group) const {
-  const std::string when = has_restarted_
-                               ? " after a clean restart"
-                               : ", " + sim::duration_text(after_) + " after the last write";
+  const std::string when = has_restarted_ ? " after a clean restart"
+                                          : ", " + wait_text(after_) + " after the last write";
   const Replica& first = group.replicas.front();
   for (const Replica& replica : group.replicas) {
     const Reading& expected = has_restarted_ ? replica.before_restart : *first.latest;
