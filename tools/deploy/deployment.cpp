@@ -18,8 +18,8 @@ Probe probe_of(const Json& json) {
           json.value("command", Arguments())};
 }
 
-Recovery recovery_of(const Json& json) {
-  Recovery recovery;
+RecoveryOptions recovery_of(const Json& json) {
+  RecoveryOptions recovery;
   recovery.state = json.value("state", Arguments());
   if (json.contains("after")) sim::parse_duration(json["after"], recovery.after);
   if (json.contains("within")) sim::parse_duration(json["within"], recovery.within);

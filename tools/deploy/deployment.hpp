@@ -29,7 +29,7 @@ struct Probe {
 };
 
 /// The options of the recovery check; see recovery_check.hpp.
-struct Recovery {
+struct RecoveryOptions {
   Arguments state;  ///< Prints the state of the server on the node where it runs.
   sim::Duration after = std::chrono::hours(3);  ///< The time between the last write and the check.
   sim::Duration within = std::chrono::minutes(1);  ///< The time that replicas get to converge.
@@ -54,7 +54,7 @@ struct NodeGroup {
   std::optional<sim::Duration> restart;
   std::string stop_signal = "SIGTERM";
   std::vector<std::string> packages;  ///< The Debian packages that provide the programs.
-  std::optional<Recovery> recovery;
+  std::optional<RecoveryOptions> recovery;
 };
 
 struct Deployment {
