@@ -5,7 +5,8 @@ about: >-
   Needs Redis 8.8.0 first on PATH (conda-forge: redis-server=8.8.0). The master forgets the id of
   an idempotent XADD after a second and rightly stores a later XADD with that id. A replica that
   was held back, and the replay of the log, decide again by their own clock and drop the entry.
-  The controls pass: remove "IDMP p {key}", or remove hold_back and write restart: false.
+  Without hold_back, the two still differ, by fewer entries. Two controls pass: remove
+  "IDMP p {key}", or set stream-idmp-duration to 100, so that no id is reused after its window.
 nodes:
   - name: redis
     count: 2
