@@ -187,8 +187,7 @@ set_target_properties(ordeal_cli PROPERTIES
 target_link_libraries(ordeal_cli PRIVATE ordeal::tools ordeal_flags)
 install(TARGETS ordeal_cli COMPONENT program)
 
-# For the preset edit. Only the protocols are compiled differently from the release build, so ccache shares
-# the other libraries between the two.
+# For the preset edit. Only the protocols are compiled differently from the release build.
 if(ORDEAL_FAST_EDIT)
   # ccache cannot cache files that use a precompiled header, and would only add its preprocessing time.
   set_target_properties(ordeal_protocols PROPERTIES UNITY_BUILD OFF CXX_COMPILER_LAUNCHER "")
