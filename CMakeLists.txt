@@ -194,8 +194,8 @@ if(ORDEAL_FAST_EDIT)
   target_compile_options(ordeal_protocols PRIVATE -O0)
   file(GLOB shared_headers CONFIGURE_DEPENDS protocols/api/*.hpp protocols/lib/*.hpp)
   target_precompile_headers(ordeal_protocols PRIVATE ${shared_headers})
-  # A thin archive refers to its objects instead of copying them.
-  set(CMAKE_CXX_ARCHIVE_CREATE "<CMAKE_AR> qcT <TARGET> <LINK_FLAGS> <OBJECTS>")
+  # A thin archive refers to its objects instead of copying them. S leaves the index to ranlib.
+  set(CMAKE_CXX_ARCHIVE_CREATE "<CMAKE_AR> qcST <TARGET> <LINK_FLAGS> <OBJECTS>")
   include(CheckLinkerFlag)
   foreach(linker IN ITEMS mold lld gold)
     check_linker_flag(CXX -fuse-ld=${linker} ORDEAL_HAS_${linker})
