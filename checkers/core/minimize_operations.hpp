@@ -15,7 +15,8 @@ namespace ordeal::checkers {
 //
 // Preserves the order of the ids. The result is 1-minimal (no single operation can be removed)
 // unless may_try() returned false and ended the search early. Never calls reproduces() with an
-// empty set. REQUIRES: reproduces(ids).
+// empty set.
+// REQUIRES: reproduces(ids) is true.
 template <class Reproduces, class MayTry>
 std::vector<OperationId> minimize_operations(std::vector<OperationId> ids,
                                              const Reproduces& reproduces, const MayTry& may_try) {

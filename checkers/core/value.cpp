@@ -60,7 +60,7 @@ std::uint32_t ListStore::add(std::span<const Value> elements, std::size_t spare)
   static_assert(kShortMax * 16 <= kChunkElements, "little of a chunk stays unused");
   const std::uint32_t id = next_id();
   if (elements.size() > kShortMax) {
-    places_.push_back({static_cast<std::uint32_t>(chunks_.size()), 0, kDedicatedChunk});
+    locations_.push_back({static_cast<std::uint32_t>(chunks_.size()), 0, kDedicatedChunk});
     chunks_.emplace_back(elements.begin(), elements.end());
     return id;
   }
@@ -72,21 +72,21 @@ std::uint32_t ListStore::add(std::span<const Value> elements, std::size_t spare)
     chunks_.emplace_back().reserve(std::max(usual, slot_capacity));
   }
   std::vector<Value>& chunk = chunks_[*open_];
-  places_.push_back({*open_, static_cast<std::uint16_t>(chunk.size()),
-                     static_cast<std::uint16_t>(elements.size())});
+  locations_.push_back({*open_, static_cast<std::uint16_t>(chunk.size()),
+                        static_cast<std::uint16_t>(elements.size())});
   chunk.insert(chunk.end(), elements.begin(), elements.end());
   if (spare > 0) chunk.resize(chunk.size() + spare);
   return id;
 }
 
 std::uint32_t ListStore::add_sharing(std::uint32_t id, std::span<const Value> elements) {
-  ListLocation place = places_[id];
-  if (elements.size() > place.size) {
-    const auto more = elements.subspan(place.size);
-    std::ranges::copy(more, chunks_[place.chunk].begin() + place.first + place.size);
+  ListLocation location = locations_[id];
+  if (elements.size() > location.size) {
+    const auto more = elements.subspan(location.size);
+    std::ranges::copy(more, chunks_[location.chunk].begin() + location.first + location.size);
   }
-  place.size = static_cast<std::uint16_t>(elements.size());
-  places_.push_back(place);
+  location.size = static_cast<std::uint16_t>(elements.size());
+  locations_.push_back(location);
   return next_id() - 1;
 }
 

@@ -70,11 +70,12 @@ class ListStore {
   // Stores a list that shares memory with the short list `id`, and returns the new id.
   // REQUIRES: one list is a prefix of the other, and `elements` fits in the reserved space.
   std::uint32_t add_sharing(std::uint32_t id, std::span<const Value> elements);
-  std::uint32_t next_id() const { return static_cast<std::uint32_t>(places_.size()); }
+  std::uint32_t next_id() const { return static_cast<std::uint32_t>(locations_.size()); }
   std::span<const Value> elements(std::uint32_t id) const {
-    const ListLocation& place = places_[id];
-    const std::vector<Value>& chunk = chunks_[place.chunk];
-    return {chunk.data() + place.first, place.size == kDedicatedChunk ? chunk.size() : place.size};
+    const ListLocation& location = locations_[id];
+    const std::vector<Value>& chunk = chunks_[location.chunk];
+    return {chunk.data() + location.first,
+            location.size == kDedicatedChunk ? chunk.size() : location.size};
   }
 
  private:
@@ -86,7 +87,7 @@ class ListStore {
   };
 
   std::vector<std::vector<Value>> chunks_;
-  std::vector<ListLocation> places_;
+  std::vector<ListLocation> locations_;
   std::optional<std::uint32_t> open_;  // current chunk for short lists
 };
 

@@ -131,7 +131,7 @@ Value EdnScanner::sequence(char close) {
   if (is_set) sort_from(first, false, opening);
   const auto elements = std::span(stack_).subspan(first);
   const std::size_t depth = depth_ - value_depth_;
-  const bool is_micro_operation = depth == 2 && micro_.is_one(elements);
+  const bool is_micro_operation = depth == 2 && micro_.is_micro_operation(elements);
   const bool is_transaction =
       depth == 1 && !elements.empty() && micro_operations_ == elements.size();
   if (is_micro_operation) ++micro_operations_;

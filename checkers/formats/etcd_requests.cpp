@@ -16,8 +16,8 @@ struct EtcdRequest : ValueAccessor {
     ParsedOperation& operation = operations.begin(record.position);
     for (const OperationField field_id :
          {OperationField::kClient, OperationField::kCall, OperationField::kReturn}) {
-      operation.set_field({field_id}, record.member(field_id).value,
-                          record.member(field_id).position);
+      operation.set_field({field_id}, record.field(field_id).value,
+                          record.field(field_id).position);
     }
     operation.set_field({OperationField::kFunction}, pool.string(function), record.position);
     operation.set_field({OperationField::kKey}, key, record.position);
@@ -69,22 +69,22 @@ struct EtcdRequest : ValueAccessor {
 
 }  // namespace
 
-bool is_etcd_request(const ValueAccessor& forms, Value request) {
-  const std::string_view type = forms.text(forms.member(request, "Type"));
+bool is_etcd_request(const ValueAccessor& accessor, Value request) {
+  const std::string_view type = accessor.text(accessor.member(request, "Type"));
   if (type.starts_with("lease") || type == "defragment" || type == "compact") return true;
   return !type.empty() &&
-         !(forms.member(request, "Range").is_nil() && forms.member(request, "Txn").is_nil());
+         !(accessor.member(request, "Range").is_nil() && accessor.member(request, "Txn").is_nil());
 }
 
 void add_etcd_request(OperationRecordBuilder& operations, ParsedOperation record, Value request,
                       Value response) {
-  const ValueAccessor forms{operations.values()};
-  if (!forms.text(forms.member(response, "ClientError")).empty()) return;
-  const EtcdRequest etcd{forms, operations, record,
-                         !forms.text(forms.member(response, "Error")).empty()};
-  const Value range = forms.member(request, "Range");
-  if (!range.is_nil()) etcd.add_range(range, forms.member(response, "Range"));
-  etcd.add_transaction(forms.member(request, "Txn"), forms.member(response, "Txn"));
+  const ValueAccessor accessor{operations.values()};
+  if (!accessor.text(accessor.member(response, "ClientError")).empty()) return;
+  const EtcdRequest etcd{accessor, operations, record,
+                         !accessor.text(accessor.member(response, "Error")).empty()};
+  const Value range = accessor.member(request, "Range");
+  if (!range.is_nil()) etcd.add_range(range, accessor.member(response, "Range"));
+  etcd.add_transaction(accessor.member(request, "Txn"), accessor.member(response, "Txn"));
 }
 
 }  // namespace ordeal::checkers

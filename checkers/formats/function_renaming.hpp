@@ -15,7 +15,7 @@ using FunctionNames = std::map<std::string, std::string, std::less<>>;
 // they interpret an operation's arguments, so a renamed function is read exactly as if the file had
 // used the new name. Each name is replaced once: a -> b and b -> a swap the two.
 //
-// Requires: `names` outlives this object, and the innermost object is destroyed first.
+// REQUIRES: `names` outlives this object, and the innermost object is destroyed first.
 class FunctionRenaming {
  public:
   explicit FunctionRenaming(const FunctionNames& names);
@@ -23,7 +23,7 @@ class FunctionRenaming {
   FunctionRenaming(const FunctionRenaming&) = delete;
   FunctionRenaming& operator=(const FunctionRenaming&) = delete;
 
-  // Returns the keys of `names` that a reader has met so far.
+  // Returns the keys of `names` that a reader has encountered so far.
   const std::set<std::string>& used() const { return used_; }
 
  private:

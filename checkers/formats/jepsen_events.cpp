@@ -19,27 +19,27 @@ void refuse_unless_empty(TextPosition position, const std::string& problem) {
 }
 
 // Converts {:from a :to b :amount n} to the list [a b n]. Returns other values unchanged.
-Value as_transfer(const ValueAccessor& forms, Value value) {
+Value as_transfer(const ValueAccessor& accessor, Value value) {
   constexpr std::array<std::string_view, 3> kNames = {":from", ":to", ":amount"};
   std::array<Value, 3> found;
-  for (const Value entry : forms.parts(value)) {
-    const auto pair = forms.parts(entry);
-    const auto name = std::ranges::find(kNames, pair.size() == 2 ? forms.text(pair[0]) : "");
+  for (const Value entry : accessor.parts(value)) {
+    const auto pair = accessor.parts(entry);
+    const auto name = std::ranges::find(kNames, pair.size() == 2 ? accessor.text(pair[0]) : "");
     if (name == kNames.end()) return value;
     found[static_cast<std::size_t>(name - kNames.begin())] = pair[1];
   }
-  return forms.parts(value).size() == kNames.size() ? forms.pool.list(found) : value;
+  return accessor.parts(value).size() == kNames.size() ? accessor.pool.list(found) : value;
 }
 
 // Appends [rebalanced keys...] to the sends and polls. `log` is a list of {:keys [k ...] ...}.
-Value with_rebalancing(const ValueAccessor& forms, Value output, Value log) {
-  std::vector<Value> moved = {forms.pool.string("rebalanced")};
-  for (const Value row : forms.parts(log)) {
-    for (const Value key : forms.parts(forms.member(row, "keys"))) moved.push_back(key);
+Value with_rebalancing(const ValueAccessor& accessor, Value output, Value log) {
+  std::vector<Value> moved = {accessor.pool.string("rebalanced")};
+  for (const Value row : accessor.parts(log)) {
+    for (const Value key : accessor.parts(accessor.member(row, "keys"))) moved.push_back(key);
   }
-  std::vector<Value> parts(forms.parts(output).begin(), forms.parts(output).end());
-  parts.push_back(forms.pool.list(moved));
-  return forms.pool.list(parts);
+  std::vector<Value> parts(accessor.parts(output).begin(), accessor.parts(output).end());
+  parts.push_back(accessor.pool.list(moved));
+  return accessor.pool.list(parts);
 }
 
 }  // namespace
@@ -117,7 +117,7 @@ void JepsenEvents::add(JepsenEvent& event) {
                             pool_.text(process.value));
   }
   const std::int64_t time_ns = time_of(event);
-  settle_function(event);
+  normalize_function(event);
   split_key(event);
   const bool is_invocation = event.type == EventType::kInvoke;
   if (!has_invocations_) has_invocations_ = is_invocation || event.function != Function::kTxn;
@@ -133,7 +133,7 @@ void JepsenEvents::add(JepsenEvent& event) {
 
 // Jepsen timestamps an event before logging it, so the times of adjacent events may be inverted by
 // microseconds. The index is authoritative, and Jepsen's checkers use it.
-void JepsenEvents::settle_order() {
+void JepsenEvents::finalize_order() {
   if (!builder.times_go_back()) return;
   const bool is_by_index = latest_index_ && !builder.has_no_overlap();
   if (is_by_index || !all_have_times_ || !has_invocations_.value_or(true)) {
@@ -200,7 +200,7 @@ std::int64_t JepsenEvents::time_of(const JepsenEvent& event) {
   return std::max(reported, before);
 }
 
-void JepsenEvents::settle_function(JepsenEvent& event) {
+void JepsenEvents::normalize_function(JepsenEvent& event) {
   Value& value = event.value.value;
   if (!event.is_transaction && value.is_list()) {
     value = micro_.in_canonical_notation(value);

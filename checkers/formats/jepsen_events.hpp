@@ -77,7 +77,7 @@ class JepsenEvents {
   // Adds the next event of the file. May modify `event`.
   void add(JepsenEvent& event);
   // Determines the final order of events. Call once, after the last add().
-  void settle_order();
+  void finalize_order();
   // Returns the semantics of Jepsen's own checkers:
   // - A failed operation carries no further information, unless every failed cas was reported as a
   //   value mismatch.
@@ -106,7 +106,7 @@ class JepsenEvents {
   Value new_name(Value process_in_file);
   bool is_nemesis_event(const JepsenEvent& event);
   std::int64_t time_of(const JepsenEvent& event);
-  void settle_function(JepsenEvent& event);
+  void normalize_function(JepsenEvent& event);
   Keying keying_shown_by(const JepsenEvent& event) const;
   void split_key(JepsenEvent& event);
   void invoke(JepsenEvent& event, std::int64_t time_ns);

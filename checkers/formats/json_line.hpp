@@ -17,7 +17,8 @@ class JsonLine {
   struct Member {
     std::string_view text;  // source text; empty if the member is absent
     Value value;
-    std::string_view instead;  // set if no Value can represent it: "a boolean", "an object", ...
+    // If no Value can represent the member, describes its type: "a boolean", "an object", ...
+    std::string_view instead;
   };
   // An unknown or duplicate member.
   struct Extra {

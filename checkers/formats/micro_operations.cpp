@@ -9,10 +9,10 @@ namespace {
 
 // Returns true if `value` is a non-empty list and `fits` accepts the elements of each entry.
 template <class Fits>
-bool is_list_of(const ValueAccessor& forms, Value value, Fits fits) {
-  const auto parts = forms.parts(value);
+bool is_list_of(const ValueAccessor& accessor, Value value, Fits fits) {
+  const auto parts = accessor.parts(value);
   return !parts.empty() &&
-         std::ranges::all_of(parts, [&](Value part) { return fits(forms.parts(part)); });
+         std::ranges::all_of(parts, [&](Value part) { return fits(accessor.parts(part)); });
 }
 
 // Returns the canonical head (r, w or append) of a micro-operation in any spelling, or nil if
@@ -27,7 +27,7 @@ Value usual_head(const MicroOperations& micro, std::span<const Value> words) {
 }  // namespace
 
 bool MicroOperations::is_transaction(Value value) const {
-  return is_list_of(*this, value, [&](auto words) { return is_one(words); });
+  return is_list_of(*this, value, [&](auto words) { return is_micro_operation(words); });
 }
 
 Value MicroOperations::read_or_write(bool is_read, Value key, Value value) const {

@@ -13,7 +13,7 @@ struct MicroOperations : ValueAccessor {
   explicit MicroOperations(ValuePool& values) : ValueAccessor{values} {}
 
   // Returns true if `words` are the elements of one micro-operation.
-  bool is_one(std::span<const Value> words) const {
+  bool is_micro_operation(std::span<const Value> words) const {
     return (words.size() == 2 || words.size() == 3) &&
            (words[0] == read || words[0] == write || words[0] == append);
   }

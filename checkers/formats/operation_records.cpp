@@ -27,12 +27,12 @@ TimeUnit unit_since_1970(std::int64_t time) {
 // of the timestamps is known. Integer Unix times in seconds, milliseconds or microseconds are
 // recognized by magnitude, and the first operation fixes the unit.
 OperationRecordBuilder::Time OperationRecordBuilder::read_time(OperationField field_id) {
-  auto [present, value, position, unit] = operation_.member(field_id);
+  auto [present, value, position, unit] = operation_.field(field_id);
   if (value.is_nil()) return std::nullopt;
   if (unit == TimeUnit::kUnspecified && field_id != OperationField::kDuration &&
       value.is_integer()) {
     const bool is_needed =
-        operation_.member(OperationField::kDuration).unit != TimeUnit::kUnspecified;
+        operation_.field(OperationField::kDuration).unit != TimeUnit::kUnspecified;
     if (!integer_time_unit_)
       integer_time_unit_ = is_needed ? unit_since_1970(value.as_integer()) : unit;
     unit = *integer_time_unit_;
@@ -48,7 +48,7 @@ OperationRecordBuilder::Times OperationRecordBuilder::read_times() {
   const auto shifted = [&](std::int64_t time, int sign) {
     const WideInteger sum = time + sign * WideInteger{*duration};
     if (sum != static_cast<std::int64_t>(sum)) {
-      operation_.member(OperationField::kDuration)
+      operation_.field(OperationField::kDuration)
           .position.refuse("time plus duration exceeds 64 bits");
     }
     return static_cast<std::int64_t>(sum);
@@ -68,7 +68,7 @@ OperationRecordBuilder::Times OperationRecordBuilder::read_times() {
 
 // Validates and returns the operation's times. An operation that has no return time and did not
 // fail becomes indeterminate (info).
-OperationRecordBuilder::Times OperationRecordBuilder::settle_times(Completion& completion) {
+OperationRecordBuilder::Times OperationRecordBuilder::validated_times(Completion& completion) {
   Times times = read_times();
   const TextPosition position = operation_.position;
   const bool has_times = times.call || times.end;
@@ -80,10 +80,10 @@ OperationRecordBuilder::Times OperationRecordBuilder::settle_times(Completion& c
   if (!has_times) return times;
   if (!times.call) position.refuse("the operation has no call time, such as \"call\":12.5");
   if (*times.call < 0)
-    operation_.member(OperationField::kCall).position.refuse("the time is before 0");
+    operation_.field(OperationField::kCall).position.refuse("the time is before 0");
   if (times.end && times.end < times.call) {
     const TextPosition end = operation_.has(OperationField::kReturn)
-                                 ? operation_.member(OperationField::kReturn).position
+                                 ? operation_.field(OperationField::kReturn).position
                                  : position;
     end.refuse("it returns before it is called (do both times use the same clock and unit?)");
   }
@@ -102,12 +102,12 @@ OperationRecordBuilder::Times OperationRecordBuilder::settle_times(Completion& c
 void OperationRecordBuilder::add_event(EventType type, Time time) {
   const bool is_call = type == EventType::kInvoke;
   const auto field = [&](OperationField field_id, bool present) {
-    return Field{present, operation_.member(field_id).value, operation_.member(field_id).position};
+    return Field{present, operation_.field(field_id).value, operation_.field(field_id).position};
   };
   JepsenEvent event;
   event.type = type;
   event.position = event.type_position = operation_.position;
-  event.function_position = operation_.member(OperationField::kFunction).position;
+  event.function_position = operation_.field(OperationField::kFunction).position;
   if (!operation_.function.empty() || !operation_.phase)
     event.function = builder_.function(operation_.function);
   event.process = field(OperationField::kClient, true);
@@ -127,7 +127,7 @@ ParsedOperation& OperationRecordBuilder::begin(TextPosition position) {
 }
 
 void OperationRecordBuilder::end() {
-  operation_.settle();
+  operation_.interpret();
   const bool is_half = operation_.phase.has_value();
   if (is_half != has_call_return_lines_.value_or(is_half)) {
     operation_.position.refuse(
@@ -135,7 +135,7 @@ void OperationRecordBuilder::end() {
                 : "this line is a whole operation, but earlier lines are calls and returns");
   }
   has_call_return_lines_ = is_half;
-  if (!is_half) return add_complete();
+  if (!is_half) return add_complete_operation();
   const bool is_call = operation_.phase == Phase::kCall;
   const Time instant = read_time(OperationField::kTime);
   const Time own = read_time(is_call ? OperationField::kCall : OperationField::kReturn);
@@ -143,9 +143,9 @@ void OperationRecordBuilder::end() {
   add_event(is_call ? EventType::kInvoke : end, own ? own : instant);
 }
 
-void OperationRecordBuilder::add_complete() {
+void OperationRecordBuilder::add_complete_operation() {
   Completion completion = operation_.completion.value_or(Completion::kOk);
-  Times times = settle_times(completion);
+  Times times = validated_times(completion);
   const auto id = static_cast<OperationId>(builder_.operation_count());
   add_event(EventType::kInvoke);
   add_event(static_cast<EventType>(completion));
@@ -154,7 +154,7 @@ void OperationRecordBuilder::add_complete() {
   if (!times.call) times = {std::int64_t{2} * id, std::int64_t{2} * id + 1};
   if (is_time_truncated_ && times.end) times.end = builder_.latest_time_or(*times.end);
   builder_.set_latest_times(*times.call, times.end);
-  has_outcomes_ = has_outcomes_ || operation_.member(OperationField::kOutcome).present;
+  has_outcomes_ = has_outcomes_ || operation_.field(OperationField::kOutcome).present;
   if (!operation_.completion) without_outcome_.push_back(id);
 }
 
@@ -163,7 +163,7 @@ HistoryFile OperationRecordBuilder::finish() {
   semantics.sessions = Sessions::kBindCausalAndSessions;
   semantics.is_initial_specified = false;
   if (has_call_return_lines_ == true) {
-    events_.settle_order();
+    events_.finalize_order();
   } else {
     semantics.failed_cas = events_.semantics().failed_cas;
     if (has_outcomes_) builder_.mark_indeterminate(without_outcome_);

@@ -62,32 +62,32 @@ std::optional<Phase> phase_by_word(std::string_view word) {
 
 void ParsedOperation::begin(TextPosition start) {
   position = start;
-  members_.fill({.position = start});
+  fields_.fill({.position = start});
 }
 
-std::string ParsedOperation::word_of(Value value) const {
+std::string ParsedOperation::normalized_text(Value value) const {
   return value.is_string() ? normalized_name(accessor_.text(value)) : accessor_.pool.text(value);
 }
 
 void ParsedOperation::set_field(FieldName name, Value value, TextPosition at, bool is_object) {
-  if (name.field_id == OperationField::kNothing) return;
+  if (name.field_id == OperationField::kIgnored) return;
   const bool is_request =
       name.field_id == OperationField::kFunction || name.field_id == OperationField::kInput;
-  if (is_object && is_request && set_member_fields(value, FieldScope::kInput, at)) return;
+  if (is_object && is_request && set_nested_fields(value, FieldScope::kInput, at)) return;
   if (is_object && name.field_id == OperationField::kOutput &&
-      set_member_fields(value, FieldScope::kOutput, at))
+      set_nested_fields(value, FieldScope::kOutput, at))
     return;
-  if (!has(name.field_id)) set(name.field_id) = {true, value, at, name.unit};
+  if (!has(name.field_id)) mutable_field(name.field_id) = {true, value, at, name.unit};
 }
 
-// Adds the members of a request or response, such as {"op":"put","key":"x","value":3}. Returns
+// Adds the fields of a request or response, such as {"op":"put","key":"x","value":3}. Returns
 // false if none is recognized, in which case the object is itself a value.
-bool ParsedOperation::set_member_fields(Value object, FieldScope side, TextPosition at) {
+bool ParsedOperation::set_nested_fields(Value object, FieldScope side, TextPosition at) {
   bool is_known = false;
   for (const Value entry : accessor_.parts(object)) {
     const auto pair = accessor_.parts(entry);
     FieldName name = field_named(accessor_.text(pair[0]), side);
-    if (name.field_id == OperationField::kNothing && side == FieldScope::kInput &&
+    if (name.field_id == OperationField::kIgnored && side == FieldScope::kInput &&
         accessor_.parts(object).size() == 1) {
       if (!arguments_of(our_name_for(accessor_.text(pair[0])))) return false;
       set_request_fields(pair[0], pair[1], at);
@@ -95,10 +95,10 @@ bool ParsedOperation::set_member_fields(Value object, FieldScope side, TextPosit
     }
     // Go's `ok` says whether a value was found, whereas Rust's `Ok` wraps the value.
     if (side == FieldScope::kOutput && name.field_id == OperationField::kOutcome) {
-      name.field_id = is_one_of(" true false ", word_of(pair[1])) ? OperationField::kFound
-                                                                  : OperationField::kOutput;
+      name.field_id = is_one_of(" true false ", normalized_text(pair[1])) ? OperationField::kFound
+                                                                          : OperationField::kOutput;
     }
-    is_known = is_known || name.field_id != OperationField::kNothing;
+    is_known = is_known || name.field_id != OperationField::kIgnored;
     set_field(name, pair[1], at);
   }
   return is_known;
@@ -110,34 +110,34 @@ void ParsedOperation::set_request_fields(Value name, Value arguments, TextPositi
   const auto is_known = [&](Value part) {
     return accessor_.is_pair(part) &&
            field_named(accessor_.text(accessor_.parts(part)[0]), FieldScope::kInput).field_id !=
-               OperationField::kNothing;
+               OperationField::kIgnored;
   };
   const auto parts = accessor_.parts(arguments);
   set_field({OperationField::kFunction}, name, at);
   if (parts.empty() || !std::ranges::all_of(parts, is_known) ||
-      !set_member_fields(arguments, FieldScope::kInput, at)) {
+      !set_nested_fields(arguments, FieldScope::kInput, at)) {
     set_field({parts.empty() ? OperationField::kInput : OperationField::kArguments}, arguments, at);
   }
 }
 
-void ParsedOperation::settle() {
-  settle_type();
-  settle_function();
-  settle_arguments();
+void ParsedOperation::interpret() {
+  interpret_type();
+  interpret_function();
+  interpret_arguments();
   has_keys_ = has_keys_ || has(OperationField::kKey);
-  if (phase != Phase::kReturn) settle_input();
-  settle_completion();
-  settle_output();
+  if (phase != Phase::kReturn) interpret_input();
+  interpret_completion();
+  interpret_output();
 }
 
-// The `type` member may give the phase (call or return), the outcome or the function. The phase
-// member may also hold the outcome, as in {"event":"ok"}.
-void ParsedOperation::settle_type() {
+// The `type` field may give the phase (call or return), the outcome or the function. The phase
+// field may also hold the outcome, as in {"event":"ok"}.
+void ParsedOperation::interpret_type() {
   phase.reset();
   for (const OperationField field_id : {OperationField::kPhase, OperationField::kType}) {
-    const Field& type = member(field_id);
+    const Field& type = field(field_id);
     if (!has(field_id)) continue;
-    const std::string word = word_of(type.value);
+    const std::string word = normalized_text(type.value);
     const bool ends = completion_by_word(word).has_value();
     if (ends || !phase) phase = ends ? Phase::kReturn : phase_by_word(word);
     if (ends || !phase_by_word(word))
@@ -145,14 +145,14 @@ void ParsedOperation::settle_type() {
                 type.position);
   }
   const bool has_end =
-      member(OperationField::kReturn).present || member(OperationField::kDuration).present;
+      field(OperationField::kReturn).present || field(OperationField::kDuration).present;
   if (has(OperationField::kCall) && has_end) phase.reset();
 }
 
 // Porcupine's key-value example, and recorders derived from it, identify functions by number.
-void ParsedOperation::settle_function() {
+void ParsedOperation::interpret_function() {
   constexpr std::string_view kNumbered[] = {"read", "write", "append"};
-  const Field& field_id = member(OperationField::kFunction);
+  const Field& field_id = field(OperationField::kFunction);
   const std::int64_t number = field_id.value.is_integer() ? field_id.value.as_integer() : -1;
   if (const std::string digits = number >= 0 ? std::to_string(number) : "";
       renamed_function(digits) != digits) {
@@ -167,15 +167,15 @@ void ParsedOperation::settle_function() {
 }
 
 // Interprets positional arguments, such as ["x", 3] for a write or ["x"] for a read. The first is
-// the key unless another member gives it.
-void ParsedOperation::settle_arguments() {
-  const Field& field_id = member(OperationField::kArguments);
+// the key unless another field gives it.
+void ParsedOperation::interpret_arguments() {
+  const Field& field_id = field(OperationField::kArguments);
   if (!field_id.present) return;
   auto arguments =
       field_id.value.is_list() ? accessor_.parts(field_id.value) : std::span(&field_id.value, 1);
   const std::size_t wanted = arguments_of(function).value_or(1);
   if (!has(OperationField::kKey) && arguments.size() == wanted + 1 && !arguments[0].is_nil()) {
-    set(OperationField::kKey) = {true, arguments[0], field_id.position};
+    mutable_field(OperationField::kKey) = {true, arguments[0], field_id.position};
     arguments = arguments.subspan(1);
   }
   const bool is_from_to = wanted == 2 && arguments.size() == 2;
@@ -185,14 +185,14 @@ void ParsedOperation::settle_arguments() {
             field_id.position);
 }
 
-void ParsedOperation::settle_input() {
+void ParsedOperation::interpret_input() {
   const bool takes_no_arguments = arguments_of(function) == 0U;
   const Field& field_id =
-      member(member(OperationField::kInput).present || takes_no_arguments ? OperationField::kInput
-                                                                          : OperationField::kValue);
+      field(field(OperationField::kInput).present || takes_no_arguments ? OperationField::kInput
+                                                                        : OperationField::kValue);
   input = field_id.value;
   if (function == "delete" && !has(OperationField::kKey) && has_keys_)
-    set(OperationField::kKey) = field_id;
+    mutable_field(OperationField::kKey) = field_id;
   if (function == "delete" && field_id.present && !has(OperationField::kKey)) function = "remove";
   if (function == "delete" ||
       (function == "remove" && has(OperationField::kKey) && !field_id.present)) {
@@ -201,26 +201,26 @@ void ParsedOperation::settle_input() {
   } else if (takes_no_arguments) {
     // The input of a read is its key or, beside a key, the element of a membership test.
     const bool is_key = !has(OperationField::kKey) && !input.is_list();
-    if (is_key) set(OperationField::kKey) = field_id;
+    if (is_key) mutable_field(OperationField::kKey) = field_id;
     if (is_key || function != "read") input = Value::nil();
   } else if (function == "write" && !field_id.present) {
     position.refuse("a write needs its input: the value written");
-  } else if (function == "cas" && member(OperationField::kExpected).present) {
-    input = accessor_.pool.list(std::array{member(OperationField::kExpected).value, input});
+  } else if (function == "cas" && field(OperationField::kExpected).present) {
+    input = accessor_.pool.list(std::array{field(OperationField::kExpected).value, input});
   } else if (function == "cas" && !accessor_.is_pair(input)) {
     field_id.position.refuse(R"(a cas needs its input [from, to], or an "expected" and a "new")");
   }
 }
 
-void ParsedOperation::settle_completion() {
-  const Field& field_id = member(OperationField::kOutcome);
-  const std::string word = word_of(
-      has(OperationField::kOutcome) ? field_id.value : member(OperationField::kError).value);
+void ParsedOperation::interpret_completion() {
+  const Field& field_id = field(OperationField::kOutcome);
+  const std::string word = normalized_text(
+      has(OperationField::kOutcome) ? field_id.value : field(OperationField::kError).value);
   if (is_one_of(" notfound keynotfound errnokey nosuchkey keyerror missing errversion ", word)) {
     // For a read, this response means that the key is absent. Any other operation was rejected and
     // had no effect.
     completion = function == "read" ? Completion::kOk : Completion::kFail;
-    set(OperationField::kFound) = {true, accessor_.pool.string("false"), position};
+    mutable_field(OperationField::kFound) = {true, accessor_.pool.string("false"), position};
   } else if (has(OperationField::kOutcome)) {
     completion = field_id.value.is_integer() ? completion_by_status(field_id.value.as_integer())
                                              : completion_by_word(word);
@@ -234,23 +234,23 @@ void ParsedOperation::settle_completion() {
   }
 }
 
-void ParsedOperation::settle_output() {
+void ParsedOperation::interpret_output() {
   const auto arguments = arguments_of(function);
   const bool is_status_value = arguments ? *arguments == 0 : phase == Phase::kReturn;
   output =
-      member(is_status_value && !member(OperationField::kOutput).present ? OperationField::kValue
-                                                                         : OperationField::kOutput)
+      field(is_status_value && !field(OperationField::kOutput).present ? OperationField::kValue
+                                                                       : OperationField::kOutput)
           .value;
   if (function == "txn" && output.is_nil()) output = input;
-  const bool is_absent = word_of(member(OperationField::kFound).value) == "false";
+  const bool is_absent = normalized_text(field(OperationField::kFound).value) == "false";
   const bool is_zero = function == "cas" && output == Value::integer(0);
-  const bool is_denied =
-      (is_absent || is_zero || word_of(output) == "false") && completion != Completion::kInfo;
+  const bool is_denied = (is_absent || is_zero || normalized_text(output) == "false") &&
+                         completion != Completion::kInfo;
   is_refused = is_denied && function == "cas";
   if (is_denied && is_one_of(" cas acquire write ", function)) completion = Completion::kFail;
   if (function == "write" || function == "cas" || (function == "read" && is_absent))
     output = Value::nil();
-  // The result is in a separate member, so it is not an echo of the input.
+  // The result is in a separate field, so it is not an echo of the input.
   const bool counts = function == "increment" || function == "decrement";
   if (!phase && counts && output.is_integer()) function += "-and-get";
 }

@@ -9,51 +9,58 @@
 
 namespace ordeal::checkers {
 
+// The half of an operation that a record describes, if calls and returns are recorded separately.
 enum class Phase : std::uint8_t { kCall, kReturn };
 
-// Interprets one operation from an arbitrary recorder, member by member.
-// docs/reference/operations.md describes how members are interpreted.
+// Interprets one record of the `operations` format, whose field names are chosen by the program
+// that recorded it. docs/reference/operations.md describes how the fields are interpreted.
 //
-// Call begin(), then set_field() for each member, then settle(). The public fields then describe
-// the operation.
+// Call begin(), then set_field() for each field of the record, then interpret(). The public data
+// members then describe the operation.
 class ParsedOperation {
  public:
   explicit ParsedOperation(ValuePool& pool) : accessor_{pool} {}
 
+  // Starts a new record at position `start` and clears all fields.
   void begin(TextPosition start);
-  // Adds a member. If its value is an object (a list of pairs), adds that object's recognized
-  // members instead.
+  // Stores a field found at position `at`, unless a field with the same role already has a non-nil
+  // value. If `is_object` is true and the value is a request or response object (a list of pairs),
+  // stores the recognized fields of that object instead.
   void set_field(FieldName name, Value value, TextPosition at, bool is_object = false);
-  // Computes the public fields from the members. Throws ReadError if the operation is malformed.
-  void settle();
+  // Computes the public data members from the fields. Throws ReadError if the record is malformed.
+  void interpret();
 
-  // Returns a member. An absent member is nil and has the position of the operation.
-  const Field& member(OperationField field_id) const {
-    return members_[static_cast<std::size_t>(field_id)];
+  // Returns the field with the given role. An absent field is nil and has the position of the
+  // record.
+  const Field& field(OperationField field_id) const {
+    return fields_[static_cast<std::size_t>(field_id)];
   }
-  bool has(OperationField field_id) const { return !member(field_id).value.is_nil(); }
+  // Returns true if the field is present and not nil.
+  bool has(OperationField field_id) const { return !field(field_id).value.is_nil(); }
 
   TextPosition position;
-  std::optional<Phase> phase;            // set if the line is only a call or a return
+  std::optional<Phase> phase;            // set if the record is only a call or a return
   std::string function;                  // canonical name; empty if a return omits it
   Value input, output;                   // the input of a cas is [from to]
-  std::optional<Completion> completion;  // set if the line states the outcome
-  bool is_refused = false;               // a cas that failed because the value differed
+  std::optional<Completion> completion;  // set if the record states the outcome
+  bool is_refused = false;               // true if a cas failed because the value differed
 
  private:
-  Field& set(OperationField field_id) { return members_[static_cast<std::size_t>(field_id)]; }
-  std::string word_of(Value value) const;
-  bool set_member_fields(Value object, FieldScope side, TextPosition at);
+  Field& mutable_field(OperationField field_id) {
+    return fields_[static_cast<std::size_t>(field_id)];
+  }
+  std::string normalized_text(Value value) const;
+  bool set_nested_fields(Value object, FieldScope side, TextPosition at);
   void set_request_fields(Value name, Value arguments, TextPosition at);
-  void settle_type();
-  void settle_function();
-  void settle_arguments();
-  void settle_input();
-  void settle_completion();
-  void settle_output();
+  void interpret_type();
+  void interpret_function();
+  void interpret_arguments();
+  void interpret_input();
+  void interpret_completion();
+  void interpret_output();
 
   ValueAccessor accessor_;
-  std::array<Field, static_cast<std::size_t>(OperationField::kNothing)> members_{};
+  std::array<Field, static_cast<std::size_t>(OperationField::kIgnored)> fields_{};
   bool has_keys_ = false;  // an operation with a key has been seen
 };
 

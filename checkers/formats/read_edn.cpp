@@ -58,7 +58,7 @@ class EdnReader {
     const Value initial = keys_begin_empty ? accessor_.pool.string("") : Value::nil();
     read_events();
     scanner_.expect_end();
-    events_.settle_order();
+    events_.finalize_order();
     HistoryFile file = file_of(events_.builder.finish(), events_.semantics());
     file.semantics.initial = initial;
     file.semantics.is_initial_specified = keys_begin_empty;

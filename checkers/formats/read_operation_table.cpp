@@ -44,7 +44,7 @@ struct TableHeader {
       const OperationField field_id = columns.emplace_back(field_named(cell.text)).field_id;
       has_function_column = has_function_column || field_id == OperationField::kFunction ||
                             field_id == OperationField::kType;
-      if (field_id != OperationField::kNothing) ++known;
+      if (field_id != OperationField::kIgnored) ++known;
     }
   }
 
@@ -56,10 +56,10 @@ struct TableHeader {
 
 // Parses a cell as nil, a JSON list, an integer or a string.
 Value value_of(const Cell& cell, TextPosition position, EdnScanner& scanner,
-               const ValueAccessor& forms) {
+               const ValueAccessor& accessor) {
   if (is_one_of(" None null nil NULL ", cell.text) || (cell.text.empty() && !cell.is_quoted))
     return Value::nil();
-  if (!cell.text.starts_with('[')) return forms.integer_or_string(cell.text);
+  if (!cell.text.starts_with('[')) return accessor.integer_or_string(cell.text);
   scanner.restart(cell.text, position);
   const Value list = scanner.value();
   if (!scanner.at_end()) scanner.position().refuse("expected the end of the cell");
@@ -106,13 +106,13 @@ std::optional<TrailingToken> read_operation_table(ByteSource& bytes,
     }
     // The last cell of an unterminated line may be a truncated time or value.
     const OperationField last =
-        line.is_unterminated() ? header->columns.back().field_id : OperationField::kNothing;
+        line.is_unterminated() ? header->columns.back().field_id : OperationField::kIgnored;
     if (last == OperationField::kReturn || last == OperationField::kDuration)
       operations.allow_truncated_time();
     if ((last == OperationField::kInput || last == OperationField::kOutput ||
          last == OperationField::kValue) &&
-        !operation.member(last).value.is_list()) {
-      last_word = {line.position(cells.back().start), Value::nil(), operation.member(last).value};
+        !operation.field(last).value.is_list()) {
+      last_word = {line.position(cells.back().start), Value::nil(), operation.field(last).value};
     }
     operations.end();
   }

@@ -21,7 +21,7 @@ std::string joined(std::initializer_list<std::string_view> texts);
 // Throws a ReadError at a byte offset in a binary input.
 [[noreturn]] void refuse_byte(std::uint64_t byte, std::initializer_list<std::string_view> message);
 
-// A position in a text input, counted as in ReadError. Place{} denotes the entire input.
+// A position in a text input, counted as in ReadError. TextPosition{} denotes the entire input.
 struct TextPosition {
   std::uint64_t line = 0;
   std::uint64_t column = 0;
@@ -42,6 +42,7 @@ struct Field {
   TimeUnit unit = TimeUnit::kUnspecified;  // for a time whose field name gives a unit
 };
 
+// Returns a HistoryFile that holds `history` and `semantics`.
 HistoryFile file_of(History history, const Semantics& semantics = {});
 
 // Accessors for parsed values whose type is not yet validated. Returned views are valid until a new

@@ -34,8 +34,8 @@ void IncrementalClosure::add(NodeId from, OutEdge out_edge, std::uint32_t assump
   }
 }
 
-std::vector<IncrementalClosure::Step> IncrementalClosure::way(NodeId from, NodeId to,
-                                                              std::uint32_t end) const {
+std::vector<IncrementalClosure::Step> IncrementalClosure::find_path(NodeId from, NodeId to,
+                                                                    std::uint32_t end) const {
   constexpr std::uint32_t kFar = ~std::uint32_t{0};
   constexpr std::uint32_t kCostOfTaken = 16;
   std::vector<std::uint32_t> costs(links_.size(), kFar);

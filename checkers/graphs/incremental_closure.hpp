@@ -21,7 +21,7 @@ class IncrementalClosure {
   bool reaches(NodeId from, NodeId to) const { return (row(from)[to / 64] >> (to % 64) & 1) != 0; }
   // Adds an edge that depends on assumption `assumption`, unless its target is already reachable.
   // Takes O(n^2 / 64) time for n nodes.
-  // REQUIRES: `arrow.to()` does not reach `from`.
+  // REQUIRES: `out_edge.to()` does not reach `from`.
   void add(NodeId from, OutEdge out_edge, std::uint32_t assumption);
 
   struct Step {
@@ -31,7 +31,7 @@ class IncrementalClosure {
   // Returns a path that uses only assumptions numbered below `end`. Prefers paths with few
   // assumptions, and then with few edges.
   // REQUIRES: such a path exists.
-  std::vector<Step> way(NodeId from, NodeId to, std::uint32_t end) const;
+  std::vector<Step> find_path(NodeId from, NodeId to, std::uint32_t end) const;
 
  private:
   struct Link {

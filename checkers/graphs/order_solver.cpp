@@ -6,15 +6,15 @@
 
 namespace ordeal::checkers {
 
-OrderSolver::OrderSolver(std::span<const NodeId> line)
-    : line_(line.begin(), line.end()),
-      position_(line.size()),
-      after_(line.size()),
-      before_(line.size()),
-      visited_(line.size(), 0),
-      came_from_(line.size()) {
-  for (std::uint32_t position = 0; position < line_.size(); ++position)
-    position_[line_[position]] = position;
+OrderSolver::OrderSolver(std::span<const NodeId> initial_order)
+    : order_(initial_order.begin(), initial_order.end()),
+      position_(initial_order.size()),
+      after_(initial_order.size()),
+      before_(initial_order.size()),
+      visited_(initial_order.size(), 0),
+      came_from_(initial_order.size()) {
+  for (std::uint32_t position = 0; position < order_.size(); ++position)
+    position_[order_[position]] = position;
 }
 
 OrderSolver::Literal OrderSolver::add_variable(NodeId first, NodeId second, bool is_order) {
@@ -65,10 +65,11 @@ bool OrderSolver::has_path(NodeId from, NodeId to) {
 
 // Returns the clause that forbids the cycle formed by this edge and the path back to `from` that
 // has_path() just found.
-OrderSolver::Clause OrderSolver::without_cycle(NodeId from, NodeId to, Literal because) const {
+OrderSolver::Clause OrderSolver::clause_forbidding_cycle(NodeId from, NodeId to,
+                                                         Literal because) const {
   Clause clause;
   const auto add = [&](NodeId first, NodeId second, Literal why) {
-    if (why != kKnown) return clause.some.push_back(negation(why));
+    if (why != kKnown) return clause.literals.push_back(negation(why));
     clause.known.insert(clause.known.end(), {first, second});
   };
   add(from, to, because);
@@ -81,7 +82,7 @@ OrderSolver::Clause OrderSolver::without_cycle(NodeId from, NodeId to, Literal b
 bool OrderSolver::add_edge(NodeId from, NodeId to, Literal because) {
   if (position_[from] >= position_[to]) {
     if (from == to || has_path(to, from)) {
-      conflict_ = keep(without_cycle(from, to, because));
+      conflict_ = keep(clause_forbidding_cycle(from, to, because));
       return false;
     }
     move_behind(from, to);
@@ -119,21 +120,21 @@ void OrderSolver::move_behind(NodeId first, NodeId second) {
   first_changed_position_ = std::min(first_changed_position_, positions_.front());
   for (std::size_t i = 0; i < positions_.size(); ++i) {
     position_[backward_[i]] = positions_[i];
-    line_[positions_[i]] = backward_[i];
+    order_[positions_[i]] = backward_[i];
   }
 }
 
 // Propagation
 
 std::uint32_t OrderSolver::keep(Clause clause) {
-  bytes_ +=
-      sizeof(Clause) + 4 * (clause.some.size() + clause.learned_from.size() + clause.known.size());
+  bytes_ += sizeof(Clause) +
+            4 * (clause.literals.size() + clause.learned_from.size() + clause.known.size());
   clauses_.push_back(std::move(clause));
   return static_cast<std::uint32_t>(clauses_.size() - 1);
 }
 
 void OrderSolver::watch(std::uint32_t id) {
-  for (int i = 0; i < 2; ++i) watched_by_[clauses_[id].some[std::size_t(i)]].push_back(id);
+  for (int i = 0; i < 2; ++i) watched_by_[clauses_[id].literals[std::size_t(i)]].push_back(id);
 }
 
 void OrderSolver::decide(Literal literal, std::uint32_t reason) {
@@ -171,20 +172,20 @@ bool OrderSolver::propagate_clauses(Literal false_literal) {
   for (std::size_t i = 0; i < watching.size(); ++i) {
     ++steps_;
     const std::uint32_t id = watching[i];
-    std::vector<Literal>& some = clauses_[id].some;
-    if (some[0] == false_literal) std::swap(some[0], some[1]);
-    const auto other = holds(some[0])
-                           ? some.end()
-                           : std::find_if(some.begin() + 2, some.end(),
+    std::vector<Literal>& literals = clauses_[id].literals;
+    if (literals[0] == false_literal) std::swap(literals[0], literals[1]);
+    const auto other = holds(literals[0])
+                           ? literals.end()
+                           : std::find_if(literals.begin() + 2, literals.end(),
                                           [&](Literal literal) { return value(literal) >= 0; });
-    if (!holds(some[0]) && other != some.end()) {
-      std::swap(some[1], *other);
-      watched_by_[some[1]].push_back(id);
+    if (!holds(literals[0]) && other != literals.end()) {
+      std::swap(literals[1], *other);
+      watched_by_[literals[1]].push_back(id);
       continue;
     }
     watching[kept++] = id;
-    if (is_open(some[0])) decide(some[0], id);
-    if (holds(some[0])) continue;
+    if (is_open(literals[0])) decide(literals[0], id);
+    if (holds(literals[0])) continue;
     conflict_ = id;
     kept = static_cast<std::size_t>(
         std::copy(watching.begin() + static_cast<std::ptrdiff_t>(i) + 1, watching.end(),
@@ -218,10 +219,10 @@ void OrderSolver::undo_to(std::uint32_t level) {
 // Resolves conflicts. Learns a clause with a single literal at the last decision level (the first
 // unique implication point), backjumps, and propagates that literal. Returns false if the
 // constraints are unsatisfiable.
-bool OrderSolver::settle(bool is_consistent) {
+bool OrderSolver::resolve_conflicts(bool is_consistent) {
   while (!is_consistent) {
     std::uint32_t last = 0;
-    for (const Literal literal : clauses_[conflict_].some) {
+    for (const Literal literal : clauses_[conflict_].literals) {
       last = std::max(last, variables_[literal >> 1].level);
     }
     if (last == 0) {
@@ -230,9 +231,9 @@ bool OrderSolver::settle(bool is_consistent) {
     }
     undo_to(last);
     Clause learned = learn();
-    const bool is_alone = learned.some.size() == 1;
-    undo_to(is_alone ? 0 : variables_[learned.some[1] >> 1].level);
-    const Literal follows = learned.some.front();
+    const bool is_alone = learned.literals.size() == 1;
+    undo_to(is_alone ? 0 : variables_[learned.literals[1] >> 1].level);
+    const Literal follows = learned.literals.front();
     const std::uint32_t id = keep(std::move(learned));
     if (!is_alone) watch(id);
     decide(follows, id);
@@ -245,32 +246,32 @@ bool OrderSolver::settle(bool is_consistent) {
 // highest level.
 OrderSolver::Clause OrderSolver::learn() {
   Clause learned;
-  learned.some.push_back(0);
+  learned.literals.push_back(0);
   std::vector<std::uint32_t> met;
   std::size_t open = 0;
   std::size_t next = trail_.size();
   std::uint32_t from = conflict_;
   while (true) {
     learned.learned_from.push_back(from);
-    for (const Literal literal : clauses_[from].some) {
+    for (const Literal literal : clauses_[from].literals) {
       const std::uint32_t id = literal >> 1;
       if (is_seen_[id] || variables_[id].level == 0 || holds(literal)) continue;
       is_seen_[id] = true;
       met.push_back(id);
-      variables_[id].level == level() ? void(++open) : learned.some.push_back(literal);
+      variables_[id].level == level() ? void(++open) : learned.literals.push_back(literal);
     }
     while (!is_seen_[trail_[--next] >> 1]) {
     }
     if (--open == 0) break;
     from = variables_[trail_[next] >> 1].reason;
   }
-  learned.some.front() = negation(trail_[next]);
+  learned.literals.front() = negation(trail_[next]);
   for (const std::uint32_t id : met) is_seen_[id] = false;
   const auto level_of = [&](Literal literal) { return variables_[literal >> 1].level; };
   const auto latest =
-      std::max_element(learned.some.begin() + 1, learned.some.end(),
+      std::max_element(learned.literals.begin() + 1, learned.literals.end(),
                        [&](Literal a, Literal b) { return level_of(a) < level_of(b); });
-  if (latest != learned.some.end()) std::swap(learned.some[1], *latest);
+  if (latest != learned.literals.end()) std::swap(learned.literals[1], *latest);
   return learned;
 }
 
@@ -282,22 +283,22 @@ bool OrderSolver::begin() {
     return position_[edge.first] < position_[edge.second];
   });
   const std::span agreeing(known_.begin(), turned);
-  known_after_ = {line_.size(), [&](const auto& add) {
+  known_after_ = {order_.size(), [&](const auto& add) {
                     for (const auto& edge : agreeing) add(edge.first, edge.second);
                   }};
-  known_before_ = {line_.size(), [&](const auto& add) {
+  known_before_ = {order_.size(), [&](const auto& add) {
                      for (const auto& edge : agreeing) add(edge.second, edge.first);
                    }};
-  bytes_ += 8 * (agreeing.size() + line_.size());
+  bytes_ += 8 * (agreeing.size() + order_.size());
   for (auto edge = turned; edge != known_.end(); ++edge) {
-    if (!settle(add_edge(edge->first, edge->second, kKnown))) return false;
+    if (!resolve_conflicts(add_edge(edge->first, edge->second, kKnown))) return false;
   }
   known_ = {};
   return true;
 }
 
-bool OrderSolver::require(std::vector<Literal> some, std::vector<NodeId> known) {
-  return !is_contradictory_ && add({std::move(some), {}, std::move(known)});
+bool OrderSolver::require(std::vector<Literal> literals, std::vector<NodeId> known) {
+  return !is_contradictory_ && add({std::move(literals), {}, std::move(known)});
 }
 
 std::int64_t OrderSolver::violation_distance(Literal literal) const {
@@ -307,30 +308,30 @@ std::int64_t OrderSolver::violation_distance(Literal literal) const {
 }
 
 bool OrderSolver::add(Clause clause) {
-  std::vector<Literal>& some = clause.some;
-  if (some.empty()) {
+  std::vector<Literal>& literals = clause.literals;
+  if (literals.empty()) {
     conflict_ = keep(std::move(clause));
-    return settle(false);
+    return resolve_conflicts(false);
   }
   const auto rank = [&](Literal literal) {  // non-false literals first, then by level
     return value(literal) >= 0 ? level() + 1 + std::uint32_t(value(literal))
                                : variables_[literal >> 1].level;
   };
-  std::stable_sort(some.begin(), some.end(),
+  std::stable_sort(literals.begin(), literals.end(),
                    [&](Literal a, Literal b) { return rank(a) > rank(b); });
-  const bool is_alone = some.size() == 1;
-  const Literal first = some.front();
-  const bool is_forced = is_open(first) && (is_alone || value(some[1]) < 0);
+  const bool is_alone = literals.size() == 1;
+  const Literal first = literals.front();
+  const bool is_forced = is_open(first) && (is_alone || value(literals[1]) < 0);
   const std::uint32_t id = keep(std::move(clause));
   if (!is_alone) watch(id);
   if (value(first) < 0) {
     conflict_ = id;
-    return settle(false);
+    return resolve_conflicts(false);
   }
   if (!is_forced) return true;
   if (is_alone) undo_to(0);
   decide(first, id);
-  return settle(propagate());
+  return resolve_conflicts(propagate());
 }
 
 bool OrderSolver::suppose(Literal literal) {
@@ -340,11 +341,11 @@ bool OrderSolver::suppose(Literal literal) {
   const NodeId from = is_turned ? variable.second : variable.first;
   const NodeId to = is_turned ? variable.first : variable.second;
   if (variable.is_order && position_[from] > position_[to] && has_path(to, from)) {
-    return add(without_cycle(from, to, literal));
+    return add(clause_forbidding_cycle(from, to, literal));
   }
   level_begins_.emplace_back(trail_.size(), edges_.size());
   decide(literal, kKnown);
-  return settle(propagate());
+  return resolve_conflicts(propagate());
 }
 
 std::vector<NodeId> OrderSolver::core() const {
@@ -362,7 +363,7 @@ std::vector<NodeId> OrderSolver::core() const {
     open.pop_back();
     nodes.insert(nodes.end(), clause.known.begin(), clause.known.end());
     for (const std::uint32_t id : clause.learned_from) add(id);
-    for (const Literal literal : clause.some) {
+    for (const Literal literal : clause.literals) {
       const Variable& variable = variables_[literal >> 1];
       nodes.insert(nodes.end(), {variable.first, variable.second});
       if (variable.value != 0 && variable.level == 0) add(variable.reason);

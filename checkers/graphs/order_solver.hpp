@@ -12,7 +12,7 @@
 
 namespace ordeal::checkers {
 
-// A CDCL solver for ordering constraints. It finds a total order of nodes (`line`) that satisfies
+// A CDCL solver for ordering constraints. It finds a total order of nodes that satisfies
 // known edges and clauses such as "a before b, or c before d", or proves that none exists. For
 // example, given the order a c b, the known edge a -> b and the clause "b before a, or b before c",
 // the result is a b c.
@@ -22,19 +22,19 @@ namespace ordeal::checkers {
 // (Marques-Silva and Sakallah 1999, "GRASP"). Clauses can therefore be added lazily: the caller
 // inspects the current order, adds the clauses that it violates, and repeats.
 //
-//   OrderSolver solver(line);
-//   solver.know(a, e);
+//   OrderSolver solver(initial_order);
+//   solver.add_known_edge(a, e);
 //   solver.begin();
 //   solver.require({solver.before(a, b), solver.before(c, d)});
-//   if (solver.place(a) > solver.place(b) && ...) solver.suppose(solver.before(a, b));
+//   if (solver.position(a) > solver.position(b) && ...) solver.suppose(solver.before(a, b));
 class OrderSolver {
  public:
   // A literal: a Boolean variable or its negation.
   using Literal = std::uint32_t;
   static constexpr Literal negation(Literal literal) { return literal ^ 1U; }
 
-  // `line` is the initial order of all nodes.
-  explicit OrderSolver(std::span<const NodeId> line);
+  // `initial_order` lists all nodes.
+  explicit OrderSolver(std::span<const NodeId> initial_order);
 
   // Returns the literal "`first` precedes `second`". Its negation is before(second, first).
   Literal before(NodeId first, NodeId second);
@@ -46,9 +46,9 @@ class OrderSolver {
   // suppose() return false if the constraints are unsatisfiable.
   void add_known_edge(NodeId from, NodeId to) { known_.emplace_back(from, to); }
   bool begin();
-  // Adds the clause that at least one literal in `some` holds. The nodes in `known` and those of
-  // its literals justify the clause in core().
-  bool require(std::vector<Literal> some, std::vector<NodeId> known = {});
+  // Adds the clause that at least one literal in `literals` holds. The nodes in `known` and those
+  // of its literals justify the clause in core().
+  bool require(std::vector<Literal> literals, std::vector<NodeId> known = {});
   // Makes `literal` a decision, which holds until a conflict refutes it. If it would close a
   // cycle, adds the clause that forbids that cycle instead.
   bool suppose(Literal literal);
@@ -63,11 +63,12 @@ class OrderSolver {
   // Returns the position of `node` in the current order, which respects all known edges and all
   // true literals.
   std::uint32_t position(NodeId node) const { return position_[node]; }
-  const std::vector<NodeId>& line() const { return line_; }
-  // Returns the first place of the line that changed since the previous call; the size of the line
-  // if none did.
+  // Returns all nodes in the current order.
+  const std::vector<NodeId>& order() const { return order_; }
+  // Returns the first position of the order that changed since the previous call, or the number of
+  // nodes if the order is unchanged.
   std::uint32_t take_first_changed_position() {
-    return std::exchange(first_changed_position_, static_cast<std::uint32_t>(line_.size()));
+    return std::exchange(first_changed_position_, static_cast<std::uint32_t>(order_.size()));
   }
   // each_after() visits the outgoing edges of a node. Each edge carries the literal that implies
   // it, or kKnown.
@@ -99,7 +100,7 @@ class OrderSolver {
     NodeId second = 0;
   };
   struct Clause {
-    std::vector<Literal> some;
+    std::vector<Literal> literals;
     std::vector<std::uint32_t> learned_from;  // clauses that it was resolved from
     std::vector<NodeId> known;                // endpoints of the known edges that it depends on
   };
@@ -112,7 +113,7 @@ class OrderSolver {
   std::uint32_t level() const { return static_cast<std::uint32_t>(level_begins_.size()); }
 
   bool has_path(NodeId from, NodeId to);
-  Clause without_cycle(NodeId from, NodeId to, Literal because) const;
+  Clause clause_forbidding_cycle(NodeId from, NodeId to, Literal because) const;
   bool add_edge(NodeId from, NodeId to, Literal because);
   void move_behind(NodeId first, NodeId second);
 
@@ -123,12 +124,12 @@ class OrderSolver {
   bool propagate();
   bool propagate(Literal literal);
   bool propagate_clauses(Literal false_literal);
-  bool settle(bool is_consistent);
+  bool resolve_conflicts(bool is_consistent);
   Clause learn();
   void undo_to(std::uint32_t level);
 
   // The current order and the edges that it respects.
-  std::vector<NodeId> line_;
+  std::vector<NodeId> order_;
   std::vector<std::uint32_t> position_;
   std::uint32_t first_changed_position_ = 0;
   std::vector<std::pair<NodeId, NodeId>> known_;  // until begin()

@@ -68,7 +68,7 @@ std::string_view without_time(std::string_view name) {
 OperationField field_with_normalized_name(std::string_view name) {
   const auto row = std::ranges::find_if(
       kNames, [&](const FieldNamesSpec& names) { return is_one_of(names.names, name); });
-  return row == std::end(kNames) ? OperationField::kNothing : row->field_id;
+  return row == std::end(kNames) ? OperationField::kIgnored : row->field_id;
 }
 
 bool is_time(OperationField field_id) {
@@ -100,7 +100,7 @@ FieldName field_named(std::string_view name, FieldScope side) {
   if (plain.empty()) return {};
   const OperationField field_id = field_with_normalized_name(plain);
   if (side == FieldScope::kTopLevel) {
-    if (field_id != OperationField::kNothing) return {field_id};
+    if (field_id != OperationField::kIgnored) return {field_id};
     const auto [rest, unit] = without_unit(plain);
     for (const std::string_view name_of_time : {rest, without_time(rest)}) {
       const OperationField time = field_with_normalized_name(name_of_time);

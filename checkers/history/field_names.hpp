@@ -28,11 +28,12 @@ enum class OperationField : std::uint8_t {
   kType,     // a function, an outcome or a phase
   kPhase,    // whether the line is an invocation or a completion
   kTime,     // time of an invocation or completion line
-  kNothing,  // an ignored field
+  kIgnored,  // an ignored field
 };
 
+// The information that the name of a field conveys.
 struct FieldName {
-  OperationField field_id = OperationField::kNothing;
+  OperationField field_id = OperationField::kIgnored;
   TimeUnit unit = TimeUnit::kUnspecified;  // for a time, as in start_ms
 };
 

@@ -105,10 +105,10 @@ class History {
   // partial, so a read of such an operation's value is an anomaly.
   History without_indeterminate() const;
 
-  // Returns a copy in which `value` replaces nil as a register's content: in what writes
-  // (deletes) wrote, what a cas expected or wrote and, if `in_reads`, what reads returned.
-  // Transactions are unchanged.
-  // Requires: `value` is an integer or from this history's pool.
+  // Returns a copy in which `value` replaces nil as a register's content: in the inputs of writes
+  // (deletes), in the expected and new values of cas operations and, if `in_reads` is true, in the
+  // results of reads. Transactions are unchanged.
+  // REQUIRES: `value` is an integer or from this history's pool.
   History with_nil_as(Value value, bool in_reads) const;
 
   // Partitions the operations by key. Ids are ascending, and keys are in order of first appearance.

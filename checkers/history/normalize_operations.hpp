@@ -16,20 +16,24 @@ std::string_view canonical_function_name(std::string_view name);
 // Returns true if `value` is a status (true, false or "ok") rather than a data value.
 bool is_status_value(const ValuePool& pool, Value value);
 
-// Resolves function names and results whose meaning depends on the rest of the history:
-//   - if there is a poll, take, receive or the like, these are dequeue, and offer, insert, send,
-//     produce, add, ... are enqueue;
-//   - insert and delete of elements are a set's add and remove; contains reads one element;
-//   - in the history of a set, a read with an argument tests membership; elsewhere the argument is
-//     dropped. Readers of files pass it in Operation::expected, or as the key if adds have no key;
-//   - beside read and write, delete writes nil;
-//   - put-if-absent is a cas from nil; if it returned another value, it is a read of that value;
-//   - a status is not a value: for a set it reports whether the operation changed anything (1 or
-//   0), or
-//     whether the element is there; any other operation that returned false did not happen;
-//   - a function that only ever returned its own input returned nothing, unless its name says
-//     otherwise: add-and-get, increment-and-get.
-// `others`: the names of the functions from Function::kOther on.
+// Rewrites, in place, the functions and results whose meaning depends on the rest of the history:
+// - If the history has a queue operation such as poll, take or receive, these operations become
+//   dequeue, and offer, insert, send, produce, add and similar names become enqueue.
+// - Insert and delete of elements become the add and remove of a set, and contains becomes a read
+//   of one element.
+// - In the history of a set, a read with an argument tests membership. In other histories the
+//   argument is dropped. File readers pass the argument in Operation::expected, or as the key if
+//   the adds have no key.
+// - In a history of reads and writes, delete becomes a write of nil.
+// - Put-if-absent becomes a cas from nil. If it returned a value other than its input, it becomes a
+//   read of that value.
+// - A status result (see is_status_value()) is not data. For a set it becomes 1 or 0, and reports
+//   whether the operation changed the set or whether the element is present. Any other operation
+//   that returned false did not take effect.
+// - If a function only ever returned its own input, its results are dropped, unless its name says
+//   that it returns a value, as add-and-get and increment-and-get do.
+//
+// `others` holds the names of the functions numbered Function::kOther and above.
 void normalize_operations(std::span<Operation> operations, const ValuePool& pool,
                           const ValueIndex& keys, const std::vector<std::string>& others);
 

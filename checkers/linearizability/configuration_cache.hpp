@@ -60,6 +60,7 @@ class ConfigurationCache {
  public:
   enum class Visit : std::uint8_t { kNew, kSeen, kFull };
 
+  // `live` and `used` are the bit sets of the linearized overlapping and optional operations.
   // REQUIRES: the `live` and `used` spans passed to visit() always have these sizes.
   ConfigurationCache(std::size_t live_words, std::size_t used_words, std::uint64_t bytes_max)
       : used_words_(used_words),

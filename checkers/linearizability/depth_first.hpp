@@ -37,14 +37,14 @@ class SearchBudget {
   bool is_exhausted() {
     if (spent() > limits_.steps_max) exhausted_ = BudgetKind::kSteps;
     if (stop_.is_over()) exhausted_ = BudgetKind::kTime;
-    return exhausted_ != BudgetKind::kNothing;
+    return exhausted_ != BudgetKind::kNotExhausted;
   }
 
   // Returns the outcome of the search. A search that found no order is invalid, or unknown if a
   // budget ran out.
   SearchOutcome outcome(bool is_valid) const {
     const Verdict other =
-        exhausted_ == BudgetKind::kNothing ? Verdict::kInvalid : Verdict::kUnknown;
+        exhausted_ == BudgetKind::kNotExhausted ? Verdict::kInvalid : Verdict::kUnknown;
     return {.verdict = is_valid ? Verdict::kValid : other,
             .exhausted = exhausted_,
             .steps = spent(),
@@ -57,16 +57,16 @@ class SearchBudget {
   SearchLimits limits_;
   ConfigurationCache cache_;
   StopPoll stop_;
-  BudgetKind exhausted_ = BudgetKind::kNothing;
+  BudgetKind exhausted_ = BudgetKind::kNotExhausted;
 };
 
 // Backtracking depth-first search, shared by all searches over object models. `SearchState`
 // provides:
-//   settle()                    makes all moves that require no choice
+//   make_forced_moves()         makes all moves that require no choice
 //   is_done()                   true if all required operations are linearized
 //   add_choices(choices)        appends the candidate moves, most promising first
 //   add_other_choices(choices)  optional; appends more moves after the first ones fail
-//   take(choice)                makes a move and settles; false on a dead end
+//   take(choice)                makes a move and then the forced moves; false on a dead end
 //   taken(), undo_to(n)         the number of moves; undoes all but the first n
 //   is_new()                    see SearchBudget::is_new()
 //   budget()                    returns its SearchBudget
@@ -86,7 +86,7 @@ SearchOutcome search_depth_first(SearchState search_state) {
     frames.push_back({search_state.taken(), choices.size(), choices.size()});
     search_state.add_choices(choices);
   };
-  search_state.settle();
+  search_state.make_forced_moves();
   enter();
   while (!search_state.is_done() && !frames.empty() && !search_state.budget().is_exhausted()) {
     Frame& frame = frames.back();

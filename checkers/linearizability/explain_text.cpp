@@ -20,10 +20,10 @@ class TextReasons {
     if (impossible.size() == 1) return unwritten(impossible[0]);
     if (impossible.size() == 2) return disagreeing(impossible[0], impossible[1]);
     std::vector<OperationId> order;
-    const auto conflict = order_zones(task_, states_.places(), order);
+    const auto conflict = order_zones(task_, states_.zone_positions(), order);
     if (!conflict) return {};
-    const std::uint32_t chain = states_.places()[conflict->earlier].chain;
-    if (chain == states_.places()[conflict->later].chain) {
+    const std::uint32_t chain = states_.zone_positions()[conflict->earlier].chain;
+    if (chain == states_.zone_positions()[conflict->later].chain) {
       return backwards(conflict->earlier, conflict->later);
     }
     const Zone a = conflict->of_earlier;
@@ -43,7 +43,7 @@ class TextReasons {
   // Returns `position` if it is a read, otherwise the first read that observes that write, or
   // kNoOperationId if there is none.
   Position read_of(Position position) const {
-    return is_read(position) ? position : states_.places()[position].shown_by;
+    return is_read(position) ? position : states_.zone_positions()[position].shown_by;
   }
 
   ObjectReason returned(Position read) const {

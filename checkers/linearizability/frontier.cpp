@@ -75,9 +75,9 @@ void Frontier::link_identical_operations(const SearchTask& task) {
 
 // Fills or clears the slots of the operations invoked between the previous completion and the
 // completion of rank_.
-void Frontier::update_slots(bool are_there) {
+void Frontier::update_slots(bool fill) {
   for (std::uint32_t at = first_admitted_[rank_]; at < first_admitted_[rank_ + 1]; ++at) {
-    slot_rank_[slots_[by_invocation_[at]]] = are_there ? by_invocation_[at] : kNoOperationId;
+    slot_rank_[slots_[by_invocation_[at]]] = fill ? by_invocation_[at] : kNoOperationId;
   }
 }
 

@@ -101,7 +101,7 @@ class Frontier {
 
   void assign_slots();
   void link_identical_operations(const SearchTask& task);
-  void update_slots(bool are_there);
+  void update_slots(bool fill);
 
   std::vector<Participant> entries_;
   std::uint32_t required_count_ = 0;

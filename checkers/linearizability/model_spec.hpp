@@ -82,26 +82,26 @@ struct ModelSpec {
 template <Model M>
 constexpr ModelSpec make_model_spec(std::string_view name, std::string_view about,
                                     std::span<const Function> functions, ModelExtras extras = {}) {
-  ModelSpec row{name, about, functions, extras};
-  row.states = [](const Semantics& semantics) {
+  ModelSpec spec{name, about, functions, extras};
+  spec.states = [](const Semantics& semantics) {
     return std::unique_ptr<ModelStates>(new StatesOf<M>(semantics));
   };
-  row.part = [](const Operation& operation, const Semantics& semantics) {
+  spec.part = [](const Operation& operation, const Semantics& semantics) {
     return part_of(model_with<M>(semantics), operation, semantics);
   };
-  row.read_only = [](const Operation& operation, const Semantics& semantics) {
+  spec.read_only = [](const Operation& operation, const Semantics& semantics) {
     return is_read_only(model_with<M>(semantics), operation);
   };
-  row.uses = [](const Operation& operation, const Semantics& semantics) {
+  spec.uses = [](const Operation& operation, const Semantics& semantics) {
     return uses_of(model_with<M>(semantics), operation);
   };
-  row.is_anonymous = [](const Semantics& all) { return is_anonymous(model_with<M>(all)); };
-  row.can_drop_unobserved = [](const Semantics& all) {
+  spec.is_anonymous = [](const Semantics& all) { return is_anonymous(model_with<M>(all)); };
+  spec.can_drop_unobserved = [](const Semantics& all) {
     return can_drop_unobserved(model_with<M>(all));
   };
-  row.reports_uses = ReportsUses<M> || ReportsValues<M>;
-  row.updates_overwrite = kOverwrites<M>;
-  return row;
+  spec.reports_uses = ReportsUses<M> || ReportsValues<M>;
+  spec.updates_overwrite = kOverwrites<M>;
+  return spec;
 }
 
 // Returns all object models: the table in object_models.cpp, followed by those from add_model().

@@ -29,9 +29,9 @@ class ModelStates {
   // Formats the current state. Returns "" if the model cannot format states.
   virtual std::string text(const ValuePool& pool) const = 0;
 
-  // Return the work done so far in steps, and the memory used by stored states in bytes.
+  // Returns the work done so far, in steps.
   std::uint64_t steps() const { return steps_; }
-  // allows for the index doubling
+  // Returns the memory used by stored states in bytes, including space for the index to double.
   std::uint64_t bytes() const { return bytes_ + 3 * index_.bytes(); }
 
  protected:
@@ -58,7 +58,7 @@ class StatesOf final : public ModelStates {
   }
 
   bool step(const Operation& operation) override {
-    steps_ += 1 + bytes_beside() / kBytesOfStep;
+    steps_ += 1 + element_bytes() / kBytesOfStep;
     return model_.step(current_, operation);
   }
 
@@ -68,7 +68,7 @@ class StatesOf final : public ModelStates {
         hash_of(current_), next, [&](std::uint32_t other) { return stored_[other] == current_; });
     if (state != next) return state;
     stored_.push_back(current_);
-    bytes_ += 2 * sizeof(State) + (bytes_beside() > 0 ? bytes_beside() + kBytesOfBlock : 0);
+    bytes_ += 2 * sizeof(State) + (element_bytes() > 0 ? element_bytes() + kBytesOfBlock : 0);
     return state;
   }
 
@@ -83,7 +83,7 @@ class StatesOf final : public ModelStates {
   using State = typename M::State;
 
   // Returns the size in bytes of the current state's elements, if it is a container.
-  std::uint64_t bytes_beside() const {
+  std::uint64_t element_bytes() const {
     if constexpr (requires { typename State::value_type; }) {
       return current_.size() * sizeof(typename State::value_type);
     }

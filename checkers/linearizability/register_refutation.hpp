@@ -21,8 +21,7 @@ namespace ordeal::checkers {
 //   source had completed, or it is the only source and `sighting`, which observed its value, had
 //   completed.
 // - kExcessCas: More ok cas operations replaced a value than there were writes of it (plus one for
-// the
-//   initial value). `replacers` lists them, excluding the culprit.
+//   the initial value). `replacers` lists these cas operations, excluding the culprit.
 enum class RefutationKind : std::uint8_t { kValueNeverWritten, kOverwritten, kExcessCas };
 
 // A proof that a register history is not linearizable; see RefutationKind.

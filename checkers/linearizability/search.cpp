@@ -38,7 +38,7 @@ class RealTimeSearch {
   std::size_t taken() const { return taken_.size(); }
   SearchBudget& budget() { return budget_.steps = states_->steps(), budget_; }
 
-  void settle() {
+  void make_forced_moves() {
     frontier_.linearize_greedily([&](std::uint32_t rank) {
       if (is_read_only_[rank] && allows(rank)) move(rank);
     });
@@ -71,7 +71,7 @@ class RealTimeSearch {
     if (!allows(entry)) return false;
     move(entry);
     state_ = states_->store();
-    settle();
+    make_forced_moves();
     return true;
   }
 
@@ -145,7 +145,7 @@ class ProcessOrderSearch {
   std::size_t taken() const { return taken_.size(); }
   SearchBudget& budget() { return budget_.steps = looks_ + states_->steps(), budget_; }
 
-  void settle() {
+  void make_forced_moves() {
     for (std::uint32_t process = 0; process < processes_.size(); ++process) {
       while (head(process) != nullptr && head(process)->is_read_only && move(process, true)) {
       }
@@ -165,7 +165,7 @@ class ProcessOrderSearch {
     const auto process = item_of(choice);
     looks_ += 1 + processes_.size() / kProcessesOfStep;
     if (!move(process, choice == choice_of(process))) return false;
-    settle();
+    make_forced_moves();
     return true;
   }
 

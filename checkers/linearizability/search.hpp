@@ -78,7 +78,7 @@ struct SearchOutcome {
   std::string_view pattern = {};  // anomaly code of the suspects, if known
   // If there are no suspects, the operation whose completion no attempted order got past.
   OperationId stuck_at = 0;
-  BudgetKind exhausted = BudgetKind::kNothing;
+  BudgetKind exhausted = BudgetKind::kNotExhausted;
   std::uint64_t steps = 0;
   std::uint64_t configurations = 0;
 };

@@ -23,7 +23,7 @@ std::optional<TextStates> TextStates::of(const SearchTask& task) {
 
 TextStates::TextStates(const SearchTask& task)
     : task_(task),
-      places_(task.size()),
+      zone_positions_(task.size()),
       texts_(task.size()),
       is_repeated_(task.size()),
       next_(task.size() + 1, kNoOperationId) {
@@ -31,7 +31,7 @@ TextStates::TextStates(const SearchTask& task)
     if (task.operation(write).function == Function::kRead) continue;
     texts_[write] = KeyValue{task.semantics}.text_of(task.operation(write).input);
     by_text_.push_back(write);
-    if (task.participants[write].is_required()) places_[write].chain = write + 1;
+    if (task.participants[write].is_required()) zone_positions_[write].chain = write + 1;
   }
 }
 
@@ -66,10 +66,10 @@ void TextStates::follow(std::uint32_t read) {
         write != kNoOperationId && task_.operation(write).function == Function::kWrite;
     if (write == kNoOperationId || (is_put && state != kNothingYet))
       return impossible_.push_back(read);
-    const bool is_new = places_[write].shown_by == kNoOperationId;
+    const bool is_new = zone_positions_[write].shown_by == kNoOperationId;
     if (!is_put && next_[state] != write) {
       if (!is_new || next_[state] != kNoOperationId) {  // conflicts with this or another read
-        const std::uint32_t other = places_[is_new ? next_[state] : write].shown_by;
+        const std::uint32_t other = zone_positions_[is_new ? next_[state] : write].shown_by;
         if (other != read) impossible_.push_back(other);
         return impossible_.push_back(read);
       }
@@ -77,10 +77,10 @@ void TextStates::follow(std::uint32_t read) {
     }
     if (is_put) place.chain = write + 1;
     place.block += 2;
-    if (is_new) places_[write] = place;
+    if (is_new) zone_positions_[write] = place;
     state = write + 1;
   }
-  places_[read] = {place.chain, place.block + 1};
+  zone_positions_[read] = {place.chain, place.block + 1};
 }
 
 // Returns the write whose string starts `rest`, or kNoOperationId. Tries the known successor of

@@ -37,7 +37,7 @@ class TextStates {
   std::span<const std::uint32_t> impossible() const { return impossible_; }
   // Returns the chain and block of each position.
   // REQUIRES: impossible() is empty.
-  std::span<const ZonePosition> places() const { return places_; }
+  std::span<const ZonePosition> zone_positions() const { return zone_positions_; }
 
   // The writes that make up the longest explainable prefix of a read's result.
   struct Decomposition {
@@ -57,7 +57,7 @@ class TextStates {
   std::uint32_t write_at(std::uint32_t state, std::string_view rest) const;
 
   const SearchTask& task_;
-  std::vector<ZonePosition> places_;
+  std::vector<ZonePosition> zone_positions_;
   std::vector<std::string> texts_;      // per position; empty for reads
   std::vector<bool> is_repeated_;       // per position: another write has the same string
   std::vector<std::uint32_t> by_text_;  // writes, sorted by string

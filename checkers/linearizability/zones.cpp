@@ -6,11 +6,11 @@
 namespace ordeal::checkers {
 namespace {
 
-std::vector<Zone> zones_of(const SearchTask& task, std::span<const ZonePosition> places) {
-  std::vector<Zone> zones(places.size() + 1);
-  for (std::uint32_t position = 0; position < places.size(); ++position) {
-    if (places[position].chain == kNoOperationId) continue;
-    Zone& zone = zones[places[position].chain];
+std::vector<Zone> zones_of(const SearchTask& task, std::span<const ZonePosition> zone_positions) {
+  std::vector<Zone> zones(zone_positions.size() + 1);
+  for (std::uint32_t position = 0; position < zone_positions.size(); ++position) {
+    if (zone_positions[position].chain == kNoOperationId) continue;
+    Zone& zone = zones[zone_positions[position].chain];
     zone.last_to_begin = position;
     if (zone.first_to_end == kNoOperationId ||
         task.participants[position].completed < task.participants[zone.first_to_end].completed) {
@@ -22,7 +22,7 @@ std::vector<Zone> zones_of(const SearchTask& task, std::span<const ZonePosition>
 
 // Returns the positions sorted by zone, block and invocation.
 std::vector<std::uint32_t> sorted_by_zone(const SearchTask& task,
-                                          std::span<const ZonePosition> places,
+                                          std::span<const ZonePosition> zone_positions,
                                           std::span<const Zone> zones) {
   std::vector<std::uint64_t> chains;  // keyed(earlier event of the zone, chain)
   for (std::uint32_t chain = 1; chain < zones.size(); ++chain) {
@@ -35,7 +35,7 @@ std::vector<std::uint32_t> sorted_by_zone(const SearchTask& task,
   chains.insert(chains.begin(), ZonePosition::kInitialChain);
   // per chain: its size, later its next output index
   std::vector<std::uint32_t> next(zones.size());
-  for (const ZonePosition& place : places) {
+  for (const ZonePosition& place : zone_positions) {
     if (place.chain != kNoOperationId) ++next[place.chain];
   }
   std::uint32_t count = 0;
@@ -43,8 +43,8 @@ std::vector<std::uint32_t> sorted_by_zone(const SearchTask& task,
     count += std::exchange(next[item_of(chain)], count);
   }
   std::vector<std::uint64_t> keys(count);  // keyed(block, position)
-  for (std::uint32_t position = 0; position < places.size(); ++position) {
-    const ZonePosition& place = places[position];
+  for (std::uint32_t position = 0; position < zone_positions.size(); ++position) {
+    const ZonePosition& place = zone_positions[position];
     if (place.chain == kNoOperationId) continue;
     keys[next[place.chain]++] = keyed(place.block, position);
   }
@@ -59,40 +59,41 @@ std::vector<std::uint32_t> sorted_by_zone(const SearchTask& task,
 }  // namespace
 
 std::optional<ZoneConflict> order_zones(const SearchTask& task,
-                                        std::span<const ZonePosition> places,
+                                        std::span<const ZonePosition> zone_positions,
                                         std::vector<OperationId>& order) {
-  const std::vector<Zone> zones = zones_of(task, places);
-  order = sorted_by_zone(task, places, zones);
+  const std::vector<Zone> zones = zones_of(task, zone_positions);
+  order = sorted_by_zone(task, zone_positions, zones);
   std::uint32_t latest = 0;  // the last-invoked position so far
   for (OperationId& position : order) {
     latest = std::max(latest, position);
     if (task.participants[position].completed < task.participants[latest].invoked) {
-      return ZoneConflict{latest, position, zones[places[latest].chain],
-                          zones[places[position].chain]};
+      return ZoneConflict{latest, position, zones[zone_positions[latest].chain],
+                          zones[zone_positions[position].chain]};
     }
     position = task.id(position);
   }
   return std::nullopt;
 }
 
-SearchOutcome decide_by_zones(const SearchTask& task, std::span<const ZonePosition> places) {
+SearchOutcome decide_by_zones(const SearchTask& task,
+                              std::span<const ZonePosition> zone_positions) {
   SearchOutcome valid{.verdict = Verdict::kValid};
-  const auto conflict = order_zones(task, places, valid.order);
+  const auto conflict = order_zones(task, zone_positions, valid.order);
   if (!conflict) return valid;
   std::vector<std::uint32_t> positions = {conflict->earlier, conflict->later};
-  const std::uint32_t chain = places[conflict->earlier].chain;
-  if (chain != ZonePosition::kInitialChain && chain != places[conflict->later].chain) {
+  const std::uint32_t chain = zone_positions[conflict->earlier].chain;
+  if (chain != ZonePosition::kInitialChain && chain != zone_positions[conflict->later].chain) {
     positions.push_back(conflict->of_earlier.first_to_end);
     positions.push_back(conflict->of_later.last_to_begin);
   }
-  return refuted_at(task, places, positions);
+  return refuted_at(task, zone_positions, positions);
 }
 
-SearchOutcome refuted_at(const SearchTask& task, std::span<const ZonePosition> places,
+SearchOutcome refuted_at(const SearchTask& task, std::span<const ZonePosition> zone_positions,
                          std::span<const std::uint32_t> positions) {
   std::vector<OperationId> suspects;
   for (std::uint32_t position : positions) {
-    for (; position != kNoOperationId; position = places[position].shown_by) {
+    for (; position != kNoOperationId; position = zone_positions[position].shown_by) {
       suspects.push_back(task.id(position));
     }
   }

@@ -48,17 +48,17 @@ struct ZoneConflict {
 };
 
 // Stores a linearization in `order` and returns nullopt, or returns a conflict if there is none.
-// REQUIRES: `places` has an entry for each position of the task.
+// REQUIRES: `zone_positions` has an entry for each position of the task.
 std::optional<ZoneConflict> order_zones(const SearchTask& task,
-                                        std::span<const ZonePosition> places,
+                                        std::span<const ZonePosition> zone_positions,
                                         std::vector<OperationId>& order);
 
 // Like order_zones(), but returns the result as a SearchOutcome.
-SearchOutcome decide_by_zones(const SearchTask& task, std::span<const ZonePosition> places);
+SearchOutcome decide_by_zones(const SearchTask& task, std::span<const ZonePosition> zone_positions);
 
 // Returns an invalid outcome whose suspects are these positions and the operations that prove their
 // placement.
-SearchOutcome refuted_at(const SearchTask& task, std::span<const ZonePosition> places,
+SearchOutcome refuted_at(const SearchTask& task, std::span<const ZonePosition> zone_positions,
                          std::span<const std::uint32_t> positions);
 
 }  // namespace ordeal::checkers

@@ -8,9 +8,11 @@
 
 namespace ordeal::checkers {
 
-// A number that starts at Semantics::initial, or 0. add changes it by its input, which may be
-// negative; increment and decrement by their input, or 1; read returns it. An ok change may return
-// the new number, fetch-and-add the old one. Arithmetic is exact: the number never wraps around.
+// Models a counter that starts at Semantics::initial, or at 0 if that is not an integer. `add`
+// changes the count by its input, which may be negative. `increment` and `decrement` change it by
+// their input, or by 1 if they have none. `read` returns the count. An ok update may return the new
+// count, except that `fetch-and-add` returns the old count. Arithmetic is exact: the count never
+// wraps around.
 struct Counter {
   struct State {
     WideInteger count = 0;

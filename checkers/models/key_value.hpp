@@ -40,6 +40,7 @@ struct KeyValue {
 
   std::string text(const State& text, const ValuePool& /*pool*/) const { return '"' + text + '"'; }
 
+  // Returns the text of a string or the digits of an integer, and "" for any other value.
   std::string text_of(Value value) const {
     if (value.is_integer()) return std::to_string(value.as_integer());
     if (!value.is_string() || semantics.values == nullptr) return {};

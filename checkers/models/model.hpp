@@ -86,12 +86,12 @@ inline ValueDependencies uses_of_elements(const Operation& operation, bool is_re
 // accept any result. The state is discarded if step() returns false.
 //
 // Optional members speed up checking or improve explanations:
-// - `Part part(const Operation&) const`: whether the operation must, may or cannot have taken
-//   effect.
+// - `Participation part(const Operation&) const`: whether the operation must, may or cannot have
+//   taken effect.
 // - `bool is_read_only(const Operation&) const`: the operation never changes the state, so the
 //   search linearizes it as soon as it is legal.
-// - `Uses uses(const Operation&) const`: the operation's dependencies, so that witnesses can omit
-//   other operations. By default it depends on all updates.
+// - `ValueDependencies uses(const Operation&) const`: the operation's dependencies, so that
+//   witnesses can omit other operations. By default it depends on all updates.
 // - `std::optional<Value> observed(op) const` and `std::optional<Value> produced(op) const`:
 //   together a shorthand for uses(). They return the value that the operation read and the value
 //   that it wrote.
@@ -99,8 +99,7 @@ inline ValueDependencies uses_of_elements(const Operation& operation, bool is_re
 // - `bool is_anonymous() const`: step() ignores the process, so optional operations with equal
 //   inputs are interchangeable.
 // - `bool can_drop_unobserved() const`: an optional operation can be dropped if no other operation
-// depends
-//   on its effect.
+//   depends on its effect.
 // - `State initial_of(KeyId) const`: the initial state, if it differs between keys.
 // - `std::string text(State, ValuePool) const`: formats a state for display.
 //

@@ -20,8 +20,8 @@ struct MultiRegister {
   State initial() const { return {}; }
 
   bool step(State& registers, const Operation& operation) const {
-    const bool is_specified = operation.is_ok() && operation.output.is_list();
-    for (const Value part : elements(is_specified ? operation.output : operation.input)) {
+    const bool has_results = operation.is_ok() && operation.output.is_list();
+    for (const Value part : elements(has_results ? operation.output : operation.input)) {
       const auto words = elements(part);
       if (words.size() < 2) return false;
       const std::size_t at = index_of_key(registers, words[1]);
@@ -31,7 +31,7 @@ struct MultiRegister {
         if (!held) registers.insert(registers.begin() + static_cast<std::ptrdiff_t>(at), 2, value);
         registers[at] = words[1];
         registers[at + 1] = value;
-      } else if (is_specified && !is_unread(value) &&
+      } else if (has_results && !is_unread(value) &&
                  value != (held ? registers[at + 1] : semantics.initial_of(words[1]))) {
         return false;
       }
@@ -50,14 +50,14 @@ struct MultiRegister {
   // wrote there.
   ValueDependencies uses(const Operation& operation) const {
     ValueDependencies uses;
-    const bool is_specified = operation.is_ok() && operation.output.is_list();
-    for (const Value part : elements(is_specified ? operation.output : operation.input)) {
+    const bool has_results = operation.is_ok() && operation.output.is_list();
+    for (const Value part : elements(has_results ? operation.output : operation.input)) {
       const auto words = elements(part);
       if (words.size() != 3) continue;
       const auto own = std::ranges::find(uses.changes, words[1], &ValueDependencies::Name::first);
       if (reads(words[0])) {
-        const bool is_of_others = own == uses.changes.end() && is_specified && !is_unread(words[2]);
-        if (is_of_others) uses.needs.emplace_back(words[1], words[2]);
+        const bool is_external = own == uses.changes.end() && has_results && !is_unread(words[2]);
+        if (is_external) uses.needs.emplace_back(words[1], words[2]);
       } else if (own == uses.changes.end()) {
         uses.changes.emplace_back(words[1], words[2]);
       } else {

@@ -8,10 +8,10 @@
 
 namespace ordeal::checkers {
 
-// A set of values: add, remove, and read, which returns all elements as a list in any order, or nil
-// if there are none. A read with an input tests membership: it returns 0 if the element is
-// absent, and otherwise 1 or the element itself. An ok add or remove may return whether it changed
-// the set: 1 or 0.
+// Models a set with the operations `add`, `remove` and `read`. A read without an input returns all
+// elements as a list in any order, or nil if there are none. A read with an input tests membership:
+// it returns 0 if the element is absent, and otherwise 1 or the element itself. An ok add or remove
+// may return 1 if it changed the set and 0 if it did not.
 struct Set {
   using State = std::vector<Value>;  // sorted
   Semantics semantics;
@@ -58,6 +58,7 @@ struct Set {
     return text + '}';
   }
 
+  // Returns the sorted elements of the list `output`, or an empty set if it is not a list.
   State listed(Value output) const {
     if (!output.is_list() || semantics.values == nullptr) return {};
     const auto elements = semantics.values->elements_of(output);

@@ -79,8 +79,8 @@ struct Semantics {
   Sessions sessions = Sessions::kBindEveryLevel;       // for rw-register; list-append follows Elle
   KeyAssumption wfr_keys = KeyAssumption::kYes;        // writes follow reads within a transaction
   KeyAssumption sequential_keys = KeyAssumption::kNo;  // each key's versions follow process order
-  KeyAssumption linearizable_keys =
-      KeyAssumption::kNo;  // each key's versions follow real-time order
+  // Whether each key's versions follow real-time order.
+  KeyAssumption linearizable_keys = KeyAssumption::kNo;
   // The switch "duplicates" sets this too. It is a separate field because the default differs:
   // Jepsen allows duplicates in a queue, but not in a set.
   Duplicates set_duplicates = Duplicates::kForbidden;

@@ -35,14 +35,14 @@ struct SessionQuery {
   SessionResult (*decide)(const SessionTable& table, const SessionQuery& query);
   bool is_hard = false;  // deciding is much slower than one pass over the operations
   CheckOptions options = {};
-  bool is_specified = true;  // false if the explanation of a violation will not be used
+  bool needs_explanation = true;  // false if the explanation of a violation will not be used
 };
 
-// Decides one of the four session guarantees, selected by `question.model`.
+// Decides one of the four session guarantees, selected by `query.model`.
 SessionResult decide_guarantee(const SessionTable& table, const SessionQuery& query);
 SessionResult decide_causal(const SessionTable& table, const SessionQuery& query);
 SessionResult decide_causal_convergence(const SessionTable& table, const SessionQuery& query);
-// Decides PRAM or causal memory, selected by `question.model`.
+// Decides PRAM or causal memory, selected by `query.model`.
 SessionResult decide_reader_orders(const SessionTable& table, const SessionQuery& query);
 SessionResult decide_sequential(const SessionTable& table, const SessionQuery& query);
 

@@ -107,7 +107,8 @@ SessionResult decide_sequential(const SessionTable& table, const SessionQuery& q
   // history.
   std::vector<OperationId> ids;
   for (const SessionMember& member : table.members()) {
-    while (query.is_specified && ids.size() < member.id) ids.push_back(OperationId(ids.size()));
+    while (query.needs_explanation && ids.size() < member.id)
+      ids.push_back(OperationId(ids.size()));
     ids.push_back(member.id);
   }
   const History transactions = AsTransactions(table, query.options.semantics).run(ids);

@@ -47,7 +47,8 @@ class SessionSources {
   const std::vector<SessionMember>& all_members() const { return all_members_; }
   // Like `all_members()`, but for the sub-history `ids`. A read keeps its source only if all its
   // possible sources are in `ids`, so any explanation of the full history also explains the
-  // sub-history. REQUIRES: `ids` is sorted.
+  // sub-history.
+  // REQUIRES: `ids` is sorted.
   std::vector<SessionMember> part(std::span<const OperationId> ids) const;
 
   // `are_ambiguous()` returns true if any read has several possible sources. `is_ambiguous()`

@@ -12,11 +12,11 @@ SessionTable::SessionTable(const History& history, std::span<const SessionMember
       members_(members),
       observer_(members.size(), kNoNode),
       writes_by_key_(history.key_count()) {
-  find_what_happened();
+  find_observers();
   build_nodes();
 }
 
-void SessionTable::find_what_happened() {
+void SessionTable::find_observers() {
   std::vector<std::uint32_t> open;
   for (std::uint32_t at = 0; at < members_.size(); ++at) {
     if (history_.operation(members_[at].id).is_ok()) open.push_back(observer_[at] = at);

@@ -65,7 +65,7 @@ class SessionTable {
   std::string ending(NodeId id) const;
 
  private:
-  void find_what_happened();
+  void find_observers();
   void build_nodes();
   std::string result(NodeId id, const char* comma) const;
 

@@ -62,7 +62,7 @@ SourceOutcome outcome_of(const SessionSources& sources, const SessionQuery& quer
   }
   if (is_stopped()) return {BudgetKind::kTime};
   SourceOutcome outcome = search_sources(sources, sources.all_members(), query);
-  if (is_hard || outcome.exhausted == BudgetKind::kNothing || is_stopped()) return outcome;
+  if (is_hard || outcome.exhausted == BudgetKind::kNotExhausted || is_stopped()) return outcome;
   return outcome_in_real_time(sources, query.options).value_or(outcome);
 }
 
@@ -72,7 +72,7 @@ void report_core(const SessionSources& sources, SessionQuery query, SourceOutcom
   const bool shrinks = query.options.shrink;
   query.options.steps_max = kStepsPerPart;
   query.options.memory_max = kMemoryPerPart;
-  query.options.keep_order = query.options.shrink = query.is_specified = false;
+  query.options.keep_order = query.options.shrink = query.needs_explanation = false;
   std::uint64_t tries = 0;
   std::uint64_t steps = 0;
   const auto is_wrong = [&](const std::vector<OperationId>& ids) {
@@ -85,7 +85,7 @@ void report_core(const SessionSources& sources, SessionQuery query, SourceOutcom
     return shrinks && tries < kSmallerPartsMax && steps < kStepsOfAllParts && !is_stopped();
   };
   const std::vector<OperationId> ids = minimize_operations(outcome.core, is_wrong, may_try);
-  query.is_specified = true;
+  query.needs_explanation = true;
   const auto explained = explain_source_cases(sources, sources.part(ids), query);
   report.witness_is_minimal = explained && may_try();
   Occurrence violation = explained.value_or(*outcome.decision.violation);
@@ -147,7 +147,7 @@ Report check_sessions(const History& history, const CheckOptions& options, Sessi
     return check_sequential_objects(history, options);
   }
   std::optional<Certificate> proof = std::move(outcome.decision.proof);
-  if (outcome.exhausted != BudgetKind::kNothing) {
+  if (outcome.exhausted != BudgetKind::kNotExhausted) {
     report.verdict = Verdict::kUnknown;
     report.exhausted =
         exhaustion_of(outcome.exhausted, options, whole_history_report(history, report, ""),

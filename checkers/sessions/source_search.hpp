@@ -10,8 +10,8 @@ namespace ordeal::checkers {
 
 // The result of a search for an assignment of sources to reads.
 struct SourceOutcome {
-  BudgetKind exhausted = BudgetKind::kNothing;  // any other value means undecided
-  // The answer for the satisfying assignment or, if none exists, for the most plausible assignment.
+  BudgetKind exhausted = BudgetKind::kNotExhausted;  // any other value means undecided
+  // The result for the satisfying assignment or, if none exists, for the most plausible assignment.
   SessionResult decision = {};
   // If no assignment satisfies the model: a sorted set of operations that violates it under every
   // assignment, including all possible sources of its reads.

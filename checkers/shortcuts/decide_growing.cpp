@@ -21,7 +21,7 @@ class GrowingChain {
   GrowingChain(const SearchTask& task, bool is_list)
       : task_(task),
         is_list_(is_list),
-        places_(task.size()),
+        zone_positions_(task.size()),
         seen_by_(task.size(), kNoOperationId) {}
 
   std::optional<SearchOutcome> decide() {
@@ -34,7 +34,7 @@ class GrowingChain {
       }
       if (values_.id_of(operation.input) < adds_.size()) return std::nullopt;  // added twice
       adds_.push_back(at);
-      if (task_.participants[at].is_required()) places_[at].chain = at + 1;
+      if (task_.participants[at].is_required()) zone_positions_[at].chain = at + 1;
     }
     for (const std::uint32_t add : adds_) {
       const Operation& operation = task_.operation(add);
@@ -49,7 +49,7 @@ class GrowingChain {
       if (other != kNoOperationId) return refuted_by({task_.id(other), task_.id(read)});
       before = read;
     }
-    return decide_by_zones(task_, places_);
+    return decide_by_zones(task_, zone_positions_);
   }
 
  private:
@@ -73,10 +73,12 @@ class GrowingChain {
       const std::uint32_t seen_by = std::exchange(seen_by_[add], read);
       if (seen_by == read || (is_list_ && seen_by != kNoOperationId)) return read;  // duplicate
       const auto size = static_cast<std::uint32_t>(is_list_ ? at + 1 : all.size());
-      if (seen_by == kNoOperationId) places_[add] = {ZonePosition::kInitialChain, 2 * size, read};
+      if (seen_by == kNoOperationId)
+        zone_positions_[add] = {ZonePosition::kInitialChain, 2 * size, read};
       old += seen_by != kNoOperationId;
     }
-    places_[read] = {ZonePosition::kInitialChain, 2 * static_cast<std::uint32_t>(all.size()) + 1};
+    zone_positions_[read] = {ZonePosition::kInitialChain,
+                             2 * static_cast<std::uint32_t>(all.size()) + 1};
     return old == known.size() ? kNoOperationId : before;
   }
 
@@ -84,7 +86,7 @@ class GrowingChain {
   bool is_list_;
   ValueIndex values_;
   std::vector<std::uint32_t> adds_;  // by value id; values never added have larger ids
-  std::vector<ZonePosition> places_;
+  std::vector<ZonePosition> zone_positions_;
   std::vector<std::uint32_t> seen_by_;  // by add: the longest read so far that contains it
 };
 
@@ -149,8 +151,8 @@ std::optional<SearchOutcome> decide_text(const SearchTask& task) {
   const auto states = TextStates::of(task);
   if (!states) return std::nullopt;
   if (!states->impossible().empty())
-    return refuted_at(task, states->places(), states->impossible());
-  SearchOutcome outcome = decide_by_zones(task, states->places());
+    return refuted_at(task, states->zone_positions(), states->impossible());
+  SearchOutcome outcome = decide_by_zones(task, states->zone_positions());
   if (outcome.verdict == Verdict::kValid && !states->has_all_reads()) return std::nullopt;
   return outcome;
 }

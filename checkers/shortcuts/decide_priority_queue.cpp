@@ -97,7 +97,7 @@ class RepeatedValues {
       }
     }
     const LinearizationPoint cleared_from = in_doubt.empty() ? container_.never : in_doubt[0].first;
-    SearchOutcome at_best = decide_with({}, PairingStrategy::kGenerous, cleared_from);
+    SearchOutcome at_best = decide_with({}, PairingStrategy::kRelaxed, cleared_from);
     return at_best.verdict == Verdict::kValid ? std::nullopt : std::optional(at_best);
   }
 

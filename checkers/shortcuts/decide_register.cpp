@@ -14,7 +14,7 @@ namespace {
 // its value. The initial value has id 0.
 class RegisterChains {
  public:
-  explicit RegisterChains(const SearchTask& task) : task_(task), places_(task.size()) {}
+  explicit RegisterChains(const SearchTask& task) : task_(task), zone_positions_(task.size()) {}
 
   std::optional<SearchOutcome> decide() {
     if (!number_values() || !keep_what_was_seen()) return std::nullopt;
@@ -22,22 +22,24 @@ class RegisterChains {
       if (!is_kept(cas) || seen_[cas] == kNoOperationId || written_[cas] == kNoOperationId)
         continue;
       const std::uint32_t rival = std::exchange(values_[seen_[cas]].replacer, cas);
-      if (rival != kNoOperationId) return refuted_at(task_, places_, std::array{rival, cas});
+      if (rival != kNoOperationId)
+        return refuted_at(task_, zone_positions_, std::array{rival, cas});
     }
     follow(ZonePosition::kInitialChain, 0);
     for (std::uint32_t write = 0; write < task_.size(); ++write) {
       if (!is_kept(write) || seen_[write] != kNoOperationId) continue;
-      places_[write].chain = write + 1;
+      zone_positions_[write].chain = write + 1;
       follow(write + 1, written_[write]);
     }
     for (std::uint32_t observer = 0; observer < task_.size(); ++observer) {
-      if (!is_kept(observer) || places_[observer].chain != kNoOperationId) continue;
+      if (!is_kept(observer) || zone_positions_[observer].chain != kNoOperationId) continue;
       const Written& value = values_[seen_[observer]];
       // The value was never written, or cas operations observe each other in a cycle.
-      if (value.chain == kNoOperationId) return refuted_at(task_, places_, std::array{observer});
-      places_[observer] = {value.chain, value.block + 1};
+      if (value.chain == kNoOperationId)
+        return refuted_at(task_, zone_positions_, std::array{observer});
+      zone_positions_[observer] = {value.chain, value.block + 1};
     }
-    return decide_by_zones(task_, places_);
+    return decide_by_zones(task_, zone_positions_);
   }
 
  private:
@@ -52,7 +54,7 @@ class RegisterChains {
 
   bool is_kept(std::uint32_t position) const {
     return task_.participants[position].is_required() ||
-           places_[position].shown_by != kNoOperationId;
+           zone_positions_[position].shown_by != kNoOperationId;
   }
 
   // Assigns ids to the values and finds their writers. Returns false if a failed cas counts as
@@ -86,7 +88,7 @@ class RegisterChains {
         const std::uint32_t writer = values_[seen_[at]].writer;
         if (writer == kSeveral) return false;
         if (writer == kNoOperationId || is_kept(writer)) break;
-        places_[writer].shown_by = std::exchange(at, writer);
+        zone_positions_[writer].shown_by = std::exchange(at, writer);
       }
     }
     return true;
@@ -99,13 +101,13 @@ class RegisterChains {
       values_[value].block = block;
       const std::uint32_t cas = values_[value].replacer;
       if (cas == kNoOperationId) return;
-      places_[cas] = {chain, block + 2, places_[cas].shown_by};
+      zone_positions_[cas] = {chain, block + 2, zone_positions_[cas].shown_by};
       value = written_[cas];
     }
   }
 
   const SearchTask& task_;
-  std::vector<ZonePosition> places_;
+  std::vector<ZonePosition> zone_positions_;
   std::vector<std::uint32_t> seen_;  // by position: a value id, or `kNoOperationId`
   std::vector<std::uint32_t> written_;
   std::vector<Written> values_;

@@ -63,7 +63,7 @@ class Pairing {
       pairs.has_all_puts = false;
     } else if (taken_.empty() || (manner_ == PairingStrategy::kPutSooner && !putters.empty())) {
       pair(putters);
-    } else if (manner_ == PairingStrategy::kGenerous) {
+    } else if (manner_ == PairingStrategy::kRelaxed) {
       takers.pop();
       ++owed_;
     } else {
@@ -76,7 +76,7 @@ class Pairing {
   }
 
   PairingStrategy manner_;
-  std::size_t owed_ = 0;  // for `kGenerous`: takes that still lack their own put
+  std::size_t owed_ = 0;  // for `kRelaxed`: takes that still lack their own put
   std::vector<Taken> taken_;
 };
 

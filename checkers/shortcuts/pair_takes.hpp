@@ -8,11 +8,12 @@
 
 namespace ordeal::checkers::shortcuts {
 
-// The strategy for a take that must complete while no copy of its value is in the queue:
+// The strategy for a take (dequeue) that must complete while no copy of its value is in the
+// priority queue. A put is an enqueue.
 // - `kPutSooner`: use a pending put.
 // - `kTakeLater`: use the copy of an earlier take that can still be delayed.
-// - `kGenerous`: let both takes have that copy (a relaxation).
-enum class PairingStrategy : std::uint8_t { kPutSooner, kTakeLater, kGenerous };
+// - `kRelaxed`: let both takes have that copy (a relaxation).
+enum class PairingStrategy : std::uint8_t { kPutSooner, kTakeLater, kRelaxed };
 
 // The result of `pair_takes()`.
 struct Pairs {
@@ -30,7 +31,7 @@ struct Pairs {
 //
 // A put is delayed until its completion, and is taken immediately if a take is pending then. A take
 // removes a copy that is in the queue, or waits until a put or the take itself completes. Among
-// pending operations, the first to complete goes first. With `kGenerous`, no value stays longer
+// pending operations, the first to complete goes first. With `kRelaxed`, no value stays longer
 // than in any legal order, so an invalid verdict under that strategy is definitive.
 //
 // REQUIRES: `puts` and `takes` are sorted by invocation.

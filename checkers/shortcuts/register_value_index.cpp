@@ -18,7 +18,7 @@ RegisterValueIndex::RegisterValueIndex(const SearchTask& task, const Frontier& f
     if (operation.function == Function::kRead) entry.seen = values.id_of(operation.output);
     if (operation.function == Function::kCas) entry.seen = values.id_of(operation.expected);
     if (model.is_evidence(operation)) entry.kind = Kind::kSeesAnother;
-    sees_otherwise_ |= model.is_evidence(operation);
+    has_failed_cas_ |= model.is_evidence(operation);
     if (model.is_read_only(operation)) continue;
     entry.kind = entry.seen == kNoOperationId ? Kind::kWrites : Kind::kReplaces;
     entry.made = values.id_of(operation.input);

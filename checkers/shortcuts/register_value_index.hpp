@@ -37,7 +37,7 @@ class RegisterValueIndex {
 
   const Entry& operator[](std::uint32_t entry) const { return entries_[entry]; }
   // Returns true if any operation is of kind `kSeesAnother`.
-  bool sees_otherwise() const { return sees_otherwise_; }
+  bool has_failed_cas() const { return has_failed_cas_; }
 
   // Returns the first rank at or after `from` that observes `value` and is not yet linearized, or
   // `kNoOperationId` if there is none.
@@ -62,7 +62,7 @@ class RegisterValueIndex {
   struct ValueWriter {
     EventNumber invoked = 0;
     std::uint32_t entry = 0;
-    std::uint32_t highest_so_far = 0;  // highest entry of this or an earlier maker
+    std::uint32_t highest_so_far = 0;  // highest entry of this or an earlier writer
   };
 
   struct OfValue {
@@ -77,9 +77,9 @@ class RegisterValueIndex {
   std::uint64_t& visit_count_;
   std::vector<Entry> entries_;
   std::vector<OfValue> values_;
-  // By arrival index: the earliest completion of a write at or after that index.
+  // By index in invocation order: the earliest completion of a write at or after that index.
   std::vector<EventNumber> soonest_write_;
-  bool sees_otherwise_ = false;
+  bool has_failed_cas_ = false;
 };
 
 }  // namespace ordeal::checkers::shortcuts

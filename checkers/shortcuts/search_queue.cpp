@@ -127,7 +127,7 @@ class QueueSearch {
   // Only the takes matter: puts whose values are never taken can follow all other puts.
   bool is_done() const { return takes_.is_done(); }
 
-  void settle() {
+  void make_forced_moves() {
     while (!is_done() && (take_nothing() || take_forced())) {
     }
     for (const Side* side : {&puts_, &takes_}) {
@@ -138,7 +138,7 @@ class QueueSearch {
 
   bool take(const Choice& choice) {
     make(choice);
-    settle();
+    make_forced_moves();
     return true;
   }
 
@@ -150,7 +150,7 @@ class QueueSearch {
   }
 
   // Appends the current choices, most urgent first and indeterminate takes last.
-  // REQUIRES: `settle()` has been called.
+  // REQUIRES: `make_forced_moves()` has been called.
   void add_choices(std::vector<Choice>& choices) {
     std::ranges::stable_sort(found_, {}, [&](const Choice& choice) {
       const bool is_in_doubt = choice.take >= takes_.required_count();

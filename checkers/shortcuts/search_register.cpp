@@ -28,7 +28,7 @@ class RegisterSearch {
   std::size_t taken() const { return taken_.size(); }
 
   // Linearizes every read-only operation that is legal in the current state.
-  void settle() {
+  void make_forced_moves() {
     const std::uint32_t passes = frontier_.linearize_greedily([&](std::uint32_t rank) {
       if (!uses_[rank].changes() && uses_[rank].sees(now_.held)) move({rank, rank, false});
     });
@@ -39,7 +39,7 @@ class RegisterSearch {
   bool take(const Choice& choice) {
     const std::uint32_t missed = choice.is_unseen ? uses_[choice.entry].made : now_.held;
     move(choice);
-    settle();
+    make_forced_moves();
     const std::uint32_t hopeless = is_done() ? kNoOperationId : hopeless_observer(missed);
     if (hopeless != kNoOperationId) deepest_ = std::max(deepest_, hopeless);
     return hopeless == kNoOperationId;
@@ -185,7 +185,7 @@ class RegisterSearch {
   // before further observers are invoked.
   const Choice* forced_among(std::span<const Choice> choices) const {
     const auto writes = [&](const Choice& choice) { return uses_[choice.entry].writes(); };
-    if (uses_.sees_otherwise() || has_time(frontier_.rank())) return nullptr;
+    if (uses_.has_failed_cas() || has_time(frontier_.rank())) return nullptr;
     if (!std::ranges::all_of(choices, writes)) return nullptr;
     for (const Choice& choice : choices) {
       if (uses_.is_seen_by_all_now(choice.entry, choice.seen_by)) return &choice;

@@ -85,7 +85,7 @@ TransactionAnalysis::TransactionAnalysis(const History& history, const CheckOpti
   if (!has_lists) assume_orders(certain_ ? *certain_ : *facts_, options.semantics, log_);
   dependencies_ = dependency_graph(certain(), options.semantics.wfr_keys == KeyAssumption::kYes);
   find_cycles(options.steps_max);
-  if (has_unobserved_pair_) settle_unobserved();
+  if (has_unobserved_pair_) try_likely_append_order();
 }
 
 void TransactionAnalysis::find_cycles(std::uint64_t steps_max) {
@@ -103,15 +103,15 @@ void TransactionAnalysis::find_cycles(std::uint64_t steps_max) {
 
 // Tries the likely order of the unobserved appends. It usually works, and then no level needs a
 // search.
-void TransactionAnalysis::settle_unobserved() {
+void TransactionAnalysis::try_likely_append_order() {
   for (const Level level : {Level::kStrongSnapshotIsolation, Level::kStrongSessionSnapshotIsolation,
                             Level::kSnapshotIsolation}) {
-    if (settled_ || is_refuted(view_of(false), level)) continue;
+    if (proved_level_ || is_refuted(view_of(false), level)) continue;
     const OrderRule rule = rule_for(level, false);
     std::vector<TxnId> order = sorted(rule, rule.kinds());
     if (order.empty()) continue;
-    settled_ = level;
-    searches_[rule].order = {Verdict::kValid, BudgetKind::kNothing, std::move(order)};
+    proved_level_ = level;
+    searches_[rule].order = {Verdict::kValid, BudgetKind::kNotExhausted, std::move(order)};
   }
 }
 
@@ -169,8 +169,9 @@ LevelOutcome TransactionAnalysis::checked_by(Level level, const CheckOptions& op
 }
 
 LevelOutcome TransactionAnalysis::checked_in(View& view, Level level, const CheckOptions& options) {
-  const bool is_settled = settled_ && (!needs_search(level) || implies(*settled_, level, false));
-  const auto found = is_settled            ? settled_
+  const bool is_settled =
+      proved_level_ && (!needs_search(level) || implies(*proved_level_, level, false));
+  const auto found = is_settled            ? proved_level_
                      : needs_search(level) ? level_with_order(view, level, options)
                                            : std::nullopt;
   // An order with snapshots already proves that the forced version orders are acyclic.
@@ -233,7 +234,7 @@ const ValueOrder& TransactionAnalysis::order_for(const OrderRule& rule,
     if (likely_.empty()) likely_ = likely_order(*facts_);
     const std::vector<Edge> versions = version_edges(certain());
     if (is_serial(*facts_, rule, versions, likely_))
-      return order = {Verdict::kValid, BudgetKind::kNothing, likely_};
+      return order = {Verdict::kValid, BudgetKind::kNotExhausted, likely_};
     search = search_value_order(*facts_, rule, versions, likely_);
   }
   order = search->resume(options);

@@ -30,7 +30,7 @@ struct LevelOutcome {
   std::vector<TxnId> core = {};
   // If the verdict is unknown: the budget that ran out, or else (`unclear`) the reason why no
   // budget would suffice.
-  BudgetKind exhausted = BudgetKind::kNothing;
+  BudgetKind exhausted = BudgetKind::kNotExhausted;
   std::string unclear = {};
 };
 
@@ -85,7 +85,7 @@ class TransactionAnalysis {
   };
 
   void find_cycles(std::uint64_t steps_max);
-  void settle_unobserved();
+  void try_likely_append_order();
   View& view_of(bool sessions);
   void force_orders(View& view) const;
   bool is_refuted(const View& view, Level level) const;
@@ -108,7 +108,7 @@ class TransactionAnalysis {
   bool is_read_skew_undecided_ = false;
   // Some component contains two unobserved appends to the same list.
   bool has_unobserved_pair_ = false;
-  std::optional<Level> settled_;  // The strongest level known to hold despite such appends.
+  std::optional<Level> proved_level_;  // The strongest level known to hold despite such appends.
   std::array<std::optional<View>, 2> views_;
   std::vector<TxnId> likely_;  // computed before the first search
   std::map<OrderRule, CachedSearch> searches_;

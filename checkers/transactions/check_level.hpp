@@ -18,6 +18,7 @@ Report check_level(const History& history, const CheckOptions& options, Level le
 // Like the overload above, but reuses an existing analysis. Use it to check several levels.
 Report check_level(TransactionAnalysis& analysis, const CheckOptions& options, Level level);
 
+// Like the first overload, with the level as a template argument.
 template <Level level>
 Report check_level(const History& history, const CheckOptions& options) {
   return check_level(history, options, level);

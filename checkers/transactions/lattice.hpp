@@ -43,10 +43,11 @@ const LatticeSpec* find_in_lattice(std::string_view name);
 // constrains every level (as for rw-register), which adds implications.
 bool model_implies(std::string_view stronger, std::string_view weaker, bool sessions);
 
-// Return the minimal elements of `some` (models that imply no other in it) and the maximal elements
-// (models that no other in it implies), respectively.
-std::vector<std::string_view> weakest_models(std::span<const std::string_view> some, bool sessions);
-std::vector<std::string_view> strongest_models(std::span<const std::string_view> some,
+// Return the minimal elements of `models` (models that imply no other in it) and the maximal
+// elements (models that no other in it implies), respectively.
+std::vector<std::string_view> weakest_models(std::span<const std::string_view> models,
+                                             bool sessions);
+std::vector<std::string_view> strongest_models(std::span<const std::string_view> models,
                                                bool sessions);
 
 }  // namespace ordeal::checkers

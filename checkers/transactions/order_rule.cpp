@@ -20,7 +20,7 @@ OrderRule rule_of(Level level, bool sessions) {
     const AnomalySet forbidden = forbidden_by(level, sessions);
     rule.visibility = forbidden.has(Anomaly::kFracturedRead)      ? VisibilityRule::kAllReads
                       : forbidden.has(Anomaly::kNonMonotonicRead) ? VisibilityRule::kEarlierReads
-                                                                  : VisibilityRule::kNothing;
+                                                                  : VisibilityRule::kUnconstrained;
   }
   return rule;
 }

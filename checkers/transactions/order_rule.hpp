@@ -28,9 +28,9 @@ enum class TimestampRule : std::uint8_t {
 // determines them.
 enum class VisibilityRule : std::uint8_t {
   kByTimestamps,
-  kNothing,       // read committed
-  kEarlierReads,  // monotonic atomic view: the sources of its earlier reads
-  kAllReads,      // read atomic: all its sources, and earlier transactions of its process
+  kUnconstrained,  // read committed
+  kEarlierReads,   // monotonic atomic view: the sources of its earlier reads
+  kAllReads,       // read atomic: all its sources, and earlier transactions of its process
 };
 
 // The constraints that an order of the transactions must satisfy.

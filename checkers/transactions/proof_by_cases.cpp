@@ -94,7 +94,7 @@ class CaseSearch {
     std::vector<PathStep> cycle = {{to, from, step.kind}};
     // The closure still contains edges of pairs that were undone, so exclude those.
     const auto end = static_cast<std::uint32_t>(taken_.size()) + 1;
-    for (const auto& [edge, assumption] : closure_.way(from, to, end)) {
+    for (const auto& [edge, assumption] : closure_.find_path(from, to, end)) {
       if (assumption > 0) proof.assumption.insert(taken_[assumption - 1].pair);
       cycle.push_back(edge);
     }

@@ -30,7 +30,7 @@ std::vector<TxnId> StaleReads::unexplained() {
   committed_.clear();
   latest_.assign(facts_.table.write_count(), kNone);
   std::vector<TxnId> readers;
-  for (const NodeId txn : solver_.line()) {
+  for (const NodeId txn : solver_.order()) {
     if (txn >= facts_.table.size()) continue;
     if (!has_sources(txn)) readers.push_back(txn);
     for (const FinalWrite& write : facts_.writes[txn]) {
@@ -67,7 +67,7 @@ bool StaleReads::has_sources(TxnId reader) {
 std::vector<StaleReads::Miss> StaleReads::misses(TxnId reader, std::span<const TxnId> sources) {
   const auto reads = facts_.reads[reader];
   steps_ += reads.size();
-  if (reads.empty() || visibility_ == VisibilityRule::kNothing) return {};
+  if (reads.empty() || visibility_ == VisibilityRule::kUnconstrained) return {};
   const std::uint32_t first = facts_.reads.index_of(reads.front());
   const auto by_key = std::span(by_key_).subspan(first, reads.size());
   const auto key_of = [&](std::uint32_t at) { return reads[at].key; };

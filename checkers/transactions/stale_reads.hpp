@@ -25,7 +25,7 @@ std::vector<TxnId> possible_sources(const TransactionFacts& facts, const Externa
 // T3 missed T2's write of y, so under read atomic it must have read x from T1.
 class StaleReads {
  public:
-  // The solver's first nodes must be the transactions; its `line()` is the commit order.
+  // The solver's first nodes must be the transactions; its `order()` is the commit order.
   // REQUIRES: `facts` describes a register history, and `facts` and `solver` outlive this object.
   StaleReads(const TransactionFacts& facts, const OrderRule& rule, const OrderSolver& solver);
 

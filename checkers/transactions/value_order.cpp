@@ -39,11 +39,11 @@ class LazySearch final : public ValueOrderSearch {
       if (is_stopped() || steps > options.steps_max) return {};
       stale_ ? repair_stale_reads() : repair_reads();
       if (is_right_)
-        return {Verdict::kValid, BudgetKind::kNothing, transactions_of(solver_.line())};
+        return {Verdict::kValid, BudgetKind::kNotExhausted, transactions_of(solver_.order())};
     }
     std::vector<TxnId> core = transactions_of(solver_.core());
     core.erase(std::unique(core.begin(), core.end()), core.end());
-    return {Verdict::kInvalid, BudgetKind::kNothing, std::move(core)};
+    return {Verdict::kInvalid, BudgetKind::kNotExhausted, std::move(core)};
   }
 
  private:
@@ -176,7 +176,7 @@ class LazySearch final : public ValueOrderSearch {
     for (const auto& [first, second] : overlapping_) separate_writers(first, second);
     for (const ExternalRead* read : wrong_) explain(*read);
     if (is_right_) first_violation_ = kNone;  // only reads without a source, which do not count
-    is_right_ = is_right_ && next_place_ == solver_.line().size();
+    is_right_ = is_right_ && next_place_ == solver_.order().size();
   }
 
   void repair_stale_reads() {
@@ -191,9 +191,9 @@ class LazySearch final : public ValueOrderSearch {
     overlapping_.clear();
     next_writer_.assign(is_parallel_ ? facts_.writes.all().size() : 0, kNone);
     first_violation_ = kNone;
-    for (; next_place_ < solver_.line().size(); ++next_place_) {
+    for (; next_place_ < solver_.order().size(); ++next_place_) {
       if (first_violation_ != kNone && next_place_ - first_violation_ > window) return;
-      const NodeId node = solver_.line()[next_place_];
+      const NodeId node = solver_.order()[next_place_];
       if (txn_of(node) != kNone) play_node(node, txn_of(node));
       if (first_violation_ != kNone) continue;
       if (!wrong_.empty() || !overlapping_.empty()) first_violation_ = next_place_;

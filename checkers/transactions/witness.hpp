@@ -16,8 +16,8 @@ struct TransactionWitness {
 };
 
 // Returns a witness for `anomaly` by removing unneeded transactions from `suspects`. The suspects
-// are the transactions and evidence of a `AnomalyInstance`, or the `core` of a `LevelOutcome`; they
-// may be unsorted and contain duplicates.
+// are the transactions and evidence of an `AnomalyInstance`, or the `core` of a `LevelOutcome`;
+// they may be unsorted and contain duplicates.
 TransactionWitness shrink_to_witness(const TransactionAnalysis& full, Level level, Anomaly anomaly,
                                      std::vector<TxnId> suspects, const CheckOptions& options);
 

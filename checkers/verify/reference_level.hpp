@@ -25,7 +25,7 @@ struct ReferenceLevel {
     kDirty = 2,         // a read of uncommitted data
     kNonMonotonic = 4,  // a later read observes an older state
     kFractured = 8,     // two reads disagree about another transaction
-    kInternal = 16,
+    kInternal = 16,     // a transaction contradicts its own reads or writes
     kLostUpdate = 32,
     kCausal = 64,  // a read misses a write that precedes it by wr and process order
   };

@@ -27,7 +27,7 @@ LogTable::LogTable(const History& history, FailMeaning fail) : history_(history)
     }
     ranges_.push_back({sends_.size(), polls_.size(), rebalanced_.size()});
   }
-  settle_senders(fail);
+  find_senders(fail);
   compute_offset_ranges();
 }
 
@@ -78,7 +78,7 @@ bool LogTable::read_poll(OperationId id, Value messages) {
   return true;
 }
 
-void LogTable::settle_senders(FailMeaning fail) {
+void LogTable::find_senders(FailMeaning fail) {
   is_committed_.assign(history_.operations().size(), false);
   for (const LogEntry& send : sends_) {
     const Operation& operation = history_.operation(send.id);

@@ -99,7 +99,7 @@ class LogTable {
   bool is_word(Value value, std::string_view word) const;
   bool read_part(OperationId id, std::span<const Value> words);
   bool read_poll(OperationId id, Value messages);
-  void settle_senders(FailMeaning fail);
+  void find_senders(FailMeaning fail);
   void compute_offset_ranges();
   // Returns the first element of `sightings_` at or after (`key`, `offset`).
   std::vector<LogEntry>::const_iterator first_from(Value key, LogOffset offset) const;

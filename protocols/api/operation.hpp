@@ -33,8 +33,11 @@ enum class Function : std::uint8_t {
 BOOST_DESCRIBE_ENUM(Function, read, write, cas, add, transaction, remove, enqueue, dequeue, acquire,
                     release, generate, send, poll, other)
 
-/// The text syntax of an operation. In enumerator order: "dequeue q", "write x = 2", "cas x 1 ->
-/// 2", "add x 2".
+/// The text syntax of an operation. Examples:
+/// - `key`: "dequeue q"
+/// - `assignment`: "write x = 2"
+/// - `swap`: "cas x 1 -> 2"
+/// - `amount`: "add x 2"
 enum class OperationSyntax : std::uint8_t { key, assignment, swap, amount };
 
 /// Describes the text syntax of one Function.

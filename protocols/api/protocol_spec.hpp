@@ -65,13 +65,16 @@ struct ConditionalNames {
 struct Prerequisite {
   std::vector<std::string> names;  ///< dependent settings, variants or "workload KIND"
   std::string key;                 ///< a setting's name, kNeedsWorkload or kNeedsCommand
-  /// The accepted values: "on", "set|sequence", "!0s" for any other value than 0s, or empty for any
-  /// other value than the setting's default.
+  /// The values of `key` that satisfy the prerequisite. One of:
+  /// - a single value, such as "on";
+  /// - alternatives, such as "set|sequence";
+  /// - a negation, such as "!0s" for any value except 0s;
+  /// - empty, for any value except the setting's default.
   std::string values;
 };
 /// Prerequisite::key for the kind of the workload.
 inline constexpr const char* kNeedsWorkload = "workload.kind";
-/// Prerequisite::key for an operator command that some step gives.
+/// Prerequisite::key for an admin command that a step of the scenario's script issues.
 inline constexpr const char* kNeedsCommand = "operator";
 
 /// The cluster of one run, as passed to the callbacks of `ProtocolSpec`.
@@ -114,7 +117,9 @@ struct ClientOptions {
 /// disk) may keep the leadership, or keep disrupting elections, without serving any request. No
 /// service is guaranteed while such a node has one of `roles`.
 struct LeaderCondition {
-  std::vector<std::string> roles;  ///< of a node that leads or tries to; empty: no condition
+  /// The roles of a node that is the leader or is trying to become it. If empty, there is no extra
+  /// condition.
+  std::vector<std::string> roles;
   /// If false, partial connectivity (`one_way`, `ring`) counts as a gray failure.
   bool tolerates_partial_cuts = false;
 };
@@ -161,7 +166,8 @@ struct ProtocolSpec {
   /// must serve requests as long as any set of that many nodes is up and connected to each other
   /// and to the clients, regardless of faults on the other nodes. If null, all nodes are needed.
   std::function<std::size_t(const Settings&, std::size_t nodes)> min_healthy_nodes;
-  /// Restricts `min_healthy_nodes` for these settings. Null: no restriction.
+  /// Returns the condition that the leader must meet, in addition to `min_healthy_nodes`, for the
+  /// protocol to be available with these settings. If null, there is no such condition.
   std::function<LeaderCondition(const Settings&)> leader_condition;
   /// Returns the program factory for `node`. Called again for each version of the program, with
   /// that version's variant and settings.

@@ -82,8 +82,8 @@ class FunctionClient final : public Client {
 }  // namespace simple_protocol_detail
 
 /// Returns the specification of a protocol whose nodes run `Program` and whose clients call
-/// `perform`. `Program` must be constructible from (Node&) or (Node&, const Place&). `workloads`
-/// names the supported workloads (see `sim list workloads`).
+/// `perform`. `Program` must be constructible from (Node&) or (Node&, const ClusterInfo&).
+/// `workloads` names the supported workloads (see `sim list workloads`).
 template <class Program>
 ProtocolSpec simple_protocol(std::string name, std::string about,
                              std::vector<std::string> workloads, ClientFunction perform) {

@@ -29,8 +29,8 @@ struct Rules {
   bool promise_is_kept = true;        ///< An acceptor accepts no ballot below its promise.
   bool ballot_is_unique = true;       ///< An acceptor promises each ballot only once.
   bool adopts_accepted_votes = true;  ///< A new leader adopts the votes reported in phase 1.
-  bool unreported_vote_is_no =
-      true;                        ///< A new leader proposes no for a vote that was not reported.
+  /// A new leader proposes no for a vote that was not reported.
+  bool unreported_vote_is_no = true;
   bool acceptor_is_synced = true;  ///< An acceptor's state is durable before it replies.
 };
 

@@ -33,7 +33,7 @@ void Participant::recover(Record record) {
     branch.reads = std::move(record.reads);
     branch.writes = std::move(record.writes);
   }
-  if (is_final(record.state)) settle(record.transaction);
+  if (is_final(record.state)) close_branch(record.transaction);
 }
 
 void Participant::start() {
@@ -177,14 +177,14 @@ State Participant::outcome_of(const TransactionId& transaction) {
 // REQUIRES: the outcome is durable, because other transactions can observe it from now on.
 void Participant::resolve(const TransactionId& transaction) {
   if (!branches_.contains(transaction)) return;  // another fiber already concluded it
-  const bool commit = settle(transaction) == State::committed;
+  const bool commit = close_branch(transaction) == State::committed;
   locks_.release(transaction);
   node_.emit(Resolved{transaction, commit});
 }
 
 // Removes the branch, applies its writes if it committed, and returns the outcome.
 // REQUIRES: the branch exists and is committed or aborted.
-State Participant::settle(const TransactionId& transaction) {
+State Participant::close_branch(const TransactionId& transaction) {
   const auto branch = branches_.extract(transaction);
   const State end = ended_[transaction] = branch.mapped().state;
   if (end == State::committed) {

@@ -69,7 +69,7 @@ class Participant {
   Standing move(const TransactionId& transaction, State to);
   State outcome_of(const TransactionId& transaction);
   void resolve(const TransactionId& transaction);
-  State settle(const TransactionId& transaction);
+  State close_branch(const TransactionId& transaction);
   void takeover_loop();
   void take_over(const TransactionId& transaction);
 

@@ -94,8 +94,8 @@ struct ErasedApp {
   std::function<sim::Payload(ProcessContext)> initial;
   std::function<StepResult(ProcessContext, const sim::Payload& state, const StepInput&)> perform;
   std::function<std::int64_t(const GlobalState&)> amount;
-  std::function<std::string(const GlobalState&)>
-      stable_property;  ///< null if `App::stable_property` is absent
+  /// Null if `App::stable_property` is absent.
+  std::function<std::string(const GlobalState&)> stable_property;
   std::function<std::string(const GlobalState&)> violation;  ///< null if `App::violation` is absent
   std::function<bool(const sim::Payload&)> is_served;        ///< null if `App::is_served` is absent
 

@@ -26,8 +26,8 @@ struct Options {
   sim::Distribution snapshot_every =
       sim::Distribution::uniform(std::chrono::milliseconds(100), std::chrono::milliseconds(500));
   std::size_t initiators = 1;  ///< processes 1 to `initiators` start snapshots
-  sim::Duration snapshot_timeout =
-      std::chrono::seconds(2);  ///< a snapshot that takes longer counts as failed
+  /// A snapshot that takes longer counts as failed.
+  sim::Duration snapshot_timeout = std::chrono::seconds(2);
   Rules rules;
 
   ProcessId process_of(sim::NodeId node) const { return node.value - nodes.front().value + 1; }

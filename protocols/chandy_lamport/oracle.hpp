@@ -27,7 +27,8 @@ struct SnapshotVerdict {
   std::string not_reachable;        ///< the recorded state is unreachable from the starting state
   std::string end_not_reachable;    ///< the final state is unreachable from the recorded state
   bool held_messages = false;       ///< some recorded channel was not empty
-  /// a pre-recording step came after a post-recording step, so the cut matches no single instant
+  /// True if some process took a step before recording its state, after another had already taken a
+  /// step following its own recording. The cut then matches no single instant of the run.
   bool cut_is_not_instantaneous = false;
 };
 

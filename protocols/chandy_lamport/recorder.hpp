@@ -65,8 +65,8 @@ class Recorder {
   Recordings recordings_;  // snapshots in progress
   std::set<SnapshotId> finished_;
   std::optional<sim::Payload> recorded_;  // the last state recorded
-  std::map<sim::NodeId, std::vector<Marker>>
-      delayed_markers_;  // markers delayed by a broken variant
+  // Markers delayed by a broken variant.
+  std::map<sim::NodeId, std::vector<Marker>> delayed_markers_;
 };
 
 }  // namespace ordeal::protocols::chandy_lamport

@@ -12,7 +12,7 @@ Members::Members(sim::Node& node, const Options& options) : node_(node), options
   const sim::Duration now = node_.clock().monotonic();
   for (const sim::NodeId member : options_.nodes) members_[member].since = now;
   const auto self = std::ranges::find(options_.nodes, node_.id());
-  turn_ = static_cast<std::size_t>(self - options_.nodes.begin());
+  ping_index_ = static_cast<std::size_t>(self - options_.nodes.begin());
 }
 
 void Members::start() {
@@ -39,8 +39,8 @@ void Members::probe_loop() {
 // random selection, bounds the time to detect a crash.
 sim::NodeId Members::next_target() {
   for (std::size_t tries = 0; tries < options_.nodes.size(); ++tries) {
-    turn_ = (turn_ + 1) % options_.nodes.size();
-    const sim::NodeId target = options_.nodes[turn_];
+    ping_index_ = (ping_index_ + 1) % options_.nodes.size();
+    const sim::NodeId target = options_.nodes[ping_index_];
     // Dead members must still be pinged. If a partition outlasts the suspicion timeout, each side
     // declares the other dead, and without these pings they would never rediscover each other.
     const bool is_probed = options_.rules.probe_dead_members || !considers_dead(target);

@@ -57,7 +57,7 @@ class Members {
   sim::Node& node_;
   const Options options_;
   std::map<sim::NodeId, Member> members_;  // includes this node
-  std::size_t turn_ = 0;                   // index in `options_.nodes` of the last ping target
+  std::size_t ping_index_ = 0;             // index in `options_.nodes` of the last ping target
   std::map<sim::NodeId, ArrivalWindow> arrivals_;  // per peer; empty under SWIM
 };
 

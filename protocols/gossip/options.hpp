@@ -24,8 +24,8 @@ struct Rules {
   bool later_incarnation_wins = true;  ///< a higher incarnation number overrides dead status
   bool probe_dead_members = true;      ///< dead members are still pinged, so they can refute
   bool suspicion_times_out = true;     ///< an unrefuted suspect is declared dead after a timeout
-  bool exclude_outages_from_window =
-      true;  ///< phi accrual does not sample outages as heartbeat intervals
+  /// phi accrual does not sample outages as heartbeat intervals.
+  bool exclude_outages_from_window = true;
 };
 
 /// The CRDT stored under every key: PN-Counter, OR-Set, LWW-Register or RGA.

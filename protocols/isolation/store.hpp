@@ -129,9 +129,8 @@ class Store {
 
   std::uint64_t begun_ = 0;
   std::map<TransactionId, Transaction> active_;
-  std::map<TransactionId, Status>
-      // The outcomes of all ended transactions, including commits of earlier incarnations.
-      outcomes_;
+  // The outcomes of all ended transactions, including commits of earlier incarnations.
+  std::map<TransactionId, Status> outcomes_;
   std::vector<Transaction> committed_;  // committed in this incarnation, in commit order
 
   LockTable<TransactionId, Lockable> locks_;

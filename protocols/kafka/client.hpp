@@ -46,8 +46,8 @@ class KafkaClient final : public Client {
   const Options options_;
   const ClientOptions client_;
   const std::uint64_t process_;
-  std::uint64_t producer_generation_ =
-      1;  // incremented after a failed send, giving a new producer id
+  // Incremented after a failed send, giving a new producer id.
+  std::uint64_t producer_generation_ = 1;
   std::vector<Partition> partitions_;
   std::map<std::string, Offset> positions_;  // consumer position per log
 };

@@ -6,10 +6,9 @@
 // - `min-insync-enforced` (always): a record is acknowledged only with at least
 //   min.insync.replicas in sync.
 // - `one-leader-per-epoch` (always): at most one broker incarnation leads a partition in each
-// leader
-//   epoch.
+//   leader epoch.
 // - `all-replicas-in-sync` (eventually): all replicas are in sync at some point after the faults
-// end.
+//   end.
 // - `leader-changed`, `in-sync-shrank`, `in-sync-grew`, `eligible-elected`, `log-truncated`,
 //   `retry-detected` (sometimes): record whether a run reached these situations.
 

@@ -52,10 +52,14 @@ class LockServer {
   /// been granted again in the meantime.
   Grant make_grant(const std::string& lock, Token token);
 
+  /// The latest lease of one lock.
   struct Lease {
+    // The request that obtained the lease; used to recognize retries.
     Acquire acquire_request;
     Token token = 0;
-    sim::Duration from{};  // expiry, by the server's monotonic clock
+    // The lease starts at `from` and expires at `until`, both on the server's monotonic clock.
+    // Releasing the lock resets `until` to zero.
+    sim::Duration from{};
     sim::Duration until{};
     bool is_granted = false;  // a reply has carried the token
   };

@@ -5,7 +5,7 @@
 
 namespace ordeal::protocols::lease_lock {
 
-// Returns the protocol descriptor for `lease_lock`.
+/// Returns the protocol descriptor for `lease_lock`.
 ProtocolSpec spec();
 
 }  // namespace ordeal::protocols::lease_lock

@@ -20,8 +20,8 @@ class RecordFile {
 
   /// Calls `on_record` for each record written by earlier incarnations, up to the first torn or
   /// missing one, and truncates the file there. The discarded records were never acknowledged,
-  /// provided that callers acknowledge only after sync(). REQUIRES: called once, before the first
-  /// append().
+  /// provided that callers acknowledge only after sync().
+  /// REQUIRES: called once, before the first append().
   ///
   /// Each checksum also covers the previous checksum, because independent per-record checksums are
   /// not enough. Suppose that recovery truncates some records, new records of the same size are

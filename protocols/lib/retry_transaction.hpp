@@ -1,6 +1,6 @@
 #pragma once
-// Retries aborted transactions with randomized exponential backoff. Such a transaction had no
-// effect and was not at fault, so it is safe to retry.
+// Retries transactions that were aborted through no error of their own, for example by a conflict,
+// with randomized exponential backoff. An aborted transaction had no effect, so a retry is safe.
 
 #include <algorithm>
 #include <utility>

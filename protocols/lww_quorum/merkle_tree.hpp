@@ -25,7 +25,7 @@ class MerkleTree {
   /// Computes the hashes of the inner nodes. Call once, after the last add().
   void finish();
   /// Returns the hash of node number `index` at `depth`.
-  /// REQUIRES: place < kChildren^depth, and finish() has been called.
+  /// REQUIRES: index < kChildren^depth, and finish() has been called.
   std::uint64_t hash(std::size_t depth, std::uint64_t index) const {
     return hashes_[first_of(depth) + index];
   }

@@ -53,10 +53,10 @@ struct Rules {
   bool purge_waits_for_all = true;  ///< Tombstones are purged only once every replica has them.
   bool hints_are_delivered = true;  ///< Hints are delivered to replicas that missed a write.
   bool visit_all_children = true;   ///< Anti-entropy visits every child of a differing tree node.
-  bool timestamp_exceeds_seen =
-      true;  ///< A Lamport timestamp exceeds all that the client has seen.
-  bool no_quorum_is_indeterminate =
-      true;  ///< A write that misses its quorum is reported as indeterminate.
+  /// A Lamport timestamp exceeds all that the client has seen.
+  bool timestamp_exceeds_seen = true;
+  /// A write that misses its quorum is reported as indeterminate.
+  bool no_quorum_is_indeterminate = true;
 };
 
 /// When read repair runs: never, after the reply to the client, or before it.

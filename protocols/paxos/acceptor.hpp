@@ -18,8 +18,8 @@ class Acceptor {
   /// Recovers the promise and the accepted proposals from disk.
   Acceptor(sim::Node& node, const Rules& rules);
 
-  /// Handle phase 1 and phase 2 requests. Both block until the promise or acceptance that they
-  /// report is durable. A reply that carries a higher ballot is a rejection.
+  /// The handlers for phase 1 and phase 2 requests. Both block until the promise or acceptance that
+  /// they report is durable. A reply that carries a higher ballot is a rejection.
   Promise on(const Prepare& request);
   Accepted on(const Accept& request);
 

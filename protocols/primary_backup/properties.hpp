@@ -2,10 +2,9 @@
 // Checks the guarantees of primary-backup replication during a run.
 //
 // - `acknowledged-writes-survive` (always): a new primary has every update that was acknowledged to
-// a
-//   client.
+//   a client.
 // - `one-command-per-position` (always): no two different commands are acknowledged at the same
-// position.
+//   position.
 // - `backups-match-primary` (always): a backup's history is exactly one that some primary had.
 // - `all-servers-rejoin` (eventually): all servers are in the view at some point after the
 //   faults end.
@@ -53,10 +52,9 @@ class PrimaryBackupProperties final : public WorldProperties {
   std::size_t retry_detected_;
 
   boost::unordered_flat_map<std::uint64_t, Link> written_;  // by fingerprint; never iterated
-  std::vector<std::uint64_t>
-      // Acknowledged fingerprints by position, or 0 where none was acknowledged. Ends at the
-      // highest acknowledged position.
-      acknowledged_;
+  // Acknowledged fingerprints by position, or 0 where none was acknowledged. Ends at the highest
+  // acknowledged position.
+  std::vector<std::uint64_t> acknowledged_;
   std::uint64_t acknowledged_in_ = 0;  // latest view with an acknowledgment
   std::size_t members_ = 0;
   bool was_healthy_ = true;  // all servers were in the view at some point after the faults

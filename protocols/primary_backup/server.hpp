@@ -14,7 +14,7 @@
 // acknowledged writes; those modes exist to demonstrate this.
 //
 //   views.cpp          view changes and restarts
-//   replication.cpp           update propagation and acknowledgments
+//   replication.cpp    update propagation and acknowledgments
 //   service.cpp        client request processing
 //   store.cpp          the persistent key-value store
 //   view_service.cpp   failover
@@ -57,9 +57,8 @@ struct Options {
   bool fails_over = true;  ///< if false, an operator must promote the next primary
   sim::Duration heartbeat = std::chrono::milliseconds(50);       ///< to the view service
   sim::Duration round_timeout = std::chrono::milliseconds(100);  ///< retry interval
-  sim::Duration failure_timeout =
-      /// A server that does not respond for longer than this is removed from the view.
-      std::chrono::milliseconds(400);
+  /// A server that does not respond for longer than this is removed from the view.
+  sim::Duration failure_timeout = std::chrono::milliseconds(400);
   Rules rules;
 };
 

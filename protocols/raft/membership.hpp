@@ -47,8 +47,8 @@ class Membership {
   bool is_joint_at(LogIndex index) const { return !configuration_at(index).outgoing.empty(); }
 
   /// Applies the configuration change `entry`, stored at `index`. If `use_joint_consensus` is true,
-  /// a replacement enters a joint configuration, which the next change ends. REQUIRES:
-  /// is_configuration_change(entry), and `index` follows all earlier changes.
+  /// a replacement enters a joint configuration, which the next change ends.
+  /// REQUIRES: is_configuration_change(entry), and `index` follows all earlier changes.
   void change(LogIndex index, const Entry& entry, bool use_joint_consensus);
   /// Rolls back the configurations at `index` and above. Returns true if there were any.
   bool truncate_from(LogIndex index);

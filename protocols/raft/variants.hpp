@@ -8,7 +8,7 @@
 
 namespace ordeal::protocols::raft {
 
-// Returns all variants. Each disables one rule and describes the failure that results.
+/// Returns all variants. Each disables one rule and describes the failure that results.
 const std::vector<Variant<Rules>>& variants();
 
 }  // namespace ordeal::protocols::raft

@@ -29,10 +29,8 @@ class SpannerProperties final : public WorldProperties {
   void on_outcome_applied(const OutcomeApplied& event, const sim::Node& node);
 
   const Options options_;
-  std::map<TransactionId, Timestamp>
-      // The highest commit timestamp already announced when each transaction started two-phase
-      // commit.
-      announced_at_start_;
+  // The highest commit timestamp already announced when each transaction started two-phase commit.
+  std::map<TransactionId, Timestamp> announced_at_start_;
   Timestamp max_announced_ = 0;
   std::map<TransactionId, Status> statuses_;
   std::map<std::string, Timestamp> max_read_timestamp_;

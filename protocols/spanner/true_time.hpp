@@ -11,13 +11,13 @@
 
 namespace ordeal::protocols::spanner {
 
-// The paper's TTinterval.
+/// The paper's TTinterval.
 struct Interval {
   Timestamp earliest = 0;
   Timestamp latest = 0;
 };
 
-// Returns TT.now(): the node's wall clock reading, plus and minus `uncertainty`.
+/// Returns TT.now(): the node's wall clock reading, plus and minus `uncertainty`.
 inline Interval true_time(const sim::Node& node, sim::Duration uncertainty) {
   const Timestamp wall = node.clock().wall().time_since_epoch().count();
   return {wall - uncertainty.count(), wall + uncertainty.count()};

@@ -17,12 +17,12 @@ struct Rules {
   bool executes_once = true;       ///< A duplicate Execute is ignored.
   bool timeout_is_no = true;       ///< A missing vote counts as no.
   bool decision_is_synced = true;  ///< The commit record is durable before Commit is sent.
-  bool remembers_until_acked =
-      true;                        ///< A commit is remembered until every writer acknowledges it.
+  /// A commit is remembered until every writer acknowledges it.
+  bool remembers_until_acked = true;
   bool forgets_when_acked = true;  ///< A commit is forgotten once every writer has acknowledged it.
   bool presumes_abort = true;      ///< An unknown transaction is presumed to have aborted.
-  bool abort_releases_log_space =
-      true;  ///< An abort releases the log space reserved for the commit.
+  /// An abort releases the log space reserved for the commit.
+  bool abort_releases_log_space = true;
   // Participant
   bool reads_are_locked = true;  ///< Reads take locks.
   /// A participant votes yes only for the branch that did the work, not for a branch created by a
@@ -34,8 +34,8 @@ struct Rules {
   bool restart_keeps_locks = true;   ///< Recovery reacquires the locks of in-doubt transactions.
   bool space_is_reserved = true;     ///< A yes vote reserves log space for the outcome.
   bool no_unilateral_abort = true;   ///< A participant never aborts unilaterally after voting yes.
-  bool blocks_if_peers_in_doubt =
-      true;  ///< A participant stays in doubt if its peers are also in doubt.
+  /// A participant stays in doubt if its peers are also in doubt.
+  bool blocks_if_peers_in_doubt = true;
   bool deadlocks_are_broken = true;  ///< One transaction in each deadlock cycle is aborted.
 };
 
@@ -50,8 +50,8 @@ struct Options {
   std::vector<sim::NodeId> coordinators;
   std::vector<sim::NodeId> participants;
   Deadlocks deadlocks = Deadlocks::detection;
-  bool uses_cooperative_termination =
-      true;  ///< cooperative termination: also ask the other participants
+  /// Cooperative termination: an in-doubt participant also asks the other participants.
+  bool uses_cooperative_termination = true;
   /// The RPC timeout. Must exceed `lock_poll_timeout` plus one round trip and one sync.
   sim::Duration rpc_timeout = std::chrono::milliseconds(100);
   /// How long a participant waits for a lock before it replies `waiting`.

@@ -28,7 +28,7 @@
 //   termination.cpp                  termination protocol and deadlock detection
 //   wal.hpp                          write-ahead log
 //   properties.hpp                   safety and liveness properties
-//   protocols/lib/lock_table.hpp  lock manager
+//   protocols/lib/lock_table.hpp     lock manager
 
 #include <cstdint>
 #include <map>

@@ -40,7 +40,8 @@ class Wal {
   Wal(sim::Node& node, std::uint64_t records_max) : file_(node, "wal"), records_max_(records_max) {}
 
   /// Calls `visit` for each record of earlier incarnations, in order, then starts a new
-  /// incarnation. REQUIRES: called once, before any other method.
+  /// incarnation.
+  /// REQUIRES: called once, before any other method.
   template <class Visitor>
   void recover(Visitor visit) {
     file_.recover([&](Record record) {

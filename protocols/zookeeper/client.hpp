@@ -27,7 +27,7 @@ class ZooKeeperClient final : public Client {
   Outcome perform(const Operation& operation) override;
 
  private:
-  // session id stride; exceeds the process count
+  // The distance between successive session ids of a client. Exceeds the number of processes.
   static constexpr std::uint64_t kSessionIdStride = 1 << 20;
 
   Request make_request(const Operation& operation, Action action) const;

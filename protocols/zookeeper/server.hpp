@@ -131,8 +131,8 @@ class Server {
   std::map<sim::NodeId, Vote> votes_;  // of this round, ours included; empty until we have voted
 
   // Leader state. `joined_`, `promised_` and `acked_` include the leader itself.
-  bool must_step_down_ =
-      false;  // must step down: a follower has a later promise or a newer history
+  // Set when a follower has a later promise or a newer history.
+  bool must_step_down_ = false;
   std::map<sim::NodeId, Epoch> joined_;  // each server's previously promised epoch
   std::set<sim::NodeId> promised_;       // servers that promised our epoch to us first
   std::map<sim::NodeId, Zxid> acked_;    // last zxid acknowledged by each server

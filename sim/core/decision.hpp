@@ -102,7 +102,7 @@ enum class Randomness : std::uint8_t {
 struct DecisionRecord {
   std::string name;
   std::string value;
-  /// True if the value came from an override, or if an use_input_bytes() byte made it differ from
+  /// True if the value came from an override, or if a use_input_bytes() byte made it differ from
   /// the seed's value.
   bool overridden = false;
 };

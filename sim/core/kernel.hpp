@@ -133,8 +133,8 @@ class Kernel {
   void release_held(NodeId node, Duration frozen = {},
                     ResumeOrder resume_order = ResumeOrder::in_order);
   /// Makes each event of the node take a processing time sampled from `processing_time`, while
-  /// later events queue behind it. `name` is the prefix of these decisions. REQUIRES: the node is
-  /// not already slow.
+  /// later events queue behind it. `name` is the prefix of these decisions.
+  /// REQUIRES: the node is not already slow.
   void slow_down(NodeId node, const Distribution& processing_time, std::string name);
   /// Undoes slow_down(). The backlog of events fires now, unless the node is paused.
   /// REQUIRES: the node is slow.

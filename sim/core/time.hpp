@@ -27,8 +27,8 @@ using Time = std::chrono::time_point<WorldClock, Duration>;
 /// The maximum time. An event scheduled at kEndOfTime never happens.
 inline constexpr Time kEndOfTime = Time::max();
 
-/// Formats `span` for display as seconds with three decimals, truncated towards zero, e.g. "12.019
-/// s".
+/// Formats `span` for display, e.g. "12.019 s": in seconds with three decimals, truncated towards
+/// zero.
 std::string seconds_text(Duration span);
 
 /// Formats `span` exactly, in the largest unit up to seconds that gives an integer, e.g. "150ms",

@@ -13,15 +13,19 @@
 
 namespace ordeal::sim {
 
-/// The ways in which a fault makes a node unavailable. No node is stopped by two faults at once.
+/// The ways in which a fault makes a node unavailable: by cutting its links (`disconnected`), or by
+/// crashing or pausing it (`stopped`). No node is stopped by two faults at once.
 enum class Unavailability : std::uint8_t { disconnected, stopped };
 
-/// The random choices for one generated fault. Each is the decision `faults/<id>/<k>/<purpose>`, so
-/// renaming a purpose changes the run of every seed. Make at most one choice per expression,
-/// because evaluation order differs between compilers.
+/// Makes the random choices for one generated fault. Each choice is a named decision (see
+/// sim/core/decision.hpp), `faults/<id>/<k>/<purpose>`, where <id> identifies the generator, <k> is
+/// the sequence number of the fault within that generator, and <purpose> is the argument `purpose`
+/// of the methods below. Renaming a purpose therefore changes the run of every seed.
+///
+/// Make at most one choice per expression, because evaluation order differs between compilers.
 class FaultDraw {
  public:
-  /// Some of nodes(), and the others.
+  /// A division of nodes() into the chosen nodes and all others.
   struct Split {
     std::vector<std::string> chosen;
     std::vector<std::string> rest;

@@ -45,7 +45,7 @@ enum class ParameterType : std::uint8_t {
 /// Lists of names of nodes or clients.
 using NodeGroups = std::vector<std::vector<std::string>>;
 
-/// A simulated facility that a fault acts on and that external programs do not use.
+/// A part of the simulated node that a fault acts on but that external programs do not use.
 enum class Facility : std::uint8_t { none, disk, clock, calls };
 
 /// One option of a fault kind, such as `disk` in {crash: n1, disk: wipe}.
@@ -123,8 +123,8 @@ enum class GrayFailure : std::uint8_t {
   partial_cut,  ///< The nodes disagree about which of them are reachable.
 };
 
-/// The fault without per-message randomness that replaces a kind when the shrinker searches for a
-/// counterexample on a small cluster.
+/// The kind of fault that the shrinker uses in place of this kind when it searches for a
+/// counterexample on a small cluster. Substitutes make no random choices per message.
 enum class Substitute : std::uint8_t { isolate, crash, pause, clock_step, drop, hold, duplicate };
 
 /// Draws a random fault. Returns null if it has no allowed target.

@@ -36,8 +36,10 @@ struct PlannedFault {
   /// The duration. If empty, the fault lasts until it is ended explicitly, e.g. by end_all().
   std::optional<Duration> lasts;
   std::shared_ptr<const Fault> fault;
-  bool is_drawn = false;      ///< True if generated from the seed rather than scripted.
-  std::string drawn_as = {};  ///< the kind in the generator's list: "partition" also yields isolate
+  bool is_drawn = false;  ///< True if generated from the seed rather than scripted.
+  /// For a generated fault, the entry of RandomFaults::kinds that produced it. This may differ from
+  /// Fault::kind(): drawing "partition" can yield an `isolate` fault.
+  std::string drawn_as = {};
 
   /// Returns the prefix of the fault's decision names, e.g. "faults/2".
   std::string name() const { return "faults/" + id; }
@@ -123,8 +125,8 @@ class FaultDriver {
   };
   std::vector<Awaiting> awaiting_;
   std::set<Trigger::Kind> watched_;
-  std::map<std::size_t, NodeId>
-      trigger_nodes_;  // The node that fired each trigger, by index into plan_.
+  // The node that fired each trigger, by index into plan_.
+  std::map<std::size_t, NodeId> trigger_nodes_;
   std::set<Due> due_;
   std::vector<Injected> active_;     // Active faults, in start order.
   std::vector<Injected> permanent_;  // never ended; kept for update_effects()

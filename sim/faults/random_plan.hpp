@@ -25,10 +25,11 @@ namespace ordeal::sim {
 /// The configuration of one fault generator.
 struct RandomFaults {
   std::string id;
-  /// Minimum time between the starts of consecutive faults; must be positive.
+  /// The range of the gap between the starts of consecutive faults. `every_min` must be positive.
   Duration every_min{};
   Duration every_max{};
   std::vector<std::string> kinds;  ///< Kinds from fault_table(), each equally likely.
+  /// The range of the duration of a fault.
   Duration lasts_min{};
   Duration lasts_max{};
   /// The nodes that may be targeted; empty means all cluster nodes.
@@ -61,13 +62,17 @@ struct SkippedFault {
 /// Returns the faults that begin before `run_time`, ordered by generator and then by time. A fault
 /// whose trigger does not fire within the generator's longest gap begins without it.
 ///
-/// According to the planned times, a node is unavailable while it is crashed, paused, isolated, on
-/// the smaller side of a partition, or cut off in one direction. If the drawn target is not
-/// allowed, the next allowed one in the order of `nodes` replaces it. If none is allowed, the fault
-/// is omitted, and listed in `skipped` unless that is null. A node is never crashed or paused by
-/// two faults at once. Later generators take the faults of earlier ones into account. Scripted
-/// faults are ignored, so that adding one changes no generated fault. A generator with `among`
-/// counts only the outages of those nodes.
+/// The generator limits which nodes a fault may target:
+/// - With `minority_down`, at most a minority of the nodes is unavailable at any time. A node is
+///   unavailable while, according to the planned times, it is crashed, paused, isolated, on the
+///   smaller side of a partition, or cut off in one direction. A generator with `among` counts only
+///   the outages of those nodes.
+/// - A node is never crashed or paused by two faults at once.
+///
+/// These limits count the faults of earlier generators too. They ignore scripted faults, so that
+/// adding one changes no generated fault. If the drawn target would break a limit, the next allowed
+/// node in `nodes` replaces it. If no node is allowed, the fault is omitted and, unless `skipped`
+/// is null, added to `skipped`.
 ///
 /// REQUIRES: the generators are valid and have unique ids, and the node names are unique.
 std::vector<PlannedFault> draw_faults(Decisions& decisions, const std::vector<std::string>& nodes,

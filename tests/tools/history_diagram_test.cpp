@@ -169,7 +169,7 @@ TEST_CASE("a valid history: every place in the order is marked, within its bar a
     const DrawnOrder order = drawn_order(evaluated.evaluated(), selection);
     const DiagramLayout layout = layout_of(evaluated);
     CHECK(order.respects_real_time);
-    REQUIRE(layout.dots.size() == order.places.size());
+    REQUIRE(layout.dots.size() == order.positions.size());
     std::map<OperationId, std::string> numbers;
     for (const KeyReport& key : evaluated.report.keys) {
       for (std::size_t i = 0; i < key.order.size(); ++i) {
@@ -178,16 +178,16 @@ TEST_CASE("a valid history: every place in the order is marked, within its bar a
     }
     std::size_t placed = 0;
     for (const DrawnOperation& drawn : selection.operations) placed += numbers.count(drawn.id);
-    CHECK(placed == order.places.size());
-    for (std::size_t i = 0; i < order.places.size(); ++i) {
-      const Bar& bar = bar_of(layout, order.places[i].id);
-      CHECK(order.places[i].number == numbers.at(bar.id));
+    CHECK(placed == order.positions.size());
+    for (std::size_t i = 0; i < order.positions.size(); ++i) {
+      const Bar& bar = bar_of(layout, order.positions[i].id);
+      CHECK(order.positions[i].label == numbers.at(bar.id));
       CHECK(layout.dots[i].number == numbers.at(bar.id));
       CHECK((bar.begin < layout.dots[i].x && layout.dots[i].x < bar.end));
       CHECK((bar.top < layout.dots[i].y && layout.dots[i].y < bar.top + bar.height));
       if (layout.dots[i].is_joined) CHECK(layout.dots[i - 1].x < layout.dots[i].x);
     }
-    CHECK(count_in(evaluated.html(), "class=\"dot\"") == order.places.size());
+    CHECK(count_in(evaluated.html(), "class=\"dot\"") == order.positions.size());
   }
 }
 

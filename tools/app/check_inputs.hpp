@@ -18,7 +18,8 @@ struct CheckInput {
   std::vector<std::string> logs = {};
   /// The format of `logs`: "cobra", "viper" or "operations".
   std::string logger = {};
-  /// The history of a Jepsen run's folder: reported even if it turns out to be unreadable.
+  /// True if this is the history in a Jepsen run's directory. It is reported even if it is
+  /// unreadable.
   bool is_jepsen_run = false;
 };
 

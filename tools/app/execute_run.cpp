@@ -86,8 +86,9 @@ std::optional<std::string> first_divergence(const ValidatedScenario& validated,
   return found.value_or("One run has more events than the other.");
 }
 
-// Installs observers for diagram data that trace events lack: node states, cuts (groups of related
-// events) and clock readings.
+// Installs observers that add to `space_time` the diagram data that trace events lack: node states,
+// clock readings and cuts. A cut is a set of events on different nodes that the diagram connects
+// with a line, such as a global snapshot (see protocols::CutCallback).
 void record_node_states(const protocols::ProtocolSpec& spec, sim::World& world,
                         SpaceTime& space_time) {
   if (spec.watch_states) {

@@ -20,8 +20,9 @@ class FlagEffects {
   /// Adds the checkers that gave a verdict on the file, and the functions that were renamed in it.
   void add_file(const CheckedFile& file);
 
-  /// Returns an error for the first flag without effect. Flags for checkers are tested only once a
-  /// checker has been added, and --function only once a history has.
+  /// Returns an error for the first flag that has no effect, or nullopt if there is none. Flags
+  /// that configure checkers are examined only after a checker has been added, and --function only
+  /// after a history has been added.
   std::optional<UsageError> error(const CheckRequest& request) const;
 
  private:

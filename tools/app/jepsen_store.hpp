@@ -10,8 +10,9 @@
 
 namespace ordeal::tools {
 
-/// Walks a folder, appends each run in it to `runs`, and returns the regular files that belong to
-/// no run. `format` is that of --format, or empty. It does not descend into linked folders.
+/// Searches `folder` recursively, appends each run in it to `runs`, and returns the regular files
+/// that belong to no run. Does not follow symbolic links to directories. `format` is the argument
+/// of --format, or empty.
 std::vector<std::filesystem::path> files_outside_jepsen_runs(const std::string& folder,
                                                              const std::string& format,
                                                              std::vector<CheckInput>& runs);

@@ -14,8 +14,8 @@ namespace ordeal::tools {
 void set_missing(checkers::Value missing, checkers::History& history,
                  checkers::Semantics& semantics);
 
-/// Adds a warning that names --missing to a report that is not valid, if a read returned "", 0 or
-/// false and the history is valid with that as the value of a missing key.
+/// Adds a warning that suggests --missing if `report` is not valid, some read returned "", 0 or
+/// false, and the history would be valid if that value meant that the key does not exist.
 void suggest_missing_value(const checkers::HistoryChecker& history_checker,
                            const checkers::CheckerSpec& checker, checkers::Report& report);
 

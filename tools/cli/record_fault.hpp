@@ -1,5 +1,6 @@
 #pragma once
-// The flags of `sim record` that describe a fault: --fault, --at, --hold and --heal.
+// Defines and validates the flags of `sim record` that describe a fault: --fault, --at, --hold and
+// --heal.
 
 #include <optional>
 #include <string>
@@ -13,8 +14,8 @@ namespace ordeal::tools {
 /// Declares the flags; parsing the command line fills `args`.
 void add_record_fault_flags(CommandLine& line, RecordArgs& args);
 
-/// Sets the fault and the holds of `request`, or returns the first error. A cut link begins to
-/// forward connections here.
+/// Stores the fault and its durations (--hold) in `request`, or returns the first error. For a
+/// `cut` fault, this also starts the proxy that forwards connections.
 std::optional<UsageError> read_record_fault(const RecordArgs& args, RecordRequest& request);
 
 /// Parses a positive duration such as "500ms", the value of `flag`.

@@ -32,7 +32,7 @@ struct CourseContext {
 /// Evaluates one check against a submission.
 using SubmissionChecker = std::function<ExerciseCheckResult(const ExerciseCheck&)>;
 
-/// Returns an SubmissionChecker that fails every check with this title and explanation.
+/// Returns a SubmissionChecker that fails every check with this title and explanation.
 SubmissionChecker fail_every_check(const std::string& title, const std::string& details);
 
 struct ExerciseKind {

@@ -23,17 +23,17 @@ struct UnavailablePeriod {
   std::int64_t since_ns = 0;
 };
 
-/// Evidence that clients were disturbed during a period.
+/// Statistics that show whether a fault affected the clients during a period.
 struct Disturbance {
   std::uint64_t unserved = 0;   ///< attempts that neither succeeded nor were refused
-  std::int64_t slowest_ns = 0;  ///< the longest latency, apart from the first of each client
+  std::int64_t slowest_ns = 0;  ///< the longest latency, excluding each client's first operation
 };
 
 class ClientPool {
  public:
-  /// `client_timeout`: assigned round-robin to the clients. `retries`: how often an operation with
-  /// an unknown outcome is sent again, with the same id. All attempts are one operation of the
-  /// history.
+  /// Manages `count` clients, which `start` creates. The timeouts in `client_timeout` are assigned
+  /// to them round-robin. An operation with an unknown outcome is resent up to `retries` times with
+  /// the same id; `history` records all its attempts as one operation.
   ClientPool(ClientFactory start, std::size_t count, std::vector<sim::Duration> client_timeout,
              int retries, LiveHistory& history);
 
@@ -44,8 +44,8 @@ class ClientPool {
   /// Restarts every client, which continues as a new process. Operations in progress end
   /// as indeterminate.
   void restart_all();
-  /// Adds an indeterminate operation to the history without sending it. REQUIRES: no client is
-  /// busy.
+  /// Adds an indeterminate operation to the history without sending it.
+  /// REQUIRES: no client is busy.
   void record_in_doubt(const protocols::Operation& operation, const std::string& why);
   /// Returns the disturbance since the previous call.
   Disturbance take_disturbance() { return std::exchange(disturbance_, {}); }
@@ -75,9 +75,9 @@ class ClientPool {
     std::unique_ptr<SystemClient> system;
     std::int64_t process = 0;
     std::optional<PendingOperation> pending;
-    std::size_t starts = 0;     // of `system`
-    int retries = 0;            // of `pending`
-    std::int64_t since_ns = 0;  // of the current attempt
+    std::size_t starts = 0;     // number of times `system` was started
+    int retries = 0;            // number of times `pending` was resent
+    std::int64_t since_ns = 0;  // start time of the current attempt
     std::int64_t backoff_until_ns = 0;
     int consecutive_failures = 0;  // consecutive unsuccessful operations
     bool is_new = true;            // no definite response since its last start

@@ -17,13 +17,13 @@ struct DriverPlan {
   std::string workload;
   std::string isolation;      ///< see DriverContext
   bool deduplicates = false;  ///< see DriverContext
-  /// The checker takes a failed cas as evidence of another value. A cas that fails for any other
-  /// reason is then recorded as indeterminate.
+  /// True if the checker takes a failed cas as evidence that the key had a different value. A cas
+  /// that fails for any other reason is then recorded as indeterminate.
   bool failed_cas_is_evidence = false;
 };
 
-/// Returns a factory for driver clients. `key_suffix` is the key suffix; see `request_line()`. The
-/// errors of unsuccessful operations are written to the descriptor `stderr_fd`.
+/// Returns a factory for driver clients. `key_suffix` is added to every key; see `request_line()`.
+/// The errors of unsuccessful operations are written to the descriptor `stderr_fd`.
 ClientFactory driver_client_factory(const DriverPlan& plan, const std::string& key_suffix,
                                     int stderr_fd);
 

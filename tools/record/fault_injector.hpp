@@ -16,18 +16,24 @@
 
 namespace ordeal::tools {
 
+/// Specifies the fault to inject during a recording, and its timing.
 struct FaultPlan {
-  sim::Duration at{};                   ///< from the time when all clients have had a response
-  std::optional<sim::Duration> hold;    ///< from the time it is in effect; unset: never healed
-  std::shared_ptr<ServerFault> server;  ///< null: `command` is the fault
-  std::string command, heal_command;    ///< for `sh`; either may be empty
+  /// The delay before the fault, counted from when every client has received a response.
+  sim::Duration at{};
+  /// How long the fault lasts once it is in effect. If unset, it is never healed.
+  std::optional<sim::Duration> hold;
+  /// A built-in fault. If null, `command` injects the fault.
+  std::shared_ptr<ServerFault> server;
+  /// The shell commands that inject and heal the fault. Either may be empty.
+  std::string command, heal_command;
 };
 
 /// A shell command that runs in the background. It is never killed.
 class BackgroundCommand {
  public:
   void start(const std::string& command);
-  /// Does not block. Done if the command has exited with 0, or was never started.
+  /// Returns the command's state without blocking. The state is `done` if the command has exited
+  /// with status 0 or was never started.
   StepState poll();
 
  private:
@@ -42,22 +48,25 @@ class FaultInjector {
   /// Records faults in `history`. A restarted server may write its output to `log_folder`.
   FaultInjector(FaultPlan plan, LiveHistory& history, std::string log_folder);
 
-  /// Schedules the fault. Times are those of the history.
+  /// Schedules the fault. Here and below, `now_ns` is the current time on the history's clock.
   void schedule(std::int64_t now_ns);
-  /// Takes the steps that are due. Must be called often, also after is_over(), because a restarted
-  /// server may exit later. `writer`: see ServerFault::begin().
+  /// Performs the steps that are due. Must be called often, even after is_over(), because a
+  /// restarted server may exit later. `writer` is the node that served the latest write; see
+  /// ServerFault::begin().
   void advance(std::int64_t now_ns, std::string_view writer);
-  /// The time until advance() should be called again, up to `max_wait`.
+  /// Returns the time until advance() should be called again, at most `max_wait`.
   sim::Duration time_to_next_step(std::int64_t now_ns, sim::Duration max_wait) const;
   /// Ends the fault as soon as possible, or drops it if it has not begun.
   void cancel();
 
   bool has_begun() const { return phase_ != Phase::waiting; }
   bool is_over() const { return phase_ == Phase::over; }
-  /// Whether the server did not come back. `tainted`: the history must not be checked.
+  /// Returns true if the server did not come back after the fault.
   bool is_server_lost() const { return is_server_lost_; }
+  /// Returns true if a failed step may have put false anomalies into the history, which must then
+  /// not be checked.
   bool is_history_tainted() const { return is_history_tainted_; }
-  /// The steps that failed or had no effect, each as a sentence.
+  /// Returns one sentence for each step that failed or had no effect.
   const std::vector<std::string>& failures() const { return failures_; }
 
  private:

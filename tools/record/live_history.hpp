@@ -32,8 +32,8 @@ struct PendingOperation {
 
 class LiveHistory {
  public:
-  /// Creates `file`. `key_suffix` is the key suffix; see `request_line()`. `is_written()` returns
-  /// false if the file cannot be written.
+  /// Creates `file`. `key_suffix` is added to every key; see `request_line()`. If the file cannot
+  /// be written, `is_written()` returns false.
   LiveHistory(const std::string& file, const Generator& generator, std::string key_suffix);
 
   /// Appends an invocation event and returns the state to pass to `complete()`.

@@ -1,5 +1,5 @@
 #pragma once
-// Processes of this machine, as Linux describes them in /proc.
+// Inspects the processes of this machine through /proc, and restarts them. Linux only.
 
 #include <sched.h>
 #include <sys/resource.h>
@@ -12,23 +12,24 @@
 
 namespace ordeal::tools {
 
-/// The sockets that listen at the TCP port, named as in /proc/PID/fd: "socket:[71]".
+/// Returns the sockets that listen on the TCP port, named as in /proc/PID/fd, e.g. "socket:[71]".
 std::set<std::string> listening_sockets(int port);
 
-/// The process that has one of the sockets open and whose parent does not; 0 if we can see none.
+/// Returns the process that has one of `sockets` open and whose parent does not, or 0 if no such
+/// process is visible.
 pid_t owner_of(const std::set<std::string>& sockets);
 
-/// The parent of the process; 0 if the process does not exist.
+/// Returns the parent of the process, or 0 if the process does not exist.
 pid_t parent_of(pid_t pid);
 
-/// The process, followed by its descendants.
+/// Returns `root` followed by its descendants.
 std::vector<pid_t> process_tree(pid_t root);
 
-/// Whether every thread of the process is in one of `states` (letters as in ps, such as "TZ").
-/// True if the process does not exist.
+/// Returns true if every thread of the process is in one of `states` (letters as in ps, such as
+/// "TZ"), or if the process does not exist.
 bool all_threads_are(pid_t pid, std::string_view states);
 
-/// Whether the process has exited, even if it has not been reaped.
+/// Returns true if the process has exited, even if it has not been reaped.
 inline bool has_exited(pid_t pid) { return all_threads_are(pid, "ZX"); }
 
 /// Describes a status from waitpid(): "exited with code 1", "was killed by signal 9".
@@ -40,19 +41,22 @@ class ProcessImage {
   ProcessImage() = default;
   explicit ProcessImage(pid_t pid);
 
-  /// The name of its program: "redis-server".
+  /// Returns the name of the program, e.g. "redis-server".
   const std::string& name() const { return name_; }
-  /// Its working directory when the image was taken. It may have been started in another.
+  /// Returns the working directory at the time the image was taken. The process may have been
+  /// started in a different directory.
   const std::string& directory() const { return directory_; }
-  /// False if it has overwritten its arguments, or its files are not reachable from here.
+  /// Returns false if the process cannot be restarted, because it has overwritten its arguments or
+  /// its files are not accessible to this process.
   bool can_start() const { return !command_.empty(); }
-  /// The file that start() gives it as stdout (1) or stderr (2): the regular file that it had, or
-  /// else `fallback`.
+  /// Returns the file that start() uses for stdout (`descriptor` 1) or stderr (2): the regular file
+  /// to which the original process wrote, or else `fallback`.
   std::string output(int descriptor, const std::string& fallback) const;
 
-  /// Starts it in a new session with the same arguments, environment, directory, user, groups,
-  /// umask, resource limits, priority and CPU affinity. Returns the id of the child, or -1 with
-  /// errno set. A child that cannot be set up prints the reason to its stderr and exits with 127.
+  /// Starts the program in a new session with the same arguments, environment, directory, user,
+  /// groups, umask, resource limits, priority and CPU affinity. Returns the id of the child, or -1
+  /// with errno set. A child that cannot be set up prints the reason to its stderr and exits with
+  /// 127.
   pid_t start(const std::string& fallback_output) const;
 
  private:

@@ -1,5 +1,6 @@
 #pragma once
-// A server on this machine: the process that listens at a port, and its descendants.
+// Pauses, stops and restarts a server on this machine. A server is the process that listens on a
+// given port, together with its descendants.
 
 #include <sys/types.h>
 
@@ -13,7 +14,7 @@
 
 namespace ordeal::tools {
 
-/// The state of a step that takes time: a shutdown, a restart, a command.
+/// The state of an asynchronous step, such as a shutdown, a restart or a shell command.
 struct StepState {
   enum class Kind {
     running,
@@ -27,34 +28,37 @@ struct StepState {
 
 class LocalServer {
  public:
-  /// Finds the server at a port that the user named. Sets `error` if there is none that we may
-  /// signal; no other function may be called then.
+  /// Finds the server that listens on `port`. Sets `error` if there is none that this process may
+  /// signal; no other method may be called in that case.
   LocalServer(int port, std::string& error);
 
-  /// "redis-server at port 6379"
+  /// Returns a description such as "redis-server at port 6379".
   std::string name() const;
 
-  /// Stops all its processes, and returns when all their threads have stopped.
+  /// Suspends all the server's processes, and blocks until all their threads have stopped.
   StepState pause();
   void resume();
-  /// Kills all its processes at once, and returns when they are gone.
+  /// Kills all the server's processes at once, and blocks until they are gone.
   StepState kill();
   /// Signals the server to shut down cleanly. `signal` 0 selects SIGTERM, or SIGINT for PostgreSQL.
   void shut_down(int signal);
-  /// Does not block. Done when the server has exited after shut_down().
+  /// Returns the state of shut_down() without blocking: `done` once the server has exited.
   StepState poll_shutdown();
 
-  /// Does not block. Whether it has exited and its parent can be expected to reap it soon. A new
-  /// server would take the zombie in its lock file for a running server.
+  /// Returns true if the server has exited and its parent can be expected to reap it soon. A
+  /// restart should wait until then: a new server would find the PID of the zombie in its lock file
+  /// and conclude that the old server is still running. Does not block.
   bool is_awaiting_reaper();
 
   bool can_start() const { return image_.can_start(); }
-  /// Starts it as it was (see ProcessImage), unless a supervisor has done so. It outlives us.
-  /// Output that did not go to a file before is appended to `log_file`.
+  /// Restarts the server with its original settings (see ProcessImage), unless a supervisor has
+  /// already done so. The new server outlives this process. Output that did not go to a file before
+  /// is appended to `log_file`.
   void start(const std::string& log_file);
-  /// Like start(), if a command of the user starts the server.
+  /// Call this instead of start() if a user-supplied command restarts the server.
   void await_start();
-  /// Does not block. Done while the restarted server is up; failed if it exits or never listens.
+  /// Returns the state of the restart without blocking: `done` while the restarted server is up,
+  /// and `failed` if it exits or never listens.
   StepState poll_start();
 
  private:

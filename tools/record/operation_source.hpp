@@ -1,5 +1,6 @@
 #pragma once
-// The operations that clients send in each phase of a recording.
+// Supplies the operations that clients send in each phase of a recording: the setup, the workload
+// and the final reads.
 
 #include <cstdint>
 #include <deque>
@@ -15,11 +16,12 @@
 
 namespace ordeal::tools {
 
-/// A source of operations that learns their outcomes. Times are those of the history.
+/// Produces operations and is notified of their outcomes. `now_ns` is the current time on the
+/// history's clock.
 class OperationSource {
  public:
   virtual ~OperationSource() = default;
-  /// The client's next operation, or nothing if it has to wait.
+  /// Returns the client's next operation, or nullopt if the client has to wait.
   virtual std::optional<protocols::Operation> next(std::size_t client, std::int64_t now_ns) = 0;
   virtual void on_completion(std::size_t client, const protocols::Operation& operation,
                              const protocols::Outcome& outcome, std::int64_t now_ns) = 0;
@@ -36,9 +38,10 @@ class Setup final : public OperationSource {
                      const protocols::Outcome& outcome, std::int64_t now_ns) override;
   OperationRole role() const override { return OperationRole::setup; }
 
-  /// Whether the state exists, or the workload has none.
+  /// Returns true if the initial state has been created, or the workload needs none.
   bool has_succeeded() const { return !setup_operation_; }
-  /// Whether it has succeeded or given up. Operations may still be in progress.
+  /// Returns true if the setup has succeeded or been abandoned. Operations may still be in
+  /// progress.
   bool is_over() const;
 
  private:
@@ -50,7 +53,8 @@ class Setup final : public OperationSource {
   std::vector<std::optional<std::int64_t>> read_at_ns_;  // by client; unset: it has finished
 };
 
-/// The offset from which each client polls each log next. A poll carries it in `value`.
+/// Tracks the offset from which each client polls each log next. A poll carries that offset in
+/// `Operation::value`.
 class PollOffsets {
  public:
   void fill(std::size_t client, protocols::Operation& operation);
@@ -61,22 +65,24 @@ class PollOffsets {
   std::map<std::pair<std::size_t, std::string>, std::int64_t> offsets_;
 };
 
-/// By key: the acknowledged elements that the final reads have to return.
+/// Maps each key to the acknowledged elements that the final reads must return.
 using ExpectedElements = std::map<std::string, std::unordered_set<std::int64_t>>;
 
-/// The operations of a workload, drawn as simulated clients draw them and at the same rate.
+/// Generates the operations of a workload in the same way and at the same rate as simulated
+/// clients.
 class WorkloadSource final : public OperationSource {
  public:
-  /// REQUIRES: the generator outlives it, and was made for `workload` and that many clients.
+  /// REQUIRES: `generator` outlives this object, and was created for `workload` and `clients`.
   WorkloadSource(Generator& generator, const Workload& workload, std::size_t clients,
                  std::uint64_t seed);
   std::optional<protocols::Operation> next(std::size_t client, std::int64_t now_ns) override;
   void on_completion(std::size_t client, const protocols::Operation& operation,
                      const protocols::Outcome& outcome, std::int64_t now_ns) override;
 
-  /// Begins no more operations.
+  /// Stops issuing new operations.
   void stop() { is_stopped_ = true; }
-  /// The elements of sets, queues and logs, without those that were dequeued. Call it once.
+  /// Returns the acknowledged elements of sets, queues and logs, excluding those that were
+  /// dequeued. Call at most once.
   ExpectedElements take_expected();
 
  private:
@@ -91,13 +97,13 @@ class WorkloadSource final : public OperationSource {
   bool is_stopped_ = false;
 };
 
-/// The final reads. A failed read is retried. A read that finds nothing more while acknowledged
-/// elements are missing is repeated, because a correct system may show them late (replication lag,
+/// Issues the final reads. A failed read is retried. A read is also repeated if acknowledged
+/// elements are still missing, because a correct system may show them late (replication lag,
 /// delayed delivery, visibility timeouts).
 class FinalReadSource final : public OperationSource {
  public:
-  /// Missing elements of a key are lost when none has appeared for `settle`. `is_marked`: the
-  /// history marks the reads as final.
+  /// A key's missing elements count as lost once none of them has appeared for the duration
+  /// `settle`. If `is_marked` is true, the history marks the reads as final.
   FinalReadSource(const Generator& generator, ExpectedElements expected, std::size_t clients,
                   sim::Duration settle, bool is_marked, std::int64_t now_ns);
   std::optional<protocols::Operation> next(std::size_t client, std::int64_t now_ns) override;
@@ -107,11 +113,13 @@ class FinalReadSource final : public OperationSource {
     return is_marked_ ? OperationRole::final_read : OperationRole::ordinary;
   }
 
-  /// The reads that have not been completed.
+  /// Returns the reads that have not completed.
   std::vector<protocols::Operation> unfinished() const;
-  /// The time of the last read that completed a key, found a missing element, or found nothing.
+  /// Returns the time of the last read that completed a key, found a missing element, or found
+  /// nothing.
   std::int64_t last_progress_ns() const { return last_progress_ns_; }
-  /// The number of acknowledged elements that were still missing when their reads completed.
+  /// Returns the number of acknowledged elements that were still missing when their reads
+  /// completed.
   std::uint64_t missing() const { return missing_; }
 
  private:

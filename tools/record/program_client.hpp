@@ -41,8 +41,9 @@ class ProgramClient final : public SystemClient {
   MalformedResponses& malformed_responses_;
 };
 
-/// Starts the command; `{client}` in it is the client's number, from 1. `sends_ids`: each request
-/// ends with " id=" and the id of its operation.
+/// Returns a factory for clients that run `command`, in which `{client}` is replaced by the
+/// client's number, starting at 1. If `sends_ids` is true, each request ends with " id=" and the id
+/// of its operation.
 ClientFactory program_client_factory(std::vector<std::string> command, bool sends_ids,
                                      int stderr_fd, MalformedResponses& malformed_responses);
 

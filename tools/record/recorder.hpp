@@ -33,12 +33,15 @@ struct RecordingPlan {
   DriverPlan stores;
   Workload workload;
   std::size_t clients = 10;
-  sim::Duration length{};  ///< from the end of the fault, or else from the clients' first responses
+  /// How long the workload continues after the fault ends or, if there is no fault, after the
+  /// clients' first responses.
+  sim::Duration length{};
   std::vector<sim::Duration> client_timeout;  ///< timeouts, assigned round-robin to clients
   int retries = 0;  ///< how often an operation with an unknown outcome is sent again
   std::optional<FaultPlan> fault;
-  sim::Duration quiet_period{};    ///< between the last operation and the final reads
-  sim::Duration settle{};          ///< see FinalReadSource
+  sim::Duration quiet_period{};  ///< between the last operation and the final reads
+  /// How long the final reads wait for a missing element to appear; see FinalReadSource.
+  sim::Duration settle{};
   bool marks_final_reads = false;  ///< for checkers of eventual consistency
   std::string file;                ///< path of the history file
   std::uint64_t seed = 1;
@@ -56,7 +59,7 @@ struct Recording {
   std::map<std::string, std::uint64_t> malformed_responses;
   std::vector<std::string> stderr_lines;    ///< the last lines of the programs' stderr
   std::vector<std::string> fault_failures;  ///< see FaultInjector::failures()
-  bool is_server_lost = false;              ///< it did not come back after the fault
+  bool is_server_lost = false;              ///< the server did not come back after the fault
   std::vector<std::string> warnings;
   std::uint64_t retried = 0;  ///< operations that were sent more than once
   std::uint64_t unread = 0;   ///< final reads that were not completed

@@ -1,8 +1,9 @@
 #pragma once
-// Built-in faults for servers of this machine. They affect only the ports that the user named.
+// Implements the built-in faults of `sim record` for servers on this machine. They affect only the
+// ports that the user named.
 //
 //   pause:6379         stops the server and its descendants
-//   crash:6379,6380    kills it and starts it again; of several, the one that wrote last
+//   crash:6379,6380    kills and restarts it; with several ports, the server of the latest write
 //   kill:6379          the same as crash
 //   restart:6379       shuts it down cleanly and starts it again
 //   cut:7000=6379      forwards port 7000 to 6379, except during the fault
@@ -30,30 +31,35 @@ std::span<const ServerFaultKind> server_fault_kinds();
 
 class ServerFault {
  public:
-  /// Whether the text has one of the forms above, and is not a command.
+  /// Returns true if `text` has one of the forms above, rather than being a shell command.
   static bool is_named_by(std::string_view text);
-  /// Sets `error` if the ports are malformed or unusable. Links work until the object is destroyed.
-  /// `signal` begins a clean shutdown; see LocalServer::shut_down(). REQUIRES: is_named_by(text).
+  /// Parses `text`, and sets `error` if its ports are malformed or unusable. For `cut`, connections
+  /// are forwarded until this object is destroyed. `signal` is the signal for a clean shutdown; see
+  /// LocalServer::shut_down().
+  /// REQUIRES: is_named_by(text).
   ServerFault(std::string_view text, std::string& error, int signal = 0);
 
-  /// Whether the server exits and has to be started again.
+  /// Returns true if the fault makes the server exit, so that it must be restarted.
   bool stops_server() const;
-  /// Whether only a command of the user can start it again.
+  /// Returns true if only a user-supplied command can restart the server.
   bool needs_heal() const;
 
   /// Begins the fault and returns its description: "pause redis-server at port 6380". `writer` is
   /// the node that served the latest write, such as "127.0.0.1:6380"; it may be empty.
   std::string begin(std::string_view writer);
-  /// Does not block. Done when the fault is in effect.
+  /// Returns the state of begin() without blocking: `done` once the fault is in effect.
   StepState poll_begin();
-  /// After the fault has been held: why it had no effect, or empty.
+  /// Returns the reason why the fault had no effect, or an empty string if it had one. Call at the
+  /// end of the fault's duration.
   std::string why_ineffective() const;
-  /// Does not block. False while a restart should wait; see LocalServer::is_awaiting_reaper().
+  /// Returns false while a restart should wait; see LocalServer::is_awaiting_reaper(). Does not
+  /// block.
   bool is_ready_to_end() { return !target_process_ || !target_process_->is_awaiting_reaper(); }
-  /// Begins to heal and returns a description of that; empty if there is nothing to heal. If
-  /// `log_folder` is unset, a command of the user starts the server.
+  /// Starts healing the fault and returns a description of that step, or an empty string if there
+  /// is nothing to heal. If `log_folder` is unset, a user-supplied command restarts the server.
   std::string end(const std::optional<std::string>& log_folder);
-  /// Does not block. Done while the server is up again. REQUIRES: end() has restarted a server.
+  /// Returns the state of the restart without blocking: `done` while the server is up again.
+  /// REQUIRES: end() has restarted a server.
   StepState poll_end();
 
  private:
@@ -65,7 +71,8 @@ class ServerFault {
 
   const ServerFaultKind& kind_;
   int signal_;
-  std::vector<Link> links_;  // of servers, only `to`; the affected one comes first
+  // The ports that the user named, with the affected one first. Only `cut` uses `Link::from`.
+  std::vector<Link> links_;
   std::vector<std::unique_ptr<LoopbackProxy>> proxies_;
   std::optional<LocalServer> target_process_;
   StepState begin_state_;

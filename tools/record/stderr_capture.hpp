@@ -9,10 +9,12 @@
 
 namespace ordeal::tools {
 
-/// The last few distinct lines of an open file, from `offset` on. Control characters become '?'.
+/// Returns the last few distinct lines that follow `offset` in the open file `file`. Control
+/// characters are replaced by '?'.
 std::vector<std::string> last_lines(int file, off_t offset = 0);
 
-/// The lines as the end of a message: "; its output: one | two". Empty if there are none.
+/// Formats `lines` as a suffix for an error message, e.g. "; its output: one | two". Returns an
+/// empty string if there are no lines.
 std::string quoted_output(const std::vector<std::string>& lines);
 
 /// An unlinked temporary file, which disappears when it is closed.

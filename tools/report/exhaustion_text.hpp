@@ -11,8 +11,8 @@ namespace ordeal::tools {
 /// Returns the name of the exhausted budget, such as "the budget of 1,000 steps" or "the time".
 std::string exhausted_budget(const checkers::BudgetReport& budget);
 
-/// Returns the full explanation, without a final period. The setting is spelled as a flag of `sim
-/// check`.
+/// Returns the full explanation, without a final period. The setting to raise is spelled as a flag
+/// of `sim check`.
 std::string exhaustion_text(const checkers::BudgetReport& budget);
 
 }  // namespace ordeal::tools

@@ -24,8 +24,8 @@ struct RunReportInput {
   const Scenario& scenario;
   const RunResult& result;
   const RunRecord& record;  ///< Record of `result`, with wall-clock time set.
-  const std::vector<FaultAttribution>&
-      attributions;  ///< Empty if fault necessity was not analyzed.
+  /// Empty if fault necessity was not analyzed.
+  const std::vector<FaultAttribution>& attributions;
   const std::vector<NextCommand>& commands;
   std::string counterexample;  ///< Description of the minimal counterexample; may be empty.
 };

@@ -26,7 +26,7 @@ class SweepSummary {
     RunVerdict verdict = RunVerdict::violation;
     bool expected = false;
     std::string code;
-    std::string broke;  ///< See `RunRecord::broke`.
+    std::string broke;  ///< See `RunRecord::failure_name`.
     int line = 0;
     std::string title;  ///< Title of the first seed's record.
     std::uint64_t seeds = 0;

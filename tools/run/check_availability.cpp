@@ -81,8 +81,10 @@ std::optional<LivenessViolation> find_liveness_violation(const std::vector<Outag
   return std::nullopt;
 }
 
-// Returns the run's waits. If the clients were idle before the final reads, an entry is added that
-// ends any outage there: without requests, nothing shows that the cluster was still unavailable.
+// Returns the intervals during which clients waited for a response. If there is an idle period
+// between the workload's last response and the first final read, also adds a successful wait of
+// zero length at the start of the final reads. It ends any outage at that instant, because no
+// request was made in the idle period that could show that the cluster was still unavailable.
 std::vector<ClientWait> waits_split_at_final_reads(const Scenario& scenario,
                                                    const RunResult& result) {
   sim::Time final_reads = sim::kEndOfTime;

@@ -1,8 +1,9 @@
 #pragma once
-// Implements the check `available`, which has two requirements. First, clients are served for a
-// given share of the time, regardless of faults. Second, they are served within a time bound while
-// as many nodes are healthy as the protocol needs (ProtocolSpec::serves_with). An outage with fewer
-// healthy nodes does not violate the second, nor does one that the LeaderCondition excludes.
+// Implements the check `available`, which has two requirements:
+// - Uptime: clients are served for a given share of the time, regardless of faults.
+// - Liveness: clients are served within a time bound while as many nodes are healthy as the
+//   protocol needs (ProtocolSpec::min_healthy_nodes). An outage does not violate liveness if fewer
+//   nodes were healthy, or if the leader had a gray failure (see LeaderCondition).
 
 #include "tools/run/run.hpp"
 #include "tools/scenario/scenario.hpp"

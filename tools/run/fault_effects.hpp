@@ -50,7 +50,7 @@ bool tested_the_protocol(FaultOutcome outcome);
 
 /// The result of one requested fault. A generator has one for each kind in its list.
 struct FaultEffect {
-  std::string id;    ///< of the item of `faults` or of the step
+  std::string id;    ///< the id of the scenario's `faults` entry or script step
   std::string kind;  ///< as the scenario names it
   FaultOutcome outcome = FaultOutcome::not_drawn;
   std::uint64_t count = 0;  ///< how many times it took effect
@@ -70,9 +70,9 @@ void merge_effects(const std::vector<FaultEffect>& run, std::vector<FaultEffect>
 std::vector<std::string> describe_ineffective(const Scenario& scenario,
                                               const std::vector<FaultEffect>& effects);
 
-/// Returns the kNoEffectCode warnings of a single run. They omit kinds that a working generator
-/// missed by chance. If the run did not pass, they cover only holds and drops, which may explain
-/// why a script failed.
+/// Returns the kNoEffectCode warnings of a single run. There is no warning about a kind that an
+/// otherwise working generator did not inject by chance. If the run did not pass, the warnings
+/// cover only `hold` and `drop` faults, which may explain why a script failed.
 std::vector<std::string> no_effect_warnings(const Scenario& scenario,
                                             std::vector<FaultEffect> effects, bool passed);
 

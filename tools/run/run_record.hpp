@@ -61,10 +61,10 @@ struct RunRecord {
   std::uint64_t seed = 0;
   RunVerdict verdict = RunVerdict::pass;
   bool expected = true;  ///< Whether this run by itself meets the scenario's `expect`.
-  RegressionStatus regression_status =
-      RegressionStatus::none;  ///< Status of a regression scenario.
-  bool died = false;           ///< The run killed its process; only a title is available.
-  std::string code;            ///< Code of the violation, or of the error that prevented a verdict.
+  /// Status of a regression scenario.
+  RegressionStatus regression_status = RegressionStatus::none;
+  bool died = false;  ///< The run killed its process; only a title is available.
+  std::string code;   ///< Code of the violation, or of the error that prevented a verdict.
   std::string title;
   /// The name of the leading check or property or, for a broken run, the failure message without
   /// its location. A sweep groups its seeds by this field.

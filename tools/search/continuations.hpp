@@ -19,8 +19,9 @@ namespace ordeal::tools {
 /// The results of the continuations from the instant `from`.
 struct FailureRate {
   sim::Time from{};
-  int continued =
-      0;           ///< continuations started; fewer than requested after a timeout or an interrupt
+  /// The number of continuations started. It is lower than requested after a timeout or an
+  /// interrupt.
+  int continued = 0;
   int failed = 0;  ///< continuations that violated the property
   int broken = 0;  ///< continuations that crashed or timed out
 };

@@ -1,6 +1,6 @@
 #pragma once
-// Shrinks a scenario without randomness step by step, removing everything that the violation does
-// not need.
+// Minimizes a scenario that has no randomness by removing, step by step, everything that the
+// violation does not need.
 
 #include <vector>
 
@@ -23,7 +23,7 @@ class RunMinimizer {
   RunMinimizer(CandidateRunner& runner, Scenario begin, RunRecord record)
       : runner_(runner), scenario_(std::move(begin)), record_(std::move(record)) {}
 
-  /// Shrinks until nothing can be removed or `runner` is over. Returns true if the result is
+  /// Shrinks until nothing can be removed or `runner.is_over()`. Returns true if the result is
   /// minimal: removing any single fault, step or override was tried and eliminates the violation.
   bool shrink();
 

@@ -7,7 +7,7 @@
 //   report.txt      the exact terminal output
 //   history.jsonl   the client history, readable by `sim check`
 //   report.html     the report with diagrams, if the run did not pass
-//   minimal.yaml      for a violation, the smallest counterexample found
+//   minimal.yaml    for a violation, the smallest counterexample found
 //   events.jsonl    the trace (see events_file.hpp), if the run did not pass; otherwise it
 //                   is regenerated on demand, since the arguments determine the run
 //
@@ -119,7 +119,7 @@ struct StoredRun {
   std::uint64_t events = 0;
   std::string sim;  ///< the version of `sim` that produced the run
   std::string verdict;
-  bool is_nondeterministic = false;  ///< nondeterministic: the same arguments do not reproduce it
+  bool is_nondeterministic = false;  ///< true if the same arguments do not reproduce the run
 
   std::filesystem::path scenario_yaml() const { return folder / "scenario.yaml"; }
   std::filesystem::path history_file() const { return folder / "history.jsonl"; }

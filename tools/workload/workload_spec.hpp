@@ -64,7 +64,7 @@ class Generator {
   /// increasing `attempt` until the operation succeeds. An indeterminate attempt may take effect at
   /// any later time and must not interfere with later attempts.
   virtual std::optional<protocols::Operation> setup_operation(int attempt);
-  /// Returns true if `outcome` is a successful read of the state before the opening operation.
+  /// Returns true if `outcome` is a successful read of the state before the setup operation.
   virtual bool is_read_before_setup(const protocols::Operation& operation,
                                     const protocols::Outcome& outcome) const;
   /// Returns the next operation for `context`.

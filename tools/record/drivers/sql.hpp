@@ -1,6 +1,10 @@
 #pragma once
-// The workloads as SQL. Missing tables are created and never dropped; their names begin with sim_.
-// No state is kept in a session between transactions, so a connection pooler may be in between.
+// Implements the driver that runs the workloads against a SQL database. Each supported database
+// supplies a SqlConnection and a SqlDialect.
+//
+// The driver creates its tables, whose names begin with `sim_`, if they are missing, and never
+// drops them. It keeps no session state between transactions, so it also works through a connection
+// pooler.
 
 #include <memory>
 #include <string>
@@ -10,6 +14,7 @@
 
 namespace ordeal::tools {
 
+/// The result of one statement.
 struct SqlResult {
   enum class End {
     done,
@@ -42,14 +47,21 @@ struct SqlDialect {
   bool begin_takes_isolation;
   /// Whether a statement outside a transaction commits regardless of the session's settings.
   bool always_autocommits;
-  const char* on_conflict;     ///< between an `insert` and the assignments for an existing key
-  const char* inserted_value;  ///< names the new value of column v in these assignments
-  /// Shortens deadlock detection for the current transaction, or null. Clients that wait in a
-  /// deadlock find no anomalies. The user may lack the privilege for it.
+  /// The upsert clause, which follows an `insert` and precedes the assignments for an existing key,
+  /// e.g. "on duplicate key update".
+  const char* on_conflict;
+  /// The expression that refers, in those assignments, to the value being inserted into column `v`,
+  /// e.g. "excluded.v".
+  const char* inserted_value;
+  /// A statement that shortens the deadlock timeout of the current transaction, or null if there is
+  /// none. It helps because clients that wait in a deadlock find no anomalies. The database user
+  /// may lack the privilege to execute it.
   const char* short_deadlock_timeout;
-  const char* standby_isolation;  ///< strongest level on a read-only standby, or null
+  /// The strongest isolation level that a read-only standby supports, or null.
+  const char* standby_isolation;
 };
 
+/// Returns a driver for the database that `dialect` describes.
 std::unique_ptr<Driver> make_sql_driver(const DriverContext& context, const SqlDialect& dialect);
 
 }  // namespace ordeal::tools

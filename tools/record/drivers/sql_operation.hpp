@@ -1,5 +1,5 @@
 #pragma once
-// The SQL statements of each operation of the workloads.
+// Translates workload operations into SQL statements and executes them.
 
 #include <span>
 #include <string>
@@ -8,10 +8,10 @@
 
 namespace ordeal::tools {
 
-/// The `create table if not exists` statements of all workloads.
+/// Returns the `create table if not exists` statements for the tables of all workloads.
 std::span<const char* const> sql_tables();
 
-/// Whether the operation needs a transaction because it has several statements.
+/// Returns true if `operation` consists of several statements and therefore needs a transaction.
 bool has_several_statements(const protocols::Operation& operation);
 
 /// Executes the statements of one operation in turn, as an application would, and stops at the
@@ -25,9 +25,10 @@ class SqlOperation {
   /// Returns an ok outcome, or a refusal, after which the caller must roll back. The outcome is
   /// meaningless if last_result() is an error.
   protocols::Outcome run(const protocols::Operation& operation, const std::string& id);
-  /// Like run(), and saves the result under `id`. If there is a saved result, only returns that.
+  /// Like run(), but also saves the result in the database under `id`. If a result is already saved
+  /// under `id`, returns it without executing the operation again.
   protocols::Outcome run_once(const protocols::Operation& operation, const std::string& id);
-  /// The result of the last statement that was sent.
+  /// Returns the result of the last statement that was sent.
   const SqlResult& last_result() const { return last_result_; }
 
  private:

@@ -148,7 +148,7 @@ class LayoutBuilder {
     }
     std::vector<int> dots(timeline_.last() + 1);
     if (order_.respects_real_time) {
-      for (const OrderPosition& place : order_.places) {
+      for (const OrderPosition& place : order_.positions) {
         slots_.push_back(timeline_.endpoint_at(place.after));
         ++dots[slots_.back()];
       }
@@ -173,7 +173,7 @@ class LayoutBuilder {
     });
   }
 
-  int dot_line() const { return order_.places.empty() ? 0 : kDotLine; }
+  int dot_line() const { return order_.positions.empty() ? 0 : kDotLine; }
 
   void place_lanes() {
     std::vector<std::size_t> lines(layout_.lanes.size(), 1);
@@ -233,12 +233,12 @@ class LayoutBuilder {
 
   void place_dots() {
     std::vector<int> placed(places_.size());
-    for (std::size_t i = 0; i < order_.places.size(); ++i) {
-      const OrderPosition& place = order_.places[i];
+    for (std::size_t i = 0; i < order_.positions.size(); ++i) {
+      const OrderPosition& place = order_.positions[i];
       const Bar* bar = bar_of(place.id);
       Dot dot;
-      dot.number = place.number;
-      dot.is_joined = place.follows;
+      dot.number = place.label;
+      dot.is_joined = place.is_predecessor_drawn;
       dot.y = bar->top + bar->height - kDotLine / 2 - 3;
       dot.x = (bar->begin + bar->end) / 2;
       if (order_.respects_real_time) {

@@ -178,7 +178,7 @@ class Section {
 
   std::string order_text() const {
     if (report_.verdict != Verdict::kValid) return {};
-    if (order_.places.empty()) {
+    if (order_.positions.empty()) {
       return report_.keys.empty() || selection_.operations.empty()
                  ? ""
                  : " No order of the operations is shown: this verdict did not need one.";
@@ -186,7 +186,7 @@ class Section {
     std::string text = order_.is_commit_order
                            ? " The numbers are an order in which they could have committed"
                            : " The numbers are an order in which they could have taken effect";
-    if (order_.orders > 1) text += ", one for each key";
+    if (order_.order_count > 1) text += ", one for each key";
     if (!order_.respects_real_time) text += "; it need not follow real time";
     return text + '.';
   }
@@ -222,7 +222,7 @@ class Section {
     add(has(Part::neighbour), "neighbour", "concurrent");
     add(failed, "failed", "failed");
     add(open, "open", "end unknown");
-    add(!order_.places.empty(), "place", "position in the order");
+    add(!order_.positions.empty(), "place", "position in the order");
     add(!references_.operations_referenced.empty() || !references_.precedences.empty(), "number",
         "reason, numbered below");
     return out.ends_with("</span> ") ? out + "</p>\n" : "";
@@ -279,7 +279,7 @@ class Section {
       has_servers = has_servers || !cells.back().empty();
     }
     const std::size_t columns = has_servers ? 6 : 5;
-    const bool has_places = !order_.places.empty();
+    const bool has_places = !order_.positions.empty();
     std::string out = "<div class=\"table\"><table>\n<thead><tr>";
     const OperationCells headings = operation_headings();
     if (!references_.names.empty()) out += "<th></th>";
@@ -305,8 +305,8 @@ class Section {
 
   std::string place_of(checkers::OperationId id) const {
     std::string text;
-    for (const OrderPosition& place : order_.places) {
-      if (place.id == id) text += (text.empty() ? "" : ", ") + place.number;
+    for (const OrderPosition& place : order_.positions) {
+      if (place.id == id) text += (text.empty() ? "" : ", ") + place.label;
     }
     return text;
   }

@@ -20,8 +20,8 @@ class Timeline {
   /// vertically.
   Timeline(const checkers::History& history, const Selection& selection);
 
-  /// Return the endpoints of the operation at `index` in the selection. An operation without a
-  /// known completion ends at `last()`.
+  /// These return the endpoints of the operation at `index` in the selection. An operation without
+  /// a known completion ends at `last()`.
   std::size_t begin_of(std::size_t index) const { return begins_[index]; }
   std::size_t end_of(std::size_t index) const { return ends_[index]; }
   bool is_open(std::size_t index) const { return ends_[index] == last(); }

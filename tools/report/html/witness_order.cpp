@@ -37,7 +37,7 @@ DrawnOrder drawn_order(const CheckedHistory& evaluated, const Selection& selecti
   std::vector<bool> is_drawn(evaluated.history.operations().size());
   for (const DrawnOperation& one : selection.operations) is_drawn[one.id] = true;
   for (const auto order : orders) {
-    const auto first = drawn.places.size();
+    const auto first = drawn.positions.size();
     std::vector<OperationId> seen;  // Drawn operations, in order of first appearance.
     checkers::EventNumber after = 0;
     for (std::size_t i = 0; i < order.size(); ++i) {
@@ -46,17 +46,17 @@ DrawnOrder drawn_order(const CheckedHistory& evaluated, const Selection& selecti
       after = std::max(after, operation.invoke_event);
       if (!is_drawn[id]) continue;
       if (after >= operation.effect_before()) drawn.respects_real_time = false;
-      OrderPosition place{id, std::to_string(i + 1), i > 0 && is_drawn[order[i - 1]], after};
+      OrderPosition position{id, std::to_string(i + 1), i > 0 && is_drawn[order[i - 1]], after};
       if (has_snapshots) {
         const bool is_second = std::ranges::find(seen, id) != seen.end();
-        place.number += is_second ? "w" : "r";
+        position.label += is_second ? "w" : "r";
         if (!is_second) seen.push_back(id);
       }
-      drawn.places.push_back(std::move(place));
+      drawn.positions.push_back(std::move(position));
     }
-    if (drawn.places.size() == first) continue;
-    ++drawn.orders;
-    drawn.size += order.size();
+    if (drawn.positions.size() == first) continue;
+    ++drawn.order_count;
+    drawn.total_length += order.size();
   }
   return drawn;
 }
