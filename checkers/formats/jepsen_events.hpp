@@ -59,8 +59,8 @@ std::string echo_mismatch(HistoryBuilder& builder, const Operation& open, Value 
 //   of a :rebalance-log are appended as [rebalanced keys...].
 // - A transfer {:from a :to b :amount n} becomes the list [a b n].
 // - A process that continues after an indeterminate operation, which may still take effect, becomes
-//   a new process. Its name gains a prime, or a number after three primes, and never collides with
-//   another process name anywhere in the file.
+//   a new process. Process p becomes p', p'' and p''', and later ones are numbered. The new name
+//   never collides with another process name in the file.
 // - If all events have times, they are sorted by time, with ties in file order. An increasing
 //   :index takes precedence, unless the file lists complete operations one after another with
 //   overlapping times, as from a recorder that logs each operation on completion.

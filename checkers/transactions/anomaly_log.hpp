@@ -23,8 +23,8 @@ struct ForcedOrder {
 };
 
 // A ww dependency implied by an assumption about keys (see `assume_orders()`): the version of
-// `from` precedes the version of `to`, because `earlier` accessed the first and `later`
-// subsequently accessed the second.
+// `from` precedes the version of `to`, because `earlier` accessed the version of `from`
+// before `later` accessed that of `to`.
 struct AssumedOrder {
   TxnId from = kNone;
   TxnId to = kNone;
@@ -45,8 +45,9 @@ struct AnomalyInstance {
   std::vector<DependencyStep> cycle = {};
   std::vector<ForcedOrder> forced = {};    // ww steps of `cycle` that no single read shows
   std::vector<AssumedOrder> assumed = {};  // the key's assumed orders, for a version cycle
-  std::vector<CertifiedCase> cases = {};   // or: a cycle for each order of some writes
-  std::vector<TxnId> evidence = {};        // other transactions needed to show the anomaly
+  // Replaces `cycle` if the order of some writes is unknown: one cycle for each possible order.
+  std::vector<CertifiedCase> cases = {};
+  std::vector<TxnId> evidence = {};  // other transactions needed to show the anomaly
 };
 
 // Collects the anomalies found by an analysis. Counts every occurrence but stores only the first of

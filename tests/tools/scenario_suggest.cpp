@@ -6,7 +6,7 @@ namespace scenario_test {
 namespace {
 
 using ordeal::tools::edit_distance;
-using ordeal::tools::suggestion_for;
+using ordeal::tools::synonym_or_nearest;
 
 TEST_CASE("the distance counts insertions, removals, replacements and swaps") {
   CHECK(edit_distance("", "") == 0);
@@ -20,16 +20,16 @@ TEST_CASE("the distance counts insertions, removals, replacements and swaps") {
 
 TEST_CASE("similar names and other tools' terms are suggested, others are not") {
   const std::vector<std::string> keys = {"nodes", "network", "faults", "check", "count", "at"};
-  CHECK(suggestion_for("nods", keys) == "nodes");
-  CHECK(suggestion_for("Nodes", keys) == "nodes");
-  CHECK(suggestion_for("netwrok", keys) == "network");
-  CHECK(suggestion_for("nemesis", keys) == "faults");
-  CHECK(suggestion_for("topology", keys) == "network");
-  CHECK(suggestion_for("concurrency", keys) == "count");
-  CHECK(suggestion_for("banana", keys).empty());
-  CHECK(suggestion_for("xy", keys).empty());
-  CHECK(suggestion_for("", keys).empty());
-  CHECK(suggestion_for("kill", keys).empty());
+  CHECK(synonym_or_nearest("nods", keys) == "nodes");
+  CHECK(synonym_or_nearest("Nodes", keys) == "nodes");
+  CHECK(synonym_or_nearest("netwrok", keys) == "network");
+  CHECK(synonym_or_nearest("nemesis", keys) == "faults");
+  CHECK(synonym_or_nearest("topology", keys) == "network");
+  CHECK(synonym_or_nearest("concurrency", keys) == "count");
+  CHECK(synonym_or_nearest("banana", keys).empty());
+  CHECK(synonym_or_nearest("xy", keys).empty());
+  CHECK(synonym_or_nearest("", keys).empty());
+  CHECK(synonym_or_nearest("kill", keys).empty());
 }
 
 }  // namespace

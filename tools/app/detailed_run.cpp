@@ -286,7 +286,7 @@ void warn_about_unused_overrides(RunSession& session, const ValidatedScenario& v
   for (const sim::DecisionRecord& decision : listed.result.decisions)
     asked.push_back(decision.name);
   for (const std::string& name : unused) {
-    const std::string meant = spelling_suggestion(name, asked);
+    const std::string meant = nearest_or_completion(name, asked);
     session.warn("the override \"" + name + "\" matched no decision in " + validated.scenario.name +
                  (meant.empty() ? "; " + sim_command("run --decisions") + " lists the names"
                                 : did_you_mean(meant)));

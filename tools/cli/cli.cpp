@@ -82,7 +82,7 @@ ExitCode unknown_verb(const std::string& token, Environment& env) {
   if (const auto error = unicode_dash_error({token})) {
     return report_usage_error(*error, sim_command("COMMAND ..."), style, env);
   }
-  const std::string meant = spelling_suggestion(token, verbs);
+  const std::string meant = nearest_or_completion(token, verbs);
   const bool is_flag = token.starts_with("-");
   return report_usage_error(
       {is_flag ? "CLI001" : "CLI002",

@@ -237,7 +237,7 @@ std::optional<UsageError> pick(const std::string& what, const std::string& name,
     entries = {entries[static_cast<std::size_t>(found - names.begin())]};
     return std::nullopt;
   }
-  const std::string meant = spelling_suggestion(name, names);
+  const std::string meant = nearest_or_completion(name, names);
   return UsageError{"CLI006",
                     "there is no \"" + name + "\" among the " + what + did_you_mean(meant)};
 }
@@ -246,7 +246,7 @@ std::optional<UsageError> pick(const std::string& what, const std::string& name,
 std::optional<UsageError> problem_with(const Args& selection) {
   const std::string& what = selection.front();
   if (std::find(list_names().begin(), list_names().end(), what) == list_names().end()) {
-    const std::string meant = spelling_suggestion(what, list_names());
+    const std::string meant = nearest_or_completion(what, list_names());
     return UsageError{"CLI006", "there is no list of \"" + what + '"' + did_you_mean(meant)};
   }
   if (selection.size() < 3 || what == "lattice") return std::nullopt;

@@ -108,7 +108,7 @@ std::optional<UsageError> check(const NewArgs& args, const fs::path& shared) {
   }
   std::sort(known.begin(), known.end());
   return UsageError{"CLI006", "sim has no protocol \"" + *args.from + "\" to copy" +
-                                  did_you_mean(spelling_suggestion(*args.from, known))};
+                                  did_you_mean(nearest_or_completion(*args.from, known))};
 }
 
 }  // namespace

@@ -92,7 +92,7 @@ std::optional<UsageError> read_kinds(const TraceArgs& args, TraceViewOptions& re
   for (const std::string& token : split(args.kinds)) {
     const auto found = std::find(known.begin(), known.end(), token);
     if (found == known.end()) {
-      const std::string meant = spelling_suggestion(token, known);
+      const std::string meant = nearest_or_completion(token, known);
       return UsageError{"CLI006", "--only: unknown event kind \"" + token + '"' +
                                       (meant.empty() ? "; the kinds are " + comma_list(known)
                                                      : did_you_mean(meant))};

@@ -131,7 +131,7 @@ UsageError CommandLine::unknown_flag(const std::string& flag) const {
     return {"CLI001", rename_message(name, renamed->new_name)};
   }
   return {"CLI001",
-          "unknown flag \"" + name + '"' + did_you_mean(spelling_suggestion(name, known))};
+          "unknown flag \"" + name + '"' + did_you_mean(nearest_or_completion(name, known))};
 }
 
 std::optional<UsageError> CommandLine::leftover_error(

@@ -320,7 +320,7 @@ std::optional<UsageError> check_choice(const std::string& flag, const std::strin
     if (choice == word) return std::nullopt;
     all += (all.empty() ? "" : ", ") + choice;
   }
-  const std::string meant = spelling_suggestion(word, choices);
+  const std::string meant = nearest_or_completion(word, choices);
   const std::string question = did_you_mean(meant);
   constexpr std::size_t kListedMax = 6;  // a longer list does not help with a typo
   if (!meant.empty() && choices.size() > kListedMax) {

@@ -23,7 +23,8 @@ class Launcher {
   /// Returns the node's host, creating it first if needed. Fails the run if tracing is unavailable.
   /// REQUIRES: called from a fiber.
   sim::process::Host& host(sim::Node& node) const;
-  /// Returns the command for `arguments`, without callbacks.
+  /// Builds a Command from `arguments` and the environment `variables`. The caller sets its
+  /// callbacks.
   sim::process::Command command(std::vector<std::string> arguments,
                                 const std::map<std::string, std::string>& variables) const;
 

@@ -81,8 +81,8 @@ Line limits() {
 }
 
 // Wraps the command so that it, and bubblewrap too (see /proc/1/environ), gets only the variables
-// listed here. The result is one shell script because a scenario replaces any word of its command
-// that names a file in the current folder, which may be the submission.
+// listed here. The result is one shell script because the scenario parser would rewrite any
+// separate argument that matches the name of a submitted file.
 Line with_clean_environment(const Line& command) {
   std::string script =  // the sandbox may hide the folders on the caller's PATH
       R"(exec env -i PATH="$PATH:/usr/bin:/bin" LANG=C.UTF-8 PYTHONHASHSEED=0 )"

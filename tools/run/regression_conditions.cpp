@@ -41,10 +41,11 @@ std::string describe_unmet_fault(const FailureCondition& condition, const RunRes
 
 }  // namespace
 
-bool shows_failure(const RunResult& result, const std::string& what) {
-  if (what == kBrokenRun) return result.verdict == RunVerdict::broken;
+bool shows_failure(const RunResult& result, const std::string& failure_name) {
+  if (failure_name == kBrokenRun) return result.verdict == RunVerdict::broken;
   return std::ranges::any_of(result.checks, [&](const CheckResult& check) {
-    return check.verdict == RunVerdict::violation && (check.code == what || check.name == what);
+    return check.verdict == RunVerdict::violation &&
+           (check.code == failure_name || check.name == failure_name);
   });
 }
 
@@ -73,7 +74,8 @@ std::string describe_unmet_conditions(const Scenario& scenario, const RunResult&
     if (is_unknown && check.name == scenario.guards->breaks) return check.title;
   }
   for (const FailureCondition& condition : scenario.guards->reached) {
-    if (std::string what = describe_unmet(condition, result); !what.empty()) return what;
+    if (std::string failure_name = describe_unmet(condition, result); !failure_name.empty())
+      return failure_name;
   }
   return "";
 }

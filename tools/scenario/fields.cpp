@@ -17,7 +17,7 @@ Diagnostic& report_unknown(Document& document, std::string_view code, const Yaml
                            const std::string& subject, const std::string& token,
                            const std::vector<std::string>& known, const std::string& help) {
   Diagnostic& error = document.error(code, location, subject + " \"" + token + "\"", help);
-  error.suggestion = suggestion_for(token, known);
+  error.suggestion = synonym_or_nearest(token, known);
   return error;
 }
 

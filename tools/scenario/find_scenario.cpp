@@ -93,7 +93,7 @@ std::string suggest_scenario(const std::string& name, const std::vector<std::str
       (meant.extension() == kEnding ? meant.stem() : meant.filename()).string();
   auto found = std::find(stems.begin(), stems.end(), stem);
   if (found == stems.end()) {
-    found = std::find(stems.begin(), stems.end(), suggestion_for(stem, stems));
+    found = std::find(stems.begin(), stems.end(), synonym_or_nearest(stem, stems));
   }
   return found == stems.end() ? "" : names[static_cast<std::size_t>(found - stems.begin())];
 }

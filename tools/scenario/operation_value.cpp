@@ -127,7 +127,7 @@ void report_operation(Document& document, const Value& value,
   const OperationTokens parsed = split(value.text);
   Diagnostic& error = document.error(codes::kBadOperation, value.location,
                                      "\"" + value.text + "\" is not an operation", kOperations);
-  const std::string meant = suggestion_for(parsed.function, tokens);
+  const std::string meant = synonym_or_nearest(parsed.function, tokens);
   if (meant != parsed.function) error.suggestion = meant;
 }
 
@@ -228,7 +228,7 @@ std::optional<ExpectedResult> read_result(Document& document, const Value& value
   Diagnostic& error =
       document.error(codes::kBadResult, value.location, "this is not a result", kResults);
   if (value.is_scalar())
-    error.suggestion = suggestion_for(value.text, {"ok", "fail", "info", "any"});
+    error.suggestion = synonym_or_nearest(value.text, {"ok", "fail", "info", "any"});
   return std::nullopt;
 }
 

@@ -53,7 +53,7 @@ class StepReader {
       return "";
     }
     const auto misspelt = std::find_if(item.keys.begin(), item.keys.end(), [&](const Key& key) {
-      return !suggestion_for(key.text, tokens).empty();
+      return !synonym_or_nearest(key.text, tokens).empty();
     });
     const Key& key = misspelt != item.keys.end() ? *misspelt : item.keys.front();
     report_unknown(document_, codes::kUnknownKey, key.location, "unknown key", key.text, tokens,

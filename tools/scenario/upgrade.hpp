@@ -17,8 +17,8 @@ namespace ordeal::tools {
 /// REQUIRES: document.has_tree().
 void upgrade_names(Document& document, const std::vector<protocols::ProtocolSpec>& specs);
 
-/// Returns `path` with the current folder and file name if it ends in the old name of a bundled
-/// scenario, "FOLDER/NAME" or "FOLDER/NAME.yaml". Returns any other path unchanged.
+/// Maps the 0.1 path of a bundled scenario to its new path. The path must end in
+/// "FOLDER/NAME" or "FOLDER/NAME.yaml". Returns any other path unchanged.
 std::string upgrade_scenario_path(const std::string& path);
 
 /// Returns a message such as `"a" was renamed to "b" in version 0.2`.

@@ -21,7 +21,7 @@ using RunFirstSeed = std::function<RunResult(const Scenario&)>;
 struct RegressionResult {
   RegressionStatus regression_status = RegressionStatus::stale;
   Scenario scenario;          ///< the run that failed, or else the stored scenario
-  bool is_variation = false;  ///< true if `scenario` is a variation
+  bool is_variation = false;  ///< true if a modified copy of the stored scenario failed
   std::uint64_t runs = 0;     ///< runs executed
   std::uint64_t reached = 0;  ///< runs that reached the trigger and passed
   std::string missing;        ///< why the trigger was not reached, as text

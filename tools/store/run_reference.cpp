@@ -59,7 +59,7 @@ std::string no_reference(const std::string& text, const fs::path& runs) {
     meant = (fs::path(text) / seed).string();
   } else if (const std::string kept = first_seed_in(scenario_folder(runs, text)); !kept.empty()) {
     meant = text + '@' + kept;
-  } else if (const std::string near = suggestion_for(text, names_in(runs)); !near.empty()) {
+  } else if (const std::string near = synonym_or_nearest(text, names_in(runs)); !near.empty()) {
     meant = near + '@' + first_seed_in(runs / near);
   }
   if (!meant.empty()) return text + " names no run" + did_you_mean(meant);
@@ -68,7 +68,7 @@ std::string no_reference(const std::string& text, const fs::path& runs) {
 
 std::string not_kept(const std::string& name, std::uint64_t seed, const fs::path& runs,
                      const std::vector<std::string>& shared) {
-  std::string near = suggestion_for(name, names_in(runs));
+  std::string near = synonym_or_nearest(name, names_in(runs));
   if (near.empty()) near = suggest_scenario(name, shared);
   const bool has_scenario = !names_in(scenario_folder(runs, name)).empty();
   std::string text =
@@ -77,8 +77,8 @@ std::string not_kept(const std::string& name, std::uint64_t seed, const fs::path
   return text + did_you_mean(near.empty() ? near : near + '@' + std::to_string(seed));
 }
 
-// Returns the folder of the stored run NAME@TAIL, or an empty path. For a path with a plain seed
-// the caller finds the run by the content of the file; a tail with a hash identifies it already.
+// Returns the folder of the stored run NAME@TAIL, or an empty path. FILE@SEED-HASH is resolved
+// here. For FILE@SEED the result is empty, and the caller finds the run by the file's contents.
 fs::path stored_run(const fs::path& runs, std::string name, const std::string& tail, bool is_seed) {
   if (name != folder_name(name)) {
     if (is_seed) return {};

@@ -173,7 +173,7 @@ std::size_t edit_distance(std::string_view a, std::string_view b) {
   return last[b.size()];
 }
 
-std::string suggestion_for(std::string_view word, const std::vector<std::string>& candidates) {
+std::string synonym_or_nearest(std::string_view word, const std::vector<std::string>& candidates) {
   const std::string suggestion = lower(word);
   for (const Synonym& synonym : kSynonyms) {
     if (synonym.other != suggestion) continue;
@@ -198,9 +198,9 @@ std::string did_you_mean(const std::string& suggestion) {
   return suggestion.empty() ? "" : "; did you mean \"" + suggestion + "\"?";
 }
 
-std::string spelling_suggestion(const std::string& word,
-                                const std::vector<std::string>& candidates) {
-  std::string near = suggestion_for(word, candidates);
+std::string nearest_or_completion(const std::string& word,
+                                  const std::vector<std::string>& candidates) {
+  std::string near = synonym_or_nearest(word, candidates);
   if (!near.empty() || word.size() < 2) return near;
   for (const std::string& candidate : candidates) {
     if (!candidate.starts_with(word)) continue;
