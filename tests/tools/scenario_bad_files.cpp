@@ -15,6 +15,7 @@
 #include "tests/tools/scenario_good.hpp"
 #include "tests/tools/scenario_protocols.hpp"
 #include "tests/tools/yaml_aliases.hpp"
+#include "tools/deploy/deployment_protocol.hpp"
 #include "tools/scenario/codes.hpp"
 #include "tools/scenario/load.hpp"
 
@@ -25,6 +26,12 @@ namespace fs = std::filesystem;
 using namespace ordeal::tools;  // NOLINT: for the tests alone
 
 const fs::path kFolder = "tests/tools/bad_scenarios";
+
+std::vector<ordeal::protocols::ProtocolSpec> specs_with_servers() {
+  std::vector<ordeal::protocols::ProtocolSpec> all = specs();
+  all.push_back(deployment_protocol());
+  return all;
+}
 
 std::string content_of(const fs::path& path) {
   std::ifstream file(path, std::ios::binary);
@@ -55,7 +62,7 @@ TEST_CASE("every invalid scenario gets a diagnostic with a position") {
   for (const fs::path& path : files) {
     CAPTURE(path.string());
     const std::string name = path.filename().string();
-    const LoadedScenario loaded = load_scenario_text(name, content_of(path), specs());
+    const LoadedScenario loaded = load_scenario_text(name, content_of(path), specs_with_servers());
     fs::path expected = path;
     expected.replace_extension(".expected");
     const std::string text = diagnostics_with_summary(loaded);
@@ -69,7 +76,7 @@ TEST_CASE("every invalid scenario gets a diagnostic with a position") {
 TEST_CASE("a file with errors does not load; a file with warnings does") {
   for (const fs::path& path : bad_files()) {
     CAPTURE(path.string());
-    const LoadedScenario loaded = load_scenario(path.string(), specs());
+    const LoadedScenario loaded = load_scenario(path.string(), specs_with_servers());
     const bool has_error =
         std::any_of(loaded.diagnostics.begin(), loaded.diagnostics.end(),
                     [](const Diagnostic& one) { return one.severity == Severity::error; });
@@ -81,7 +88,7 @@ TEST_CASE("a file with errors does not load; a file with warnings does") {
 TEST_CASE("every diagnostic code has an example file and is in the table") {
   std::set<std::string> shown;
   for (const fs::path& path : bad_files()) {
-    for (const Diagnostic& one : load_scenario(path.string(), specs()).diagnostics) {
+    for (const Diagnostic& one : load_scenario(path.string(), specs_with_servers()).diagnostics) {
       shown.insert(one.code);
     }
   }
@@ -100,7 +107,7 @@ TEST_CASE("every diagnostic code has an example file and is in the table") {
 TEST_CASE("diagnostics are sorted by position and limited to twenty per file") {
   for (const fs::path& path : bad_files()) {
     CAPTURE(path.string());
-    const LoadedScenario loaded = load_scenario(path.string(), specs());
+    const LoadedScenario loaded = load_scenario(path.string(), specs_with_servers());
     CHECK(loaded.diagnostics.size() <= kDiagnosticsMax);
     for (std::size_t i = 1; i < loaded.diagnostics.size(); ++i) {
       const SourceLocation& before = loaded.diagnostics[i - 1].location;
@@ -113,7 +120,7 @@ TEST_CASE("diagnostics are sorted by position and limited to twenty per file") {
 
 TEST_CASE("carets align with the offending text") {
   for (const fs::path& path : bad_files()) {
-    for (const Diagnostic& one : load_scenario(path.string(), specs()).diagnostics) {
+    for (const Diagnostic& one : load_scenario(path.string(), specs_with_servers()).diagnostics) {
       if (one.location.line == 0 || one.source_line.empty()) continue;
       CAPTURE(path.string());
       CAPTURE(one.message);
@@ -132,11 +139,13 @@ TEST_CASE("no truncation or changed byte crashes the loader") {
     const std::string text = content_of(path);
     for (std::size_t length = 0; length < text.size(); length += 1 + text.size() / 40) {
       CAPTURE(length);
-      const LoadedScenario cut = load_scenario_text("cut.yaml", text.substr(0, length), specs());
+      const LoadedScenario cut =
+          load_scenario_text("cut.yaml", text.substr(0, length), specs_with_servers());
       CHECK((cut.scenario.has_value() || !cut.diagnostics.empty()));
       std::string changed = text;
       changed[length] = "{}[]:-,#&*!|>'\"%@`\t\n\0~9z\xff"[length % 26];
-      const LoadedScenario other = load_scenario_text("changed.yaml", changed, specs());
+      const LoadedScenario other =
+          load_scenario_text("changed.yaml", changed, specs_with_servers());
       CHECK((other.scenario.has_value() || !other.diagnostics.empty()));
       for (const Diagnostic& one : other.diagnostics) CHECK_FALSE(render(one, true).empty());
     }
@@ -151,7 +160,7 @@ TEST_CASE("anchors, aliases and merge keys are rejected at every position") {
       for (const AliasUse use : {AliasUse::none, AliasUse::value, AliasUse::merge_key}) {
         const std::string mutated = with_alias(text, offsets[i], offsets[i + 1], use);
         CAPTURE(mutated);
-        const LoadedScenario read = load_scenario_text("alias.yaml", mutated, specs());
+        const LoadedScenario read = load_scenario_text("alias.yaml", mutated, specs_with_servers());
         // In a comment or in quotes, & and * are ordinary characters.
         CHECK((read.scenario.has_value() || !read.diagnostics.empty()));
         if (std::ranges::count(read.diagnostics, "YAML106", &Diagnostic::code) == 0) continue;

@@ -85,7 +85,7 @@ void DetailedRun::conclude(const RegressionResult& replay) {
     const std::string changed =
         changed_binaries_text(Json::parse(settings.at(kBinariesSetting)), settings);
     if (!changed.empty()) {
-      result.warnings.push_back("EVD025: changed since the failure was kept: " + changed +
+      result.warnings.push_back("EVD022: changed since the failure was kept: " + changed +
                                 "; if that is intended, update or remove guards.binaries");
     }
   }

@@ -192,7 +192,7 @@ RunRecord record_of(const Scenario& scenario, const RunResult& result) {
   if (result.verdict == RunVerdict::broken && result.failure) add_failure(*result.failure, record);
   if (result.verdict == RunVerdict::inconclusive && result.failure &&
       result.failure->kind == sim::FailureKind::spin) {
-    record.code = "EVD026";
+    record.code = "EVD023";
     record.title = result.failure->reason();
     record.failure_name = sim::failure_kind_text(result.failure->kind);
     record.line = 0;
