@@ -159,7 +159,7 @@ void DetailedRun::examine(ExamineOptions examine_options) {
 std::vector<FaultAttribution> DetailedRun::attributions() {
   const RunResult& result = run_.result;
   const bool has_time = !session_.is_interrupted() && !Watchdog::interrupted();
-  const bool has_few = result.faults.size() <= kAttributedFaultsMax;
+  const bool has_few = result.faults.size() <= attributed_faults_max(validated_.scenario);
   const bool is_wanted = result.verdict == RunVerdict::violation && has_time && has_few;
   if (!is_wanted || is_nondeterministic()) return {};
   RunOptions options;
@@ -208,6 +208,10 @@ std::string DetailedRun::report_text(const Style& style,
     if (is_kept && counterexample_) {
       commands.push_back(
           {"smaller", sim_command("run ") + (folder_->path() / kCounterexampleFile).string()});
+    }
+    const bool has_servers = validated_.scenario.protocol == kDeployment;
+    if (is_kept && has_servers && record().verdict == RunVerdict::violation) {
+      commands.push_back({"smaller", session_.saved_run_command("shrink", folder_->reference())});
     }
     if (is_kept) commands.push_back({"files", folder_->path().string()});
   }

@@ -149,7 +149,7 @@ void mark_servers_nondeterministic(const ValidatedScenario& validated,
 void add_server_timeline(const ValidatedScenario& validated, const ExecuteOptions& requested,
                          FinishedRun& run, sim::StackPool& stacks) {
   if (run.result.verdict != RunVerdict::violation || Watchdog::interrupted()) return;
-  ServerTimeline timeline(run.result, window_of(run.result, *run.result.leading_check()));
+  ServerTimeline timeline(run.result, *run.result.leading_check());
   const auto add = [&](std::uint64_t, const sim::TraceEvent& event, sim::NodeNames) {
     timeline.add(event);
   };

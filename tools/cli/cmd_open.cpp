@@ -50,7 +50,7 @@ std::optional<ShrinkResult> find_need(const ValidatedScenario& validated, Finish
     return quick_shrink(single_run_scenario(validated.scenario, run.result.seed, {}),
                         *validated.spec, run.record);
   }
-  if (run.result.faults.size() > kAttributedFaultsMax) return {};
+  if (run.result.faults.size() > attributed_faults_max(validated.scenario)) return {};
   RunOptions options;
   options.seed = run.result.seed;
   options.stacks = &stacks;

@@ -8,8 +8,19 @@
 
 namespace ordeal::tools {
 
-ServerTimeline::ServerTimeline(const RunResult& result, const Window& window)
-    : result_(result), window_{window.begin - std::chrono::seconds(1), window.end} {
+namespace {
+
+constexpr std::size_t kEntriesMax = 32;
+constexpr std::size_t kLinesPerEntryMax = kTimelineLinesMax / kEntriesMax;
+
+}  // namespace
+
+ServerTimeline::ServerTimeline(const RunResult& result, const CheckResult& check)
+    : result_(result) {
+  const Window window = window_of(result, check);
+  const auto cause = distant_cause_time(result, check);
+  window_ = {window.begin - std::chrono::seconds(1),
+             cause ? *cause + std::chrono::milliseconds(100) : window.end};
   for (const sim::FaultRecord& fault : result.faults) {
     if (fault.affected_any_node && fault.began <= window.begin) window_.begin = fault.began;
   }
@@ -42,17 +53,16 @@ void ServerTimeline::add_segment(const sim::TraceEvent& event) {
 
 void ServerTimeline::add_entry(const sim::TraceEvent& event, std::string text, bool is_data) {
   constexpr std::ptrdiff_t kDataMax = 4;
-  constexpr std::size_t kColumns = 160;
-  if (text.size() > kColumns) {
-    std::size_t end = kColumns;
+  const std::size_t columns = is_data ? 68 : 160;
+  if (text.size() > columns) {
+    std::size_t end = columns;
     while (end > 0 && (text[end] & 0xc0) == 0x80) --end;  // Do not split a UTF-8 sequence.
     text.replace(end, std::string::npos, " ...");
   }
   Entry entry{event.time, event.node == sim::kNoNode ? "" : result_.node_names[event.node.value],
               std::move(text), is_data};
   if (event.kind == sim::EventKind::fault) entry.node = "fault";
-  const auto recent =
-      entries_.end() - std::min<std::ptrdiff_t>(std::ssize(entries_), kTimelineLinesMax);
+  const auto recent = entries_.end() - std::min<std::ptrdiff_t>(std::ssize(entries_), kEntriesMax);
   const auto same = std::find_if(recent, entries_.end(), [&](const Entry& other) {
     return !is_data && other.node == entry.node && other.text == entry.text;
   });
@@ -66,19 +76,28 @@ void ServerTimeline::add_entry(const sim::TraceEvent& event, std::string text, b
 }
 
 protocols::Diagnostic ServerTimeline::diagnostic() const {
-  constexpr std::size_t kLast = 8;
-  constexpr std::size_t kFirst = kTimelineLinesMax - kLast - 1;
+  constexpr std::size_t kFirst = kEntriesMax / 2 - 1;
+  constexpr std::size_t kColumns = 96;
+  const std::size_t omitted = entries_.size() > kEntriesMax ? entries_.size() - kEntriesMax + 1 : 0;
   std::size_t width = 0;
   for (const Entry& entry : entries_) width = std::max(width, entry.node.size());
   std::vector<std::string> lines;
-  for (const Entry& entry : entries_) {
-    lines.push_back(sim::seconds_text(entry.time.time_since_epoch()) + "  " +
-                    padded(entry.node, width) + "  " + entry.text +
-                    (entry.count == 1 ? "" : " (" + counted(entry.count, "time") + ')'));
-  }
-  if (lines.size() > kTimelineLinesMax) {
-    lines[kFirst] = "... " + counted(lines.size() - kFirst - kLast, "line") + " omitted";
-    lines.erase(lines.begin() + kFirst + 1, lines.end() - kLast);
+  for (std::size_t i = 0; i < entries_.size(); ++i) {
+    if (i == kFirst && omitted != 0) {
+      lines.push_back("... " + counted(omitted, "line") + " omitted");
+      i += omitted;
+    }
+    const Entry& entry = entries_[i];
+    std::string lead =
+        sim::seconds_text(entry.time.time_since_epoch()) + "  " + padded(entry.node, width) + "  ";
+    const std::string count = entry.count == 1 ? "" : " (" + counted(entry.count, "time") + ')';
+    std::vector<std::string> parts =
+        wrapped(entry.text + count, kColumns - std::min(lead.size(), kColumns / 2));
+    parts.resize(std::min(parts.size(), kLinesPerEntryMax));
+    for (const std::string& part : parts) {
+      lines.push_back(lead + part);
+      lead.assign(lead.size(), ' ');
+    }
   }
   return {"Logs and connections", lines};
 }

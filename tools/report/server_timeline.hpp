@@ -9,13 +9,14 @@
 namespace ordeal::tools {
 
 /// The number of lines that a ServerTimeline returns at most.
-inline constexpr std::size_t kTimelineLinesMax = 32;
+inline constexpr std::size_t kTimelineLinesMax = 96;
 
-/// Collects the events from the last fault before a violation's window to the end of that window.
+/// Collects the events from the last fault before a violation's window to the end of that window,
+/// or to shortly after its distant_cause_time().
 class ServerTimeline {
  public:
   /// REQUIRES: `result` belongs to the analyzed run and outlives this object.
-  ServerTimeline(const RunResult& result, const Window& window);
+  ServerTimeline(const RunResult& result, const CheckResult& check);
 
   /// Processes the next trace event.
   void add(const sim::TraceEvent& event);

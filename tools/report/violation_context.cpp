@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "sim/faults/registry.hpp"
+#include "tools/deploy/deployment_protocol.hpp"
 #include "tools/run/operation_cells.hpp"
 #include "tools/support/numbers.hpp"
 
@@ -131,6 +132,10 @@ std::vector<const sim::FaultRecord*> faults_until(const RunResult& result, sim::
 
 }  // namespace
 
+std::size_t attributed_faults_max(const Scenario& scenario) {
+  return scenario.protocol == kDeployment ? 3 : 8;
+}
+
 std::string role_text(const RoleChange& change, const std::string& role_number) {
   if (role_number.empty()) return change.role;
   return change.role + " of " + role_number + ' ' + std::to_string(change.number);
@@ -148,6 +153,14 @@ Window window_of(const RunResult& result, const CheckResult& check) {
     window.end = at(culprit.is_pending() ? culprit.invoked_ns : culprit.completed_ns);
   }
   return window;
+}
+
+std::optional<sim::Time> distant_cause_time(const RunResult& result, const CheckResult& check) {
+  if (!check.report || check.report->witness.empty()) return std::nullopt;
+  const checkers::Operation& first = result.history.operation(check.report->witness.front());
+  const sim::Time ended = at(first.is_pending() ? first.invoked_ns : first.completed_ns);
+  const bool is_distant = window_of(result, check).end - ended > std::chrono::seconds(5);
+  return is_distant ? std::optional(ended) : std::nullopt;
 }
 
 std::string faults_text(const Style& style, const RunResult& result, const Window& window,

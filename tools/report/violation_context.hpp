@@ -2,6 +2,7 @@
 // Formats the context of a violation from the data recorded during the run: the faults, the nodes'
 // roles, and the events that led to the violation.
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -21,9 +22,14 @@ struct Window {
 /// violation, and for an outage, the duration of the outage. Otherwise it is the whole run.
 Window window_of(const RunResult& result, const CheckResult& check);
 
+/// If the witness of a checker spans more than a few seconds, as that of a lost write does, returns
+/// the time at which its first operation ended. A report on unmodified servers centers on that
+/// time, because there are too many events to show the whole window.
+std::optional<sim::Time> distant_cause_time(const RunResult& result, const CheckResult& check);
+
 /// Testing whether a fault is necessary takes one rerun without it. The analysis is skipped for
-/// runs with more faults than this.
-inline constexpr std::size_t kAttributedFaultsMax = 8;
+/// runs with more faults than this returns. The limit is lower for unmodified servers.
+std::size_t attributed_faults_max(const Scenario& scenario);
 
 /// Returns the section "Faults near the violation:", which lists the faults that began before the
 /// window closed, necessary faults first. At most `lines_max` faults are listed and the rest are

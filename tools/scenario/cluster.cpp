@@ -212,9 +212,10 @@ std::optional<std::string> read_version_name(ParseContext& context, const Value&
   std::vector<std::string> known;
   for (const NodeVersion& version : context.scenario.versions) known.push_back(version.name);
   if (!name || context.spec == nullptr || contains(known, *name)) return name;
+  const std::string example = context.groups.empty() ? "settings: ..." : "command: [...]";
   report_unknown(
       context.document, codes::kNoSuchVersion, value.location, "there is no version", *name, known,
-      known.empty() ? "define it under \"nodes\": versions: {" + *name + ": {settings: ...}}"
+      known.empty() ? "define it under \"nodes\": versions: {" + *name + ": {" + example + "}}"
                     : "versions: " + comma_list(known));
   return std::nullopt;
 }

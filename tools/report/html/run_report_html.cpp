@@ -133,21 +133,13 @@ FocusPoint focus_point(const RunResult& result) {
   const CheckResult* check = result.leading_check();
   if (result.failure) return {result.failure->time, result.failure->event};
   if (check == nullptr || check->verdict != RunVerdict::violation) return {};
+  if (result.determinism == protocols::Determinism::same_machine) {
+    if (const auto time = distant_cause_time(result, *check)) return {*time};
+  }
   FocusPoint focus{window_of(result, *check).end};
   if (check->property) focus.event = check->property->first_violation_event;
   if (check->report && check->report->culprit) {
-    // A busy server loses a write long before the final read shows it, and a diagram cannot hold
-    // both. It then opens at the write.
-    const Window window = window_of(result, *check);
-    const bool opens_early = result.determinism == protocols::Determinism::same_machine &&
-                             window.end - window.begin > std::chrono::seconds(5);
-    const checkers::Operation& culprit = result.history.operation(
-        opens_early && !check->report->witness.empty() ? check->report->witness.front()
-                                                       : *check->report->culprit);
-    if (opens_early) {
-      focus.time = sim::Time(
-          sim::Duration(culprit.is_pending() ? culprit.invoked_ns : culprit.completed_ns));
-    }
+    const checkers::Operation& culprit = result.history.operation(*check->report->culprit);
     const auto lane =
         std::ranges::find(result.node_names, result.history.process_text(culprit.process));
     if (lane != result.node_names.end()) {

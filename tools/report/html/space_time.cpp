@@ -7,8 +7,10 @@
 
 #include "checkers/history/describe.hpp"
 #include "sim/net/segment.hpp"
+#include "tools/deploy/deployment_protocol.hpp"
 #include "tools/run/operation_cells.hpp"
 #include "tools/run/run_record.hpp"
+#include "tools/support/parse_integer.hpp"
 #include "tools/support/printable.hpp"
 
 namespace ordeal::tools {
@@ -120,7 +122,11 @@ class Columns {
   std::unordered_map<std::string, std::size_t> known_;
 };
 
-Json operations_of(const RunResult& result, std::int64_t from, std::int64_t to) {
+// After an indeterminate operation, a client's machine continues as a new process. A client program
+// is killed then, so its operation ends and its successor takes over the lane.
+Json operations_of(const Scenario& scenario, const RunResult& result, std::int64_t from,
+                   std::int64_t to) {
+  const bool has_programs = scenario.protocol == kDeployment;
   std::vector<checkers::OperationId> culprits;
   for (const CheckResult& check : result.checks) {
     if (check.report && check.report->culprit) culprits.push_back(*check.report->culprit);
@@ -129,10 +135,15 @@ Json operations_of(const RunResult& result, std::int64_t from, std::int64_t to) 
   const auto operations = result.history.operations();
   for (std::size_t id = 0; id < operations.size(); ++id) {
     const checkers::Operation& operation = operations[id];
-    const bool is_open = operation.is_info() || operation.is_pending();
+    const bool is_open = (operation.is_info() && !has_programs) || operation.is_pending();
     if (operation.invoked_ns > to || (!is_open && operation.completed_ns < from)) continue;
     const OperationCells cells = operation_cells(Style{}, result.history, operation);
-    const auto lane = std::ranges::find(result.node_names, cells[0]);
+    std::string machine = cells[0];
+    if (std::uint64_t process = 0; has_programs && parse_unsigned(machine.substr(1), process)) {
+      const auto clients = static_cast<std::uint64_t>(scenario.clients.count);
+      machine = 'c' + std::to_string((process - 1) % clients + 1);
+    }
+    const auto lane = std::ranges::find(result.node_names, machine);
     if (lane == result.node_names.end()) continue;
     const std::string what = is_transaction(operation)
                                  ? micro_operations_text(Style{}, result.history, operation)
@@ -343,7 +354,7 @@ std::string SpaceTime::data(const Scenario& scenario, const protocols::ProtocolS
   for (int kind = 0; kind <= static_cast<int>(sim::EventKind::step); ++kind) {
     out["kinds"].push_back(sim::kind_text(static_cast<sim::EventKind>(kind)));
   }
-  out["operations"] = operations_of(result, from, nanoseconds(end));
+  out["operations"] = operations_of(scenario, result, from, nanoseconds(end));
   out["faults"] = faults_of(result, from, nanoseconds(end));
   out["states"] = Json::array();
   for (std::size_t node = 0; node < states_.size(); ++node) {

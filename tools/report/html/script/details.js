@@ -56,7 +56,7 @@ function loggedEventsAt(lane, event) {
 }
 function addStatesAt(event) {
   add(panel, "h3", "Node states");
-  const table = add(panel, "table");
+  const table = add(panel, "table", "", logEvents.some((events) => events.length) ? "logs" : "");
   run.lanes.forEach((lane, index) => {
     if (lane.client) return;
     const { role, up } = roleSpans[index].filter((one) => one.event <= event).pop();
