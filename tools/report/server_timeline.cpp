@@ -10,6 +10,7 @@ namespace ordeal::tools {
 
 namespace {
 
+constexpr const char* kFault = "fault";  // In place of a node's name.
 constexpr std::size_t kEntriesMax = 32;
 constexpr std::size_t kLinesPerEntryMax = kTimelineLinesMax / kEntriesMax;
 
@@ -61,12 +62,14 @@ void ServerTimeline::add_entry(const sim::TraceEvent& event, std::string text, b
   }
   Entry entry{event.time, event.node == sim::kNoNode ? "" : result_.node_names[event.node.value],
               std::move(text), is_data};
-  if (event.kind == sim::EventKind::fault) entry.node = "fault";
-  const auto recent = entries_.end() - std::min<std::ptrdiff_t>(std::ssize(entries_), kEntriesMax);
-  const auto same = std::find_if(recent, entries_.end(), [&](const Entry& other) {
-    return !is_data && other.node == entry.node && other.text == entry.text;
-  });
-  if (same != entries_.end()) return void(++same->count);
+  const bool is_fault = event.kind == sim::EventKind::fault;
+  if (is_fault) entry.node = kFault;
+  // A line that recurs after a fault is news, as when a server starts again.
+  for (std::size_t age = 1; age <= std::min(entries_.size(), kEntriesMax); ++age) {
+    Entry& other = entries_[entries_.size() - age];
+    if (is_data || is_fault || other.node == kFault) break;
+    if (other.node == entry.node && other.text == entry.text) return void(++other.count);
+  }
   if (is_data && data_count_++ >= kDataMax) {
     auto oldest = entries_.end();
     for (std::ptrdiff_t seen = 0; seen < kDataMax;) seen += (--oldest)->is_data;
