@@ -13,11 +13,7 @@ foreach(document IN LISTS documents)
   file(STRINGS ${PROJECT_SOURCE_DIR}/${document} commands REGEX "^[$] " LIMIT_COUNT 1)
   file(STRINGS ${PROJECT_SOURCE_DIR}/${document} library REGEX "^[$] .*cmake -B" LIMIT_COUNT 1)
   if(commands)
-    set(guard)
-    if(document MATCHES "^tests/tools/deploy/")
-      set(guard ${PROJECT_SOURCE_DIR}/tests/needs_tracing)
-    endif()
-    ordeal_test(${document} document ${guard} ${CMAKE_CURRENT_SOURCE_DIR}/run_document ${document})
+    ordeal_test(${document} document ${CMAKE_CURRENT_SOURCE_DIR}/run_document ${document})
     if(library)  # documents that compile code take longest, so they start first
       set_tests_properties(${document} PROPERTIES FIXTURES_REQUIRED installed COST 300
         ENVIRONMENT "CMAKE_PREFIX_PATH=${PROJECT_BINARY_DIR}/installed")

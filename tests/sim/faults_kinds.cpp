@@ -19,6 +19,7 @@
 #include "sim/faults/ring.hpp"
 #include "sim/faults/slow.hpp"
 #include "sim/faults/slow_node.hpp"
+#include "sim/faults/stop.hpp"
 #include "sim/faults/throttle.hpp"
 #include "tests/sim/faults_ping.hpp"
 
@@ -274,6 +275,8 @@ TEST_CASE("a clock step alone leaves nothing to heal") {
 }
 
 TEST_CASE("the fault table finds every kind by its name") {
+  FaultArguments on_n1;
+  on_n1.own_value = Target::of_node("n1");
   const std::vector<std::shared_ptr<const Fault>> faults = {
       std::make_shared<Partition>(std::vector<Names>{{"n1"}, {"n2"}}),
       std::make_shared<Isolate>(Target::of_node("n1")),
@@ -293,7 +296,10 @@ TEST_CASE("the fault table finds every kind by its name") {
       std::make_shared<Throttle>(1000, Links::all()),
       std::make_shared<Corrupt>(Corruption{}, Links::all()),
       std::make_shared<Hold>(MessageTarget{"Ping", {}, {}, 0}),
-      std::make_shared<Drop>(MessageTarget{"Ping", {}, {}, 1})};
+      std::make_shared<Drop>(MessageTarget{"Ping", {}, {}, 1}),
+      kill_spec().make(on_n1),
+      shutdown_spec().make(on_n1),
+      std::make_shared<DiskFault>(Target::of_node("n1"), SyncFault{SyncFault::Kind::full, ""})};
   REQUIRE(fault_table().size() == faults.size());
   for (std::size_t i = 0; i < faults.size(); ++i) {
     CHECK(fault_table()[i].kind == faults[i]->kind());
