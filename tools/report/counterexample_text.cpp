@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "tools/deploy/deployment_protocol.hpp"
 #include "tools/scenario/print.hpp"
 #include "tools/support/numbers.hpp"
 #include "tools/support/style.hpp"
@@ -58,7 +59,7 @@ std::string elements_text(const Scenario& counterexample) {
   for (const auto& [name, value] : counterexample.overrides) {
     out += hanging("      ", name + " = " + value);
   }
-  if (counterexample.randomness == sim::Randomness::drawn) {
+  if (counterexample.protocol == kDeployment) {
     out += hanging("      ",
                    "with seed " + std::to_string(counterexample.seeds.first) + " and " +
                        counted(static_cast<std::uint64_t>(counterexample.clients.count), "client") +
