@@ -174,6 +174,14 @@ void add_failure(const sim::Failure& failure, RunRecord& record) {
   record.line = 0;
 }
 
+// Only a spinning thread makes a failed run inconclusive instead of broken.
+void add_spin(const sim::Failure& failure, RunRecord& record) {
+  record.code = "EVD023";
+  record.title = failure.reason();
+  record.failure_name = sim::failure_kind_text(failure.kind);
+  record.line = 0;
+}
+
 }  // namespace
 
 RunRecord record_of(const Scenario& scenario, const RunResult& result) {
@@ -189,14 +197,9 @@ RunRecord record_of(const Scenario& scenario, const RunResult& result) {
     record.failure_name = leading->name;
     record.line = leading->check.location.line;
   }
-  if (result.verdict == RunVerdict::broken && result.failure) add_failure(*result.failure, record);
-  if (result.verdict == RunVerdict::inconclusive && result.failure &&
-      result.failure->kind == sim::FailureKind::spin) {
-    record.code = "EVD023";
-    record.title = result.failure->reason();
-    record.failure_name = sim::failure_kind_text(result.failure->kind);
-    record.line = 0;
-  }
+  if (result.failure && result.verdict == RunVerdict::broken) add_failure(*result.failure, record);
+  if (result.failure && result.verdict == RunVerdict::inconclusive)
+    add_spin(*result.failure, record);
   record.determinism = result.determinism;
   record.digest = result.digest;
   record.events = result.event_count;

@@ -61,6 +61,11 @@ Scenario without_faults(Scenario scenario) {
   return scenario;
 }
 
+std::uint64_t replay_runs_max(const Scenario& regression) {
+  const std::uint64_t needed = regression.guards->runs;
+  return regression.protocol == kDeployment ? 4 * needed : 1'000 + 20 * needed;
+}
+
 }  // namespace
 
 Scenario regression_variation(const Scenario& regression, std::uint64_t k) {
@@ -77,9 +82,7 @@ Scenario regression_variation(const Scenario& regression, std::uint64_t k) {
 }
 
 RegressionResult replay_regression(const Scenario& regression, const RunFirstSeed& run) {
-  const std::uint64_t most = regression.protocol == kDeployment
-                                 ? 4 * regression.guards->runs
-                                 : 1'000 + 20 * regression.guards->runs;
+  const std::uint64_t most = replay_runs_max(regression);
   RegressionResult replay;
   replay.scenario = regression;
   bool is_answered = false;
