@@ -1,0 +1,38 @@
+# Three ZooKeeper servers stay linearizable under partitions, pauses, power cuts and clock faults.
+sim: 1
+scenario: zookeeper
+about: >-
+  Unmodified ZooKeeper on the JVM. Each client reads, writes and swaps znodes at one server. It
+  writes before each read, because `sync` is not enough; see zookeeper_stale_read.yaml.
+nodes:
+  - name: zk
+    count: 3
+    packages: [zookeeper, libslf4j-java, python3]
+    command: [java, -Xmx128m, -XX:-UsePerfData, -XX:TieredStopAtLevel=1,
+              org.apache.zookeeper.server.quorum.QuorumPeerMain, zoo.cfg]
+    env: {CLASSPATH: "/usr/share/java/slf4j-simple.jar:/usr/share/java/zookeeper.jar"}
+    files:
+      myid: "{index}"
+      zoo.cfg: |
+        dataDir=/data
+        clientPort=2181
+        tickTime=500
+        initLimit=10
+        syncLimit=4
+        maxSessionTimeout=30000
+        preAllocSize=64
+        admin.enableServer=false
+        {zk.lines:server.{index}={address}:2888:3888}
+    ready: {log: "Peer state changed: .* - broadcast"}
+    roles:
+      leader: {log: "Peer state changed: leading - broadcast"}
+      follower: {log: "Peer state changed: following"}
+      candidate: {log: "Peer state changed: looking"}
+clients: {count: 5, timeout: 2s, command: [python3, -S, clients/zookeeper.py, "{zk.address}"]}
+workload: {kind: register, rate: 5/s}
+time: {run: 20s, recover: 10s}
+faults:
+  - {first: 4s, every: 2s..6s, random: [partition, pause, crash, kill, clock], lasts: 1s..4s}
+check: [linearizable, invariants]
+expect: pass
+seeds: 1..10
