@@ -143,26 +143,36 @@ void Journal::resolve(Inode& inode, UnsyncedWrites rule) {
     set_size(inode.file, change.old_size);
     write_range(inode.file, change.offset, std::exchange(change.bytes, std::move(written)));
   }
-  for (const Inode::Change& change : inode.changes) redo(inode, change, rule);
+  std::set<std::uint64_t> stale_blocks;
+  for (const Inode::Change& change : inode.changes) redo(inode, change, rule, stale_blocks);
   inode.changes.clear();
 }
 
-void Journal::redo(const Inode& inode, const Inode::Change& change, UnsyncedWrites rule) {
+// The page cache merges writes, so a block that has lost one write has also lost all later ones.
+// Otherwise, an append-only file would get holes that no file system produces.
+void Journal::redo(const Inode& inode, const Inode::Change& change, UnsyncedWrites rule,
+                   std::set<std::uint64_t>& stale_blocks) {
   Disk& disk = node_.disk();
   if (change.is_truncation) {
     if (disk.keeps(change.number, rule)) set_size(inode.file, change.offset);
     return;
   }
-  if (rule != UnsyncedWrites::tear) {
-    if (disk.keeps(change.number, rule)) write_range(inode.file, change.offset, change.bytes);
-    return;
-  }
+  constexpr std::uint64_t kPage = 4096;
+  const bool tears = rule == UnsyncedWrites::tear;
+  const std::uint64_t block_size = tears ? Disk::kSector : kPage;
   std::string_view rest = change.bytes;
   auto at = static_cast<std::uint64_t>(change.offset);
+  const auto stale = stale_blocks.lower_bound(at / block_size);
+  const bool is_kept = !tears &&
+                       (stale == stale_blocks.end() || *stale * block_size >= at + rest.size()) &&
+                       disk.keeps(change.number, rule);
   for (std::uint64_t sector = 0; !rest.empty(); ++sector) {
-    const std::string_view part = rest.substr(0, Disk::kSector - at % Disk::kSector);
-    if (disk.keeps_sector(change.number, sector)) {
+    const std::string_view part = rest.substr(0, block_size - at % block_size);
+    if (is_kept || (tears && !stale_blocks.contains(at / block_size) &&
+                    disk.keeps_sector(change.number, sector))) {
       write_range(inode.file, static_cast<off_t>(at), part);
+    } else {
+      stale_blocks.insert(at / block_size);
     }
     at += part.size();
     rest.remove_prefix(part.size());

@@ -3,7 +3,8 @@
 // cut. The files themselves are real, because databases map them into memory.
 //
 // The rules are those of sim::Disk, extended to folders:
-// - Each unsynced write or truncation is kept, lost or torn by its own decision.
+// - Each unsynced write or truncation is kept, lost or torn by its own decision. A page (or,
+//   if writes are torn, a sector) that loses a write also loses all later ones.
 // - Changes to folders (create, rename, remove) become durable in order, as in a journaling file
 //   system. Syncing a file or a folder commits the last change that involves it, and all earlier
 //   ones.
@@ -17,6 +18,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -89,7 +91,8 @@ class Journal {
                   off_t length);
   void write_back_old_changes();
   void resolve(Inode& inode, UnsyncedWrites rule);
-  void redo(const Inode& inode, const Inode::Change& change, UnsyncedWrites rule);
+  void redo(const Inode& inode, const Inode::Change& change, UnsyncedWrites rule,
+            std::set<std::uint64_t>& stale_blocks);
   void undo(const FolderChange& change) const;
 
   Node& node_;
