@@ -194,6 +194,8 @@ std::string option_value(const Call& call, Socket& socket) {
       return bytes_of(socket.family);
     case SO_ERROR:
       return bytes_of(socket.take_error());
+    case SO_INCOMING_NAPI_ID:  // The JVM probes it. As on loopback, there is no device queue.
+      return bytes_of(0);
     case SO_PEERCRED:
       return bytes_of(ucred{0, kNobody, kNobody});
     case SO_PROTOCOL:
