@@ -50,7 +50,8 @@ std::optional<Strings> read_kinds(ParseContext& context, const Value& value,
   return kinds;
 }
 
-// Parses `among`: a list of machines, or "clients". Returns an empty list after reporting an error.
+// Parses `among`: a list of machines and node groups, or "clients". Returns an empty list after
+// reporting an error.
 Strings read_among(ParseContext& context, const Value& value) {
   if (value.is_scalar() && value.text == "clients") {
     const Strings clients = context.client_names();
@@ -67,13 +68,7 @@ Strings read_among(ParseContext& context, const Value& value) {
                            "among: clients, or a list: among: [n1, c2]");
     return {};
   }
-  Strings names;
-  for (const Value& item : value.items) {
-    const auto name = read_node_name(context, item, true);
-    if (!name) return {};
-    names.push_back(*name);
-  }
-  return names;
+  return read_node_names(context, value, "\"among\"", true).value_or(Strings{});
 }
 
 }  // namespace
