@@ -27,5 +27,5 @@ time: {run: 8s, recover: 4s}
 faults:
   - {at: 4s, partition: [[etcd1], [etcd2, etcd3]], heal_after: 4s}
 check: [linearizable]
-expect: violation
+expect: {violation: linearizable}
 seeds: 1..10

@@ -12,8 +12,13 @@ nodes:
     files:
       nats.conf: |
         server_name: {name}
+        host: {address}
         jetstream { store_dir: store }
-        cluster { name: test, port: 6222, routes: [{nats.each:"nats://{address}:6222"}] }
+        cluster {
+          name: test
+          listen: "{address}:6222"
+          routes: [{nats.each:"nats://{address}:6222"}]
+        }
     ready: {log: "JetStream cluster new metadata leader|Self is new JetStream cluster metadata"}
     roles:
       leader: {log: JetStream cluster new stream leader}
@@ -25,7 +30,7 @@ clients: {count: 3, timeout: 3s, command: [python3, -S, clients/nats.py, "{nats.
 workload: {kind: set, rate: 5/s, mix: {add: 100%, read: 0%}}
 time: {run: 30s, recover: 60s}
 faults:
-  - {first: 5s, every: 3s..8s, random: [partition, pause, kill], lasts: 1s..10s, among: [nats1, nats2, nats3]}
+  - {first: 5s, every: 3s..8s, random: [partition, pause, kill], lasts: 1s..10s, among: [nats]}
 check: [set, invariants]
 expect: pass
 seeds: 1..10

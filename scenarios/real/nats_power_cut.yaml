@@ -1,10 +1,11 @@
 # NATS JetStream loses acknowledged messages when all three replicas lose power together.
-# Control: --set 'faults=[{at: 8s, kill: all, restart_after: 1s}]' --set expect=pass
+# Control: --set 'faults=[{at: 40s, kill: all, restart_after: 1s}]' --set expect=pass
 sim: 1
 scenario: nats_power_cut
 about: >-
   Unmodified NATS. A replica acknowledges a message that is only in its page cache (nats-server
-  issue 7564). The page cache outlives a killed process, but not a power cut.
+  issue 7564). The page cache outlives a killed process, but not a power cut. The cut comes
+  after the kernel has written the stream's definition back; an earlier one loses the whole stream.
 nodes:
   - name: nats
     count: 3
@@ -13,8 +14,13 @@ nodes:
     files:
       nats.conf: |
         server_name: {name}
+        host: {address}
         jetstream { store_dir: store }
-        cluster { name: test, port: 6222, routes: [{nats.each:"nats://{address}:6222"}] }
+        cluster {
+          name: test
+          listen: "{address}:6222"
+          routes: [{nats.each:"nats://{address}:6222"}]
+        }
     ready: {log: "JetStream cluster new metadata leader|Self is new JetStream cluster metadata"}
     roles:
       leader: {log: JetStream cluster new stream leader}
@@ -23,10 +29,10 @@ nodes:
     setup: [python3, -S, clients/nats.py, "{nats1.address}", create]
     command: [sleep, infinity]
 clients: {count: 3, timeout: 3s, command: [python3, -S, clients/nats.py, "{nats.address}"]}
-workload: {kind: set, rate: 5/s, mix: {add: 100%, read: 0%}}
-time: {run: 10s, recover: 60s}
+workload: {kind: set, rate: 2/s, mix: {add: 100%, read: 0%}}
+time: {run: 42s, recover: 40s}
 faults:
-  - {at: 8s, crash: all, restart_after: 1s}
+  - {at: 40s, crash: all, disk: lose-unsynced, restart_after: 1s}
 check: [set]
-expect: violation
+expect: {violation: set}
 seeds: 1..10

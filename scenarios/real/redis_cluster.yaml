@@ -40,7 +40,7 @@ workload: {kind: set, keys: 3, rate: 10/s, mix: {add: 100%, read: 0%}}
 time: {run: 30s, recover: 20s}
 faults:
   - {first: 6s, every: 2s..6s, random: [partition, pause, crash, kill], lasts: 1s..4s,
-     among: [redis1, redis2, redis3, redis4, redis5, redis6]}
+     among: [redis]}
 check: [set, invariants]
 expect: pass
 seeds: 1..10

@@ -20,5 +20,5 @@ time: {run: 4s, recover: 2s}
 faults:
   - {at: 2.5s, crash: redis, restart_after: 500ms}
 check: [set]
-expect: violation
+expect: {violation: set}
 seeds: 1..10

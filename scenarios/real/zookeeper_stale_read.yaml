@@ -39,5 +39,5 @@ time: {run: 9s, recover: 2s}
 faults:
   - {at: 4s, pause: leader, resume_after: 4s}
 check: [linearizable]
-expect: violation
+expect: {violation: linearizable}
 seeds: 1..10

@@ -1,7 +1,8 @@
 """postgres.py PRIMARY: a list-append client for PostgreSQL, on the table `lists`.
 
-Transactions are serializable and run at the primary. If the variable READ_AT holds another address,
-read-only transactions run there, at repeatable read, the strongest level that a standby offers.
+Transactions are serializable and run at the primary. A read-only transaction runs at a random one
+of the addresses in the variable READ_AT, if that is set. On a standby, it uses repeatable read,
+because standbys offer nothing stronger.
 """
 import os
 import socket
@@ -9,7 +10,7 @@ import struct
 import sys
 
 primary = sys.argv[1]
-read_at = os.environ.get("READ_AT", primary)
+read_at = os.environ.get("READ_AT", primary).split(",")
 streams = {}  # By address.
 
 
@@ -65,7 +66,8 @@ def perform(address, parts):
 
 for request in sys.stdin:
     parts = list(statements(iter(request.split()[1:])))
-    address = read_at if all(part.startswith("select") for part in parts) else primary
+    is_read_only = all(part.startswith("select") for part in parts)
+    address = read_at[os.urandom(1)[0] % len(read_at)] if is_read_only else primary
     try:
         streams[address] = streams.get(address) or connect(address)
     except ConnectionError as error:
