@@ -1,5 +1,5 @@
 # Redis with `appendfsync everysec` loses acknowledged writes in a power cut.
-# Control: --set nodes.0.env.APPENDFSYNC=always --set expect=pass
+# Control: --set nodes.1.env.APPENDFSYNC=always --set expect=pass
 sim: 1
 scenario: redis_power_cut
 about: >-

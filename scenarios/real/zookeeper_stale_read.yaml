@@ -8,7 +8,7 @@ about: >-
 nodes:
   - name: zk
     count: 3
-    packages: [zookeeper, libslf4j-java, python3]
+    packages: [zookeeper, python3]
     command: [java, -Xmx128m, -XX:-UsePerfData, -XX:TieredStopAtLevel=1,
               org.apache.zookeeper.server.quorum.QuorumPeerMain, zoo.cfg]
     env: {CLASSPATH: "/usr/share/java/slf4j-simple.jar:/usr/share/java/zookeeper.jar"}

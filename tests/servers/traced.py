@@ -1,0 +1,56 @@
+#!/usr/bin/env python3
+"""traced.py SCENARIO [--all]: tests a scenario that runs unmodified servers in the simulator.
+
+Runs the first seed twice. Both runs must have the same digest, the expected verdict and no warning
+about a feature that is not simulated. A seed's outcome depends on the installed binaries, so an
+expected violation may also come from a later seed. With --all, every seed runs, and so does the
+control: the options after "# Control:" in the scenario's header, with which it must pass.
+"""
+import json
+import re
+import shlex
+import subprocess
+import sys
+
+NO_TRACING = "this machine cannot run traced programs"
+
+
+def run(scenario, *options):
+    """Returns the JSON records of the runs. Ends the test unless `sim run` succeeds."""
+    command = ["sim", "run", scenario, "--keep", "none", "--jobs", "1", "--stall", "120", *options]
+    result = subprocess.run([*command, "--format", "jsonl", "--progress", "none"],
+                            stdout=subprocess.PIPE, text=True)
+    if NO_TRACING in result.stdout:
+        print(f"SKIPPED: {NO_TRACING}; for the reason and the remedy: sim run {scenario}")
+        sys.exit()
+    if result.returncode != 0 or "EVD020" in result.stdout:
+        sys.exit(f"{result.stdout}\nfailed: {shlex.join(command)}")
+    return [json.loads(line) for line in result.stdout.splitlines()]
+
+
+def skip_unless_installed(text):
+    for names in re.findall(r"packages: \[(.*)\]", text):
+        for package in names.split(", "):
+            query = subprocess.run(f"dpkg-query --status {package}", shell=True, capture_output=True)
+            if b"ok installed" not in query.stdout:
+                print(f"SKIPPED: Debian's package {package} is not installed")
+                sys.exit()
+
+
+def main(scenario, *flags):
+    with open(scenario, encoding="utf-8") as file:
+        text = file.read()
+    skip_unless_installed(text)
+    runs_all = "--all" in flags
+    expects_violation = re.search(r"^expect:.*violation", text, re.MULTILINE)
+    first = run(scenario, *([] if runs_all or expects_violation else ["--seed", "1"]))[-1]
+    second = run(scenario, "--seed", str(first["seed"]))[-1]
+    if first["digest"] != second["digest"]:
+        sys.exit(f"seed {first['seed']} gave the digests {first['digest']} and {second['digest']}")
+    if runs_all:
+        for options in re.findall(r"^# Control: (.*)", text, re.MULTILINE):
+            run(scenario, *shlex.split(options))
+
+
+if __name__ == "__main__":
+    main(*sys.argv[1:])
