@@ -21,7 +21,7 @@ nodes:
           listen: "{address}:6222"
           routes: [{nats.each:"nats://{address}:6222"}]
         }
-    ready: {log: "JetStream cluster new metadata leader|Self is new JetStream cluster metadata"}
+    ready: {log: Server is ready}
     roles:
       leader: {log: JetStream cluster new stream leader}
   - name: admin

@@ -41,9 +41,9 @@ nodes:
     roles: {standby: {log: entering standby mode}}
 clients: {count: 4, timeout: 2s, command: [python3, -S, clients/postgres.py, "{pg.address}"]}
 workload: {kind: list-append, rate: 5/s}
-time: {run: 25s, recover: 10s}
+time: {run: 18s, recover: 8s}
 faults:
-  - {first: 8s, every: 2s..6s, random: [partition, pause, crash, kill], lasts: 1s..4s}
+  - {first: 4s, every: 2s..6s, random: [partition, pause, crash, kill], lasts: 1s..4s}
 check: [strict-serializable, invariants]
 expect: pass
 seeds: 1..10

@@ -37,9 +37,9 @@ clients:
   command: [python3, -S, clients/redis.py, "{redis.addresses}"]
   env: {REPLICAS: "1"}
 workload: {kind: set, keys: 3, rate: 10/s, mix: {add: 100%, read: 0%}}
-time: {run: 30s, recover: 20s}
+time: {run: 20s, recover: 10s}
 faults:
-  - {first: 6s, every: 2s..6s, random: [partition, pause, crash, kill], lasts: 1s..4s,
+  - {first: 4s, every: 2s..6s, random: [partition, pause, crash, kill], lasts: 1s..4s,
      among: [redis]}
 check: [set, invariants]
 expect: pass

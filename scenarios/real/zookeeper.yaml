@@ -21,6 +21,8 @@ nodes:
         syncLimit=4
         maxSessionTimeout=30000
         preAllocSize=64
+        # The first snapshot is not synced, so an early power cut leaves only the log.
+        snapshot.trust.empty=true
         admin.enableServer=false
         {zk.lines:server.{index}={address}:2888:3888}
     ready: {log: "Peer state changed: .* - broadcast"}
@@ -30,9 +32,9 @@ nodes:
       candidate: {log: "Peer state changed: looking"}
 clients: {count: 5, timeout: 2s, command: [python3, -S, clients/zookeeper.py, "{zk.address}"]}
 workload: {kind: register, rate: 5/s}
-time: {run: 20s, recover: 10s}
+time: {run: 15s, recover: 8s}
 faults:
-  - {first: 4s, every: 2s..6s, random: [partition, pause, crash, kill, clock], lasts: 1s..4s}
+  - {first: 2s, every: 2s..5s, random: [partition, pause, crash, kill, clock], lasts: 1s..4s}
 check: [linearizable, invariants]
 expect: pass
 seeds: 1..10
