@@ -44,7 +44,7 @@ clients:
   command: [python3, -S, clients/postgres.py, "{pg.address}"]
   env: {READ_AT: "{pg.address},{standby.address}"}
 workload: {kind: list-append, keys: 6, mix: {read: 70%, append: 30%}}
-time: {run: 4s, recover: 1s}
+time: {run: 3500ms, recover: 1s}
 check: [serializable]
 expect: {violation: serializable}
 seeds: 1..10

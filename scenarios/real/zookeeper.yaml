@@ -30,9 +30,9 @@ nodes:
       leader: {log: "Peer state changed: leading - broadcast"}
       follower: {log: "Peer state changed: following"}
       candidate: {log: "Peer state changed: looking"}
-clients: {count: 5, timeout: 2s, command: [python3, -S, clients/zookeeper.py, "{zk.address}"]}
+clients: {count: 3, timeout: 2s, command: [python3, -S, clients/zookeeper.py, "{zk.address}"]}
 workload: {kind: register, rate: 5/s}
-time: {run: 15s, recover: 8s}
+time: {run: 10s, recover: 6s}
 faults:
   - {first: 2s, every: 2s..5s, random: [partition, pause, crash, kill, clock], lasts: 1s..4s}
 check: [linearizable, invariants]

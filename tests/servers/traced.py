@@ -21,20 +21,25 @@ def run(scenario, *options):
     result = subprocess.run([*command, "--format", "jsonl", "--progress", "none"],
                             stdout=subprocess.PIPE, text=True)
     if NO_TRACING in result.stdout:
-        print(f"SKIPPED: {NO_TRACING}; for the reason and the remedy: sim run {scenario}")
-        sys.exit()
+        skip(f"{NO_TRACING}; for the reason and the remedy: sim run {scenario}")
     if result.returncode != 0 or "EVD020" in result.stdout:
         sys.exit(f"{result.stdout}\nfailed: {shlex.join(command)}")
     return [json.loads(line) for line in result.stdout.splitlines()]
 
 
+def skip(reason):
+    print("SKIPPED:", reason)
+    sys.exit()
+
+
 def skip_unless_installed(text):
-    for names in re.findall(r"packages: \[(.*)\]", text):
-        for package in names.split(", "):
-            query = subprocess.run(f"dpkg-query --status {package}", shell=True, capture_output=True)
-            if b"ok installed" not in query.stdout:
-                print(f"SKIPPED: Debian's package {package} is not installed")
-                sys.exit()
+    packages = ", ".join(re.findall(r"packages: \[(.*)\]", text))
+    if not packages:
+        skip("the scenario needs a release that Debian does not package")
+    for package in packages.split(", "):
+        status = subprocess.getoutput(f"dpkg-query --status {package}")
+        if "ok installed" not in status:
+            skip(f"Debian's package {package} is not installed")
 
 
 def main(scenario, *flags):
