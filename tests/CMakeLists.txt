@@ -43,6 +43,10 @@ function(ordeal_doctests folder library)
 endfunction()
 
 ordeal_doctests(sim ordeal::sim)
+add_subdirectory(conformance)
+add_dependencies(ordeal_tests_sim ordeal_conformance ordeal_conformance_static)
+set_source_files_properties(sim/process/traced_node.cpp PROPERTIES
+  COMPILE_DEFINITIONS ORDEAL_CONFORMANCE_FOLDER="${CMAKE_CURRENT_BINARY_DIR}/conformance")
 ordeal_doctests(checkers ordeal::checkers)
 target_link_libraries(ordeal_tests_checkers PRIVATE nlohmann_json::nlohmann_json)  # as an oracle
 ordeal_doctests(protocols ordeal::protocols)

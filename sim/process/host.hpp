@@ -68,6 +68,9 @@ struct HostOptions {
   /// Maps paths below /run to the absolute host folders that appear there, read-only. A run then
   /// does not depend on where those folders are.
   std::map<std::string, std::string> mounts = {};
+  /// The real processor time that a thread may use between two system calls. The run then ends with
+  /// FailureKind::spin. Hosts on one thread share the limit of the host that was created last.
+  Duration spin_limit = std::chrono::seconds(5);
 };
 
 /// The operating system of one node. It belongs to the node and outlives its incarnations. All

@@ -164,8 +164,8 @@ bool System::handle_stop(Thread& thread, Tracee::Stop stop) {
     node_.kernel().fail(FailureKind::spin,
                         "thread " + std::to_string(thread.id) + " of " +
                             thread.process.job->command.arguments.front() + " on " + node_.name() +
-                            " ran for " + std::to_string(TracerThread::kSpinSeconds) +
-                            " s without a system call; threads are preempted only at system calls");
+                            " ran for " + std::to_string(TracerThread::spin_limit() / std::chrono::milliseconds(1)) +
+                            " ms without a system call; threads are preempted only at system calls");
     return false;
   }
   if (stop.kind == exit) {

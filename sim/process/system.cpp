@@ -30,6 +30,7 @@ System::System(Node& node, const HostOptions& options)
       tracer_thread_(TracerThread::acquire()),
       sandbox_(sandbox_options(node, options)),
       journal_(node, sandbox_) {
+  tracer_thread_->set_spin_limit(options.spin_limit);
   const Descriptor file = sandbox_.open(kClockFile, O_RDWR);
   void* page = ::mmap(nullptr, kPageBytes, PROT_READ | PROT_WRITE, MAP_SHARED, file.number(), 0);
   checked(page == MAP_FAILED ? -1 : 0, "map the clock of a node");

@@ -14,8 +14,11 @@
 namespace ordeal::sim::process {
 namespace {
 
+constexpr int kTicksPerSpinLimit = 5;
+
 // Shared with the signal handler, which runs on the same thread.
 struct Watch {
+  Duration tick{};  // The period of the timer.
   volatile pid_t running = 0;
   volatile int ticks = 0;  // Since begin_watch().
   volatile std::uint64_t first_processor_ns = 0;
@@ -40,9 +43,8 @@ void on_watchdog_tick(int) {
   const std::uint64_t used_ns = processor_ns(watch.running);
   if (watch.ticks == 0) watch.first_processor_ns = used_ns;
   watch.ticks = watch.ticks + 1;
-  const bool spins =
-      used_ns - watch.first_processor_ns >= (TracerThread::kSpinSeconds - 1) * 1'000'000'000ULL;
-  if (spins || watch.ticks > TracerThread::kBlockedSeconds) {
+  const bool spins = Duration(used_ns - watch.first_processor_ns) >= (kTicksPerSpinLimit - 1) * watch.tick;
+  if (spins || watch.ticks * watch.tick > TracerThread::kBlockedLimit) {
     watch.has_fired = true;
     ::syscall(SYS_tkill, watch.running, SIGSTOP);
   }
@@ -74,9 +76,16 @@ TracerThread::TracerThread() {
   event.sigev_signo = SIGRTMIN;
   event._sigev_un._tid = ::gettid();
   checked(::timer_create(CLOCK_MONOTONIC, &event, &timer_), "create a timer");
-  const itimerspec every_second{{1, 0}, {1, 0}};
-  ::timer_settime(timer_, 0, &every_second, nullptr);
 }
+
+void TracerThread::set_spin_limit(Duration limit) {
+  watch.tick = limit / kTicksPerSpinLimit;
+  const timespec tick{watch.tick.count() / 1'000'000'000, watch.tick.count() % 1'000'000'000};
+  const itimerspec periodic{tick, tick};
+  ::timer_settime(timer_, 0, &periodic, nullptr);
+}
+
+Duration TracerThread::spin_limit() { return kTicksPerSpinLimit * watch.tick; }
 
 TracerThread::~TracerThread() {
   ::timer_delete(timer_);

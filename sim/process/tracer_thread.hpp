@@ -7,6 +7,7 @@
 #include <ctime>
 #include <memory>
 
+#include "sim/core/time.hpp"
 #include "sim/process/descriptor.hpp"
 
 namespace ordeal::sim::process {
@@ -14,13 +15,11 @@ namespace ordeal::sim::process {
 /// While an instance exists:
 /// - The thread and the programs that it starts share one processor. Only one of them runs at a
 ///   time, and switching on one processor is several times as fast as waking another.
-/// - A watchdog stops a traced thread that runs for kSpinSeconds of processor time, or blocks in
-/// the
-///   kernel for kBlockedSeconds, without a traced system call.
+/// - A watchdog stops a traced thread that exceeds the spin limit, or blocks in the kernel for
+///   kBlockedLimit, without a traced system call.
 class TracerThread {
  public:
-  static constexpr int kSpinSeconds = 5;
-  static constexpr int kBlockedSeconds = 60;
+  static constexpr Duration kBlockedLimit = std::chrono::seconds(60);
 
   /// Returns the instance of the calling thread, creating it if there is none.
   static std::shared_ptr<TracerThread> acquire();
@@ -29,6 +28,9 @@ class TracerThread {
   TracerThread& operator=(const TracerThread&) = delete;
   ~TracerThread();
 
+  /// Starts the watchdog; see HostOptions::spin_limit.
+  void set_spin_limit(Duration limit);
+  static Duration spin_limit();
   /// Notifies the watchdog that the traced thread `id` is about to run.
   static void begin_watch(pid_t id);
   /// Returns true if the watchdog has stopped the thread since begin_watch().

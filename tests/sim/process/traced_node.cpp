@@ -1,0 +1,47 @@
+#include "tests/sim/process/traced_node.hpp"
+
+#include <cstdio>
+
+namespace ordeal::sim::tests {
+namespace {
+
+process::HostOptions with_conformance_programs(process::HostOptions options) {
+  options.visible_paths.push_back(conformance_program());
+  return options;
+}
+
+}  // namespace
+
+bool skips_tracing() {
+  const std::string& obstacle = process::tracing_obstacle();
+  if (!obstacle.empty()) std::printf("SKIPPED: %s\n", obstacle.c_str());
+  return !obstacle.empty();
+}
+
+std::string conformance_program(const std::string& name) {
+  return ORDEAL_CONFORMANCE_FOLDER "/" + name;
+}
+
+TracedNode::TracedNode(std::uint64_t seed, process::HostOptions options)
+    : world(constant_latency(1ms, seed)),
+      node(add_machine(world, "n1")),
+      other(add_machine(world, "n2")),
+      host(process::Host::create(node, with_conformance_programs(std::move(options)))) {}
+
+process::JobId TracedNode::start(std::vector<std::string> arguments) {
+  output.clear();
+  status.reset();
+  world.start(node.id());
+  return host.start({.arguments = std::move(arguments),
+                     .environment = {"PATH=/usr/bin:/bin"},
+                     .on_output = [this](int, std::string_view bytes) { output += bytes; },
+                     .on_exit = [this](process::ExitStatus ended) { status = ended; }});
+}
+
+std::string TracedNode::finish() {
+  const Time limit = world.now() + 1000s;
+  while (!status && world.now() < limit && world.step()) continue;
+  return output;
+}
+
+}  // namespace ordeal::sim::tests
