@@ -23,7 +23,8 @@ Connection::Connection(Transport& transport, std::uint64_t endpoint, std::uint16
                        SocketAddress peer)
     : transport_(transport), endpoint_(endpoint), port_(port), peer_(peer) {}
 
-void Connection::open(State state) {
+void Connection::open(State state, const ConnectionOptions& options) {
+  options_ = options;
   state_ = state;
   send(state == State::connecting ? SegmentKind::syn : SegmentKind::syn_ack);
   restart_timer();
@@ -38,8 +39,9 @@ void Connection::set_options(const ConnectionOptions& options) {
 
 void Connection::consume(std::size_t count) {
   received_.erase(0, count);
-  const bool is_window_low = advertised_end_ < next_expected_ + kReceiveBufferBytes / 2;
-  const bool has_space = received_.size() < kReceiveBufferBytes / 2;
+  const std::size_t half = options_.receive_buffer_bytes / 2;
+  const bool is_window_low = advertised_end_ < next_expected_ + half;
+  const bool has_space = received_.size() < half;
   if (state_ == State::established && is_window_low && has_space) send(SegmentKind::ack);
 }
 
@@ -104,7 +106,7 @@ void Connection::receive(const Segment& segment) {
 void Connection::take_acknowledgment(const Segment& segment) {
   peer_window_end_ = std::max(peer_window_end_, segment.window_end);
   if (segment.acknowledged > acknowledged_) {
-    const bool was_congested = writable() < options_.send_buffer_bytes / 3;
+    const bool was_congested = is_congested();
     const std::uint64_t count = segment.acknowledged - acknowledged_;
     is_fin_acknowledged_ = count > outgoing_.size();
     outgoing_.erase(0, count);
@@ -146,7 +148,9 @@ void Connection::take_bytes(const Segment& segment) {
 }
 
 void Connection::send(SegmentKind kind, std::uint64_t sequence, std::string bytes) {
-  advertised_end_ = next_expected_ + kReceiveBufferBytes - received_.size();
+  // The window never shrinks, even if the buffer does.
+  advertised_end_ =
+      std::max(advertised_end_, next_expected_ - received_.size() + options_.receive_buffer_bytes);
   transport_.send(peer_.node, {kind, endpoint_, port_, peer_.port, peer_.is_loopback, sequence,
                                next_expected_, advertised_end_, std::move(bytes)});
 }

@@ -46,6 +46,7 @@ struct ConnectionOptions {
   int keep_alive_probes = 9;
   Duration user_timeout{};  ///< Limit on the age of unacknowledged data; zero for the default.
   std::size_t send_buffer_bytes = 256 * 1024;
+  std::size_t receive_buffer_bytes = 256 * 1024;
 };
 
 /// Bits that describe a change of a connection, for Connection::on_change.
@@ -55,7 +56,6 @@ enum StreamChange : std::uint8_t { kReadable = 1, kWritable = 2 };
 class Connection : public std::enable_shared_from_this<Connection> {
  public:
   enum class State : std::uint8_t { connecting, accepting, established, closed };
-  static constexpr std::size_t kReceiveBufferBytes = 256 * 1024;
 
   Connection(Transport& transport, std::uint64_t endpoint, std::uint16_t port, SocketAddress peer);
 
@@ -77,6 +77,8 @@ class Connection : public std::enable_shared_from_this<Connection> {
   /// REQUIRES: the state is `established` and is_shut_down() is false.
   std::size_t write(std::string_view bytes);
   std::size_t unacknowledged() const { return outgoing_.size(); }
+  /// Returns true if less than a third of the send buffer is free. poll(2) then reports no POLLOUT.
+  bool is_congested() const { return 2 * writable() < outgoing_.size(); }
   /// Closes the sending direction after the queued data (half-close).
   void shut_down();
   bool is_shut_down() const { return is_shut_down_; }
@@ -97,7 +99,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
  private:
   friend class Transport;
 
-  void open(State state);
+  void open(State state, const ConnectionOptions& options);
   void receive(const Segment& segment);
   void take_acknowledgment(const Segment& segment);
   void take_bytes(const Segment& segment);

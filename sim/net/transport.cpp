@@ -39,8 +39,9 @@ std::shared_ptr<Socket> open_port(std::multimap<std::uint16_t, std::weak_ptr<Soc
 
 }  // namespace
 
-Listener::~Listener() {
+void Listener::reset_pending() {
   for (const std::shared_ptr<Connection>& connection : pending) connection->abort();
+  pending.clear();
 }
 
 std::uint16_t Transport::ephemeral_port() {
@@ -59,11 +60,12 @@ std::shared_ptr<Listener> Transport::listen(std::uint16_t port, Interfaces inter
   return open_port(listeners_, port, interfaces);
 }
 
-std::shared_ptr<Connection> Transport::connect(SocketAddress peer, std::uint16_t port) {
+std::shared_ptr<Connection> Transport::connect(SocketAddress peer, std::uint16_t port,
+                                               const ConnectionOptions& options) {
   const std::uint64_t endpoint = std::uint64_t{node_.value} << 40 | ++connections_made_ << 1;
   auto connection = std::make_shared<Connection>(*this, endpoint, port, peer);
   connections_[endpoint] = connection;
-  connection->open(Connection::State::connecting);
+  connection->open(Connection::State::connecting, options);
   return connection;
 }
 
@@ -88,7 +90,7 @@ void Transport::receive(NodeId from, const Segment& segment) {
   if (listener->pending.size() > listener->backlog) return;
   auto connection = std::make_shared<Connection>(*this, endpoint, segment.port, peer);
   connections_[endpoint] = connection;
-  connection->open(Connection::State::accepting);
+  connection->open(Connection::State::accepting, listener->options);
 }
 
 void Transport::receive_datagram(const SocketAddress& from, const Segment& segment) {
@@ -123,6 +125,9 @@ bool Transport::offer(const std::shared_ptr<Connection>& connection) {
 }
 
 void Transport::crash() {
+  for (const auto& [port, weak] : listeners_) {
+    if (const std::shared_ptr<Listener> listener = weak.lock()) listener->reset_pending();
+  }
   listeners_.clear();
   datagram_ports_.clear();
   const bool is_machine_running = kernel_.machine(node_).refuses_calls;

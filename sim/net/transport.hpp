@@ -24,10 +24,12 @@ enum class Interfaces : std::uint8_t { external = 1, loopback = 2, all = 3 };
 
 /// A listening TCP port. The port closes when the last pointer to it is destroyed.
 struct Listener {
-  ~Listener();
+  ~Listener() { reset_pending(); }
+  void reset_pending();
 
   Interfaces interfaces = Interfaces::all;
   std::size_t backlog = 4096;  ///< Handshakes do not complete while more connections are pending.
+  ConnectionOptions options;   ///< For new connections.
   std::deque<std::shared_ptr<Connection>> pending;  ///< Established and not yet accepted.
   std::function<void()> on_change;                  ///< Called when `pending` has grown.
 };
@@ -59,7 +61,8 @@ class Transport {
   /// Opens a listening port. Returns null if it is in use.
   std::shared_ptr<Listener> listen(std::uint16_t port, Interfaces interfaces);
   /// Starts a handshake with `peer` from the local `port`. The caller must close() the result.
-  std::shared_ptr<Connection> connect(SocketAddress peer, std::uint16_t port);
+  std::shared_ptr<Connection> connect(SocketAddress peer, std::uint16_t port,
+                                      const ConnectionOptions& options = {});
 
   /// Opens a UDP port. Returns null if it is in use.
   std::shared_ptr<DatagramPort> bind(std::uint16_t port, Interfaces interfaces);

@@ -6,6 +6,7 @@
 #include <sys/socket.h>
 
 #include <algorithm>
+#include <climits>
 #include <cstddef>
 #include <filesystem>
 
@@ -20,11 +21,11 @@ constexpr std::size_t kCallNumbers = 512;
 constexpr std::pair<long, const char*> kUnsupportedCalls[] = {
     ORDEAL_CALL(adjtimex),      ORDEAL_CALL(chroot),       ORDEAL_CALL(clock_adjtime),
     ORDEAL_CALL(clock_settime), ORDEAL_CALL(inotify_init), ORDEAL_CALL(inotify_init1),
-    ORDEAL_CALL(io_setup),      ORDEAL_CALL(mknod),        ORDEAL_CALL(mknodat),
+    ORDEAL_CALL(io_pgetevents), ORDEAL_CALL(mknod),        ORDEAL_CALL(mknodat),
     ORDEAL_CALL(mount),         ORDEAL_CALL(mq_open),      ORDEAL_CALL(msgget),
-    ORDEAL_CALL(ptrace),        ORDEAL_CALL(semget),       ORDEAL_CALL(setns),
-    ORDEAL_CALL(settimeofday),  ORDEAL_CALL(tee),          ORDEAL_CALL(unshare),
-    ORDEAL_CALL(vmsplice),      ORDEAL_CALL(execveat),     ORDEAL_CALL(seccomp)};
+    ORDEAL_CALL(ptrace),        ORDEAL_CALL(setns),        ORDEAL_CALL(settimeofday),
+    ORDEAL_CALL(tee),           ORDEAL_CALL(unshare),      ORDEAL_CALL(vmsplice),
+    ORDEAL_CALL(execveat),      ORDEAL_CALL(seccomp)};
 #undef ORDEAL_CALL
 
 // Indexed by the number of the call; null for an unknown one.
@@ -32,8 +33,8 @@ const std::array<const CallSpec*, kCallNumbers>& call_table() {
   static const auto table = [] {
     std::array<const CallSpec*, kCallNumbers> specs{};
     for (const auto area :
-         {descriptor_calls, file_system_calls, machine_calls, poll_calls, process_calls,
-          signal_calls, socket_calls, time_calls, transfer_calls}) {
+         {async_io_calls, descriptor_calls, file_system_calls, machine_calls, poll_calls,
+          process_calls, signal_calls, socket_calls, time_calls, transfer_calls}) {
       for (const CallSpec& spec : area()) specs.at(static_cast<std::size_t>(spec.number)) = &spec;
     }
     return specs;
@@ -183,8 +184,20 @@ Result Call::block_until(Duration time, bool is_wall_clock, Result on_timeout) c
 Result Call::block_on(const std::shared_ptr<File>& awaited, Duration timeout) const {
   if (awaited->flags & O_NONBLOCK) return -EAGAIN;
   wait.files = {awaited};
-  wait.is_restartable = true;
-  return timeout > Duration::zero() ? block(timeout, -EAGAIN) : kBlock;
+  wait.is_restartable = timeout == Duration::zero();
+  return wait.is_restartable ? kBlock : block(timeout, -EAGAIN);
+}
+
+Result Call::retry_later() const {
+  wait.deadline = system.monotonic() + std::chrono::milliseconds(5);
+  return kBlock;
+}
+
+std::vector<iovec> Call::pieces_at(Address address, std::uint64_t count) const {
+  if (count > IOV_MAX) throw CallError{EINVAL};
+  std::vector<iovec> pieces(count);
+  tracee.read(address, pieces.data(), count * sizeof(iovec));
+  return pieces;
 }
 
 std::optional<Duration> Call::timeout_at(Address address) const {

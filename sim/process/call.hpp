@@ -55,8 +55,13 @@ struct Call {
   /// Waits for a change of `awaited` as a read or a write does. Returns -EAGAIN if the file is
   /// non-blocking or `timeout` has passed; zero means no timeout.
   Result block_on(const std::shared_ptr<File>& awaited, Duration timeout) const;
+  /// Returns kBlock, and runs the handler again soon. For waiting on an object of the real kernel.
+  Result retry_later() const;
   /// Returns the `struct timespec` at `address`, or nothing if that is null.
   std::optional<Duration> timeout_at(Address address) const;
+
+  /// Returns the array of `struct iovec` at `address`.
+  std::vector<iovec> pieces_at(Address address, std::uint64_t count) const;
 
   /// Returns the absolute form of `path`, which is relative to the descriptor `folder`, with links
   /// resolved in all but its last component. Empty if the parent folder does not exist.
@@ -80,6 +85,7 @@ struct CallSpec {
   Result (*handler)(Call& call);
 };
 
+std::span<const CallSpec> async_io_calls();
 std::span<const CallSpec> descriptor_calls();
 std::span<const CallSpec> file_system_calls();
 std::span<const CallSpec> machine_calls();
@@ -97,6 +103,12 @@ std::vector<sock_filter> seccomp_filter();
 
 /// Removes the files whose descriptors the kernel has closed, e.g. in execve().
 void forget_closed_files(Thread& thread);
+
+/// Returns the object representation of `value`, which must have no padding.
+template <class T>
+std::string bytes_of(const T& value) {
+  return {reinterpret_cast<const char*>(&value), sizeof value};
+}
 
 /// Converts a time, limited to about 126 years. Throws CallError with EINVAL if it is invalid.
 Duration duration_of(const timespec& time);

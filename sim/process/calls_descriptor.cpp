@@ -5,6 +5,7 @@
 #include <sys/ioctl.h>
 
 #include "sim/process/call.hpp"
+#include "sim/process/interfaces.hpp"
 #include "sim/process/pipe.hpp"
 #include "sim/process/special_files.hpp"
 
@@ -15,10 +16,12 @@ constexpr std::size_t kPipeBytes = 64 * 1024;
 
 Result open_pipe(Call& call, std::uint64_t flags) {
   if (flags & O_DIRECT) return call.refuse("pipes in packet mode", EINVAL);
+  if (static_cast<int>(flags) & ~(O_CLOEXEC | O_NONBLOCK)) return -EINVAL;
   return call.open_pair(make_pipe(call.system, kPipeBytes), flags, call[0]);
 }
 
 Result open_event_file(Call& call, std::uint64_t flags) {
+  if (static_cast<int>(flags) & ~(EFD_CLOEXEC | EFD_NONBLOCK | EFD_SEMAPHORE)) return -EINVAL;
   const auto count = static_cast<unsigned>(call[0]);
   return call.open(std::make_shared<EventFile>(call.system, count, flags & EFD_SEMAPHORE), flags);
 }
@@ -42,8 +45,8 @@ Result duplicate(Call& call) {
 // The kernel must not block, so a call that waits for a lock polls with `attempt`.
 Result wait_for_lock(Call& call, Result attempt) {
   if (attempt != -EAGAIN && attempt != -EACCES) return attempt;
-  call.wait.deadline = call.system.monotonic() + std::chrono::milliseconds(5);
-  return kBlock;
+  call.wait.is_restartable = true;
+  return call.retry_later();
 }
 
 Result sys_flock(Call& call) {
@@ -108,9 +111,16 @@ Result sys_ioctl(Call& call) {
     call.tracee.put(call[2], static_cast<int>(file->readable_bytes()));
     return 0;
   }
+  if (const auto* socket = dynamic_cast<const Socket*>(file.get())) {
+    if (const std::optional<Result> result = query_interfaces(call)) return *result;
+    if (request == TIOCOUTQ) {
+      call.tracee.put(call[2], static_cast<int>(socket->unsent_bytes()));
+      return 0;
+    }
+  }
   if (!file && !call.is_open(call.integer(0))) return -EBADF;
   // No file is a terminal, and the disk has no special features such as cloning.
-  if (!is_emulated || (_IOC_TYPE(request) == 'T' && request != TIOCOUTQ)) return -ENOTTY;
+  if (!is_emulated || _IOC_TYPE(request) == 'T') return -ENOTTY;
   return call.refuse("ioctl request " + std::to_string(request), ENOTTY);
 }
 

@@ -86,7 +86,10 @@ Result open_for_writing(Call& call, PathArgument path, std::uint64_t flags, std:
     journal.after_folder_change(absolute, {});
     call.system.modified[inode->number] = call.system.wall();
   }
-  if ((flags & O_ACCMODE) == O_RDONLY) return descriptor;
+  if ((flags & O_ACCMODE) == O_RDONLY) {
+    if (flags & O_TRUNC) call.system.report_unsupported("O_TRUNC with O_RDONLY (ignored)");
+    return descriptor;
+  }
   const auto file =
       std::make_shared<DiskFile>(call.system, call.borrow(static_cast<int>(descriptor)), inode,
                                  name_of_descriptor(call, descriptor));
@@ -110,7 +113,7 @@ Result open_path(Call& call, PathArgument path, std::uint64_t flags, std::uint64
     const auto found = damaged.find(name_on_disk(resolved(call, path)).value_or(""));
     if (found != damaged.end()) ++found->second;
   }
-  if ((flags & (O_ACCMODE | O_CREAT | O_DIRECT)) == O_RDONLY) return kNative;
+  if ((flags & (O_ACCMODE | O_CREAT | O_DIRECT | O_TRUNC)) == O_RDONLY) return kNative;
   return open_for_writing(call, path, flags, mode);
 }
 
@@ -213,6 +216,7 @@ Result sys_truncate(Call& call) {
 Result sys_fallocate(Call& call) {
   const std::shared_ptr<DiskFile> file = disk_file(call, call.integer(0));
   if (!file) return kNative;
+  if (static_cast<off_t>(call[2]) < 0 || static_cast<off_t>(call[3]) <= 0) return -EINVAL;
   if (call.integer(1) & ~FALLOC_FL_KEEP_SIZE) return -EOPNOTSUPP;  // As on many file systems.
   const auto end = static_cast<off_t>(call[2] + call[3]);
   if (end <= file->size()) return 0;

@@ -3,8 +3,11 @@
 
 #include <sys/prctl.h>
 #include <sys/resource.h>
+#include <sys/sem.h>
 #include <sys/sysinfo.h>
 #include <sys/times.h>
+
+#include <csignal>
 
 #include "sim/process/call.hpp"
 
@@ -62,6 +65,10 @@ Result sys_prctl(Call& call) {
   switch (call.integer(0)) {
     case PR_SET_DUMPABLE:  // The tracer needs the process's files in /proc.
       return 0;
+    case PR_SET_PDEATHSIG:  // For SIGKILL, see System::remove_process().
+      call.process.parent_death_signal = call.integer(1);
+      return call.integer(1) == SIGKILL ? call.tracee.execute(SYS_prctl, {PR_SET_PDEATHSIG, 0})
+                                        : kNative;
     case PR_SET_TSC:
     case PR_SET_SECCOMP:
     case PR_SET_CHILD_SUBREAPER:
@@ -69,6 +76,25 @@ Result sys_prctl(Call& call) {
     default:
       return kNative;
   }
+}
+
+// The kernel keeps System V semaphores but must not block, so a call that has to wait polls.
+Result operate_semaphores(Call& call, std::optional<Duration> timeout) {
+  const auto count = static_cast<unsigned>(call[2]);
+  if (count * sizeof(sembuf) > kPageBytes) return -E2BIG;
+  bool waits = false;
+  for (Address at = 0; at < count * sizeof(sembuf); at += sizeof(sembuf)) {
+    auto operation = call.tracee.get<sembuf>(call[1] + at);
+    waits |= operation.sem_op <= 0 && (operation.sem_flg & IPC_NOWAIT) == 0;
+    operation.sem_flg |= IPC_NOWAIT;
+    call.tracee.put(kScratchAddress + at, operation);
+  }
+  const Result result = call.tracee.execute(SYS_semop, {call[0], kScratchAddress, count});
+  if (result == -EINVAL && call.wait.deadline) return -EIDRM;
+  if (result != -EAGAIN || !waits) return result;
+  std::optional<Duration>& end = call.wait.retry_until;
+  if (timeout && !end) end = call.system.monotonic() + *timeout;
+  return end && call.system.monotonic() >= *end ? -EAGAIN : call.retry_later();
 }
 
 // Priorities and memory barriers mean nothing while one thread runs at a time.
@@ -83,6 +109,8 @@ constexpr CallSpec kMachineCalls[] = {
     {SYS_getrusage, sys_getrusage},
     {SYS_prctl, sys_prctl},
     {SYS_sched_getaffinity, sys_sched_getaffinity},
+    {SYS_semop, [](Call& call) { return operate_semaphores(call, std::nullopt); }},
+    {SYS_semtimedop, [](Call& call) { return operate_semaphores(call, call.timeout_at(call[3])); }},
     {SYS_sysinfo, sys_sysinfo},
     {SYS_times, sys_times},
     {SYS_ioprio_get, succeed},
@@ -116,6 +144,8 @@ constexpr CallSpec kMachineCalls[] = {
     {SYS_munlock, nullptr},
     {SYS_munlockall, nullptr},
     {SYS_munmap, nullptr},
+    {SYS_semctl, nullptr},
+    {SYS_semget, nullptr},
     {SYS_shmat, nullptr},
     {SYS_shmctl, nullptr},
     {SYS_shmdt, nullptr},

@@ -21,8 +21,7 @@ std::uint32_t poll_descriptor(Call& call, int descriptor) {
   if (!file)
     return call.is_open(descriptor) ? POLLIN | POLLOUT | POLLRDNORM | POLLWRNORM : POLLNVAL;
   call.wait.files.push_back(file);
-  const std::uint32_t events = file->poll(call.thread);
-  return events | (events & POLLIN ? POLLRDNORM : 0U) | (events & POLLOUT ? POLLWRNORM : 0U);
+  return with_aliases(file->poll(call.thread));
 }
 
 Result poll_descriptors(Call& call, std::optional<Duration> timeout) {
@@ -85,7 +84,8 @@ Result select_with_timeout(Call& call, std::int64_t unit_ns) {
   const Duration timeout = duration_of(
       {limit.tv_sec + limit.tv_nsec / per_second, limit.tv_nsec % per_second * unit_ns});
   const Result result = select_descriptors(call, timeout);
-  if (result == kBlock || !call.wait.deadline) return result;
+  if (!call.wait.deadline) return result;
+  // A blocked call also stores the time, because a signal may end it.
   const timespec left = timespec_of(*call.wait.deadline - call.system.monotonic());
   call.tracee.put(call[4], timespec{left.tv_sec, left.tv_nsec / unit_ns});
   return result;
@@ -104,7 +104,8 @@ Result sys_epoll_ctl(Call& call) {
   if (file == epoll || operation < EPOLL_CTL_ADD || operation > EPOLL_CTL_MOD) return -EINVAL;
   epoll_event event{};
   if (operation != EPOLL_CTL_DEL) event = call.tracee.get<epoll_event>(call[3]);
-  return epoll->control(operation, call.integer(2), *file, {event.events, event.data.u64});
+  return epoll->control(call.thread, operation, call.integer(2), *file,
+                        {event.events, event.data.u64});
 }
 
 Result wait_for_events(Call& call, std::optional<Duration> timeout, Address signal_mask) {
@@ -128,7 +129,11 @@ constexpr CallSpec kPollCalls[] = {
        return call.integer(0) <= 0 ? -EINVAL : call.open(std::make_shared<Epoll>(call.system), 0);
      }},
     {SYS_epoll_create1,
-     [](Call& call) { return call.open(std::make_shared<Epoll>(call.system), call[0]); }},
+     [](Call& call) {
+       return call.integer(0) & ~EPOLL_CLOEXEC
+                  ? -EINVAL
+                  : call.open(std::make_shared<Epoll>(call.system), call[0]);
+     }},
     {SYS_epoll_ctl, sys_epoll_ctl},
     {SYS_epoll_pwait,
      [](Call& call) {

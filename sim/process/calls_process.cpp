@@ -72,6 +72,7 @@ Result sys_exit(Call& call) {
     call.tracee.reap();
     system.remove_thread(call.thread);
   }
+  system.wake_robust_futexes();
   if (joined != 0) system.wake_futex(nullptr, joined, 1);
   return kGone;
 }

@@ -27,9 +27,14 @@ Result signal_processes(Call& call, const std::vector<Process*>& receivers, int 
     }
     return kNative;
   }
-  const bool kills_itself = std::ranges::count(receivers, &call.process) != 0;
-  for (Process* receiver : receivers) call.system.kill(*receiver);
-  return kills_itself ? kGone : 0;
+  // A victim may take its children with it, including the caller.
+  const pid_t caller = call.process.id;
+  std::vector<pid_t> victims;
+  for (const Process* receiver : receivers) victims.push_back(receiver->id);
+  for (const pid_t id : victims) {
+    if (Process* victim = call.system.find_process(id)) call.system.kill(*victim);
+  }
+  return call.system.find_process(caller) == nullptr ? kGone : 0;
 }
 
 Result sys_kill(Call& call) {

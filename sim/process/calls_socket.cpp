@@ -1,5 +1,6 @@
 // Handles the system calls that create, name, connect and configure sockets.
 
+#include <linux/netlink.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <sys/un.h>
@@ -7,6 +8,7 @@
 #include <algorithm>
 #include <cstring>
 
+#include "sim/process/interfaces.hpp"
 #include "sim/process/socket.hpp"
 
 namespace ordeal::sim::process {
@@ -54,11 +56,6 @@ constexpr OptionSpec kSocketOptions[] = {
     {IPPROTO_TCP, TCP_USER_TIMEOUT},
 };
 
-template <class T>
-std::string bytes_of(const T& value) {
-  return {reinterpret_cast<const char*>(&value), sizeof value};
-}
-
 std::shared_ptr<Socket> socket_argument(const Call& call) {
   return call.file_as<Socket>(call.integer(0), ENOTSOCK);
 }
@@ -88,7 +85,11 @@ std::string unix_path(const std::string& name) {
 Result sys_socket(Call& call) {
   const int kind = call.integer(1) & kSocketKindMask;
   const int protocol = call.integer(2);
-  if (call.integer(0) == AF_UNIX) return call.open(make_unix_socket(call.system, kind), call[1]);
+  if (call.integer(1) & ~(kSocketKindMask | SOCK_CLOEXEC | SOCK_NONBLOCK)) return -EINVAL;
+  if (call.integer(0) == AF_UNIX)
+    return call.open(make_unix_socket(call.system, kind, call.process.id), call[1]);
+  if (call.integer(0) == AF_NETLINK && protocol == NETLINK_ROUTE)
+    return call.open(make_netlink_socket(call.system, kind), call[1]);
   if (call.integer(0) != AF_INET) return -EAFNOSUPPORT;
   if (kind == SOCK_STREAM && (protocol == 0 || protocol == IPPROTO_TCP)) {
     return call.open(make_tcp_socket(call.system), call[1]);
@@ -101,8 +102,9 @@ Result sys_socket(Call& call) {
 
 Result sys_socketpair(Call& call) {
   if (call.integer(0) != AF_UNIX) return -EOPNOTSUPP;
-  return call.open_pair(make_socket_pair(call.system, call.integer(1) & kSocketKindMask), call[1],
-                        call[3]);
+  return call.open_pair(
+      make_socket_pair(call.system, call.integer(1) & kSocketKindMask, call.process.id), call[1],
+      call[3]);
 }
 
 // The path of a Unix socket is a real socket file, so that stat(), chmod() and unlink() work on it.
@@ -176,6 +178,9 @@ Result sys_setsockopt(Call& call) {
         duration_of({time.tv_sec, time.tv_usec * 1000});
   } else if (is(SO_SNDBUF) || is(SO_RCVBUF)) {  // Linux doubles the value.
     value = bytes_of(2 * std::clamp(call.tracee.get<int>(call[3]), 2304, kBufferBytesMax));
+  } else if (is(SO_KEEPALIVE) || is(SO_REUSEADDR) ||
+             (spec.level == IPPROTO_TCP && spec.name == TCP_NODELAY)) {
+    value = bytes_of(int{call.tracee.get<int>(call[3]) != 0});
   } else if (spec.level == IPPROTO_TCP && spec.name >= TCP_KEEPIDLE && spec.name <= TCP_KEEPCNT) {
     if (call.tracee.get<int>(call[3]) < 1) return -EINVAL;
   }
@@ -195,7 +200,7 @@ std::string option_value(const Call& call, Socket& socket) {
     case SO_ERROR:
       return bytes_of(socket.take_error());
     case SO_PEERCRED:
-      return bytes_of(ucred{0, kNobody, kNobody});
+      return bytes_of(ucred{socket.peer_owner, kNobody, kNobody});
     case SO_PROTOCOL:
       return bytes_of(socket.family == AF_INET ? inet_protocol : 0);
     case SO_TYPE:

@@ -14,7 +14,9 @@ namespace {
 
 constexpr int kRealTimer = -1;  // The key of ITIMER_REAL in Process::timers.
 
+// Throws CallError for an unknown clock.
 bool is_wall_clock(int clock) {
+  if (clock > CLOCK_TAI) throw CallError{EINVAL};
   return clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE ||
          clock == CLOCK_REALTIME_ALARM || clock == CLOCK_TAI;
 }
@@ -25,7 +27,6 @@ bool counts_processor_time(int clock) {
 
 Duration read_clock(const Call& call, int clock) {
   constexpr int kPerThread = 4;  // A bit of the negative ids from pthread_getcpuclockid(3).
-  if (clock > CLOCK_TAI) throw CallError{EINVAL};
   if (clock == CLOCK_THREAD_CPUTIME_ID) return call.thread.processor_time;
   if (clock < 0 && (clock & kPerThread) != 0) {
     const Thread* thread = call.system.find_thread(~(clock >> 3));
@@ -70,8 +71,9 @@ Result sleep_for(Call& call, Address span, Address remaining) {
 Result sys_clock_nanosleep(Call& call) {
   const int clock = call.integer(0);
   if (counts_processor_time(clock)) return call.refuse("sleeping on a processor clock", ENOTSUP);
+  const bool is_wall = is_wall_clock(clock);
   if ((call[1] & TIMER_ABSTIME) == 0) return sleep_for(call, call[2], call[3]);
-  return call.block_until(duration_of(call.tracee.get<timespec>(call[2])), is_wall_clock(clock), 0);
+  return call.block_until(duration_of(call.tracee.get<timespec>(call[2])), is_wall, 0);
 }
 
 // A thread that yields in a loop is waiting for something, so time must pass.
@@ -84,17 +86,39 @@ Result sys_sched_yield(Call& call) {
 
 // Timers
 
-std::shared_ptr<IntervalTimer> signal_timer(Call& call, int clock, int signal) {
-  return std::make_shared<IntervalTimer>(
-      call.system, is_wall_clock(clock),
-      [&system = call.system, &process = call.process, signal](std::uint64_t) {
-        if (signal != 0) system.raise(process, signal);
-      });
+// Sends the signal of a timer from timer_create(2). While it is pending, expiries count as
+// overruns.
+void signal_expiry(System& system, Process& process, int id, const sigevent& event,
+                   std::uint64_t periods) {
+  const bool is_for_thread = event.sigev_notify == SIGEV_THREAD_ID;
+  Thread* thread = system.find_thread(is_for_thread ? event._sigev_un._tid : process.id);
+  if (event.sigev_notify == SIGEV_NONE || thread == nullptr) return;
+  const int signal = event.sigev_signo;
+  std::uint64_t& overruns = process.timers.at(id)->overruns;
+  if (thread->tracee.has_timer_signal(id)) {
+    overruns += periods;
+    return;
+  }
+  overruns = periods - 1;
+  siginfo_t details{};
+  details.si_signo = signal;
+  details.si_code = SI_TIMER;
+  details.si_timerid = id;
+  details.si_overrun = static_cast<int>(overruns);
+  details.si_value = event.sigev_value;
+  is_for_thread
+      ? ::syscall(SYS_rt_tgsigqueueinfo, process.host_id, thread->tracee.id(), signal, &details)
+      : ::syscall(SYS_rt_sigqueueinfo, process.host_id, signal, &details);
+  system.notice_signal(process, is_for_thread ? thread : nullptr);
 }
 
 IntervalTimer& real_timer(Call& call) {
   std::shared_ptr<IntervalTimer>& timer = call.process.timers[kRealTimer];
-  if (!timer) timer = signal_timer(call, CLOCK_MONOTONIC, SIGALRM);
+  if (timer) return *timer;
+  timer = std::make_shared<IntervalTimer>(
+      call.system, false, [&system = call.system, &process = call.process](std::uint64_t) {
+        system.raise(process, SIGALRM);
+      });
   return *timer;
 }
 
@@ -117,21 +141,21 @@ Result access_real_timer(Call& call, Address setting, Address old) {
 }
 
 Result sys_timer_create(Call& call) {
+  const int id = call.process.timers.empty() ? 0 : call.process.timers.rbegin()->first + 1;
   sigevent event{};
   event.sigev_signo = SIGALRM;
+  event.sigev_value.sival_int = id;
   if (call[1] != 0) event = call.tracee.get<sigevent>(call[1]);
   if (counts_processor_time(call.integer(0)))
     return call.refuse("timers of processor time", EINVAL);
-  if (event.sigev_notify != SIGEV_SIGNAL && event.sigev_notify != SIGEV_NONE) {
-    return call.refuse("timer_create for a single thread", EINVAL);
-  }
-  if (event.sigev_value.sival_ptr != nullptr) {
-    call.system.report_unsupported("the value of a timer's signal (not delivered)");
-  }
-  const int id = call.process.timers.empty() ? 0 : call.process.timers.rbegin()->first + 1;
-  const int signal = event.sigev_notify == SIGEV_NONE ? 0 : event.sigev_signo;
+  if (event.sigev_notify != SIGEV_NONE && (event.sigev_signo < 1 || event.sigev_signo > 64))
+    return -EINVAL;
   call.tracee.put(call[2], id);
-  call.process.timers[id] = signal_timer(call, call.integer(0), signal);
+  call.process.timers[id] = std::make_shared<IntervalTimer>(
+      call.system, is_wall_clock(call.integer(0)),
+      [&system = call.system, &process = call.process, id, event](std::uint64_t periods) {
+        signal_expiry(system, process, id, event, periods);
+      });
   return 0;
 }
 
@@ -186,7 +210,7 @@ Result futex_wait(Call& call, std::uint32_t bits, bool is_absolute) {
     wait.is_futex_shared = (call[1] & FUTEX_PRIVATE_FLAG) == 0;
     wait.futex_bits = bits;
     wait.futex_order = call.system.next_sequence_number();
-    wait.is_restartable = true;
+    wait.is_restartable = call[3] == 0;
   }
   if (!is_absolute && wait.deadline) return call.block(Duration::zero(), -ETIMEDOUT);
   const std::optional<Duration> timeout = call.timeout_at(call[3]);
@@ -243,6 +267,8 @@ constexpr CallSpec kTimeCalls[] = {
     {SYS_time, sys_time},
     {SYS_timer_create, sys_timer_create},
     {SYS_timer_delete, sys_timer_delete},
+    {SYS_timer_getoverrun,
+     [](Call& call) { return static_cast<Result>(created_timer(call).overruns); }},
     {SYS_timer_gettime, [](Call& call) { return get_timer(call, created_timer(call)); }},
     {SYS_timer_settime, [](Call& call) { return set_timer(call, created_timer(call)); }},
     {SYS_timerfd_create, sys_timerfd_create},

@@ -3,12 +3,12 @@
 #include <sys/socket.h>
 #include <sys/uio.h>
 
-#include <climits>
 #include <csignal>
 #include <numeric>
 
 #include "sim/process/call.hpp"
 #include "sim/process/disk_file.hpp"
+#include "sim/process/passed_files.hpp"
 #include "sim/process/socket.hpp"
 #include "sim/process/special_files.hpp"
 
@@ -27,14 +27,7 @@ constexpr int kKnownMessageFlags = MSG_PEEK | MSG_DONTWAIT | MSG_WAITALL | MSG_T
 
 Pieces one_piece(const Call& call) { return {{reinterpret_cast<void*>(call[1]), call[2]}}; }
 
-Pieces read_pieces(const Call& call, Address address, std::uint64_t count) {
-  if (count > IOV_MAX) throw CallError{EINVAL};
-  Pieces pieces(count);
-  call.tracee.read(address, pieces.data(), count * sizeof(iovec));
-  return pieces;
-}
-
-Pieces many_pieces(const Call& call) { return read_pieces(call, call[1], call[2]); }
+Pieces many_pieces(const Call& call) { return call.pieces_at(call[1], call[2]); }
 
 std::size_t total_size(const Pieces& pieces) {
   return std::accumulate(pieces.begin(), pieces.end(), std::size_t{0},
@@ -61,21 +54,24 @@ Result or_transferred(const Call& call, Result result) {
   return has_progress ? static_cast<Result>(call.wait.transferred) : result;
 }
 
-// Returns the full length of a message, even if it was truncated.
-Result receive(Call& call, const std::shared_ptr<File>& file, const Pieces& pieces, int flags) {
+// Returns the full length of a message, even if it was truncated. Stores passed descriptors in
+// `files`.
+Result receive(Call& call, const std::shared_ptr<File>& file, const Pieces& pieces, int flags,
+               PassedFiles& files) {
   const std::size_t size = total_size(pieces);
   const bool fills = (flags & (MSG_WAITALL | MSG_PEEK)) == MSG_WAITALL;
   std::size_t& transferred = call.wait.transferred;
   while (true) {
     std::string bytes;
     const Result count = file->read(bytes, size - transferred, (flags & MSG_PEEK) != 0);
+    files = file->take_passed_files();
     if (count == -EAGAIN && (flags & MSG_DONTWAIT) == 0) {
       return or_transferred(call, call.block_on(file, file->receive_timeout));
     }
     if (count <= 0) return or_transferred(call, count);
     call.tracee.scatter(pieces, transferred, bytes);
     transferred += static_cast<std::size_t>(count);
-    if (!fills || transferred >= size) return static_cast<Result>(transferred);
+    if (!fills || transferred >= size || !files.empty()) return static_cast<Result>(transferred);
   }
 }
 
@@ -87,12 +83,20 @@ Result read_file(Call& call, Pieces (*get_pieces)(const Call&)) {
   }
   const Pieces pieces = get_pieces(call);
   const auto size = static_cast<Result>(total_size(pieces));
-  return size == 0 ? 0 : std::min(receive(call, file, pieces, 0), size);
+  PassedFiles discarded;
+  return size == 0 ? 0 : std::min(receive(call, file, pieces, 0, discarded), size);
+}
+
+void raise_sigpipe(Call& call, const File& file) {
+  const auto* socket = dynamic_cast<const Socket*>(&file);
+  if (socket != nullptr && socket->kind != SOCK_STREAM) return;
+  ::syscall(SYS_tgkill, call.process.host_id, call.tracee.id(), SIGPIPE);
+  call.system.notice_signal(call.process, &call.thread);
 }
 
 // Writes all of `pieces` unless the call must not block. `to` is the address of a datagram.
 Result transmit(Call& call, const std::shared_ptr<File>& file, const Pieces& pieces, int flags,
-                const SocketName* to = nullptr) {
+                const SocketName* to = nullptr, const PassedFiles& files = {}) {
   const std::size_t size = total_size(pieces);
   std::size_t& transferred = call.wait.transferred;
   // A fault that is triggered by a send must take effect before the thread goes on.
@@ -102,15 +106,15 @@ Result transmit(Call& call, const std::shared_ptr<File>& file, const Pieces& pie
   }
   do {
     const std::string bytes = call.tracee.gather(pieces, transferred, kChunkBytes);
-    const Result count =
-        to != nullptr ? static_cast<Socket&>(*file).send_to(bytes, *to) : file->write(bytes);
+    const Result count = !files.empty() && transferred == 0
+                             ? static_cast<Socket&>(*file).send_files(bytes, files)
+                         : to != nullptr ? static_cast<Socket&>(*file).send_to(bytes, *to)
+                                         : file->write(bytes);
     if (count == -EAGAIN && (flags & MSG_DONTWAIT) == 0) {
       return or_transferred(call, call.block_on(file, file->send_timeout));
     }
-    if (count == -EPIPE && transferred == 0 && (flags & MSG_NOSIGNAL) == 0) {
-      ::syscall(SYS_tgkill, call.process.host_id, call.tracee.id(), SIGPIPE);
-      call.thread.may_have_signals = true;
-    }
+    if (count == -EPIPE && transferred == 0 && (flags & MSG_NOSIGNAL) == 0)
+      raise_sigpipe(call, *file);
     if (count < 0) return or_transferred(call, count);
     transferred += static_cast<std::size_t>(count);
   } while (transferred < size);
@@ -161,6 +165,7 @@ Result sys_sendfile(Call& call) {
       read_range(source, begin, static_cast<off_t>(std::min<std::size_t>(call[3], kChunkBytes)));
   const Result count = bytes.empty() ? 0 : target->write(bytes);
   if (count == -EAGAIN) return call.block_on(target, target->send_timeout);
+  if (count == -EPIPE) raise_sigpipe(call, *target);
   if (count > 0 && call[2] != 0) call.tracee.put(call[2], begin + count);
   if (count > 0 && call[2] == 0) ::lseek(source.number(), begin + count, SEEK_SET);
   return count;
@@ -173,7 +178,8 @@ Result receive_message(Call& call, const Pieces& pieces, msghdr& header, int fla
   const std::shared_ptr<Socket> socket = socket_in_use(call, flags);
   const std::string sender = socket->sender_name();
   if (socket->kind != SOCK_STREAM) flags &= ~MSG_WAITALL;
-  const Result count = receive(call, socket, pieces, flags);
+  PassedFiles files;
+  const Result count = receive(call, socket, pieces, flags, files);
   if (count < 0) return count;
   if (header.msg_name != nullptr) {
     call.tracee.write(reinterpret_cast<Address>(header.msg_name),
@@ -181,8 +187,8 @@ Result receive_message(Call& call, const Pieces& pieces, msghdr& header, int fla
   }
   const auto size = static_cast<Result>(total_size(pieces));
   header.msg_namelen = static_cast<socklen_t>(sender.size());
-  header.msg_controllen = 0;
   header.msg_flags = count > size ? MSG_TRUNC : 0;
+  deliver_passed_files(call, files, header, (flags & MSG_CMSG_CLOEXEC) != 0);
   return (flags & MSG_TRUNC) != 0 ? count : std::min(count, size);
 }
 
@@ -196,7 +202,7 @@ Result sys_recvfrom(Call& call) {
 }
 
 Pieces pieces_of(const Call& call, const msghdr& header) {
-  return read_pieces(call, reinterpret_cast<Address>(header.msg_iov), header.msg_iovlen);
+  return call.pieces_at(reinterpret_cast<Address>(header.msg_iov), header.msg_iovlen);
 }
 
 Result receive_into_header(Call& call, Address address, int flags) {
@@ -207,31 +213,38 @@ Result receive_into_header(Call& call, Address address, int flags) {
 }
 
 Result send_to_address(Call& call, const Pieces& pieces, int flags, Address name,
-                       std::uint64_t size) {
+                       std::uint64_t size, const PassedFiles& files = {}) {
   const std::shared_ptr<Socket> socket = socket_in_use(call, flags);
-  if (name == 0) return transmit(call, socket, pieces, flags);
+  if (name == 0 || size == 0) return transmit(call, socket, pieces, flags, nullptr, files);
   const SocketName to = read_socket_name(call, *socket, name, size);
-  return transmit(call, socket, pieces, flags, &to);
+  return transmit(call, socket, pieces, flags, &to, files);
 }
 
 Result send_from_header(Call& call, Address address, int flags) {
   const auto header = call.tracee.get<msghdr>(address);
-  if (header.msg_controllen != 0) return call.refuse("control messages in sendmsg", EOPNOTSUPP);
   return send_to_address(call, pieces_of(call, header), flags,
-                         reinterpret_cast<Address>(header.msg_name), header.msg_namelen);
+                         reinterpret_cast<Address>(header.msg_name), header.msg_namelen,
+                         read_passed_files(call, header));
 }
 
-// Implements sendmmsg(2) and recvmmsg(2). Only the first message may block.
+// Implements sendmmsg(2) and recvmmsg(2). Wait::result counts the messages done.
 Result transfer_messages(Call& call, Result (*transfer)(Call&, Address, int)) {
-  Result done = 0;
+  const int later_flags = (call[3] & MSG_WAITFORONE) != 0 ? MSG_DONTWAIT : 0;
+  Result done = call.wait.result.value_or(0);
   for (; done < call.integer(2); ++done) {
     const Address address = call[1] + static_cast<Address>(done) * sizeof(mmsghdr);
-    const Result count = transfer(call, address, call.integer(3) | (done > 0 ? MSG_DONTWAIT : 0));
-    if (count < 0) return done > 0 ? done : count;
+    const Result count = transfer(call, address, call.integer(3) | (done > 0 ? later_flags : 0));
+    if (count < 0) return done > 0 && count != kBlock ? done : count;
     call.tracee.put(address + offsetof(mmsghdr, msg_len), static_cast<unsigned>(count));
     call.wait.transferred = 0;
+    call.wait.result = done + 1;
   }
   return done;
+}
+
+Result sys_recvmmsg(Call& call) {
+  if (call[4] != 0) call.system.report_unsupported("the timeout of recvmmsg (ignored)");
+  return transfer_messages(call, receive_into_header);
 }
 
 constexpr CallSpec kTransferCalls[] = {
@@ -247,7 +260,7 @@ constexpr CallSpec kTransferCalls[] = {
     {SYS_read, [](Call& call) { return read_file(call, one_piece); }},
     {SYS_readv, [](Call& call) { return read_file(call, many_pieces); }},
     {SYS_recvfrom, sys_recvfrom},
-    {SYS_recvmmsg, [](Call& call) { return transfer_messages(call, receive_into_header); }},
+    {SYS_recvmmsg, sys_recvmmsg},
     {SYS_recvmsg, [](Call& call) { return receive_into_header(call, call[1], call.integer(2)); }},
     {SYS_sendfile, sys_sendfile},
     {SYS_sendmmsg, [](Call& call) { return transfer_messages(call, send_from_header); }},

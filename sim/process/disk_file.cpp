@@ -29,12 +29,10 @@ Result DiskFile::truncate(off_t new_size) {
 }
 
 // Other threads keep running during the sync, so it has a fiber of its own.
-Result sync_to_disk(Call& call, std::optional<ino_t> inode, const std::string& name) {
-  call.wait.is_interruptible = false;
-  if (std::exchange(call.wait.has_started, true)) return call.wait.result.value_or(kBlock);
-  System& system = call.system;
+void start_sync(System& system, std::optional<ino_t> inode, const std::string& name,
+                std::function<void(bool)> on_end) {
   const std::uint64_t covered = system.journal().last_change();
-  system.node().spawn("fsync", [&system, id = call.thread.id, inode, covered, name] {
+  system.node().spawn("fsync", [&system, inode, covered, name, on_end = std::move(on_end)] {
     system.node().reached(kBeforeSync);
     const bool is_durable = system.node().disk().try_sync(name);
     if (is_durable) {
@@ -43,11 +41,20 @@ Result sync_to_disk(Call& call, std::optional<ino_t> inode, const std::string& n
     } else if (inode) {
       system.journal().roll_back(*inode);
     }
-    if (Thread* thread = system.find_thread(id)) {
-      thread->wait.result = is_durable ? 0 : -EIO;
-      system.wake(*thread);
-    }
+    on_end(is_durable);
   });
+}
+
+Result sync_to_disk(Call& call, std::optional<ino_t> inode, const std::string& name) {
+  call.wait.is_interruptible = false;
+  if (std::exchange(call.wait.has_started, true)) return call.wait.result.value_or(kBlock);
+  start_sync(call.system, inode, name,
+             [&system = call.system, id = call.thread.id](bool is_durable) {
+               if (Thread* thread = system.find_thread(id)) {
+                 thread->wait.result = is_durable ? 0 : -EIO;
+                 system.wake(*thread);
+               }
+             });
   return kBlock;
 }
 

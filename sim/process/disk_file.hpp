@@ -37,6 +37,11 @@ class DiskFile final : public File {
   std::string name_;
 };
 
+/// Starts a sync as sync_to_disk() does, and calls `on_end` with its outcome unless the node
+/// crashes.
+void start_sync(System& system, std::optional<ino_t> inode, const std::string& name,
+                std::function<void(bool is_durable)> on_end);
+
 /// Makes a file or folder durable, or the whole disk if `inode` is empty. Returns kBlock until the
 /// sync has ended, and then 0 or -EIO. `name` selects the faults that apply.
 Result sync_to_disk(Call& call, std::optional<ino_t> inode, const std::string& name);

@@ -19,7 +19,7 @@ Epoll::~Epoll() {
   for (const Interest& interest : interests_) std::erase(interest.file->watchers_, this);
 }
 
-Result Epoll::control(int operation, int descriptor, File& file, Event event) {
+Result Epoll::control(Thread& thread, int operation, int descriptor, File& file, Event event) {
   auto interest = std::ranges::find_if(interests_, [&](const Interest& each) {
     return each.descriptor == descriptor && each.file == &file;
   });
@@ -32,12 +32,19 @@ Result Epoll::control(int operation, int descriptor, File& file, Event event) {
     return 0;
   }
   if (!is_known) {
+    if (is_watched_by(file)) return -ELOOP;
     interest = interests_.insert(interests_.end(), {descriptor, &file, {}});
     file.watchers_.push_back(this);
   }
   interest->event = {event.events | EPOLLERR | EPOLLHUP, event.user_value};
-  enqueue(*interest);
+  if (with_aliases(file.poll(thread)) & interest->event.events) enqueue(*interest);
   return 0;
+}
+
+bool Epoll::is_watched_by(const File& file) const {
+  return std::ranges::any_of(watchers_, [&](const Epoll* watcher) {
+    return watcher == &file || watcher->is_watched_by(file);
+  });
 }
 
 void Epoll::enqueue(Interest& interest) {
@@ -47,7 +54,8 @@ void Epoll::enqueue(Interest& interest) {
 
 void Epoll::on_change(const File& file, std::uint32_t events) {
   for (Interest& interest : interests_) {
-    if (interest.file == &file && (interest.event.events & events) != 0) enqueue(interest);
+    if (interest.file == &file && (interest.event.events & with_aliases(events)) != 0)
+      enqueue(interest);
   }
 }
 
@@ -61,7 +69,7 @@ std::vector<Epoll::Event> Epoll::collect(Thread& thread, std::size_t limit) {
   for (std::size_t left = ready_.size(); left > 0 && events.size() < limit; --left) {
     Interest& interest = *ready_.front();
     ready_.pop_front();
-    const std::uint32_t present = interest.file->poll(thread) & interest.event.events;
+    const std::uint32_t present = with_aliases(interest.file->poll(thread)) & interest.event.events;
     if (present == 0) continue;
     events.push_back({present, interest.event.user_value});
     if (interest.event.events & EPOLLONESHOT) {
@@ -75,7 +83,7 @@ std::vector<Epoll::Event> Epoll::collect(Thread& thread, std::size_t limit) {
 
 std::uint32_t Epoll::poll(Thread& thread) {
   const auto has_event = [&](const Interest* interest) {
-    return (interest->file->poll(thread) & interest->event.events) != 0;
+    return (with_aliases(interest->file->poll(thread)) & interest->event.events) != 0;
   };
   return std::ranges::any_of(ready_, has_event) ? POLLIN : 0;
 }

@@ -19,6 +19,19 @@
 namespace ordeal::sim::process {
 
 class Epoll;
+class File;
+
+/// A descriptor in transit over a Unix socket.
+struct PassedFile {
+  std::shared_ptr<Descriptor> real;  ///< The tracer's descriptor for the open file description.
+  std::shared_ptr<File> file;        ///< Null if only the kernel knows it.
+};
+using PassedFiles = std::vector<PassedFile>;
+
+/// Adds POLLRDNORM and POLLWRNORM to `events` if they hold POLLIN and POLLOUT.
+constexpr std::uint32_t with_aliases(std::uint32_t events) {
+  return events | (events & POLLIN ? POLLRDNORM : 0U) | (events & POLLOUT ? POLLWRNORM : 0U);
+}
 
 /// An open file description. It is closed when the last pointer to it is destroyed. No method
 /// blocks: -EAGAIN means that the caller may wait for changed() and try again.
@@ -38,6 +51,8 @@ class File {
   }
   /// Returns the number of bytes accepted, or a negative error number.
   virtual Result write(std::string_view /*bytes*/) { return -EINVAL; }
+  /// Returns the descriptors that arrived with the last read(), and forgets them.
+  virtual PassedFiles take_passed_files() { return {}; }
   /// Returns the result of the FIONREAD request.
   virtual std::size_t readable_bytes() const { return 0; }
   /// Returns the type bits of stat(2), or 0 if the descriptor is real and the kernel knows best.
@@ -75,7 +90,7 @@ class Epoll final : public File {
   ~Epoll() override;
 
   /// Implements epoll_ctl(2) for `file`, which is open as `descriptor`.
-  Result control(int operation, int descriptor, File& file, Event event);
+  Result control(Thread& thread, int operation, int descriptor, File& file, Event event);
   /// Removes and returns up to `limit` events.
   std::vector<Event> collect(Thread& thread, std::size_t limit);
   std::uint32_t poll(Thread& thread) override;
@@ -92,6 +107,7 @@ class Epoll final : public File {
   };
 
   void enqueue(Interest& interest);
+  bool is_watched_by(const File& file) const;
 
   std::list<Interest> interests_;
   std::deque<Interest*> ready_;

@@ -108,7 +108,7 @@ class Host {
   bool is_listening(std::uint16_t port) const;
 
   /// Describes each system call, flag or option that a program used and that is not simulated, e.g.
-  /// "system call io_setup (refused)". These may affect the verdict.
+  /// "system call inotify_init (refused)". These may affect the verdict.
   const std::set<std::string>& unsupported() const;
 
  private:

@@ -3,6 +3,7 @@
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 
+#include <algorithm>
 #include <cstring>
 
 #include "sim/net/transport.hpp"
@@ -97,7 +98,10 @@ class TcpSocket final : public InetSocket {
 
   Result bind(const SocketName& name) override {
     if (const Result error = set_local_address(name)) return error;
-    if (!transport().is_listening(port_, interfaces())) return 0;
+    if (!transport().is_listening(port_, interfaces()) && !is_port_reserved()) {
+      system().bound_sockets.push_back(weak_from_this());
+      return 0;
+    }
     if (option(SOL_SOCKET, SO_REUSEPORT, 0) != 0) {
       system().report_unsupported("several listeners on one port with SO_REUSEPORT (refused)");
     }
@@ -112,6 +116,7 @@ class TcpSocket final : public InetSocket {
     if (!listener_) return -EADDRINUSE;
     listener_->backlog = std::min<std::size_t>(static_cast<unsigned>(backlog), SOMAXCONN);
     listener_->on_change = [this] { changed(POLLIN); };
+    apply_options();
     return 0;
   }
 
@@ -136,7 +141,7 @@ class TcpSocket final : public InetSocket {
     SocketAddress peer;
     if (const Result error = parse_peer(name, peer)) return error;
     ensure_port();
-    attach(transport().connect(peer, port_));
+    attach(transport().connect(peer, port_, connection_options()));
     return -EINPROGRESS;
   }
 
@@ -162,9 +167,8 @@ class TcpSocket final : public InetSocket {
     const bool is_closed = is(Connection::State::closed);
     const bool input_ended = is_closed || is_read_shut_ || connection_->has_peer_closed();
     const bool output_ended = is_closed || connection_->is_shut_down();
-    const bool has_space = 2 * connection_->writable() >= connection_->unacknowledged();
     return (input_ended ? POLLIN | POLLRDHUP : 0U) | (readable_bytes() > 0 ? POLLIN : 0U) |
-           (output_ended || has_space ? POLLOUT : 0U) |
+           (output_ended || !connection_->is_congested() ? POLLOUT : 0U) |
            (input_ended && output_ended ? POLLHUP : 0U) |
            (connection_->error() != StreamError::none ? POLLERR : 0U);
   }
@@ -198,9 +202,17 @@ class TcpSocket final : public InetSocket {
   }
   int take_error() override { return connection_ ? error_number(connection_->take_error()) : 0; }
   bool is_listening() const override { return listener_ != nullptr; }
+  std::size_t unsent_bytes() const override {
+    return connection_ ? connection_->unacknowledged() : 0;
+  }
 
   void apply_options() override {
-    if (!connection_) return;
+    if (connection_) connection_->set_options(connection_options());
+    if (listener_) listener_->options = connection_options();
+  }
+
+ private:
+  ConnectionOptions connection_options() const {
     using std::chrono::seconds;
     ConnectionOptions tuned;
     tuned.keep_alive = option(SOL_SOCKET, SO_KEEPALIVE, 0) != 0;
@@ -209,10 +221,26 @@ class TcpSocket final : public InetSocket {
     tuned.keep_alive_probes = option(IPPROTO_TCP, TCP_KEEPCNT, 9);
     tuned.user_timeout = std::chrono::milliseconds(option(IPPROTO_TCP, TCP_USER_TIMEOUT, 0));
     tuned.send_buffer_bytes = static_cast<std::size_t>(option(SOL_SOCKET, SO_SNDBUF, 256 * 1024));
-    connection_->set_options(tuned);
+    tuned.receive_buffer_bytes =
+        static_cast<std::size_t>(option(SOL_SOCKET, SO_RCVBUF, 256 * 1024));
+    return tuned;
   }
 
- private:
+  // Returns true if another socket is bound to this one's port, and one of them does not share it.
+  bool is_port_reserved() {
+    std::erase_if(system().bound_sockets, [](const auto& weak) { return weak.expired(); });
+    return std::ranges::any_of(system().bound_sockets, [this](const std::weak_ptr<Socket>& weak) {
+      const auto other = std::static_pointer_cast<TcpSocket>(weak.lock());
+      const auto both_set = [&](int name) {
+        return option(SOL_SOCKET, name, 0) != 0 && other->option(SOL_SOCKET, name, 0) != 0;
+      };
+      const bool overlaps =
+          address_ == other->address_ || address_ == INADDR_ANY || other->address_ == INADDR_ANY;
+      return other->port_ == port_ && overlaps && !both_set(SO_REUSEADDR) &&
+             !both_set(SO_REUSEPORT);
+    });
+  }
+
   bool is(Connection::State state) const { return connection_ && connection_->state() == state; }
 
   void attach(std::shared_ptr<Connection> connection) {
@@ -267,8 +295,9 @@ class UdpSocket final : public InetSocket {
     return 0;
   }
 
-  Result shut_down(bool reading, bool /*writing*/) override {
+  Result shut_down(bool reading, bool writing) override {
     is_read_shut_ |= reading;
+    is_write_shut_ |= writing;
     changed(POLLIN);
     return peer_ ? 0 : -ENOTCONN;
   }
@@ -335,6 +364,7 @@ class UdpSocket final : public InetSocket {
 
   Result send(std::string_view bytes, const SocketAddress& to) {
     if (bytes.size() > kDatagramBytesMax) return -EMSGSIZE;
+    if (is_write_shut_) return -EPIPE;
     if (const int error = take_error()) return -error;
     open();
     transport().send_datagram(port_, to, std::string(bytes));
@@ -344,6 +374,7 @@ class UdpSocket final : public InetSocket {
   std::shared_ptr<DatagramPort> open_port_;
   std::optional<SocketAddress> peer_;
   int error_ = 0;
+  bool is_write_shut_ = false;
   bool is_read_shut_ = false;
 };
 

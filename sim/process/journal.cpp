@@ -29,11 +29,11 @@ off_t end_of_contents(const Descriptor& file, off_t begin) {
   return begin;
 }
 
-// Opens a file for writing even if its mode forbids that.
-Descriptor open_as_owner(const std::string& path, mode_t mode) {
+// Opens a file even if its mode forbids that.
+Descriptor open_as_owner(const std::string& path, mode_t mode, int flags) {
   const bool is_restricted = (mode & 0600) != 0600;
   if (is_restricted) ::chmod(path.c_str(), mode | 0600);
-  Descriptor file(::open(path.c_str(), O_RDWR | O_CLOEXEC));
+  Descriptor file(::open(path.c_str(), flags | O_CLOEXEC));
   if (is_restricted) ::chmod(path.c_str(), mode);
   checked(file.number(), "open a node's file");
   return file;
@@ -55,6 +55,12 @@ std::string read_range(const Descriptor& file, off_t offset, off_t length) {
   return bytes;
 }
 
+Descriptor Journal::Inode::open_for_writing() const {
+  struct stat status {};
+  ::fstat(file.number(), &status);
+  return open_as_owner("/proc/self/fd/" + std::to_string(file.number()), status.st_mode, O_RDWR);
+}
+
 std::shared_ptr<Journal::Inode> Journal::find(const std::string& outside_path) {
   struct stat status {};
   if (::stat(outside_path.c_str(), &status) != 0 || !S_ISREG(status.st_mode) ||
@@ -65,7 +71,7 @@ std::shared_ptr<Journal::Inode> Journal::find(const std::string& outside_path) {
   if (inode) return inode;
   inode = std::make_shared<Inode>();
   inode->number = status.st_ino;
-  inode->file = open_as_owner(outside_path, status.st_mode);
+  inode->file = open_as_owner(outside_path, status.st_mode, O_RDONLY);
   inodes_[status.st_ino] = inode;
   return inode;
 }
@@ -148,6 +154,7 @@ void Journal::roll_back(ino_t inode) {
 
 // Undoes all changes, which yields the bytes that each had written, and then redoes the kept ones.
 void Journal::resolve(Inode& inode, UnsyncedWrites rule) {
+  Descriptor read_only = std::exchange(inode.file, inode.open_for_writing());
   for (Inode::Change& change : std::views::reverse(inode.changes)) {
     std::string written = read_range(inode.file, change.offset, change.length);
     set_size(inode.file, change.old_size);
@@ -155,6 +162,7 @@ void Journal::resolve(Inode& inode, UnsyncedWrites rule) {
   }
   for (const Inode::Change& change : inode.changes) redo(inode, change, rule);
   inode.changes.clear();
+  inode.file = std::move(read_only);
 }
 
 void Journal::redo(const Inode& inode, const Inode::Change& change, UnsyncedWrites rule) {

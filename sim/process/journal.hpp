@@ -39,8 +39,11 @@ class Journal {
       off_t old_size;
       std::string bytes;  ///< The bytes that were overwritten or cut off.
     };
+    /// Returns a descriptor for writing. The file cannot be executed while that is open.
+    Descriptor open_for_writing() const;
+
     ino_t number = 0;
-    Descriptor file;
+    Descriptor file;  ///< Read-only, except during resolve().
     std::deque<Change> changes;
   };
   /// A folder entry as it was before a change, for restoring it.

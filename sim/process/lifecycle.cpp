@@ -81,6 +81,7 @@ void System::prepare_program(Thread& thread) {
   map_clock(thread.tracee);
   for (SignalAction& action : process.actions) action = {action.handler == 1 ? Address{1} : 0};
   process.timers.erase(process.timers.lower_bound(0), process.timers.end());
+  process.async_contexts.clear();
   thread.clear_on_exit = 0;
   forget_closed_files(thread);
   release_vfork_waiter(process);
@@ -132,14 +133,20 @@ void System::remove_process(Process& process) {
   while (!process.files.empty()) process.files.erase(process.files.begin());
   release_vfork_waiter(process);
   if (Process* parent = find_process(process.parent)) notice_signal(*parent);  // SIGCHLD
+  wake_robust_futexes();
   for (Thread& thread : threads_) {
-    // The kernel may have released robust futexes, and signaled children that asked for it.
-    if (thread.wait.is_futex_shared && thread.wait.futex != 0)
-      wake_futex(nullptr, thread.wait.futex, 1);
+    // The kernel has signaled the children that asked for it with PR_SET_PDEATHSIG.
     if (thread.process.parent == process.id) notice_signal(thread.process, &thread);
   }
   report_exit(process, status);
+  const pid_t id = process.id;
   processes_.remove_if([&](const Process& each) { return &each == &process; });
+  // SIGKILL acts even on stopped threads, so a child that gets it must be removed now.
+  for (auto child = processes_.begin(); child != processes_.end();) {
+    const bool dies = child->parent == id && child->parent_death_signal == SIGKILL;
+    if (dies) kill(*child);
+    child = dies ? processes_.begin() : std::next(child);
+  }
 }
 
 void System::report_exit(const Process& process, int wait_status) {
@@ -165,6 +172,7 @@ void System::raise(Process& process, int signal) {
 }
 
 void System::notice_signal(Process& process, const Thread* thread) {
+  if (thread == nullptr) process.prefers_first_thread = true;
   for (Thread& each : threads_) {
     if (&each.process != &process || (thread != nullptr && &each != thread)) continue;
     each.may_have_signals = true;

@@ -41,7 +41,9 @@ class PipeWriter final : public File {
            (channel_->reader == nullptr ? POLLERR : 0U);
   }
   Result read(std::string&, std::size_t, bool) override { return -EBADF; }
-  Result write(std::string_view bytes) override { return channel_->write(bytes, PIPE_BUF); }
+  Result write(std::string_view bytes) override {
+    return bytes.empty() ? 0 : channel_->write(bytes, PIPE_BUF);
+  }
 
  private:
   std::shared_ptr<Channel> channel_;
@@ -51,9 +53,18 @@ class PipeWriter final : public File {
 
 Result Channel::read(std::string& out, std::size_t limit, bool peek) {
   if (!has_input()) return writer == nullptr || reader == nullptr ? 0 : -EAGAIN;
+  // A read from a stream does not go beyond a write that passed descriptors.
+  if (!keeps_boundaries && !attachments.empty())
+    limit = std::min(limit, attachments.front().end - position);
   const std::size_t size = keeps_boundaries ? message_sizes.front() : std::min(limit, bytes.size());
+  const std::size_t end = position + (keeps_boundaries ? 1 : size);
+  if (!attachments.empty() && attachments.front().begin < end) {
+    received = attachments.front().files;
+    if (!peek) attachments.pop_front();
+  }
   out = bytes.substr(0, std::min(size, limit));
   if (!peek) {
+    position = end;
     bytes.erase(0, size);
     if (keeps_boundaries) message_sizes.pop_front();
     if (writer != nullptr) writer->changed(POLLOUT);
@@ -61,12 +72,16 @@ Result Channel::read(std::string& out, std::size_t limit, bool peek) {
   return static_cast<Result>(size);
 }
 
-Result Channel::write(std::string_view added, std::size_t atomic_bytes) {
+Result Channel::write(std::string_view added, std::size_t atomic_bytes, const PassedFiles& files) {
   if (reader == nullptr || writer == nullptr) return -EPIPE;
   if (keeps_boundaries && added.size() > capacity) return -EMSGSIZE;
   const bool is_atomic = keeps_boundaries || added.size() <= atomic_bytes;
   if (space() < (is_atomic ? added.size() : 1)) return -EAGAIN;
   added = added.substr(0, space());
+  const std::size_t begin = position + (keeps_boundaries ? message_sizes.size() : bytes.size());
+  const std::size_t end = begin + (keeps_boundaries ? 1 : added.size());
+  if (end == begin) return 0;
+  if (!files.empty()) attachments.push_back({begin, end, files});
   bytes += added;
   if (keeps_boundaries) message_sizes.push_back(added.size());
   reader->changed(POLLIN);

@@ -2,6 +2,7 @@
 
 #include <sys/syscall.h>
 
+#include <algorithm>
 #include <bit>
 #include <csignal>
 
@@ -73,7 +74,13 @@ void System::run_processor() {
 Thread& System::pick_thread() {
   const std::size_t count = runnable_.size();
   const std::uint64_t index = count == 1 ? 0 : node_.draw_below("thread", count);
-  const auto chosen = runnable_.begin() + static_cast<std::ptrdiff_t>(index);
+  auto chosen = runnable_.begin() + static_cast<std::ptrdiff_t>(index);
+  // Any thread that runs takes a signal to its process, but Linux offers it to the first thread.
+  // Programs such as Python rely on that.
+  if (Process& process = (*chosen)->process; std::exchange(process.prefers_first_thread, false)) {
+    const auto first = std::ranges::find(runnable_, process.id, &Thread::id);
+    if (first != runnable_.end()) chosen = first;
+  }
   Thread& thread = **chosen;
   runnable_.erase(chosen);
   return thread;
@@ -147,8 +154,7 @@ Result System::interrupt(Thread& thread) {
   // Only the kernel can run a handler with a temporary mask and restore the old mask afterwards.
   if (wait.signal_mask != 0) return tracee.execute(SYS_rt_sigsuspend, {wait.signal_mask, 8});
   const auto signal = static_cast<std::size_t>(std::countr_zero(signals) + 1);
-  if (wait.is_restartable && !wait.deadline &&
-      (thread.process.actions[signal].flags & SA_RESTART)) {
+  if (wait.is_restartable && (thread.process.actions[signal].flags & SA_RESTART)) {
     tracee.restart_call();
     return kAnswered;
   }
@@ -161,11 +167,12 @@ bool System::handle_stop(Thread& thread, Tracee::Stop stop) {
   using enum Tracee::Stop::Kind;
   if (stop.kind == system_call) return thread.is_in_call = true;
   if (stop.kind == spin) {
-    node_.kernel().fail(FailureKind::spin,
-                        "thread " + std::to_string(thread.id) + " of " +
-                            thread.process.job->command.arguments.front() + " on " + node_.name() +
-                            " ran for " + std::to_string(TracerThread::spin_limit() / std::chrono::milliseconds(1)) +
-                            " ms without a system call; threads are preempted only at system calls");
+    node_.kernel().fail(
+        FailureKind::spin,
+        "thread " + std::to_string(thread.id) + " of " +
+            thread.process.job->command.arguments.front() + " on " + node_.name() + " ran for " +
+            std::to_string(TracerThread::spin_limit() / std::chrono::milliseconds(1)) +
+            " ms without a system call; threads are preempted only at system calls");
     return false;
   }
   if (stop.kind == exit) {

@@ -34,6 +34,10 @@ class Socket : public File, public std::enable_shared_from_this<Socket> {
   virtual Result send_to(std::string_view bytes, const SocketName& /*name*/) {
     return write(bytes);
   }
+  /// Like write(), and passes `files` to the peer if it accepts any bytes.
+  virtual Result send_files(std::string_view /*bytes*/, const PassedFiles& /*files*/) {
+    return -EINVAL;
+  }
 
   virtual std::string local_name() const = 0;
   /// Empty if the socket is not connected, unless it has been and `even_if_closed` is true.
@@ -43,21 +47,26 @@ class Socket : public File, public std::enable_shared_from_this<Socket> {
   /// Returns the pending error number, or 0, and clears it.
   virtual int take_error() { return 0; }
   virtual bool is_listening() const { return false; }
+  /// Returns the result of the SIOCOUTQ request.
+  virtual std::size_t unsent_bytes() const { return 0; }
   /// Called after `options` has changed.
   virtual void apply_options() {}
 
   /// Returns an integer option, or `default_value` if it has not been set.
   int option(int level, int name, int default_value) const;
 
-  const int family;  ///< AF_INET or AF_UNIX.
+  const int family;  ///< AF_INET, AF_UNIX or AF_NETLINK.
   const int kind;    ///< SOCK_STREAM, SOCK_DGRAM or SOCK_SEQPACKET.
   std::map<std::pair<int, int>, std::string> options;  ///< By level and name.
+  pid_t owner = 0;                                     ///< The process that created a Unix socket.
+  pid_t peer_owner = 0;                                ///< See SO_PEERCRED.
 };
 
 std::shared_ptr<Socket> make_tcp_socket(System& system);
 std::shared_ptr<Socket> make_udp_socket(System& system);
-std::shared_ptr<Socket> make_unix_socket(System& system, int kind);
-std::pair<std::shared_ptr<File>, std::shared_ptr<File>> make_socket_pair(System& system, int kind);
+std::shared_ptr<Socket> make_unix_socket(System& system, int kind, pid_t owner);
+std::pair<std::shared_ptr<File>, std::shared_ptr<File>> make_socket_pair(System& system, int kind,
+                                                                         pid_t owner);
 
 /// Reads the name of a peer for `socket` from the program. Throws CallError if it is too long, or
 /// if it is a path that does not exist.

@@ -67,10 +67,23 @@ itimerspec IntervalTimer::get() const {
 void IntervalTimer::set(const itimerspec& setting, bool is_absolute) {
   const Duration value = duration_of(setting.it_value);
   period_ = duration_of(setting.it_interval);
-  system_.cancel_timer(timer_);
+  stop();
   if (value == Duration::zero()) return;
+  if (is_wall_clock_ && is_absolute) system_.wall_timers.push_back(this);
   const Duration now = is_wall_clock_ ? system_.wall() : system_.monotonic();
   schedule(system_.monotonic() + (is_absolute ? value - now : value));
+}
+
+void IntervalTimer::follow_step(Duration step) {
+  if (!timer_) return;
+  const Duration due = timer_->first - step;
+  system_.cancel_timer(timer_);
+  schedule(due);
+}
+
+void IntervalTimer::stop() {
+  system_.cancel_timer(timer_);
+  std::erase(system_.wall_timers, this);
 }
 
 void IntervalTimer::schedule(Duration due) {

@@ -51,14 +51,19 @@ class IntervalTimer {
       : system_(system), is_wall_clock_(is_wall_clock), action_(std::move(action)) {}
   IntervalTimer(const IntervalTimer&) = delete;
   IntervalTimer& operator=(const IntervalTimer&) = delete;
-  ~IntervalTimer() { system_.cancel_timer(timer_); }
+  ~IntervalTimer() { stop(); }
 
   /// Returns the period and the remaining time, as timer_gettime(2) does.
   itimerspec get() const;
   /// Starts or stops the timer, as timer_settime(2) does.
   void set(const itimerspec& setting, bool is_absolute);
+  /// Moves the deadline after the wall clock has been stepped; see System::wall_timers.
+  void follow_step(Duration step);
+
+  std::uint64_t overruns = 0;  ///< See timer_getoverrun(2).
 
  private:
+  void stop();
   void schedule(Duration due);
 
   System& system_;

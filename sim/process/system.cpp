@@ -1,12 +1,14 @@
 #include "sim/process/system.hpp"
 
 #include <fcntl.h>
+#include <linux/futex.h>
 #include <sys/mman.h>
 
 #include <algorithm>
 #include <filesystem>
 
 #include "sim/process/call.hpp"
+#include "sim/process/special_files.hpp"
 
 namespace ordeal::sim::process {
 namespace {
@@ -39,7 +41,12 @@ System::System(Node& node, const HostOptions& options)
   // A deadline on the wall clock moves when the clock is stepped.
   node.world().watch_clocks([this](const Node& adjusted) {
     if (&adjusted != &node_) return;
+    const std::int64_t offset_before_ns = clock_->wall_offset_ns;
+    update_clock();
+    for (IntervalTimer* timer : wall_timers)
+      timer->follow_step(Duration(clock_->wall_offset_ns - offset_before_ns));
     for (Thread& thread : threads_) wake(thread);
+    if (idle_) idle_->wake_one();
   });
 }
 
@@ -123,6 +130,19 @@ int System::wake_futex(const Process* process, Address address, int count, std::
   return std::min(woken, count);
 }
 
+// The kernel marks the robust futexes of a dying thread, but does not know their waiters.
+void System::wake_robust_futexes() {
+  for (Thread& thread : threads_) {
+    if (!thread.wait.is_futex_shared || thread.wait.futex == 0) continue;
+    try {
+      if (thread.tracee.get<unsigned>(thread.wait.futex) & FUTEX_OWNER_DIED)
+        wake_futex(nullptr, thread.wait.futex, 1);
+    } catch (const BadAddress&) {
+      // The program has unmapped the futex, or is dying too.
+    }
+  }
+}
+
 // Faults
 
 void System::kill_all() {
@@ -161,7 +181,8 @@ void System::flip(const std::string& name, std::uint64_t bit) {
   const auto inode = journal_.find(data_path(sandbox_, name));
   const auto offset = static_cast<off_t>(bit / 8);
   const char flipped = static_cast<char>(read_range(inode->file, offset, 1).at(0) ^ 1 << bit % 8);
-  checked(::pwrite(inode->file.number(), &flipped, 1, offset), "flip a bit of a node's file");
+  checked(::pwrite(inode->open_for_writing().number(), &flipped, 1, offset),
+          "flip a bit of a node's file");
   damaged_files.try_emplace(name);
 }
 

@@ -27,6 +27,7 @@
 
 namespace ordeal::sim::process {
 
+class AsyncContext;
 class File;
 class IntervalTimer;
 class Socket;
@@ -47,6 +48,7 @@ using TimerId = std::pair<Duration, std::uint64_t>;
 struct Wait {
   std::optional<Duration> deadline;  ///< On the monotonic clock.
   std::optional<TimerId> timer;
+  std::optional<Duration> retry_until;  ///< The timeout of a call that uses Call::retry_later().
   std::vector<std::shared_ptr<File>> files;  ///< A change of one of these wakes the thread.
   Address futex = 0;
   bool is_futex_shared = false;
@@ -104,7 +106,11 @@ struct Process {
   std::array<SignalAction, 65> actions = {};  ///< By signal number.
   /// The timers of timer_create(2) by id, and that of setitimer(2) as -1.
   std::map<int, std::shared_ptr<IntervalTimer>> timers = {};
-  pid_t vfork_waiter = 0;  ///< The thread that waits for this process to execute or exit.
+  std::map<Address, std::shared_ptr<AsyncContext>> async_contexts = {};  ///< See io_setup(2).
+  /// A signal has been sent to the process, and its first thread has not run since.
+  bool prefers_first_thread = false;
+  int parent_death_signal = 0;  ///< See PR_SET_PDEATHSIG.
+  pid_t vfork_waiter = 0;       ///< The thread that waits for this process to execute or exit.
   Duration processor_time{};
 };
 
@@ -144,6 +150,8 @@ class System final : ExternalFiles {
   /// Wakes up to `count` threads that wait on the futex at `address` with one of `bits`, and
   /// returns their number. `process` is null for a futex that processes share.
   int wake_futex(const Process* process, Address address, int count, std::uint32_t bits = ~0U);
+  /// Wakes the waiters of the robust futexes whose owner has died.
+  void wake_robust_futexes();
   std::uint64_t next_sequence_number() { return ++sequence_; }
   /// Ends the current thread's turn after its call, and then runs `action`.
   void defer(std::function<void()> action) { deferred_.push_back(std::move(action)); }
@@ -170,6 +178,9 @@ class System final : ExternalFiles {
   std::map<ino_t, Duration> modified;
   /// Unix sockets by their abstract name, or by the device and inode of their path.
   std::map<std::string, std::weak_ptr<Socket>> unix_names;
+  std::vector<std::weak_ptr<Socket>> bound_sockets;  ///< The TCP sockets that have called bind(2).
+  /// The timers whose deadline is a reading of the wall clock, oldest first.
+  std::vector<IntervalTimer*> wall_timers;
   /// For each file with a flipped bit, the number of times it has been opened since.
   std::map<std::string, std::uint64_t> damaged_files;
 

@@ -210,12 +210,24 @@ void Tracee::set_blocked_signals(SignalSet blocked) const {
 
 SignalSet Tracee::pending_signals() const {
   SignalSet pending = 0;
+  for (const siginfo_t& queued : queued_signals()) pending |= signal_bit(queued.si_signo);
+  return pending;
+}
+
+bool Tracee::has_timer_signal(int timer) const {
+  return std::ranges::any_of(queued_signals(), [&](const siginfo_t& queued) {
+    return queued.si_code == SI_TIMER && queued.si_timerid == timer;
+  });
+}
+
+std::vector<siginfo_t> Tracee::queued_signals() const {
+  std::vector<siginfo_t> pending;
   siginfo_t queued[16];
   for (const std::uint32_t queue : {0U, unsigned{PTRACE_PEEKSIGINFO_SHARED}}) {
     __ptrace_peeksiginfo_args range{0, queue, std::size(queued)};
     for (long count = range.nr; count == range.nr; range.off += std::size(queued)) {
       count = ::ptrace(PTRACE_PEEKSIGINFO, id_, &range, queued);
-      for (long i = 0; i < count; ++i) pending |= signal_bit(queued[i].si_signo);
+      pending.insert(pending.end(), queued, queued + std::max(count, 0L));
     }
   }
   return pending;

@@ -8,6 +8,7 @@
 #include <sys/user.h>
 
 #include <array>
+#include <csignal>
 #include <cstdint>
 #include <initializer_list>
 #include <optional>
@@ -86,6 +87,8 @@ class Tracee {
   void set_blocked_signals(SignalSet blocked) const;
   /// Returns the signals that are pending for this thread or its process.
   SignalSet pending_signals() const;
+  /// Returns true if the signal of a timer from timer_create(2) is pending.
+  bool has_timer_signal(int timer) const;
   /// Returns true if the signal of the last stop was caused by a privileged instruction.
   bool is_protection_fault() const;
 
@@ -115,6 +118,7 @@ class Tracee {
   std::string proc_path(const std::string& entry) const;
 
  private:
+  std::vector<siginfo_t> queued_signals() const;
   int wait() const;
   int step() const;
   std::int64_t run_to_call_exit();

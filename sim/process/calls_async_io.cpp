@@ -1,0 +1,141 @@
+// Handles kernel AIO; see io_setup(2). A request transfers its data when it is submitted. If it
+// must be durable, it completes when the sync does, and otherwise at once.
+
+#include <linux/aio_abi.h>
+
+#include "sim/process/disk_file.hpp"
+#include "sim/process/special_files.hpp"
+
+namespace ordeal::sim::process {
+
+/// Queues the events of completed requests. No descriptor refers to it.
+class AsyncContext final : public File {
+ public:
+  using File::File;
+  std::deque<io_event> completed;
+};
+
+namespace {
+
+std::shared_ptr<AsyncContext> context_argument(const Call& call) {
+  const auto found = call.process.async_contexts.find(call[0]);
+  if (found == call.process.async_contexts.end()) throw CallError{EINVAL};
+  return found->second;
+}
+
+// libaio reads the memory at a context's id, and makes a system call if it finds no ring there.
+Result sys_io_setup(Call& call) {
+  if (call.integer(0) <= 0 || call.tracee.get<aio_context_t>(call[1]) != 0) return -EINVAL;
+  Address id = kVdsoAddress;
+  while (call.process.async_contexts.contains(id)) ++id;
+  if (id > kScratchAddress) return -EAGAIN;
+  call.process.async_contexts[id] = std::make_shared<AsyncContext>(call.system);
+  call.tracee.put(call[1], id);
+  return 0;
+}
+
+Result sys_io_destroy(Call& call) {
+  return call.process.async_contexts.erase(call[0]) != 0 ? 0 : -EINVAL;
+}
+
+// Performs the read or write of a request. `file` is null unless it is open for writing on the
+// disk.
+Result transfer_async(Call& call, const iocb& request, DiskFile* file) {
+  const std::uint64_t buffer = request.aio_buf, size = request.aio_nbytes;
+  const auto execute = [&](long number) {
+    return call.tracee.execute(number, {request.aio_fildes, buffer, size,
+                                        static_cast<std::uint64_t>(request.aio_offset), 0});
+  };
+  const auto write = [&](const std::vector<iovec>& pieces) {
+    return file->write_at(call.tracee.gather(pieces, 0, SIZE_MAX), request.aio_offset);
+  };
+  switch (request.aio_lio_opcode) {
+    case IOCB_CMD_PREAD:
+      return execute(SYS_pread64);
+    case IOCB_CMD_PREADV:
+      return execute(SYS_preadv);
+    case IOCB_CMD_PWRITE:
+      return file ? write({{reinterpret_cast<void*>(buffer), size}}) : execute(SYS_pwrite64);
+    case IOCB_CMD_PWRITEV:
+      return file ? write(call.pieces_at(buffer, size)) : execute(SYS_pwritev);
+    case IOCB_CMD_FSYNC:
+    case IOCB_CMD_FDSYNC:
+      if (file) return 0;
+      [[fallthrough]];
+    default:
+      call.refuse("AIO operation " + std::to_string(request.aio_lio_opcode), EINVAL);
+      throw CallError{EINVAL};
+  }
+}
+
+void submit_async(Call& call, const std::shared_ptr<AsyncContext>& context, Address address) {
+  const auto request = call.tracee.get<iocb>(address);
+  const auto descriptor = static_cast<int>(request.aio_fildes);
+  if (!call.is_open(descriptor)) throw CallError{EBADF};
+  if (request.aio_rw_flags & ~(RWF_HIPRI | RWF_DSYNC | RWF_SYNC | RWF_NOWAIT)) {
+    call.refuse("AIO flags " + std::to_string(request.aio_rw_flags), EOPNOTSUPP);
+    throw CallError{EOPNOTSUPP};
+  }
+  std::shared_ptr<File> counter;
+  if (request.aio_flags & IOCB_FLAG_RESFD) {
+    counter = call.file_as<EventFile>(static_cast<int>(request.aio_resfd), EINVAL);
+  }
+  const auto file = std::dynamic_pointer_cast<DiskFile>(call.file(descriptor));
+  const io_event event{request.aio_data, address, transfer_async(call, request, file.get()), 0};
+  const auto complete = [context, counter, event](bool is_durable) {
+    context->completed.push_back(event);
+    if (!is_durable) context->completed.back().res = -EIO;
+    context->changed(POLLIN);
+    if (counter) counter->write(bytes_of(std::uint64_t{1}));
+  };
+  const int operation = request.aio_lio_opcode;
+  const bool syncs = file && event.res >= 0 && operation != IOCB_CMD_PREAD &&
+                     operation != IOCB_CMD_PREADV &&
+                     (operation == IOCB_CMD_FSYNC || operation == IOCB_CMD_FDSYNC ||
+                      (file->flags & O_DSYNC) || (request.aio_rw_flags & (RWF_DSYNC | RWF_SYNC)));
+  syncs ? start_sync(call.system, file->inode_number(), file->name(), complete) : complete(true);
+}
+
+Result sys_io_submit(Call& call) {
+  const std::shared_ptr<AsyncContext> context = context_argument(call);
+  Result submitted = 0;
+  try {
+    for (; submitted < call.integer(1); ++submitted) {
+      submit_async(call, context,
+                   call.tracee.get<Address>(call[2] + 8 * static_cast<Address>(submitted)));
+    }
+  } catch (const CallError&) {
+    if (submitted == 0) throw;
+  }
+  return submitted;
+}
+
+Result sys_io_getevents(Call& call) {
+  const std::shared_ptr<AsyncContext> context = context_argument(call);
+  if (call.integer(1) < 0 || call.integer(1) > call.integer(2)) return -EINVAL;
+  std::deque<io_event>& completed = context->completed;
+  call.wait.files = {context};
+  if (std::ssize(completed) < call.integer(1) && call.block(call.timeout_at(call[4]), 0) == kBlock)
+    return kBlock;
+  Result count = 0;
+  for (; count < call.integer(2) && !completed.empty(); ++count) {
+    call.tracee.put(call[3] + static_cast<Address>(count) * sizeof(io_event), completed.front());
+    completed.pop_front();
+  }
+  return count;
+}
+
+constexpr CallSpec kAsyncIoCalls[] = {
+    {SYS_io_cancel,
+     [](Call&) { return Result{-EINVAL}; }},  // As for all reads and writes of files.
+    {SYS_io_destroy, sys_io_destroy},
+    {SYS_io_getevents, sys_io_getevents},
+    {SYS_io_setup, sys_io_setup},
+    {SYS_io_submit, sys_io_submit},
+};
+
+}  // namespace
+
+std::span<const CallSpec> async_io_calls() { return kAsyncIoCalls; }
+
+}  // namespace ordeal::sim::process
