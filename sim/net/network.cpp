@@ -56,6 +56,12 @@ void notify_watchers(const std::vector<Network::MessageWatch>& watches, MessageP
                      std::string_view type, NodeId from, NodeId to) {
   for (const Network::MessageWatch& watch : watches) watch(phase, type, from, to);
 }
+// Returns the earliest time from `when` on that follows all earlier arrivals on the link.
+Time after_latest(auto& latest_by_link, NodeId from, NodeId to, Time when) {
+  Time& latest = latest_by_link[mix(static_cast<std::uint64_t>(from.value) << 32 | to.value)];
+  return latest = std::max(when, latest + Duration{1});
+}
+
 }  // namespace
 
 Network::Channel& Network::channel(NodeId from, NodeId to, const PayloadType& type) {
@@ -85,7 +91,10 @@ void Network::send(NodeId from, NodeId to, Payload&& message, CallTag call) {
   const std::uint64_t cause = record_sending(kernel_, from, to, message, name);
   notify_watchers(watches_, MessagePhase::sent, type.name, from, to);
   if (from == to) {
-    const Time arrival = fifo_arrival_time(from, to, kernel_.now());
+    // The loopback interface never reorders segments.
+    const Time arrival = call.id == CallTag::kSegment
+                             ? after_latest(latest_, from, to, kernel_.now())
+                             : fifo_arrival_time(from, to, kernel_.now());
     return deliver_at(arrival, from, to, k, std::move(message), call, cause);
   }
   Decisions& decisions = kernel_.decisions();
@@ -128,9 +137,7 @@ void Network::send(NodeId from, NodeId to, Payload&& message, CallTag call) {
 // Returns the delivery time of a message whose sampled arrival time is `when`. On a FIFO link, it
 // is later than that of all earlier messages.
 Time Network::fifo_arrival_time(NodeId from, NodeId to, Time when) {
-  if (!options_.fifo) return when;
-  Time& latest = latest_[mix(static_cast<std::uint64_t>(from.value) << 32 | to.value)];
-  return latest = std::max(when, latest + Duration{1});
+  return options_.fifo ? after_latest(latest_, from, to, when) : when;
 }
 
 Network::RuleEffects Network::apply_rules(Name root, NodeId from, NodeId to, Payload& message,

@@ -43,7 +43,8 @@ void on_watchdog_tick(int) {
   const std::uint64_t used_ns = processor_ns(watch.running);
   if (watch.ticks == 0) watch.first_processor_ns = used_ns;
   watch.ticks = watch.ticks + 1;
-  const bool spins = Duration(used_ns - watch.first_processor_ns) >= (kTicksPerSpinLimit - 1) * watch.tick;
+  const bool spins =
+      Duration(used_ns - watch.first_processor_ns) >= (kTicksPerSpinLimit - 1) * watch.tick;
   if (spins || watch.ticks * watch.tick > TracerThread::kBlockedLimit) {
     watch.has_fired = true;
     ::syscall(SYS_tkill, watch.running, SIGSTOP);

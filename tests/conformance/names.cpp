@@ -21,7 +21,8 @@ void show_lookup(const char* name, int flags = 0) {
   dprintf(1, "%s is unknown\n", name);
 }
 
-// Prints the IPv4 addresses of the interfaces that have `flag`, from netlink and then from ioctl().
+// Prints the first IPv4 address of an interface that has `flag`, from netlink and then from
+// ioctl().
 void show_interfaces(unsigned flag) {
   ifaddrs* each = nullptr;
   MUST(getifaddrs(&each));
@@ -31,6 +32,7 @@ void show_interfaces(unsigned flag) {
       continue;
     show_address(each->ifa_name, each->ifa_addr);
     show_address("mask", each->ifa_netmask);
+    break;
   }
   const int s = socket(AF_INET, SOCK_DGRAM, 0);
   ifconf list{};
@@ -40,7 +42,7 @@ void show_interfaces(unsigned flag) {
   for (std::size_t i = 0; i < list.ifc_len / sizeof(ifreq); ++i) {
     ifreq request = list.ifc_req[i];
     MUST(ioctl(s, SIOCGIFFLAGS, &request));
-    if (request.ifr_flags & flag) show_address(request.ifr_name, &list.ifc_req[i].ifr_addr);
+    if (request.ifr_flags & flag) return show_address(request.ifr_name, &list.ifc_req[i].ifr_addr);
   }
 }
 

@@ -51,7 +51,7 @@ PROBE(wall_timer) {
   const int timer = timerfd_create(CLOCK_REALTIME, 0);
   const itimerspec due{{}, {time(nullptr) + 100, 0}};
   timerfd_settime(timer, TFD_TIMER_ABSTIME, &due, nullptr);
-  await(timer, POLLIN);
+  show_read(timer);
 }
 
 // Listens on port 7000, echoes on the first connection, and never accepts another.

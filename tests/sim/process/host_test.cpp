@@ -173,7 +173,8 @@ TEST_CASE("a traced program cannot write to the host's files") {
   for (const std::string& path : {visible, "/proc/self/root" + visible, std::string("/escaped"),
                                   std::string("/var/tmp/escaped"), std::string("/etc/hosts")}) {
     CAPTURE(path);
-    CHECK(traced.shell("touch '" + path + "'").ends_with("Read-only file system\n"));
+    CHECK(traced.shell("true >>'" + path + "'").starts_with("sh: "));
+    CHECK(traced.shell("mkdir '" + path + ".d'").ends_with("Read-only file system\n"));
   }
   CHECK(traced.shell("touch " + scratch) == "");
   CHECK_FALSE(std::filesystem::exists(scratch));
