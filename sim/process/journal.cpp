@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <ranges>
 
 namespace ordeal::sim::process {
 namespace {
@@ -155,7 +154,8 @@ void Journal::roll_back(ino_t inode) {
 // Undoes all changes, which yields the bytes that each had written, and then redoes the kept ones.
 void Journal::resolve(Inode& inode, UnsyncedWrites rule) {
   Descriptor read_only = std::exchange(inode.file, inode.open_for_writing());
-  for (Inode::Change& change : std::views::reverse(inode.changes)) {
+  for (auto next = inode.changes.rbegin(); next != inode.changes.rend(); ++next) {
+    Inode::Change& change = *next;
     std::string written = read_range(inode.file, change.offset, change.length);
     set_size(inode.file, change.old_size);
     write_range(inode.file, change.offset, std::exchange(change.bytes, std::move(written)));
