@@ -68,6 +68,9 @@ struct HostOptions {
   /// Maps paths below /run to the absolute host folders that appear there, read-only. A run then
   /// does not depend on where those folders are.
   std::map<std::string, std::string> mounts = {};
+  /// The real processor time that a thread may use between two system calls. The run then ends with
+  /// FailureKind::spin. Hosts on one thread share the limit of the host that was created last.
+  Duration spin_limit = std::chrono::seconds(5);
 };
 
 /// The operating system of one node. It belongs to the node and outlives its incarnations. All
@@ -105,7 +108,7 @@ class Host {
   bool is_listening(std::uint16_t port) const;
 
   /// Describes each system call, flag or option that a program used and that is not simulated, e.g.
-  /// "system call io_setup (refused)". These may affect the verdict.
+  /// "system call inotify_init (refused)". These may affect the verdict.
   const std::set<std::string>& unsupported() const;
 
  private:

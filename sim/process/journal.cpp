@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <ranges>
 
 namespace ordeal::sim::process {
 namespace {
@@ -29,11 +28,11 @@ off_t end_of_contents(const Descriptor& file, off_t begin) {
   return begin;
 }
 
-// Opens a file for writing even if its mode forbids that.
-Descriptor open_as_owner(const std::string& path, mode_t mode) {
+// Opens a file even if its mode forbids that.
+Descriptor open_as_owner(const std::string& path, mode_t mode, int flags) {
   const bool is_restricted = (mode & 0600) != 0600;
   if (is_restricted) ::chmod(path.c_str(), mode | 0600);
-  Descriptor file(::open(path.c_str(), O_RDWR | O_CLOEXEC));
+  Descriptor file(::open(path.c_str(), flags | O_CLOEXEC));
   if (is_restricted) ::chmod(path.c_str(), mode);
   checked(file.number(), "open a node's file");
   return file;
@@ -55,6 +54,12 @@ std::string read_range(const Descriptor& file, off_t offset, off_t length) {
   return bytes;
 }
 
+Descriptor Journal::Inode::open_for_writing() const {
+  struct stat status {};
+  ::fstat(file.number(), &status);
+  return open_as_owner("/proc/self/fd/" + std::to_string(file.number()), status.st_mode, O_RDWR);
+}
+
 std::shared_ptr<Journal::Inode> Journal::find(const std::string& outside_path) {
   struct stat status {};
   if (::stat(outside_path.c_str(), &status) != 0 || !S_ISREG(status.st_mode) ||
@@ -65,7 +70,7 @@ std::shared_ptr<Journal::Inode> Journal::find(const std::string& outside_path) {
   if (inode) return inode;
   inode = std::make_shared<Inode>();
   inode->number = status.st_ino;
-  inode->file = open_as_owner(outside_path, status.st_mode);
+  inode->file = open_as_owner(outside_path, status.st_mode, O_RDONLY);
   inodes_[status.st_ino] = inode;
   return inode;
 }
@@ -148,7 +153,9 @@ void Journal::roll_back(ino_t inode) {
 
 // Undoes all changes, which yields the bytes that each had written, and then redoes the kept ones.
 void Journal::resolve(Inode& inode, UnsyncedWrites rule) {
-  for (Inode::Change& change : std::views::reverse(inode.changes)) {
+  Descriptor read_only = std::exchange(inode.file, inode.open_for_writing());
+  for (auto next = inode.changes.rbegin(); next != inode.changes.rend(); ++next) {
+    Inode::Change& change = *next;
     std::string written = read_range(inode.file, change.offset, change.length);
     set_size(inode.file, change.old_size);
     write_range(inode.file, change.offset, std::exchange(change.bytes, std::move(written)));
@@ -156,6 +163,7 @@ void Journal::resolve(Inode& inode, UnsyncedWrites rule) {
   std::set<std::uint64_t> stale_blocks;
   for (const Inode::Change& change : inode.changes) redo(inode, change, rule, stale_blocks);
   inode.changes.clear();
+  inode.file = std::move(read_only);
 }
 
 // The page cache merges writes, so a block that has lost one write has also lost all later ones.
