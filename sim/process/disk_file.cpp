@@ -31,6 +31,7 @@ Result DiskFile::truncate(off_t new_size) {
 // Other threads keep running during the sync, so it has a fiber of its own.
 Result sync_to_disk(Call& call, std::optional<ino_t> inode, const std::string& name) {
   call.wait.is_interruptible = false;
+  call.wait.is_syncing = true;
   if (std::exchange(call.wait.has_started, true)) return call.wait.result.value_or(kBlock);
   System& system = call.system;
   const std::uint64_t covered = system.journal().last_change();

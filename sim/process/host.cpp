@@ -53,6 +53,23 @@ void Host::kill(JobId job) {
   while (Process* process = system_->first_process_of(job)) system_->kill(*process);
 }
 
+void Host::close_input(JobId job) {
+  if (const Process* process = system_->first_process_of(job)) process->job->input.reset();
+}
+
+std::size_t Host::unread_input(JobId job) const {
+  const Process* process = system_->first_process_of(job);
+  const auto reader = process != nullptr ? process->job->input_reader.lock() : nullptr;
+  return reader ? reader->readable_bytes() : 0;
+}
+
+bool Host::is_syncing() const {
+  return std::ranges::any_of(system_->threads(),
+                             [](const Thread& thread) { return thread.wait.is_syncing; });
+}
+
+bool Host::is_idle(Duration span) const { return system_->is_idle(span) && !is_syncing(); }
+
 void Host::write_file(const std::string& path, const std::string& contents) {
   write_host_file(system_->sandbox().outside_path(kDataFolder + ('/' + path)), contents);
 }

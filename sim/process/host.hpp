@@ -57,6 +57,8 @@ struct Command {
   std::function<void(ExitStatus)> on_exit = {};
   /// Called when a descendant crashes; see ExitStatus::is_crash().
   std::function<void(ExitStatus)> on_child_crash = {};
+  /// Called when a thread spins without system calls, just before the run fails for that reason.
+  std::function<void()> on_spin = {};
 };
 
 /// Identifies a started program together with its descendants. Never 0.
@@ -93,6 +95,15 @@ class Host {
   void send_signal(JobId job, int signal);
   /// Kills all processes of the job.
   void kill(JobId job);
+
+  /// Ends the job's standard input after the bytes that have been written.
+  void close_input(JobId job);
+  /// Returns the number of bytes from write_input() that the job has not read yet.
+  std::size_t unread_input(JobId job) const;
+  /// Returns true if a thread is waiting for the disk.
+  bool is_syncing() const;
+  /// Returns true if no thread will run within `span` unless it gets input, a packet or a signal.
+  bool is_idle(Duration span) const;
 
   /// Creates a durable file and its folders. `path` is relative to /data.
   void write_file(const std::string& path, const std::string& contents);

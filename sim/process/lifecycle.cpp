@@ -63,6 +63,7 @@ JobId System::start_job(Command command) {
   Thread& thread = threads_.emplace_back(Thread{tracee, launch.id, process});
   auto [reader, writer] = make_pipe(*this, SIZE_MAX);
   if (job->command.has_input) job->input = writer;
+  job->input_reader = reader;
   process.files = {{0, reader},
                    {1, std::make_shared<OutputFile>(*this, job, 1)},
                    {2, std::make_shared<OutputFile>(*this, job, 2)}};

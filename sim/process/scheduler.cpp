@@ -2,6 +2,7 @@
 
 #include <sys/syscall.h>
 
+#include <algorithm>
 #include <bit>
 #include <csignal>
 
@@ -47,6 +48,12 @@ void System::make_runnable(Thread& thread) {
 
 void System::wake(Thread& thread) {
   if (!thread.has_exited && std::exchange(thread.is_blocked, false)) make_runnable(thread);
+}
+
+bool System::is_idle(Duration span) const {
+  const auto is_waiting = [](const Thread& each) { return each.is_blocked || each.has_exited; };
+  return deferred_.empty() && std::ranges::all_of(threads_, is_waiting) &&
+         (timers_.empty() || timers_.begin()->first.first > monotonic() + span);
 }
 
 void System::run_processor() {
@@ -161,6 +168,7 @@ bool System::handle_stop(Thread& thread, Tracee::Stop stop) {
   using enum Tracee::Stop::Kind;
   if (stop.kind == system_call) return thread.is_in_call = true;
   if (stop.kind == spin) {
+    if (const auto& on_spin = thread.process.job->command.on_spin) on_spin();
     node_.kernel().fail(FailureKind::spin,
                         "thread " + std::to_string(thread.id) + " of " +
                             thread.process.job->command.arguments.front() + " on " + node_.name() +

@@ -57,6 +57,7 @@ struct Wait {
   std::optional<Result> result;  ///< Set by the event that completes the call.
   std::size_t transferred = 0;   ///< Bytes read or written so far.
   bool is_interruptible = true;
+  bool is_syncing = false;
   bool is_restartable = false;  ///< SA_RESTART applies.
   Address signal_mask = 0;      ///< Replaces the thread's mask during the call; 0 if none.
   Address remaining_time = 0;   ///< Receives the rest of an interrupted sleep; 0 if not wanted.
@@ -89,6 +90,7 @@ struct Job {
   Command command;
   pid_t first_process = 0;
   std::shared_ptr<File> input = nullptr;
+  std::weak_ptr<File> input_reader = {};
   ExitStatus status = {};
   bool is_abandoned = false;  ///< No more callbacks are wanted.
 };
@@ -138,6 +140,8 @@ class System final : ExternalFiles {
   Thread* find_thread(pid_t id);
   Process* find_process(pid_t id);
   Process* first_process_of(JobId job);
+  /// Returns true if all threads are blocked and no timer is due within `span`.
+  bool is_idle(Duration span) const;
   /// Makes a blocked thread run its handler again.
   void wake(Thread& thread);
   void wake_waiters_of(const File& file);

@@ -5,7 +5,6 @@
 
 #include "tools/app/counterexample_file.hpp"
 #include "tools/deploy/deployment_protocol.hpp"
-#include "tools/exec/exec_protocol.hpp"
 #include "tools/report/counterexample_text.hpp"
 #include "tools/report/html/run_report_html.hpp"
 #include "tools/report/run_report.hpp"
@@ -97,7 +96,7 @@ std::uint64_t DetailedRun::trace_again(bool keeps_events) {
   folder_->begin_events();
   traced_ = empty_traced_run(validated_, run_.result);
   const OnEvent keep = std::bind_front(&RunFolder::add_event, &*folder_);
-  const std::uint64_t digest = validated_.scenario.protocol == kExec
+  const std::uint64_t digest = runs_untraced_programs(validated_.scenario)
                                    ? replay_stored_events(run_.result, keep, &*traced_)
                                    : retrace(validated_, requested_, keep, stacks_, &*traced_);
   const bool was_cut_short = Watchdog::interrupted() != 0;
@@ -109,7 +108,8 @@ std::uint64_t DetailedRun::trace_again(bool keeps_events) {
 }
 
 void DetailedRun::rerun(bool keeps_events) {
-  if (validated_.scenario.protocol == kExec) {  // its events were kept, and it was repeated already
+  if (runs_untraced_programs(validated_.scenario)) {
+    // Its events were kept, and it was repeated already.
     if (keeps_events && !passed()) trace_again(true);
     return;
   }

@@ -122,14 +122,18 @@ void film(const ValidatedScenario& validated, TracedRun& traced, RunOptions& opt
 
 }  // namespace
 
+bool runs_untraced_programs(const Scenario& scenario) {
+  return scenario.protocol == kExec && !is_traced(scenario.settings);
+}
+
 FinishedRun execute_run(const ValidatedScenario& validated, const ExecuteOptions& requested,
                         sim::StackPool& stacks, const OnEvent& on_event) {
   const auto begin = std::chrono::steady_clock::now();
   FinishedRun run;
   RunOptions options = options_of(requested, stacks);
   options.on_event = on_event;
-  // External programs may behave differently on a rerun, so retain their events.
-  options.keep_events = options.keep_events || validated.scenario.protocol == kExec;
+  // Untraced programs may behave differently on a rerun, so retain their events.
+  options.keep_events = options.keep_events || runs_untraced_programs(validated.scenario);
   run.result = run_scenario(validated.scenario, *validated.spec, options);
   const auto wall = std::chrono::steady_clock::now() - begin;
   run.record = record_of(validated.scenario, run.result);

@@ -33,6 +33,7 @@ constexpr std::array kRuns = {
                 "exec programs are nondeterministic: two runs with the same seed differed"},
     OwnCodeSpec{"EVD012",
                 "the run did not read the final state, so lost updates could not be checked"},
+    OwnCodeSpec{"EVD013", "exec programs ran without the tracer, which this machine cannot use"},
     OwnCodeSpec{"EVD020", "a traced program used a system call or option that is not simulated"},
     OwnCodeSpec{"RUN001", "no such run is saved, or its folder cannot be read"},
     OwnCodeSpec{"RUN002", "the run does not fail, so there is nothing to keep or shrink"},

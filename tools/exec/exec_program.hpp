@@ -1,100 +1,120 @@
 #pragma once
-// Runs an external program as a simulated node. The program is an OS process that receives each
-// message delivered to the node, and whose own messages go through the simulated network.
-//
-// Normally virtual time is frozen while the program works. It gets one message at a time, and the
-// next only when it waits for input again (lockstep). If it has timers or background threads,
-// virtual time in the whole simulation follows real time until they finish, and the run is
-// nondeterministic (`nondeterministic`).
+// Connects an external program to a simulated node by Maelstrom's protocol. The program receives
+// each message that is delivered to the node, and its own messages go through the simulated
+// network. A subclass runs the process: TracedProgram, or UntracedProgram as the fallback.
 //
 // If a fault is triggered by a message, the program is suspended after each send. A crash at that
 // point then takes effect before the code that follows the send.
 
 #include <chrono>
 #include <cstdint>
+#include <map>
 #include <memory>
+#include <optional>
 #include <string>
+#include <system_error>
 #include <vector>
 
 #include "sim/node.hpp"
+#include "tools/exec/launcher.hpp"
 #include "tools/exec/node_errors.hpp"
 #include "tools/exec/node_folder.hpp"
+#include "tools/exec/program_log.hpp"
 #include "tools/exec/wire.hpp"
-#include "tools/support/child_process.hpp"
 
 namespace ordeal::tools {
 
+/// The state that all nodes, versions and incarnations of one run share.
+struct ExecState {
+  std::vector<std::vector<std::string>> commands;  ///< of all versions
+  std::optional<Launcher> launcher;                ///< created when the first traced program starts
+  std::map<sim::NodeId, NodeFolder> folders;       ///< of untraced programs
+  std::map<sim::NodeId, ProgramLog> logs;
+};
+
 /// Configures the external program that a node runs.
 struct ExecOptions {
-  /// Selects how time advances.
+  /// Selects how time advances. Only the first mode uses the tracer.
+  /// - `traced`: the program's own clocks and timers are simulated.
   /// - `watched`: simulated time, but real time while a program is active on its own.
   /// - `lockstep`: simulated time; a program that is active on its own fails the run.
   /// - `simulated`: simulated time, even if a program has timers pending.
   /// - `real`: always real time.
-  enum class TimeMode : std::uint8_t { watched, lockstep, simulated, real };
+  enum class TimeMode : std::uint8_t { traced, watched, lockstep, simulated, real };
 
   std::vector<std::string> command;
   std::vector<sim::NodeId> nodes;
   std::string topology;  ///< shape for the `topology` message; empty: none is sent
-  TimeMode time_mode = TimeMode::watched;
-  std::shared_ptr<const NodeFolder> folder;  ///< shared by all incarnations of this node
+  TimeMode time_mode = TimeMode::traced;
+  std::shared_ptr<ExecState> state;
 };
-
-/// Trace event emitted when a program becomes active on its own. From then on, the run depends on
-/// the host machine.
-struct BackgroundActivity {
-  std::string activity;  ///< "has a timer" or "is busy"
-};
-BOOST_DESCRIBE_STRUCT(BackgroundActivity, (), (activity))
 
 class ExecProgram {
  public:
   using Handles = sim::Handles<WireMessage>;
 
   ExecProgram(sim::Node& node, const ExecOptions& options);
+  ExecProgram(const ExecProgram&) = delete;
+  ExecProgram& operator=(const ExecProgram&) = delete;
+  virtual ~ExecProgram() = default;
+
+  /// Starts a process and sends it `init`. Timers of an earlier process are discarded.
   void start();
   void on(const WireMessage& message, sim::NodeId from);
 
-  /// Suspends or resumes the OS process when the node is paused or resumed. This matters only while
-  /// the program runs in real time; otherwise its messages are held back and it cannot notice the
-  /// pause.
-  void follow_pause(bool is_paused) const;
+ protected:
+  static constexpr std::chrono::seconds kInitTimeout{10};
 
-  /// Returns the last 1 MiB of stderr output from this and earlier incarnations.
-  std::string log() const;
+  /// Starts the process. Throws std::system_error if it cannot be executed.
+  virtual void launch() = 0;
+  /// Writes `line` and a newline to the process's standard input. May block.
+  virtual void write_line(std::string line) = 0;
+  /// Called once `init` has been written. Sees to it that the run fails if no response follows.
+  virtual void watch_init() = 0;
+  /// Returns the output that follows the last complete line.
+  virtual std::string_view partial_line() const = 0;
+  /// Closes the process's standard input. Returns the first line that it then writes, if any.
+  virtual std::optional<std::string> close_input() = 0;
+
+  /// Handles a line of the process's standard output.
+  void take_line(const std::string& line);
+  bool is_initialised() const { return session_.is_initialised; }
+  /// Returns true if the process has not sent any message, not even the response to `init`.
+  bool is_silent() const { return session_.lines_read == 0; }
+
+  // These end the run with a diagnostic.
+  /// For a silent process that waits for input: finds out why it has not answered `init`.
+  [[noreturn]] void fail_silent();
+  [[noreturn]] void fail_init_timeout();
+  [[noreturn]] void fail_ended(const std::string& exit_description);
+  [[noreturn]] void fail_not_reading(const std::string& observation,
+                                     const std::vector<std::string>& advice);
+
+  sim::Node& node_;
+  const ExecOptions& options_;
+  const ProgramLog& log_;
 
  private:
-  void launch();
+  /// The state of the conversation with one process.
+  struct Session {
+    bool is_initialised = false;
+    std::uint64_t messages_written = 0;
+    std::uint64_t lines_read = 0;
+    std::vector<WireMessage> early;  // messages received before `init` was answered
+  };
+
   void deliver(const WireMessage& message);
-  void settle();
-  Activity settle_child(std::chrono::nanoseconds settle_timeout);
-  void wait_for_short_sleeps();
-  void wait_until_idle(std::chrono::nanoseconds settle_timeout);
-  void take_output();
-  void take_line(const std::string& line);
   void send(const std::string& line, const Json& message);
   void on_init_response(const Json& body);
   void set_timer(const Json& body);
-  void follow_real_time();
   void send_topology();
-  void require_alive();
-  void require_init_response();
   [[noreturn]] void fail(NodeError error_kind, const std::string& title,
                          const std::vector<std::string>& details);
   std::vector<std::string> log_tail() const;
 
-  sim::Node& node_;
-  const ExecOptions& options_;
-  const Descriptor& log_;
-  std::unique_ptr<ChildProcess> child_;
-  Activity activity_ = Activity::idle;
   std::vector<std::string> names_;  // names of all cluster nodes
-  bool is_initialised_ = false;
-  bool sent_before_init_ = false;       // sent a message before answering `init`
-  bool follows_real_time_ = false;      // a fiber is pacing virtual time to real time
-  std::uint64_t messages_written_ = 0;  // messages written to the program
-  std::uint64_t lines_read_ = 0;        // lines read from the program
-  std::vector<WireMessage> early_;      // messages received before `init` was answered
+  std::uint64_t launches_ = 0;
+  Session session_;
 };
 
 }  // namespace ordeal::tools

@@ -5,35 +5,51 @@
 
 #include "protocols/api/settings.hpp"
 #include "tools/exec/exec_client.hpp"
-#include "tools/exec/exec_program.hpp"
 #include "tools/exec/services.hpp"
 #include "tools/exec/topology.hpp"
+#include "tools/exec/traced_program.hpp"
+#include "tools/exec/untraced_program.hpp"
 
 namespace ordeal::tools {
 namespace {
 
-// Tracks whether the programs stay in lockstep with simulated time, forwards pauses to them, and
-// collects their logs.
+std::shared_ptr<ExecState> state_of(const protocols::Cluster& cluster) {
+  std::shared_ptr<const void>& slot = cluster.shared_by_versions[sim::kNoNode];
+  if (!slot) slot = std::make_shared<ExecState>();
+  return std::static_pointer_cast<ExecState>(std::const_pointer_cast<void>(slot));
+}
+
+// Collects the programs' logs and warnings. Tracks whether untraced programs stay in lockstep with
+// simulated time, and forwards pauses to them.
 class ExecProperties final : public protocols::Properties {
  public:
   explicit ExecProperties(const protocols::Cluster& cluster) : cluster_(cluster) {
+    if (is_traced(cluster.settings)) determinism_ = protocols::Determinism::same_machine;
     cluster.world.watch<BackgroundActivity>([this](const BackgroundActivity&, sim::Node&) {
       determinism_ = protocols::Determinism::nondeterministic;
     });
     cluster.world.watch_lifecycle([this](sim::NodeId id) {
-      const auto* program = cluster_.world.node(id).program<ExecProgram>();
+      const auto* program = cluster_.world.node(id).program<UntracedProgram>();
       if (program != nullptr) program->follow_pause(cluster_.world.is_paused(id));
     });
   }
 
   protocols::Determinism determinism() const override { return determinism_; }
 
+  std::vector<std::string> warnings() const override {
+    if (!requests_tracing(cluster_.settings) || is_traced(cluster_.settings)) {
+      return unsupported_feature_warnings(cluster_.world);
+    }
+    return {
+        "EVD013: the programs ran without the tracer, as with `time: watched`, so their own "
+        "timers, threads and random numbers are not repeatable: " +
+        sim::process::tracing_obstacle()};
+  }
+
   std::vector<protocols::NodeLog> logs() const override {
     std::vector<protocols::NodeLog> logs;
-    for (const sim::NodeId id : cluster_.nodes) {
-      const sim::Node& node = cluster_.world.node(id);
-      const auto* program = node.program<ExecProgram>();
-      if (program != nullptr) logs.push_back({node.name(), program->log()});
+    for (const auto& [id, log] : state_of(cluster_)->logs) {
+      logs.push_back({cluster_.world.node(id).name(), log.text()});
     }
     return logs;
   }
@@ -53,7 +69,7 @@ std::vector<std::string> absolute_paths(std::vector<std::string> command) {
 }
 
 struct ExecSettings {
-  ExecOptions::TimeMode time_mode = ExecOptions::TimeMode::watched;
+  ExecOptions::TimeMode time_mode = ExecOptions::TimeMode::traced;
   std::string_view topology = "grid";
 };
 
@@ -63,8 +79,13 @@ std::vector<protocols::Setting> exec_settings(ExecSettings& settings) {
   for (const std::string_view shape : kTopologies) topologies.push_back({shape, shape});
   return {
       protocols::Setting::choice(
-          "time", settings.time_mode,
-          {{"watched", watched}, {"lockstep", lockstep}, {"simulated", simulated}, {"real", real}},
+          kTimeSetting, settings.time_mode,
+          {{"traced", traced},
+           {"watched", watched},
+           {"lockstep", lockstep},
+           {"simulated", simulated},
+           {"real", real}},
+          "traced: clocks, threads, random numbers and files are simulated. Without the tracer: "
           "watched: simulated until a program has a timer; lockstep: simulated, timers are an "
           "error; simulated: always simulated; real: wall-clock time"),
       protocols::Setting::choice("topology", settings.topology, topologies,
@@ -72,14 +93,18 @@ std::vector<protocols::Setting> exec_settings(ExecSettings& settings) {
   };
 }
 
-ExecOptions options_of(const protocols::Cluster& cluster, sim::NodeId node) {
+std::shared_ptr<const sim::ProgramFactory> boot_exec(const protocols::Cluster& cluster,
+                                                     sim::NodeId /*node*/) {
   const ExecSettings settings = protocols::parse_settings(exec_settings, cluster.settings);
-  std::shared_ptr<const void>& folder = cluster.shared_by_versions[node];
-  if (!folder) folder = std::make_shared<const NodeFolder>();
   ExecOptions options{absolute_paths(command_of(cluster.settings)), cluster.nodes, "",
-                      settings.time_mode, std::static_pointer_cast<const NodeFolder>(folder)};
+                      settings.time_mode, state_of(cluster)};
   if (cluster.settings.at(kWorkloadSetting) == "broadcast") options.topology = settings.topology;
-  return options;
+  if (is_traced(cluster.settings)) {
+    options.state->commands.push_back(options.command);
+    return sim::runs<TracedProgram>(options);
+  }
+  if (requests_tracing(cluster.settings)) options.time_mode = ExecOptions::TimeMode::watched;
+  return sim::runs<UntracedProgram>(options);
 }
 
 }  // namespace
@@ -90,6 +115,15 @@ std::string command_setting(const std::vector<std::string>& command) {
 
 std::vector<std::string> command_of(const protocols::Settings& settings) {
   return Json::parse(settings.at(kCommandSetting)).get<std::vector<std::string>>();
+}
+
+bool requests_tracing(const protocols::Settings& settings) {
+  const auto time = settings.find(kTimeSetting);
+  return time == settings.end() || time->second == "traced";
+}
+
+bool is_traced(const protocols::Settings& settings) {
+  return requests_tracing(settings) && sim::process::tracing_obstacle().empty();
 }
 
 protocols::ProtocolSpec exec_protocol() {
@@ -103,12 +137,12 @@ protocols::ProtocolSpec exec_protocol() {
     if (!is_known) spec.workloads.emplace_back(workload.name);
   }
   spec.unsupported_functions = {"delete"};
+  spec.failpoints = {std::string(sim::process::kBeforeSync.text),
+                     std::string(sim::process::kAfterSync.text)};
   spec.roles.emplace();  // no roles
   spec.settings = protocols::setting_specs(exec_settings);
   spec.prerequisites = {{{"topology"}, protocols::kNeedsWorkload, "broadcast"}};
-  spec.boot = [](const protocols::Cluster& cluster, sim::NodeId node) {
-    return sim::runs<ExecProgram>(options_of(cluster, node));
-  };
+  spec.boot = boot_exec;
   spec.add_auxiliary_nodes = [](const protocols::Cluster& cluster) { add_services(cluster.world); };
   spec.client = [](const protocols::Cluster& cluster, sim::Node& machine, int process,
                    const protocols::ClientOptions& client) -> std::unique_ptr<protocols::Client> {

@@ -4,6 +4,7 @@
 
 #include <cstdlib>
 #include <filesystem>
+#include <fstream>
 #include <sstream>
 
 #include "tools/exec/node_errors.hpp"
@@ -29,21 +30,41 @@ fs::path find_program(const std::string& name, const std::string& path) {
   return {};
 }
 
+// Returns NAME if the file begins with "#!/usr/bin/env NAME", and otherwise an empty string.
+std::string interpreter_of(const std::string& file) {
+  char line[128] = {};
+  std::ifstream(file).getline(line, sizeof line);
+  std::string first, name;
+  std::istringstream(line) >> first >> name;
+  return first == "#!/usr/bin/env" ? name : "";
+}
+
+// Returns true if the sandbox has a folder of its own in place of the one that holds `file`.
+bool is_in_replaced_folder(const fs::path& file) {
+  const std::string folder = file.parent_path().string() + '/';
+  return folder == "/tmp/" || folder.starts_with("/data/") || folder.starts_with("/dev/");
+}
+
 }  // namespace
 
-Launcher::Launcher(const std::vector<std::vector<std::string>>& command_lines) {
+Launcher::Launcher(const std::vector<std::vector<std::string>>& command_lines, Files files) {
   for (const std::vector<std::string>& arguments : command_lines) {
     for (const std::string& argument : arguments) {
       if (&argument == &arguments.front() && argument.find('/') == std::string::npos) {
         add_program(argument);
       }
-      add_file(argument);
+      add_file(argument, files);
+    }
+    if (arguments.empty() || arguments.front().find('/') == std::string::npos) continue;
+    if (const std::string name = interpreter_of(arguments.front()); !name.empty()) {
+      add_program(name);
+      if (programs_.contains(name)) interpreters_[arguments.front()] = programs_.at(name);
     }
   }
 }
 
 // An absolute path stays as it is, because a program may find its libraries relative to itself.
-void Launcher::add_file(const std::string& argument) {
+void Launcher::add_file(const std::string& argument, Files files) {
   std::error_code ignored;
   if (argument.starts_with('/') && fs::exists(argument, ignored)) {
     options_.visible_paths.push_back(argument);
@@ -54,7 +75,8 @@ void Launcher::add_file(const std::string& argument) {
   const bool is_script = argument.starts_with('/') && ::access(argument.c_str(), X_OK) != 0 &&
                          file.has_extension() && !argument.starts_with("/usr/") &&
                          !argument.starts_with("/etc/");
-  if (argument.starts_with('/') && !is_script) return;
+  const bool must_move = files == Files::in_place ? is_in_replaced_folder(file) : is_script;
+  if (argument.starts_with('/') && !must_move) return;
   std::string mount = "/run/files/" + std::to_string(options_.mounts.size() + 1);
   for (const auto& [existing, folder] : options_.mounts) {
     if (folder == file.parent_path()) mount = existing;
@@ -93,6 +115,7 @@ sim::process::Host& Launcher::host(sim::Node& node) const {
 
 sim::process::Command Launcher::command(std::vector<std::string> arguments,
                                         const std::map<std::string, std::string>& variables) const {
+  const auto interpreter = interpreters_.find(arguments.front());
   for (std::string& argument : arguments) {
     if (files_.contains(argument)) argument = files_.at(argument);
   }
@@ -109,6 +132,9 @@ sim::process::Command Launcher::command(std::vector<std::string> arguments,
       program != programs_.end() && !variables.contains("PATH")) {
     arguments.front() = program->second;
     environment["PATH"].insert(0, fs::path(program->second).parent_path().string() + ':');
+  }
+  if (interpreter != interpreters_.end()) {
+    environment["PATH"].insert(0, fs::path(interpreter->second).parent_path().string() + ':');
   }
   for (const auto& [name, value] : variables) environment[name] = value;
   sim::process::Command command{std::move(arguments)};

@@ -17,8 +17,15 @@ namespace ordeal::tools {
 
 class Launcher {
  public:
+  /// Selects where programs see the files that their arguments name.
+  enum class Files {
+    relocated,  ///< Below /run/files.
+    in_place,   ///< Absolute paths are kept if possible, so that a script can import "../library".
+  };
+
   /// Prepares all command lines that any node may run.
-  explicit Launcher(const std::vector<std::vector<std::string>>& command_lines);
+  explicit Launcher(const std::vector<std::vector<std::string>>& command_lines,
+                    Files files = Files::relocated);
 
   /// Returns the node's host, creating it first if needed. Fails the run if tracing is unavailable.
   /// REQUIRES: called from a fiber.
@@ -28,12 +35,13 @@ class Launcher {
                                 const std::map<std::string, std::string>& variables) const;
 
  private:
-  void add_file(const std::string& argument);
+  void add_file(const std::string& argument, Files files);
   void add_program(const std::string& name);
 
   sim::process::HostOptions options_;
-  std::map<std::string, std::string> files_;     // The paths in the sandbox, by argument.
-  std::map<std::string, std::string> programs_;  // Likewise, for programs found in PATH.
+  std::map<std::string, std::string> files_;         // The paths in the sandbox, by argument.
+  std::map<std::string, std::string> programs_;      // Likewise, for programs found in PATH.
+  std::map<std::string, std::string> interpreters_;  // By script, from "#!/usr/bin/env NAME".
 };
 
 /// Returns a warning for each feature of Linux that a traced program used and that is not

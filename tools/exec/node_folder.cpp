@@ -1,8 +1,6 @@
 #include "tools/exec/node_folder.hpp"
 
-#include <fcntl.h>
 #include <stdlib.h>  // NOLINT: mkdtemp
-#include <sys/mman.h>
 #include <unistd.h>
 
 #include <cerrno>
@@ -27,8 +25,7 @@ std::filesystem::path parent_directory() {
 
 }  // namespace
 
-NodeFolder::NodeFolder() : log_(::memfd_create("log", MFD_CLOEXEC)) {
-  ::fcntl(log_.number(), F_SETFL, O_APPEND);
+NodeFolder::NodeFolder() {
   std::string name = (parent_directory() / "sim-node-XXXXXX").string();
   if (::mkdtemp(name.data()) == nullptr) {
     throw std::system_error(errno, std::generic_category(), "cannot create a node's directory");

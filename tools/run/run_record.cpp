@@ -301,7 +301,7 @@ RunRecord record_from_json(const Json& json) {
   record.failure_name = optional_text(json, "violated");
   record.line = json.value("line", 0);
   using enum protocols::Determinism;
-  for (const auto each : {lockstep, unchecked, nondeterministic}) {
+  for (const auto each : {same_machine, lockstep, unchecked, nondeterministic}) {
     if (optional_text(json, "determinism") == determinism_text(each)) record.determinism = each;
   }
   parse_digest(json.at("digest"), record.digest);

@@ -1,8 +1,9 @@
-// Rejects faults that cannot act on `exec` programs. Such a program uses the files and the clock of
-// the host, not the simulated ones, and its clients send plain messages instead of calls.
+// Rejects faults that cannot act on `exec` programs. Their clients send plain messages instead of
+// calls, and without the tracer the programs use the files and the clock of the host.
 #include <algorithm>
 
 #include "sim/faults/registry.hpp"
+#include "sim/process/host.hpp"
 #include "tools/exec/exec_protocol.hpp"
 #include "tools/scenario/codes.hpp"
 #include "tools/scenario/parsers.hpp"
@@ -11,8 +12,8 @@ namespace ordeal::tools {
 namespace {
 
 constexpr std::string_view kRealFiles =
-    "they write real files, which survive every crash as they were written";
-constexpr std::string_view kRealClock = "they read the clock of the host";
+    "untraced, they write real files, which survive every crash as they were written";
+constexpr std::string_view kRealClock = "untraced, they read the clock of the host";
 constexpr std::string_view kNoCalls = "their requests are plain messages, not calls";
 
 // Returns the reason why a fault that needs `facility` cannot act on `targets`, or nullopt if it
@@ -28,11 +29,13 @@ std::optional<std::string_view> unsupported_reason(const ParseContext& context,
     case sim::Facility::none:
       return std::nullopt;
     case sim::Facility::disk:
+      if (is_traced(context.scenario.settings)) return std::nullopt;
       return kRealFiles;
     case sim::Facility::calls:
       return kNoCalls;
     case sim::Facility::clock:
       if (!targets.empty() && std::ranges::all_of(targets, is_client)) return std::nullopt;
+      if (is_traced(context.scenario.settings)) return std::nullopt;
       return kRealClock;
   }
   return std::nullopt;
@@ -40,10 +43,33 @@ std::optional<std::string_view> unsupported_reason(const ParseContext& context,
 
 void report_unsupported(ParseContext& context, const YamlLocation& location,
                         const std::string& what, std::string_view reason) {
-  context.document.error(
-      codes::kNoChange, location,
-      '`' + what + "` cannot act on exec programs: " + std::string(reason),
-      "remove it; crashes, pauses, slow nodes and network faults do act on them");
+  std::string advice = "remove it; crashes, pauses, slow nodes and network faults do act on them";
+  if (reason != kNoCalls) {
+    advice = requests_tracing(context.scenario.settings)
+                 ? "remove it, or make tracing available: " + sim::process::tracing_obstacle()
+                 : "remove it, or remove the setting `time` so that the programs are traced";
+  }
+  context.document.error(codes::kNoChange, location,
+                         '`' + what + "` cannot act on exec programs: " + std::string(reason),
+                         advice);
+}
+
+// Traced and untraced programs keep their files in different places, and are repeated differently.
+void reject_mixed_tracing(ParseContext& context, const YamlLocation& location) {
+  const Scenario& scenario = context.scenario;
+  const auto drawn = scenario.randomized_settings.find(kTimeSetting);
+  if (drawn != scenario.randomized_settings.end() && contains(drawn->second, "traced")) {
+    context.document.error(codes::kNoChange, location,
+                           "the seed cannot choose between `time: traced` and another mode",
+                           "give `time` one value");
+  }
+  for (const NodeVersion& version : scenario.versions) {
+    if (!version.settings.contains(kTimeSetting)) continue;
+    if (requests_tracing(version.settings) == requests_tracing(scenario.settings)) continue;
+    context.document.error(codes::kNoChange, location,
+                           "version " + version.name + " cannot turn the tracer on or off",
+                           "set `time` in nodes.settings, for all versions");
+  }
 }
 
 }  // namespace
@@ -74,6 +100,8 @@ bool accept_fault(ParseContext& context, const std::string& kind, const Fields& 
 void check_exec_environment(ParseContext& context, const Fields& fields) {
   const Scenario& scenario = context.scenario;
   if (scenario.protocol != kExec) return;
+  reject_mixed_tracing(context, fields.location_of("nodes"));
+  if (is_traced(scenario.settings)) return;
   if (scenario.disk != sim::DiskOptions{}) {
     report_unsupported(context, fields.location_of("disk"), "disk", kRealFiles);
   }

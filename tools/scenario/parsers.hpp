@@ -143,7 +143,8 @@ bool accept_fault_kind(ParseContext& context, const std::string& kind,
                        const std::vector<std::string>& targets, const YamlLocation* location);
 /// Like accept_fault_kind() for one scripted fault, including its options. Always reports.
 bool accept_fault(ParseContext& context, const std::string& kind, const Fields& fields);
-/// Reports the scenario's `disk` and `clocks` if they configure nodes that run exec programs.
+/// Reports the scenario's `disk` and `clocks` if they configure nodes that run untraced exec
+/// programs, and versions that differ in tracing.
 void check_exec_environment(ParseContext& context, const Fields& fields);
 
 // prerequisites.cpp

@@ -1,6 +1,6 @@
 # Each of three nodes replies to requests from any client.
 sim: 1
-nodes: {count: 3, exec: [python3, server.py]}
+nodes: {count: 3, exec: [python3, server.py], settings: {time: lockstep}}
 clients: {count: 2, timeout: 1s}
 network: {latency: 1ms..200ms}
 workload: {kind: echo}

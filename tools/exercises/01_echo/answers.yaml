@@ -1,6 +1,6 @@
 # One node echoes the payload of every request.
 sim: 1
-nodes: {count: 1, exec: [python3, server.py]}
+nodes: {count: 1, exec: [python3, server.py], settings: {time: lockstep}}
 clients: {count: 2, timeout: 1s}
 workload: {kind: echo, rate: 10/s}
 time: {run: 3s, recover: 0s}

@@ -1,6 +1,6 @@
 # One node generates ids for two clients, without duplicates.
 sim: 1
-nodes: {count: 1, exec: [python3, server.py]}
+nodes: {count: 1, exec: [python3, server.py], settings: {time: lockstep}}
 clients: {count: 2, timeout: 1s}
 workload: {kind: unique-ids, rate: 20/s}
 time: {run: 2s, recover: 0s}

@@ -1,6 +1,6 @@
 # The node crashes and restarts. Its program loses all in-memory state.
 sim: 1
-nodes: {count: 1, exec: [python3, server.py]}
+nodes: {count: 1, exec: [python3, server.py], settings: {time: lockstep}}
 clients: {count: 2, timeout: 200ms}
 workload: {kind: unique-ids, rate: 20/s}
 time: {run: 3s, recover: 0s}

@@ -1,6 +1,6 @@
 # The network is reliable, and every addition must reach the keeper.
 sim: 1
-nodes: {count: 3, exec: [python3, server.py]}
+nodes: {count: 3, exec: [python3, server.py], settings: {time: lockstep}}
 clients: {count: 2, timeout: 30s}
 workload: {kind: counter, rate: 10/s, mix: {add: 100%}}
 time: {run: 4s, recover: 6s}

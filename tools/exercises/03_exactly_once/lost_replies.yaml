@@ -1,6 +1,6 @@
 # The keeper's replies are lost too. The sender cannot distinguish a lost reply from a lost request.
 sim: 1
-nodes: {count: 3, exec: [python3, server.py]}
+nodes: {count: 3, exec: [python3, server.py], settings: {time: lockstep}}
 clients: {count: 2, timeout: 30s}
 workload: {kind: counter, rate: 10/s, mix: {add: 100%}}
 time: {run: 4s, recover: 6s}

@@ -1,6 +1,6 @@
 # Nodes crash and restart and the network is partitioned, under many requests.
 sim: 1
-nodes: {count: 3, exec: [python3, server.py]}
+nodes: {count: 3, exec: [python3, server.py], settings: {time: lockstep}}
 clients: {count: 4, timeout: 500ms}
 workload: {kind: register, rate: 30/s, keys: 3}
 time: {run: 8s, recover: 0s}

@@ -1,6 +1,6 @@
 # A transaction spans n2 and n3 while n3 is isolated. After the partition heals, the transaction must have had no effect on n2.
 sim: 1
-nodes: {count: 3, exec: [python3, server.py]}
+nodes: {count: 3, exec: [python3, server.py], settings: {time: lockstep}}
 clients: {count: 2, timeout: 500ms}
 workload: {kind: list-append, operations: 0}
 time: {run: 2s, recover: 0s}

@@ -1,6 +1,6 @@
 # n3 votes yes, and crashes before it learns that the transaction committed.
 sim: 1
-nodes: {count: 3, exec: [python3, server.py]}
+nodes: {count: 3, exec: [python3, server.py], settings: {time: lockstep}}
 clients: {count: 2, timeout: 500ms}
 workload: {kind: list-append, operations: 0}
 time: {run: 2s, recover: 0s}

@@ -1,6 +1,6 @@
 # Nodes crash and restart, and the network is partitioned.
 sim: 1
-nodes: {count: 3, exec: [python3, server.py]}
+nodes: {count: 3, exec: [python3, server.py], settings: {time: lockstep}}
 clients: {count: 4, timeout: 500ms}
 workload: {kind: list-append, rate: 10/s, keys: 6}
 time: {run: 8s, recover: 0s}

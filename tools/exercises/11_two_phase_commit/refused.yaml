@@ -1,6 +1,6 @@
 # n3 votes no because another transaction is still in progress there. The transaction must have no effect on any node.
 sim: 1
-nodes: {count: 3, exec: [python3, server.py]}
+nodes: {count: 3, exec: [python3, server.py], settings: {time: lockstep}}
 clients: {count: 2, timeout: 500ms}
 network: {fifo: true}
 workload: {kind: list-append, operations: 0}

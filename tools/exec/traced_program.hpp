@@ -1,0 +1,37 @@
+#pragma once
+// Runs an external program under the tracer (sim/process/host.hpp). Its threads, timers, clocks,
+// random numbers and files are simulated, so a run is repeatable and all faults of the node apply.
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "sim/process/host.hpp"
+#include "tools/exec/exec_program.hpp"
+
+namespace ordeal::tools {
+
+class TracedProgram final : public ExecProgram {
+ public:
+  using ExecProgram::ExecProgram;
+
+ private:
+  void launch() override;
+  void write_line(std::string line) override;
+  void watch_init() override;
+  std::string_view partial_line() const override { return output_; }
+  std::optional<std::string> close_input() override;
+
+  void on_output(std::string_view bytes);
+  void on_exit(sim::process::ExitStatus status);
+  void watch_input();
+
+  sim::process::Host* host_ = nullptr;
+  sim::process::JobId job_ = 0;
+  std::string output_;  // not yet handled
+  std::uint64_t bytes_written_ = 0;
+  std::uint64_t disk_errors_at_launch_ = 0;
+  bool is_input_closed_ = false;
+};
+
+}  // namespace ordeal::tools
