@@ -113,6 +113,12 @@ if(NOT ORDEAL_SANITIZE)
   endforeach()
 endif()
 
+set(replay ${CMAKE_CURRENT_SOURCE_DIR}/tools/exec/replay.sh)
+ordeal_test(tools/exec/replay_python unit ${replay} python)
+foreach(language javascript go)
+  ordeal_optional_test(servers tools/exec/replay_${language} unit ${replay} ${language})
+endforeach()
+
 ordeal_optional_test(slurm tools/slurm unit ${CMAKE_CURRENT_SOURCE_DIR}/tools/slurm.sh)
 ordeal_test(test_setup unit ${CMAKE_CURRENT_SOURCE_DIR}/test_setup.sh)
 ordeal_test(installed_program unit
