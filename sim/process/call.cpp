@@ -168,7 +168,16 @@ Result Call::refuse(const std::string& feature, int error) const {
 
 Result Call::block(std::optional<Duration> timeout, Result on_timeout) const {
   if (!timeout) return kBlock;
-  if (!wait.deadline && *timeout <= Duration::zero()) return on_timeout;
+  if (!wait.deadline && *timeout <= Duration::zero()) {
+    // A thread that does nothing but poll would need a million calls for each simulated second. It
+    // is delayed more and more instead, as on a busy machine; an awaited event still wakes it.
+    constexpr std::int64_t kFreePolls = 100;
+    constexpr std::int64_t kDelayMaxUs = 1000;
+    wait.is_empty_poll = true;
+    if (thread.empty_polls < kFreePolls) return on_timeout;
+    wait.deadline =
+        system.monotonic() + std::chrono::microseconds(std::min(thread.empty_polls, kDelayMaxUs));
+  }
   if (!wait.deadline) wait.deadline = system.monotonic() + system.with_slack(*timeout);
   return system.monotonic() >= *wait.deadline ? on_timeout : kBlock;
 }

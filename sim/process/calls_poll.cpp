@@ -85,7 +85,7 @@ Result select_with_timeout(Call& call, std::int64_t unit_ns) {
   const Duration timeout = duration_of(
       {limit.tv_sec + limit.tv_nsec / per_second, limit.tv_nsec % per_second * unit_ns});
   const Result result = select_descriptors(call, timeout);
-  if (result == kBlock || !call.wait.deadline) return result;
+  if (result == kBlock || !call.wait.deadline || call.wait.is_empty_poll) return result;
   const timespec left = timespec_of(*call.wait.deadline - call.system.monotonic());
   call.tracee.put(call[4], timespec{left.tv_sec, left.tv_nsec / unit_ns});
   return result;

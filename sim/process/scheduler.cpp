@@ -127,6 +127,7 @@ bool System::handle_call(Thread& thread) {
     return false;
   }
   cancel_timer(wait.timer);
+  thread.empty_polls = wait.is_empty_poll ? thread.empty_polls + 1 : 0;
   wait = {};
   thread.is_in_call = false;
   if (result == kNative) return true;  // No other thread may run before the kernel has acted.

@@ -58,6 +58,7 @@ struct Wait {
   std::size_t transferred = 0;   ///< Bytes read or written so far.
   bool is_interruptible = true;
   bool is_syncing = false;
+  bool is_empty_poll = false;   ///< The call has a timeout of zero and found nothing ready.
   bool is_restartable = false;  ///< SA_RESTART applies.
   Address signal_mask = 0;      ///< Replaces the thread's mask during the call; 0 if none.
   Address remaining_time = 0;   ///< Receives the rest of an interrupted sleep; 0 if not wanted.
@@ -75,6 +76,7 @@ struct Thread {
   Address clear_on_exit = 0;  ///< See set_tid_address(2).
   Duration processor_time{};
   Wait wait = {};
+  std::int64_t empty_polls = 0;  ///< In a row, without another call in between.
 };
 
 /// The kernel's `struct sigaction`.
