@@ -73,11 +73,11 @@ void TracedProgram::watch_init() {
     node_.sleep(kInitStep);
     if (!host_->is_running(job)) return;
     if (is_initialised()) return watch_input();
-    if (is_silent() && host_->is_idle(kInitTimeout)) fail_silent();
     if (!host_->is_syncing()) waited += kInitStep;
+    // A program with a periodic timer is never idle.
+    const bool is_done = host_->is_idle(kInitTimeout) || waited >= kInitTimeout;
+    if (is_done && is_silent() && host_->unread_input(job) == 0) fail_silent();
   }
-  // A program with a periodic timer is never idle.
-  if (is_silent() && host_->unread_input(job) == 0) fail_silent();
   fail_init_timeout();
 }
 
