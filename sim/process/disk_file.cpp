@@ -47,6 +47,7 @@ void start_sync(System& system, std::optional<ino_t> inode, const std::string& n
 
 Result sync_to_disk(Call& call, std::optional<ino_t> inode, const std::string& name) {
   call.wait.is_interruptible = false;
+  call.wait.is_syncing = true;
   if (std::exchange(call.wait.has_started, true)) return call.wait.result.value_or(kBlock);
   start_sync(call.system, inode, name,
              [&system = call.system, id = call.thread.id](bool is_durable) {

@@ -50,6 +50,12 @@ void System::wake(Thread& thread) {
   if (!thread.has_exited && std::exchange(thread.is_blocked, false)) make_runnable(thread);
 }
 
+bool System::is_idle(Duration span) const {
+  const auto is_waiting = [](const Thread& each) { return each.is_blocked || each.has_exited; };
+  return deferred_.empty() && std::ranges::all_of(threads_, is_waiting) &&
+         (timers_.empty() || timers_.begin()->first.first > monotonic() + span);
+}
+
 void System::run_processor() {
   const auto until = [this](Duration time) { return time - kUptime - node_.clock().monotonic(); };
   while (true) {
@@ -127,6 +133,7 @@ bool System::handle_call(Thread& thread) {
     return false;
   }
   cancel_timer(wait.timer);
+  thread.empty_polls = wait.is_empty_poll ? thread.empty_polls + 1 : 0;
   wait = {};
   thread.is_in_call = false;
   if (result == kNative) return true;  // No other thread may run before the kernel has acted.
@@ -167,6 +174,7 @@ bool System::handle_stop(Thread& thread, Tracee::Stop stop) {
   using enum Tracee::Stop::Kind;
   if (stop.kind == system_call) return thread.is_in_call = true;
   if (stop.kind == spin) {
+    if (const auto& on_spin = thread.process.job->command.on_spin) on_spin();
     node_.kernel().fail(
         FailureKind::spin,
         "thread " + std::to_string(thread.id) + " of " +

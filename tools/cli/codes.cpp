@@ -33,6 +33,7 @@ constexpr std::array kRuns = {
                 "external programs are nondeterministic: two runs with the same seed differed"},
     OwnCodeSpec{"EVD012",
                 "the run did not read the final state, so lost updates could not be checked"},
+    OwnCodeSpec{"EVD013", "exec programs ran without the tracer, which this machine cannot use"},
     OwnCodeSpec{"EVD020", "a traced program used a system call or option that is not simulated"},
     OwnCodeSpec{"EVD022", "a program or script has changed since the failure was kept"},
     OwnCodeSpec{"EVD023", "a thread spins without system calls: the run is inconclusive"},
