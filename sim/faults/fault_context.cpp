@@ -4,6 +4,25 @@
 
 namespace ordeal::sim {
 
+namespace {
+
+// Returns those of `nodes` that have `role` with the highest number.
+std::vector<NodeId> role_holders(const World& world, const std::vector<NodeId>& nodes,
+                                 const std::string& role) {
+  std::uint64_t highest = 0;
+  std::vector<NodeId> holders;
+  for (const NodeId id : nodes) {
+    const Node& node = world.node(id);
+    if (node.role() != role) continue;
+    if (node.role_number() > highest) holders.clear();
+    highest = std::max(highest, node.role_number());
+    if (node.role_number() == highest) holders.push_back(id);
+  }
+  return holders;
+}
+
+}  // namespace
+
 NodeId FaultContext::choose(const std::vector<NodeId>& from, const std::string& decision) const {
   std::vector<std::string> names;
   names.reserve(from.size());
@@ -22,15 +41,7 @@ std::vector<NodeId> FaultContext::resolve(const Target& target, const std::strin
     case Target::Kind::node:
       return find({target.name});
     case Target::Kind::role: {
-      std::uint64_t highest = 0;
-      std::vector<NodeId> holders;
-      for (const NodeId id : nodes_) {
-        const Node& node = world_.node(id);
-        if (node.role() != target.name) continue;
-        if (node.role_number() > highest) holders.clear();
-        highest = std::max(highest, node.role_number());
-        if (node.role_number() == highest) holders.push_back(id);
-      }
+      const std::vector<NodeId> holders = role_holders(world_, nodes_, target.name);
       if (holders.size() > 1) return {choose(holders, fault + "/target")};
       return holders;
     }

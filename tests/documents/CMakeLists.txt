@@ -12,7 +12,9 @@ foreach(document IN LISTS documents)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/${document})
   file(STRINGS ${PROJECT_SOURCE_DIR}/${document} commands REGEX "^[$] " LIMIT_COUNT 1)
   file(STRINGS ${PROJECT_SOURCE_DIR}/${document} library REGEX "^[$] .*cmake -B" LIMIT_COUNT 1)
-  if(commands)
+  if(document STREQUAL docs/guide/25_test_your_own_server.md)  # needs Redis
+    ordeal_optional_test(servers ${document} document ${CMAKE_CURRENT_SOURCE_DIR}/run_document ${document})
+  elseif(commands)
     ordeal_test(${document} document ${CMAKE_CURRENT_SOURCE_DIR}/run_document ${document})
     if(library)  # documents that compile code take longest, so they start first
       set_tests_properties(${document} PROPERTIES FIXTURES_REQUIRED installed COST 300

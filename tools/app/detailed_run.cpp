@@ -137,7 +137,9 @@ void DetailedRun::rerun(bool keeps_events) {
 
 void DetailedRun::confirm_failure() {
   const bool has_failed = record().verdict > RunVerdict::inconclusive;
-  if (validated_.scenario.protocol != kDeployment || !has_failed) return;
+  const bool is_traced = runs_external_programs(validated_.scenario.protocol) &&
+                         !runs_untraced_programs(validated_.scenario);
+  if (!is_traced || !has_failed) return;
   if (trace_again(false) == run_.result.digest || Watchdog::interrupted()) return;
   mark_nondeterministic(validated_, requested_, run_, stacks_);
 }
