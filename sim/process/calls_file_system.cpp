@@ -99,7 +99,9 @@ Result open_for_writing(Call& call, PathArgument path, std::uint64_t flags, std:
 }
 
 Result open_path(Call& call, PathArgument path, std::uint64_t flags, std::uint64_t mode) {
-  const std::string text = call.tracee.read_string(path.address);
+  // The JVM is often configured to read /dev/./urandom.
+  const std::string text =
+      std::filesystem::path(call.tracee.read_string(path.address)).lexically_normal();
   if (text == "/dev/urandom" || text == "/dev/random") {
     return call.install(call.tracee.execute(), std::make_shared<RandomFile>(call.system));
   }
