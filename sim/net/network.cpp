@@ -92,9 +92,8 @@ void Network::send(NodeId from, NodeId to, Payload&& message, CallTag call) {
   notify_watchers(watches_, MessagePhase::sent, type.name, from, to);
   if (from == to) {
     // The loopback interface never reorders segments.
-    const Time arrival = call.id == CallTag::kSegment
-                             ? after_latest(latest_, from, to, kernel_.now())
-                             : fifo_arrival_time(from, to, kernel_.now());
+    const Time arrival = call.id == CallTag::kSegment ? after_latest(latest_, to, to, kernel_.now())
+                                                      : fifo_arrival_time(to, to, kernel_.now());
     return deliver_at(arrival, from, to, k, std::move(message), call, cause);
   }
   Decisions& decisions = kernel_.decisions();
