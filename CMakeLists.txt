@@ -159,8 +159,8 @@ foreach(driver IN ITEMS POSTGRES:LIBPQ_HEADERS MARIADB:LIBMARIADB_HEADERS)
   list(GET driver 0 name)
   list(GET driver 1 headers)
   if(${headers})
-    target_compile_definitions(ordeal_tools_record PRIVATE ORDEAL_${name})
-    target_include_directories(ordeal_tools_record SYSTEM PRIVATE ${${headers}})
+    target_compile_definitions(ordeal_tools_drivers PRIVATE ORDEAL_${name})
+    target_include_directories(ordeal_tools_drivers SYSTEM PRIVATE ${${headers}})
   endif()
 endforeach()
 
@@ -187,16 +187,15 @@ set_target_properties(ordeal_cli PROPERTIES
 target_link_libraries(ordeal_cli PRIVATE ordeal::tools ordeal_flags)
 install(TARGETS ordeal_cli COMPONENT program)
 
-# For the preset edit. Only the protocols are compiled differently from the release build, so ccache shares
-# the other libraries between the two.
+# For the preset edit. Only the protocols are compiled differently from the release build.
 if(ORDEAL_FAST_EDIT)
   # ccache cannot cache files that use a precompiled header, and would only add its preprocessing time.
   set_target_properties(ordeal_protocols PROPERTIES UNITY_BUILD OFF CXX_COMPILER_LAUNCHER "")
   target_compile_options(ordeal_protocols PRIVATE -O0)
   file(GLOB shared_headers CONFIGURE_DEPENDS protocols/api/*.hpp protocols/lib/*.hpp)
   target_precompile_headers(ordeal_protocols PRIVATE ${shared_headers})
-  # A thin archive refers to its objects instead of copying them.
-  set(CMAKE_CXX_ARCHIVE_CREATE "<CMAKE_AR> qcT <TARGET> <LINK_FLAGS> <OBJECTS>")
+  # A thin archive refers to its objects instead of copying them. S leaves the index to ranlib.
+  set(CMAKE_CXX_ARCHIVE_CREATE "<CMAKE_AR> qcST <TARGET> <LINK_FLAGS> <OBJECTS>")
   include(CheckLinkerFlag)
   foreach(linker IN ITEMS mold lld gold)
     check_linker_flag(CXX -fuse-ld=${linker} ORDEAL_HAS_${linker})

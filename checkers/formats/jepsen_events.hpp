@@ -59,8 +59,8 @@ std::string echo_mismatch(HistoryBuilder& builder, const Operation& open, Value 
 //   of a :rebalance-log are appended as [rebalanced keys...].
 // - A transfer {:from a :to b :amount n} becomes the list [a b n].
 // - A process that continues after an indeterminate operation, which may still take effect, becomes
-//   a new process. Its name gains a prime, or a number after three primes, and never collides with
-//   another process name anywhere in the file.
+//   a new process. Process p becomes p', p'' and p''', and later ones are numbered. The new name
+//   never collides with another process name in the file.
 // - If all events have times, they are sorted by time, with ties in file order. An increasing
 //   :index takes precedence, unless the file lists complete operations one after another with
 //   overlapping times, as from a recorder that logs each operation on completion.
@@ -77,7 +77,7 @@ class JepsenEvents {
   // Adds the next event of the file. May modify `event`.
   void add(JepsenEvent& event);
   // Determines the final order of events. Call once, after the last add().
-  void settle_order();
+  void finalize_order();
   // Returns the semantics of Jepsen's own checkers:
   // - A failed operation carries no further information, unless every failed cas was reported as a
   //   value mismatch.
@@ -106,7 +106,7 @@ class JepsenEvents {
   Value new_name(Value process_in_file);
   bool is_nemesis_event(const JepsenEvent& event);
   std::int64_t time_of(const JepsenEvent& event);
-  void settle_function(JepsenEvent& event);
+  void normalize_function(JepsenEvent& event);
   Keying keying_shown_by(const JepsenEvent& event) const;
   void split_key(JepsenEvent& event);
   void invoke(JepsenEvent& event, std::int64_t time_ns);

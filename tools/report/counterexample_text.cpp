@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "tools/deploy/deployment_protocol.hpp"
 #include "tools/scenario/print.hpp"
 #include "tools/support/numbers.hpp"
 #include "tools/support/style.hpp"
@@ -57,6 +58,12 @@ std::string elements_text(const Scenario& counterexample) {
   for (const auto& [time, line] : lines) out += hanging("      ", line);
   for (const auto& [name, value] : counterexample.overrides) {
     out += hanging("      ", name + " = " + value);
+  }
+  if (counterexample.protocol == kDeployment) {
+    out += hanging("      ",
+                   "with seed " + std::to_string(counterexample.seeds.first) + " and " +
+                       counted(static_cast<std::uint64_t>(counterexample.clients.count), "client") +
+                       ", for " + sim::duration_text(counterexample.run_time));
   }
   return out;
 }

@@ -7,9 +7,11 @@
 #include "sim/faults/registry.hpp"
 #include "tools/deploy/deployment.hpp"
 #include "tools/deploy/deployment_protocol.hpp"
+#include "tools/deploy/program_files.hpp"
 #include "tools/exec/exec_protocol.hpp"
 #include "tools/scenario/fields.hpp"
 #include "tools/support/json.hpp"
+#include "tools/workload/commands.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -142,7 +144,11 @@ std::string workload_section(const Scenario& scenario) {
     const std::string name(part.name);
     mix += (mix.empty() ? "" : ", ") + name + ": " + std::to_string(workload.percent(name)) + "%";
   }
-  text += "  mix: {" + mix + "}\n  final_reads: " + final_reads_text(workload.final_reads) + "\n";
+  if (workload.kind != kCommandsWorkload) text += "  mix: {" + mix + "}\n";
+  const std::vector<std::string> commands = user_commands(workload);
+  if (!commands.empty()) text += "  commands:\n";
+  for (const std::string& command : commands) text += "    - " + yaml_quoted(command) + '\n';
+  text += "  final_reads: " + final_reads_text(workload.final_reads) + "\n";
   if (workload.operations_max) {
     text += "  operations: " + std::to_string(*workload.operations_max) + "\n";
   }
@@ -250,7 +256,15 @@ std::string guards_section(const Scenario& scenario) {
   if (!guards.reached.empty()) text += "  reached:\n";
   for (const FailureCondition& one : guards.reached)
     text += "    - " + failure_condition_text(one) + "\n";
-  return text + "  runs: " + std::to_string(guards.runs) + "\n";
+  text += "  runs: " + std::to_string(guards.runs) + "\n";
+  const auto binaries = scenario.settings.find(kBinariesSetting);
+  if (scenario.protocol != kDeployment || binaries == scenario.settings.end()) return text;
+  const BinaryHashes hashes = Json::parse(binaries->second);
+  if (!hashes.empty()) text += "  binaries:\n";
+  for (const auto& [name, hash] : hashes) {
+    text += "    " + yaml_quoted(name) + ": " + yaml_quoted(hash) + "\n";
+  }
+  return text;
 }
 
 }  // namespace

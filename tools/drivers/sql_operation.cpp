@@ -1,4 +1,4 @@
-#include "tools/record/drivers/sql_operation.hpp"
+#include "tools/drivers/sql_operation.hpp"
 
 #include <charconv>
 #include <string_view>
@@ -127,6 +127,9 @@ Outcome SqlOperation::run(const Operation& operation, const std::string& id) {
       return send(operation);
     case Function::poll:
       return poll(operation);
+    case Function::other:  // a user's command
+      query(operation.key);
+      return Outcome::ok();
     default:
       return run_parts(operation);
   }
