@@ -108,7 +108,7 @@ std::uint64_t DetailedRun::trace_again(bool keeps_events) {
   folder_->begin_events();
   traced_ = empty_traced_run(validated_, run_.result);
   const OnEvent keep = std::bind_front(&RunFolder::add_event, &*folder_);
-  const std::uint64_t digest = validated_.scenario.protocol == kExec
+  const std::uint64_t digest = runs_untraced_programs(validated_.scenario)
                                    ? replay_stored_events(run_.result, keep, &*traced_)
                                    : retrace(validated_, requested_, keep, stacks_, &*traced_);
   const bool was_cut_short = Watchdog::interrupted() != 0;
@@ -120,7 +120,8 @@ std::uint64_t DetailedRun::trace_again(bool keeps_events) {
 }
 
 void DetailedRun::rerun(bool keeps_events) {
-  if (validated_.scenario.protocol == kExec) {  // its events were kept, and it was repeated already
+  if (runs_untraced_programs(validated_.scenario)) {
+    // Its events were kept, and it was repeated already.
     if (keeps_events && !passed()) trace_again(true);
     return;
   }
@@ -136,7 +137,9 @@ void DetailedRun::rerun(bool keeps_events) {
 
 void DetailedRun::confirm_failure() {
   const bool has_failed = record().verdict > RunVerdict::inconclusive;
-  if (validated_.scenario.protocol != kDeployment || !has_failed) return;
+  const bool is_traced = runs_external_programs(validated_.scenario.protocol) &&
+                         !runs_untraced_programs(validated_.scenario);
+  if (!is_traced || !has_failed) return;
   if (trace_again(false) == run_.result.digest || Watchdog::interrupted()) return;
   mark_nondeterministic(validated_, requested_, run_, stacks_);
 }
@@ -311,7 +314,7 @@ void warn_about_unused_overrides(RunSession& session, const ValidatedScenario& v
   for (const sim::DecisionRecord& decision : listed.result.decisions)
     asked.push_back(decision.name);
   for (const std::string& name : unused) {
-    const std::string meant = spelling_suggestion(name, asked);
+    const std::string meant = nearest_or_completion(name, asked);
     session.warn("the override \"" + name + "\" matched no decision in " + validated.scenario.name +
                  (meant.empty() ? "; " + sim_command("run --decisions") + " lists the names"
                                 : did_you_mean(meant)));

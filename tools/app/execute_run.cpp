@@ -88,8 +88,9 @@ std::optional<std::string> first_divergence(const ValidatedScenario& validated,
   return found.value_or("One run has more events than the other.");
 }
 
-// Installs observers for diagram data that trace events lack: node states, cuts (groups of related
-// events) and clock readings.
+// Installs observers that add to `space_time` the diagram data that trace events lack: node states,
+// clock readings and cuts. A cut is a set of events on different nodes that the diagram connects
+// with a line, such as a global snapshot (see protocols::CutCallback).
 void record_node_states(const protocols::ProtocolSpec& spec, sim::World& world,
                         SpaceTime& space_time) {
   if (spec.watch_states) {
@@ -162,14 +163,18 @@ void add_server_timeline(const ValidatedScenario& validated, const ExecuteOption
 
 }  // namespace
 
+bool runs_untraced_programs(const Scenario& scenario) {
+  return scenario.protocol == kExec && !is_traced(scenario.settings);
+}
+
 FinishedRun execute_run(const ValidatedScenario& validated, const ExecuteOptions& requested,
                         sim::StackPool& stacks, const OnEvent& on_event) {
   const auto begin = std::chrono::steady_clock::now();
   FinishedRun run;
   RunOptions options = options_of(requested, stacks);
   options.on_event = on_event;
-  // External programs may behave differently on a rerun, so retain their events.
-  options.keep_events = options.keep_events || validated.scenario.protocol == kExec;
+  // Untraced programs may behave differently on a rerun, so retain their events.
+  options.keep_events = options.keep_events || runs_untraced_programs(validated.scenario);
   run.result = run_scenario(validated.scenario, *validated.spec, options);
   const auto wall = std::chrono::steady_clock::now() - begin;
   run.record = record_of(validated.scenario, run.result);

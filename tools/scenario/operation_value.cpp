@@ -8,6 +8,7 @@
 #include "tools/scenario/values.hpp"
 #include "tools/support/parse_integer.hpp"
 #include "tools/support/suggest.hpp"
+#include "tools/workload/commands.hpp"
 #include "tools/workload/workload_spec.hpp"
 
 namespace ordeal::tools {
@@ -127,7 +128,7 @@ void report_operation(Document& document, const Value& value,
   const OperationTokens parsed = split(value.text);
   Diagnostic& error = document.error(codes::kBadOperation, value.location,
                                      "\"" + value.text + "\" is not an operation", kOperations);
-  const std::string meant = suggestion_for(parsed.function, tokens);
+  const std::string meant = synonym_or_nearest(parsed.function, tokens);
   if (meant != parsed.function) error.suggestion = meant;
 }
 
@@ -203,6 +204,11 @@ std::optional<Operation> read_operation(Document& document, const Value& value) 
   if (value.is_list() && !value.items.empty()) return read_transaction(document, value);
   if (!require_scalar(document, value, "an operation")) return std::nullopt;
   const OperationTokens parsed = split(value.text);
+  if (parsed.function == "command" && !parsed.key.empty() &&
+      value.text.find('\n') == std::string::npos) {
+    return user_command(value.text.substr(
+        value.text.find(parsed.key, value.text.find("command") + parsed.function.size())));
+  }
   Operation operation;
   if (is_key(parsed.key) && parse_single(parsed, operation)) return operation;
   std::vector<std::string> tokens = protocol_specific_functions();
@@ -228,7 +234,7 @@ std::optional<ExpectedResult> read_result(Document& document, const Value& value
   Diagnostic& error =
       document.error(codes::kBadResult, value.location, "this is not a result", kResults);
   if (value.is_scalar())
-    error.suggestion = suggestion_for(value.text, {"ok", "fail", "info", "any"});
+    error.suggestion = synonym_or_nearest(value.text, {"ok", "fail", "info", "any"});
   return std::nullopt;
 }
 

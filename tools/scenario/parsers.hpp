@@ -50,6 +50,12 @@ void read_node_groups(ParseContext& context, const Value& value);
 /// Parses the keys of `clients` that describe the client program of node groups.
 void read_client_program(ParseContext& context, const Fields& fields);
 
+// deployment_checks.cpp
+/// Reports a recovery check that could not run, and a built-in driver that cannot do what the
+/// scenario asks. `fields` is the whole scenario.
+/// REQUIRES: all sections up to `steps` have been parsed.
+void check_deployment(ParseContext& context, const Fields& fields);
+
 // settings.cpp
 /// Adds the settings in the map `value` to `settings`. A list of values is also stored in `drawn`;
 /// lists are an error if `drawn` is null.
@@ -143,7 +149,8 @@ bool accept_fault_kind(ParseContext& context, const std::string& kind,
                        const std::vector<std::string>& targets, const YamlLocation* location);
 /// Like accept_fault_kind() for one scripted fault, including its options. Always reports.
 bool accept_fault(ParseContext& context, const std::string& kind, const Fields& fields);
-/// Reports the scenario's `disk` and `clocks` if they configure nodes that run exec programs.
+/// Reports the scenario's `disk` and `clocks` if they configure nodes that run untraced exec
+/// programs, and versions that differ in tracing.
 void check_exec_environment(ParseContext& context, const Fields& fields);
 
 // prerequisites.cpp
