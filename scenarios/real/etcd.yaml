@@ -25,4 +25,5 @@ time: {run: 20s, recover: 20s}
 faults:
   - {every: 2s..6s, random: [partition, pause, crash, kill, clock], lasts: 1s..4s}
 check: [linearizable]
+expect: pass
 seeds: 1..10

@@ -1,4 +1,4 @@
-# One etcd member loses power under writes. etcd 3.4.16 loses an acknowledged write; 3.4.23 does not.
+# One etcd member loses power. etcd 3.4.16 loses an acknowledged write; 3.4.23 does not.
 sim: 1
 scenario: etcd_power_cut
 about: >-
@@ -19,4 +19,5 @@ time: {run: 1501ms, recover: 8s}
 faults:
   - {at: 1500ms, crash: etcd, disk: lose-unsynced}
 check: [linearizable]
+expect: pass
 seeds: 1..20

@@ -1,5 +1,5 @@
 # An etcd member that is cut off from the others serves stale "serializable" reads.
-# Control: --set 'clients.command=[python3, -S, clients/etcd.py, "{etcd.address}"]' --set expect=pass
+# Control: --set clients.command.5=quorum --set expect=pass
 sim: 1
 scenario: etcd_serializable_read
 about: >-

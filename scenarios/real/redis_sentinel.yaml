@@ -1,4 +1,5 @@
 # Redis with Sentinel loses acknowledged writes when its master pauses for three seconds.
+# Control: --set 'faults=[{at: 14s, kill: redis1, restart_after: 3s}]' --set expect=pass
 sim: 1
 scenario: redis_sentinel
 about: >-

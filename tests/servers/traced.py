@@ -13,6 +13,8 @@ import subprocess
 import sys
 
 NO_TRACING = "this machine cannot run traced programs"
+SEEDS_MAX = 10
+OPERATIONS_MIN = 10  # A cluster that serves almost nothing passes every check.
 
 
 def run(scenario, *options):
@@ -42,18 +44,28 @@ def skip_unless_installed(text):
             skip(f"Debian's package {package} is not installed")
 
 
+def run_once(scenario, seed):
+    """Returns the record of one run. As a shard, `sim` does not repeat a failure to explain it."""
+    (record,) = run(scenario, "--seeds", f"{seed}..{seed + 1}", "--shard", "1/2")
+    return record
+
+
 def main(scenario, *flags):
     with open(scenario, encoding="utf-8") as file:
         text = file.read()
     skip_unless_installed(text)
-    runs_all = "--all" in flags
-    expects_violation = re.search(r"^expect:.*violation", text, re.MULTILINE)
-    first = run(scenario, *([] if runs_all or expects_violation else ["--seed", "1"]))[-1]
-    second = run(scenario, "--seed", str(first["seed"]))[-1]
+    verdict = "violation" if re.search(r"^expect:.*violation", text, re.MULTILINE) else "pass"
+    for seed in range(1, SEEDS_MAX + 1):
+        first = run_once(scenario, seed)
+        if first["verdict"] != "pass" or verdict == "pass":
+            break
+    if first["verdict"] != verdict or not first["expected"] or first["ok"] < OPERATIONS_MIN:
+        sys.exit(f"expected a {verdict} after at least {OPERATIONS_MIN} operations: {first}")
+    second = run_once(scenario, seed)
     if first["digest"] != second["digest"]:
-        sys.exit(f"seed {first['seed']} gave the digests {first['digest']} and {second['digest']}")
-    if runs_all:
-        for options in re.findall(r"^# Control: (.*)", text, re.MULTILINE):
+        sys.exit(f"seed {seed} gave the digests {first['digest']} and {second['digest']}")
+    if "--all" in flags:
+        for options in ["", *re.findall(r"^# Control: (.*)", text, re.MULTILINE)]:
             run(scenario, *shlex.split(options))
 
 
