@@ -57,6 +57,8 @@ struct Command {
   std::function<void(ExitStatus)> on_exit = {};
   /// Called when a descendant crashes; see ExitStatus::is_crash().
   std::function<void(ExitStatus)> on_child_crash = {};
+  /// Called when a thread spins without system calls, just before the run fails for that reason.
+  std::function<void()> on_spin = {};
 };
 
 /// Identifies a started program together with its descendants. Never 0.
@@ -68,6 +70,9 @@ struct HostOptions {
   /// Maps paths below /run to the absolute host folders that appear there, read-only. A run then
   /// does not depend on where those folders are.
   std::map<std::string, std::string> mounts = {};
+  /// The real processor time that a thread may use between two system calls. The run then ends with
+  /// FailureKind::spin. Hosts on one thread share the limit of the host that was created last.
+  Duration spin_limit = std::chrono::seconds(5);
 };
 
 /// The operating system of one node. It belongs to the node and outlives its incarnations. All
@@ -94,6 +99,15 @@ class Host {
   /// Kills all processes of the job.
   void kill(JobId job);
 
+  /// Ends the job's standard input after the bytes that have been written.
+  void close_input(JobId job);
+  /// Returns the number of bytes from write_input() that the job has not read yet.
+  std::size_t unread_input(JobId job) const;
+  /// Returns true if a thread is waiting for the disk.
+  bool is_syncing() const;
+  /// Returns true if no thread will run within `span` unless it gets input, a packet or a signal.
+  bool is_idle(Duration span) const;
+
   /// Creates a durable file and its folders. `path` is relative to /data.
   void write_file(const std::string& path, const std::string& contents);
   bool has_file(const std::string& path) const;
@@ -105,7 +119,7 @@ class Host {
   bool is_listening(std::uint16_t port) const;
 
   /// Describes each system call, flag or option that a program used and that is not simulated, e.g.
-  /// "system call io_setup (refused)". These may affect the verdict.
+  /// "system call inotify_init (refused)". These may affect the verdict.
   const std::set<std::string>& unsupported() const;
 
  private:

@@ -64,6 +64,9 @@ TracedRun empty_traced_run(const ValidatedScenario& validated, const RunResult& 
 bool prefix_is_deterministic(const ValidatedScenario& validated, const ExecuteOptions& requested,
                              const RunResult& result, sim::StackPool& stacks);
 
+/// Returns true if the nodes run exec programs without the tracer.
+bool runs_untraced_programs(const Scenario& scenario);
+
 /// Repeats a run of exec programs whose determinism is `unchecked`; does nothing for other runs.
 /// The run becomes `lockstep` if every repetition has the same trace. Otherwise it becomes
 /// `nondeterministic`, with a warning that shows the first differing event. The verdict does not
@@ -81,7 +84,8 @@ void mark_nondeterministic(const ValidatedScenario& validated, const ExecuteOpti
 void classify_histories(const ValidatedScenario& validated, FinishedRun& run);
 
 /// If a property determines the verdict, stores the chain of events that caused its violation in
-/// `run.result.causes`, for the report. May rerun the scenario.
+/// `run.result.causes`, for the report. For unmodified servers, whose events have no
+/// such chains, adds their logs and connections to the diagnostics instead. May rerun the scenario.
 void find_causes(const ValidatedScenario& validated, const ExecuteOptions& requested,
                  FinishedRun& run, sim::StackPool& stacks);
 

@@ -174,6 +174,14 @@ void add_failure(const sim::Failure& failure, RunRecord& record) {
   record.line = 0;
 }
 
+// Only a spinning thread makes a failed run inconclusive instead of broken.
+void add_spin(const sim::Failure& failure, RunRecord& record) {
+  record.code = "EVD023";
+  record.title = failure.reason();
+  record.failure_name = sim::failure_kind_text(failure.kind);
+  record.line = 0;
+}
+
 }  // namespace
 
 RunRecord record_of(const Scenario& scenario, const RunResult& result) {
@@ -189,7 +197,9 @@ RunRecord record_of(const Scenario& scenario, const RunResult& result) {
     record.failure_name = leading->name;
     record.line = leading->check.location.line;
   }
-  if (result.verdict == RunVerdict::broken && result.failure) add_failure(*result.failure, record);
+  if (result.failure && result.verdict == RunVerdict::broken) add_failure(*result.failure, record);
+  if (result.failure && result.verdict == RunVerdict::inconclusive)
+    add_spin(*result.failure, record);
   record.determinism = result.determinism;
   record.digest = result.digest;
   record.events = result.event_count;
@@ -301,7 +311,7 @@ RunRecord record_from_json(const Json& json) {
   record.failure_name = optional_text(json, "violated");
   record.line = json.value("line", 0);
   using enum protocols::Determinism;
-  for (const auto each : {lockstep, unchecked, nondeterministic}) {
+  for (const auto each : {same_machine, lockstep, unchecked, nondeterministic}) {
     if (optional_text(json, "determinism") == determinism_text(each)) record.determinism = each;
   }
   parse_digest(json.at("digest"), record.digest);
