@@ -1,9 +1,10 @@
-# Redis Cluster keeps every write that WAIT has confirmed, under partitions, pauses and crashes.
+# Redis Cluster keeps every write that WAIT has confirmed, under partitions, pauses and kills.
 sim: 1
 scenario: redis_cluster
 about: >-
   Unmodified Redis. Each of three masters has one replica, and all sync every write. An add
-  succeeds only when WAIT reports that the replica has it too.
+  succeeds only when WAIT reports that the replica has it too. Power cuts are left out, because
+  one can damage nodes.conf, and Redis 7.0 then refuses to start.
 nodes:
   - name: redis
     count: 6
@@ -39,8 +40,7 @@ clients:
 workload: {kind: set, keys: 3, rate: 10/s, mix: {add: 100%, read: 0%}}
 time: {run: 20s, recover: 10s}
 faults:
-  - {first: 4s, every: 2s..6s, random: [partition, pause, crash, kill], lasts: 1s..4s,
-     among: [redis]}
+  - {first: 4s, every: 2s..6s, random: [partition, pause, kill], lasts: 1s..4s, among: [redis]}
 check: [set, invariants]
 expect: pass
 seeds: 1..10
