@@ -1,4 +1,4 @@
-# After a power cut, etcd 3.4.16 loses an acknowledged write. Version 3.4.23 does not.
+# One etcd member loses power. etcd 3.4.16 loses an acknowledged write; 3.4.23 does not.
 sim: 1
 scenario: etcd_power_cut
 about: >-
