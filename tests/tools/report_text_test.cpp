@@ -68,6 +68,7 @@ TEST_CASE("numbers are formatted for humans") {
   CHECK(simulated_text(72'360'000'000'000) == "20.1 h");
   CHECK(wall_text(40'000'000'000) == "40.00 s");
   CHECK(rate_text(1204, 1'000'000'000) == "1,204");
+  CHECK(rate_text(1, 4'000'000'000) == "0.25");
   CHECK(rate_text(5, 0) == "0");
   CHECK(counted(1, "fault") == "1 fault");
   CHECK(counted(2000, "seed") == "2,000 seeds");

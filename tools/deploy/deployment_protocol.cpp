@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/net/segment.hpp"
+#include "sim/net/transport.hpp"
 #include "tools/deploy/deployment_state.hpp"
 #include "tools/deploy/line_client.hpp"
 #include "tools/deploy/recovery_check.hpp"
@@ -11,6 +12,18 @@
 
 namespace ordeal::tools {
 namespace {
+
+// Returns e.g. "TCP port 2379, 2380 (only on loopback)" or "no TCP port".
+std::string listening_ports_text(sim::Node& node) {
+  std::string text;
+  for (std::uint16_t port = 1; port != 0; ++port) {
+    if (!node.transport().is_listening(port)) continue;
+    text += (text.empty() ? "TCP port " : ", ") + std::to_string(port);
+    if (!node.transport().is_listening(port, sim::Interfaces::external))
+      text += " (only on loopback)";
+  }
+  return text.empty() ? "no TCP port" : text;
+}
 
 class DeploymentProperties final : public protocols::Properties {
  public:
@@ -42,7 +55,8 @@ class DeploymentProperties final : public protocols::Properties {
                                      node.name() + " never became ready" + unmet_condition(id));
       }
     }
-    if (state_->has_client_responded || world_.find("c1") == nullptr) return;
+    if (state_->has_operation_succeeded || world_.find("c1") == nullptr) return;
+    if (state_->has_client_responded) return explain_failed_operations();
     std::vector<std::string> lines = state_->log_tail(world_.find("c1")->id());
     if (lines.empty())
       lines.emplace_back("It is empty. Does the client flush its output after each line?");
@@ -69,10 +83,22 @@ class DeploymentProperties final : public protocols::Properties {
   }
 
  private:
+  void explain_failed_operations() {
+    std::vector<std::string> lines = {"the last error was: " + state_->last_error};
+    for (const sim::NodeId id : servers_) {
+      lines.push_back(world_.node(id).name() + " listens on " +
+                      listening_ports_text(world_.node(id)));
+    }
+    diagnostics_.push_back({"No operation succeeded", lines});
+  }
+
   std::string unmet_condition(sim::NodeId node) const {
     const std::optional<Probe>& ready = state_->deployment().group_of(node.value).ready;
     if (!ready) return "";
-    if (ready->port != 0) return ": it does not listen on port " + std::to_string(ready->port);
+    if (ready->port != 0) {
+      return ": it does not listen on port " + std::to_string(ready->port) + ", but on " +
+             listening_ports_text(world_.node(node));
+    }
     if (!ready->log.empty()) return ": no line of its log matches \"" + ready->log + '"';
     return ": the command under \"ready\" never succeeded";
   }

@@ -1,6 +1,7 @@
 #include "tools/deploy/deployment_state.hpp"
 
 #include <algorithm>
+#include <sstream>
 #include <system_error>
 
 #include "sim/sync.hpp"
@@ -14,10 +15,23 @@ using sim::process::ExitStatus;
 
 constexpr std::size_t kLogBytesMax = 8 << 20;  // For each node; the older half is then dropped.
 
+// Returns the absolute paths in variables such as PATH. They must be visible, like arguments.
+Arguments paths_in(const Variables& variables) {
+  Arguments paths;
+  for (const auto& [name, value] : variables) {
+    std::istringstream parts(value);
+    for (std::string part; std::getline(parts, part, ':');) {
+      if (part.starts_with('/')) paths.push_back(part);
+    }
+  }
+  return paths;
+}
+
 std::vector<Arguments> command_lines(const Deployment& deployment) {
-  std::vector<Arguments> lines = {deployment.client_command};
+  std::vector<Arguments> lines = {deployment.client_command,
+                                  paths_in(deployment.client_environment)};
   for (const NodeGroup& group : deployment.groups) {
-    lines.insert(lines.end(), {group.command, group.setup});
+    lines.insert(lines.end(), {group.command, group.setup, paths_in(group.environment)});
     if (group.ready) lines.push_back(group.ready->command);
     if (group.recovery) lines.push_back(group.recovery->state);
     for (const auto& [role, probe] : group.roles) lines.push_back(probe.command);

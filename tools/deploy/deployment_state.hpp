@@ -73,6 +73,8 @@ class DeploymentState {
   std::set<std::string> started_nodes;  ///< The nodes that have been ready at some time.
   std::set<std::string> ready_nodes;    ///< The nodes that have been ready since their last start.
   bool has_client_responded = false;
+  bool has_operation_succeeded = false;
+  std::string last_error;  ///< Of the last operation that did not succeed.
   /// By the first word of the user's commands: nothing if one has succeeded, or else the last
   /// error.
   std::map<std::string, std::optional<std::string>> command_errors;

@@ -58,6 +58,8 @@ class LineClient final : public protocols::Client {
           (outcome.is_refusal || operation.function == protocols::Function::acquire);
       if (outcome.error.empty()) outcome.error = "refused";
     }
+    state_->has_operation_succeeded |= is_ok;
+    if (!is_ok) state_->last_error = outcome.error;
     if (is_user_command(operation)) {
       auto& error =
           state_->command_errors.try_emplace(operation.key.substr(0, operation.key.find(' ')), "")

@@ -1,6 +1,7 @@
 #include "tools/report/server_timeline.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "sim/net/segment.hpp"
 #include "tools/deploy/deployment_state.hpp"
@@ -22,8 +23,13 @@ ServerTimeline::ServerTimeline(const RunResult& result, const CheckResult& check
   const auto cause = distant_cause_time(result, check);
   window_ = {window.begin - std::chrono::seconds(1),
              cause ? *cause + std::chrono::milliseconds(100) : window.end};
+  bool has_fault = false;
   for (const sim::FaultRecord& fault : result.faults) {
-    if (fault.affected_any_node && fault.began <= window.begin) window_.begin = fault.began;
+    if (!fault.affected_any_node || fault.began > window.end) continue;
+    if (fault.began <= window.begin) window_.begin = fault.began;
+    if (std::exchange(has_fault, true) || fault.began <= window_.end) continue;
+    // The first fault came long after the lost write, so it is the likely cause.
+    window_ = {fault.began, fault.ended.value_or(fault.began) + std::chrono::seconds(1)};
   }
 }
 

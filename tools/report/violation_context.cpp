@@ -4,6 +4,7 @@
 #include <set>
 #include <utility>
 
+#include "checkers/core/codes.hpp"
 #include "sim/faults/registry.hpp"
 #include "tools/deploy/deployment_protocol.hpp"
 #include "tools/run/operation_cells.hpp"
@@ -148,7 +149,9 @@ Window window_of(const RunResult& result, const CheckResult& check) {
   if (check.outage) return {check.outage->began, check.outage->ended};
   if (!check.report || check.report->witness.empty()) return window;
   window.begin = at(result.history.operation(check.report->witness.front()).invoked_ns);
-  if (check.report->culprit) {
+  // A lost element was enqueued before the fault that lost it, and no later operation shows the
+  // loss.
+  if (check.report->culprit && check.code != checkers::kQueueLostElement) {
     const checkers::Operation& culprit = result.history.operation(*check.report->culprit);
     window.end = at(culprit.is_pending() ? culprit.invoked_ns : culprit.completed_ns);
   }

@@ -140,6 +140,10 @@ CheckResult run_checker(const Check& check, const Scenario& scenario, RunResult&
     const bool is_reason = outcome.verdict == RunVerdict::inconclusive && outcome.title.empty();
     if (is_reason) outcome.verdict = RunVerdict::pass;
   } else {
+    if (outcome.verdict == RunVerdict::inconclusive && outcome.title.empty()) {
+      outcome.title = report.warnings.empty() ? "the history gives too little evidence"
+                                              : report.warnings.front().text;
+    }
     for (const checkers::Warning& warning : report.warnings) {
       result.warnings.push_back(warning.code + ": " + warning.text);
     }

@@ -55,7 +55,9 @@ std::string hundredths_text(std::int64_t hundredths) { return decimal(hundredths
 
 std::string rate_text(std::uint64_t count, std::int64_t nanoseconds) {
   const auto microseconds = static_cast<std::uint64_t>(nanoseconds / 1000);
-  return grouped(microseconds == 0 ? 0 : count * 1'000'000 / microseconds);
+  const std::uint64_t hundredths = microseconds == 0 ? 0 : count * 100'000'000 / microseconds;
+  if (hundredths == 0 || hundredths >= 100) return grouped(hundredths / 100);
+  return (hundredths < 10 ? "0.0" : "0.") + std::to_string(hundredths);
 }
 
 std::string short_digest(std::uint64_t digest) { return sim::digest_text(digest).substr(0, 8); }

@@ -30,7 +30,7 @@ std::string latency_text(std::int64_t nanoseconds);
 /// REQUIRES: hundredths >= 0.
 std::string hundredths_text(std::int64_t hundredths);
 
-/// Formats a rate per second: "46", "1,204". Returns "0" if the duration is below a microsecond.
+/// Formats a rate per second: "0.25", "46", "1,204". Returns "0" for less than a microsecond.
 std::string rate_text(std::uint64_t count, std::int64_t nanoseconds);
 
 /// Returns the first eight hexadecimal digits of a digest, enough to distinguish two digests.
