@@ -91,8 +91,10 @@ class NetlinkSocket final : public Socket {
     if (bytes.size() <= sizeof request) return -EINVAL;
     std::memcpy(&request, bytes.data(), sizeof request);
     const bool lists_links = request.nlmsg_type == RTM_GETLINK;
-    if ((request.nlmsg_flags & NLM_F_DUMP) == 0 ||
-        (!lists_links && request.nlmsg_type != RTM_GETADDR)) {
+    const bool lists_addresses = request.nlmsg_type == RTM_GETADDR;
+    // The list of routes is empty, because all nodes are neighbors and there is no gateway.
+    const bool is_known = lists_links || lists_addresses || request.nlmsg_type == RTM_GETROUTE;
+    if ((request.nlmsg_flags & NLM_F_DUMP) == 0 || !is_known) {
       system().report_unsupported("netlink request " + std::to_string(request.nlmsg_type) +
                                   " (refused)");
       return -EOPNOTSUPP;
@@ -104,7 +106,7 @@ class NetlinkSocket final : public Socket {
     };
     for (const NetworkInterface& link : interfaces_of(system())) {
       if (lists_links) reply(RTM_NEWLINK, link_message(link));
-      if (!lists_links && bytes[sizeof request] != AF_INET6)
+      if (lists_addresses && bytes[sizeof request] != AF_INET6)
         reply(RTM_NEWADDR, address_message(link));
     }
     reply(NLMSG_DONE, bytes_of(0));

@@ -109,6 +109,14 @@ std::size_t checked_key_count(const checkers::History& history, const checkers::
   return keys.size();
 }
 
+// Returns the reason for the checker's verdict, which may be empty.
+std::string title_of(const checkers::Report& report) {
+  if (!report.refusal.empty()) return report.refusal;
+  if (!report.exhausted) return report.title;
+  return "the budget of " + std::to_string(report.exhausted->limit) + ' ' +
+         report.exhausted->budget + " ran out";
+}
+
 CheckResult run_checker(const Check& check, const Scenario& scenario, RunResult& result) {
   CheckResult outcome;
   outcome.check = check;
@@ -127,13 +135,7 @@ CheckResult run_checker(const Check& check, const Scenario& scenario, RunResult&
   }
   outcome.verdict = run_verdict(report.verdict);
   outcome.code = report.code;
-  outcome.title = report.title;
-  if (!report.refusal.empty()) {
-    outcome.title = report.refusal;
-  } else if (report.exhausted) {
-    outcome.title = "the budget of " + std::to_string(report.exhausted->limit) + ' ' +
-                    report.exhausted->budget + " ran out";
-  }
+  outcome.title = title_of(report);
   outcome.summary = counted(checked_key_count(result.history, report), "key");
   // If no operation succeeded, nothing_succeeded() reports that once for the whole run.
   if (result.operations_ok == 0) {
