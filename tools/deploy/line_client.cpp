@@ -57,6 +57,8 @@ class LineClient final : public protocols::Client {
           outcome.error.empty() &&
           (outcome.is_refusal || operation.function == protocols::Function::acquire);
       if (outcome.error.empty()) outcome.error = "refused";
+      // A program that fails at once must not get a request every few microseconds.
+      if (!outcome.is_refusal) machine_.sleep(std::chrono::milliseconds(1));
     }
     state_->has_operation_succeeded |= is_ok;
     if (!is_ok) state_->last_error = outcome.error;
