@@ -1,4 +1,4 @@
-# A JetStream stream with three replicas keeps acknowledged messages under partitions and kills.
+# A JetStream stream with three replicas should keep acknowledged messages under faults.
 sim: 1
 scenario: nats
 about: >-
