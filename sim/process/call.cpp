@@ -49,6 +49,11 @@ std::string call_name(std::uint64_t number) {
   return "number " + std::to_string(number);
 }
 
+bool has_descriptor(const Tracee& tracee, int descriptor) {
+  struct stat status {};
+  return ::lstat(tracee.proc_path("fd/" + std::to_string(descriptor)).c_str(), &status) == 0;
+}
+
 std::string link_target(const std::string& path) {
   std::error_code ignored;
   return std::filesystem::read_symlink(path, ignored);
@@ -98,10 +103,7 @@ std::shared_ptr<File> Call::file(int descriptor) const {
   return found == process.files.end() ? nullptr : found->second;
 }
 
-bool Call::is_open(int descriptor) const {
-  struct stat status {};
-  return ::lstat(tracee.proc_path("fd/" + std::to_string(descriptor)).c_str(), &status) == 0;
-}
+bool Call::is_open(int descriptor) const { return has_descriptor(tracee, descriptor); }
 
 Result Call::open(std::shared_ptr<File> opened, std::uint64_t flags) const {
   if (flags & O_NONBLOCK) opened->flags |= O_NONBLOCK;
@@ -133,11 +135,8 @@ Result Call::install(Result descriptor, std::shared_ptr<File> opened) const {
 }
 
 void forget_closed_files(Thread& thread) {
-  std::erase_if(thread.process.files, [&](const auto& entry) {
-    struct stat status {};
-    const std::string path = thread.tracee.proc_path("fd/" + std::to_string(entry.first));
-    return ::lstat(path.c_str(), &status) != 0;
-  });
+  std::erase_if(thread.process.files,
+                [&](const auto& entry) { return !has_descriptor(thread.tracee, entry.first); });
 }
 
 Descriptor Call::borrow(int descriptor) const {

@@ -121,7 +121,7 @@ Result open_path(Call& call, PathArgument path, std::uint64_t flags, std::uint64
 
 // Inspecting
 
-// Replaces whatever depends on the host or on real time in the `struct stat` at `out`.
+// Replaces the fields that depend on the host or on real time in the `struct stat` at `out`.
 Result stat_file(Call& call, Address out, const std::shared_ptr<File>& file) {
   if (const Result error = call.tracee.execute()) return error;
   auto status = call.tracee.get<struct stat>(out);
@@ -131,7 +131,7 @@ Result stat_file(Call& call, Address out, const std::shared_ptr<File>& file) {
     status = {};
     status.st_mode = (file ? file->type() : S_IFIFO) | 0600;
     status.st_nlink = 1;
-    status.st_uid = status.st_gid = 65534;
+    status.st_uid = status.st_gid = kSandboxUser;
     status.st_blksize = kPageBytes;
   } else if (device != 0) {
     const auto time = call.system.modified.find(status.st_ino);

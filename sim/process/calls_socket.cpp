@@ -190,7 +190,6 @@ Result sys_setsockopt(Call& call) {
 }
 
 std::string option_value(const Call& call, Socket& socket) {
-  constexpr uid_t kNobody = 65534;
   const int inet_protocol = socket.kind == SOCK_STREAM ? IPPROTO_TCP : IPPROTO_UDP;
   switch (call.integer(1) == SOL_SOCKET ? call.integer(2) : -1) {
     case SO_ACCEPTCONN:
@@ -202,7 +201,7 @@ std::string option_value(const Call& call, Socket& socket) {
     case SO_INCOMING_NAPI_ID:  // The JVM probes it. As on loopback, there is no device queue.
       return bytes_of(0);
     case SO_PEERCRED:
-      return bytes_of(ucred{socket.peer_owner, kNobody, kNobody});
+      return bytes_of(ucred{socket.peer_owner, kSandboxUser, kSandboxUser});
     case SO_PROTOCOL:
       return bytes_of(socket.family == AF_INET ? inet_protocol : 0);
     case SO_TYPE:

@@ -66,7 +66,7 @@ void set_limit(int resource, rlim_t value) {
   ::setrlimit(resource, &limit);
 }
 
-// Gives programs the same process state whatever the state of `sim` was.
+// Gives programs the same process state regardless of the state of `sim`.
 void reset_process_state() {
   const std::uint64_t default_action[4] = {};
   for (int signal = 1; signal <= 64; ++signal) {
@@ -114,10 +114,10 @@ void reset_process_state() {
   ::syscall(SYS_close_range, kControl + 1, ~0U, 0);
   try {
     reset_process_state();
-    // Programs run as `nobody`, because many servers refuse to run as root.
+    const std::string inside = std::to_string(kSandboxUser) + ' ';
     write_host_file("/proc/self/setgroups", "deny");
-    write_host_file("/proc/self/uid_map", "65534 " + std::to_string(user) + " 1");
-    write_host_file("/proc/self/gid_map", "65534 " + std::to_string(group) + " 1");
+    write_host_file("/proc/self/uid_map", inside + std::to_string(user) + " 1");
+    write_host_file("/proc/self/gid_map", inside + std::to_string(group) + " 1");
     checked(::sethostname(options.host_name.data(),
                           std::min<std::size_t>(options.host_name.size(), 64)),
             "set the host name");

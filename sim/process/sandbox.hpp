@@ -20,6 +20,8 @@
 
 namespace ordeal::sim::process {
 
+/// The user id and group id of programs. It is not 0, because many servers refuse to run as root.
+inline constexpr uid_t kSandboxUser = 65534;
 inline constexpr const char* kDataFolder = "/data";
 /// Holds the substitutes for the files of /proc that would reveal the host's state.
 inline constexpr const char* kFixedFiles = "/run/ordeal";
