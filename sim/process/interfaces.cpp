@@ -13,7 +13,7 @@
 namespace ordeal::sim::process {
 namespace {
 
-constexpr std::uint8_t kPrefixBits = 8;  // Of both networks.
+constexpr std::uint8_t kPrefixBits = 8;  // The same for both networks.
 constexpr std::uint32_t kNetworkMask = 0xff000000;
 
 struct NetworkInterface {

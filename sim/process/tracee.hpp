@@ -127,7 +127,8 @@ class Tracee {
   pid_t id_;
   user_regs_struct registers_{};  // As of the last stop, unaffected by execute().
   bool is_at_call_entry_ = false;
-  std::optional<std::int64_t> unmodified_result_;  // Of the pending call, if the kernel made it.
+  // The result of the pending call, if the kernel has executed it unchanged.
+  std::optional<std::int64_t> unmodified_result_;
   pid_t created_ = 0;
 };
 

@@ -9,7 +9,7 @@
 namespace ordeal::tools {
 namespace {
 
-constexpr std::string_view kCommandPrefix = "command ";  // Of the entries in Workload::mix.
+constexpr std::string_view kCommandPrefix = "command ";  // Starts each key in Workload::mix.
 
 struct CommandValues {
   std::map<std::string, std::int64_t> named;
