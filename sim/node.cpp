@@ -67,7 +67,18 @@ Node::Node(World& world, NodeId id, std::shared_ptr<const ProgramFactory> factor
       clock_(world.kernel().now_reference()),
       factory_(std::move(factory)) {}
 
-Node::~Node() { program_.reset(); }  // The program uses the other members.
+Node::~Node() = default;
+
+void Node::destroy_program() {
+  if (program_) kernel_.destroy_program(id_, [this] { program_.reset(); });
+}
+
+Node* Node::current() {
+  Kernel* kernel = Kernel::current();
+  if (kernel == nullptr || kernel->world == nullptr) return nullptr;
+  const NodeId id = kernel->executing_node();
+  return id == kNoNode ? nullptr : &kernel->world->node(id);
+}
 
 const std::string& Node::name() const { return kernel_.name_of(id_); }
 
@@ -179,6 +190,25 @@ void Node::reached(NamePart failpoint) {
   kernel_.record(EventKind::failpoint, id_, kNoNode, failpoint.hash);
   kernel_.trace().label_last(failpoint.text);
   world_.notify_failpoint_watchers(failpoint.text, id_);
+}
+
+void Node::reached_named(std::string_view failpoint) {
+  reached(NamePart(world_.intern(failpoint)));
+}
+
+bool Node::buggify(std::string_view site) {
+  constexpr Probability kQuarter{std::uint64_t{1} << 30};
+  if (kernel_.is_ending() || !world_.allows_buggify()) return false;
+  Decisions& decisions = kernel_.decisions();
+  const auto text = [&] { return "buggify/" + std::string(site); };
+  const Name enabled = Name("buggify") / site / NamePart("enabled");
+  if (!decisions.chance(enabled, kQuarter, [&] { return text() + "/enabled"; })) return false;
+  const std::uint64_t k = next(enabled.key());
+  const Name call = kernel_.machine(id_).root / NamePart("buggify") / site / k;
+  const auto call_text = [&] { return name() + '/' + text() + '/' + std::to_string(k); };
+  if (!decisions.chance(call, kQuarter, call_text)) return false;
+  reached_named(site);
+  return true;
 }
 
 void Node::take_role(std::string_view role, std::uint64_t number) {

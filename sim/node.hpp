@@ -58,6 +58,10 @@ class Node {
   Node& operator=(const Node&) = delete;
   ~Node();
 
+  /// Returns the node whose code is executing on this thread, or null. Intended for C callbacks
+  /// that receive no context pointer. Also works in the destructor of a program.
+  static Node* current();
+
   NodeId id() const { return id_; }
   const std::string& name() const;
 
@@ -119,6 +123,15 @@ class Node {
   /// Marks a failpoint: records that execution reached this point and lets faults trigger here.
   /// Does not return if such a fault crashes the node.
   void reached(NamePart failpoint);
+  /// Like reached(), for a name that is known only at run time. The name is copied.
+  void reached_named(std::string_view failpoint);
+  /// Returns true if the caller should take a rare but legal path, such as an early timeout or a
+  /// tiny batch. Each run enables a quarter of the sites (decision `buggify/<site>/enabled`), and
+  /// an enabled site returns true in a quarter of its calls (`<node>/buggify/<site>/<k>`). That
+  /// counts as reaching the failpoint `site`. Always false in the recovery phase of a run. Source:
+  /// J. Zhou et al., "FoundationDB", SIGMOD 2021, section 4. REQUIRES: `site` contains no '/' or
+  /// whitespace.
+  bool buggify(std::string_view site);
   /// Records that this node has taken `role` (e.g. "leader") in the term, ballot, view or epoch
   /// `number`.
   void take_role(std::string_view role, std::uint64_t number);
@@ -136,6 +149,8 @@ class Node {
   /// Sets the factory for the programs of future incarnations.
   /// REQUIRES: the node is down, because a running program may refer to data owned by its factory.
   void set_factory(std::shared_ptr<const ProgramFactory> factory) { factory_ = std::move(factory); }
+  /// Destroys the program when the World ends.
+  void destroy_program();
   void start_incarnation();
   void end_incarnation(UnsyncedWrites rule);
   void receive(NodeId from, Payload&& message, CallTag call);

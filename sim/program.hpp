@@ -12,6 +12,8 @@
 //   void start();
 //   // The current state as a described struct, for traces and diagrams.
 //   State state() const;
+//   // Called before each handler. The returned guard is destroyed when the handler ends.
+//   Guard enter_handler();
 //
 // Listing a message type without a handler is a compile error.
 //
@@ -88,6 +90,15 @@ struct Unwrapped<std::optional<T>> {
   using type = T;
 };
 
+template <class P>
+auto enter_handler(P& program) {
+  if constexpr (requires { program.enter_handler(); }) {
+    return program.enter_handler();
+  } else {
+    return nullptr;
+  }
+}
+
 template <class P, class Message>
 void handle(void* program, Node& node, const Payload& message, NodeId from, CallTag call) {
   auto& self = *static_cast<P*>(program);
@@ -95,6 +106,7 @@ void handle(void* program, Node& node, const Payload& message, NodeId from, Call
       requires { self.on(message.get<Message>(), from); },
       "Handles lists a message without a handler: write `Reply on(const Message&, "
       "sim::NodeId from)`");
+  [[maybe_unused]] const auto guard = enter_handler(self);
   using Result = decltype(self.on(message.get<Message>(), from));
   if constexpr (std::is_void_v<Result>) {
     self.on(message.get<Message>(), from);

@@ -19,7 +19,11 @@ World::World(WorldOptions options)
   decisions().use_input_bytes(options_.input_bytes);
 }
 
-World::~World() { end(); }
+World::~World() {
+  end();
+  // A program's destructor may call Node::current(), which needs its node to be listed still.
+  for (const std::unique_ptr<Node>& node : nodes_) node->destroy_program();
+}
 
 void World::end() { kernel_.end(); }  // Must run while the programs that fibers use still exist.
 
@@ -231,6 +235,11 @@ void World::notify_failpoint_watchers(std::string_view failpoint, NodeId node) {
   kernel_.in_hub([this, failpoint, node] {
     for (const auto& watch : failpoint_watchers_) watch(failpoint, node);
   });
+}
+
+const std::string& World::intern(std::string_view name) {
+  const auto found = interned_.find(name);
+  return found != interned_.end() ? *found : *interned_.emplace(name).first;
 }
 
 void World::report_unhandled(const Node& node, const PayloadType& message) {

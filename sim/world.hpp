@@ -10,6 +10,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <set>
 #include <span>
 #include <string>
 #include <string_view>
@@ -130,6 +131,9 @@ class World {
   /// Steps the node's wall clock forwards or backwards by `step`.
   void step_wall(NodeId id, Duration step);
 
+  /// Makes Node::buggify() return false from now on.
+  void disable_buggify() { allows_buggify_ = false; }
+
   // Observers
   /// Calls `watch` synchronously whenever a node emits an event of type N with Node::emit(). The
   /// callback must not modify the world.
@@ -172,6 +176,9 @@ class World {
   void notify_event_watchers(const PayloadType& type, const void* emitted, Node& node);
   void notify_failpoint_watchers(std::string_view failpoint, NodeId node);
   void report_unhandled(const Node& node, const PayloadType& message);
+  bool allows_buggify() const { return allows_buggify_; }
+  /// Returns a copy of `name` that lives as long as this World.
+  const std::string& intern(std::string_view name);
   const DiskOptions& disk_options() const { return options_.disk; }
   /// Registers a pending RPC on behalf of the fiber `caller` and returns its slot.
   std::uint32_t open_call(Waiter caller);
@@ -201,6 +208,8 @@ class World {
   std::unique_ptr<StackPool> own_stacks_;
   Kernel kernel_;
   Network network_;
+  bool allows_buggify_ = true;
+  std::set<std::string, std::less<>> interned_;
   std::vector<Call> calls_;
   std::vector<std::uint32_t> free_calls_;
   std::vector<Watcher> watchers_;

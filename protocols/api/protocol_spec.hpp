@@ -124,6 +124,8 @@ struct LeaderCondition {
   bool tolerates_partial_cuts = false;
 };
 
+struct FuzzSpec;
+
 /// The specification of one protocol: its metadata, and the factories for its nodes, clients and
 /// properties. See simple_protocol.hpp for a shortcut.
 struct ProtocolSpec {
@@ -169,6 +171,9 @@ struct ProtocolSpec {
   /// Returns the condition that the leader must meet, in addition to `min_healthy_nodes`, for the
   /// protocol to be available with these settings. If null, there is no such condition.
   std::function<LeaderCondition(const Settings&)> leader_condition;
+  /// Returns the settings, workloads and faults that `sim fuzz` may draw; see fuzz_spec.hpp. If
+  /// null, `sim fuzz` derives them from the other members.
+  FuzzSpec (*fuzz)() = nullptr;
   /// Returns the program factory for `node`. Called again for each version of the program, with
   /// that version's variant and settings.
   std::function<std::shared_ptr<const sim::ProgramFactory>(const Cluster&, sim::NodeId node)> boot;

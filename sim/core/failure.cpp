@@ -26,6 +26,12 @@ const char* failure_kind_text(FailureKind kind) {
       return "a node's program failed";
     case FailureKind::spin:
       return "spinning thread";
+    case FailureKind::assertion:
+      return "assertion failed";
+    case FailureKind::sanitizer:
+      return "sanitizer error";
+    case FailureKind::blocked:
+      return "blocked in the operating system";
   }
   return "?";
 }

@@ -6,7 +6,9 @@
 #include <cstdint>
 #include <stdexcept>
 #include <string>
+#include <vector>
 
+#include "sim/core/backtrace.hpp"
 #include "sim/core/node_id.hpp"
 #include "sim/core/time.hpp"
 
@@ -24,6 +26,9 @@ enum class FailureKind : std::uint8_t {
   exit,            ///< Protocol code called exit().
   program,         ///< An external program run by a node failed.
   spin,            ///< A thread of a traced program ran for too long without a system call.
+  assertion,       ///< An assert() failed.
+  sanitizer,       ///< AddressSanitizer or UndefinedBehaviorSanitizer reported an error.
+  blocked,         ///< A fiber blocked in the operating system, which stops the whole simulation.
 };
 
 /// Returns a description of `kind`, e.g. "livelock" or "contract failed".
@@ -38,6 +43,15 @@ struct Failure {
   std::uint64_t event = 0;
   std::uint64_t seed = 0;
   Time time{};
+  /// The slice (see Kernel::observe_slices()) in which the code under test would have ended or hung
+  /// the process. 0 if the failure is not such a crash.
+  std::uint64_t crash_slice = 0;
+
+  // These members depend on the build, and are only for reports.
+  Backtrace backtrace;             ///< The stack at a crash or at an uncaught throw.
+  std::vector<std::string> stack;  ///< `backtrace` with function names and source locations.
+  std::string location;            ///< In the code under test, e.g. "log.c:120"; may be empty.
+  std::string output;  ///< The last output of the crashing code, or a sanitizer's report.
 
   /// Returns the kind and message without the location or seed, e.g. "contract failed: ...".
   std::string reason() const;

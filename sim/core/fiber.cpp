@@ -5,16 +5,15 @@
 #include <boost/context/preallocated.hpp>
 #include <cstring>
 #include <memory>
+#include <typeinfo>
 #include <utility>
-
-#ifdef ORDEAL_ASAN
-#include <sanitizer/common_interface_defs.h>
-#endif
 
 namespace ordeal::sim {
 namespace {
 
 constexpr std::uint64_t kCanary = 0x0fda1ca9a2ef1be5ULL;
+
+thread_local constinit Backtrace uncaught_throw;
 
 // A no-op stack allocator. boost::context requires an allocator even for a preallocated stack.
 struct BorrowedStack {
@@ -24,14 +23,24 @@ struct BorrowedStack {
 
 }  // namespace
 
-#ifdef ORDEAL_ASAN
-void about_to_switch(void** save, const void* bottom, std::size_t size) {
-  __sanitizer_start_switch_fiber(save, bottom, size);
-}
-void has_switched(void* saved, const void** old_bottom, std::size_t* old_size) {
-  __sanitizer_finish_switch_fiber(saved, old_bottom, old_size);
-}
-#endif
+// The C++ runtime searches for a handler before it unwinds the stack, and asks the type_info of
+// each catch clause whether it matches. ThrowSite is never thrown. Its type_info is replaced by an
+// object that records the stack of the throw, which is still intact, and then declines. Unlike a
+// wrapper of
+// __cxa_throw, this costs nothing for exceptions that the task catches itself.
+struct ThrowSite {
+  virtual ~ThrowSite();  // Not defined, so that the compiler does not generate the type_info.
+};
+struct ThrowSiteTypeInfo final : std::type_info {
+  ThrowSiteTypeInfo() : std::type_info("ThrowSite") {}
+  bool __do_catch(const std::type_info*, void**, unsigned) const override {
+    uncaught_throw = Backtrace::capture();
+    return false;
+  }
+};
+ThrowSiteTypeInfo throw_site_type_info asm("_ZTIN6ordeal3sim9ThrowSiteE");
+
+const Backtrace& FiberPool::last_uncaught_throw() { return uncaught_throw; }
 
 FiberPool::FiberPool(StackPool& stacks)
     : stacks_(stacks), exceptions_(reinterpret_cast<ExceptionState*>(abi::__cxa_get_globals())) {}
@@ -72,6 +81,8 @@ void FiberPool::loop(Fiber& fiber, boost::context::fiber&& hub) {
       if (!fiber.killed_) fiber.task_();
     } catch (const FiberKilled&) {
       // The fiber was killed and its stack is now unwound. Nothing else needs doing.
+    } catch (const ThrowSite&) {
+      // Never matches; see ThrowSiteTypeInfo.
     } catch (...) {
       failure_ = std::current_exception();
     }
@@ -106,7 +117,7 @@ void FiberPool::check_canary(const Fiber& fiber, std::exception_ptr& failure) {
 bool FiberPool::in_running_guard(const void* address) const {
   if (running_ == nullptr || !running_->stack_.guarded) return false;
   const auto* byte = static_cast<const std::byte*>(address);
-  return byte < running_->stack_.bottom && byte >= running_->stack_.bottom - stacks_.page_size();
+  return byte < running_->stack_.bottom && byte >= running_->stack_.bottom - StackPool::kGuardSize;
 }
 
 }  // namespace ordeal::sim

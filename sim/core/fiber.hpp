@@ -16,7 +16,8 @@
 #include <utility>
 #include <vector>
 
-#include "sim/core/sanitized.hpp"
+#include "sim/core/backtrace.hpp"
+#include "sim/core/sanitizer.hpp"
 #include "sim/core/stack_pool.hpp"
 #include "sim/core/task.hpp"
 
@@ -65,14 +66,6 @@ class Fiber {
   ExceptionState exceptions_;
   void* fake_stack_ = nullptr;  // Used by AddressSanitizer.
 };
-
-/// Notify AddressSanitizer before and after a stack switch. Both are no-ops in other builds.
-void about_to_switch(void** save, const void* bottom, std::size_t size);
-void has_switched(void* saved, const void** old_bottom, std::size_t* old_size);
-#ifndef ORDEAL_ASAN
-inline void about_to_switch(void**, const void*, std::size_t) {}
-inline void has_switched(void*, const void**, std::size_t*) {}
-#endif
 
 /// Runs tasks on fibers and reuses finished fibers. Must be used from a single thread.
 class FiberPool {
@@ -142,10 +135,21 @@ class FiberPool {
   /// Returns the running fiber, or null in the hub.
   Fiber* running() const { return running_; }
 
-  /// Returns true if `address` is in the guard page of the running fiber. Async-signal-safe.
+  /// Returns true if `address` is in the guard area of the running fiber. Async-signal-safe.
   bool in_running_guard(const void* address) const;
 
+  /// Returns the call stack at the throw of the last exception that escaped a task on this thread.
+  static const Backtrace& last_uncaught_throw();
+
  private:
+  static void about_to_switch(void** save, const void* bottom, std::size_t size) {
+    if (kAddressSanitized) [[unlikely]]
+      sanitizer_start_switch(save, bottom, size);
+  }
+  static void has_switched(void* saved, const void** old_bottom, std::size_t* old_size) {
+    if (kAddressSanitized) [[unlikely]]
+      sanitizer_finish_switch(saved, old_bottom, old_size);
+  }
   void add_idle();
   void loop(Fiber& fiber, boost::context::fiber&& hub);
   void switch_to(Fiber& fiber) {

@@ -95,7 +95,15 @@ class StickyFlagsSet {
   unsigned before_;
 };
 
+thread_local constinit Kernel* active_kernel = nullptr;
+
 }  // namespace
+
+Kernel::Activation::Activation(Kernel& kernel) : previous_(std::exchange(active_kernel, &kernel)) {}
+
+Kernel::Activation::~Activation() { active_kernel = previous_; }
+
+Kernel* Kernel::current() { return active_kernel; }
 
 Kernel::Kernel(Decisions decisions, bool keep_events, Limits limits, StackPool& stacks)
     : decisions_(std::move(decisions)),
@@ -146,6 +154,12 @@ void Kernel::enter(NodeId node, std::string_view label, Fiber& fiber) {
   ready_.push_back({&fiber, ++fiber.waits, current_event_});
 }
 
+bool Kernel::begins_slice(const Fiber* fiber) {
+  if (slice_observer_(fiber)) return true;
+  stopped_ = true;
+  return false;
+}
+
 // Resumes all ready fibers. This is the only place that does so. It iterates by index because a
 // fiber that finishes may make another one ready. Like take_event(), it is inlined into the loop of
 // run_until(), because a function return after a context switch would be mispredicted.
@@ -155,6 +169,8 @@ void Kernel::enter(NodeId node, std::string_view label, Fiber& fiber) {
     if (ready.fiber->waits != ready.wait) continue;
     current_event_ = ready.current_event;
     last_fiber_ = ready.fiber;
+    if (slice_observer_ && !begins_slice(ready.fiber)) [[unlikely]]
+      break;
     std::exception_ptr failure;
     if (fibers_.resume(*ready.fiber, failure)) {
       finish_fiber(*ready.fiber, std::move(failure));
@@ -269,6 +285,11 @@ void Kernel::in_hub(Task action) {
       return true;
     }
   }
+  // Horizons are not slices, because their number depends on how the caller advances the run.
+  if (slice_observer_ && event.type != &kHorizon && !begins_slice(nullptr)) [[unlikely]] {
+    event.type->discard(event);
+    return false;
+  }
   try {
     event.type->fire(*this, event);
   } catch (...) {
@@ -285,6 +306,7 @@ void Kernel::run_ready_fibers() {
 
 bool Kernel::step() {
   const StickyFlagsSet flags;
+  const Activation activation(*this);
   run_ready_fibers();
   return take_event();
 }
@@ -297,6 +319,7 @@ bool Kernel::run_until(Time until) {
   const EventHandle handle = schedule(until, horizon);
   at_horizon_ = false;
   const StickyFlagsSet flags;
+  const Activation activation(*this);
   run_ready_fibers();
   while (!at_horizon_ && take_event()) {
   }
@@ -312,8 +335,13 @@ void Kernel::fail(FailureKind kind, std::string message) {
   if (fibers_.running() != nullptr) block();
 }
 
-Failure Kernel::describe_failure(FailureKind kind, std::string message) const {
-  const Fiber* fiber = fibers_.running();
+void Kernel::abort(Failure failure) {
+  failure_ = std::move(failure);
+  record_failure();
+}
+
+Failure Kernel::describe_failure(FailureKind kind, std::string message, const Fiber* fiber) const {
+  if (fiber == nullptr) fiber = fibers_.running();
   Failure failure;
   failure.kind = kind;
   failure.message = std::move(message);
@@ -328,12 +356,7 @@ Failure Kernel::describe_failure(FailureKind kind, std::string message) const {
 // Builds the Failure for an exceeded event limit. No fiber is running at that point, so it names
 // the last one that ran.
 Failure Kernel::limit_failure(FailureKind kind, std::string message) const {
-  Failure failure = describe_failure(kind, std::move(message));
-  if (last_fiber_ != nullptr) {
-    failure.node = names_[last_fiber_->node];
-    failure.fiber = fiber_text(last_fiber_);
-  }
-  return failure;
+  return describe_failure(kind, std::move(message), last_fiber_);
 }
 
 void Kernel::fail_with(std::exception_ptr failure, const Fiber* fiber) {
@@ -347,14 +370,15 @@ void Kernel::fail_with(std::exception_ptr failure, const Fiber* fiber) {
     message = contract.what();
   } catch (const StackOverflowed&) {
     kind = FailureKind::stack_overflow;
-    message = "noticed when the fiber waited; make stacks larger";
+    message = "noticed when the fiber waited; raise limits.stack";
   } catch (const std::exception& exception) {
     message = exception.what();
   } catch (...) {
   }
-  failure_ = describe_failure(kind, message);
-  if (fiber != nullptr) failure_->node = names_[fiber->node];
-  failure_->fiber = fiber_text(fiber);
+  failure_ = describe_failure(kind, message, fiber);
+  if (fiber != nullptr && kind != FailureKind::stack_overflow) {
+    failure_->backtrace = FiberPool::last_uncaught_throw();
+  }
   record_failure();
 }
 

@@ -9,6 +9,7 @@
 
 #include <cstdint>
 #include <exception>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -100,6 +101,15 @@ class Kernel {
   /// The World that this kernel drives, for use by event callbacks. Set once, by that World.
   World* world = nullptr;
 
+  /// Returns the kernel that is processing events or ending its nodes on this thread, or null. Only
+  /// for code that cannot be given a context, such as C callbacks and signal handlers.
+  static Kernel* current();
+  /// Returns the node whose code is executing: the owner of the running fiber, or the node whose
+  /// program is being destroyed. Returns kNoNode otherwise.
+  NodeId executing_node() const {
+    return fibers_.running() != nullptr ? NodeId{fibers_.running()->node} : destroyed_node_;
+  }
+
   // Nodes
   NodeId add_machine(std::string name);
   Machine& machine(NodeId node) { return machines_[node.value]; }
@@ -115,6 +125,8 @@ class Kernel {
   /// REQUIRES: called from the hub.
   void end_incarnation(NodeId node, Task destroy_program = {});
   bool is_ending() const { return ending_; }
+  /// Calls `destroy`, which destroys the program of `node`, with `node` as executing_node().
+  void destroy_program(NodeId node, Task destroy);
   /// Ends the incarnations of all nodes and discards all events. is_ending() remains true
   /// afterwards.
   /// REQUIRES: called from the hub.
@@ -248,6 +260,11 @@ class Kernel {
     at_horizon_ = true;
     --taken_;
   }
+  /// A slice is a stretch of code that the kernel runs without interruption: the firing of an event
+  /// in the hub, or a fiber until it blocks. The kernel calls the observer before each slice, with
+  /// the fiber or null. If the observer returns false, the slice does not run and the run stops.
+  using SliceObserver = std::function<bool(const Fiber* fiber)>;
+  void observe_slices(SliceObserver observer) { slice_observer_ = std::move(observer); }
   /// Stops the run after the current event.
   void stop() { stopped_ = true; }
   bool stopped() const { return stopped_; }
@@ -255,10 +272,14 @@ class Kernel {
   /// Aborts the run with a failure. Only the first failure is kept. Does not return when called
   /// from a fiber.
   void fail(FailureKind kind, std::string message);
+  /// Aborts the run with `failure`, which replaces any earlier one.
+  /// REQUIRES: called from the hub.
+  void abort(Failure failure);
   const std::optional<Failure>& failure() const { return failure_; }
-  /// Returns a Failure that describes the current position in the run, without aborting it.
-  /// Intended for external reporters such as a watchdog or crash handler.
-  Failure describe_failure(FailureKind kind, std::string message) const;
+  /// Returns a Failure that describes the current position in the run, without aborting it. It
+  /// names `fiber` or, if that is null, the running fiber.
+  Failure describe_failure(FailureKind kind, std::string message,
+                           const Fiber* fiber = nullptr) const;
 
  private:
   /// A fiber to be resumed within the current step. The entry is stale if `wait` no longer equals
@@ -269,8 +290,11 @@ class Kernel {
     std::uint64_t current_event;
   };
 
+  class Activation;
+
   std::uint64_t record_labelled(EventKind kind, NodeId node, NodeId peer, std::uint64_t detail,
                                 std::string_view label, std::uint64_t label_hash);
+  bool begins_slice(const Fiber* fiber);
   void enter(NodeId node, std::string_view label, Fiber& fiber);
   bool take_event();
   void run_ready();
@@ -298,6 +322,8 @@ class Kernel {
   bool stopped_ = false;
   bool at_horizon_ = false;
   bool ending_ = false;
+  NodeId destroyed_node_ = kNoNode;
+  SliceObserver slice_observer_;
   std::optional<Failure> failure_;
   Task hub_action_;
   std::vector<Ready> ready_;
@@ -306,6 +332,18 @@ class Kernel {
   std::vector<std::string> names_;
   FiberPool fibers_;
   EventQueue queue_;
+};
+
+/// Makes a kernel the current one for the lifetime of the object.
+class Kernel::Activation {
+ public:
+  explicit Activation(Kernel& kernel);
+  Activation(const Activation&) = delete;
+  Activation& operator=(const Activation&) = delete;
+  ~Activation();
+
+ private:
+  Kernel* previous_;
 };
 
 }  // namespace ordeal::sim

@@ -19,6 +19,7 @@ NodeId Kernel::add_machine(std::string name) {
 }
 
 void Kernel::end_incarnation(NodeId node, Task destroy_program) {
+  const Activation activation(*this);
   const bool was_ending = std::exchange(ending_, true);
   end_fibers(machine(node));
   const std::uint32_t incarnation = machine(node).incarnation;
@@ -27,8 +28,15 @@ void Kernel::end_incarnation(NodeId node, Task destroy_program) {
   };
   for (const EventHandle event : queue_.pending(is_of_incarnation)) queue_.cancel(event);
   for (const Machine::Held& held : std::exchange(machine(node).held, {})) queue_.cancel(held.event);
-  if (destroy_program) destroy_program();
+  if (destroy_program) this->destroy_program(node, std::move(destroy_program));
   ending_ = was_ending;
+}
+
+void Kernel::destroy_program(NodeId node, Task destroy) {
+  const Activation activation(*this);
+  destroyed_node_ = node;
+  destroy();
+  destroyed_node_ = kNoNode;
 }
 
 void Kernel::end_fibers(Machine& machine) {
@@ -40,6 +48,7 @@ void Kernel::end_fibers(Machine& machine) {
 }
 
 void Kernel::end() {
+  const Activation activation(*this);
   ending_ = true;
   stopped_ = true;
   for (Machine& machine : machines_) end_fibers(machine);

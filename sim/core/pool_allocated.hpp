@@ -8,13 +8,13 @@
 #include <cstdint>
 #include <new>
 
-#include "sim/core/sanitized.hpp"
+#include "sim/core/sanitizer.hpp"
 
 namespace ordeal::sim {
 
 /// A base class that allocates derived objects from per-thread free lists, which are released at
-/// thread exit. Objects larger than kSizeMax bytes use the global allocator, as do all objects in
-/// AddressSanitizer builds so that use-after-free is detected. An object may be deleted by a
+/// thread exit. Objects larger than kSizeMax bytes use the global allocator, as do all objects
+/// under AddressSanitizer so that use-after-free is detected. An object may be deleted by a
 /// different thread than the one that created it.
 /// REQUIRES: the derived type's alignment is at most 16.
 class PoolAllocated {
@@ -43,9 +43,7 @@ class PoolAllocated {
   struct FreesAtThreadEnd;
 
   static constexpr std::size_t kStep = 16;
-  static constexpr bool is_pooled(std::size_t size) {
-    return !kAddressSanitized && size <= kSizeMax;
-  }
+  static bool is_pooled(std::size_t size) { return !kAddressSanitized && size <= kSizeMax; }
   static constexpr std::size_t list_of(std::size_t size) { return (size - 1) / kStep; }
   static void* fresh_block(std::size_t size);
 

@@ -6,29 +6,23 @@
 #include <algorithm>
 #include <new>
 
-#include "sim/core/sanitized.hpp"
-
-#ifdef ORDEAL_ASAN
-#include <sanitizer/asan_interface.h>
-#endif
+#include "sim/core/sanitizer.hpp"
 
 namespace ordeal::sim {
 
 StackPool::StackPool(std::size_t stack_size)
     : page_size_(static_cast<std::size_t>(sysconf(_SC_PAGESIZE))) {
   stack_size_ = std::max<std::size_t>(stack_size, 16 * 1024);
+  // Instrumented frames are larger, and the sanitizer writes its report on the current stack.
+  if (kAddressSanitized) stack_size_ = stack_size_ * 4;
   stack_size_ = (stack_size_ + page_size_ - 1) / page_size_ * page_size_;
 }
 
 StackPool::~StackPool() {
-  for (const Slab& slab : slabs_) {
-#ifdef ORDEAL_ASAN
-    // Clear any poisoning left by fibers, which would otherwise affect the next mapping at these
-    // addresses.
-    __asan_unpoison_memory_region(slab.begin, slab.size);
-#endif
-    munmap(slab.begin, slab.size);
-  }
+  // Clear any poisoning left by fibers, which would otherwise affect the next mapping at these
+  // addresses.
+  for (const Stack& stack : all_) sanitizer_unpoison(stack.bottom, stack.size);
+  for (const Slab& slab : slabs_) munmap(slab.begin, slab.size);
 }
 
 Stack StackPool::take() {
@@ -40,9 +34,9 @@ Stack StackPool::take() {
 
 void StackPool::grow() {
   // Start with a few stacks, and allocate larger slabs as the simulation grows.
-  const std::size_t count = std::clamp<std::size_t>(made_, 8, 1024);
-  const bool guarded = made_ + count <= kGuardedMax;
-  const std::size_t stride = stack_size_ + (guarded ? page_size_ : 0);
+  const std::size_t count = std::clamp<std::size_t>(all_.size(), 8, 1024);
+  const bool guarded = all_.size() + count <= kGuardedMax;
+  const std::size_t stride = stack_size_ + (guarded ? kGuardSize : 0);
   const std::size_t size = stride * count;
   void* memory = mmap(nullptr, size, PROT_READ | PROT_WRITE,
                       MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE | MAP_STACK, -1, 0);
@@ -55,12 +49,12 @@ void StackPool::grow() {
     std::byte* lowest = begin + (i - 1) * stride;
     bool has_guard = guarded;
     if (guarded) {
-      if (mprotect(lowest, page_size_, PROT_NONE) != 0) has_guard = false;
-      lowest += page_size_;
+      if (mprotect(lowest, kGuardSize, PROT_NONE) != 0) has_guard = false;
+      lowest += kGuardSize;
     }
-    free_.push_back({lowest, stack_size_, has_guard});
+    all_.push_back({lowest, stack_size_, has_guard});
+    free_.push_back(all_.back());
   }
-  made_ += count;
 }
 
 }  // namespace ordeal::sim

@@ -1,9 +1,9 @@
 #pragma once
 // Allocates fiber stacks from large memory mappings and reuses them. One mmap per fiber was
-// measured to cost 180 times as much. Each stack has a guard page below it, so that an overflow
-// faults instead of corrupting its neighbor. The operating system's limit on mappings allows only
-// about 32,000 guarded stacks, so beyond kGuardedMax the pool hands out unguarded stacks and fibers
-// check a canary instead.
+// measured to cost 180 times as much. Each stack has an inaccessible guard area below it, so that
+// an overflow faults instead of corrupting its neighbor. The operating system's limit on mappings
+// allows only about 32,000 guarded stacks, so beyond kGuardedMax the pool hands out unguarded
+// stacks and fibers check a canary instead.
 
 #include <cstddef>
 #include <cstdint>
@@ -24,13 +24,16 @@ class StackPool {
  public:
   static constexpr std::size_t kDefaultSize = 64 * 1024;
   static constexpr std::size_t kGuardedMax = 16'000;
+  /// In bytes. A function whose frame is larger than the guard area could skip over it. The extra
+  /// page keeps the stacks from competing for the same cache sets.
+  static constexpr std::size_t kGuardSize = (1024 + 4) * 1024;
 
   /// Creates a pool of stacks of `stack_size` bytes, rounded up to whole pages and to at least 16
-  /// KiB.
+  /// KiB. Under AddressSanitizer, stacks are four times as large.
   explicit StackPool(std::size_t stack_size = kDefaultSize);
   StackPool(const StackPool&) = delete;
   StackPool& operator=(const StackPool&) = delete;
-  /// REQUIRES: every stack has been returned with give_back().
+  /// REQUIRES: no stack is used afterwards.
   ~StackPool();
 
   /// Returns a free stack, mapping more memory if needed. Throws std::bad_alloc if the address
@@ -51,7 +54,7 @@ class StackPool {
 
   std::size_t page_size_;
   std::size_t stack_size_;
-  std::size_t made_ = 0;
+  std::vector<Stack> all_;
   std::vector<Stack> free_;
   std::vector<Slab> slabs_;
 };

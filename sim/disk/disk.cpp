@@ -13,6 +13,7 @@ namespace {
 constexpr NamePart kWrite = "write";
 constexpr NamePart kTruncate = "truncate";
 constexpr NamePart kRename = "rename";
+constexpr NamePart kRemove = "remove";
 constexpr NamePart kSync = "sync";
 constexpr NamePart kDelay = "delay";
 constexpr NamePart kKept = "kept";
@@ -37,6 +38,37 @@ std::string Disk::read(const std::string& file) const {
   std::string content = found->second->durable;
   for (const Change& change : found->second->pending) apply(content, change);
   return content;
+}
+
+std::string Disk::read(const std::string& file, std::uint64_t offset, std::uint64_t length) const {
+  const auto found = files_.find(file);
+  if (found == files_.end()) return {};
+  ++reads_[file];
+  const File& source = *found->second;
+  if (offset >= source.size) return {};
+  const std::uint64_t end = offset + std::min(length, source.size - offset);
+  std::string content(end - offset, '\0');
+  const auto overlay = [&](std::uint64_t at, std::string_view bytes) {
+    const std::uint64_t first = std::max(at, offset);
+    const std::uint64_t last = std::min(at + bytes.size(), end);
+    if (first < last) bytes.copy(content.data() + (first - offset), last - first, first - at);
+  };
+  overlay(0, source.durable);
+  for (const Change& change : source.pending) {
+    overlay(change.offset, change.bytes);
+    if (!change.is_truncation) continue;
+    const std::uint64_t kept = std::clamp(change.offset, offset, end) - offset;
+    content.replace(kept, content.size(), content.size() - kept, '\0');
+  }
+  return content;
+}
+
+std::vector<std::string> Disk::list(std::string_view prefix) const {
+  std::vector<std::string> names;
+  for (const auto& [name, file] : files_) {
+    if (name.starts_with(prefix)) names.push_back(name);
+  }
+  return names;
 }
 
 const std::shared_ptr<Disk::File>& Disk::open(const std::string& name) {
@@ -89,19 +121,34 @@ void Disk::rename(const std::string& from, const std::string& to) {
   renames_.push_back({++changes_, from, to, std::move(replaced)});
 }
 
-void Disk::sync(const std::string& name) {
-  if (try_sync(name)) return;
+bool Disk::remove(const std::string& name) {
+  if (kernel_.is_ending() || !exists(name)) return false;
+  kernel_.record(EventKind::disk, node_, kNoNode, hash_bytes(name), kRemove);
+  opened_ = nullptr;
+  renames_.push_back({++changes_, name, "", std::move(files_.extract(name).mapped())});
+  return true;
+}
+
+void Disk::crash_node() {
   ended_incarnation_ = kernel_.machine(node_).incarnation;
   kernel_.world->crash(node_);
 }
 
-bool Disk::try_sync(const std::string& name) {
-  if (kernel_.is_ending()) {
-    kernel_.abort_wait();
-    return true;
-  }
-  const std::shared_ptr<File> file = open(name);
+void Disk::sync(const std::string& name) {
+  if (!try_sync(name)) crash_node();
+}
+
+void Disk::sync_directory() {
+  if (kernel_.is_ending()) return kernel_.abort_wait();
   const std::uint64_t covered = changes_;
+  if (!await_sync("")) return crash_node();
+  if (kernel_.is_ending()) return;
+  std::erase_if(renames_, [&](const Rename& rename) { return rename.number <= covered; });
+}
+
+// Blocks for the latency of one sync of `name` and while a fault stalls it. Returns false if a
+// fault makes it fail.
+bool Disk::await_sync(const std::string& name) {
   const std::uint64_t number = ++syncs_;
   kernel_.record(EventKind::disk, node_, kNoNode, fold(number, hash_bytes(name)), kSync);
   const Duration latency = kernel_.decisions().duration(
@@ -120,10 +167,24 @@ bool Disk::try_sync(const std::string& name) {
     ++disrupted_syncs_[name];
     kernel_.record(EventKind::disk, node_, kNoNode, fold(number, hash_bytes(name)), kFailed);
     ++failed_writes_;
+    return false;
+  }
+  return true;
+}
+
+bool Disk::try_sync(const std::string& name) {
+  if (kernel_.is_ending()) {
+    kernel_.abort_wait();
+    return true;
+  }
+  const std::shared_ptr<File> file = open(name);
+  const std::uint64_t covered = changes_;
+  if (!await_sync(name)) {
     file->pending.clear();
     file->size = file->durable.size();
     return false;
   }
+  if (kernel_.is_ending()) return true;
   const auto first_left =
       std::find_if(file->pending.begin(), file->pending.end(),
                    [&](const Change& change) { return change.number > covered; });
@@ -231,6 +292,10 @@ void Disk::crash(UnsyncedWrites rule) {
   while (renames_.size() > kept) {
     Rename rename = std::move(renames_.back());
     renames_.pop_back();
+    if (rename.to.empty()) {
+      files_[rename.from] = std::move(rename.replaced);
+      continue;
+    }
     files_[rename.from] = std::move(files_[rename.to]);
     if (rename.replaced) {
       files_[rename.to] = std::move(rename.replaced);

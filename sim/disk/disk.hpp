@@ -74,6 +74,10 @@ class Disk {
   std::uint64_t size(const std::string& file) const;
   /// Returns the file's contents, including unsynced writes. Empty if the file does not exist.
   std::string read(const std::string& file) const;
+  /// Returns `length` bytes from `offset` on, or fewer if the file ends before that.
+  std::string read(const std::string& file, std::uint64_t offset, std::uint64_t length) const;
+  /// Returns the sorted names of the files that begin with `prefix`.
+  std::vector<std::string> list(std::string_view prefix = {}) const;
 
   /// append() and write() create the file if it does not exist. The creation survives a crash even
   /// without a sync.
@@ -87,6 +91,9 @@ class Disk {
   /// order; syncing a file under either of the two names makes the rename durable.
   /// REQUIRES: `from` exists.
   void rename(const std::string& from, const std::string& to);
+  /// Deletes the file. Returns false if it does not exist. Deletions and renames become durable in
+  /// order, so until sync_directory() the file may reappear after a crash.
+  bool remove(const std::string& name);
 
   /// Blocks until all changes made to the file before the call are durable, even if the file is
   /// renamed meanwhile. Creates the file if it does not exist. If the sync fails, the node crashes
@@ -95,6 +102,8 @@ class Disk {
   /// Like sync(), but returns false on failure instead of crashing the node. All unsynced changes
   /// to the file are then rolled back.
   bool try_sync(const std::string& name);
+  /// Blocks until all earlier renames and deletions are durable. Fails like sync().
+  void sync_directory();
 
   /// Simulates a crash: each unsynced change is either made durable or discarded, according to
   /// `rule`. Called by the World.
@@ -157,11 +166,13 @@ class Disk {
   struct Rename {
     std::uint64_t number;
     std::string from;
-    std::string to;
-    std::shared_ptr<File> replaced;  // The file previously named `to`, or null.
+    std::string to;                  // Empty for a deletion.
+    std::shared_ptr<File> replaced;  // The file previously named `to`, the deleted file, or null.
   };
 
   const std::shared_ptr<File>& open(const std::string& name);
+  bool await_sync(const std::string& name);
+  void crash_node();
   bool has(SyncFault::Kind kind, const std::string& name) const;
   void change(const std::string& name, File& file, Change&& change);
   static void apply(std::string& content, const Change& change);

@@ -14,7 +14,7 @@
 #include <vector>
 
 #include "protocols/registry.hpp"
-#include "sim/core/sanitized.hpp"
+#include "sim/core/sanitizer.hpp"
 #include "tools/run/run.hpp"
 #include "tools/search/memory_snapshot.hpp"
 

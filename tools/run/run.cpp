@@ -59,6 +59,7 @@ std::vector<sim::PlannedFault> plan_faults(const Scenario& scenario, sim::World&
 void heal_all_faults(sim::World& world, sim::FaultDriver& faults,
                      const std::vector<sim::NodeId>& nodes) {
   faults.end_all();
+  world.disable_buggify();
   for (const sim::NodeId node : nodes) {
     world.resume(node);
     world.start(node);

@@ -16,7 +16,7 @@
 #include <string>
 
 #include "sim/core/failure.hpp"
-#include "sim/core/sanitized.hpp"
+#include "sim/core/sanitizer.hpp"
 
 namespace ordeal::tools {
 namespace {
