@@ -105,6 +105,7 @@ function(ordeal_library name)
   install(TARGETS ${library} EXPORT ordeal COMPONENT library)
   if(NOT EXISTS ${PROJECT_SOURCE_DIR}/${name}/layers.txt)
     file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${name}/*.cpp)
+    list(FILTER sources EXCLUDE REGEX "sim/library/libc_redirect\\.cpp$")
     compile_part(${library} ${sources})
     return()
   endif()
@@ -131,6 +132,18 @@ ordeal_library(checkers)
 ordeal_library(protocols ordeal::sim)
 ordeal_library(tools ordeal::protocols ordeal::checkers ${yaml_cpp} SQLite::SQLite3 CLI11::CLI11
   nlohmann_json::nlohmann_json)
+
+# ordeal::redirect replaces malloc, rand and the clocks, so only programs that ask for it link it. A
+# sanitizer calls malloc before it can run instrumented code, and follows frame pointers to the caller.
+add_library(ordeal_redirect STATIC sim/library/libc_redirect.cpp)
+add_library(ordeal::redirect ALIAS ordeal_redirect)
+set_target_properties(ordeal_redirect PROPERTIES EXPORT_NAME redirect POSITION_INDEPENDENT_CODE ON)
+target_link_libraries(ordeal_redirect PUBLIC ordeal::sim ${CMAKE_DL_LIBS}
+  PRIVATE $<BUILD_INTERFACE:ordeal_flags>)
+set_source_files_properties(sim/library/libc_redirect.cpp PROPERTIES
+  COMPILE_OPTIONS "-fno-sanitize=all;-fno-omit-frame-pointer;-fno-builtin")
+add_dependencies(ordeal_tools ordeal_redirect)  # whatever can be installed includes it
+install(TARGETS ordeal_redirect EXPORT ordeal COMPONENT library)
 
 # spdlog and fmt are compiled in, because their shared libraries have another name in each release.
 target_link_libraries(ordeal_tools_support PRIVATE spdlog::spdlog_header_only)

@@ -43,6 +43,7 @@ function(ordeal_doctests folder library)
 endfunction()
 
 ordeal_doctests(sim ordeal::sim)
+add_subdirectory(redirect)
 add_subdirectory(conformance)
 add_dependencies(ordeal_tests_sim ordeal_conformance ordeal_conformance_static)
 set_source_files_properties(sim/process/traced_node.cpp PROPERTIES

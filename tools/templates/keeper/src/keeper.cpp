@@ -63,5 +63,6 @@ int main(int argc, char** argv) {
   protocols::ProtocolSpec keeper = protocols::simple_protocol<Keeper>(
       "keeper", "a register that one machine keeps", {"register"}, &perform);
   keeper.unsupported_functions = {"cas", "delete"};
+  keeper.messages = protocols::handled_messages<Keeper>();  // Faults are triggered at these.
   return tools::run_cli(argc, argv, {keeper});
 }
