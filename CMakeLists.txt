@@ -38,6 +38,11 @@ find_package(SQLite3 REQUIRED)
 find_package(CLI11 REQUIRED)
 find_package(spdlog REQUIRED)
 find_package(nlohmann_json REQUIRED)
+# libbacktrace is part of GCC's runtime package, which clang uses too.
+execute_process(COMMAND ${CMAKE_CXX_COMPILER} -print-file-name=libbacktrace.a
+  OUTPUT_VARIABLE libbacktrace OUTPUT_STRIP_TRAILING_WHITESPACE)
+cmake_path(GET libbacktrace PARENT_PATH gcc_folder)
+find_file(BACKTRACE_HEADER backtrace.h HINTS ${gcc_folder}/include REQUIRED)
 
 add_library(ordeal_flags INTERFACE)
 target_compile_options(ordeal_flags INTERFACE
@@ -130,7 +135,12 @@ ordeal_library(sim Boost::context)
 ordeal_library(checkers)
 ordeal_library(protocols ordeal::sim)
 ordeal_library(tools ordeal::protocols ordeal::checkers ${yaml_cpp} SQLite::SQLite3 CLI11::CLI11
-  nlohmann_json::nlohmann_json)
+  nlohmann_json::nlohmann_json backtrace)
+target_compile_definitions(ordeal_tools_crash PRIVATE ORDEAL_BACKTRACE_HEADER="${BACKTRACE_HEADER}")
+# In users' projects: line tables for the stacks of crashes, and stack frames of any size touch the guard
+# area when they overflow.
+target_compile_options(ordeal_sim INTERFACE
+  $<INSTALL_INTERFACE:$<$<CONFIG:Release,MinSizeRel>:-g1>> $<INSTALL_INTERFACE:-fstack-clash-protection>)
 
 # spdlog and fmt are compiled in, because their shared libraries have another name in each release.
 target_link_libraries(ordeal_tools_support PRIVATE spdlog::spdlog_header_only)

@@ -99,7 +99,7 @@ TEST_CASE("a shrunk failure is small, needs no randomness and is minimal") {
         "scenarios/calvin/lock_in_arrival_order.yaml"}) {
     CAPTURE(file);
     const Failing failing = first_failure(file);
-    const ViolatedProperty property = ViolatedProperty::of(failing.record);
+    const FailureIdentity property = FailureIdentity::of(failing.record);
     const ShrinkResult small = shrunk(failing);
     CHECK(small.is_minimal);
     CHECK(small.scenario.faults.size() <= 2);
@@ -142,8 +142,8 @@ TEST_CASE("a failure is identified by its first check and by the wording of its 
     }
     return record;
   };
-  const ViolatedProperty property =
-      ViolatedProperty::of(violating({{"p", "n3 and n5 lost 12 writes to k17"}}));
+  const FailureIdentity property =
+      FailureIdentity::of(violating({{"p", "n3 and n5 lost 12 writes to k17"}}));
   CHECK(property.is_reproduced_by(violating({{"p", "n1 lost 1 write to x"}})));
   CHECK(property.is_reproduced_by(violating({{"p", "n1 lost 1 write to x"}, {"q", "too"}})));
   CHECK_FALSE(property.is_reproduced_by(violating({{"p", "n1 repeated 1 write to x"}})));

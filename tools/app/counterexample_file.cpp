@@ -6,11 +6,11 @@
 #include <utility>
 
 #include "tools/app/execute_run.hpp"
+#include "tools/crash/watchdog.hpp"
 #include "tools/deploy/program_files.hpp"
 #include "tools/report/counterexample_text.hpp"
 #include "tools/scenario/brief.hpp"
 #include "tools/scenario/load.hpp"
-#include "tools/search/watchdog.hpp"
 #include "tools/support/atomic_file.hpp"
 
 namespace ordeal::tools {
@@ -23,16 +23,22 @@ std::string place_of(const ReferencedRun& run) {
   return run.scenario.scenario.name + "." + kCounterexampleFile;
 }
 
-// Repeats the run and returns its record. Prints an error and returns nullopt if it is not a
-// violation.
+// Returns "violates linearizable" or "crashes with CRS001".
+std::string failure_text(const RunRecord& record) {
+  return record.crash ? "crashes with " + record.code
+                      : "violates " + FailureIdentity::of(record).check;
+}
+
+// Repeats the run and returns its record. Prints an error and returns nullopt if it is neither a
+// violation nor a crash.
 std::optional<RunRecord> failure_of(const ReferencedRun& run, const std::string& reference,
                                     Environment& env) {
   sim::StackPool stacks(run.scenario.scenario.stack_size);
   FinishedRun failure = execute_run(run.scenario, {run.seed, {}, false, false}, stacks);
-  if (failure.record.verdict == RunVerdict::violation) return std::move(failure.record);
+  if (is_shrinkable(failure.record)) return std::move(failure.record);
   env.err << list_item_line("error[RUN002]: ", reference + " ends in " +
                                                    run_verdict_text(failure.record.verdict) +
-                                                   ": there is no violation to shrink");
+                                                   ": there is no violation or crash to shrink");
   return std::nullopt;
 }
 
@@ -50,9 +56,8 @@ std::string counterexample_file_text(const ShrinkResult& counterexample,
   const std::string need = counterexample.is_minimal
                                ? "Without any one of them it passes: each was tried."
                                : "Not all of them were tested for removal.";
-  return "# The smallest run found that breaks " +
-         ViolatedProperty::of(counterexample.record).check +
-         " so: " + size_text(counterexample.scenario) + ".\n# " + need + "\n" +
+  return "# The smallest run found that " + failure_text(counterexample.record) + ": " +
+         size_text(counterexample.scenario) + ".\n# " + need + "\n" +
          brief_text(counterexample.scenario, spec);
 }
 
@@ -84,8 +89,7 @@ std::optional<CounterexampleFile> shrink_to_file(const ReferencedRun& run,
     exit = interrupted_by(signal);
   } else if (!counterexample) {
     env.err << list_item_line("error[RUN003]: ",
-                              "no run without randomness was found that violates " +
-                                  ViolatedProperty::of(*failure).check);
+                              "no run without randomness was found that " + failure_text(*failure));
     exit = ExitCode::inconclusive;
   } else if (!problem.empty()) {
     env.err << list_item_line("error: ", problem);

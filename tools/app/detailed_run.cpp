@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "tools/app/counterexample_file.hpp"
+#include "tools/crash/watchdog.hpp"
 #include "tools/deploy/deployment_protocol.hpp"
 #include "tools/deploy/program_files.hpp"
 #include "tools/exec/exec_protocol.hpp"
@@ -12,8 +13,8 @@
 #include "tools/report/html/run_report_html.hpp"
 #include "tools/report/run_report.hpp"
 #include "tools/report/violation_context.hpp"
+#include "tools/run/crash_codes.hpp"
 #include "tools/scenario/print.hpp"
-#include "tools/search/watchdog.hpp"
 #include "tools/support/atomic_file.hpp"
 #include "tools/support/numbers.hpp"
 #include "tools/support/suggest.hpp"
@@ -104,13 +105,14 @@ void DetailedRun::conclude(const RegressionResult& replay) {
 }
 
 std::uint64_t DetailedRun::trace_again(bool keeps_events) {
-  if (!keeps_events) return retrace(validated_, requested_, nullptr, stacks_);
+  if (!keeps_events) return retrace(validated_, requested_, run_.result, nullptr, stacks_);
   folder_->begin_events();
   traced_ = empty_traced_run(validated_, run_.result);
   const OnEvent keep = std::bind_front(&RunFolder::add_event, &*folder_);
-  const std::uint64_t digest = runs_untraced_programs(validated_.scenario)
-                                   ? replay_stored_events(run_.result, keep, &*traced_)
-                                   : retrace(validated_, requested_, keep, stacks_, &*traced_);
+  const std::uint64_t digest =
+      runs_untraced_programs(validated_.scenario)
+          ? replay_stored_events(run_.result, keep, &*traced_)
+          : retrace(validated_, requested_, run_.result, keep, stacks_, &*traced_);
   const bool was_cut_short = Watchdog::interrupted() != 0;
   if (!folder_->finish_events(digest, was_cut_short) && !was_cut_short) {
     session_.warn("no space to save the run's events; " + sim_command("trace") +
@@ -128,7 +130,7 @@ void DetailedRun::rerun(bool keeps_events) {
   const bool is_server_failure =
       validated_.scenario.protocol == kDeployment && record().verdict != RunVerdict::pass;
   const bool is_same = passed() && !is_server_failure
-                           ? prefix_is_deterministic(validated_, requested_, run_.result, stacks_)
+                           ? is_repeatable(validated_, requested_, run_.result, stacks_)
                            : trace_again(keeps_events) == run_.result.digest;
   if (is_same || Watchdog::interrupted()) return;
   mark_nondeterministic(validated_, requested_, run_, stacks_);
@@ -141,6 +143,13 @@ void DetailedRun::confirm_failure() {
                          !runs_untraced_programs(validated_.scenario);
   if (!is_traced || !has_failed) return;
   if (trace_again(false) == run_.result.digest || Watchdog::interrupted()) return;
+  mark_nondeterministic(validated_, requested_, run_, stacks_);
+}
+
+void DetailedRun::sample_determinism() {
+  if (runs_external_programs(validated_.scenario.protocol)) return;
+  if (is_repeatable(validated_, requested_, run_.result, stacks_) || Watchdog::interrupted())
+    return;
   mark_nondeterministic(validated_, requested_, run_, stacks_);
 }
 
@@ -163,26 +172,25 @@ std::vector<FaultAttribution> DetailedRun::attributions() {
   const RunResult& result = run_.result;
   const bool has_time = !session_.is_interrupted() && !Watchdog::interrupted();
   const bool has_few = result.faults.size() <= attributed_faults_max(validated_.scenario);
-  const bool is_wanted = result.verdict == RunVerdict::violation && has_time && has_few;
+  const bool is_wanted = is_shrinkable(record()) && has_time && has_few;
   if (!is_wanted || is_nondeterministic()) return {};
   RunOptions options;
   options.seed = result.seed;
   options.overrides = requested_.overrides;
   options.stacks = &stacks_;
-  options.on_world = Watchdog::hook();
   std::vector<FaultAttribution> attributions =
       blame_faults(validated_.scenario, *validated_.spec, result, options);
   if (Watchdog::interrupted()) attributions.clear();  // some of the reruns were interrupted
   return attributions;
 }
 
-// Shrinks a violation automatically, within a small budget.
+// Shrinks a failure automatically, within a small budget.
 void DetailedRun::find_counterexample() {
   const bool has_time = !session_.is_interrupted() && !Watchdog::interrupted();
   const bool is_small = run_.result.regression_status != RegressionStatus::none;
   if (runs_external_programs(validated_.scenario.protocol))
     return;  // external programs are too slow
-  if (run_.result.verdict != RunVerdict::violation || !has_time || is_small) return;
+  if (!is_shrinkable(record()) || record().code == kStallCode || !has_time || is_small) return;
   // `sim shrink` searches for longer, so its file is replaced only by a better one.
   std::optional<Scenario> known;
   if (folder_)
@@ -215,6 +223,10 @@ std::string DetailedRun::report_text(const Style& style,
     const bool has_servers = validated_.scenario.protocol == kDeployment;
     if (is_kept && has_servers && record().verdict == RunVerdict::violation) {
       commands.push_back({"smaller", session_.saved_run_command("shrink", folder_->reference())});
+    }
+    if (is_kept && record().crash) {
+      commands.push_back(
+          {"debug", session_.saved_run_command("replay --gdb", folder_->reference())});
     }
     if (is_kept) commands.push_back({"files", folder_->path().string()});
   }
@@ -277,10 +289,11 @@ void save_record(RunSession& session, const ValidatedScenario& validated, const 
 
 void report_crashed_run(RunSession& session, const ValidatedScenario& validated,
                         const RunRecord& record) {
+  const std::string title =
+      record.code.empty() ? record.title : "error[" + record.code + "]: " + record.title;
   const auto report_text = [&](const Style& style) {
-    return header_text(style, validated.scenario, record) + '\n' + hanging("  ", record.title) +
-           "\n  " + padded("again", 9) +
-           session.rerun_command(validated, {record.seed, record.seed}) + '\n';
+    return header_text(style, validated.scenario, record) + '\n' + hanging("  ", title) + "\n  " +
+           padded("again", 9) + session.rerun_command(validated, {record.seed, record.seed}) + '\n';
   };
   if (session.is_human()) session.show(report_text(session.style()));
   const std::string plain = report_text(session.plain_style());

@@ -8,6 +8,7 @@
 #include "tools/app/execute_run.hpp"
 #include "tools/app/run_session.hpp"
 #include "tools/report/html/space_time.hpp"
+#include "tools/search/fault_attribution.hpp"
 #include "tools/search/regression.hpp"
 #include "tools/search/shrink.hpp"
 #include "tools/store/run_folder.hpp"
@@ -34,6 +35,9 @@ class DetailedRun {
   /// Repeats a failed run of unmodified servers, and marks it as broken if the traces differ. Does
   /// nothing for other runs. examine() includes this.
   void confirm_failure();
+
+  /// Repeats a run of code in this process, and marks it as broken if the traces differ.
+  void sample_determinism();
 
   /// Selects how much work `examine()` does.
   struct ExamineOptions {
@@ -74,7 +78,7 @@ class DetailedRun {
 void save_record(RunSession& session, const ValidatedScenario& validated, const RunRecord& record,
                  const std::string& report_text);
 
-/// Reports and saves a run whose process died.
+/// Reports and saves a run for which only a record is available.
 void report_crashed_run(RunSession& session, const ValidatedScenario& validated,
                         const RunRecord& record);
 

@@ -9,13 +9,14 @@
 #include <fstream>
 #include <functional>
 
+#include "tools/crash/guarded_run.hpp"
+#include "tools/crash/watchdog.hpp"
 #include "tools/deploy/deployment_protocol.hpp"
 #include "tools/exec/exec_protocol.hpp"
 #include "tools/report/html/run_report_html.hpp"
 #include "tools/report/server_timeline.hpp"
 #include "tools/report/wait_graph.hpp"
 #include "tools/run/check_run.hpp"
-#include "tools/search/watchdog.hpp"
 #include "tools/store/events_file.hpp"
 
 namespace ordeal::tools {
@@ -28,7 +29,6 @@ RunOptions options_of(const ExecuteOptions& requested, sim::StackPool& stacks) {
   options.keep_events = requested.events;
   options.list_decisions = requested.decisions;
   options.stacks = &stacks;
-  options.on_world = Watchdog::hook();
   return options;
 }
 
@@ -44,15 +44,17 @@ std::fstream scratch_file() {
 
 // Runs the scenario twice and describes the first event that differs.
 std::string difference_text(const ValidatedScenario& validated, const ExecuteOptions& requested,
-                            std::uint64_t events, sim::StackPool& stacks) {
+                            const RunResult& result, sim::StackPool& stacks) {
   constexpr std::uint64_t kEventsMax = 4'000'000;  // more would fill the disk
-  if (events > kEventsMax) return "The divergence was not located: the run has too many events.";
+  if (result.event_count > kEventsMax)
+    return "The divergence was not located: the run has too many events.";
   std::fstream file = scratch_file();
   EventsWriter writer(file, validated.scenario.name, requested.seed);
-  retrace(validated, requested, std::bind_front(&EventsWriter::add, &writer), stacks);
+  retrace(validated, requested, result, std::bind_front(&EventsWriter::add, &writer), stacks);
   file.seekg(0);
   EventsComparison comparison(file);
-  retrace(validated, requested, std::bind_front(&EventsComparison::add, &comparison), stacks);
+  retrace(validated, requested, result, std::bind_front(&EventsComparison::add, &comparison),
+          stacks);
   const auto difference = comparison.finish();
   if (!difference) return "The divergence was not located: two more runs were identical.";
   const auto side = [](const std::string& text) { return text.empty() ? "(no event)" : text; };
@@ -84,7 +86,7 @@ std::optional<std::string> first_divergence(const ValidatedScenario& validated,
     found = "Event " + std::to_string(index) + " was `" + sim::Trace::text(original, names) +
             "` in one run and `" + sim::Trace::text(event, names) + "` in the other.";
   };
-  if (retrace(validated, requested, compare, stacks) == result.digest) return std::nullopt;
+  if (retrace(validated, requested, result, compare, stacks) == result.digest) return std::nullopt;
   return found.value_or("One run has more events than the other.");
 }
 
@@ -123,29 +125,6 @@ void film(const ValidatedScenario& validated, TracedRun& traced, RunOptions& opt
   };
 }
 
-// A verdict that cannot be reproduced is withdrawn, but the report still mentions it.
-void mark_servers_nondeterministic(const ValidatedScenario& validated,
-                                   const ExecuteOptions& requested, FinishedRun& run,
-                                   sim::StackPool& stacks) {
-  sim::Failure& failure = run.result.failure.emplace();
-  failure.kind = sim::FailureKind::program;
-  failure.message =
-      std::string(kNondeterministicCode) + ": two runs with the same seed differed\n" +
-      hanging("  ", "The first run ended in " + std::string(run_verdict_text(run.record.verdict)) +
-                        (run.record.title.empty() ? "." : ": " + run.record.title + '.')) +
-      hanging("  ", difference_text(validated, requested, run.result.event_count, stacks)) +
-      hanging("  ",
-              "A program may use the processor's random number instructions, or read a file of "
-              "this machine that changes.");
-  failure.message.pop_back();
-  run.result.verdict = RunVerdict::broken;
-  run.result.checks.clear();
-  const std::int64_t wall_ns = run.record.wall_ns;
-  run.record = record_of(validated.scenario, run.result);
-  run.record.wall_ns = wall_ns;
-  run.record.determinism = protocols::Determinism::nondeterministic;
-}
-
 // Adds the logs and connections around a violation to the diagnostics of `run`.
 void add_server_timeline(const ValidatedScenario& validated, const ExecuteOptions& requested,
                          FinishedRun& run, sim::StackPool& stacks) {
@@ -154,7 +133,7 @@ void add_server_timeline(const ValidatedScenario& validated, const ExecuteOption
   const auto add = [&](std::uint64_t, const sim::TraceEvent& event, sim::NodeNames) {
     timeline.add(event);
   };
-  retrace(validated, requested, add, stacks);
+  retrace(validated, requested, run.result, add, stacks);
   protocols::Diagnostic diagnostic = timeline.diagnostic();
   if (diagnostic.lines.empty()) return;
   run.result.findings.insert(run.result.findings.begin(), std::move(diagnostic));
@@ -175,7 +154,7 @@ FinishedRun execute_run(const ValidatedScenario& validated, const ExecuteOptions
   options.on_event = on_event;
   // Untraced programs may behave differently on a rerun, so retain their events.
   options.keep_events = options.keep_events || runs_untraced_programs(validated.scenario);
-  run.result = run_scenario(validated.scenario, *validated.spec, options);
+  run.result = run_guarded(validated.scenario, *validated.spec, options);
   const auto wall = std::chrono::steady_clock::now() - begin;
   run.record = record_of(validated.scenario, run.result);
   run.record.wall_ns = std::chrono::duration_cast<std::chrono::nanoseconds>(wall).count();
@@ -183,12 +162,13 @@ FinishedRun execute_run(const ValidatedScenario& validated, const ExecuteOptions
 }
 
 std::uint64_t retrace(const ValidatedScenario& validated, const ExecuteOptions& requested,
-                      const OnEvent& on_event, sim::StackPool& stacks, TracedRun* traced) {
+                      const RunResult& result, const OnEvent& on_event, sim::StackPool& stacks,
+                      TracedRun* traced) {
   RunOptions options = options_of(requested, stacks);
   options.on_event = on_event;
   options.part = RunPart::trace;
   if (traced != nullptr) film(validated, *traced, options);
-  return run_scenario(validated.scenario, *validated.spec, options).digest;
+  return rerun_guarded(validated.scenario, *validated.spec, options, result.failure).digest;
 }
 
 std::uint64_t replay_stored_events(const RunResult& result, const OnEvent& on_event,
@@ -212,16 +192,20 @@ TracedRun traced(const ValidatedScenario& validated, const ExecuteOptions& reque
   if (result.determinism == protocols::Determinism::nondeterministic) {
     replay_stored_events(result, nullptr, &traced);
   } else {
-    retrace(validated, requested, nullptr, stacks, &traced);
+    retrace(validated, requested, result, nullptr, stacks, &traced);
   }
   return traced;
 }
 
-bool prefix_is_deterministic(const ValidatedScenario& validated, const ExecuteOptions& requested,
-                             const RunResult& result, sim::StackPool& stacks) {
+bool is_repeatable(const ValidatedScenario& validated, const ExecuteOptions& requested,
+                   const RunResult& result, sim::StackPool& stacks) {
+  constexpr std::uint64_t kRepeatedEventsMax = 10'000'000;  // a few seconds
+  const bool is_slow = runs_external_programs(validated.scenario.protocol) ||
+                       result.event_count > kRepeatedEventsMax;
   RunOptions options = options_of(requested, stacks);
-  options.part = RunPart::beginning;
-  return run_scenario(validated.scenario, *validated.spec, options).digest == result.prefix_digest;
+  options.part = is_slow ? RunPart::beginning : RunPart::trace;
+  return rerun_guarded(validated.scenario, *validated.spec, options, result.failure).digest ==
+         (is_slow ? result.prefix_digest : result.digest);
 }
 
 void check_exec_determinism(const ValidatedScenario& validated, const ExecuteOptions& requested,
@@ -249,22 +233,31 @@ void check_exec_determinism(const ValidatedScenario& validated, const ExecuteOpt
 
 void mark_nondeterministic(const ValidatedScenario& validated, const ExecuteOptions& requested,
                            FinishedRun& run, sim::StackPool& stacks) {
-  if (validated.scenario.protocol == kDeployment) {
-    return mark_servers_nondeterministic(validated, requested, run, stacks);
-  }
+  const char* const hint =
+      runs_external_programs(validated.scenario.protocol)
+          ? "A program may use the processor's random number instructions, or read a file of this "
+            "machine that changes."
+          : "Look for rand(), a real clock, a pointer used as a key, uninitialized memory, or a "
+            "static variable that survives from one run to the next.";
+  // A verdict that cannot be reproduced is withdrawn, but the report still mentions it.
   sim::Failure failure;
-  failure.kind = sim::FailureKind::contract;
-  failure.message = "nondeterminism: two runs with the same arguments differ. " +
-                    difference_text(validated, requested, run.result.event_count, stacks);
-  failure.node = "the world";
-  failure.fiber = "-";
-  failure.seed = run.result.seed;
-  run.result.failure = failure;
+  failure.kind = sim::FailureKind::program;
+  failure.crash_slice = run.result.failure ? run.result.failure->crash_slice : 0;
+  failure.message =
+      std::string(kNondeterministicCode) +
+      ": nondeterminism: two runs with the same seed differed\n" +
+      hanging("  ", "The first run ended in " + std::string(run_verdict_text(run.record.verdict)) +
+                        (run.record.title.empty() ? "." : ": " + run.record.title + '.')) +
+      hanging("  ", difference_text(validated, requested, run.result, stacks)) +
+      hanging("  ", hint);
+  failure.message.pop_back();
+  run.result.failure = std::move(failure);
   run.result.verdict = RunVerdict::broken;
-  run.record.verdict = RunVerdict::broken;
-  run.record.expected = false;
-  run.record.code.clear();
-  run.record.title = failure.text();
+  run.result.checks.clear();
+  const std::int64_t wall_ns = run.record.wall_ns;
+  run.record = record_of(validated.scenario, run.result);
+  run.record.wall_ns = wall_ns;
+  run.record.determinism = protocols::Determinism::nondeterministic;
 }
 
 void classify_histories(const ValidatedScenario& validated, FinishedRun& run) {
@@ -280,9 +273,11 @@ void find_causes(const ValidatedScenario& validated, const ExecuteOptions& reque
     return add_server_timeline(validated, requested, run, stacks);
   }
   const CheckResult* leading = run.result.leading_check();
-  if (leading == nullptr || !leading->property) return;
+  const bool has_crashed = run.result.has_crashed();
+  if (!has_crashed && (leading == nullptr || !leading->property)) return;
   std::vector<sim::TraceEvent>& causes = run.result.causes;
-  std::uint64_t wanted = leading->property->first_violation_event;
+  std::uint64_t wanted =
+      has_crashed ? run.result.failure->event : leading->property->first_violation_event;
   while (wanted != 0 && causes.size() < kCausesMax && !Watchdog::interrupted()) {
     std::deque<sim::TraceEvent> recent;  // window that ends at event `wanted`
     const auto remember = [&](std::uint64_t index, const sim::TraceEvent& event, sim::NodeNames) {
@@ -290,7 +285,7 @@ void find_causes(const ValidatedScenario& validated, const ExecuteOptions& reque
       recent.push_back(event);
       if (recent.size() > kRecentMax) recent.pop_front();
     };
-    retrace(validated, requested, remember, stacks);
+    retrace(validated, requested, run.result, remember, stacks);
     if (recent.empty()) return;
     const std::uint64_t first = wanted - recent.size() + 1;
     while (wanted >= first && wanted != 0 && causes.size() < kCausesMax) {
@@ -322,7 +317,7 @@ void find_waits(const ValidatedScenario& validated, const ExecuteOptions& reques
   if (run.result.determinism == protocols::Determinism::nondeterministic) {
     replay_stored_events(run.result, add, nullptr);
   } else {
-    retrace(validated, requested, add, stacks);
+    retrace(validated, requested, run.result, add, stacks);
   }
   protocols::Diagnostic diagnostic = waits.diagnostic();
   if (diagnostic.lines.empty()) return;

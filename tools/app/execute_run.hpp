@@ -35,15 +35,17 @@ struct TracedRun {
   EventCounts counts;
 };
 
-/// Runs the scenario once under `Watchdog::hook()` and measures the wall-clock time. Passes each
+/// Runs the scenario once with `run_guarded()` and measures the wall-clock time. Passes each
 /// event to `on_event`, if set.
 FinishedRun execute_run(const ValidatedScenario& validated, const ExecuteOptions& requested,
                         sim::StackPool& stacks, const OnEvent& on_event = nullptr);
 
-/// Reruns the scenario for its trace only, without computing a verdict, and returns the digest.
-/// Passes each event to `on_event`, if set, and adds it to `traced`, if not null.
+/// Repeats the run that produced `result` for its trace only, without computing a verdict, and
+/// returns the digest. Passes each event to `on_event`, if set, and adds it to `traced`, if not
+/// null.
 std::uint64_t retrace(const ValidatedScenario& validated, const ExecuteOptions& requested,
-                      const OnEvent& on_event, sim::StackPool& stacks, TracedRun* traced = nullptr);
+                      const RunResult& result, const OnEvent& on_event, sim::StackPool& stacks,
+                      TracedRun* traced = nullptr);
 
 /// Like `retrace()`, but uses the events stored in `result`. For nondeterministic runs, which
 /// cannot be repeated.
@@ -58,11 +60,10 @@ TracedRun traced(const ValidatedScenario& validated, const ExecuteOptions& reque
 /// Returns an empty `TracedRun`, ready to receive the events of the run that produced `result`.
 TracedRun empty_traced_run(const ValidatedScenario& validated, const RunResult& result);
 
-/// Checks determinism by repeating the first quarter of the run. Returns true if the digests match.
-/// Repeating more is not worth the time: nondeterminism shows up either early or only on another
-/// machine.
-bool prefix_is_deterministic(const ValidatedScenario& validated, const ExecuteOptions& requested,
-                             const RunResult& result, sim::StackPool& stacks);
+/// Checks determinism by repeating the run. Returns true if the digests match. Of a run that takes
+/// more than a few seconds, only the first quarter is repeated.
+bool is_repeatable(const ValidatedScenario& validated, const ExecuteOptions& requested,
+                   const RunResult& result, sim::StackPool& stacks);
 
 /// Returns true if the nodes run exec programs without the tracer.
 bool runs_untraced_programs(const Scenario& scenario);
@@ -83,7 +84,7 @@ void mark_nondeterministic(const ValidatedScenario& validated, const ExecuteOpti
 /// they violate, and adds them to the result and the record.
 void classify_histories(const ValidatedScenario& validated, FinishedRun& run);
 
-/// If a property determines the verdict, stores the chain of events that caused its violation in
+/// If a property or a crash determines the verdict, stores the chain of events that led to it in
 /// `run.result.causes`, for the report. For unmodified servers, whose events have no
 /// such chains, adds their logs and connections to the diagnostics instead. May rerun the scenario.
 void find_causes(const ValidatedScenario& validated, const ExecuteOptions& requested,

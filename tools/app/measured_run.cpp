@@ -1,9 +1,8 @@
 #include "tools/app/measured_run.hpp"
 
-#include "tools/app/crash_handler.hpp"
 #include "tools/app/progress.hpp"
+#include "tools/crash/watchdog.hpp"
 #include "tools/search/sweep.hpp"
-#include "tools/search/watchdog.hpp"
 
 namespace ordeal::tools {
 
@@ -32,10 +31,7 @@ std::optional<MeasuredSeeds> measure_seeds(const ValidatedScenario& validated, S
   many.last = seeds.last;
   many.processes = flags.jobs;
   many.run = [&](std::uint64_t seed) { return measure(validated, seed, stacks).run.record; };
-  many.enter_worker = [&](int report_fd) {
-    crash_context() = {nullptr, &validated, nullptr, report_fd};
-    watch_worker(flags.stall_limit(validated.scenario));
-  };
+  many.stall_seconds = flags.stall_limit(validated.scenario);
   many.died = [&](std::uint64_t seed, const std::string& message) {
     return record_of_crash(validated.scenario, seed, "the process that ran it",
                            "the process that ran it " + message);

@@ -6,6 +6,7 @@
 #include <array>
 #include <cstdio>
 
+#include "tools/crash/output_capture.hpp"
 #include "tools/support/printable.hpp"
 
 namespace ordeal::tools {
@@ -67,7 +68,7 @@ void show_progress_line(const sim::World& world) {
 #pragma GCC diagnostic pop
   if (size <= 0) return;
   [[maybe_unused]] const auto written =
-      ::write(STDERR_FILENO, text.data(),
+      ::write(OutputCapture::real_stderr(), text.data(),
               std::min<std::size_t>(text.size(), static_cast<std::size_t>(size)));
 }
 

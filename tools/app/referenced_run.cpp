@@ -4,8 +4,8 @@
 #include <cstdlib>
 #include <filesystem>
 
+#include "tools/crash/watchdog.hpp"
 #include "tools/scenario/find_scenario.hpp"
-#include "tools/search/watchdog.hpp"
 #include "tools/store/run_reference.hpp"
 
 namespace ordeal::tools {

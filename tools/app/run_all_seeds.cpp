@@ -1,20 +1,23 @@
 #include <algorithm>
 #include <chrono>
+#include <map>
 
 #include "tools/app/crash_handler.hpp"
 #include "tools/app/detailed_run.hpp"
 #include "tools/app/progress.hpp"
 #include "tools/app/run_seeds.hpp"
+#include "tools/crash/watchdog.hpp"
 #include "tools/report/run_report.hpp"
 #include "tools/scenario/fields.hpp"
 #include "tools/search/sweep.hpp"
-#include "tools/search/watchdog.hpp"
 #include "tools/support/numbers.hpp"
 
 namespace ordeal::tools {
 namespace {
 
 constexpr std::uint64_t kKeptOfAKind = 3;  // runs saved per kind of failure
+// One seed in this many is run twice, which costs 3% of the time.
+constexpr std::uint64_t kDeterminismSampleEvery = 32;
 
 // The state of a sweep over one scenario's seeds.
 class SweepRunner {
@@ -37,21 +40,10 @@ class SweepRunner {
 
   void go() {
     crash_context() = {&session_, &validated_, &summary_};
-    SweepOptions many;
-    many.first = seeds_.range.first;
-    many.last = seeds_.range.last;
-    many.processes = session_.flags().jobs;
-    many.until = seeds_.until;
-    many.run = [this](std::uint64_t seed) { return run(seed); };
-    many.enter_worker = [this](int report_fd) { enter_worker(report_fd); };
-    many.died = [this](std::uint64_t seed, const std::string& message) {
-      return record_of_crash(validated_.scenario, seed, "the process that ran it",
-                             "the process that ran it " + message);
-    };
-    many.take = [this](const RunRecord& record) { return take(record); };
-    many.tick = [this](std::uint64_t finished) { return tick(finished); };
     session_.env().out << std::flush;  // or forked workers would print the buffer again
-    const SweepEnd end = run_sweep(many);
+    sweep_ = sweep_options();
+    const std::vector<std::uint64_t> merged = session_.timed_results(validated_.scenario);
+    const SweepEnd end = merged.empty() ? run_sweep(sweep_) : merge(merged);
     if (end == SweepEnd::interrupted) session_.interrupt(Watchdog::interrupted());
     progress_.finish();
     if (session_.flags().shard) return session_.commit();
@@ -59,22 +51,100 @@ class SweepRunner {
   }
 
  private:
+  SweepOptions sweep_options() {
+    SweepOptions many;
+    many.first = seeds_.range.first;
+    many.last = seeds_.range.last;
+    many.stride = seeds_.stride;
+    many.processes = session_.flags().jobs;
+    many.until = seeds_.until;
+    many.stall_seconds = session_.flags().stall_limit(validated_.scenario);
+    many.probes = session_.flags().keep == Keep::all;  // for the logs
+    many.run = [this](std::uint64_t seed) { return run(seed); };
+    many.known = [this](std::uint64_t seed) {
+      return session_.shard_results().find(origin_, seed, seeds_.range);
+    };
+    many.repeated = [this](RunRecord& record, const WorkerDeath& death) {
+      if (record.verdict > RunVerdict::inconclusive) return;
+      const std::string text = "the process that ran it " + death.text;
+      if (!death.was_killed) return mark_unrepeatable(record, record, "it crashed");
+      session_.warn("seed " + std::to_string(record.seed) + " was repeated, because " + text);
+    };
+    many.died = [this](std::uint64_t seed, const std::string& message) {
+      return record_of_crash(validated_.scenario, seed, "the process that ran it",
+                             "the process that ran it " + message);
+    };
+    many.take = [this](const RunRecord& record) {
+      return needs_verification(record) ? take(verified(record)) : take(record);
+    };
+    many.tick = [this](std::uint64_t finished) { return tick(finished); };
+    return many;
+  }
+
+  SweepEnd merge(const std::vector<std::uint64_t>& seeds) {
+    seeds_.range = {seeds.front(), seeds.back()};
+    seeds_.until = std::chrono::steady_clock::now();
+    summary_.replan(seeds_.range);
+    for (const std::uint64_t seed : seeds) {
+      if (!sweep_.take(sweep_.known(seed).value())) return SweepEnd::enough;
+    }
+    return SweepEnd::all;
+  }
+
   RunRecord run(std::uint64_t seed) {
-    if (auto made = session_.shard_results().find(origin_, seed)) return *std::move(made);
     DetailedRun run(session_, validated_, seed, false, stacks_);
-    if (seed == seeds_.range.first) run.check_determinism();  // one sample keeps the sweep fast
+    const bool is_first = seed == seeds_.range.first;
+    if (is_first) run.check_determinism();  // External programs are too slow for more samples.
+    if (is_first || sim::fold(0, seed) % kDeterminismSampleEvery == 0) run.sample_determinism();
     if (session_.flags().keep == Keep::all && !Watchdog::interrupted()) {
       run.examine({!run.passed(), true});
       run.print_outcome(false);
     } else {
       run.confirm_failure();
     }
-    return run.record();
+    RunRecord record = run.record();
+    if ((session_.is_human() || session_.flags().shard) && record.verdict == RunVerdict::pass &&
+        record.expected) {
+      record.checks.clear();  // The summary does not show them.
+      if (!validated_.scenario.each_fault) record.faults.clear();
+    }
+    return record;
   }
 
-  void enter_worker(int report_fd) {
-    crash_context().worker_fd = report_fd;
-    watch_worker(session_.flags().stall_limit(validated_.scenario));
+  // Returns true for a failure that will be reported, and that ran after others in its process. A
+  // crash has been repeated in a new process already.
+  bool needs_verification(const RunRecord& record) const {
+    const bool is_failure = record.verdict > RunVerdict::inconclusive && !record.died &&
+                            record.determinism == protocols::Determinism::full;
+    const bool was_repeated = record.crash && record.crash->ends_process;
+    return is_failure && !was_repeated && record.seed != seeds_.range.first &&
+           summary_.seeds_like(record) < kKeptOfAKind;
+  }
+
+  RunRecord verified(RunRecord record) {
+    const std::optional<RunRecord> alone = run_alone(sweep_, record.seed);
+    if (alone && (alone->verdict != record.verdict || alone->code != record.code)) {
+      mark_unrepeatable(record, *alone, record.title);
+    }
+    return record;
+  }
+
+  // Replaces `record`, which failed with `title` in the sweep, because the seed gave `alone` in a
+  // new process. Another new process tells surviving state from nondeterminism.
+  void mark_unrepeatable(RunRecord& record, const RunRecord& alone, const std::string& title) {
+    const std::optional<RunRecord> again = run_alone(sweep_, record.seed);
+    const bool is_state = !again || again->digest == alone.digest;
+    const std::string text =
+        "seed " + std::to_string(record.seed) + " fails in the sweep and " +
+        (alone.verdict == RunVerdict::pass ? "passes" : "ends differently") + " alone: " +
+        (is_state ? "state survives between runs. Look for static and global variables, including "
+                    "the state of rand()."
+                  : "the code under test is nondeterministic. Look for real clocks and "
+                    "uninitialized memory.") +
+        " In the sweep: " + title;
+    record = record_of_crash(validated_.scenario, record.seed, "unrepeatable", text);
+    record.code = is_state ? kSurvivingStateCode : kNondeterministicCode;
+    is_unreliable_ = true;
   }
 
   bool take(const RunRecord& record) {
@@ -93,18 +163,14 @@ class SweepRunner {
     });
     const bool is_failure = !record.expected && (record.died || !summary_.is_search());
     if (!is_failure || of_its_kind > kKeptOfAKind) return !summary_.is_settled();
-    if (record.died) {
-      died_.push_back(record);
-    } else {
-      failures_.push_back(record.seed);
-    }
+    failures_.emplace(record.seed, record);
     // Save the record now in case this process is killed. The remaining files are written with the
     // summary.
     if (record.died || session_.flags().keep != Keep::all) {
       save_record(session_, validated_, record,
                   header_text(session_.plain_style(), validated_.scenario, record));
     }
-    return !summary_.is_settled();
+    return !summary_.is_settled() && !is_unreliable_;
   }
 
   bool tick(std::uint64_t finished) {
@@ -129,7 +195,10 @@ class SweepRunner {
       const std::string confidence = validated_.scenario.each_fault
                                          ? covered_text()
                                          : summary_.confidence_text(validated_.failpoints());
-      return summary_.text(style, wall_ns, interrupted) + confidence + rerun_text();
+      return summary_.text(style, wall_ns, interrupted) +
+             (is_unreliable_ ? "  stopped, because further results would be unreliable\n"
+                             : confidence) +
+             rerun_text();
     };
     if (session_.is_human()) session_.show(summary(session_.style()));
     session_.explain(summary(session_.plain_style()));
@@ -179,21 +248,21 @@ class SweepRunner {
   void show_failures() {
     if (seeds_.until && summary_.failed() == 0) return;  // only expected results
     const std::optional<std::uint64_t> shown = summary_.reported_seed();
-    if (shown && std::find(failures_.begin(), failures_.end(), *shown) == failures_.end()) {
-      failures_.insert(failures_.begin(), *shown);
-    }
+    std::vector<std::uint64_t> seeds;
+    if (shown && !failures_.contains(*shown)) seeds.push_back(*shown);
+    for (const auto& [seed, record] : failures_) seeds.push_back(seed);
     const bool saves = session_.flags().keep != Keep::none;
     // After an interrupt, spend at most five seconds on failures that are not shown. The rest keep
     // only the records already saved.
     const auto end = std::chrono::steady_clock::now() + std::chrono::seconds(5);
-    for (const std::uint64_t seed : failures_) {
+    for (const std::uint64_t seed : seeds) {
       const bool is_shown = seed == shown;
       const bool is_late = session_.is_interrupted() && std::chrono::steady_clock::now() > end;
       if (is_late && !is_shown) continue;
-      const auto dead = std::find_if(died_.begin(), died_.end(),
-                                     [&](const RunRecord& record) { return record.seed == seed; });
-      if (dead != died_.end()) {
-        if (is_shown) report_crashed_run(session_, validated_, *dead);
+      const auto failure = failures_.find(seed);
+      const RunRecord* record = failure != failures_.end() ? &failure->second : nullptr;
+      if (record != nullptr && record->died) {
+        if (is_shown) report_crashed_run(session_, validated_, *record);
         continue;
       }
       if (!is_shown && session_.flags().keep == Keep::all) continue;  // already saved
@@ -201,21 +270,26 @@ class SweepRunner {
       DetailedRun run(session_, validated_, seed, false, stacks_);
       if (Watchdog::interrupted()) return;
       run.examine({true, saves});
-      run.print_outcome(is_shown);
+      if (record == nullptr || !run.passed()) {
+        run.print_outcome(is_shown);
+      } else if (is_shown) {  // The code is nondeterministic.
+        report_crashed_run(session_, validated_, *record);
+      }
     }
   }
 
   RunSession& session_;
   const ValidatedScenario& validated_;
-  const SeedChoice& seeds_;
+  SeedChoice seeds_;
   const RunOrigin origin_;
   std::uint64_t covered_ = 0;  // `each_fault` combinations that occurred
   sim::StackPool stacks_;
   SweepSummary summary_;
   Progress progress_;
-  std::vector<std::string> unused_;      // overrides that no run has used so far
-  std::vector<std::uint64_t> failures_;  // seeds; the first few of each kind
-  std::vector<RunRecord> died_;
+  std::vector<std::string> unused_;              // overrides that no run has used so far
+  std::map<std::uint64_t, RunRecord> failures_;  // by seed; the first few of each kind
+  SweepOptions sweep_;
+  bool is_unreliable_ = false;  // A failure could not be repeated alone.
   bool refused_ = false;
   std::chrono::steady_clock::time_point begin_ = std::chrono::steady_clock::now();
   std::chrono::steady_clock::time_point committed_ = begin_;

@@ -23,9 +23,13 @@ SeedChoice RunFlags::seeds_for(const Scenario& scenario) const {
   return {scenario.seeds, is_default ? "default" : "the scenario"};
 }
 
-std::optional<SeedRange> RunFlags::shard_seeds(const Scenario& scenario) const {
+std::optional<SeedChoice> RunFlags::shard_seeds(const Scenario& scenario) const {
   const SeedRange all = seeds_for(scenario).range;
   if (replays(scenario) || all.first == all.last) return std::nullopt;
+  if (time) {
+    if (shard->number > seed_count(all)) return std::nullopt;
+    return SeedChoice{{all.first + shard->number - 1, all.last}, "--shard", {}, shard->count};
+  }
   const auto begin_of = [&](std::uint64_t part) {
     const sim::uint128 count = sim::uint128{all.last - all.first} + 1;
     return all.first + count * part / shard->count;
@@ -33,7 +37,8 @@ std::optional<SeedRange> RunFlags::shard_seeds(const Scenario& scenario) const {
   const sim::uint128 begin = begin_of(shard->number - 1);
   const sim::uint128 end = begin_of(shard->number);  // may be 2^64
   if (begin == end) return std::nullopt;
-  return SeedRange{static_cast<std::uint64_t>(begin), static_cast<std::uint64_t>(end - 1)};
+  return SeedChoice{{static_cast<std::uint64_t>(begin), static_cast<std::uint64_t>(end - 1)},
+                    "--shard"};
 }
 
 }  // namespace ordeal::tools

@@ -24,6 +24,7 @@ struct SeedChoice {
   std::string source;  ///< e.g. "--seed", "SIM_SEEDS", "the scenario", "default"
   /// The deadline from `--for`. No seed is started after it.
   std::optional<std::chrono::steady_clock::time_point> until = {};
+  std::uint64_t stride = 1;  ///< The distance between consecutive seeds.
 };
 
 /// Selects one of `count` equal parts of a scenario's seeds. `number` starts at 1.
@@ -68,11 +69,11 @@ struct RunFlags {
   bool replays(const Scenario& scenario) const;
   /// Returns the seeds to run for `scenario`.
   SeedChoice seeds_for(const Scenario& scenario) const;
-  /// Returns this shard's part of the seeds. Empty for regressions and single seeds, which are left
-  /// to the invocation that merges the results, and if there are too few seeds for this shard to
-  /// get any.
+  /// Returns this shard's part of the seeds. With `time`, the shards take turns, because it is not
+  /// known how far they will get. Empty for regressions and single seeds, which are left to the
+  /// invocation that merges the results, and if there are too few seeds for this shard to get any.
   /// REQUIRES: `shard` is set.
-  std::optional<SeedRange> shard_seeds(const Scenario& scenario) const;
+  std::optional<SeedChoice> shard_seeds(const Scenario& scenario) const;
 };
 
 }  // namespace ordeal::tools

@@ -1,8 +1,8 @@
 #include "tools/app/crash_handler.hpp"
 #include "tools/app/detailed_run.hpp"
 #include "tools/app/run_seeds.hpp"
+#include "tools/crash/watchdog.hpp"
 #include "tools/report/run_report.hpp"
-#include "tools/search/watchdog.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -1,7 +1,7 @@
 #include "tools/app/crash_handler.hpp"
 #include "tools/app/execute_run.hpp"
 #include "tools/app/run_seeds.hpp"
-#include "tools/search/watchdog.hpp"
+#include "tools/crash/watchdog.hpp"
 
 namespace ordeal::tools {
 

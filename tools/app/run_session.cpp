@@ -27,7 +27,8 @@ RunSession::RunSession(const RunFlags& flags, std::vector<std::string> arguments
     : flags_(flags),
       arguments_(std::move(arguments)),
       env_(env),
-      style_(style_for(env, flags.color, env.out_is_terminal)) {
+      style_(style_for(env, flags.color, env.out_is_terminal)),
+      shard_writer_(env.out, flags.time.has_value()) {
   if (flags.keep == Keep::none) return;
   database_ =
       std::make_unique<ResultsDatabase>(std::filesystem::path(flags.runs_dir) / kDatabaseFile);
@@ -72,6 +73,11 @@ std::string RunSession::find_results() {
   return "";
 }
 
+std::vector<std::uint64_t> RunSession::timed_results(const Scenario& scenario) const {
+  if (flags_.seeds) return {};
+  return shard_results_.timed_seeds(origin_of(scenario));
+}
+
 RunOrigin RunSession::origin_of(const Scenario& scenario) const {
   return {sim::digest_text(scenario.hash), overrides_text(), sim_version()};
 }
@@ -100,6 +106,10 @@ void RunSession::add_run(const ValidatedScenario& validated, const RunRecord& re
                          const Json& decisions) {
   if (database_) database_->add(validated.scenario, record, overrides_text());
   if (is_human()) return;
+  if (flags_.shard) {
+    return shard_writer_.add(origin_of(validated.scenario), record,
+                             validated.scenario.each_fault.has_value());
+  }
   Json json = to_json(record);
   if (!decisions.is_null()) json["decisions"] = decisions;
   if (flags_.format == Format::jsonl) {
@@ -175,6 +185,7 @@ void RunSession::report_empty(const std::string& folder) {
 }
 
 void RunSession::commit() {
+  shard_writer_.flush();
   if (!database_) return;
   database_->commit();
   if (!database_->error().empty()) warn(database_->error() + "; the verdict is not affected");

@@ -55,7 +55,10 @@ class RunSession {
   /// Registers the files and directories given with `--results`. Returns an error message, or an
   /// empty string on success.
   std::string find_results();
-  const ShardResults& shard_results() const { return shard_results_; }
+  ShardResults& shard_results() { return shard_results_; }
+  /// Returns the seeds of `scenario` that shards have run with `--for`, in ascending order. Empty
+  /// if this command specifies the seeds itself.
+  std::vector<std::uint64_t> timed_results(const Scenario& scenario) const;
   /// Returns the scenario hash, overrides and sim version that identify this session's runs of
   /// `scenario`.
   RunOrigin origin_of(const Scenario& scenario) const;
@@ -76,7 +79,8 @@ class RunSession {
   /// Records that `signal` requested an early exit. Completed runs are still reported.
   void interrupt(int signal) { interrupted_by_ = signal; }
   bool is_interrupted() const { return interrupted_by_ != 0; }
-  /// Commits pending rows to the campaign database. An error only produces a warning.
+  /// Writes pending results to the campaign database or, in a shard, to the output.
+  /// An error only produces a warning.
   void commit();
 
   /// Writes the JUnit and CI output, prints the summary line or JSON document, and returns the exit
@@ -94,6 +98,7 @@ class RunSession {
   Style style_;
   std::unique_ptr<ResultsDatabase> database_;
   ShardResults shard_results_;
+  ShardWriter shard_writer_;
   std::set<std::string> warned_;
   bool last_was_long_ = false;
   bool shown_anything_ = false;

@@ -8,11 +8,11 @@
 
 #include "tools/cli/commands.hpp"
 #include "tools/cli/usage.hpp"
+#include "tools/crash/watchdog.hpp"
 #include "tools/deploy/deployment_protocol.hpp"
 #include "tools/drivers/driver_program.hpp"
 #include "tools/exec/exec_protocol.hpp"
 #include "tools/report/atlas_markdown.hpp"
-#include "tools/search/watchdog.hpp"
 #include "tools/support/log.hpp"
 #include "tools/support/printable.hpp"
 #include "tools/support/shell_quote.hpp"

@@ -6,14 +6,15 @@
 #include "tools/cli/reference_flags.hpp"
 #include "tools/cli/run_flags.hpp"
 #include "tools/cli/usage.hpp"
+#include "tools/crash/watchdog.hpp"
 #include "tools/deploy/deployment_protocol.hpp"
 #include "tools/exec/exec_protocol.hpp"
 #include "tools/report/counterexample_text.hpp"
 #include "tools/report/failure_probability_text.hpp"
 #include "tools/report/run_report.hpp"
 #include "tools/report/violation_context.hpp"
+#include "tools/run/crash_codes.hpp"
 #include "tools/scenario/load.hpp"
-#include "tools/search/watchdog.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -30,9 +31,18 @@ CommandLine explain_command_line(ReferenceArgs& args) {
   return line;
 }
 
-// Returns the time at which the check that determines the run's verdict was violated.
+// Returns the time at which the check that determines the run's verdict was violated, or the last
+// instant before a crash.
 sim::Time broken_at(const RunResult& result) {
-  return window_of(result, *result.leading_check()).end;
+  const sim::Time end = result.failure ? result.failure->time - sim::Duration(1) : sim::kEndOfTime;
+  return result.has_crashed() ? end : std::min(end, window_of(result, *result.leading_check()).end);
+}
+
+// Returns the violation that continuations are tested for; none for a crash.
+Expectation violation_of(const RunResult& result) {
+  if (result.has_crashed()) return {};
+  const CheckResult& check = *result.leading_check();
+  return {.violation = true, .violation_name = check.property ? check.name : check.code};
 }
 
 // Describes the point after which the failure was inevitable, or returns an empty string if none is
@@ -43,17 +53,16 @@ std::string resumed_runs_text(const Style& style, const ReferencedRun& reference
   sim::StackPool stacks(validated.scenario.stack_size);
   const RunResult result =
       execute_run(validated, {referenced.seed, {}, false, false}, stacks).result;
-  const CheckResult& check = *result.leading_check();
+  if (result.failure && crash_code(*result.failure) == kStallCode) return "";  // too slow
   RunOptions options;
   options.seed = referenced.seed;
-  const Expectation expectation{.violation = true,
-                                .violation_name = check.code == "PRP001" ? check.name : check.code};
   const std::uint64_t tries = kContinuedEvents / std::max<std::uint64_t>(result.event_count, 1);
   ContinuationOptions continuations{static_cast<int>(std::clamp<std::uint64_t>(tries, 20, 100)),
                                     processor_count(), 10};
   if (validated.scenario.protocol == kDeployment) continuations = {4, processor_count(), 300};
-  const auto bound = find_failure_probability(validated.scenario, *validated.spec, options,
-                                              expectation, broken_at(result), continuations);
+  const auto bound =
+      find_failure_probability(validated.scenario, *validated.spec, options, violation_of(result),
+                               broken_at(result), continuations);
   return bound ? '\n' + failure_probability_text(style, *bound, result) : "";
 }
 

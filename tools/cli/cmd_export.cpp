@@ -4,9 +4,9 @@
 #include "tools/cli/reference_flags.hpp"
 #include "tools/cli/run_flags.hpp"
 #include "tools/cli/usage.hpp"
+#include "tools/crash/watchdog.hpp"
 #include "tools/report/export/formats.hpp"
 #include "tools/scenario/fields.hpp"
-#include "tools/search/watchdog.hpp"
 #include "tools/support/atomic_file.hpp"
 
 namespace ordeal::tools {
@@ -82,7 +82,7 @@ ExitCode cmd_export(const Args& arguments, const ProtocolSpecs& specs, Environme
   warn_if_digest_differs(*run, result.digest, env);
   const auto write = [&](std::ostream& out) -> std::string {
     const auto replay_events = [&](const OnEvent& on_event) {
-      retrace(validated, requested, on_event, stacks);
+      retrace(validated, requested, result, on_event, stacks);
     };
     format->write({validated.scenario, result, replay_events}, out);
     return Watchdog::interrupted() ? "interrupted" : "";

@@ -8,10 +8,10 @@
 #include "tools/cli/commands.hpp"
 #include "tools/cli/run_flags.hpp"
 #include "tools/cli/usage.hpp"
+#include "tools/crash/watchdog.hpp"
 #include "tools/learn/grade.hpp"
 #include "tools/learn/kinds.hpp"
 #include "tools/learn/submission.hpp"
-#include "tools/search/watchdog.hpp"
 #include "tools/support/atomic_file.hpp"
 #include "tools/support/parse_integer.hpp"
 

@@ -4,11 +4,12 @@
 #include "tools/cli/commands.hpp"
 #include "tools/cli/reference_flags.hpp"
 #include "tools/cli/usage.hpp"
+#include "tools/crash/watchdog.hpp"
 #include "tools/deploy/deployment_protocol.hpp"
 #include "tools/report/html/run_report_html.hpp"
 #include "tools/report/run_report.hpp"
 #include "tools/report/violation_context.hpp"
-#include "tools/search/watchdog.hpp"
+#include "tools/run/crash_codes.hpp"
 #include "tools/store/run_folder.hpp"
 #include "tools/support/atomic_file.hpp"
 #include "tools/support/shell_quote.hpp"
@@ -39,12 +40,13 @@ std::string output_path(const OpenArgs& args, const ReferencedRun& run) {
   return run.scenario.scenario.name + '_' + std::to_string(run.seed) + ".html";
 }
 
-// For a violation, tries to find a minimal counterexample. If the scenario has no randomness, and
-// so is already reduced, or has unmodified servers, instead marks the necessary faults in
-// `run.record` and returns nullopt.
+// For a violation or a crash, tries to find a minimal counterexample. If the scenario has no
+// randomness, and so is already reduced, or has unmodified servers, instead marks the necessary
+// faults in `run.record` and returns nullopt.
 std::optional<ShrinkResult> find_need(const ValidatedScenario& validated, FinishedRun& run,
                                       sim::StackPool& stacks) {
-  if (run.result.verdict != RunVerdict::violation || Watchdog::interrupted()) return {};
+  if (!is_shrinkable(run.record) || run.record.code == kStallCode || Watchdog::interrupted())
+    return {};
   const bool is_cheap = validated.scenario.protocol != kDeployment;
   if (validated.scenario.randomness == sim::Randomness::drawn && is_cheap) {
     return quick_shrink(single_run_scenario(validated.scenario, run.result.seed, {}),
@@ -54,7 +56,6 @@ std::optional<ShrinkResult> find_need(const ValidatedScenario& validated, Finish
   RunOptions options;
   options.seed = run.result.seed;
   options.stacks = &stacks;
-  options.on_world = Watchdog::hook();
   const std::vector<FaultAttribution> attributions =
       blame_faults(validated.scenario, *validated.spec, run.result, options);
   for (std::size_t i = 0; i < attributions.size(); ++i)

@@ -1,18 +1,24 @@
+#include <cerrno>
+#include <cstring>
 #include <fstream>
 #include <functional>
 #include <nlohmann/json.hpp>
 
 #include "sim/trace/trace.hpp"
+#include "tools/app/debugger.hpp"
 #include "tools/app/execute_run.hpp"
 #include "tools/app/referenced_run.hpp"
 #include "tools/app/run_session.hpp"
 #include "tools/cli/commands.hpp"
 #include "tools/cli/reference_flags.hpp"
 #include "tools/cli/usage.hpp"
+#include "tools/crash/watchdog.hpp"
+#include "tools/deploy/deployment_protocol.hpp"
 #include "tools/report/run_report.hpp"
-#include "tools/search/watchdog.hpp"
+#include "tools/search/regression.hpp"
 #include "tools/store/events_file.hpp"
 #include "tools/support/numbers.hpp"
+#include "tools/support/parse_integer.hpp"
 #include "tools/support/version.hpp"
 
 namespace ordeal::tools {
@@ -20,6 +26,7 @@ namespace {
 
 struct ReplayArgs : ReferenceArgs {
   bool json = false;
+  bool gdb = false;
 };
 
 CommandLine replay_command_line(ReplayArgs& args) {
@@ -28,8 +35,10 @@ CommandLine replay_command_line(ReplayArgs& args) {
                    {{"replay quiet_cluster@1", "the saved run of that scenario and seed"},
                     {"replay @last", "the most recent run"},
                     {"replay runs/quiet_cluster/1", "a run's folder"},
-                    {"replay FILE@17", "a scenario file that has no saved run: runs it twice"}});
+                    {"replay FILE@17", "a scenario file that has no saved run: runs it twice"},
+                    {"replay @last --gdb", "in the debugger, stopped at the failing event"}});
   line.add({"--json", "", "print one JSON document"}, args.json);
+  line.add({"--gdb", "", "run under gdb and stop just before the event that fails"}, args.gdb);
   add_reference(line, args);
   return line;
 }
@@ -79,7 +88,7 @@ Comparison compare_two_runs(const ReferencedRun& run) {
   comparison.name = validated.scenario.name + '@' + std::to_string(seed);
   const ExecuteOptions requested{seed, {}, false, false};
   comparison.now = execute_run(validated, requested, stacks);
-  comparison.stored_digest = retrace(validated, requested, nullptr, stacks);
+  comparison.stored_digest = retrace(validated, requested, comparison.now.result, nullptr, stacks);
   comparison.remark = "no run of it is kept; it was run twice";
   if (run.differs_from_saved) {
     comparison.remark = "the run that is kept as " + comparison.name +
@@ -146,6 +155,41 @@ ExitCode print_outcome(const Comparison& comparison, const ValidatedScenario& va
   return identical ? ExitCode::ok : ExitCode::broken;
 }
 
+// Implements --gdb. This program calls it twice: to start gdb, and again as gdb's child.
+ExitCode debug(const ReferencedRun& run, const ReplayArgs& args, Args arguments, Environment& env) {
+  const auto refuse = [&](const std::string& code, const std::string& why) {
+    env.err << list_item_line("error[" + code + "]: ", why);
+    return ExitCode::usage;
+  };
+  const ValidatedScenario& validated = run.scenario;
+  if (std::uint64_t slice = 0;
+      parse_unsigned(env.variable(kBreakSliceVariable).value_or(""), slice)) {
+    run_under_debugger(validated, run.seed, slice, env);
+    return ExitCode::ok;
+  }
+  if (args.json) return refuse("CLI007", "--gdb and --json exclude each other");
+  if (runs_external_programs(validated.scenario.protocol)) {
+    return refuse("CLI007",
+                  "--gdb debugs code in this process, but these nodes are external programs");
+  }
+  std::uint64_t slice = 0;
+  {
+    const Watchdog watch(&exit_on_stall);
+    sim::StackPool stacks(validated.scenario.stack_size);
+    const RunResult result = execute_run(validated, {run.seed, {}, false, false}, stacks).result;
+    if (!has_failed(result)) {
+      return refuse("RUN002", args.reference() + " does not fail: there is no event to stop at");
+    }
+    slice = failing_slice(validated, result);
+  }
+  if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
+  arguments.insert(arguments.begin(), "replay");
+  exec_debugger(arguments, slice);
+  env.err << list_item_line("error: ", std::string("cannot start gdb: ") + std::strerror(errno) +
+                                           "; install it with `apt-get install gdb`");
+  return ExitCode::not_found;
+}
+
 }  // namespace
 
 ExitCode cmd_replay(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
@@ -155,6 +199,7 @@ ExitCode cmd_replay(const Args& arguments, const ProtocolSpecs& specs, Environme
   const auto run = read_reference(line, args, arguments, specs, env, exit);
   if (!run) return exit;
   Watchdog::clear_interrupt();
+  if (args.gdb) return debug(*run, args, arguments, env);
   const Watchdog watch(&exit_on_stall);
   const Comparison comparison =
       run->stored ? compare_with_stored(run->scenario, *run->stored) : compare_two_runs(*run);

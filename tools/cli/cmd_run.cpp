@@ -8,8 +8,8 @@
 #include "tools/cli/commands.hpp"
 #include "tools/cli/run_flags.hpp"
 #include "tools/cli/usage.hpp"
+#include "tools/crash/watchdog.hpp"
 #include "tools/exec/exec_protocol.hpp"
-#include "tools/search/watchdog.hpp"
 #include "tools/support/log.hpp"
 
 namespace ordeal::tools {
@@ -106,9 +106,11 @@ int stall_timeout_for(const RunFlags& flags, const std::vector<ValidatedScenario
 }
 
 // Runs the part of the scenario's seeds selected by `--shard`.
-void run_share(RunSession& session, const ValidatedScenario& validated) {
-  const std::optional<SeedRange> share = session.flags().shard_seeds(validated.scenario);
-  if (share) run_all_seeds(session, validated, {*share, "--shard"});
+void run_share(RunSession& session, const ValidatedScenario& validated, const SeedChoice& all) {
+  std::optional<SeedChoice> share = session.flags().shard_seeds(validated.scenario);
+  if (!share) return;
+  share->until = all.until;
+  run_all_seeds(session, validated, *share);
 }
 
 ExitCode run_scenarios(const RunFlags& flags, const Args& arguments,
@@ -128,7 +130,8 @@ ExitCode run_scenarios(const RunFlags& flags, const Args& arguments,
   for (const ValidatedScenario& validated : scenarios) {
     SeedChoice seeds = flags.seeds_for(validated.scenario);
     seeds.until = shares.next(validated);
-    const bool is_one = seeds.range.first == seeds.range.last;
+    const bool is_one =
+        seeds.range.first == seeds.range.last && session.timed_results(validated.scenario).empty();
     if (session.is_interrupted()) {
       const bool is_search = validated.scenario.expect.violation && !is_one;
       session.skip(validated, is_search || flags.time ? 1 : seed_count(seeds.range));
@@ -137,7 +140,7 @@ ExitCode run_scenarios(const RunFlags& flags, const Args& arguments,
     if (is_logged(LogLevel::kInfo)) report_settings(flags, validated, seeds, env);
     const ProgressLine live(env, flags.progress, is_one ? &validated.scenario : nullptr);
     if (flags.shard) {
-      run_share(session, validated);
+      run_share(session, validated, seeds);
     } else if (flags.replays(validated.scenario)) {
       run_regression(session, validated);
     } else if (is_one) {

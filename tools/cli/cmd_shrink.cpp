@@ -3,8 +3,8 @@
 #include "tools/cli/reference_flags.hpp"
 #include "tools/cli/run_flags.hpp"
 #include "tools/cli/usage.hpp"
+#include "tools/crash/watchdog.hpp"
 #include "tools/report/counterexample_text.hpp"
-#include "tools/search/watchdog.hpp"
 #include "tools/support/numbers.hpp"
 #include "tools/support/shell_quote.hpp"
 

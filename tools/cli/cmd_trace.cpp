@@ -7,11 +7,13 @@
 #include "tools/cli/commands.hpp"
 #include "tools/cli/reference_flags.hpp"
 #include "tools/cli/usage.hpp"
+#include "tools/crash/guarded_run.hpp"
+#include "tools/crash/watchdog.hpp"
+#include "tools/deploy/deployment_protocol.hpp"
 #include "tools/report/run_report.hpp"
 #include "tools/report/trace_text.hpp"
 #include "tools/run/node_states.hpp"
 #include "tools/scenario/fields.hpp"
-#include "tools/search/watchdog.hpp"
 #include "tools/support/numbers.hpp"
 #include "tools/support/parse_integer.hpp"
 #include "tools/support/suggest.hpp"
@@ -177,7 +179,16 @@ ExitCode show_nodes(const ReferencedRun& run, sim::Time at, sim::StackPool& stac
   RunOptions options;
   options.seed = run.seed;
   options.stacks = &stacks;
-  options.on_world = Watchdog::hook();
+  options.part = RunPart::trace;
+  if (!runs_external_programs(run.scenario.scenario.protocol)) {
+    const auto failure = run_guarded(run.scenario.scenario, *run.scenario.spec, options).failure;
+    if (failure && failure->crash_slice != 0 && failure->time <= at) {
+      at = failure->time - sim::Duration(1);
+      env.err << list_item_line("note: ", "showing the nodes just before the crash at " +
+                                              sim::seconds_text(failure->time.time_since_epoch()));
+    }
+  }
+  options.on_world = &Watchdog::watch;
   const std::vector<std::string> nodes =
       node_statuses_at(at, run.scenario.scenario, *run.scenario.spec, options);
   if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);

@@ -5,6 +5,7 @@
 
 #include "checkers/core/codes.hpp"
 #include "tools/exec/node_errors.hpp"
+#include "tools/run/crash_codes.hpp"
 #include "tools/scenario/codes.hpp"
 
 namespace ordeal::tools {
@@ -30,10 +31,11 @@ constexpr std::array kRuns = {
     OwnCodeSpec{"EVD007", "a node got a message that its program does not handle"},
     OwnCodeSpec{"EVD010", "no requested fault took effect in any seed: the sweep is inconclusive"},
     OwnCodeSpec{"EVD011",
-                "external programs are nondeterministic: two runs with the same seed differed"},
+                "the code under test is nondeterministic: two runs with the same seed differed"},
     OwnCodeSpec{"EVD012",
                 "the run did not read the final state, so lost updates could not be checked"},
     OwnCodeSpec{"EVD013", "exec programs ran without the tracer, which this machine cannot use"},
+    OwnCodeSpec{"EVD014", "a seed fails in a sweep and passes alone: state survives between runs"},
     OwnCodeSpec{"EVD020", "a traced program used a system call or option that is not simulated"},
     OwnCodeSpec{"EVD022", "a program or script has changed since the failure was kept"},
     OwnCodeSpec{"EVD023", "a thread spins without system calls: the run is inconclusive"},
@@ -65,6 +67,9 @@ std::vector<CodeText> all_codes() {
   }
   for (const OwnCodeSpec& row : kRuns)
     all.push_back({std::string(row.code), std::string(row.about)});
+  for (const CrashCodeSpec& row : crash_codes()) {
+    all.push_back({std::string(row.code), std::string(row.about)});
+  }
   for (const NodeErrorSpec& row : node_error_table()) {
     all.push_back({std::string(row.code), std::string(row.about)});
   }

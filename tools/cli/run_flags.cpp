@@ -66,9 +66,8 @@ Problem read_time(const RunArgs& args, RunFlags& flags) {
 Problem read_shard(const RunArgs& args, RunFlags& flags) {
   flags.results = args.results;
   if (!args.shard) return std::nullopt;
-  for (const auto& [name, is_given] :
-       {std::pair("--for", args.time.has_value()), std::pair("--results", !args.results.empty()),
-        std::pair("--junit", args.junit.has_value())}) {
+  for (const auto& [name, is_given] : {std::pair("--results", !args.results.empty()),
+                                       std::pair("--junit", args.junit.has_value())}) {
     if (!is_given) continue;
     return UsageError{"CLI007", std::string("--shard and ") + name + " exclude each other"};
   }
@@ -176,7 +175,7 @@ void add_seeds(RunArgs& args, CommandLine& line) {
             "scenarios; without --seeds, the seeds change daily"},
            args.time);
   line.add({"--shard", "I/N",
-            "run part I of N of the seeds, on one of N machines; prints runs as --format jsonl, "
+            "run part I of N of the seeds, on one of N machines; prints results for --results, "
             "without a verdict"},
            args.shard);
   line.add({"--results", "PATH",

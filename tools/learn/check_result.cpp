@@ -5,10 +5,10 @@
 #include "sim/core/failure.hpp"
 #include "sim/core/time.hpp"
 #include "tools/app/execute_run.hpp"
+#include "tools/crash/watchdog.hpp"
 #include "tools/learn/orphan_reaper.hpp"
 #include "tools/report/sweep_summary.hpp"
 #include "tools/report/violation_summary.hpp"
-#include "tools/search/watchdog.hpp"
 
 namespace ordeal::tools {
 namespace {

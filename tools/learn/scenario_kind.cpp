@@ -2,10 +2,10 @@
 #include <memory>
 
 #include "tools/app/execute_run.hpp"
+#include "tools/crash/watchdog.hpp"
 #include "tools/learn/kinds.hpp"
 #include "tools/report/sweep_summary.hpp"
 #include "tools/scenario/load.hpp"
-#include "tools/search/watchdog.hpp"
 #include "tools/support/copied_folder.hpp"
 #include "tools/support/shell_quote.hpp"
 

@@ -1,6 +1,7 @@
 #include "tools/report/run_report.hpp"
 
 #include <algorithm>
+#include <sstream>
 
 #include "tools/deploy/deployment_protocol.hpp"
 #include "tools/report/exhaustion_text.hpp"
@@ -8,6 +9,7 @@
 #include "tools/report/server_timeline.hpp"
 #include "tools/report/violation_context.hpp"
 #include "tools/report/witness_table.hpp"
+#include "tools/run/crash_codes.hpp"
 #include "tools/support/numbers.hpp"
 
 namespace ordeal::tools {
@@ -17,6 +19,9 @@ constexpr std::size_t kFaultLinesMax = 8;
 constexpr std::size_t kRoleLinesMax = 6;
 constexpr std::size_t kDiagnosticLinesMax = 12;
 constexpr std::size_t kEventLinesMax = 40;
+constexpr std::size_t kStackLinesMax = 16;
+constexpr std::size_t kOutputLinesMax = 8;
+constexpr std::size_t kSanitizerLinesMax = 40;
 
 struct VerdictSign {
   std::string sign;
@@ -92,6 +97,9 @@ std::string also_violated(const RunReportInput& input, const CheckResult& leadin
   for (const CheckResult& check : input.result.checks) {
     if (&check == &leading || check.verdict != RunVerdict::violation) continue;
     out += hanging("  also " + check.code + ": ", check.title);
+  }
+  if (const auto& failure = input.result.failure; failure && !crash_code(*failure).empty()) {
+    out += hanging("  also " + std::string(crash_code(*failure)) + ": ", crash_title(*failure));
   }
   return out.empty() ? out : '\n' + out;
 }
@@ -192,16 +200,68 @@ std::string program_text(const Style& style, const std::string& message) {
          (end == message.size() ? "" : message.substr(end + 1) + '\n');
 }
 
+// Returns a section with the first `head` and the last `tail` of `lines`, which are not wrapped.
+std::string listing(const std::string& title, const std::vector<std::string>& lines,
+                    std::size_t head, std::size_t tail) {
+  std::string out = lines.empty() ? "" : "  " + title + '\n';
+  for (std::size_t i = 0; i < lines.size(); ++i) {
+    if (i < head || i + tail >= lines.size()) {
+      out += "    " + lines[i] + '\n';
+    } else if (i == head) {
+      out += "    (" + counted(lines.size() - head - tail, "more line") + ")\n";
+    }
+  }
+  return out;
+}
+
+std::vector<std::string> lines_of(const std::string& text) {
+  std::vector<std::string> lines;
+  std::istringstream in(text);
+  for (std::string line; std::getline(in, line);) {
+    if (line.find_first_not_of("= ") != std::string::npos) lines.push_back(line);
+  }
+  return lines;
+}
+
+// Returns the sanitizer's report, or the last output of the node that crashed.
+std::string crash_output_text(const RunResult& result) {
+  const sim::Failure& failure = *result.failure;
+  if (failure.kind == sim::FailureKind::sanitizer) {
+    const std::string report = failure.output.substr(0, failure.output.find("Shadow bytes"));
+    return listing("The sanitizer's report:", lines_of(report), kSanitizerLinesMax, 1);
+  }
+  const auto log = std::ranges::find(result.logs, failure.node, &protocols::NodeLog::node);
+  const std::string& text = log != result.logs.end() ? log->text : failure.output;
+  return listing("Last output of " + failure.node + ':', lines_of(text), 0, kOutputLinesMax);
+}
+
+// Returns the stack, the output and the history that led to a crash.
+std::string crash_context_text(const RunReportInput& input) {
+  const sim::Failure& failure = *input.result.failure;
+  std::string out = part(listing("Stack:", failure.stack, kStackLinesMax, 0)) +
+                    part(crash_output_text(input.result)) + part(causes_text(input.result));
+  const Window window{failure.time, failure.time};
+  out += part(
+      input.scenario.randomness == sim::Randomness::none
+          ? event_summary_text(input.style, input.result, window, kEventLinesMax)
+          : faults_text(input.style, input.result, window, input.attributions, kFaultLinesMax));
+  return out + part(input.counterexample);
+}
+
 std::string broken_text(const RunReportInput& input) {
   if (!input.result.failure) return {};
   const sim::Failure& failure = *input.result.failure;
   if (failure.kind == sim::FailureKind::program) return program_text(input.style, failure.message);
-  std::string out = '\n' + hanging("  ", failure.reason());
+  const bool has_crashed = input.result.has_crashed();
+  std::string out =
+      '\n' + (has_crashed ? error_line(input.style, input.record.code, input.record.title)
+                          : hanging("  ", failure.reason()));
   out += "    node   " + failure.node + '\n';
   out += "    fiber  " + failure.fiber + '\n';
   out += "    event  " + grouped(failure.event) + ", at " +
          sim::seconds_text(failure.time.time_since_epoch()) + '\n';
-  return out + "    seed   " + std::to_string(failure.seed) + '\n';
+  out += "    seed   " + std::to_string(failure.seed) + '\n';
+  return has_crashed ? out + crash_context_text(input) : out;
 }
 
 }  // namespace

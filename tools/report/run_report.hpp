@@ -8,6 +8,7 @@
 
 #include "tools/run/run.hpp"
 #include "tools/run/run_record.hpp"
+#include "tools/search/fault_attribution.hpp"
 #include "tools/support/style.hpp"
 
 namespace ordeal::tools {

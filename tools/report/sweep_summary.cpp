@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
+#include <functional>
 #include <nlohmann/json.hpp>
 #include <set>
 #include <vector>
@@ -29,6 +30,10 @@ std::string share_text(double share) {
   return std::string(digits.data(), end.ptr) + '%';
 }
 
+bool is_of_kind(const RunRecord& record, const SweepSummary::Kind& kind) {
+  return kind.code == record.code && kind.broke == record.failure_name;
+}
+
 std::string listed(const std::string& what, const std::vector<std::string>& names) {
   std::string text;
   for (const std::string& name : names) text += (text.empty() ? what + ": " : ", ") + name;
@@ -47,12 +52,22 @@ SweepSummary::SweepSummary(const Scenario& scenario, std::uint64_t first, std::u
     : scenario_(scenario),
       first_(first),
       last_(last),
-      is_search_(scenario.expect.violation && last > first) {}
+      is_search_(scenario.expect.violation && last > first),
+      last_run_(first) {}
+
+void SweepSummary::replan(SeedRange seeds) {
+  first_ = last_run_ = seeds.first;
+  last_ = seeds.last;
+}
+
+std::uint64_t SweepSummary::seeds_like(const RunRecord& record) const {
+  const auto known = std::ranges::find_if(kinds_, std::bind_front(&is_of_kind, std::cref(record)));
+  if (known != kinds_.end()) return known->seeds;
+  return kinds_.size() == kKindsMax ? kinds_.back().seeds : 0;
+}
 
 SweepSummary::Kind& SweepSummary::kind_of(const RunRecord& record) {
-  const auto known = std::ranges::find_if(kinds_, [&](const Kind& kind) {
-    return kind.code == record.code && kind.broke == record.failure_name;
-  });
+  const auto known = std::ranges::find_if(kinds_, std::bind_front(&is_of_kind, std::cref(record)));
   if (known != kinds_.end()) return *known;
   if (kinds_.size() == kKindsMax) return kinds_.back();
   const bool passed = record.verdict == RunVerdict::pass;
@@ -64,6 +79,7 @@ SweepSummary::Kind& SweepSummary::kind_of(const RunRecord& record) {
 
 std::uint64_t SweepSummary::add(const RunRecord& record) {
   ++run_;
+  last_run_ = record.seed;
   ++counts_[static_cast<std::size_t>(record.verdict)];
   digests_ = sim::fold(sim::fold(digests_, record.seed), record.digest);
   simulated_ns_ += record.simulated_ns;
@@ -94,7 +110,9 @@ std::uint64_t SweepSummary::add(const RunRecord& record) {
 }
 
 void SweepSummary::stop() {
-  if (!is_search_) last_ = first_ + std::max<std::uint64_t>(run_, 1) - 1;
+  if (is_search_) return;
+  last_ = last_run_;
+  is_stopped_ = run_ != 0;
 }
 
 std::optional<std::uint64_t> SweepSummary::reported_seed() const {

@@ -44,6 +44,11 @@ class SweepSummary {
   /// ordinary pass.
   std::uint64_t add(const RunRecord& record);
 
+  /// Returns the number of seeds so far that are of the same kind as `record`.
+  std::uint64_t seeds_like(const RunRecord& record) const;
+
+  /// Replaces the planned range. REQUIRES: no record has been added.
+  void replan(SeedRange seeds);
   /// Shrinks the planned range to the seeds already run, for use when time runs out. Has no effect
   /// on a search, which remains unfinished.
   void stop();
@@ -58,7 +63,7 @@ class SweepSummary {
   SeedRange range() const { return {first_, last_}; }
   /// Returns the number of seeds run so far.
   std::uint64_t run() const { return run_; }
-  std::uint64_t planned() const { return seed_count(range()); }
+  std::uint64_t planned() const { return is_stopped_ ? run_ : seed_count(range()); }
   /// Totals for the summary. A search counts as one test; otherwise each seed counts as one.
   std::uint64_t passed() const;
   std::uint64_t failed() const;
@@ -116,6 +121,8 @@ class SweepSummary {
   std::uint64_t first_;
   std::uint64_t last_;
   bool is_search_;
+  bool is_stopped_ = false;
+  std::uint64_t last_run_;  // the seed of the last record
   std::uint64_t run_ = 0;
   std::uint64_t counts_[4] = {};
   std::uint64_t expectations_met_ = 0;

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "tools/run/run.hpp"
+#include "tools/search/fault_attribution.hpp"
 #include "tools/support/style.hpp"
 
 namespace ordeal::tools {

@@ -11,12 +11,15 @@
 #include "sim/faults/random_plan.hpp"
 #include "sim/world.hpp"
 #include "tools/run/check_run.hpp"
+#include "tools/run/crash_codes.hpp"
 #include "tools/run/programs.hpp"
 #include "tools/run/script.hpp"
 #include "tools/run/workload.hpp"
 
 namespace ordeal::tools {
 namespace {
+
+bool has_abandoned_run = false;
 
 sim::WorldOptions world_options(const Scenario& scenario, const RunOptions& options) {
   sim::WorldOptions world;
@@ -339,6 +342,10 @@ const CheckResult* RunResult::leading_check() const {
   return nullptr;
 }
 
+bool RunResult::has_crashed() const {
+  return verdict == RunVerdict::broken && failure && !crash_code(*failure).empty();
+}
+
 OngoingRun::OngoingRun(const Scenario& scenario, const protocols::ProtocolSpec& spec,
                        const RunOptions& options)
     : scenario_(scenario), options_(options), run_(std::make_unique<Run>(scenario, spec, options)) {
@@ -346,7 +353,14 @@ OngoingRun::OngoingRun(const Scenario& scenario, const protocols::ProtocolSpec& 
   run_->start();
 }
 
-OngoingRun::~OngoingRun() = default;
+OngoingRun::~OngoingRun() {
+  const std::optional<sim::Failure>& failure = run_->world().failure();
+  if (!failure || failure->crash_slice == 0) return;
+  has_abandoned_run = true;
+  static_cast<void>(run_.release());
+}
+
+bool OngoingRun::was_any_abandoned() { return has_abandoned_run; }
 
 void OngoingRun::advance_to(sim::Time instant) { run_->advance_to(instant); }
 
@@ -382,26 +396,6 @@ bool meets_expectation(const Expectation& expectation, const RunResult& result) 
     return check.verdict == RunVerdict::violation &&
            (check.code == expectation.violation_name || check.name == expectation.violation_name);
   });
-}
-
-std::vector<FaultAttribution> blame_faults(const Scenario& scenario,
-                                           const protocols::ProtocolSpec& spec,
-                                           const RunResult& result, const RunOptions& options) {
-  std::vector<FaultAttribution> blames;
-  const CheckResult* found = result.leading_check();
-  if (found == nullptr || result.verdict != RunVerdict::violation) return blames;
-  // All properties share one code, so a property is identified by its name.
-  const Expectation same{.violation = true,
-                         .violation_name = found->property ? found->name : found->code};
-  for (const sim::FaultRecord& fault : result.faults) {
-    RunOptions without = options;
-    without.keep_events = false;
-    without.on_event = nullptr;
-    without.list_decisions = false;
-    without.overrides["faults/" + fault.id + "/happens"] = "false";
-    blames.push_back({fault.id, !meets_expectation(same, run_scenario(scenario, spec, without))});
-  }
-  return blames;
 }
 
 }  // namespace ordeal::tools

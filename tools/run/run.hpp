@@ -141,6 +141,8 @@ struct RunResult {
   /// Returns the check that determines the verdict: the first violated check, else the first broken
   /// one, else the first inconclusive one. Returns null if all checks passed.
   const CheckResult* leading_check() const;
+  /// Returns true if the verdict is due to a crash of the code under test; see crash_codes.hpp.
+  bool has_crashed() const;
 };
 
 /// A run that can be advanced in stages and reseeded in between. Use run_scenario() to execute a
@@ -152,7 +154,11 @@ class OngoingRun {
              const RunOptions& options);
   OngoingRun(const OngoingRun&) = delete;
   OngoingRun& operator=(const OngoingRun&) = delete;
+  /// If the run ended in a crash (see sim::Failure::crash_slice), it is abandoned: its nodes are
+  /// never destroyed, because their destructors may crash too.
   ~OngoingRun();
+  /// Returns true if this process has abandoned a run, and thereby leaked its memory.
+  static bool was_any_abandoned();
 
   /// Processes all events up to and including `instant`, or until the run ends.
   void advance_to(sim::Time instant);
@@ -179,17 +185,5 @@ RunResult run_scenario(const Scenario& scenario, const protocols::ProtocolSpec& 
 /// Returns true if the result of a single run satisfies the scenario's `expect`. In a sweep over
 /// many seeds, an expected violation needs to occur in only one run.
 bool meets_expectation(const Expectation& expectation, const RunResult& result);
-
-/// Whether a fault is necessary for a violation. `needed` is true if the run without the fault (its
-/// decision `faults/<id>/happens` overridden) no longer ends in a violation with the same code.
-struct FaultAttribution {
-  std::string id;
-  bool needed = false;
-};
-/// Repeats the run once per fault in `result`, each time without that fault, to find the faults
-/// that the violation needs. Returns an empty list if `result` is not a violation.
-std::vector<FaultAttribution> blame_faults(const Scenario& scenario,
-                                           const protocols::ProtocolSpec& spec,
-                                           const RunResult& result, const RunOptions& options);
 
 }  // namespace ordeal::tools

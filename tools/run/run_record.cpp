@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "sim/trace/trace.hpp"
+#include "tools/run/crash_codes.hpp"
 #include "tools/run/operation_cells.hpp"
 #include "tools/support/numbers.hpp"
 
@@ -60,6 +61,16 @@ Json faults_json(const RunRecord& record) {
     list.push_back(std::move(line));
   }
   return list;
+}
+
+Json crash_json(const RunRecord::Crash& crash) {
+  return {{"node", crash.node},         {"event", crash.event}, {"time_ns", crash.time_ns},
+          {"location", crash.location}, {"stack", crash.stack}, {"output", crash.output}};
+}
+
+RunRecord::Crash crash_from_json(const Json& json) {
+  return {json.at("node"),     json.at("event"), json.at("time_ns"),
+          json.at("location"), json.at("stack"), json.at("output")};
 }
 
 std::string optional_text(const Json& json, const char* member) {
@@ -166,12 +177,20 @@ RunRecord::CheckSummary line_of(const CheckResult& check, const checkers::Histor
 // Copies `failure` into `record`. For an external program, the first line of the message holds both
 // code and title: "NODE002: n1 wrote ...".
 void add_failure(const sim::Failure& failure, RunRecord& record) {
+  record.line = 0;
+  if (const std::string_view code = crash_code(failure); !code.empty()) {
+    record.code = code;
+    record.title = crash_title(failure);
+    record.failure_name = crash_cause(failure);
+    record.crash = {failure.node,  failure.event,  nanoseconds(failure.time), failure.location,
+                    failure.stack, failure.output, failure.crash_slice != 0};
+    return;
+  }
   const bool has_code = failure.kind == sim::FailureKind::program;
   const std::string first_line = failure.message.substr(0, failure.message.find('\n'));
   record.code = has_code ? first_line.substr(0, first_line.find(':')) : "";
   record.title = has_code ? first_line.substr(record.code.size() + 2) : failure.text();
   record.failure_name = has_code ? record.title : failure.reason();
-  record.line = 0;
 }
 
 // Only a spinning thread makes a failed run inconclusive instead of broken.
@@ -247,6 +266,17 @@ RunRecord record_of_crash(const Scenario& scenario, std::uint64_t seed,
   return record;
 }
 
+bool is_shrinkable(const RunRecord& record) {
+  return record.verdict == RunVerdict::violation || record.crash.has_value();
+}
+
+void add_coverage(const RunRecord& record, RunRecord& total) {
+  for (const std::string& failpoint : record.failpoints) {
+    if (std::ranges::count(total.failpoints, failpoint) == 0) total.failpoints.push_back(failpoint);
+  }
+  merge_effects(record.fault_effects, total.fault_effects);
+}
+
 Json fault_effects_json(const std::vector<FaultEffect>& effects) {
   Json list = Json::array();
   for (const FaultEffect& effect : effects) {
@@ -270,6 +300,7 @@ Json to_json(const RunRecord& record) {
   if (!record.title.empty()) json["title"] = record.title;
   if (!record.failure_name.empty()) json["violated"] = record.failure_name;
   if (record.line != 0) json["line"] = record.line;
+  if (record.crash) json["crash"] = crash_json(*record.crash);
   if (record.determinism != protocols::Determinism::full)
     json["determinism"] = determinism_text(record.determinism);
   json["digest"] = sim::digest_text(record.digest);
@@ -310,6 +341,7 @@ RunRecord record_from_json(const Json& json) {
   record.title = optional_text(json, "title");
   record.failure_name = optional_text(json, "violated");
   record.line = json.value("line", 0);
+  if (json.contains("crash")) record.crash = crash_from_json(json["crash"]);
   using enum protocols::Determinism;
   for (const auto each : {same_machine, lockstep, unchecked, nondeterministic}) {
     if (optional_text(json, "determinism") == determinism_text(each)) record.determinism = each;

@@ -18,6 +18,8 @@ namespace ordeal::tools {
 
 /// The code of the warning that two runs of exec programs with the same seed differed.
 inline constexpr std::string_view kNondeterministicCode = "EVD011";
+/// The code of a run that fails in a sweep and passes alone.
+inline constexpr std::string_view kSurvivingStateCode = "EVD014";
 
 /// The serializable summary of one run.
 struct RunRecord {
@@ -57,19 +59,32 @@ struct RunRecord {
     bool has_acted = true;  ///< See `sim::FaultRecord`.
   };
 
+  /// The details of a crash of the code under test; see sim::Failure.
+  struct Crash {
+    std::string node;
+    std::uint64_t event = 0;
+    std::int64_t time_ns = 0;
+    std::string location;
+    std::vector<std::string> stack;
+    std::string output;
+    bool ends_process = false;  ///< False for an exception, which the simulator catches.
+  };
+
   std::string scenario;
   std::uint64_t seed = 0;
   RunVerdict verdict = RunVerdict::pass;
   bool expected = true;  ///< Whether this run by itself meets the scenario's `expect`.
   /// Status of a regression scenario.
   RegressionStatus regression_status = RegressionStatus::none;
-  bool died = false;  ///< The run killed its process; only a title is available.
-  std::string code;   ///< Code of the violation, or of the error that prevented a verdict.
+  /// Only a title is available, because the run killed its process or cannot be repeated alone.
+  bool died = false;
+  std::string code;  ///< Code of the violation, or of the error that prevented a verdict.
   std::string title;
   /// The name of the leading check or property or, for a broken run, the failure message without
   /// its location. A sweep groups its seeds by this field.
   std::string failure_name;
-  int line = 0;  ///< Line of that check in the scenario file; 0 if none.
+  int line = 0;                ///< Line of that check in the scenario file; 0 if none.
+  std::optional<Crash> crash;  ///< Set if `code` is a crash code.
   protocols::Determinism determinism = protocols::Determinism::full;
   std::uint64_t digest = 0;
   std::uint64_t events = 0;
@@ -101,6 +116,12 @@ RunRecord record_of(const Scenario& scenario, const RunResult& result);
 /// fiber. The verdict is `broken`.
 RunRecord record_of_crash(const Scenario& scenario, std::uint64_t seed,
                           const std::string& failure_name, const std::string& title);
+
+/// Returns true if the run ended in a violation or a crash, which shrinking can preserve.
+bool is_shrinkable(const RunRecord& record);
+
+/// Adds the fields of `record` that a sweep only sums up (failpoints, fault effects) to `total`.
+void add_coverage(const RunRecord& record, RunRecord& total);
 
 /// Copies the model lists computed by `classify_histories()` from `result` into `record`.
 void add_model_bounds(const RunResult& result, RunRecord& record);

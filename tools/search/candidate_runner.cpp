@@ -1,16 +1,17 @@
 #include "tools/search/candidate_runner.hpp"
 
-#include <unistd.h>
-
 #include <algorithm>
 
+#include "tools/crash/guarded_run.hpp"
+#include "tools/crash/symbolizer.hpp"
+#include "tools/crash/watchdog.hpp"
+#include "tools/run/crash_codes.hpp"
 #include "tools/search/sweep.hpp"
-#include "tools/search/watchdog.hpp"
 
 namespace ordeal::tools {
 namespace {
 
-[[noreturn]] void end_trial(const sim::Failure&) { ::_exit(Watchdog::kExitBroken); }
+constexpr int kCandidateStallSeconds = 2;
 
 // Generated names either contain a digit (n1, k17) or are a single letter (x, y).
 std::set<std::string> symptom_of(const std::string& message) {
@@ -33,7 +34,8 @@ std::set<std::string> symptom_of(const std::string& message) {
 
 }  // namespace
 
-ViolatedProperty ViolatedProperty::of(const RunRecord& record) {
+FailureIdentity FailureIdentity::of(const RunRecord& record) {
+  if (record.crash) return {record.failure_name, record.code, {}};
   for (const RunRecord::CheckSummary& check : record.checks) {
     if (check.verdict != run_verdict_text(RunVerdict::violation)) continue;
     return {check.name, check.code, symptom_of(check.title)};
@@ -41,8 +43,8 @@ ViolatedProperty ViolatedProperty::of(const RunRecord& record) {
   return {};
 }
 
-bool ViolatedProperty::is_reproduced_by(const RunRecord& record) const {
-  return record.verdict == RunVerdict::violation && of(record) == *this;
+bool FailureIdentity::is_reproduced_by(const RunRecord& record) const {
+  return is_shrinkable(record) && of(record) == *this;
 }
 
 bool CandidateRunner::is_over() const {
@@ -61,7 +63,7 @@ bool CandidateRunner::is_served_without_faults(Scenario scenario, const RunOptio
   std::erase_if(scenario.steps, [](const Step& step) {
     return step.kind == StepKind::fault || step.kind == StepKind::end;
   });
-  return run_scenario(scenario, spec_, options).verdict == RunVerdict::pass;
+  return run_guarded(scenario, spec_, options).verdict == RunVerdict::pass;
 }
 
 std::optional<CandidateRunner::Failure> CandidateRunner::first(std::uint64_t count,
@@ -77,7 +79,7 @@ std::optional<CandidateRunner::Failure> CandidateRunner::first(std::uint64_t cou
 void CandidateRunner::each(std::uint64_t count, const Make& make,
                            const std::function<bool(const Failure&)>& take) {
   if (count == 0 || is_over()) return;
-  sim::StackPool stacks;
+  sim::StackPool stacks(make(0).stack_size);
   SweepOptions many;
   many.first = 0;
   many.last = count - 1;
@@ -86,9 +88,8 @@ void CandidateRunner::each(std::uint64_t count, const Make& make,
     const Scenario scenario = make(number);
     RunOptions options;
     options.seed = scenario.seeds.first;
-    options.on_world = Watchdog::hook();
     options.stacks = &stacks;
-    RunRecord record = record_of(scenario, run_scenario(scenario, spec_, options));
+    RunRecord record = record_of(scenario, run_guarded(scenario, spec_, options));
     if (property_.is_outage() && property_.is_reproduced_by(record) &&
         !is_served_without_faults(scenario, options)) {
       record.verdict = RunVerdict::pass;
@@ -96,10 +97,9 @@ void CandidateRunner::each(std::uint64_t count, const Make& make,
     record.seed = number;
     return record;
   };
-  many.enter_worker = [](int) {
-    static const auto* const watch = new Watchdog(&end_trial, nullptr, 2);
-    static_cast<void>(watch);
-  };
+  many.stall_seconds = kCandidateStallSeconds;
+  many.probes = is_crash_code(property_.code);
+  if (many.probes) load_symbols();
   many.died = [](std::uint64_t number, const std::string&) {
     RunRecord record;
     record.seed = number;
@@ -108,7 +108,7 @@ void CandidateRunner::each(std::uint64_t count, const Make& make,
   };
   many.take = [&](const RunRecord& record) {
     ++runs_;
-    events_ += record.events;
+    events_ += record.events + (record.code == kStallCode ? kStallEvents : 0);
     if (property_.is_reproduced_by(record) && !take({record.seed, record})) return false;
     return events_ < limits_.events_max && runs_ < limits_.runs_max;
   };

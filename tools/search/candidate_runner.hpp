@@ -15,19 +15,19 @@
 namespace ordeal::tools {
 
 /// The identity of a failure, which shrinking preserves: the first check that a run violates, its
-/// anomaly code, and the symptom.
-struct ViolatedProperty {
-  std::string check;  ///< "linearizable", "leader-completeness"
+/// anomaly code, and the symptom; or the code and cause of a crash.
+struct FailureIdentity {
+  std::string check;  ///< "linearizable", "leader-completeness", or the cause of a crash
   std::string code;   ///< "LIN001"
   /// The words of the violation message, without the parts that change when a run gets smaller
   /// (numbers, units, generated names of nodes and keys). All properties share one code, and a
   /// property can be violated in several ways, which it describes in different words.
   std::set<std::string> symptom;
 
-  bool operator==(const ViolatedProperty&) const = default;
+  bool operator==(const FailureIdentity&) const = default;
 
-  /// Returns the identity of the run's failure. REQUIRES: the record of a violation.
-  static ViolatedProperty of(const RunRecord& record);
+  /// Returns the identity of the run's failure. REQUIRES: is_shrinkable(record).
+  static FailureIdentity of(const RunRecord& record);
   /// Returns true if the run fails, and its report would lead with this failure.
   bool is_reproduced_by(const RunRecord& record) const;
   /// Returns true if this is an availability or liveness violation.
@@ -49,7 +49,7 @@ class CandidateRunner {
     RunRecord record;
   };
 
-  CandidateRunner(const protocols::ProtocolSpec& spec, ViolatedProperty property, Limits limits)
+  CandidateRunner(const protocols::ProtocolSpec& spec, FailureIdentity property, Limits limits)
       : spec_(spec), property_(std::move(property)), limits_(limits) {}
 
   /// Returns the first of `count` candidates that reproduces the violation, or nullopt. An outage
@@ -70,7 +70,7 @@ class CandidateRunner {
   bool is_served_without_faults(Scenario scenario, const RunOptions& options) const;
 
   const protocols::ProtocolSpec& spec_;
-  const ViolatedProperty property_;
+  const FailureIdentity property_;
   const Limits limits_;
   std::uint64_t runs_ = 0;
   std::uint64_t events_ = 0;

@@ -14,6 +14,7 @@
 #include <csignal>
 #include <cstdint>
 #include <cstdlib>
+#include <exception>
 #include <memory>
 #include <span>
 #include <system_error>
@@ -21,6 +22,7 @@
 
 #include "sim/core/decision.hpp"
 #include "sim/core/stack_pool.hpp"
+#include "tools/crash/sanitizer_hooks.hpp"
 #include "tools/deploy/deployment_protocol.hpp"
 #include "tools/search/memory_snapshot.hpp"
 
@@ -73,6 +75,9 @@ class Continuer {
     // Reset the inherited handlers and discard output, so that this child cannot be mistaken for
     // its parent.
     for (const int signal : {SIGINT, SIGTERM}) ::signal(signal, SIG_DFL);
+    for (const int signal : {SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGABRT}) ::signal(signal, SIG_DFL);
+    std::set_terminate([] { ::_exit(0); });
+    set_sanitizer_callback([](const SanitizerError&) { ::_exit(0); });
     std::atexit([] { ::_exit(0); });
     constexpr rlimit kNone{};
     ::setrlimit(RLIMIT_CORE, &kNone);
@@ -121,7 +126,8 @@ class Continuer {
 
   void continue_from(sim::Time instant, std::span<ContinuationOutcome> outcomes) {
     keep_stacks_ready();
-    const bool is_saved = memory_.save();
+    // A crash ends the process, so when crashes are expected, each continuation gets its own.
+    const bool is_saved = task_.property.violation && memory_.save();
     const auto processes = static_cast<std::size_t>(task_.continuation_options.processes);
     for (std::size_t i = static_cast<std::size_t>(part_); i < outcomes.size(); i += processes) {
       if (outcomes[i] != ContinuationOutcome::untried) continue;
@@ -153,7 +159,9 @@ class Continuer {
     give_time();
     run_->change_seed(seed);
     const bool fails =
-        is_broken_on_the_way(instant) || meets_expectation(task_.property, run_->finish());
+        task_.property.violation
+            ? is_broken_on_the_way(instant) || meets_expectation(task_.property, run_->finish())
+            : run_->finish().has_crashed();
     outcome = fails ? ContinuationOutcome::failed : ContinuationOutcome::passed;
   }
 
@@ -222,6 +230,7 @@ std::vector<FailureRate> measure_failure_rates(const Scenario& scenario,
     };
     shares.push_back({instants[i], continuation_options.tries - count(ContinuationOutcome::untried),
                       count(ContinuationOutcome::failed), count(ContinuationOutcome::running)});
+    if (!property.violation) shares.back().failed += std::exchange(shares.back().broken, 0);
   }
   return shares;
 }

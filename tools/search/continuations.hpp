@@ -38,7 +38,8 @@ struct ContinuationOptions {
 /// Returns the continuation results for each of `instants`. The result depends only on the
 /// arguments. All work is done in child processes, whose output (including that of the code under
 /// test) is discarded. Throws std::system_error if no process can be created.
-/// REQUIRES: `instants` is sorted, and `property` is a violation that the scenario checks for.
+/// If `property` is not a violation, every continuation that crashes counts as failed.
+/// REQUIRES: `instants` is sorted, and the run does not crash at or before the last of them.
 std::vector<FailureRate> measure_failure_rates(const Scenario& scenario,
                                                const protocols::ProtocolSpec& spec,
                                                const RunOptions& options,

@@ -76,20 +76,13 @@ bool MemorySnapshot::find_ranges() {
     std::uintptr_t end = 0;
     char dash = 0;
     std::string permissions;
-    bool was_guard = false;  // a stack's guard page is never resident
     std::string rest;
     while (maps >> std::hex >> begin >> dash >> end >> permissions && std::getline(maps, rest)) {
-      const bool goes_on =
-          !ranges_.empty() && ranges_.back().begin + ranges_.back().size ==
-                                  reinterpret_cast<std::byte*>(begin - page_size());
       if (begin <= here && here < end) {
         is_on_main_stack = rest.ends_with("[stack]");
-      } else if (permissions == "rw-p" && goes_on && was_guard) {
-        ranges_.back().size += end - begin + page_size();
       } else if (permissions == "rw-p") {
         ranges_.push_back({reinterpret_cast<std::byte*>(begin), end - begin, nullptr});
       }
-      was_guard = permissions == "---p";
     }
   } while (::sbrk(0) != heap_end_);
   return is_on_main_stack;

@@ -3,6 +3,7 @@
 #include <map>
 
 #include "sim/faults/message_faults.hpp"
+#include "tools/crash/guarded_run.hpp"
 #include "tools/run/run.hpp"
 
 namespace ordeal::tools {
@@ -97,7 +98,7 @@ std::vector<MessageFault> overrides_as_faults(const Scenario& scenario,
   options.on_event = [&](std::uint64_t index, const sim::TraceEvent& event, sim::NodeNames names) {
     look.at(index, event, names);
   };
-  run_scenario(scenario, spec, options);
+  run_guarded(scenario, spec, options);
   return look.found();
 }
 

@@ -10,6 +10,7 @@
 #include "tools/deploy/deployment.hpp"
 #include "tools/deploy/deployment_protocol.hpp"
 #include "tools/deploy/program_files.hpp"
+#include "tools/run/crash_codes.hpp"
 #include "tools/run/regression_conditions.hpp"
 #include "tools/support/json.hpp"
 
@@ -74,7 +75,8 @@ Neighbours probe_neighbours(const Scenario& kept,
     const Scenario near = regression_variation(kept, k);
     const RunResult result = run(near);
     events += result.event_count;
-    const bool fails = shows_failure(result, kept.guards->breaks);
+    if (result.failure && crash_code(*result.failure) == kStallCode) events += kStallEvents;
+    const bool fails = shows_failure(result, kept.guards->breaks) && has_failed(result);
     if (!fails && !describe_unmet_conditions(near, result).empty()) continue;
     std::set<std::size_t>& had = (fails ? neighbours.failed : neighbours.passed).emplace_back();
     for (std::size_t i = 0; i < failure_conditions.size(); ++i) {
@@ -157,7 +159,7 @@ Scenario guard_against(const RunResult& failure, const Scenario& run) {
   for (Step& step : out.steps) step.result = any;
   if (failure.verdict == RunVerdict::broken) {
     guards.breaks = kBrokenRun;
-    out.about = failure.failure->text();
+    out.about = failure.has_crashed() ? crash_title(*failure.failure) : failure.failure->text();
     out.name = name_of(system, out.about);
     return out;
   }

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
+#include "tools/crash/watchdog.hpp"
 #include "tools/deploy/deployment_protocol.hpp"
 #include "tools/run/regression_conditions.hpp"
-#include "tools/search/watchdog.hpp"
 
 namespace ordeal::tools {
 

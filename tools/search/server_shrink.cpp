@@ -2,13 +2,13 @@
 
 #include <algorithm>
 
+#include "tools/crash/guarded_run.hpp"
 #include "tools/deploy/deployment.hpp"
 #include "tools/scenario/load.hpp"
 #include "tools/scenario/print.hpp"
 #include "tools/search/explicit_run.hpp"
 #include "tools/search/rounding.hpp"
 #include "tools/search/run_minimizer.hpp"
-#include "tools/search/watchdog.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -20,8 +20,7 @@ Scenario with_explicit_faults(Scenario run, const protocols::ProtocolSpec& spec)
   options.seed = run.seeds.first;
   options.list_decisions = true;
   options.part = RunPart::trace;
-  options.on_world = Watchdog::hook();
-  run.faults = effective_faults(run, run_scenario(run, spec, options));
+  run.faults = effective_faults(run, run_guarded(run, spec, options));
   run.random_faults.clear();
   run.each_fault.reset();
   return run;

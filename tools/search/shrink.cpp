@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "tools/crash/guarded_run.hpp"
 #include "tools/deploy/deployment_protocol.hpp"
 #include "tools/run/programs.hpp"
 #include "tools/search/explicit_run.hpp"
@@ -81,7 +82,7 @@ class Search {
   std::vector<Step> operations_of(const Scenario& scenario) const {
     RunOptions options;
     options.list_decisions = true;
-    return run_scenario(scenario, runner_.spec(), options).requests;
+    return run_guarded(scenario, runner_.spec(), options).requests;
   }
 
   void sweep(std::uint64_t most, const CandidateRunner::Make& make) {
@@ -115,7 +116,7 @@ class Search {
     RunOptions options;
     options.seed = begin.seeds.first;
     options.list_decisions = true;
-    const RunResult result = run_scenario(begin, runner_.spec(), options);
+    const RunResult result = run_guarded(begin, runner_.spec(), options);
     const std::vector<Scenario> written = {explicit_run(begin, result, Recovery::as_steps),
                                            explicit_run(begin, result, Recovery::unchanged)};
     shrink_explicit(written);
@@ -143,11 +144,12 @@ class Search {
 
 std::optional<ShrinkResult> shrink(const Scenario& run, const protocols::ProtocolSpec& spec,
                                    const RunRecord& failure, const ShrinkOptions& options) {
-  const ViolatedProperty property = ViolatedProperty::of(failure);
+  const FailureIdentity property = FailureIdentity::of(failure);
   Scenario expecting = run;  // expects only the shrunk violation; the original run may have more
   sim::Decisions decisions(run.seeds.first, run.overrides, run.randomness);
   expecting.settings = draw_settings(run, decisions);  // fixed across all seeds tried
   expecting.randomized_settings.clear();
+  if (failure.crash) expecting.expect = {};
   std::string& what = expecting.expect.violation_name;
   if (!what.empty() && what != property.code) what = property.check;
   const bool has_servers = run.protocol == kDeployment;

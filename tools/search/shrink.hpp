@@ -1,5 +1,6 @@
 #pragma once
-// Shrinks a run that violates a property to a minimal counterexample with the same violation.
+// Shrinks a run that violates a property or crashes to a minimal counterexample that fails in the
+// same way.
 
 #include "tools/search/candidate_runner.hpp"
 
@@ -29,7 +30,7 @@ struct ShrinkOptions {
 /// scenario reproduced the violation within the limits. An availability violation counts only if it
 /// depends on faults (see CandidateRunner::first()).
 /// A run with node groups is shrunk by shrink_server_run() instead.
-/// REQUIRES: `failure` is the record of `run`, and its verdict is a violation.
+/// REQUIRES: `failure` is the record of `run`, and is_shrinkable(failure).
 std::optional<ShrinkResult> shrink(const Scenario& run, const protocols::ProtocolSpec& spec,
                                    const RunRecord& failure, const ShrinkOptions& options);
 

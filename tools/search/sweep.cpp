@@ -8,6 +8,8 @@
 #include <system_error>
 #include <vector>
 
+#include "tools/crash/symbolizer.hpp"
+#include "tools/crash/watchdog.hpp"
 #include "tools/search/worker.hpp"
 #include "tools/support/log.hpp"
 
@@ -18,9 +20,9 @@ constexpr std::size_t kSeedsPerWorker = 2;   // one running, one queued
 constexpr std::uint64_t kSeedsAhead = 1024;  // maximum lead over the next seed to deliver
 constexpr int kTickMilliseconds = 100;
 
-// Returns the number of workers whose pipes fit in the limit on open files; at least 1.
+// Returns the number of workers whose descriptors fit in the limit on open files; at least 1.
 std::uint64_t workers_max() {
-  constexpr std::uint64_t kDescriptorsPerWorker = 4;  // three pipes; the rest is for other files
+  constexpr std::uint64_t kDescriptorsPerWorker = 3;  // two, and one for other files
   constexpr std::uint64_t kReserved = 32;
   rlimit limit{};
   ::getrlimit(RLIMIT_NOFILE, &limit);
@@ -32,11 +34,11 @@ std::uint64_t workers_max() {
 class WorkerPool {
  public:
   explicit WorkerPool(const SweepOptions& seeds)
-      : seeds_(seeds), next_given_(seeds.first), next_taken_(seeds.first) {
-    const std::uint64_t most = std::min(seed_count({seeds.first, seeds.last}), workers_max());
-    const auto processes =
-        std::clamp<std::uint64_t>(static_cast<std::uint64_t>(seeds.processes), 1, most);
-    for (std::uint64_t i = 0; i < processes; ++i) start_worker(workers_.emplace_back());
+      : seeds_(seeds), last_index_((seeds.last - seeds.first) / seeds.stride) {
+    const std::uint64_t most = std::min(seed_count({0, last_index_}), workers_max());
+    workers_.resize(
+        std::clamp<std::uint64_t>(static_cast<std::uint64_t>(seeds.processes), 1, most));
+    for (Worker& worker : workers_) start_worker(worker, false);
   }
   WorkerPool(const WorkerPool&) = delete;
   WorkerPool& operator=(const WorkerPool&) = delete;
@@ -47,68 +49,79 @@ class WorkerPool {
   SweepEnd go() {
     while (true) {
       assign_seeds();
-      wait();
-      for (Worker& worker : workers_) collect(worker);
+      collect_records();
       const bool goes_on = seeds_.tick(finished_);
       if (!deliver_records()) return SweepEnd::enough;
-      if (all_given_ && next_taken_ == next_given_) return SweepEnd::all;
+      if (all_given_ && taken_ == given_) return SweepEnd::all;
       if (!goes_on) return SweepEnd::interrupted;
     }
   }
 
  private:
-  void start_worker(Worker& worker) {
+  std::uint64_t seed_at(std::uint64_t index) const { return seeds_.first + index * seeds_.stride; }
+
+  void start_worker(Worker& worker, bool probes_first) {
     std::vector<int> foreign;
-    for (const Worker& other : workers_) other.add_descriptors(foreign);
-    worker.start(seeds_, foreign);
+    for (const Worker& other : workers_) {
+      if (other.socket() >= 0) foreign.insert(foreign.end(), {other.socket(), other.stderr_fd()});
+    }
+    worker.start(seeds_, foreign, probes_first);
   }
 
-  bool next_seed(std::uint64_t& seed) {
-    if (!again_.empty()) {
-      seed = again_.back();
-      again_.pop_back();
-      return true;
-    }
+  // Returns the next seed that must be run, if it may be started now.
+  std::optional<std::uint64_t> next_seed() {
     const bool is_late = seeds_.until && std::chrono::steady_clock::now() >= *seeds_.until;
-    if (is_late && next_given_ != seeds_.first) all_given_ = true;
-    if (all_given_ || next_given_ - next_taken_ >= kSeedsAhead) return false;
-    seed = next_given_;
-    all_given_ = next_given_ == seeds_.last;
-    ++next_given_;
-    return true;
+    if (is_late && given_ != 0) all_given_ = true;
+    while (!all_given_ && given_ - taken_ < kSeedsAhead) {
+      all_given_ = given_ == last_index_;
+      const std::uint64_t seed = seed_at(given_++);
+      std::optional<RunRecord> record = seeds_.known ? seeds_.known(seed) : std::nullopt;
+      if (!record) return seed;
+      keep(*std::move(record));
+    }
+    return std::nullopt;
   }
 
   void assign_seeds() {
     for (std::size_t round = 0; round < kSeedsPerWorker; ++round) {
       for (Worker& worker : workers_) {
-        std::uint64_t seed = 0;
-        if (worker.pending().size() <= round && next_seed(seed)) worker.assign(seed);
+        if (worker.pending().size() > round) continue;
+        if (const auto seed = next_seed()) worker.assign(*seed);
       }
     }
   }
 
-  void wait() {
+  void collect_records() {
     std::vector<pollfd> descriptors;
     for (const Worker& worker : workers_) {
-      descriptors.push_back({worker.output(), POLLIN, 0});
+      descriptors.push_back({worker.socket(), POLLIN, 0});
       descriptors.push_back({worker.stderr_fd(), POLLIN, 0});
     }
-    ::poll(descriptors.data(), descriptors.size(), kTickMilliseconds);
+    const bool can_deliver = early_.contains(seed_at(taken_));
+    ::poll(descriptors.data(), descriptors.size(), can_deliver ? 0 : kTickMilliseconds);
+    for (std::size_t i = 0; i < workers_.size(); ++i) {
+      Worker& worker = workers_[i];
+      if (descriptors[2 * i + 1].revents != 0) worker.forward_stderr();
+      if (descriptors[2 * i].revents == 0) continue;
+      for (RunRecord& record : worker.receive()) keep(std::move(record));
+      if (worker.has_ended()) replace(worker);
+    }
   }
 
-  void collect(Worker& worker) {
-    while (const auto record = worker.receive()) keep(*record);
-    if (!worker.has_ended()) return;
+  void replace(Worker& worker) {
     std::vector<std::uint64_t> lost = worker.pending();
-    const std::string cause = worker.cause_of_death();
-    log_info("replacing a worker that ", cause);
-    if (!worker.reported_crash() && !lost.empty()) {
-      keep(seeds_.died(lost.front(), cause));
+    const WorkerDeath death = worker.cause_of_death();
+    log_info("replacing a worker that ", death.text);
+    const bool repeats = !lost.empty() && !seeds_.probes && deaths_.emplace(lost[0], death).second;
+    if (!lost.empty() && !repeats) {
+      deaths_.erase(lost[0]);
+      keep(seeds_.died(lost[0], death.text));
       lost.erase(lost.begin());
     }
-    again_.insert(again_.end(), lost.rbegin(), lost.rend());
     worker.terminate();
-    start_worker(worker);
+    if (repeats) load_symbols();
+    start_worker(worker, repeats);
+    for (const std::uint64_t seed : lost) worker.assign(seed);
   }
 
   void keep(RunRecord record) {
@@ -118,21 +131,22 @@ class WorkerPool {
   }
 
   bool deliver_records() {
-    while (!early_.empty() && early_.begin()->first == next_taken_) {
-      const RunRecord record = std::move(early_.begin()->second);
-      early_.erase(early_.begin());
-      if (!seeds_.take(record)) return false;
-      ++next_taken_;
+    while (auto next = early_.extract(seed_at(taken_))) {
+      const auto death = deaths_.extract(next.key());
+      if (death && seeds_.repeated) seeds_.repeated(next.mapped(), death.mapped());
+      if (!seeds_.take(next.mapped())) return false;
+      ++taken_;
     }
     return true;
   }
 
   const SweepOptions& seeds_;
+  const std::uint64_t last_index_;
   std::vector<Worker> workers_;
-  std::vector<std::uint64_t> again_;  // seeds to reassign after their worker died
+  std::map<std::uint64_t, WorkerDeath> deaths_;  // by seed, for the seeds that are being repeated
   std::map<std::uint64_t, RunRecord> early_;
-  std::uint64_t next_given_;
-  std::uint64_t next_taken_;
+  std::uint64_t given_ = 0;  // This and the next two are numbers of seeds.
+  std::uint64_t taken_ = 0;
   std::uint64_t finished_ = 0;
   bool all_given_ = false;
 };
@@ -140,5 +154,22 @@ class WorkerPool {
 }  // namespace
 
 SweepEnd run_sweep(const SweepOptions& seeds) { return WorkerPool(seeds).go(); }
+
+std::optional<RunRecord> run_alone(const SweepOptions& seeds, std::uint64_t seed) {
+  std::optional<RunRecord> result;
+  SweepOptions one;
+  one.first = one.last = seed;
+  one.stall_seconds = seeds.stall_seconds;
+  one.probes = true;
+  one.run = seeds.run;
+  one.died = seeds.died;
+  one.take = [&](const RunRecord& record) {
+    result = record;
+    return true;
+  };
+  one.tick = [](std::uint64_t) { return Watchdog::interrupted() == 0; };
+  run_sweep(one);
+  return result;
+}
 
 }  // namespace ordeal::tools

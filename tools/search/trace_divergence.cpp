@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "tools/crash/guarded_run.hpp"
 #include "tools/run/node_states.hpp"
-#include "tools/search/watchdog.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -22,11 +22,10 @@ class Excerpt {
     options.part = RunPart::trace;
     options.on_event = [this](std::uint64_t index, const sim::TraceEvent& happened,
                               sim::NodeNames names) { look(index, happened, names); };
-    options.on_world = [this, &run, watch = Watchdog::hook()](sim::World* world) {
+    options.on_world = [this, &run](sim::World* world) {
       if (world != nullptr && run.spec.watch_states) listen(run.spec, *world);
-      watch(world);
     };
-    run_scenario(run.scenario, run.spec, options);
+    run_guarded(run.scenario, run.spec, options);
   }
 
   std::vector<std::string> before;

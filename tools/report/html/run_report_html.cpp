@@ -158,7 +158,7 @@ std::string run_report_html(const RunHtmlInput& run) {
                     std::to_string(run.record.seed) + "</span></h1>\n";
   out += summary_section(run) + space_time_of(run) + counterexample_section(run) + "</section>\n";
   out += operations_of(run) + charts_section({{"", run.scenario, run.result, run.counts}});
-  if (run.scenario.protocol == kDeployment) out += logs_section(run.result);
+  if (!run.result.logs.empty()) out += logs_section(run.result);
   out += "<section><h2>Text report</h2>\n<pre class=\"reading\">" + escaped(run.report) +
          "</pre></section>\n<script type=\"application/json\" id=\"run\">" +
          run.space_time.data(run.scenario, run.spec, run.result) + "</script>\n";

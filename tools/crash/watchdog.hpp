@@ -1,18 +1,21 @@
 #pragma once
 // Provides a signal-based watchdog for the runs of this process:
 // - SIGINT, SIGTERM and SIGHUP stop a run at its next event.
-// - Code under test that spins without blocking is detected with a wall-clock timer.
-// - Code under test that would kill the process is reported before the process ends.
+// - Code under test that spins or blocks in the operating system is detected with a wall-clock
+// timer.
+// - Code under test that would kill the process is described before the process ends. Usually that
+//   process is a probe or a worker, and its parent continues; see guarded_run.hpp.
 //
 // The simulation itself has no access to wall-clock time; the watchdog only checks whether the
 // trace grows.
 
 #include <csignal>
-#include <functional>
+#include <optional>
 #include <vector>
 
 #include "sim/core/failure.hpp"
 #include "sim/world.hpp"
+#include "tools/crash/fatal_error.hpp"
 
 namespace ordeal::tools {
 
@@ -21,9 +24,8 @@ namespace ordeal::tools {
 class Watchdog {
  public:
   /// Called from a signal handler, on a separate stack, when the trace has not grown for
-  /// `stall_seconds` or the code under test does something fatal: stack overflow, an exception
-  /// leaving a noexcept function, exit(), or a signal such as SIGSEGV. It must terminate the
-  /// process. If it hangs, the next one-second alarm terminates the process.
+  /// `stall_seconds` or a fatal error occurs in this process although no probe announced it. It
+  /// must terminate the process. If it hangs, the next one-second alarm terminates the process.
   using FatalCallback = void (*)(const sim::Failure& failure);
   /// Called from a signal handler about once per second during a run, to report progress.
   using ProgressCallback = void (*)(const sim::World& world);
@@ -38,8 +40,20 @@ class Watchdog {
   /// Restores the previous signal handlers. interrupted() keeps its value.
   ~Watchdog();
 
-  /// Returns a callback for `RunOptions::on_world` that registers the world to watch.
-  static std::function<void(sim::World*)> hook();
+  /// Installs a watchdog for the rest of a forked process, which ignores interrupts and leaves them
+  /// to its parent. At a fatal error the process exits with kExitBroken, after storing the error in
+  /// `error` or, if that is null, printing one line. `stall_seconds` defaults to the parent's
+  /// limit.
+  static void enter_child_process(std::optional<FatalError>* error,
+                                  std::optional<int> stall_seconds = {});
+
+  /// Suppresses that line, in a worker whose parent will repeat the run and report the error.
+  static void exit_quietly(bool quiet);
+
+  /// Registers the world to watch, or none. Suitable for `RunOptions::on_world`.
+  static void watch(sim::World* world);
+  /// Restarts the stall timer. For a process that waits for a legitimate reason during a run.
+  static void keep_alive();
 
   /// Returns the signal that requested termination, or 0 if there was none. Signals within two
   /// seconds of the first count as the same request, because a terminal or an impatient user may
@@ -53,7 +67,8 @@ class Watchdog {
     int signal;
     struct sigaction action;
   };
-  void install_handler(int signal, void (*handler)(int), int flags);
+  using Handler = void (*)(int, siginfo_t*, void*);
+  void install_handler(int signal, Handler handler, int flags = 0);
 
   std::vector<OldAction> old_;
 };

@@ -1,0 +1,37 @@
+#pragma once
+// Describes an error that ends or hangs the process: a failed assertion, a fatal signal, a
+// sanitizer's report, a stack overflow, a call of exit() or a stall.
+
+#include <array>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "sim/core/backtrace.hpp"
+#include "sim/core/failure.hpp"
+
+namespace ordeal::tools {
+
+/// The facts that a signal handler can record without allocating. Trivially copyable, so that a
+/// dying process can leave it in shared memory.
+struct FatalError {
+  sim::FailureKind kind = sim::FailureKind::signal;
+  int signal = 0;                         ///< For FailureKind::signal.
+  std::optional<std::uintptr_t> address;  ///< Of an invalid memory access.
+  sim::NodeId node = sim::kNoNode;        ///< The node whose code was executing.
+  bool is_after_last_event = false;       ///< In a final check, or in the destruction of the nodes.
+  std::array<char, 256> message{};        ///< Null-terminated; may be empty.
+  std::array<char, 256> location{};       ///< "FILE:LINE", if a sanitizer provided it.
+  sim::Backtrace backtrace;
+};
+
+/// Sets the kind, message, stack and location of `failure` from `error`. `output` is the text that
+/// the code wrote just before the error, which includes the message of a failed assertion.
+/// REQUIRES: `error` comes from this process or from a fork of it.
+void describe(const FatalError& error, std::string output, sim::Failure& failure);
+
+/// Describes a wait status, e.g. "was killed by signal 9 (Killed)" or "ended with exit code 1".
+std::string wait_status_text(int status);
+
+}  // namespace ordeal::tools
