@@ -24,6 +24,7 @@ nav:
       - gallery.md
   - How-to guides:
       - guide/25_test_your_own_server.md
+      - guide/26_test_an_existing_library.md
       - guide/06_checking_histories.md
       - guide/07_workloads_and_sessions.md
       - guide/10_external_programs.md

@@ -14,12 +14,15 @@ foreach(document IN LISTS documents)
   file(STRINGS ${PROJECT_SOURCE_DIR}/${document} library REGEX "^[$] .*cmake -B" LIMIT_COUNT 1)
   if(document STREQUAL docs/guide/25_test_your_own_server.md)  # needs Redis
     ordeal_optional_test(servers ${document} document ${CMAKE_CURRENT_SOURCE_DIR}/run_document ${document})
+  elseif(document STREQUAL docs/guide/26_test_an_existing_library.md)
+    ordeal_optional_test(libraries ${document} document ${CMAKE_CURRENT_SOURCE_DIR}/with_libraft
+      ${CMAKE_CURRENT_SOURCE_DIR}/run_document ${document})
   elseif(commands)
     ordeal_test(${document} document ${CMAKE_CURRENT_SOURCE_DIR}/run_document ${document})
-    if(library)  # documents that compile code take longest, so they start first
-      set_tests_properties(${document} PROPERTIES FIXTURES_REQUIRED installed COST 300
-        ENVIRONMENT "CMAKE_PREFIX_PATH=${PROJECT_BINARY_DIR}/installed")
-    endif()
+  endif()
+  if(library)  # documents that compile code take longest, so they start first
+    set_tests_properties(${document} PROPERTIES FIXTURES_REQUIRED installed COST 300
+      ENVIRONMENT "CMAKE_PREFIX_PATH=${PROJECT_BINARY_DIR}/installed")
   endif()
 endforeach()
 

@@ -7,7 +7,8 @@ find_package(ordeal REQUIRED)
 add_executable(keeper keeper/src/keeper.cpp)
 target_link_libraries(keeper PRIVATE ordeal::tools)
 ordeal_add_scenarios(keeper keeper/scenarios)
-set_tests_properties(keeper/scenarios/crashes PROPERTIES WILL_FAIL TRUE)  # the scenario must find the bug
+set_tests_properties(keeper/scenarios/crashes keeper/scenarios/mixed_faults
+  PROPERTIES WILL_FAIL TRUE)  # these scenarios must find the bug
 
 add_executable(lock lock/lock.cpp)
 target_link_libraries(lock PRIVATE ordeal::tools)

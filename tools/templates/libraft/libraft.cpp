@@ -92,7 +92,7 @@ class Server {
     raft_set_election_timeout(&raft_, 100);
     raft_set_heartbeat_timeout(&raft_, 25);
     raft_set_snapshot_threshold(&raft_, ~0U);  // Never.
-    if (raft_start(&raft_) != 0) throw std::runtime_error(raft_errmsg(&raft_));
+    if (const int error = raft_start(&raft_)) throw std::runtime_error(raft_strerror(error));
   }
   void on(const raft_request_vote& request, sim::NodeId from) {
     deliver(from, {.type = RAFT_IO_REQUEST_VOTE, .request_vote = request});
