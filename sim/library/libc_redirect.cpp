@@ -38,12 +38,7 @@ void __libc_free(void*);
 }
 // NOLINTEND(bugprone-reserved-identifier)
 #define ORDEAL_REAL(name) (__interceptor_##name != nullptr ? __interceptor_##name : __libc_##name)
-// Calls the next definition of a function other than the allocator's.
-#define ORDEAL_NEXT(name, ...)                                                           \
-  [&] {                                                                                  \
-    static const auto next = reinterpret_cast<decltype(&name)>(dlsym(RTLD_NEXT, #name)); \
-    return next(__VA_ARGS__);                                                            \
-  }()
+#define ORDEAL_NEXT(name) next_definition<name>(#name)
 #define ORDEAL_CALLER reinterpret_cast<std::uintptr_t>(__builtin_return_address(0))
 
 namespace ordeal::sim {
@@ -198,6 +193,13 @@ char* duplicate(std::uintptr_t caller, const char* text, std::size_t length) {
   return static_cast<char*>(adopt(owner_for(caller), copy, length + 1, length + 1));
 }
 
+// Returns the real definition of a function other than the allocator's.
+template <auto function>
+auto next_definition(const char* name) {
+  static const auto next = reinterpret_cast<decltype(function)>(dlsym(RTLD_NEXT, name));
+  return next;
+}
+
 int draw_int(Node& node) { return static_cast<int>(node.draw_below("libc", RAND_MAX + 1ULL)); }
 
 void draw_bytes(Node& node, void* buffer, std::size_t size) {
@@ -292,38 +294,38 @@ void free(void* block) noexcept {
 
 int rand() noexcept {  // tidy-ok: replaces it
   Node* node = redirecting_node(&RedirectOptions::random);
-  return node != nullptr ? draw_int(*node) : ORDEAL_NEXT(rand, );
+  return node != nullptr ? draw_int(*node) : ORDEAL_NEXT(rand)();
 }
 
 long random() noexcept {
   Node* node = redirecting_node(&RedirectOptions::random);
-  return node != nullptr ? draw_int(*node) : ORDEAL_NEXT(random, );
+  return node != nullptr ? draw_int(*node) : ORDEAL_NEXT(random)();
 }
 
 ssize_t getrandom(void* buffer, std::size_t size, unsigned flags) {
   Node* node = redirecting_node(&RedirectOptions::random);
-  if (node == nullptr) return ORDEAL_NEXT(getrandom, buffer, size, flags);
+  if (node == nullptr) return ORDEAL_NEXT(getrandom)(buffer, size, flags);
   draw_bytes(*node, buffer, size);
   return static_cast<ssize_t>(size);
 }
 
 int getentropy(void* buffer, std::size_t size) {
   Node* node = redirecting_node(&RedirectOptions::random);
-  if (node == nullptr) return ORDEAL_NEXT(getentropy, buffer, size);
+  if (node == nullptr) return ORDEAL_NEXT(getentropy)(buffer, size);
   draw_bytes(*node, buffer, size);
   return 0;
 }
 
 int clock_gettime(clockid_t id, timespec* result) noexcept {  // tidy-ok: replaces it
   const Node* node = redirecting_node(&RedirectOptions::clocks);
-  if (node == nullptr) return ORDEAL_NEXT(clock_gettime, id, result);  // tidy-ok: not on a node
+  if (node == nullptr) return ORDEAL_NEXT(clock_gettime)(id, result);  // tidy-ok: not on a node
   *result = read_clock(*node, id);
   return 0;
 }
 
 int gettimeofday(timeval* result, void* zone) noexcept {  // tidy-ok: replaces it
   const Node* node = redirecting_node(&RedirectOptions::clocks);
-  if (node == nullptr) return ORDEAL_NEXT(gettimeofday, result, zone);  // tidy-ok: not on a node
+  if (node == nullptr) return ORDEAL_NEXT(gettimeofday)(result, zone);  // tidy-ok: not on a node
   const timespec now = read_clock(*node, CLOCK_REALTIME);
   *result = {now.tv_sec, now.tv_nsec / 1000};
   if (zone != nullptr) *static_cast<struct timezone*>(zone) = {};
@@ -332,7 +334,7 @@ int gettimeofday(timeval* result, void* zone) noexcept {  // tidy-ok: replaces i
 
 time_t time(time_t* result) noexcept {
   const Node* node = redirecting_node(&RedirectOptions::clocks);
-  if (node == nullptr) return ORDEAL_NEXT(time, result);
+  if (node == nullptr) return ORDEAL_NEXT(time)(result);
   const time_t now = read_clock(*node, CLOCK_REALTIME).tv_sec;
   if (result != nullptr) *result = now;
   return now;
