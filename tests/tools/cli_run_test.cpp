@@ -218,7 +218,7 @@ TEST_CASE("a worker crash loses only its current seed") {
     const bool dies = run["seed"].get<int>() % 3 == 0;
     CHECK(run["verdict"] == (dies ? "broken" : "pass"));
     if (dies) CHECK(contains(run["title"], "killed by signal 9"));
-    if (dies) CHECK(contains(run["title"], "its last output: shelf: I am dying"));
+    if (dies) CHECK(contains(run["crash"]["output"], "shelf: I am dying"));
   }
   const Result page = directory.sim({"run", file, "-j", "2"});
   CHECK(contains(page.out, "! dies  seed 3  BROKEN"));
@@ -325,14 +325,11 @@ TEST_CASE("code that would crash the process is reported as a broken run") {
       {"segfaults", "killed by a signal: 11 (Segmentation fault)"},
       {"aborts", "killed by a signal: 6 (Aborted)"},
       {"exits", "exit called: the code under test exited the process"},
-      {"overflows", "fiber stack overflow: the stack's guard page was touched"}};
+      {"overflows", "fiber stack overflow: raise limits.stack"}};
   TestDirectory directory;
   for (const auto& way : kWays) {
     const char* const variant = way.first;
     const char* const words = way.second;
-#ifdef ORDEAL_SANITIZED
-    if (variant != std::string("overflows")) continue;  // the sanitizer reports the error first
-#endif
     CAPTURE(variant);
     const std::string file = directory.scenario(variant, variant);
     const Result one = directory.sim_in_subprocess({"run", file, "--seed", "4"});

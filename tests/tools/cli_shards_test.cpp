@@ -3,14 +3,17 @@
 #include <doctest/doctest.h>
 
 #include <filesystem>
+#include <nlohmann/json.hpp>
 #include <string>
 #include <vector>
 
 #include "tests/tools/cli_fixtures.hpp"
+#include "tools/support/json.hpp"
 
 namespace cli_test {
 namespace {
 
+using ordeal::tools::Json;
 using Words = std::vector<std::string>;
 
 TEST_CASE("merged shards match a single machine, even if a line or a shard is lost") {
@@ -31,7 +34,7 @@ TEST_CASE("merged shards match a single machine, even if a line or a shard is lo
     lines += count_of(part.out, "\n");
     directory.write("results/" + shard + ".jsonl", part.out);
   }
-  CHECK(lines == 40);
+  CHECK(lines < 40);  // Passing runs share a line.
   const Result merged = with({"--results", folder.string()});
   CHECK(merged.exit == alone.exit);
   CHECK(text_without_times(merged.out) == text_without_times(alone.out));
@@ -41,6 +44,43 @@ TEST_CASE("merged shards match a single machine, even if a line or a shard is lo
   std::filesystem::remove(folder / "3.jsonl");
   CHECK(text_without_times(with({"--results", folder.string()}).out) ==
         text_without_times(alone.out));
+}
+
+TEST_CASE(
+    "a passing seed takes less than 300 bytes, and a block is not used for part of its seeds") {
+  TestDirectory directory;
+  const std::string file =
+      directory.scenario("plain", "", "faults:\n  - {at: 1s, pause: n1, resume_after: 10ms}\n");
+  const std::string results = directory.sim({"run", file, "--seeds", "60", "--shard", "1/1"}).out;
+  directory.write("1.jsonl", results);
+  const Json block = Json::parse(results.substr(0, results.find('\n')));
+  CHECK(block["runs"][0].dump().size() < 300);
+  for (const std::string seeds : {"1..60", "7..20"}) {
+    const auto summary = [&](Words more) {
+      more.insert(more.begin(), {"run", file, "--seeds", seeds, "--json"});
+      return Json::parse(directory.sim(more).out)["scenarios"];
+    };
+    CHECK(summary({"--results", "1.jsonl"}) == summary({}));
+  }
+}
+
+TEST_CASE("shards with a time limit take turns, and merging counts the seeds that they ran") {
+  TestDirectory directory;
+  const std::string file = directory.scenario("plain");
+  const auto shard = [&](const std::string& seeds, const std::string& part) {
+    return directory.sim({"run", file, "--for", "10m", "--seeds", seeds, "--shard", part}).out;
+  };
+  // The second shard stands for a slower machine.
+  directory.write("results/1.jsonl", shard("1..9", "1/2"));
+  directory.write("results/2.jsonl", shard("1..4", "2/2"));
+  const Result merged = directory.sim({"run", file, "--results", "results", "--json"});
+  CHECK(merged.exit == 0);
+  const Json document = Json::parse(merged.out);
+  std::vector<int> seeds;
+  for (const Json& run : document["runs"]) seeds.push_back(run["seed"]);
+  CHECK(seeds == std::vector{1, 2, 3, 4, 5, 7, 9});
+  CHECK(document["passed"] == 7);
+  CHECK(document["skipped"] == 0);
 }
 
 TEST_CASE("results of another scenario are ignored; invalid results are reported by position") {

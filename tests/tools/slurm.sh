@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# slurm.sh: runs a sweep as a Slurm job array on a temporary single-machine cluster, using the recipe in
+# slurm.sh: runs a sweep as a Slurm job array on a temporary cluster of two compute nodes, using the recipe in
 # docs/reference/ci.md. The resulting table must equal that of a local sweep.
 set -euo pipefail
 for program in slurmctld slurmd sbatch; do
@@ -39,7 +39,6 @@ cat >"$SLURM_CONF" <<END
 ClusterName=ordeal
 SlurmctldHost=$host(127.0.0.1)
 SlurmctldPort=$(free_port)
-SlurmdPort=$(free_port)
 SlurmUser=root
 AuthType=auth/none
 CredType=cred/none
@@ -48,25 +47,30 @@ TaskPlugin=task/none
 SelectType=select/cons_tres
 SelectTypeParameters=CR_CPU
 StateSaveLocation=$work/state
-SlurmdSpoolDir=$work/spool
+SlurmdSpoolDir=$work/spool/%n
 SlurmctldPidFile=$work/slurmctld.pid
-SlurmdPidFile=$work/slurmd.pid
+SlurmdPidFile=$work/slurmd.%n.pid
 ReturnToService=2
 MailProg=/bin/true
-NodeName=$host NodeAddr=127.0.0.1 CPUs=$(nproc) State=UNKNOWN
-PartitionName=all Nodes=$host Default=YES MaxTime=INFINITE State=UP
+SlurmdParameters=config_overrides
+NodeName=one NodeHostname=$host NodeAddr=127.0.0.1 Port=$(free_port) CPUs=1 State=UNKNOWN
+NodeName=two NodeHostname=$host NodeAddr=127.0.0.1 Port=$(free_port) CPUs=1 State=UNKNOWN
+PartitionName=all Nodes=one,two Default=YES MaxTime=INFINITE State=UP
 END
 
 slurmctld -D -c >"$work/slurmctld.log" 2>&1 &
 daemons+=($!)
-slurmd -D >"$work/slurmd.log" 2>&1 &
-daemons+=($!)
+for node in one two; do
+  mkdir "$work/spool/$node"
+  slurmd -D -N "$node" >"$work/slurmd.$node.log" 2>&1 &
+  daemons+=($!)
+done
 for ((tries = 0; tries < 100; ++tries)); do
   [[ $(sinfo --noheader --format=%t 2>/dev/null) != idle ]] || break
   sleep 0.2
 done
 if [[ $(sinfo --noheader --format=%t 2>&1) != idle ]]; then
-  echo 'SKIPPED: a cluster of one machine does not start here:'
+  echo 'SKIPPED: a cluster does not start here:'
   tail -n 3 "$work"/*.log
   exit 0
 fi
@@ -75,10 +79,12 @@ cd "$work/shared"
 cp "$root/scenarios/raft/all_faults.yaml" .
 # The recipe from the reference documentation.
 sed -n '/^#!\/bin\/bash$/,/^```$/{/^```$/!p}' "$root/docs/reference/ci.md" >sweep.sh
+echo 'echo "$SLURMD_NODENAME" >>nodes.txt' >>sweep.sh
 sbatch --wait sweep.sh
+[[ $(sort -u nodes.txt | xargs) == 'one two' ]]
 sim run all_faults.yaml --seeds 200 --results results >merged.txt
 sim run all_faults.yaml --seeds 200 >alone.txt
 cat merged.txt
 sed -i 's/simulated in .*//' merged.txt alone.txt
 diff merged.txt alone.txt
-[[ $(cat results/*.jsonl | wc -l) == 200 ]]
+[[ $(cat results/*.jsonl | grep -oE '\[[0-9]+,"[0-9a-f]{16}"' | wc -l) == 200 ]]

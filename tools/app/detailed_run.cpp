@@ -70,7 +70,7 @@ DetailedRun::DetailedRun(RunSession& session, const ValidatedScenario& validated
     : session_(session),
       validated_(validated),
       stacks_(stacks),
-      requested_{seed, session.flags().overrides, false, lists_decisions},
+      requested_{seed, session.flags().overrides, false, lists_decisions, true},
       run_(execute_run(validated, requested_, stacks)) {
   requested_.decisions = false;
 }
@@ -288,12 +288,15 @@ void save_record(RunSession& session, const ValidatedScenario& validated, const 
 }
 
 void report_crashed_run(RunSession& session, const ValidatedScenario& validated,
-                        const RunRecord& record) {
-  const std::string title =
-      record.code.empty() ? record.title : "error[" + record.code + "]: " + record.title;
+                        const RunRecord& record, SeedRange sweep) {
+  const std::string lead = record.code.empty() ? "  " : "error[" + record.code + "]: ";
+  // Such a failure needs the seeds that ran before it, in one process.
+  const std::string again = record.code == kSurvivingStateCode
+                                ? session.rerun_command(validated, sweep) + " -j 1"
+                                : session.rerun_command(validated, {record.seed, record.seed});
   const auto report_text = [&](const Style& style) {
-    return header_text(style, validated.scenario, record) + '\n' + hanging("  ", title) + "\n  " +
-           padded("again", 9) + session.rerun_command(validated, {record.seed, record.seed}) + '\n';
+    return header_text(style, validated.scenario, record) + '\n' + hanging(lead, record.title) +
+           "\n  " + padded("again", 9) + again + '\n';
   };
   if (session.is_human()) session.show(report_text(session.style()));
   const std::string plain = report_text(session.plain_style());

@@ -78,9 +78,10 @@ class DetailedRun {
 void save_record(RunSession& session, const ValidatedScenario& validated, const RunRecord& record,
                  const std::string& report_text);
 
-/// Reports and saves a run for which only a record is available.
+/// Reports and saves a run for which only a record is available. `sweep` has the seeds of its
+/// sweep.
 void report_crashed_run(RunSession& session, const ValidatedScenario& validated,
-                        const RunRecord& record);
+                        const RunRecord& record, SeedRange sweep);
 
 /// Prints an error for each override in `record` whose value could not be parsed. Returns false if
 /// there was any, in which case the run must not be counted.

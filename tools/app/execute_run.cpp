@@ -154,7 +154,7 @@ FinishedRun execute_run(const ValidatedScenario& validated, const ExecuteOptions
   options.on_event = on_event;
   // Untraced programs may behave differently on a rerun, so retain their events.
   options.keep_events = options.keep_events || runs_untraced_programs(validated.scenario);
-  run.result = run_guarded(validated.scenario, *validated.spec, options);
+  run.result = run_guarded(validated.scenario, *validated.spec, options, requested.is_reported);
   const auto wall = std::chrono::steady_clock::now() - begin;
   run.record = record_of(validated.scenario, run.result);
   run.record.wall_ns = std::chrono::duration_cast<std::chrono::nanoseconds>(wall).count();

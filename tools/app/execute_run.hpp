@@ -27,6 +27,7 @@ struct ExecuteOptions {
   bool events = false;  ///< retain all trace events, for causal analysis
   /// Whether to list the run's decisions in its result.
   bool decisions = false;
+  bool is_reported = false;  ///< whether a failure will be shown, with a sanitizer's full report
 };
 
 /// The data collected from a run's events for its diagram.

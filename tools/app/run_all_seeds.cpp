@@ -7,6 +7,7 @@
 #include "tools/app/progress.hpp"
 #include "tools/app/run_seeds.hpp"
 #include "tools/crash/watchdog.hpp"
+#include "tools/deploy/deployment_protocol.hpp"
 #include "tools/report/run_report.hpp"
 #include "tools/scenario/fields.hpp"
 #include "tools/search/sweep.hpp"
@@ -144,7 +145,6 @@ class SweepRunner {
         " In the sweep: " + title;
     record = record_of_crash(validated_.scenario, record.seed, "unrepeatable", text);
     record.code = is_state ? kSurvivingStateCode : kNondeterministicCode;
-    is_unreliable_ = true;
   }
 
   bool take(const RunRecord& record) {
@@ -153,6 +153,8 @@ class SweepRunner {
       return false;
     }
     session_.add_run(validated_, record);
+    is_unreliable_ = !runs_external_programs(validated_.scenario.protocol) &&
+                     (record.code == kSurvivingStateCode || record.code == kNondeterministicCode);
     if (validated_.scenario.each_fault)
       covered_ += was_injected(*validated_.scenario.each_fault, record);
     const std::uint64_t of_its_kind = summary_.add(record);
@@ -262,7 +264,7 @@ class SweepRunner {
       const auto failure = failures_.find(seed);
       const RunRecord* record = failure != failures_.end() ? &failure->second : nullptr;
       if (record != nullptr && record->died) {
-        if (is_shown) report_crashed_run(session_, validated_, *record);
+        if (is_shown) report_crashed_run(session_, validated_, *record, summary_.range());
         continue;
       }
       if (!is_shown && session_.flags().keep == Keep::all) continue;  // already saved
@@ -273,7 +275,7 @@ class SweepRunner {
       if (record == nullptr || !run.passed()) {
         run.print_outcome(is_shown);
       } else if (is_shown) {  // The code is nondeterministic.
-        report_crashed_run(session_, validated_, *record);
+        report_crashed_run(session_, validated_, *record, summary_.range());
       }
     }
   }
@@ -289,7 +291,7 @@ class SweepRunner {
   std::vector<std::string> unused_;              // overrides that no run has used so far
   std::map<std::uint64_t, RunRecord> failures_;  // by seed; the first few of each kind
   SweepOptions sweep_;
-  bool is_unreliable_ = false;  // A failure could not be repeated alone.
+  bool is_unreliable_ = false;  // The last run could not be repeated.
   bool refused_ = false;
   std::chrono::steady_clock::time_point begin_ = std::chrono::steady_clock::now();
   std::chrono::steady_clock::time_point committed_ = begin_;

@@ -75,7 +75,7 @@ std::string report_of(const Style& style, const CounterexampleFile& found,
   sim::require(loaded.scenario.has_value(), "a scenario that sim writes can be read");
   const ValidatedScenario validated{found.file, *loaded.scenario, &spec};
   sim::StackPool stacks(validated.scenario.stack_size);
-  const ExecuteOptions requested{validated.scenario.seeds.first, {}, false, false};
+  const ExecuteOptions requested{validated.scenario.seeds.first, {}, false, false, true};
   FinishedRun run = execute_run(validated, requested, stacks);
   find_causes(validated, requested, run, stacks);
   return run_report(

@@ -67,7 +67,7 @@ std::optional<ShrinkResult> find_need(const ValidatedScenario& validated, Finish
 std::string html_report_of(const ReferencedRun& referenced) {
   const ValidatedScenario& validated = referenced.scenario;
   sim::StackPool stacks(validated.scenario.stack_size);
-  const ExecuteOptions requested{referenced.seed, {}, false, false};
+  const ExecuteOptions requested{referenced.seed, {}, false, false, true};
   FinishedRun run = execute_run(validated, requested, stacks);
   find_causes(validated, requested, run, stacks);
   classify_histories(validated, run);

@@ -6,11 +6,15 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <array>
 #include <atomic>
 #include <cerrno>
 #include <csignal>
+#include <functional>
 #include <map>
 #include <new>
+#include <span>
+#include <sstream>
 #include <system_error>
 
 #include "tools/crash/fatal_error.hpp"
@@ -27,14 +31,20 @@ bool uses_probes = true;
 // A forked process that performs a run ahead of its parent.
 class Probe {
  public:
-  Probe(const Scenario& scenario, const protocols::ProtocolSpec& spec, const RunOptions& options) {
+  Probe(const Scenario& scenario, const protocols::ProtocolSpec& spec, const RunOptions& options,
+        bool wants_sanitizer_report) {
     void* const memory =
         ::mmap(nullptr, sizeof(Shared), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
     if (memory == MAP_FAILED) throw std::bad_alloc();
     shared_ = new (memory) Shared;
     process_ = ::fork();
     if (process_ < 0) throw std::system_error(errno, std::generic_category(), "a probe process");
-    if (process_ == 0) run(scenario, spec, options);
+    if (process_ > 0) return;
+    ::prctl(PR_SET_PDEATHSIG, SIGKILL);
+    self_ = this;
+    Watchdog::enter_probe([](const FatalError& error) { self_->publish(error); },
+                          wants_sanitizer_report);
+    run(scenario, spec, options);
   }
   Probe(const Probe&) = delete;
   Probe& operator=(const Probe&) = delete;
@@ -62,26 +72,51 @@ class Probe {
     failure.output = output_.take();
   }
 
+  // Appends the decisions of the slice that crashed, if the run lists its decisions.
+  void add_last_decisions(std::vector<sim::DecisionRecord>& decisions) const {
+    if (shared_->last_decisions.front() == '\0') return;
+    std::istringstream lines(shared_->last_decisions.data());
+    for (std::string name, value; std::getline(lines, name) && std::getline(lines, value);) {
+      decisions.push_back({name, value, false});
+    }
+  }
+
  private:
   struct Shared {
     std::atomic<std::uint64_t> slices_begun = 0;
     std::atomic<bool> has_finished = false;
     std::optional<FatalError> error;
+    std::array<char, 60'000>
+        last_decisions{};  // One line with the name and one with the value each.
   };
+
+  // Passes a fatal error to the parent, without allocating.
+  void publish(const FatalError& error) {
+    shared_->error = error;
+    std::span<char> rest(shared_->last_decisions);
+    for (std::size_t i = decisions_before_slice_; decisions_ && i < decisions_->size(); ++i) {
+      const sim::DecisionRecord& decision = (*decisions_)[i];
+      if (decision.name.size() + decision.value.size() + 2 >= rest.size()) break;
+      for (const std::string* text : {&decision.name, &decision.value}) {
+        rest[text->copy(rest.data(), text->size())] = '\n';
+        rest = rest.subspan(text->size() + 1);
+      }
+    }
+  }
 
   [[noreturn]] void run(const Scenario& scenario, const protocols::ProtocolSpec& spec,
                         RunOptions options) noexcept {
-    ::prctl(PR_SET_PDEATHSIG, SIGKILL);
-    Watchdog::enter_child_process(&shared_->error);
     output_.start();
     std::uint64_t slices = 0;
     options.part = RunPart::trace;
-    options.keep_events = options.list_decisions = false;
+    options.keep_events = false;
     options.on_event = nullptr;
     options.on_world = [&](sim::World* world) {
       Watchdog::watch(world);
+      decisions_ = world != nullptr ? &world->decisions().records() : nullptr;
       if (world == nullptr) return;
       world->kernel().observe_slices([&](const sim::Fiber*) {
+        decisions_before_slice_ = decisions_->size();
         if (output_.has_output()) output_.take();
         shared_->slices_begun.store(++slices, std::memory_order_relaxed);
         return true;
@@ -111,6 +146,9 @@ class Probe {
     return false;
   }
 
+  static inline Probe* self_ = nullptr;  // This and the next two are used in the probe only.
+  const std::vector<sim::DecisionRecord>* decisions_ = nullptr;
+  std::size_t decisions_before_slice_ = 0;
   OutputCapture output_;
   Shared* shared_ = nullptr;
   pid_t process_ = -1;
@@ -232,19 +270,23 @@ void use_probes(bool enabled) {
 }
 
 RunResult run_guarded(const Scenario& scenario, const protocols::ProtocolSpec& spec,
-                      const RunOptions& options) {
+                      const RunOptions& options, bool wants_sanitizer_report) {
   if (!is_probed(scenario)) return with_stack(run_unprobed(scenario, spec, options));
-  Probe probe(scenario, spec, options);
+  Probe probe(scenario, spec, options, wants_sanitizer_report);
   const auto is_safe = [&](std::uint64_t slice) { return probe.survives(slice); };
   const auto find_crash = [&](const sim::Kernel& kernel, const sim::Fiber* fiber,
                               std::uint64_t slice) -> std::optional<sim::Failure> {
     if (Watchdog::interrupted() != 0) return std::nullopt;
+    Watchdog::watch(nullptr);  // Reading debug information is not a stall.
     sim::Failure failure = kernel.describe_failure({}, "", fiber);
     failure.crash_slice = slice;
     probe.describe_death(kernel, failure);
     return failure;
   };
-  return with_stack(run_until_crash(scenario, spec, options, is_safe, find_crash));
+  RunResult result = with_stack(run_until_crash(scenario, spec, options, is_safe, find_crash));
+  if (result.failure && result.failure->crash_slice != 0)
+    probe.add_last_decisions(result.decisions);
+  return result;
 }
 
 RunResult rerun_guarded(const Scenario& scenario, const protocols::ProtocolSpec& spec,

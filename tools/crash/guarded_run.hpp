@@ -7,7 +7,6 @@
 // just before that slice, with the probe's error as the failure. It then has the complete history,
 // trace and fault records, and an intact heap. See docs/design/crashes.md.
 
-#include <functional>
 #include <optional>
 
 #include "tools/run/run.hpp"
@@ -17,9 +16,10 @@ namespace ordeal::tools {
 /// Like run_scenario(), under the Watchdog and with a probe. A crash or stall is returned in
 /// RunResult::failure, with its stack. The output of each node is returned in RunResult::logs.
 /// External programs cannot crash this process, so their runs have no probe. Throws
-/// std::system_error if the probe cannot be started.
+/// std::system_error if the probe cannot be started. AddressSanitizer's full report takes most of a
+/// second, so Failure::output contains it only if `wants_sanitizer_report` is set.
 RunResult run_guarded(const Scenario& scenario, const protocols::ProtocolSpec& spec,
-                      const RunOptions& options);
+                      const RunOptions& options, bool wants_sanitizer_report = false);
 
 /// Like run_guarded() for a run that was performed before and ended with `failure`, if any. Needs
 /// no probe.

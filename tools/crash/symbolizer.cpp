@@ -104,6 +104,7 @@ bool is_runtime(const Frame& frame) {
       "ordeal::sim::", "ordeal::tools::", "boost::context::", "make_fcontext", "std::",
       "__gnu_cxx::",   "__asan",          "__ubsan",          "__sanitizer",   "__interceptor_"};
   if (starts_with_any(frame.module, kModules) || is_system_header(frame.file)) return true;
+  if (frame.function == "main" || frame.function == "_start") return true;
   const bool is_ordeal_header = frame.file.find("/include/ordeal/") != std::string::npos;
   return is_ordeal_header || starts_with_any(frame.function, kFunctions);
 }
@@ -145,7 +146,7 @@ void symbolize(sim::Failure& failure) {
     const auto next =
         std::find_if(frame, frames.end(), [&](auto& other) { return other != *frame; });
     const std::string times = " (" + std::to_string(next - frame) + " times)";
-    failure.stack.push_back(frame_text(*frame) + (next - frame > 1 ? times : ""));
+    failure.stack.push_back(frame_text(*frame) + (next - frame > 2 ? times : ""));
     frame = next;
   }
 }

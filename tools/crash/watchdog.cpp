@@ -14,7 +14,6 @@
 #include <exception>
 #include <string>
 #include <string_view>
-#include <utility>
 
 #include "tools/crash/output_capture.hpp"
 #include "tools/crash/sanitizer_hooks.hpp"
@@ -32,14 +31,14 @@ volatile std::sig_atomic_t is_watching = 0;
 volatile std::sig_atomic_t seconds_without_event = 0;
 volatile std::sig_atomic_t is_ending = 0;  // `fatal_error` is set, and the process is reporting it
 FatalError fatal_error;
-std::optional<FatalError>* probe_error = nullptr;  // set in a probe
-bool is_child = false;
+void (*probe_hook)(const FatalError&) = nullptr;  // set in a probe
+bool is_worker = false;
 bool is_quiet = false;
-bool has_child_parent = false;  // This process is the probe of a worker.
+bool prints_sanitizer_report = true;
 Watchdog::FatalCallback end_hook = nullptr;
 Watchdog::ProgressCallback second_hook = nullptr;
 std::terminate_handler terminate_before = nullptr;
-std::uint64_t seen_count = 0;
+volatile std::uint64_t seen_count = 0;
 std::int64_t seen_processor_ms = 0;
 int stall_limit = Watchdog::kStallSeconds;
 
@@ -58,7 +57,7 @@ std::int64_t clock_ms(clockid_t clock) {
 // Returns true if a fatal error now would be caused by the code under test.
 bool is_in_run() {
   return is_watching != 0 &&
-         (live_world != nullptr || probe_error != nullptr || sim::Kernel::current() != nullptr);
+         (live_world != nullptr || probe_hook != nullptr || sim::Kernel::current() != nullptr);
 }
 
 // Returns an error of the given kind at the current position. Does not allocate.
@@ -89,10 +88,10 @@ FatalError error_here(FailureKind kind, std::string_view message = {}) {
 [[noreturn]] void end_process(const FatalError& error) {
   if (is_ending != 0) ::_exit(Watchdog::kExitBroken);
   is_ending = 1;
-  if (probe_error != nullptr) {
-    *probe_error = error;
+  if (probe_hook != nullptr) {
+    probe_hook(error);
     std::fflush(stdout);
-  } else if (is_child) {
+  } else if (is_worker) {
     write_coverage();
     if (!is_quiet) {
       write_error(sim::failure_kind_text(error.kind));
@@ -146,7 +145,7 @@ void on_alarm(int, siginfo_t*, void* context) {
     ::_exit(Watchdog::kExitBroken);
   }
   sim::World* world = live_world;
-  if (world == nullptr && probe_error == nullptr) return;
+  if (world == nullptr && probe_hook == nullptr) return;
   if (second_hook != nullptr && world != nullptr) second_hook(*world);
   const std::int64_t processor_ms = clock_ms(CLOCK_PROCESS_CPUTIME_ID);
   if (world != nullptr && world->trace().count() != seen_count) {
@@ -222,12 +221,10 @@ void on_sanitizer_error(const SanitizerError& report) {
   if (!is_in_run()) return;
   FatalError error = error_here(FailureKind::sanitizer, report.message);
   report.location.copy(error.location.data(), error.location.size() - 1);
-  if (!report.is_printed_next) end_process(error);
-  // The sanitizer's own report is slow to produce, and a worker's would not be shown.
-  if (probe_error != nullptr ? has_child_parent : is_child) end_process(error);
+  if (!report.is_printed_next || !prints_sanitizer_report) end_process(error);
   is_ending = 1;
-  if (probe_error != nullptr) {
-    *probe_error = error;
+  if (probe_hook != nullptr) {
+    probe_hook(error);
   } else if (OutputCapture* const capture = OutputCapture::started()) {
     capture->stop();
   }
@@ -274,6 +271,15 @@ void set_alarm(int seconds) {
   every.it_interval.tv_sec = seconds;
   every.it_value.tv_sec = seconds;
   ::setitimer(ITIMER_REAL, &every, nullptr);
+}
+
+void watch_child_process(int stall_seconds) {
+  // Never destroyed: exit(), which it must detect, would destroy a static object first.
+  [[maybe_unused]] static const Watchdog* volatile watchdog;
+  watchdog = new Watchdog(nullptr, nullptr, stall_seconds);
+  // The terminal signals all processes, but only the parent decides when to stop.
+  for (const int signal : {SIGINT, SIGTERM, SIGHUP}) ::signal(signal, SIG_IGN);
+  Watchdog::clear_interrupt();
 }
 
 }  // namespace
@@ -327,16 +333,16 @@ Watchdog::~Watchdog() {
   }
 }
 
-void Watchdog::enter_child_process(std::optional<FatalError>* error,
-                                   std::optional<int> stall_seconds) {
-  // Never destroyed: exit(), which it must detect, would destroy a static object first.
-  [[maybe_unused]] static const Watchdog* volatile watchdog;
-  watchdog = new Watchdog(nullptr, nullptr, stall_seconds.value_or(stall_limit));
-  // The terminal signals all processes, but only the parent decides when to stop.
-  for (const int signal : {SIGINT, SIGTERM, SIGHUP}) ::signal(signal, SIG_IGN);
-  clear_interrupt();
-  has_child_parent = std::exchange(is_child, true);
-  probe_error = error;
+void Watchdog::enter_worker(std::optional<int> stall_seconds) {
+  watch_child_process(stall_seconds.value_or(stall_limit));
+  is_worker = true;
+  prints_sanitizer_report = false;
+}
+
+void Watchdog::enter_probe(void (*on_error)(const FatalError& error), bool wants_sanitizer_report) {
+  watch_child_process(stall_limit);
+  probe_hook = on_error;
+  prints_sanitizer_report = wants_sanitizer_report && !is_worker;
 }
 
 void Watchdog::watch(sim::World* world) {
@@ -349,7 +355,7 @@ void Watchdog::watch(sim::World* world) {
 
 void Watchdog::exit_quietly(bool quiet) { is_quiet = quiet; }
 
-void Watchdog::keep_alive() { seconds_without_event = 0; }
+void Watchdog::keep_alive() { seen_count = UINT64_MAX; }
 
 int Watchdog::interrupted() { return interrupt_signal; }
 

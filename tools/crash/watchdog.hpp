@@ -40,14 +40,14 @@ class Watchdog {
   /// Restores the previous signal handlers. interrupted() keeps its value.
   ~Watchdog();
 
-  /// Installs a watchdog for the rest of a forked process, which ignores interrupts and leaves them
-  /// to its parent. At a fatal error the process exits with kExitBroken, after storing the error in
-  /// `error` or, if that is null, printing one line. `stall_seconds` defaults to the parent's
-  /// limit.
-  static void enter_child_process(std::optional<FatalError>* error,
-                                  std::optional<int> stall_seconds = {});
-
-  /// Suppresses that line, in a worker whose parent will repeat the run and report the error.
+  /// The two functions install a watchdog for the rest of a forked process, which leaves interrupts
+  /// to its parent and exits with kExitBroken at a fatal error. A worker prints one line before
+  /// that; `stall_seconds` defaults to the parent's limit.
+  static void enter_worker(std::optional<int> stall_seconds);
+  /// A probe calls `on_error` instead, possibly in a signal handler. If `wants_sanitizer_report` is
+  /// set, and the parent is not a worker, the sanitizer then prints its report, which is slow.
+  static void enter_probe(void (*on_error)(const FatalError& error), bool wants_sanitizer_report);
+  /// Suppresses a worker's line, because its parent will repeat the run and report the error.
   static void exit_quietly(bool quiet);
 
   /// Registers the world to watch, or none. Suitable for `RunOptions::on_world`.

@@ -1,6 +1,7 @@
 #include "tools/report/run_report.hpp"
 
 #include <algorithm>
+#include <array>
 #include <sstream>
 
 #include "tools/deploy/deployment_protocol.hpp"
@@ -228,7 +229,13 @@ std::string crash_output_text(const RunResult& result) {
   const sim::Failure& failure = *result.failure;
   if (failure.kind == sim::FailureKind::sanitizer) {
     const std::string report = failure.output.substr(0, failure.output.find("Shadow bytes"));
-    return listing("The sanitizer's report:", lines_of(report), kSanitizerLinesMax, 1);
+    std::vector<std::string> lines = lines_of(report);
+    std::erase_if(lines, [](const std::string& line) {  // the simulator's frames
+      constexpr std::array kMarks = {"ordeal::sim::", "/include/ordeal/", "make_fcontext"};
+      const auto has = [&](const char* mark) { return line.find(mark) != std::string::npos; };
+      return has("    #") && std::ranges::any_of(kMarks, has);
+    });
+    return listing("The sanitizer's report:", lines, kSanitizerLinesMax, 1);
   }
   const auto log = std::ranges::find(result.logs, failure.node, &protocols::NodeLog::node);
   const std::string& text = log != result.logs.end() ? log->text : failure.output;

@@ -184,7 +184,8 @@ std::string faults_text(const Style& style, const RunResult& result, const Windo
     faults.erase(others, others + excess);
   }
   const std::size_t shown = std::min(faults.size(), lines_max);
-  std::string out = "  Faults near the violation:\n";
+  std::string out =
+      result.has_crashed() ? "  Faults near the failure:\n" : "  Faults near the violation:\n";
   for (std::size_t i = 0; i < shown; ++i) {
     out += fault_line(style, *faults[i], attribution_of(attributions, faults[i]->id));
   }

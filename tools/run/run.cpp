@@ -379,6 +379,7 @@ RunResult OngoingRun::finish() {
   const bool passed = result.verdict == RunVerdict::pass;
   std::ranges::move(no_effect_warnings(scenario_, result.fault_effects, passed),
                     std::back_inserter(result.warnings));
+  if (result.has_crashed()) result.warnings.clear();  // They would only note that the run is short.
   return result;
 }
 

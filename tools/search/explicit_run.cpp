@@ -20,6 +20,14 @@ std::vector<sim::PlannedFault> effective_faults(const Scenario& scenario, const 
     const sim::Duration rest = sim::Time{} + scenario.run_time - record.began;
     if (record.ended && (!fault.lasts || *fault.lasts > rest)) fault.lasts = rest;
   }
+  // A fault has no record if the code under test crashed as it began, for example in a destructor.
+  if (!result.failure || result.failure->crash_slice == 0) return faults;
+  for (const sim::PlannedFault& planned : result.plan) {
+    const bool is_due = !planned.at || *planned.at <= result.failure->time;
+    const bool has_begun =
+        std::ranges::count(result.faults, planned.id, &sim::FaultRecord::id) != 0;
+    if (is_due && !has_begun) faults.push_back(planned);
+  }
   return faults;
 }
 

@@ -42,7 +42,7 @@ bool receive_seed(int socket, std::uint64_t& seed) {
 }
 
 [[noreturn]] void work(const SweepOptions& seeds, int socket, bool probes_first) {
-  Watchdog::enter_child_process(nullptr, seeds.stall_seconds);
+  Watchdog::enter_worker(seeds.stall_seconds);
   use_probes(probes_first || seeds.probes);
   for (std::uint64_t seed = 0; receive_seed(socket, seed); use_probes(seeds.probes)) {
     std::string frame = encode_record(seeds.run(seed));

@@ -7,6 +7,14 @@
 #include "tools/run/run_record.hpp"
 
 namespace ordeal::tools {
+namespace {
+
+std::string exact_time_text(const std::string& line) {
+  const Json json = Json::parse(line, nullptr, false);
+  return json.is_object() && json.contains("t") ? "  at " + compact_json(json["t"]) + " ns" : "";
+}
+
+}  // namespace
 
 EventsWriter::EventsWriter(std::ostream& output, const std::string& scenario, std::uint64_t seed)
     : output_(output) {
@@ -46,6 +54,10 @@ void EventsComparison::add(std::uint64_t index, const sim::TraceEvent& event,
   const bool is_failure = event.kind == sim::EventKind::failure;
   if (is_failure && stored_line_.find("\"kind\":\"failure\"") != std::string::npos) return;
   difference_ = {index, has_stored ? event_text(stored_line_) : "", event_text(line_)};
+  if (difference_->stored != difference_->now) return;
+  // The times differ by less than the text shows.
+  difference_->stored += exact_time_text(stored_line_);
+  difference_->now += exact_time_text(line_);
 }
 
 std::optional<EventDifference> EventsComparison::finish() {
