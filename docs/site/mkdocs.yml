@@ -59,6 +59,7 @@ nav:
   - Design:
       - design/architecture.md
       - design/determinism.md
+      - design/crashes.md
       - design/unmodified_programs.md
       - design/scripts.md
       - design/triggered_faults.md

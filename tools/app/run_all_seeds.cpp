@@ -41,7 +41,6 @@ class SweepRunner {
 
   void go() {
     crash_context() = {&session_, &validated_, &summary_};
-    session_.env().out << std::flush;  // or forked workers would print the buffer again
     sweep_ = sweep_options();
     const std::vector<std::uint64_t> merged = session_.timed_results(validated_.scenario);
     const SweepEnd end = merged.empty() ? run_sweep(sweep_) : merge(merged);

@@ -37,6 +37,7 @@ class Probe {
         ::mmap(nullptr, sizeof(Shared), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
     if (memory == MAP_FAILED) throw std::bad_alloc();
     shared_ = new (memory) Shared;
+    flush_streams();
     process_ = ::fork();
     if (process_ < 0) throw std::system_error(errno, std::generic_category(), "a probe process");
     if (process_ > 0) return;

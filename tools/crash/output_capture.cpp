@@ -16,18 +16,18 @@ namespace {
 constexpr std::array kCapturedDescriptors = {STDOUT_FILENO, STDERR_FILENO};
 constexpr off_t kTakenBytesMax = 1 << 20;  // Only the end of a longer output is kept.
 
-void flush_streams() {
-  std::cout.flush();
-  std::fflush(stdout);
-  std::fflush(stderr);
-}
-
 // Returns a duplicate that cannot be mistaken for a standard descriptor that is closed.
 Descriptor duplicate(int descriptor) {
   return Descriptor(::fcntl(descriptor, F_DUPFD_CLOEXEC, STDERR_FILENO + 1));
 }
 
 }  // namespace
+
+void flush_streams() {
+  std::cout.flush();
+  std::fflush(stdout);
+  std::fflush(stderr);
+}
 
 OutputCapture::OutputCapture()
     : file_(duplicate(Descriptor(::memfd_create("output", 0)).number())) {

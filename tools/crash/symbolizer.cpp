@@ -122,7 +122,7 @@ std::string frame_text(const Frame& frame) {
 }  // namespace
 
 bool is_system_header(std::string_view path) {
-  return path.find("/include/c++/") != std::string_view::npos ||
+  return path.find("/c++/") != std::string_view::npos ||
          path.find("/include/boost/") != std::string_view::npos ||
          path.find("-linux-gnu/bits/") != std::string_view::npos;
 }

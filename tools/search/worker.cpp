@@ -12,6 +12,7 @@
 #include <system_error>
 
 #include "tools/crash/guarded_run.hpp"
+#include "tools/crash/output_capture.hpp"
 #include "tools/crash/sanitizer_hooks.hpp"
 #include "tools/crash/watchdog.hpp"
 #include "tools/run/record_encoding.hpp"
@@ -66,6 +67,7 @@ void Worker::start(const SweepOptions& seeds, const std::vector<int>& foreign, b
   socket_ = Descriptor(ends[0]);
   errors_ = std::move(errors->read_end);
   const Descriptor workers_end(ends[1]);
+  flush_streams();
   process_ = ::fork();
   if (process_ < 0) throw std::system_error(errno, std::generic_category(), "a worker process");
   if (process_ == 0) {
