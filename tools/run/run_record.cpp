@@ -68,6 +68,14 @@ Json crash_json(const RunRecord::Crash& crash) {
           {"location", crash.location}, {"stack", crash.stack}, {"output", crash.output}};
 }
 
+void add_failure_json(const RunRecord& record, Json& json) {
+  if (!record.code.empty()) json["code"] = record.code;
+  if (!record.title.empty()) json["title"] = record.title;
+  if (!record.failure_name.empty()) json["violated"] = record.failure_name;
+  if (record.line != 0) json["line"] = record.line;
+  if (record.crash) json["crash"] = crash_json(*record.crash);
+}
+
 RunRecord::Crash crash_from_json(const Json& json) {
   return {json.at("node"),     json.at("event"), json.at("time_ns"),
           json.at("location"), json.at("stack"), json.at("output")};
@@ -296,11 +304,7 @@ Json to_json(const RunRecord& record) {
   if (record.regression_status != RegressionStatus::none)
     json["regression"] = regression_status_text(record.regression_status);
   if (record.died) json["died"] = true;
-  if (!record.code.empty()) json["code"] = record.code;
-  if (!record.title.empty()) json["title"] = record.title;
-  if (!record.failure_name.empty()) json["violated"] = record.failure_name;
-  if (record.line != 0) json["line"] = record.line;
-  if (record.crash) json["crash"] = crash_json(*record.crash);
+  add_failure_json(record, json);
   if (record.determinism != protocols::Determinism::full)
     json["determinism"] = determinism_text(record.determinism);
   json["digest"] = sim::digest_text(record.digest);

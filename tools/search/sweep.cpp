@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <map>
 #include <system_error>
+#include <thread>
 #include <vector>
 
 #include "tools/crash/symbolizer.hpp"
@@ -16,8 +17,13 @@
 namespace ordeal::tools {
 namespace {
 
-constexpr std::size_t kSeedsPerWorker = 2;   // one running, one queued
-constexpr std::uint64_t kSeedsAhead = 1024;  // maximum lead over the next seed to deliver
+using Clock = std::chrono::steady_clock;
+
+constexpr std::uint64_t kSeedsAhead = 16'384;  // maximum lead over the next seed to deliver
+// Waking up for each record would cost this process more than handling it. In a long sweep of short
+// runs, it therefore sleeps for this long, and gives each worker enough seeds to stay busy.
+constexpr std::chrono::milliseconds kBatchTime(20);
+constexpr std::int64_t kBatchSeedsMax = 32;
 constexpr int kTickMilliseconds = 100;
 
 // Returns the number of workers whose descriptors fit in the limit on open files; at least 1.
@@ -70,7 +76,7 @@ class WorkerPool {
 
   // Returns the next seed that must be run, if it may be started now.
   std::optional<std::uint64_t> next_seed() {
-    const bool is_late = seeds_.until && std::chrono::steady_clock::now() >= *seeds_.until;
+    const bool is_late = seeds_.until && Clock::now() >= *seeds_.until;
     if (is_late && given_ != 0) all_given_ = true;
     while (!all_given_ && given_ - taken_ < kSeedsAhead) {
       all_given_ = given_ == last_index_;
@@ -82,8 +88,21 @@ class WorkerPool {
     return std::nullopt;
   }
 
+  // Returns the mean time that a worker takes for a seed, once there are enough to tell.
+  std::optional<Clock::duration> seed_time() const {
+    if (received_ < 2 * kBatchSeedsMax * std::ssize(workers_) || all_given_) return std::nullopt;
+    return (Clock::now() - begin_) * std::ssize(workers_) / received_;
+  }
+
+  // Returns the number of seeds that a worker finishes while this process sleeps; possibly none.
+  std::int64_t batch_size() const {
+    const auto time = seed_time();
+    return time ? std::min(kBatchTime / *time, kBatchSeedsMax) : 0;
+  }
+
   void assign_seeds() {
-    for (std::size_t round = 0; round < kSeedsPerWorker; ++round) {
+    const auto queued = static_cast<std::size_t>(2 + 3 * batch_size());
+    for (std::size_t round = 0; round < queued; ++round) {
       for (Worker& worker : workers_) {
         if (worker.pending().size() > round) continue;
         if (const auto seed = next_seed()) worker.assign(*seed);
@@ -98,12 +117,18 @@ class WorkerPool {
       descriptors.push_back({worker.stderr_fd(), POLLIN, 0});
     }
     const bool can_deliver = early_.contains(seed_at(taken_));
+    if (const std::int64_t batch = batch_size(); batch > 1 && !can_deliver) {
+      std::this_thread::sleep_for(batch * *seed_time());
+    }
     ::poll(descriptors.data(), descriptors.size(), can_deliver ? 0 : kTickMilliseconds);
     for (std::size_t i = 0; i < workers_.size(); ++i) {
       Worker& worker = workers_[i];
       if (descriptors[2 * i + 1].revents != 0) worker.forward_stderr();
       if (descriptors[2 * i].revents == 0) continue;
-      for (RunRecord& record : worker.receive()) keep(std::move(record));
+      for (RunRecord& record : worker.receive()) {
+        ++received_;
+        keep(std::move(record));
+      }
       if (worker.has_ended()) replace(worker);
     }
   }
@@ -149,6 +174,8 @@ class WorkerPool {
   std::uint64_t taken_ = 0;
   std::uint64_t finished_ = 0;
   bool all_given_ = false;
+  std::int64_t received_ = 0;  // records from the workers
+  const Clock::time_point begin_ = Clock::now();
 };
 
 }  // namespace

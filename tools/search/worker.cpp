@@ -26,8 +26,8 @@ namespace {
 using FrameSize = std::uint32_t;
 
 // Returns false if the peer is gone.
-bool send_all(int socket, const void* data, std::size_t size) {
-  for (std::string_view rest(static_cast<const char*>(data), size); !rest.empty();) {
+bool send_all(int socket, const void* bytes, std::size_t size) {
+  for (std::string_view rest(static_cast<const char*>(bytes), size); !rest.empty();) {
     const ssize_t sent = ::send(socket, rest.data(), rest.size(), MSG_NOSIGNAL);
     if (sent < 0 && errno == EINTR) continue;
     if (sent <= 0) return false;

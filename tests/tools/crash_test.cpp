@@ -1,0 +1,83 @@
+// Tests the parts of crash reporting. tests/foreign_code/crashes.md tests the commands.
+
+#include <doctest/doctest.h>
+#include <unistd.h>
+
+#include <csignal>
+#include <cstdio>
+#include <nlohmann/json.hpp>
+
+#include "tools/crash/fatal_error.hpp"
+#include "tools/crash/output_capture.hpp"
+#include "tools/run/crash_codes.hpp"
+#include "tools/run/record_encoding.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+sim::Failure aborted_after(const std::string& output) {
+  FatalError error;
+  error.signal = SIGABRT;
+  sim::Failure failure;
+  describe(error, output, failure);
+  return failure;
+}
+
+TEST_CASE("the message of a failed assertion gives its expression and location") {
+  CHECK(crash_title(
+            aborted_after("log\nserver: src/log.c:12: logAppend: Assertion `n > 0' failed.\n")) ==
+        "assertion failed: n > 0, at log.c:12");
+  CHECK(
+      crash_title(aborted_after("a.cpp:7: int A::f(B::C): Assertion `x ? y : \"a: b\"' failed.")) ==
+      "assertion failed: x ? y : \"a: b\", at a.cpp:7");
+  CHECK(crash_title(aborted_after("/usr/include/c++/12/bits/stl_vector.h:1123: T& at(): Assertion "
+                                  "'__n < size()' failed.")) == "assertion failed: __n < size()");
+  CHECK(crash_title(aborted_after("the write' failed.\n")) == "killed by a signal: 6 (Aborted)");
+}
+
+TEST_CASE("exceptions that differ only in numbers and node names have one cause") {
+  const auto cause = [](const std::string& message, const std::string& location) {
+    sim::Failure failure;
+    failure.kind = sim::FailureKind::exception;
+    failure.message = message;
+    failure.location = location;
+    return crash_cause(failure);
+  };
+  CHECK(cause("n1 lacks entry 17", "a.cpp:1") == cause("n3 lacks entry 0x2f", "a.cpp:1"));
+  CHECK(cause("n1 lacks entry 17", "a.cpp:1") != cause("n1 lacks entry 17", "a.cpp:2"));
+  CHECK(cause("n1 lacks entry 17", "a.cpp:1") != cause("n1 lacks term 17", "a.cpp:1"));
+}
+
+TEST_CASE("buffered and unbuffered output is captured once") {
+  OutputCapture capture;
+  capture.start();
+  const bool is_empty_at_first = !capture.has_output();
+  std::printf("buffered");
+  const bool has_buffered = capture.has_output();
+  const std::string first = capture.take();
+  const bool is_written = ::write(STDERR_FILENO, "raw", 3) == 3;
+  const bool has_raw = capture.has_output();
+  const std::string second = capture.take();
+  const bool is_empty_at_last = !capture.has_output();
+  capture.stop();
+  CHECK((is_empty_at_first && has_buffered && is_written && has_raw && is_empty_at_last));
+  CHECK(first == "buffered");
+  CHECK(second == "raw");
+}
+
+TEST_CASE("a record survives its encoding, and a truncated encoding is rejected") {
+  RunRecord record;
+  record.scenario = "s";
+  record.seed = UINT64_MAX;
+  record.verdict = RunVerdict::broken;
+  record.crash = {"n1", 7, 9, "a.c:1", {"f  a.c:1", "g"}, "output", true};
+  record.faults.push_back({"1/2", "crash", "crash n1", 5, -1, false});
+  record.checks.emplace_back().witness.push_back({"c1", "read x", "nil", "n1", 1, -1});
+  const std::string bytes = encode_record(record);
+  REQUIRE(decode_record(bytes));
+  CHECK(to_json(*decode_record(bytes)) == to_json(record));
+  CHECK(!decode_record(bytes.substr(0, bytes.size() - 1)));
+}
+
+}  // namespace
+}  // namespace ordeal::tools
