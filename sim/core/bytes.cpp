@@ -1,8 +1,18 @@
 #include "sim/core/bytes.hpp"
 
 #include "sim/core/described.hpp"
+#include "sim/core/unicode.hpp"
 
 namespace ordeal::sim {
+namespace {
+
+// Returns the length in bytes of the printable character that starts `text`, or 0 if there is none.
+std::size_t printable_length(std::string_view text) {
+  const CodePoint first = code_point_at(text, 0);
+  return is_unprintable(first.code) ? 0 : first.bytes;
+}
+
+}  // namespace
 
 void encode_large_integer(std::string& out, std::uint64_t value) {
   char bytes[10];
@@ -38,18 +48,26 @@ void add_identifier(std::string& out, std::string_view word, NodeNames names) {
   out += word;
 }
 
+// A byte that is not part of a printable character is written as `\xff`. JSON has no such escape,
+// so there the four characters are part of the string, except for ASCII, which has `\u001b`.
 void add_quoted(std::string& out, std::string_view text, NodeNames names) {
   static constexpr std::string_view kDigits = "0123456789abcdef";
   out += '"';
-  for (const char c : text) {
-    if (!names.is_json || (c != '"' && c != '\\' && (c < 0 || c >= ' '))) {
-      out += c;
-    } else if (c == '"' || c == '\\') {
+  while (!text.empty()) {
+    const char c = text.front();
+    const auto byte = static_cast<unsigned char>(c);
+    const std::size_t length = printable_length(text);
+    if (c == '\\' || (c == '"' && names.is_json)) {
       out += {'\\', c};
+    } else if (length > 0) {
+      out += text.substr(0, length);
+    } else if (c == '\n' || c == '\r' || c == '\t') {
+      out += c == '\n' ? "\\n" : c == '\r' ? "\\r" : "\\t";
     } else {
-      out += "\\u00";
-      out += {kDigits[static_cast<std::size_t>(c) >> 4], kDigits[static_cast<std::size_t>(c) & 15]};
+      out += !names.is_json ? "\\x" : byte < 0x80 ? "\\u00" : "\\\\x";
+      out += {kDigits[byte >> 4], kDigits[byte & 15]};
     }
+    text.remove_prefix(length > 0 ? length : 1);
   }
   out += '"';
 }

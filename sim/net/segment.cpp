@@ -6,11 +6,25 @@
 namespace ordeal::sim {
 namespace {
 
+constexpr std::size_t kShownBytes = 120;
+
+// Appends e.g. `{"type": "Data", "source_port": 40000, "port": 6379, "size": 2, "bytes": "OK"}`.
+void add_segment_json(std::string& out, std::string_view type, const Segment& segment,
+                      NodeNames names) {
+  out += "{\"type\": ";
+  add_quoted(out, type, names);
+  out += ", \"source_port\": " + std::to_string(segment.source_port) +
+         ", \"port\": " + std::to_string(segment.port) +
+         ", \"size\": " + std::to_string(segment.bytes.size()) + ", \"bytes\": ";
+  add_quoted(out, std::string_view(segment.bytes).substr(0, kShownBytes), names);
+  out += '}';
+}
+
 // Appends e.g. `Data{40000>6379, 14 bytes: "*1\r\n$4\r\nPING\r\n"}`. Unprintable bytes are dots.
-void add_segment_text(std::string& out, const void* box, NodeNames /*names*/) {
-  constexpr std::size_t kShownBytes = 120;
+void add_segment_text(std::string& out, const void* box, NodeNames names) {
   const auto& boxed = *static_cast<const payload_detail::BoxOf<Segment>*>(box);
   const Segment& segment = boxed.value;
+  if (names.is_json) return add_segment_json(out, boxed.type->name, segment, names);
   out += std::string(boxed.type->name) + '{' + std::to_string(segment.source_port) + '>' +
          std::to_string(segment.port);
   if (!segment.bytes.empty()) {

@@ -8,6 +8,7 @@
 #include "tools/scenario/fields.hpp"
 #include "tools/search/watchdog.hpp"
 #include "tools/support/atomic_file.hpp"
+#include "tools/support/printable.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -87,8 +88,12 @@ ExitCode cmd_export(const Args& arguments, const ProtocolSpecs& specs, Environme
     format->write({validated.scenario, result, replay_events}, out);
     return Watchdog::interrupted() ? "interrupted" : "";
   };
+  const auto write_escaped = [&](std::ostream& file) {
+    EscapingStream out(file);  // as on stdout
+    return write(out);
+  };
   const std::string problem =
-      args.output ? write_file_atomically(*args.output, write) : write(env.out);
+      args.output ? write_file_atomically(*args.output, write_escaped) : write(env.out);
   if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
   if (problem.empty()) return ExitCode::ok;
   env.err << list_item_line("error: ", problem);

@@ -12,6 +12,7 @@
 #include "tools/deploy/program_files.hpp"
 #include "tools/scenario/print.hpp"
 #include "tools/support/numbers.hpp"
+#include "tools/support/printable.hpp"
 #include "tools/support/version.hpp"
 
 namespace ordeal::tools {
@@ -141,7 +142,7 @@ void RunFolder::keep(const RunToSave& run, bool is_newest) {
   Scenario stored = scenario_;
   stored.settings = settings_for_folder(stored.settings, path());
   draft_.write("scenario.yaml", resolved_text(stored));
-  draft_.write("report.txt", run.report);
+  draft_.write("report.txt", Escaper().escape(run.report));
   if (run.history != nullptr) write_history(run, draft_);
   if (run_folder(runs_, scenario_) == path()) preserve_added_files(draft_);
   draft_.write("run.json", pretty(manifest_of(scenario_, run, draft_)));

@@ -9,21 +9,13 @@
 #include <string>
 #include <string_view>
 
+#include "sim/core/unicode.hpp"
+
 namespace ordeal::tools {
 
-/// One UTF-8 sequence, or one byte that begins none.
-struct CodePoint {
-  static constexpr char32_t kInvalid = 0xFFFF'FFFF;
-  char32_t code = kInvalid;
-  std::size_t bytes = 1;
-};
-
-/// Decodes the code point at byte `at`. Requires: at < text.size().
-CodePoint code_point_at(std::string_view text, std::size_t at);
-
-/// Returns true for C0 and C1 controls, DEL, line and paragraph separators, bidirectional controls,
-/// U+FFFE, U+FFFF and CodePoint::kInvalid.
-bool is_unprintable(char32_t code);
+using sim::code_point_at;
+using sim::CodePoint;
+using sim::is_unprintable;
 
 /// Returns the text with each line feed replaced by `\n`. An EscapingStream has to let line feeds
 /// pass, so the layout functions of style.hpp call this for text that belongs on one line.
