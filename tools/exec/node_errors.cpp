@@ -19,6 +19,8 @@ constexpr std::array kNodeErrors = {
     NodeErrorSpec{NodeError::never_waits, "NODE007",
                   "a node's program received a message and never read the next one"},
     NodeErrorSpec{NodeError::cannot_start, "NODE008", "a server or a client program did not start"},
+    NodeErrorSpec{NodeError::message_storm, "NODE009",
+                  "a message storm: the traffic between nodes keeps growing"},
     NodeErrorSpec{NodeError::wrong_response, "RPC001",
                   "a client received a response that does not match its request"},
 };

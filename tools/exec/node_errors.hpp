@@ -19,6 +19,7 @@ enum class NodeError {
   wrong_response,    ///< a client received a malformed response
   never_waits,       ///< the program does not wait for more input
   cannot_start,      ///< a server or client program cannot be started
+  message_storm,     ///< the traffic between nodes grows without bound
 };
 
 struct NodeErrorSpec {

@@ -13,6 +13,7 @@
 #include "tools/run/check_run.hpp"
 #include "tools/run/programs.hpp"
 #include "tools/run/script.hpp"
+#include "tools/run/storm_detector.hpp"
 #include "tools/run/workload.hpp"
 
 namespace ordeal::tools {
@@ -77,6 +78,7 @@ class OngoingRun::Run {
         options_(options),
         role_number_(spec.role_number),
         world_(world_options(scenario, options)),
+        storm_detector_(world_, scenario),
         cluster_{world_, {}, scenario.variant, {}} {
     if (options.list_decisions) world_.decisions().start_recording();
     versions_ = add_nodes(scenario, spec, cluster_);
@@ -163,6 +165,7 @@ class OngoingRun::Run {
     result.leader_condition = leader_condition_;
     if (properties_) finish_properties(result);
     result.failure = world_.failure();
+    if (result.failure) storm_detector_.explain_livelock(*result.failure);
     result.node_names = node_names_;
     warn_of_unhandled(result);
     result.events = std::move(events_);
@@ -273,6 +276,7 @@ class OngoingRun::Run {
   std::size_t nodes_needed_ = 0;
   protocols::LeaderCondition leader_condition_;
   sim::World world_;
+  StormDetector storm_detector_;
   protocols::Cluster cluster_;
   std::deque<protocols::Cluster> versions_;
   std::unique_ptr<protocols::Properties> properties_;
