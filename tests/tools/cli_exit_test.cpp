@@ -15,11 +15,14 @@ namespace {
 
 using Json = nlohmann::json;
 
-// Runs the command and, after a short delay, sends it `signals` at intervals of 100 ms.
+// Runs the command and sends it `signals` at intervals of 100 ms, starting shortly after it has
+// created its database.
 Result interrupted(const TestDirectory& directory, const std::vector<std::string>& words,
                    const std::vector<int>& signals = {SIGINT}) {
+  std::filesystem::remove_all(directory.path() / "runs");
   const pid_t killer = ::fork();
   if (killer == 0) {
+    for (int i = 0; i < 6'000 && !directory.has("runs/campaign.sqlite"); ++i) ::usleep(10'000);
     ::usleep(700'000);
     for (const int signal : signals) {
       ::kill(::getppid(), signal);

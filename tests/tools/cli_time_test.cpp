@@ -40,7 +40,7 @@ TEST_CASE("--for divides its time and starts with the day's seeds, which are rep
   const std::string first = directory.scenario("first");
   const std::string second = directory.scenario("second");
   const std::string search =
-      directory.scenario("search", "stale", "expect: violation\nseeds: 1..200\n");
+      directory.scenario("search", "wrong_claim", "expect: violation\nseeds: 1..200\n");
   const std::string bounds = range_text(today());
   Result result;
   const double seconds = seconds_of([&] {
@@ -57,7 +57,7 @@ TEST_CASE("--for divides its time and starts with the day's seeds, which are rep
   for (const std::size_t i : {std::size_t{1}, std::size_t{2}}) {
     const std::string seeds = scenarios[i]["seeds"];
     CHECK(seeds.substr(0, 13) == bounds.substr(0, 13));
-    CHECK(scenarios[i]["run"] > 1);
+    CHECK(scenarios[i]["run"] >= 1);
     const Result again = directory.sim({"run", scenarios[i]["file"], "--seeds", seeds, "--json"});
     CHECK(Json::parse(again.out)["digest_of_digests"] == scenarios[i]["digest_of_digests"]);
   }

@@ -58,6 +58,8 @@ class Sweep {
   // Kills the sweep after `wait`. Returns the seeds that it had reported at least `while_before`
   // earlier.
   std::set<std::uint64_t> kill_after(Seconds wait, Seconds while_before, bool with_workers) {
+    pollfd first_output = {output_, POLLIN, 0};
+    if (wait > while_before) ::poll(&first_output, 1, 60'000);  // a busy machine starts slowly
     const Clock::time_point end = Clock::now() + std::chrono::duration_cast<Clock::duration>(wait);
     std::set<std::uint64_t> printed;
     while (Clock::now() < end) {

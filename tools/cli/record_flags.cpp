@@ -140,6 +140,10 @@ std::optional<UsageError> read_client_flags(const RecordArgs& args, RecordReques
   if (auto error = read_client_rate(args.rate.value_or("unlimited"), plan.workload)) return error;
   if (auto error = read_duration_flag("--for", args.length.value_or("10s"), plan.length))
     return error;
+  if (args.min_operations && !parse_unsigned(*args.min_operations, plan.min_operations)) {
+    return UsageError{"CLI006",
+                      "--min-operations takes a number, not \"" + *args.min_operations + '"'};
+  }
   const std::string client_timeout =
       args.client_timeout.value_or(args.fault && clients > 1 ? "1s,10s"
                                    : args.fault              ? "1s"
@@ -204,6 +208,10 @@ void add_client_flags(CommandLine& line, RecordArgs& args) {
   line.add(
       {"--for", "TIME", "duration, counted from the healing of the fault, if any; default: 10s"},
       args.length);
+  line.add({"--min-operations", "N",
+            "continue beyond --for until N operations have been invoked, so that a slow machine "
+            "does not weaken the test"},
+           args.min_operations);
   line.add({"--timeout", "TIME,...",
             "client timeouts, assigned to the clients in turn; "
             "default: 5s, and with a fault 1s,10s"},

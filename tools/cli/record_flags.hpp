@@ -15,6 +15,7 @@ namespace ordeal::tools {
 /// The arguments of `sim record` as typed, before validation.
 struct RecordArgs {
   std::optional<std::string> workload, clients, length, rate, client_timeout, retries, settle;
+  std::optional<std::string> min_operations;
   std::optional<std::string> fault, at, hold, heal;
   std::optional<std::string> output, diagram, color, isolation;
   CheckArgs check;  ///< the flags that are shared with `sim check`

@@ -145,6 +145,7 @@ class Recorder {
     while (should_continue() && clients_.now_ns() < end) {
       turn(&work_, std::min(kServeInterval, sim::Duration(end - clients_.now_ns())));
     }
+    while (should_continue() && history_.operation_count() < plan_.min_operations) turn(&work_);
   }
 
   // Heals the fault if the work ended early, and waits for the operations in progress.

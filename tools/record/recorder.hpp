@@ -36,6 +36,8 @@ struct RecordingPlan {
   /// How long the workload continues after the fault ends or, if there is no fault, after the
   /// clients' first responses.
   sim::Duration length{};
+  /// The workload continues beyond `length` until this many operations have been invoked.
+  std::uint64_t min_operations = 0;
   std::vector<sim::Duration> client_timeout;  ///< timeouts, assigned round-robin to clients
   int retries = 0;  ///< how often an operation with an unknown outcome is sent again
   std::optional<FaultPlan> fault;
