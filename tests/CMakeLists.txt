@@ -132,6 +132,7 @@ foreach(language javascript go)
 endforeach()
 
 ordeal_optional_test(slurm tools/slurm unit ${CMAKE_CURRENT_SOURCE_DIR}/tools/slurm.sh)
+ordeal_optional_test(actionlint workflows/lint house ${CMAKE_CURRENT_SOURCE_DIR}/workflows/lint.sh)
 ordeal_test(test_setup unit ${CMAKE_CURRENT_SOURCE_DIR}/test_setup.sh)
 ordeal_test(installed_program unit
   ${CMAKE_CURRENT_SOURCE_DIR}/installed_program.sh ${PROJECT_BINARY_DIR})

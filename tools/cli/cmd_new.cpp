@@ -1,10 +1,13 @@
 #include <algorithm>
 #include <filesystem>
+#include <sstream>
 
 #include "tools/cli/commands.hpp"
 #include "tools/cli/usage.hpp"
+#include "tools/support/atomic_file.hpp"
 #include "tools/support/copied_folder.hpp"
 #include "tools/support/suggest.hpp"
+#include "tools/support/version.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -49,15 +52,27 @@ std::string class_name(const std::string& name) {
   return out;
 }
 
-// Copies the C++ example, substituting `name` in its file, program and class names.
+// Returns the substitutions for a project template: the project's name, and the description of this
+// installation that tools/package/package.cmake recorded, which the workflow needs.
+Renames template_renames(const fs::path& shared, const std::string& name) {
+  Renames renames = {
+      {"keeper", name}, {"Keeper", class_name(name)}, {"@ORDEAL_VERSION@", sim_version()}};
+  std::istringstream origin(read_file_or_empty(shared / "origin"));
+  for (std::string key, value; std::getline(origin, key, '=') && std::getline(origin, value);) {
+    renames.emplace_back('@' + key + '@', value);
+  }
+  return renames;
+}
+
+// Copies the C++ example.
 void copy_example(const fs::path& shared, const std::string& name, FolderDraft& draft) {
-  copy_into(draft, shared / "templates/keeper", "",
-            {{"keeper", name}, {"Keeper", class_name(name)}});
+  copy_into(draft, shared / "templates/keeper", "", template_renames(shared, name));
 }
 
 // Copies the Python broadcast example and the library that reads and writes its messages.
 void copy_python(const fs::path& shared, const std::string& name, FolderDraft& draft) {
   const fs::path example = shared / "templates/python";
+  copy_into(draft, shared / "templates/python_project", "", template_renames(shared, name));
   copy_into(draft, example / "node.py", "node.py", {});
   copy_into(draft, example / "broadcast.py", name + ".py", {});
   copy_into(draft, example / "broadcast.yaml", name + ".yaml", {{"broadcast.py", name + ".py"}});
@@ -76,8 +91,9 @@ void copy_protocol(const fs::path& shared, const std::string& protocol_name,
   copy_into(draft, shared / "protocols" / protocol_name, "src", renames);
   copy_into(draft, shared / "scenarios" / protocol_name, "scenarios",
             {{"run: " + protocol_name, "run: " + name}});
-  copy_into(draft, shared / "templates/keeper/CMakeLists.txt", "CMakeLists.txt",
-            {{"keeper", name}});
+  for (const char* file : {"CMakeLists.txt", ".gitignore", ".github"}) {
+    copy_into(draft, shared / "templates/keeper" / file, file, template_renames(shared, name));
+  }
   write_into(draft, "src/main.cpp",
              "#include \"ordeal/ordeal.hpp\"\n#include \"spec.hpp\"\n\n"
              "int main(int argc, char** argv) {\n"
@@ -139,6 +155,7 @@ ExitCode cmd_new(const Args& arguments, const ProtocolSpecs& /*specs*/, Environm
     } else {
       (is_python ? copy_python : copy_example)(shared, name, draft);
     }
+    copy_into(draft, shared / "actions", ".github/actions", {});
   }
   if (!draft.error().empty() || !draft.publish()) {
     env.err << list_item_line(error, name + "/ was not created: " + draft.error());
@@ -149,6 +166,10 @@ ExitCode cmd_new(const Args& arguments, const ProtocolSpecs& /*specs*/, Environm
     env.out << "  sim run " << name << ".yaml\n";
   } else {
     env.out << "  cmake -B build && cmake --build build\n  ./build/" << name << " run scenarios\n";
+  }
+  if (read_file_or_empty(shared / "origin").find("ORDEAL_REPOSITORY=\n") != std::string::npos) {
+    env.out << "before the first push, tell CI where to get Ordeal: see "
+               ".github/workflows/ordeal.yml\n";
   }
   return ExitCode::ok;
 }

@@ -13,13 +13,31 @@ install(FILES tools/package/completion.bash RENAME sim COMPONENT program
 install(FILES ${PROJECT_BINARY_DIR}/sim.1 DESTINATION ${CMAKE_INSTALL_MANDIR}/man1
   COMPONENT program OPTIONAL)  # `./dev package` writes it
 
+install(DIRECTORY .github/actions DESTINATION ${share} COMPONENT program)  # `sim new` copies it
+install(FILES tools/package/ordeal-tests.cmake ${PROJECT_BINARY_DIR}/share/ordeal/origin
+  DESTINATION ${share} COMPONENT program)
+
 # Both the built and the installed program look for their data files in share/ordeal, next to bin/.
 file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/share/ordeal)
-foreach(folder scenarios protocols docs/guide tools/templates tools/exercises)
+foreach(folder scenarios protocols docs/guide tools/templates tools/exercises .github/actions
+    tools/package/ordeal-tests.cmake)
   cmake_path(GET folder FILENAME name)
   file(CREATE_LINK ${PROJECT_SOURCE_DIR}/${folder} ${PROJECT_BINARY_DIR}/share/ordeal/${name}
     SYMBOLIC)
 endforeach()
+
+# The file `origin` tells the workflows of `sim new` where this build is published, if anywhere, and
+# the distribution release that built it. The static libraries can be linked only on that release.
+set(ORDEAL_REPOSITORY "$ENV{ORDEAL_REPOSITORY}" CACHE STRING
+  "The GitHub repository (OWNER/NAME) that publishes this version, for `sim new`")
+cmake_host_system_information(RESULT distribution QUERY DISTRIB_ID)
+cmake_host_system_information(RESULT distribution_release QUERY DISTRIB_VERSION_ID)
+set(image "${distribution}:${distribution_release}")
+if(NOT image MATCHES "^(debian|ubuntu):.")
+  set(image ubuntu:24.04)  # no .deb is built here, so CI gets its package elsewhere
+endif()
+file(WRITE ${PROJECT_BINARY_DIR}/share/ordeal/origin
+  "ORDEAL_REPOSITORY=${ORDEAL_REPOSITORY}\nORDEAL_IMAGE=${image}\n")
 
 include(CMakePackageConfigHelpers)
 set(package_dir ${CMAKE_INSTALL_LIBDIR}/cmake/ordeal)
@@ -32,7 +50,7 @@ configure_package_config_file(tools/package/ordeal-config.cmake.in
   INSTALL_DESTINATION ${package_dir})
 write_basic_package_version_file(${package_files}/ordeal-config-version.cmake COMPATIBILITY SameMinorVersion)
 install(FILES ${package_files}/ordeal-config.cmake ${package_files}/ordeal-config-version.cmake
-  DESTINATION ${package_dir} COMPONENT library)
+  tools/package/ordeal-tests.cmake DESTINATION ${package_dir} COMPONENT library)
 install(CODE "set(SOURCE \"${PROJECT_SOURCE_DIR}\")
   set(FOLDER \"\$ENV{DESTDIR}\${CMAKE_INSTALL_PREFIX}/${CMAKE_INSTALL_INCLUDEDIR}\")" COMPONENT library)
 install(SCRIPT tools/package/install_headers.cmake COMPONENT library)
@@ -54,6 +72,8 @@ set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PACKAGE_SECTION devel)
 set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "libpq5, libmariadb3")  # for `sim record`
-set(CPACK_DEBIAN_PACKAGE_SUGGESTS "bubblewrap, g++, cmake, libboost-context-dev, libyaml-cpp-dev, libsqlite3-dev, libcli11-dev, nlohmann-json3-dev")
+# Projects that link the library need these; .github/actions/setup-ordeal installs them.
+set(boost_context libboost-context${Boost_VERSION_MAJOR}.${Boost_VERSION_MINOR}-dev)
+set(CPACK_DEBIAN_PACKAGE_SUGGESTS "bubblewrap, g++, cmake, make, ${boost_context}, libyaml-cpp-dev, libsqlite3-dev, libcli11-dev, nlohmann-json3-dev")
 set(CPACK_PACKAGE_DIRECTORY ${PROJECT_BINARY_DIR})
 include(CPack)

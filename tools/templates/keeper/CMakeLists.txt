@@ -11,6 +11,8 @@ target_include_directories(keeper PRIVATE src)
 target_link_libraries(keeper PRIVATE ordeal::tools)
 target_precompile_headers(keeper PRIVATE <ordeal/ordeal.hpp>)  # shortens rebuilds
 
-# ctest runs each scenario.
+# ctest runs each scenario, and replays each failure that `keeper keep` has saved in regressions/.
+# --no-exec rejects scenarios that start external programs, so that a YAML file cannot run a command.
 enable_testing()
-ordeal_add_scenarios(keeper scenarios)
+ordeal_add_scenarios(keeper scenarios KNOWN_FAILURES known_failures.txt ARGS --no-exec)
+ordeal_add_regressions(keeper regressions ARGS --no-exec)

@@ -1,19 +1,36 @@
-# Runs the scenarios on every change, and tries new seeds for ten minutes every night.
+# Replays regressions/ and runs the scenarios on every push. Every night it also searches for new bugs.
+#
+# The job needs a source for Ordeal, and uses the first of these that exists:
+# 1. A package committed as ci/ordeal_*.deb. `./dev package` builds it in Ordeal's source tree.
+# 2. A public repository that holds Ordeal (OWNER/NAME or a Git URL): the repository variable
+#    ORDEAL_REPOSITORY, or else the default below. The variable ORDEAL_REF selects another tag, branch or
+#    commit. If there is no release for it, Ordeal is built once and cached.
+name: ordeal
 on:
   push:
-  schedule: [{cron: '0 3 * * *'}]
+  schedule: [{cron: '17 3 * * *'}]
+  workflow_dispatch:
+permissions:
+  contents: read
 jobs:
   ordeal:
     runs-on: ubuntu-24.04
+    container: '@ORDEAL_IMAGE@'  # Ordeal's libraries can be linked only on the release that built them
     steps:
       - uses: actions/checkout@v4
-      # You must provide the ordeal package: build it with `./dev package` in Ordeal's source tree.
-      - run: sudo apt-get install -y ./ordeal_*.deb g++ cmake libboost-context-dev libyaml-cpp-dev
-          libsqlite3-dev libcli11-dev nlohmann-json3-dev
-      - run: cmake -B build && cmake --build build
-      # --no-exec rejects scenarios that start external programs (`exec:`), so that a change to a
-      # scenario file alone cannot run a command here. Remove it only if you trust every author.
-      - run: ./build/keeper run scenarios --no-exec --junit sim.xml ${{ github.event_name == 'schedule' && '--for 10m' || '' }}
-      - uses: actions/upload-artifact@v4
-        if: always()
+      - uses: ./.github/actions/setup-ordeal
+        with:
+          package: ci/ordeal_*.deb
+          repository: ${{ vars.ORDEAL_REPOSITORY || '@ORDEAL_REPOSITORY@' }}
+          ref: ${{ vars.ORDEAL_REF || 'v@ORDEAL_VERSION@' }}
+          library: true
+      - name: Build
+        run: cmake -B build && cmake --build build --parallel "$(nproc)"
+      - name: Replay regressions/ and run scenarios/
+        run: SIM_RUNS_DIR="$PWD/runs" ctest --test-dir build --output-on-failure --no-tests=error
+      - name: Search for new bugs
+        if: github.event_name != 'push'
+        run: ./build/keeper fuzz keeper --no-exec --for 10m
+      - if: failure()
+        uses: actions/upload-artifact@v4
         with: {name: runs, path: runs}
