@@ -127,6 +127,20 @@ std::optional<UsageError> check(const NewArgs& args, const fs::path& shared) {
                                   did_you_mean(nearest_or_completion(*args.from, known))};
 }
 
+void print_next_steps(const fs::path& shared, const std::string& name, bool is_python,
+                      Environment& env) {
+  env.out << "made " << name << "/; next steps:\n  cd " << name << '\n';
+  if (is_python) {
+    env.out << "  sim run " << name << ".yaml\n";
+  } else {
+    env.out << "  cmake -B build && cmake --build build\n  ./build/" << name << " run scenarios\n";
+  }
+  if (read_file_or_empty(shared / "origin").find("ORDEAL_REPOSITORY=\n") != std::string::npos) {
+    env.out << "before the first push, tell CI where to get Ordeal: see "
+               ".github/workflows/ordeal.yml\n";
+  }
+}
+
 }  // namespace
 
 ExitCode cmd_new(const Args& arguments, const ProtocolSpecs& /*specs*/, Environment& env) {
@@ -161,16 +175,7 @@ ExitCode cmd_new(const Args& arguments, const ProtocolSpecs& /*specs*/, Environm
     env.err << list_item_line(error, name + "/ was not created: " + draft.error());
     return ExitCode::output_lost;
   }
-  env.out << "made " << name << "/; next steps:\n  cd " << name << '\n';
-  if (is_python) {
-    env.out << "  sim run " << name << ".yaml\n";
-  } else {
-    env.out << "  cmake -B build && cmake --build build\n  ./build/" << name << " run scenarios\n";
-  }
-  if (read_file_or_empty(shared / "origin").find("ORDEAL_REPOSITORY=\n") != std::string::npos) {
-    env.out << "before the first push, tell CI where to get Ordeal: see "
-               ".github/workflows/ordeal.yml\n";
-  }
+  print_next_steps(shared, name, is_python, env);
   return ExitCode::ok;
 }
 
