@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "tools/deploy/program_files.hpp"
+#include "tools/exec/exec_protocol.hpp"
 #include "tools/scenario/brief.hpp"
 #include "tools/scenario/find_scenario.hpp"
 #include "tools/scenario/load.hpp"
@@ -47,6 +48,20 @@ std::string free_name(const fs::path& folder, const std::string& name) {
   }
 }
 
+// Rewrites the relative file names in an `exec` command for a scenario that is stored in `folder`,
+// so that the regression can be run from any working directory.
+void rebase_command(protocols::Settings& settings, const fs::path& folder) {
+  if (!settings.contains(kCommandSetting)) return;
+  std::vector<std::string> command = command_of(settings);
+  std::error_code ignored;
+  for (std::string& argument : command) {
+    if (!argument.starts_with('/') && fs::is_regular_file(argument, ignored)) {
+      argument = relative_file(argument, folder);
+    }
+  }
+  settings[kCommandSetting] = command_setting(command);
+}
+
 std::string comment(const std::string& text) {
   constexpr std::size_t kColumns = 98;
   std::string out;
@@ -67,6 +82,10 @@ SavedRegression save_regression(const fs::path& folder, Scenario regression,
   regression.name = free_name(folder, folder_name(regression.name));
   kept.file = folder / (regression.name + ".yaml");
   regression.settings = settings_for_folder(regression.settings, folder);
+  if (regression.protocol == kExec) {
+    rebase_command(regression.settings, folder);
+    for (NodeVersion& version : regression.versions) rebase_command(version.settings, folder);
+  }
   const std::string head = comment(std::exchange(regression.about, "")) + comment(since) +
                            comment("Run it: sim run " + kept.file.string());
   kept.error = write_file_atomically(kept.file, head + brief_text(regression, spec));
