@@ -145,6 +145,13 @@ Value ValuePool::version_list(Value key, std::span<const Value> elements) {
   return Value(ValueKind::kList, recent.latest);
 }
 
+void ValuePool::discard_lists() {
+  lists_ = {};
+  list_index_ = {};
+  recent_lists_.clear();
+  recent_versions_.clear();
+}
+
 bool ValuePool::is_same(Value a, Value b) const {
   if (a == b || !a.is_list() || !b.is_list()) return a == b;
   return std::ranges::equal(elements_of(a), elements_of(b),

@@ -106,6 +106,10 @@ class ValuePool {
   // hashing.
   Value version_list(Value key, std::span<const Value> elements);
 
+  // Frees all lists. Strings stay valid.
+  // REQUIRES: no list created so far is used again.
+  void discard_lists();
+
   // Returns true if the values have equal contents. Differs from == only for lists that are not
   // interned.
   bool is_same(Value a, Value b) const;

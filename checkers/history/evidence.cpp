@@ -13,11 +13,17 @@ bool has_no_ok_operation(const History& history) {
 }
 
 void count_evidence(const History& history, Report& report, bool refusals_are_evidence) {
-  std::map<Function, std::array<std::uint64_t, 3>> counts;  // indexed by Completion
+  OutcomeCounts counts;
   for (const Operation& operation : history.operations()) {
     ++counts[operation.function][static_cast<std::size_t>(operation.completion)];
   }
-  const bool is_empty = has_no_ok_operation(history);
+  add_evidence(counts, history, report, refusals_are_evidence);
+}
+
+void add_evidence(const OutcomeCounts& counts, const History& history, Report& report,
+                  bool refusals_are_evidence) {
+  const bool is_empty =
+      std::ranges::all_of(counts, [](const auto& entry) { return entry.second[0] == 0; });
   if (is_empty) {
     report.warnings.push_back(
         {std::string(kTooLittleEvidence), "no operation succeeded: there is nothing to check"});

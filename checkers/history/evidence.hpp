@@ -1,5 +1,8 @@
 #pragma once
 
+#include <array>
+#include <map>
+
 #include "checkers/core/verdict.hpp"
 #include "checkers/history/history.hpp"
 
@@ -13,6 +16,12 @@ bool has_no_ok_operation(const History& history);
 // warning if nothing succeeded at all. If `refusals_are_evidence` is true, a failed cas counts as
 // evidence because it observed a different value.
 void count_evidence(const History& history, Report& report, bool refusals_are_evidence = false);
+
+// The number of operations of each function, indexed by Completion.
+using OutcomeCounts = std::map<Function, std::array<std::uint64_t, 3>>;
+// As above, for operations that are already counted. `history` only supplies the function names.
+void add_evidence(const OutcomeCounts& counts, const History& history, Report& report,
+                  bool refusals_are_evidence);
 
 // Returns a KeyReport that covers the entire history and carries the current verdict of `report`.
 KeyReport whole_history_report(const History& history, const Report& report,

@@ -119,6 +119,21 @@ History History::select(std::span<const OperationId> ids) const {
   return chosen;
 }
 
+History History::with_operations(std::vector<Operation> operations) const {
+  History part;
+  part.names_ = names_;
+  part.partial_ = true;
+  part.operations_ = std::move(operations);
+  for (const Operation& operation : part.operations_) {
+    const EventNumber last =
+        operation.is_pending() ? operation.invoke_event : operation.complete_event;
+    part.event_end_ = std::max(part.event_end_, last + 1);
+    part.times_ = part.times_ || operation.invoked_ns > 0 || operation.completed_ns > 0;
+  }
+  part.transactional_ = are_transactions(part.operations_);
+  return part;
+}
+
 History History::with_nil_as(Value value, bool in_reads) const {
   const auto replace = [&](Value& content) {
     if (content.is_nil()) content = value;
@@ -159,12 +174,20 @@ std::string_view HistoryBuilder::function_name(Function function) const {
   return name_of_function(names_->other_functions, function);
 }
 
+History HistoryBuilder::names() const {
+  History empty;
+  empty.names_ = names_;
+  empty.real_time_ = history_.real_time_;
+  return empty;
+}
+
 void HistoryBuilder::skip_to_event(EventNumber number) {
   if (number != history_.event_end_) history_.partial_ = true;
   history_.event_end_ = number;
 }
 
 void HistoryBuilder::reserve(std::uint64_t operations) {
+  if (discards_operations_) return;
   history_.operations_.reserve(static_cast<std::size_t>(std::min(operations, kReserveMax)));
 }
 
@@ -231,8 +254,15 @@ std::optional<HistoryProblem> HistoryBuilder::invoke(const Invocation& invocatio
     }
     return HistoryProblem{"process", std::move(message)};
   }
-  client = {Stage::kBusy, static_cast<OperationId>(history_.operations_.size())};
-  Operation operation;
+  client.stage = Stage::kBusy;
+  if (!discards_operations_ || !client.latest) {
+    client.latest = static_cast<OperationId>(history_.operations_.size());
+    history_.operations_.emplace_back();
+  } else {
+    history_.operations_[*client.latest] = {};
+  }
+  ++operation_count_;
+  Operation& operation = history_.operations_[*client.latest];
   operation.process = ProcessId{names_->processes.id_of(invocation.process)};
   operation.key = KeyId{names_->keys.id_of(invocation.key)};
   operation.function = invocation.function;
@@ -244,9 +274,9 @@ std::optional<HistoryProblem> HistoryBuilder::invoke(const Invocation& invocatio
   if (!invocation.served_by.empty()) {
     operation.served_by = TextId{names_->values.string(invocation.served_by).pool_id()};
   }
-  history_.operations_.push_back(operation);
   latest_ns_ = invocation.time_ns;
   history_.times_ = history_.times_ || latest_ns_ > 0;
+  if (listener_) listener_(operation);
   return std::nullopt;
 }
 
@@ -279,6 +309,7 @@ std::optional<HistoryProblem> HistoryBuilder::complete(const CompletionEvent& co
   client.stage = conclusion.completion == Completion::kInfo ? Stage::kRetired : Stage::kIdle;
   latest_ns_ = conclusion.time_ns;
   history_.times_ = history_.times_ || latest_ns_ > 0;
+  if (listener_) listener_(operation);
   return std::nullopt;
 }
 
@@ -288,6 +319,7 @@ const Operation* HistoryBuilder::open_operation(Value process) {
 }
 
 History HistoryBuilder::finish() {
+  if (discards_operations_) history_.operations_.clear();
   normalize_operations(history_.operations_, names_->values, names_->keys, names_->other_functions);
   history_.names_ = std::move(names_);
   history_.transactional_ = are_transactions(history_.operations_);

@@ -1,11 +1,13 @@
 #pragma once
 
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
 #include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "checkers/core/operation.hpp"
@@ -101,6 +103,10 @@ class History {
   // REQUIRES: all ids are valid.
   History select(std::span<const OperationId> ids) const;
 
+  // Returns a partial history of `operations` that shares this history's names and values.
+  // REQUIRES: `operations` are in invocation order, and come from the same HistoryBuilder.
+  History with_operations(std::vector<Operation> operations) const;
+
   // Returns the history in which no indeterminate operation happened. Unlike a selection, it is not
   // partial, so a read of such an operation's value is an anomaly.
   History without_indeterminate() const;
@@ -182,6 +188,18 @@ class HistoryBuilder {
   Function function(std::string_view name);
   std::string_view function_name(Function function) const;
 
+  // Returns an empty history that shares this builder's names and values, including future ones.
+  History names() const;
+  // Calls `listener` after each accepted event, with the operation as that event leaves it. The
+  // operation is pending after its invocation. It is not normalized; see normalize_operations().
+  void set_listener(std::function<void(const Operation&)> listener) {
+    listener_ = std::move(listener);
+  }
+  // Keeps only the latest operation of each process from now on, so that memory use does not grow
+  // with the history. finish() then returns a history without operations.
+  void discard_operations() { discards_operations_ = true; }
+  bool discards_operations() const { return discards_operations_; }
+
   // Sets the number of the next event. A gap makes the history partial.
   // REQUIRES: number >= next_event().
   void skip_to_event(EventNumber number);
@@ -240,7 +258,7 @@ class HistoryBuilder {
   bool is_retired(Value process) { return client_of(process).stage == Stage::kRetired; }
   std::string process_text(Value process) const;
   Value key_of(const Operation& operation) const;
-  std::size_t operation_count() const { return history_.operations_.size(); }
+  std::size_t operation_count() const { return operation_count_; }
 
   // Returns the history and resets the builder. Operations without a completion remain pending.
   History finish();
@@ -259,6 +277,9 @@ class HistoryBuilder {
   std::shared_ptr<History::Names> names_;
   History history_;
   std::vector<Client> clients_;
+  std::function<void(const Operation&)> listener_;
+  std::size_t operation_count_ = 0;
+  bool discards_operations_ = false;
   std::int64_t latest_ns_ = 0;
   bool any_order_ = false;
   bool times_go_back_ = false;
