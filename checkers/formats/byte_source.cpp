@@ -2,11 +2,15 @@
 
 #include <cstring>
 
+#include "checkers/core/workers.hpp"
+
 namespace ordeal::checkers {
 namespace {
 
-constexpr std::size_t kWindowBytes = std::size_t{256} << 10;
 constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
+
+// Workers parse the lines of a window ahead, so it must be large enough to be worth sharing.
+std::size_t window_bytes() { return std::size_t{worker_count() > 1 ? 4096U : 256U} << 10; }
 
 std::uint64_t bytes_left(std::istream& input) {
   const auto here = input.tellg();
@@ -22,10 +26,11 @@ std::uint64_t bytes_left(std::istream& input) {
 }  // namespace
 
 // A small file is read in one call. Requesting one extra byte detects the end of the file.
-ByteSource::ByteSource(std::istream& input)
+ByteSource::ByteSource(std::istream& input, HistoryObserver* observer)
     : input_(input),
+      observer_(observer),
       size_hint_(bytes_left(input)),
-      capacity_(size_hint_ > 0 && size_hint_ < kWindowBytes ? size_hint_ + 1 : kWindowBytes),
+      capacity_(size_hint_ > 0 && size_hint_ < window_bytes() ? size_hint_ + 1 : window_bytes()),
       buffer_(new char[capacity_ + 1]) {
   buffer_[0] = '\0';
   refill();
@@ -42,7 +47,13 @@ bool ByteSource::refill() {
     buffer_.reset(new char[capacity_ + 1]);
   }
   std::memmove(buffer_.get(), kept.data(), kept.size());
-  input_.read(buffer_.get() + kept.size(), static_cast<std::streamsize>(capacity_ - kept.size()));
+  const auto space = static_cast<std::streamsize>(capacity_ - kept.size());
+  if (observer_ == nullptr) {
+    input_.read(buffer_.get() + kept.size(), space);
+  } else {
+    input_.peek();  // waits for the first byte
+    input_.readsome(buffer_.get() + kept.size(), space);
+  }
   begin_ = 0;
   end_ = kept.size() + static_cast<std::size_t>(input_.gcount());
   buffer_[end_] = '\0';

@@ -8,6 +8,8 @@
 
 namespace ordeal::checkers {
 
+class HistoryObserver;
+
 // Number of leading bytes of a file that are used to detect its format.
 inline constexpr std::size_t kFormatSniffBytes = 4096;
 
@@ -15,11 +17,16 @@ inline constexpr std::size_t kFormatSniffBytes = 4096;
 // stream.
 //
 // The window is always followed by '\0', so a scanner needs only one comparison per byte. A leading
-// byte order mark is dropped. The buffer takes 256 KiB or twice the longest token. For a smaller
-// file whose size the stream reports, it takes only the size of the file.
+// byte order mark is dropped. The buffer takes 256 KiB (4 MiB with several workers) or twice the
+// longest token. For a smaller file whose size the stream reports, it takes only the size of the
+// file.
 class ByteSource {
  public:
-  explicit ByteSource(std::istream& input);
+  // If there is an `observer`, a refill does not wait for more bytes than the stream has buffered,
+  // so that the observer sees each event as soon as it arrives.
+  explicit ByteSource(std::istream& input, HistoryObserver* observer = nullptr);
+
+  HistoryObserver* observer() const { return observer_; }  // may be null
 
   // Returns the buffered bytes that have not been skipped. The view is valid until the next refill.
   std::string_view window() const { return {buffer_.get() + begin_, end_ - begin_}; }
@@ -46,6 +53,7 @@ class ByteSource {
 
  private:
   std::istream& input_;
+  HistoryObserver* observer_;
   std::uint64_t size_hint_;
   std::size_t capacity_;  // buffer size, excluding the terminating '\0'
   std::unique_ptr<char[]> buffer_;

@@ -63,6 +63,13 @@ bool EdnScanner::has(std::ptrdiff_t count) {
   return true;
 }
 
+std::string_view EdnScanner::ahead(std::ptrdiff_t count) {
+  for (const char* start = at_; end_ - at_ < count && std::find(at_, end_, '\n') == end_;) {
+    if (!refill(start)) break;
+  }
+  return {at_, end_};
+}
+
 // Advances one byte and updates the line and column.
 void EdnScanner::step() {
   if (is(kContinuation, *at_)) ++column_0_;

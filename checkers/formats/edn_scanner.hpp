@@ -70,6 +70,17 @@ class EdnScanner {
   // Throws if any input follows the history.
   void expect_end();
 
+  // Returns the buffered input from the next byte on. It holds the rest of the line, or at least
+  // `count` bytes, and is valid until the next call of any other method.
+  std::string_view ahead(std::ptrdiff_t count);
+  // Returns the number of bytes before the next one.
+  // REQUIRES: the scanner reads from a ByteSource.
+  std::uint64_t offset() const {
+    return bytes_->offset() + static_cast<std::uint64_t>(at_ - begin_);
+  }
+  // REQUIRES: the next `count` bytes are buffered, and are ASCII characters other than a newline.
+  void skip(std::size_t count) { at_ += count; }
+
   // Consumes the keyword `name` and returns true if it is next.
   // REQUIRES: `name` is ASCII.
   bool take_keyword(std::string_view name);

@@ -14,10 +14,6 @@ constexpr std::int64_t kClockSlackNs = 100'000'000;
 constexpr std::string_view kEventTypes[] = {"ok", "fail", "info", "invoke"};
 constexpr std::string_view kAllOrNone = ": either all values are [key value] or none is";
 
-void refuse_unless_empty(TextPosition position, const std::string& problem) {
-  if (!problem.empty()) position.refuse(problem);
-}
-
 // Converts {:from a :to b :amount n} to the list [a b n]. Returns other values unchanged.
 Value as_transfer(const ValueAccessor& accessor, Value value) {
   constexpr std::array<std::string_view, 3> kNames = {":from", ":to", ":amount"};
@@ -133,10 +129,16 @@ void JepsenEvents::add(JepsenEvent& event) {
 
 // Jepsen timestamps an event before logging it, so the times of adjacent events may be inverted by
 // microseconds. The index is authoritative, and Jepsen's checkers use it.
+EventOrder JepsenEvents::order() const {
+  const bool is_by_index = latest_index_ && has_overlap_;
+  if (is_by_index || !all_have_times_ || !has_invocations_.value_or(true))
+    return EventOrder::kFinal;
+  return builder.times_go_back() ? EventOrder::kUnsorted : EventOrder::kSortedSoFar;
+}
+
 void JepsenEvents::finalize_order() {
-  if (!builder.times_go_back()) return;
-  const bool is_by_index = latest_index_ && !builder.has_no_overlap();
-  if (is_by_index || !all_have_times_ || !has_invocations_.value_or(true)) {
+  if (!builder.times_go_back() || builder.discards_operations()) return;
+  if (order() == EventOrder::kFinal) {
     builder.make_times_monotonic();
   } else {
     builder.order_by_time();
@@ -179,6 +181,7 @@ Value JepsenEvents::new_name(Value process_in_file) {
 // keywords are clients, as in Knossos' own tests, and dropping them would hide their operations.
 bool JepsenEvents::is_nemesis_event(const JepsenEvent& event) {
   const Value process = event.process.value;
+  if (process.is_integer() && process.as_integer() >= 0) return false;
   const std::string_view name = micro_.text(process);
   if (name == ":nemesis" || name == "nemesis") return true;
   const bool may_be = name.starts_with(':') || process == Value::integer(-1);
@@ -189,7 +192,8 @@ bool JepsenEvents::is_nemesis_event(const JepsenEvent& event) {
 // Returns the event's time, clamped so that it never precedes the previous event of the same
 // process. A process is sequential regardless of its clock.
 std::int64_t JepsenEvents::time_of(const JepsenEvent& event) {
-  const std::int64_t reported = times.nanoseconds(event.time.value, event.time.unit).value_or(-1);
+  const std::int64_t reported =
+      event.time.present ? times.nanoseconds(event.time.value, event.time.unit).value_or(-1) : -1;
   const std::int64_t before = builder.latest_time_of(event.process.value);
   all_have_times_ = all_have_times_ && reported >= 0;
   if (reported >= 0 && !event.index.present && before - reported > kClockSlackNs) {
@@ -205,6 +209,10 @@ void JepsenEvents::normalize_function(JepsenEvent& event) {
   if (!event.is_transaction && value.is_list()) {
     value = micro_.in_canonical_notation(value);
     event.is_transaction = micro_.is_transaction(value);
+  }
+  if (!value.is_list() && !event.is_fail_or_info() && event.function < Function::kTxn &&
+      event.function) {
+    return;
   }
   const Operation* open = builder.open_operation(event.process.value);
   const bool ends_transaction =
@@ -253,7 +261,9 @@ JepsenEvents::Keying JepsenEvents::keying_shown_by(const JepsenEvent& event) con
     case Function::kPush:
     case Function::kAppend:
     case Function::kRemove:
-      return is_pair ? Keying::kUndecided : Keying::kNone;
+      if (!is_pair) return Keying::kNone;
+      // Discarded operations cannot be split later. If this guess is wrong, a read is refused.
+      return builder.discards_operations() ? Keying::kPairs : Keying::kUndecided;
     default:
       return Keying::kUndecided;
   }
@@ -316,13 +326,14 @@ void JepsenEvents::invoke(JepsenEvent& event, std::int64_t time_ns) {
 void JepsenEvents::complete(const JepsenEvent& event, std::int64_t time_ns) {
   CompletionEvent conclusion{time_ns, event.process.value, static_cast<Completion>(event.type)};
   if (const Operation* open = builder.open_operation(conclusion.process)) {
+    has_overlap_ = has_overlap_ || open->invoke_event + 1 != builder.next_event();
     const bool is_failed_cas = event.type == EventType::kFail && open->function == Function::kCas;
     has_refused_cas_ = has_refused_cas_ || event.is_refused;
     has_failed_cas_ = has_failed_cas_ || (is_failed_cas && !event.is_refused);
-    refuse_unless_empty(event.function_position,
-                        function_mismatch(builder, *open, *event.function));
-    if (event.key.present)
-      refuse_unless_empty(event.key.position, key_mismatch(builder, *open, event.key.value));
+    if (event.function != open->function)
+      event.function_position.refuse(function_mismatch(builder, *open, *event.function));
+    if (event.key.present && event.key.value != builder.key_of(*open))
+      event.key.position.refuse(key_mismatch(builder, *open, event.key.value));
     conclusion.output = output_of(event, *open);
     if (!micro_.parts(event.rebalance_log.value).empty() &&
         micro_.are_kafka_operations(conclusion.output)) {

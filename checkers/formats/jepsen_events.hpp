@@ -9,6 +9,7 @@
 #include <string_view>
 
 #include "checkers/formats/edn_scanner.hpp"
+#include "checkers/formats/history_observer.hpp"
 #include "checkers/formats/micro_operations.hpp"
 #include "checkers/formats/reading.hpp"
 
@@ -76,6 +77,8 @@ class JepsenEvents {
   Function function_for_name(std::string_view name);
   // Adds the next event of the file. May modify `event`.
   void add(JepsenEvent& event);
+  // Returns whether finalize_order() could change the order of the events so far.
+  EventOrder order() const;
   // Determines the final order of events. Call once, after the last add().
   void finalize_order();
   // Returns the semantics of Jepsen's own checkers:
@@ -124,6 +127,7 @@ class JepsenEvents {
   std::optional<bool> has_invocations_;
   std::optional<std::int64_t> latest_index_;
   bool all_have_times_ = true;
+  bool has_overlap_ = false;          // some completion does not directly follow its invocation
   bool has_refused_cas_ = false;      // a cas returned false
   bool has_failed_cas_ = false;       // a cas failed for an unknown reason
   std::map<Value, Renamed> renamed_;  // processes that continued after an info

@@ -87,6 +87,15 @@ void JsonLine::parse() {
   if (at_ != end_) refuse_syntax();
 }
 
+void JsonLine::assign(const PlainEvent& event) {
+  const char* const text = line_.text().data();
+  for (Member& member : members_) member = {};
+  extras_.clear();
+  for (const PlainEvent::Token& token : std::span(event.members).first(event.member_count)) {
+    members_[token.name] = {token.source(text), event.value_of(token, text, pool_), {}};
+  }
+}
+
 // Parses one member and returns the index of its name in `names_`. Members usually appear in that
 // order, so the `expected` name is tried first without parsing the string.
 inline std::size_t JsonLine::read_member(std::size_t expected) {

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "checkers/formats/line_scanner.hpp"
+#include "checkers/formats/plain_event.hpp"
 
 namespace ordeal::checkers {
 
@@ -33,6 +34,9 @@ class JsonLine {
 
   // Parses the current line, or throws ReadError. The members are valid as long as the line is.
   void parse();
+  // Like parse(), for a line that consists of `event`.
+  // REQUIRES: the constructor's `names` begin with those of PlainEvent::Name.
+  void assign(const PlainEvent& event);
   // Returns the member at index `name` of the constructor's `names`.
   const Member& operator[](std::size_t name) const { return members_[name]; }
   const std::vector<Extra>& extras() const { return extras_; }

@@ -9,6 +9,7 @@
 #include <string>
 
 #include "checkers/formats/jepsen_events.hpp"
+#include "checkers/formats/plain_event.hpp"
 #include "checkers/history/field_names.hpp"
 
 namespace ordeal::checkers {
@@ -50,19 +51,26 @@ constexpr EventMember kEventMembers[] = {
 
 class EdnReader {
  public:
-  EdnReader(ByteSource& bytes, Notation notation) : scanner_(&bytes, accessor_.pool, notation) {
+  EdnReader(ByteSource& bytes, Notation notation)
+      : scanner_(&bytes, accessor_.pool, notation),
+        plain_(notation == Notation::kJson),
+        observer_(bytes.observer()) {
     events_.builder.reserve(bytes.size_hint() / kShortestOperationBytes);
   }
 
   HistoryFile read(bool keys_begin_empty = false) {
     const Value initial = keys_begin_empty ? accessor_.pool.string("") : Value::nil();
+    const auto semantics = [&] {
+      Semantics known = events_.semantics();
+      known.initial = initial;
+      known.is_initial_specified = keys_begin_empty;
+      return known;
+    };
+    if (observer_ != nullptr) observer_->begin(events_.builder, semantics());
     read_events();
-    scanner_.expect_end();
+    if (!is_stopped_) scanner_.expect_end();
     events_.finalize_order();
-    HistoryFile file = file_of(events_.builder.finish(), events_.semantics());
-    file.semantics.initial = initial;
-    file.semantics.is_initial_specified = keys_begin_empty;
-    return file;
+    return file_of(events_.builder.finish(), semantics());
   }
 
  private:
@@ -78,7 +86,53 @@ class EdnReader {
   };
 
   void read_events() {
-    for (const char close = scanner_.open_records(); scanner_.has_record(close);) read_event();
+    for (const char close = scanner_.open_records(); !is_stopped_ && scanner_.has_record(close);) {
+      if (!read_plain_event()) read_event();
+    }
+  }
+
+  void add(JepsenEvent& event) {
+    is_first_ = false;
+    events_.add(event);
+    is_stopped_ = observer_ != nullptr && !observer_->after_event(events_.builder, events_.order());
+  }
+
+  // Returns false, and consumes nothing, if the next event needs the general parser.
+  bool read_plain_event() {
+    static constexpr Field JepsenEvent::*kFields[PlainEvent::kNames] = {
+        &JepsenEvent::index, &JepsenEvent::time,  &JepsenEvent::process, nullptr, nullptr,
+        &JepsenEvent::key,   &JepsenEvent::value, &JepsenEvent::error,   nullptr};
+    const TextPosition start = scanner_.position();
+    const std::string_view text = scanner_.ahead(PlainEvent::kBytesMax);
+    const PlainEvent* plain = plain_.at(text, scanner_.offset());
+    if (plain == nullptr) return false;
+    JepsenEvent& event = plain_event_;
+    event.position = start;
+    for (const auto field : kFields) {
+      if (field != nullptr) event.*field = {};
+    }
+    event.is_transaction = event.is_kafka_operation = false;
+    for (const PlainEvent::Token& token : std::span(plain->members).first(plain->member_count)) {
+      const TextPosition position{start.line, start.column + token.begin};
+      if (const auto field = kFields[token.name]) {
+        event.*field = {true, plain->value_of(token, text.data(), accessor_.pool), position};
+      } else if (token.name == PlainEvent::kType) {
+        const auto type = event_type_of(token.word(text.data()));
+        if (!type) return false;
+        event.type = *type;
+        event.type_position = position;
+      } else if (token.name == PlainEvent::kF) {
+        const std::string_view name = token.word(text.data());
+        if (name.empty() || name[0] == ':') return false;
+        auto& [known_name, function] = recent_functions_[name.size() % recent_functions_.size()];
+        if (known_name != name) function = events_.function_for_name(known_name = name);
+        event.function = function;
+        event.function_position = position;
+      }
+    }
+    scanner_.skip(plain->size);
+    add(event);
+    return true;
   }
 
   void read_event() {
@@ -86,7 +140,7 @@ class EdnReader {
     JepsenEvent& event = record.event;
     event.position = scanner_.position();
     scanner_.expect('{', "an event");
-    for (std::size_t i = 0; scanner_.has_next('}'); ++i)
+    for (std::size_t i = 0; !is_stopped_ && scanner_.has_next('}'); ++i)
       read_member(record, usual_[i % usual_.size()]);
     if (record.is_test) return;
     if (!record.has_type) {
@@ -94,8 +148,7 @@ class EdnReader {
           "the event has no :type; a history is one event after the other, or a vector of them");
     }
     if (!event.time.present) event.time = record.other_time;
-    is_first_ = false;
-    events_.add(event);
+    add(event);
   }
 
   // Parses a member name. Most events have the same members in the same order as the previous
@@ -158,6 +211,11 @@ class EdnReader {
   JepsenEvents events_;
   ValueAccessor accessor_{events_.builder.values()};
   EdnScanner scanner_;
+  PlainEvents plain_;
+  JepsenEvent plain_event_;  // reused, because clearing all of it takes as long as parsing
+  std::array<std::pair<std::string, Function>, 8> recent_functions_;  // by the length of the name
+  HistoryObserver* observer_;
+  bool is_stopped_ = false;           // by the observer
   bool is_first_ = true;              // no event has been read yet
   std::array<UsualMember, 8> usual_;  // members of the previous event, by position
 };

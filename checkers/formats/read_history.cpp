@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <sstream>
 
 #include "checkers/formats/initial_values.hpp"
 #include "checkers/formats/reading.hpp"
@@ -109,7 +110,7 @@ constexpr std::pair<std::string_view, std::string_view> kContainers[] = {
 constexpr std::array kFormats = {
     HistoryFormat{"jsonl",
                   "native JSON Lines: {\"format\":\"sim-history\",...}, then one event per line",
-                  &looks_like_jsonl, &read_jsonl},
+                  &looks_like_jsonl, &read_jsonl, true},
     HistoryFormat{"viper", "Viper: a folder of logs J1.log, ..., of {:value [[:w KEY VALUE true]]}",
                   &looks_like_viper, &read_viper},
     HistoryFormat{"operations",
@@ -117,15 +118,15 @@ constexpr std::array kFormats = {
                   &looks_like_operations, &read_operations},
     HistoryFormat{"porcupine",
                   "Porcupine's key-value logs: EDN maps, get, put and append of a :key",
-                  &looks_like_porcupine, &read_porcupine},
+                  &looks_like_porcupine, &read_porcupine, true},
     HistoryFormat{"jepsen-edn", "Jepsen, Maelstrom, Elle: EDN maps with an :index",
-                  &looks_like_jepsen_edn, &read_jepsen_edn},
+                  &looks_like_jepsen_edn, &read_jepsen_edn, true},
     HistoryFormat{"jepsen-json", "the same as JSON: objects with type, process, f and value",
-                  &looks_like_jepsen_json, &read_jepsen_json},
+                  &looks_like_jepsen_json, &read_jepsen_json, true},
     HistoryFormat{"knossos-edn", "Knossos: EDN maps without an :index", &looks_like_edn,
-                  &read_jepsen_edn},
+                  &read_jepsen_edn, true},
     HistoryFormat{"jepsen-log", "Jepsen's text: history.txt, or INFO jepsen.util lines in a log",
-                  &looks_like_jepsen_log, &read_jepsen_log},
+                  &looks_like_jepsen_log, &read_jepsen_log, true},
     HistoryFormat{"polylin", "PolyLin, Fptlin: # queue, then enq VALUE START END",
                   &looks_like_polylin, &read_polylin},
     HistoryFormat{"call-return", "LiMo: [1] call enq(7), [1] return", &looks_like_call_return,
@@ -191,8 +192,17 @@ bool is_history_format(std::string_view name) {
          std::ranges::find(kFormats, name, &HistoryFormat::name) != std::ranges::end(kFormats);
 }
 
-HistoryFile read_history(std::istream& input, std::string_view format) {
-  ByteSource bytes(input);
+const HistoryFormat* detect_format(std::string_view contents, std::string_view format) {
+  std::istringstream input{std::string(contents)};
+  try {
+    return &format_of(ByteSource(input), format);
+  } catch (const ReadError&) {
+    return nullptr;
+  }
+}
+
+HistoryFile read_history(std::istream& input, std::string_view format, HistoryObserver* observer) {
+  ByteSource bytes(input, observer);
   HistoryFile file;
   std::string_view name;
   try {

@@ -58,6 +58,7 @@ struct HistoryFormat {
   // Returns true if a file with this prefix is very likely in this format.
   bool (*looks_like)(std::string_view beginning);
   HistoryFile (*read)(ByteSource& bytes);  // may throw; use through read_history()
+  bool is_streamable = false;              // the reader calls a HistoryObserver
 };
 
 std::span<const HistoryFormat> history_formats();
@@ -70,7 +71,15 @@ bool is_history_format(std::string_view name);
 //
 // Bad input is reported in HistoryFile::error; only std::bad_alloc may be thrown. Besides the
 // history, memory use is a window of 256 KiB, or of the longest line or token.
-HistoryFile read_history(std::istream& input, std::string_view format = {});
+//
+// With an `observer`, events are parsed as soon as they arrive. Pass a `format` then, because the
+// first bytes to arrive may be too few to detect it.
+HistoryFile read_history(std::istream& input, std::string_view format = {},
+                         HistoryObserver* observer = nullptr);
+
+// Returns the format that read_history() would use for a file with these contents, or null if it
+// would report an error. Only the first kFormatSniffBytes after any leading comments matter.
+const HistoryFormat* detect_format(std::string_view contents, std::string_view format = {});
 
 // One reader per format. Each throws ReadError on bad input.
 HistoryFile read_jsonl(ByteSource& bytes);

@@ -100,6 +100,14 @@ HistoryFile read_jepsen_log(ByteSource& bytes) {
   std::optional<bool> is_log;
   bool is_of_etcd = false;
   std::optional<TrailingToken> last_word;
+  HistoryObserver* const observer = bytes.observer();
+  // Jepsen's early etcd logs are interpreted as Porcupine does: "compare failed" means that the
+  // value differed, and a missing key reads as nil.
+  const auto semantics = [&] {
+    Semantics known = is_of_etcd ? Semantics() : events.semantics();
+    if (is_of_etcd) known.failed_cas = FailedCas::kValueDiffered;
+    return known;
+  };
   for (std::string text; lines.next_line();) {
     const bool is_logged = end_of_logger(lines.text()) != std::string_view::npos;
     if (is_log == true && !is_logged) continue;
@@ -108,6 +116,7 @@ HistoryFile read_jepsen_log(ByteSource& bytes) {
       lines.refuse_at(0, "expected an event: PROCESS, :TYPE, :FUNCTION, VALUE");
     }
     if (!is_log) is_of_etcd = contains(lines.text(), "jepsen.util - ");
+    if (!is_log && observer != nullptr) observer->begin(events.builder, semantics());
     is_log = is_logged;
     const TextPosition start = lines.position(lines.at());
     if (is_logged && lines.is_unterminated())
@@ -115,15 +124,14 @@ HistoryFile read_jepsen_log(ByteSource& bytes) {
     scanner.restart(text = lines.rest(), start);
     JepsenEvent event = read_logged_event(scanner, events);
     if (lines.is_unterminated()) last_word = last_word_of(event, text);
+    // reject_if_truncated() needs all operations.
+    if (last_word && events.builder.discards_operations()) lines.expect_newline();
     events.add(event);
+    if (observer != nullptr && !observer->after_event(events.builder, EventOrder::kFinal)) break;
   }
   // Most lines of a log are skipped. If all were, the file is not a Jepsen log.
   if (!is_log) TextPosition{}.refuse("no line of the file is an operation of a history");
-  // Jepsen's early etcd logs are interpreted as Porcupine does: "compare failed" means that the
-  // value differed, and a missing key reads as nil.
-  HistoryFile file =
-      file_of(events.builder.finish(), is_of_etcd ? Semantics() : events.semantics());
-  if (is_of_etcd) file.semantics.failed_cas = FailedCas::kValueDiffered;
+  HistoryFile file = file_of(events.builder.finish(), semantics());
   reject_if_truncated(*file.history, last_word);
   return file;
 }

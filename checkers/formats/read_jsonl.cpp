@@ -36,16 +36,23 @@ bool is_one_slip_away(std::string_view a, std::string_view b) {
 
 class JsonlReader {
  public:
-  explicit JsonlReader(ByteSource& bytes) : lines_(bytes), size_hint_(bytes.size_hint()) {}
+  explicit JsonlReader(ByteSource& bytes)
+      : bytes_(bytes), lines_(bytes), size_hint_(bytes.size_hint()) {}
 
   HistoryFile read() {
     if (lines_.next_line()) read_header();
+    HistoryObserver* const observer = bytes_.observer();
+    if (observer != nullptr) observer->begin(builder_, file_.semantics);
     std::optional<TextPosition> empty_line;  // empty lines are allowed only at the end
     while (lines_.next_line()) {
       if (lines_.at_end()) empty_line = lines_.position(0);
       if (lines_.at_end()) continue;
       if (empty_line) empty_line->refuse("an empty line between events");
       read_event();
+      if (observer != nullptr && !observer->after_event(builder_, EventOrder::kFinal)) {
+        promised_.reset();
+        break;
+      }
     }
     const std::uint64_t found = builder_.operation_count();
     if (promised_.value_or(found) != found) {
@@ -171,8 +178,16 @@ class JsonlReader {
     builder_.skip_to_event(static_cast<EventNumber>(index));
   }
 
+  void parse_line() {
+    const std::string_view rest = bytes_.window();  // follows the line in memory
+    const std::string_view text(lines_.text().data(), rest.data() + rest.size());
+    const PlainEvent* plain = plain_.at(text, bytes_.offset() + rest.size() - text.size());
+    plain != nullptr && plain->size == lines_.text().size() ? event_.assign(*plain)
+                                                            : event_.parse();
+  }
+
   void read_event() {
-    event_.parse();
+    parse_line();
     for (const JsonLine::Extra& extra : event_.extras()) check_extra(extra);
     if (!has(kIndex) && micro_.text(event_[kProcess].value) == "nemesis") {
       for (const Name name : {kTime, kF, kValue}) required(name);
@@ -249,7 +264,9 @@ class JsonlReader {
                   " that is not ok returns no value");
   }
 
+  ByteSource& bytes_;
   LineScanner lines_;
+  PlainEvents plain_{true};
   std::uint64_t size_hint_;
   HistoryBuilder builder_;
   ValuePool& pool_ = builder_.values();

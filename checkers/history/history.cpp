@@ -9,7 +9,7 @@
 namespace ordeal::checkers {
 namespace {
 
-constexpr std::size_t kFewValues = 16;  // up to this many, the hash index is small enough
+constexpr std::uint64_t kSmallIntegers = 64;  // always looked up without hashing
 
 bool are_transactions(std::span<const Operation> operations) {
   const auto is_one = [](const Operation& each) { return each.function == Function::kTxn; };
@@ -66,7 +66,7 @@ std::uint32_t ValueIndex::id_of(Value value) {
   const std::uint32_t id = index_.find_or_insert(
       value.hash(), next, [&](std::uint32_t other) { return values_[other] == value; });
   if (id == next) values_.push_back(value);
-  if (number < 2 * values_.size() && values_.size() > kFewValues) {
+  if (number < 2 * values_.size() || number < kSmallIntegers) {
     if (number >= of_integer_.size()) of_integer_.resize(number + 1);
     of_integer_[number] = id + 1;
   }

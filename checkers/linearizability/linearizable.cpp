@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "checkers/core/workers.hpp"
 #include "checkers/history/describe.hpp"
 #include "checkers/history/evidence.hpp"
 #include "checkers/linearizability/explain.hpp"
@@ -50,12 +51,16 @@ std::string advice_for(const History& history, const KeyReport& key, OperationId
          ')';
 }
 
-// Checks one key, using a specialized algorithm if one applies and the general search otherwise. If
-// `steps_max` is below the budget in `options`, this is a quick first pass, and an unknown verdict
-// is not recorded in `report`.
+// The result of checking one key, before it is added to the report.
+struct CheckedKey {
+  KeyReport report;
+  SearchOutcome outcome;
+};
+
+// Checks one key, using a specialized algorithm if one applies and the general search otherwise.
 // REQUIRES: options.semantics holds this key's initial value.
-KeyReport check_key(const History& history, const ModelSpec& model, const CheckOptions& options,
-                    std::span<const OperationId> ids, std::uint64_t steps_max, Report& report) {
+CheckedKey check_key(const History& history, const ModelSpec& model, const CheckOptions& options,
+                     std::span<const OperationId> ids, std::uint64_t steps_max) {
   KeyReport key;
   key.key = history.key_text(history.operation(ids.front()).key);
   key.operations = ids.size();
@@ -67,41 +72,94 @@ KeyReport check_key(const History& history, const ModelSpec& model, const CheckO
   key.verdict = outcome->verdict;
   key.steps = outcome->steps;
   key.configurations = outcome->configurations;
-  if (key.verdict == Verdict::kValid && options.keep_order) key.order = std::move(outcome->order);
-  if (key.verdict == Verdict::kUnknown && steps_max < options.steps_max) return key;
-  if (key.verdict == Verdict::kUnknown && !report.exhausted) {
-    report.exhausted = exhaustion_of(outcome->exhausted, options, key,
-                                     advice_for(history, key, outcome->stuck_at));
-  }
-  if (key.verdict == Verdict::kInvalid && report.verdict != Verdict::kInvalid) {
-    report.key = key.key;
-    report_violation(history, model, options, ids, *outcome, report);
-  }
-  report.verdict = worse(report.verdict, key.verdict);
-  return key;
+  std::vector<OperationId> order = std::move(outcome->order);
+  if (key.verdict == Verdict::kValid && options.keep_order) key.order = std::move(order);
+  return {std::move(key), std::move(*outcome)};
 }
 
-// Makes a quick pass over all keys first, so that a hard key does not delay finding a violation in
-// an easy one. Once the history is known to be invalid, the remaining hard keys are left unknown.
-void check_keys(const History& history, const ModelSpec& model, CheckOptions options,
-                Report& report) {
-  const Semantics semantics = options.semantics;
-  const auto all = history.by_key();
-  const auto check = [&](std::size_t key, std::uint64_t steps_max) {
-    options.semantics.initial = semantics.initial_of(history.operation(all[key].front()).key);
-    return check_key(history, model, options, all[key], steps_max, report);
-  };
-  std::vector<std::size_t> hard;
-  for (std::size_t key = 0; key < all.size(); ++key) {
-    const bool is_brief = all.size() > 1 && all[key].size() <= kFewOperations &&
-                          kStepsOfFirstLook < options.steps_max;
-    report.keys.push_back(check(key, is_brief ? kStepsOfFirstLook : options.steps_max));
-    if (is_brief && report.keys.back().verdict == Verdict::kUnknown) hard.push_back(key);
+// Checks the keys of a history, several at a time if there are workers. Results are added to the
+// report in the order of the keys, so it does not depend on the number of workers.
+class KeyChecks {
+ public:
+  KeyChecks(const History& history, const ModelSpec& model, const CheckOptions& options,
+            Report& report)
+      : history_(history), model_(model), options_(options), report_(report) {}
+
+  // Makes a quick pass over all keys first, so that a hard key does not delay finding a violation
+  // in an easy one. Once the history is known to be invalid, the remaining hard keys are left
+  // unknown.
+  void run() {
+    report_.keys.resize(keys_.size());
+    std::vector<std::size_t> hard;
+    const bool is_long = history_.operations().size() >= kOperationsToShare;
+    const std::size_t group = is_long && worker_count() > 1 ? kKeysPerGroup : 1;
+    for (std::size_t first = 0; first < keys_.size(); first += group) {
+      std::vector<CheckedKey> checked(std::min(group, keys_.size() - first));
+      for_each_in_parallel(checked.size(), [&](std::size_t i) {
+        checked[i] = check(first + i, is_brief(first + i) ? kStepsOfFirstLook : options_.steps_max);
+      });
+      for (std::size_t key = first; key < first + checked.size(); ++key) {
+        if (is_brief(key) && checked[key - first].report.verdict == Verdict::kUnknown) {
+          hard.push_back(key);
+          report_.keys[key] = std::move(checked[key - first].report);
+        } else {
+          add(key, std::move(checked[key - first]));
+        }
+      }
+    }
+    check_hard_keys(hard);
   }
-  for (const std::size_t key : hard) {
-    if (report.verdict != Verdict::kInvalid) report.keys[key] = check(key, options.steps_max);
+
+ private:
+  static constexpr std::size_t kOperationsToShare = 2'000;
+  static constexpr std::size_t kKeysPerGroup = 4'096;
+
+  void check_hard_keys(std::span<const std::size_t> hard) {
+    while (!hard.empty() && report_.verdict != Verdict::kInvalid) {
+      std::vector<CheckedKey> checked(std::min(worker_count(), hard.size()));
+      for_each_in_parallel(checked.size(),
+                           [&](std::size_t i) { checked[i] = check(hard[i], options_.steps_max); });
+      for (std::size_t i = 0; i < checked.size() && report_.verdict != Verdict::kInvalid; ++i) {
+        add(hard[i], std::move(checked[i]));
+      }
+      hard = hard.subspan(checked.size());
+    }
   }
-}
+
+  bool is_brief(std::size_t key) const {
+    return keys_.size() > 1 && keys_[key].size() <= kFewOperations &&
+           kStepsOfFirstLook < options_.steps_max;
+  }
+
+  CheckOptions options_of(std::size_t key) const {
+    CheckOptions own = options_;
+    own.semantics.initial = own.semantics.initial_of(history_.operation(keys_[key].front()).key);
+    return own;
+  }
+
+  CheckedKey check(std::size_t key, std::uint64_t steps_max) const {
+    return check_key(history_, model_, options_of(key), keys_[key], steps_max);
+  }
+
+  void add(std::size_t key, CheckedKey checked) {
+    const KeyReport& added = report_.keys[key] = std::move(checked.report);
+    if (added.verdict == Verdict::kUnknown && !report_.exhausted) {
+      report_.exhausted = exhaustion_of(checked.outcome.exhausted, options_, added,
+                                        advice_for(history_, added, checked.outcome.stuck_at));
+    }
+    if (added.verdict == Verdict::kInvalid && report_.verdict != Verdict::kInvalid) {
+      report_.key = added.key;
+      report_violation(history_, model_, options_of(key), keys_[key], checked.outcome, report_);
+    }
+    report_.verdict = worse(report_.verdict, added.verdict);
+  }
+
+  const History& history_;
+  const ModelSpec& model_;
+  const CheckOptions& options_;
+  Report& report_;
+  const std::vector<std::vector<OperationId>> keys_ = history_.by_key();
+};
 
 // Returns the history's function names in order of first appearance, e.g. "add, pop".
 std::string functions_of(const History& history) {
@@ -130,7 +188,7 @@ Report check_linearizable(const History& history, const CheckOptions& options,
   if (!report.refusal.empty()) return report.verdict = Verdict::kUnknown, report;
   CheckOptions own = options;
   own.semantics.values = &history.values();
-  check_keys(history, model, own, report);
+  KeyChecks(history, model, own, report).run();
   std::vector<std::vector<OperationId>> orders;
   for (const KeyReport& key : report.keys) {
     if (options.keep_order) orders.push_back(key.order);

@@ -65,6 +65,7 @@ nav:
       - design/shrinking.md
       - design/protocols.md
       - design/checkers.md
+      - design/streaming.md
       - design/transactions.md
       - design/workloads_and_sessions.md
       - design/certificates.md

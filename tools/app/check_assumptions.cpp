@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <map>
 
 #include "checkers/core/codes.hpp"
 #include "checkers/core/stop.hpp"
@@ -29,14 +28,15 @@ checkers::Value value_of(const std::string& argument, checkers::History& history
 
 // Counts the reads that returned nil although a write to their key had completed before they began.
 std::size_t reads_of_nothing(const checkers::History& history) {
-  std::map<checkers::KeyId, checkers::EventNumber> written;  // earliest write completion
+  // by key: the earliest completion of a write
+  std::vector<checkers::EventNumber> written(history.key_count(), checkers::kNever);
   std::size_t count = 0;
   for (const checkers::Operation& operation : history.operations()) {
-    const auto first = written.try_emplace(operation.key, checkers::kNever).first;
+    checkers::EventNumber& first = written[static_cast<std::size_t>(operation.key)];
     if (!operation.is_ok()) continue;
     if (operation.function != checkers::Function::kRead) {
-      first->second = std::min(first->second, operation.complete_event);
-    } else if (operation.output.is_nil() && first->second < operation.invoke_event) {
+      first = std::min(first, operation.complete_event);
+    } else if (operation.output.is_nil() && first < operation.invoke_event) {
       ++count;
     }
   }

@@ -1,15 +1,26 @@
 #include "tools/app/check_files.hpp"
 
+#include <fcntl.h>
+#include <unistd.h>
+
 #include <algorithm>
+#include <atomic>
 #include <chrono>
+#include <deque>
 #include <fstream>
+#include <future>
+#include <iostream>
 #include <set>
 #include <utility>
 
 #include "checkers/core/stop.hpp"
+#include "checkers/core/workers.hpp"
 #include "checkers/linearizability/model_spec.hpp"
 #include "tools/app/check_assumptions.hpp"
+#include "tools/app/check_stream.hpp"
 #include "tools/app/missing_value.hpp"
+#include "tools/app/stream_observer.hpp"
+#include "tools/support/descriptor.hpp"
 #include "tools/support/log.hpp"
 #include "tools/support/shell_quote.hpp"
 
@@ -71,15 +82,6 @@ std::optional<checkers::Certification> order_for_diagram(
   return certify(history_checker, report);
 }
 
-// Adds the `--info` setting to the switches that the checker listed in `report`.
-void record_info(const std::string& info, checkers::Report& report) {
-  if (!report.refusal.empty()) return;
-  auto& switches = report.switches;
-  const auto fail =
-      std::ranges::find_if(switches, [](const auto& row) { return row.first == "fail"; });
-  switches.insert(fail == switches.end() ? fail : fail + 1, {"info", info});
-}
-
 // Certifies `report` unless the time limit has expired, so that the certificate does not delay the
 // verdict.
 checkers::Certification certify_in_time(checkers::HistoryChecker& history_checker,
@@ -121,26 +123,63 @@ void run_checkers(CheckedFile& file, const CheckRequest& request,
   }
 }
 
-// `stream` is null if the input is a directory of logs.
-CheckedFile read_and_check(const CheckInput& input, const CheckRequest& request,
-                           std::istream* stream) {
-  std::optional<checkers::StopWhen> time_is_up;
-  if (request.time) {
-    const auto end = std::chrono::steady_clock::now() + *request.time;
-    time_is_up.emplace([end] { return std::chrono::steady_clock::now() >= end; });
+using Deadline = std::optional<std::chrono::steady_clock::time_point>;
+
+// Makes checks on the current thread stop at `deadline`, while the result lives.
+std::optional<checkers::StopWhen> stop_at(Deadline deadline) {
+  if (!deadline) return std::nullopt;
+  return std::make_optional<checkers::StopWhen>(
+      [deadline] { return std::chrono::steady_clock::now() >= *deadline; });
+}
+
+void run_on_threads(std::size_t threads, Deadline deadline, std::size_t count,
+                    const std::function<void(std::size_t)>& task) {
+  std::atomic<std::size_t> next = 0;
+  const auto work = [&] {
+    for (std::size_t index = next++; index < count; index = next++) task(index);
+  };
+  std::vector<std::future<void>> others;
+  for (std::size_t i = 1; i < std::min(threads, count); ++i) {
+    // If no thread can be created, the call is deferred and finds nothing left to do.
+    others.push_back(std::async(std::launch::async | std::launch::deferred, [&] {
+      auto time_limit = stop_at(deadline);
+      work();
+    }));
   }
-  std::string name = input.name == "-" ? "stdin" : input.name;
-  log_info("reading the history ", name);
-  checkers::FunctionRenaming renaming(request.functions);
-  CheckedFile file = check_read_file(
-      input, request,
-      stream == nullptr ? read_logs(input, name) : checkers::read_history(*stream, request.format));
-  file.name = std::move(name);
-  file.renamed_functions = renaming.used();
+  work();
+  for (std::future<void>& other : others) other.get();
+}
+
+// Sets `name` to the file that has the error, if `input` is a directory of logs.
+CheckedFile read_and_check(const CheckInput& input, const CheckRequest& request, Environment& env,
+                           std::string& name) {
+  if (!input.logs.empty()) return check_read_file(input, request, read_logs(input, name));
+  if (input.name == "-") {
+    const bool is_stream = &env.in == &std::cin && !flag_against_streaming(request);
+    return is_stream
+               ? check_stream(input, request, STDIN_FILENO, env)
+               : check_read_file(input, request, checkers::read_history(env.in, request.format));
+  }
+  if (request.follows) {
+    const Descriptor file(::open(input.name.c_str(), O_RDONLY | O_CLOEXEC));
+    if (file) return check_stream(input, request, file.number(), env);
+  } else if (std::ifstream stream(input.name, std::ios::binary); stream) {
+    return check_read_file(input, request, checkers::read_history(stream, request.format));
+  }
+  CheckedFile file;
+  file.outcome = CheckedFile::Outcome::absent;
   return file;
 }
 
 }  // namespace
+
+void record_info(const std::string& info, checkers::Report& report) {
+  if (!report.refusal.empty()) return;
+  auto& switches = report.switches;
+  const auto fail =
+      std::ranges::find_if(switches, [](const auto& row) { return row.first == "fail"; });
+  switches.insert(fail == switches.end() ? fail : fail + 1, {"info", info});
+}
 
 CheckedFile check_read_file(const CheckInput& input, const CheckRequest& request,
                             checkers::HistoryFile read) {
@@ -200,14 +239,36 @@ bool CheckedFile::has_rejected_certificate() const {
 }
 
 CheckedFile check_file(const CheckInput& input, const CheckRequest& request, Environment& env) {
-  if (input.name == "-") return read_and_check(input, request, &env.in);
-  if (!input.logs.empty()) return read_and_check(input, request, nullptr);
-  std::ifstream stream(input.name, std::ios::binary);
-  if (stream) return read_and_check(input, request, &stream);
-  CheckedFile file;
-  file.name = input.name;
-  file.outcome = CheckedFile::Outcome::absent;
+  Deadline deadline;
+  if (request.time && !request.follows) deadline = std::chrono::steady_clock::now() + *request.time;
+  auto time_limit = stop_at(deadline);
+  const checkers::UseWorkers workers(request.jobs, [&](std::size_t count, const auto& task) {
+    run_on_threads(request.jobs, deadline, count, task);
+  });
+  std::string name = input.name == "-" ? "stdin" : input.name;
+  log_info("reading the history ", name);
+  checkers::FunctionRenaming renaming(request.functions);
+  CheckedFile file = read_and_check(input, request, env, name);
+  file.name = std::move(name);
+  file.renamed_functions = renaming.used();
   return file;
+}
+
+void check_files(const std::vector<CheckInput>& inputs, const CheckRequest& request,
+                 Environment& env, const std::function<void(const CheckedFile&)>& show) {
+  CheckRequest each = request;
+  each.jobs = std::max<std::size_t>(1, request.jobs / std::max<std::size_t>(1, inputs.size()));
+  std::deque<std::future<CheckedFile>> running;
+  for (std::size_t next = 0; next < inputs.size() || !running.empty(); running.pop_front()) {
+    for (; next < inputs.size() && running.size() < request.jobs; ++next) {
+      const CheckInput& input = inputs[next];
+      const bool stays = request.jobs == 1 || inputs.size() == 1 || input.name == "-";
+      running.push_back(
+          std::async(stays ? std::launch::deferred : std::launch::async | std::launch::deferred,
+                     [&input, &each, &env] { return check_file(input, each, env); }));
+    }
+    show(running.front().get());
+  }
 }
 
 }  // namespace ordeal::tools

@@ -1,6 +1,7 @@
 #pragma once
 // Reads the history files given to `sim check` and runs the checkers on them.
 
+#include <functional>
 #include <optional>
 #include <set>
 #include <string>
@@ -13,6 +14,7 @@
 #include "checkers/registry/registry.hpp"
 #include "sim/core/time.hpp"
 #include "tools/app/check_inputs.hpp"
+#include "tools/report/check_report.hpp"
 #include "tools/support/environment.hpp"
 
 namespace ordeal::tools {
@@ -37,6 +39,8 @@ struct CheckRequest {
   bool verify = false;                ///< build and verify a certificate for each verdict
   bool scales_budget = true;  ///< raise the step budget for long histories; false after --budget
   bool diagram = false;       ///< retain the data needed for a diagram
+  bool follows = false;       ///< --follow: wait at the end of the file; `time` limits the waiting
+  std::size_t jobs = 1;       ///< number of threads
 };
 
 /// The result of reading and checking one file.
@@ -52,6 +56,8 @@ struct CheckedFile {
   std::vector<checkers::RecordedFault> faults;  ///< faults recorded in the file
   std::vector<checkers::Report> reports;        ///< one per checker; nonempty if checked
   std::set<std::string> renamed_functions;      ///< the names of --function that the file has
+  HistoryExtent extent;
+  int signal = 0;  ///< the signal that ended --follow, or 0
 
   std::vector<checkers::Certification> certifications;  ///< one per report, with `--verify`
   /// One entry per report if a diagram was requested. An entry is set if the diagram needs an order
@@ -64,11 +70,18 @@ struct CheckedFile {
   checkers::Verdict verdict() const;
 };
 
+/// Adds the `--info` setting to the switches that the checker listed in `report`.
+void record_info(const std::string& info, checkers::Report& report);
+
 /// Checks a file that has already been parsed. `read` holds the history or the parse error.
 CheckedFile check_read_file(const CheckInput& input, const CheckRequest& request,
                             checkers::HistoryFile read);
 /// Reads and checks `input`; the name "-" means stdin. Read errors are reported in the result's
 /// `outcome`.
 CheckedFile check_file(const CheckInput& input, const CheckRequest& request, Environment& env);
+/// Checks up to `request.jobs` inputs at a time, and passes the results to `show` on this thread,
+/// in the order of `inputs`.
+void check_files(const std::vector<CheckInput>& inputs, const CheckRequest& request,
+                 Environment& env, const std::function<void(const CheckedFile&)>& show);
 
 }  // namespace ordeal::tools

@@ -14,12 +14,13 @@ namespace ordeal::tools {
 /// The arguments of `sim check` as typed, before validation.
 struct CheckArgs {
   Args files, checkers, initial, functions;
-  std::optional<std::string> model, format, budget, memory, time, color, diagram, runs_dir;
+  std::optional<std::string> model, format, budget, memory, time, color, diagram, runs_dir, jobs;
   std::optional<std::string> fail, info, failed_cas, nil_read, negative_balance, total;
   std::optional<std::string> failed_adds, duplicates, unseen_messages, missing;
   std::optional<std::string> sessions, wfr_keys, sequential_keys, linearizable_keys;
   bool classify = false;
   bool verify = false;
+  bool follow = false;
   bool json = false;
 };
 

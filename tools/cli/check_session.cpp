@@ -27,13 +27,14 @@ void CheckSession::show(const CheckedFile& file) {
     const checkers::Report& report = file.reports[i];
     const auto* proof = i < file.certifications.size() ? &file.certifications[i] : nullptr;
     if (json_) {
-      checks_.push_back(check_json(file.name, file.format, *file.history, report, proof));
+      checks_.push_back(
+          check_json(file.name, file.format, *file.history, report, proof, file.extent));
     } else if (has_many_files_) {
-      env_.out << for_terminal(style_,
-                               check_report_line(style_, file.name, *file.history, report, proof));
-    } else {
       env_.out << for_terminal(
-          style_, check_report(style_, file.name, file.format, *file.history, report, proof));
+          style_, check_report_line(style_, file.name, *file.history, report, proof, file.extent));
+    } else {
+      env_.out << for_terminal(style_, check_report(style_, file.name, file.format, *file.history,
+                                                    report, proof, file.extent));
     }
   }
 }

@@ -1,9 +1,11 @@
 
 #include "tools/app/check_diagram.hpp"
 #include "tools/app/check_files.hpp"
+#include "tools/app/counterexample_file.hpp"
 #include "tools/app/flag_effects.hpp"
 #include "tools/app/referenced_run.hpp"
 #include "tools/app/run_session.hpp"
+#include "tools/app/stream_observer.hpp"
 #include "tools/cli/check_flags.hpp"
 #include "tools/cli/check_session.hpp"
 #include "tools/cli/commands.hpp"
@@ -41,6 +43,19 @@ bool name_histories(CheckArgs& args, const ProtocolSpecs& specs, Environment& en
   return true;
 }
 
+std::optional<UsageError> follow_error(const CheckRequest& request,
+                                       const std::vector<CheckInput>& inputs, bool many) {
+  if (!request.follows) return std::nullopt;
+  if (many || !inputs.front().logs.empty() || inputs.front().is_jepsen_run) {
+    return UsageError{"CLI007", "--follow takes exactly one file, or - for stdin"};
+  }
+  const std::optional<std::string> flag = flag_against_streaming(request);
+  if (!flag) return std::nullopt;
+  return UsageError{"CLI007",
+                    "--follow checks the linearizability of registers as operations arrive, but " +
+                        *flag + " needs the complete history. Remove one of the two"};
+}
+
 }  // namespace
 
 ExitCode cmd_check(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
@@ -50,6 +65,7 @@ ExitCode cmd_check(const Args& arguments, const ProtocolSpecs& specs, Environmen
   if (!read_arguments(line, arguments, env, exit)) return exit;
   const Style style = style_for(env, "auto", env.err_is_terminal);
   CheckRequest request;
+  request.jobs = static_cast<std::size_t>(processor_count());
   if (const auto error = read_check_args(args, request)) {
     return report_usage_error(*error, line.usage(), style, env);
   }
@@ -64,18 +80,24 @@ ExitCode cmd_check(const Args& arguments, const ProtocolSpecs& specs, Environmen
   }
   if (args.classify || !many) request.model_bounds.emplace();
   if (args.classify) request.model_bounds = checkers::kUnboundedModelLimits;
+  if (const auto error = follow_error(request, inputs, many)) {
+    return report_usage_error(*error, line.usage(), style, env);
+  }
   CheckSession session(args, many, env);
   FlagEffects effects;
-  for (const CheckInput& input : inputs) {
-    const CheckedFile file = check_file(input, request, env);
+  int signal = 0;
+  check_files(inputs, request, env, [&](const CheckedFile& file) {
     effects.add_file(file);
-    if (const auto error = many ? std::nullopt : effects.error(request)) {
-      return report_usage_error(*error, line.usage(), style, env);
-    }
+    if (!many && effects.error(request)) return;
+    signal = file.signal;
     session.show(file);
     if (args.diagram) session.draw(file, *args.diagram);
+  });
+  if (const auto error = many ? std::nullopt : effects.error(request)) {
+    return report_usage_error(*error, line.usage(), style, env);
   }
   exit = session.finish();
+  if (signal != 0 && exit != ExitCode::violation) exit = interrupted_by(signal);
   // Of many files, only the last one settles whether a flag had an effect.
   const auto error = effects.error(request);
   if (!error) return exit;

@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <filesystem>
+#include <mutex>
 #include <system_error>
 #include <utility>
 
@@ -7,6 +8,7 @@
 #include "tools/app/check_counts.hpp"
 #include "tools/app/check_diagram.hpp"
 #include "tools/app/check_files.hpp"
+#include "tools/app/stream_observer.hpp"
 #include "tools/cli/check_session.hpp"
 #include "tools/cli/commands.hpp"
 #include "tools/cli/record_flags.hpp"
@@ -61,6 +63,40 @@ void withdraw_unsupported_verdict(const Recording& recording, checkers::Report& 
   unknown.verdict = checkers::Verdict::kUnknown;
   report = std::move(unknown);
 }
+
+// Checks a recording of registers while it is being made, on the thread that reads its file.
+class EarlyViolation {
+ public:
+  explicit EarlyViolation(const CheckRequest& request) : observer_(request, true) {}
+
+  HistoryWatch watch() {
+    return {&observer_, [this] { poll(); }};
+  }
+
+  // Returns a description of the first violation, once. Otherwise returns nullopt.
+  std::optional<std::string> take() {
+    const std::lock_guard lock(mutex_);
+    return std::exchange(text_, std::nullopt);
+  }
+
+ private:
+  void poll() {
+    observer_.poll();
+    const checkers::StreamViolation* violation = observer_.violation();
+    if (violation == nullptr || std::exchange(is_found_, true)) return;
+    const checkers::Report& report = violation->report;
+    const std::lock_guard lock(mutex_);
+    text_ = report.code + ' ' + report.title.substr(0, report.title.find(':')) +
+            (report.key.empty() ? "" : " (key \"" + report.key + "\")") + " at event " +
+            std::to_string(violation->event) +
+            "; press Ctrl-C to end the recording and see the report";
+  }
+
+  StreamObserver observer_;
+  bool is_found_ = false;
+  std::mutex mutex_;
+  std::optional<std::string> text_;
+};
 
 class RecordSession {
  public:
@@ -172,12 +208,18 @@ class RecordSession {
 
   // Makes one recording. Prints an error and returns false if there is no usable history to check.
   bool make(RecordingPlan plan) {
-    if (env_.err_is_terminal) {
-      plan.on_progress = [this](std::int64_t time_ns, std::uint64_t operations) {
-        env_.err << erase_line() << simulated_text(time_ns) << "  "
-                 << counted(operations, "operation") << std::flush;
-      };
-    }
+    EarlyViolation early(request_.check);
+    if (!flag_against_streaming(request_.check)) plan.watch = early.watch();
+    plan.on_progress = [&](std::int64_t time_ns, std::uint64_t operations) {
+      if (const auto text = early.take()) {
+        if (env_.err_is_terminal) env_.err << erase_line();
+        env_.err << list_item_line(err_style_.painted(Tint::bad, "violation:") + ' ', *text)
+                 << std::flush;
+      }
+      if (!env_.err_is_terminal) return;
+      env_.err << erase_line() << simulated_text(time_ns) << "  "
+               << counted(operations, "operation") << std::flush;
+    };
     latest_ = record(plan);
     if (env_.err_is_terminal) env_.err << erase_line() << std::flush;
     print_outcome(latest_);

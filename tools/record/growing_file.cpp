@@ -15,9 +15,11 @@ namespace {
 // A stream buffer that waits for more data at end of file until `is_complete` is set.
 class GrowingText final : public std::streambuf {
  public:
-  GrowingText(const std::string& name, const std::atomic<bool>& is_complete)
+  GrowingText(const std::string& name, const std::atomic<bool>& is_complete,
+              std::function<void()> poll)
       : file_(::open(name.c_str(), O_RDONLY | O_CLOEXEC)),
         is_complete_(is_complete),
+        poll_(std::move(poll)),
         buffer_(1 << 18) {}
   GrowingText(const GrowingText&) = delete;
   GrowingText& operator=(const GrowingText&) = delete;
@@ -26,6 +28,7 @@ class GrowingText final : public std::streambuf {
  private:
   int_type underflow() override {
     while (true) {
+      if (poll_) poll_();
       const bool was_complete = is_complete_;
       const ssize_t size = ::read(file_, buffer_.data(), buffer_.size());
       if (size > 0) {
@@ -39,16 +42,17 @@ class GrowingText final : public std::streambuf {
 
   int file_;
   const std::atomic<bool>& is_complete_;
+  std::function<void()> poll_;
   std::vector<char> buffer_;
 };
 
 }  // namespace
 
-GrowingFile::GrowingFile(const std::string& name)
-    : reader_([this, name] {
-        GrowingText text(name, is_complete_);
+GrowingFile::GrowingFile(const std::string& name, const HistoryWatch& watch)
+    : reader_([this, name, watch] {
+        GrowingText text(name, is_complete_, watch.poll);
         std::istream stream(&text);
-        history_ = checkers::read_history(stream, "jsonl");
+        history_ = checkers::read_history(stream, "jsonl", watch.observer);
       }) {}
 
 GrowingFile::~GrowingFile() {

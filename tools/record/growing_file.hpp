@@ -3,6 +3,7 @@
 // recording ends.
 
 #include <atomic>
+#include <functional>
 #include <string>
 #include <thread>
 
@@ -10,12 +11,18 @@
 
 namespace ordeal::tools {
 
+/// Watches a history on the thread that reads it. Either member may be unset.
+struct HistoryWatch {
+  checkers::HistoryObserver* observer = nullptr;
+  std::function<void()> poll = {};  ///< called before each read from the file
+};
+
 /// Reads the file on a background thread, during the recorder's idle time.
 class GrowingFile {
  public:
   /// Starts reading.
   /// REQUIRES: the file exists.
-  explicit GrowingFile(const std::string& name);
+  GrowingFile(const std::string& name, const HistoryWatch& watch);
   GrowingFile(const GrowingFile&) = delete;
   GrowingFile& operator=(const GrowingFile&) = delete;
   ~GrowingFile();

@@ -48,7 +48,7 @@ class Recorder {
         generator_(find_workload(plan.workload.kind)->make(plan.workload, plan.clients)),
         key_suffix_(new_key_suffix()),
         history_(plan.file, *generator_, key_suffix_),
-        reading_(plan.file),
+        reading_(plan.file, plan.watch),
         work_(*generator_, plan.workload, plan.clients, plan.seed),
         clients_(plan.command.empty()
                      ? driver_client_factory(plan.stores, key_suffix_, stderr_capture_.file())

@@ -22,6 +22,7 @@
 #include "tools/record/client_pool.hpp"
 #include "tools/record/driver_client.hpp"
 #include "tools/record/fault_injector.hpp"
+#include "tools/record/growing_file.hpp"
 #include "tools/workload/workload_spec.hpp"
 
 namespace ordeal::tools {
@@ -47,6 +48,7 @@ struct RecordingPlan {
   std::uint64_t seed = 1;
   /// Progress callback, called several times a second with the elapsed time and operation count.
   std::function<void(std::int64_t time_ns, std::uint64_t operations)> on_progress;
+  HistoryWatch watch;  ///< sees the history as it is written
 };
 
 struct Recording {

@@ -38,11 +38,12 @@ std::string verdict_text(const checkers::Report& report,
 }
 
 std::string headline(const Style& style, const std::string& file, const checkers::History& history,
-                     const checkers::Report& report, const checkers::Certification* certification) {
+                     const checkers::Report& report, const checkers::Certification* certification,
+                     const HistoryExtent& extent) {
   std::vector<std::string> facts = {sign_of(style, report.verdict, certification) + ' ' + file,
                                     verdict_text(report, certification)};
   if (!report.model.empty()) facts.push_back("model " + report.model);
-  facts.push_back(counted(history.operations().size(), "operation"));
+  facts.push_back(counted(extent.operations.value_or(history.operations().size()), "operation"));
   if (report.keys.size() > 1) facts.push_back(counted(report.keys.size(), "key"));
   return facts_line(facts, 2);
 }
@@ -120,10 +121,18 @@ void add_models(Json& json, const checkers::Report& report) {
 
 std::string check_report(const Style& style, const std::string& file, const std::string& format,
                          const checkers::History& history, const checkers::Report& report,
-                         const checkers::Certification* certification) {
-  std::string out = headline(style, file, history, report, certification);
+                         const checkers::Certification* certification,
+                         const HistoryExtent& extent) {
+  std::string out = headline(style, file, history, report, certification, extent);
   if (is_refused(certification)) out += hanging("  ", certificate_text(*certification));
   out += conventions(format, history, report);
+  if (extent.last_event) {
+    out += hanging("  ",
+                   "checked up to event " + std::to_string(*extent.last_event) +
+                       (extent.is_window
+                            ? "; this report counts only the recent operations on the violated key"
+                            : ""));
+  }
   if (!report.refusal.empty()) out += hanging("  ", report.refusal);
   if (report.exhausted) out += hanging("  ", exhaustion_text(*report.exhausted) + '.');
   if (report.verdict == Verdict::kInvalid) {
@@ -146,7 +155,8 @@ std::string check_report(const Style& style, const std::string& file, const std:
 
 std::string check_report_line(const Style& style, const std::string& file,
                               const checkers::History& history, const checkers::Report& report,
-                              const checkers::Certification* certification) {
+                              const checkers::Certification* certification,
+                              const HistoryExtent& extent) {
   std::string out = file + "   " + verdict_text(report, certification);
   if (report.verdict == Verdict::kInvalid) {
     out += "   " + report.code + ' ' + report.title.substr(0, report.title.find(':'));
@@ -155,7 +165,7 @@ std::string check_report_line(const Style& style, const std::string& file,
   } else if (report.exhausted) {
     out += "   " + exhausted_budget(*report.exhausted) + " ran out";
   } else {
-    out += "   " + counted(history.operations().size(), "operation");
+    out += "   " + counted(extent.operations.value_or(history.operations().size()), "operation");
   }
   if (certification != nullptr) out += "   " + certificate_text(*certification);
   return list_item_line(sign_of(style, report.verdict, certification) + ' ', out);
@@ -163,7 +173,7 @@ std::string check_report_line(const Style& style, const std::string& file,
 
 Json check_json(const std::string& file, const std::string& format,
                 const checkers::History& history, const checkers::Report& report,
-                const checkers::Certification* certification) {
+                const checkers::Certification* certification, const HistoryExtent& extent) {
   const std::string verdict(checkers::verdict_name(report.verdict));
   Json json = {{"format", "sim-check"},
                {"version", 1},
@@ -173,7 +183,9 @@ Json check_json(const std::string& file, const std::string& format,
                {"checker", report.checker},
                {"model", report.model},
                {"verdict", is_refused(certification) ? "unknown" : verdict},
-               {"operations", history.operations().size()}};
+               {"operations", extent.operations.value_or(history.operations().size())}};
+  if (extent.last_event) json["last_event"] = *extent.last_event;
+  if (extent.is_window) json["window"] = true;
   if (is_refused(certification)) json["refused_verdict"] = verdict;
   if (!report.refusal.empty()) json["refusal"] = report.refusal;
   if (report.exhausted) {
