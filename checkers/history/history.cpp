@@ -38,6 +38,19 @@ std::string_view name_of_function(const std::vector<std::string>& others, Functi
   return others[static_cast<std::size_t>(function) - static_cast<std::size_t>(Function::kOther)];
 }
 
+// Explains why a process cannot invoke an operation while `before` is pending or indeterminate.
+HistoryProblem not_idle(const std::string& process, const Operation& before, bool is_busy) {
+  const std::string event = std::to_string(before.invoke_event);
+  if (is_busy) {
+    return {"process", "process " + process + " invokes while its operation of event " + event +
+                           " has not completed; a process has one operation at a time"};
+  }
+  return {
+      "process",
+      "process " + process + " invokes after its operation of event " + event +
+          " ended in info; it may still take effect, so the client must continue as a new process"};
+}
+
 }  // namespace
 
 std::string_view known_function_name(Function function) {
@@ -242,17 +255,8 @@ std::optional<HistoryProblem> HistoryBuilder::invoke(const Invocation& invocatio
   }
   Client& client = client_of(invocation.process);
   if (client.stage != Stage::kIdle) {
-    const Operation& before = history_.operations_[*client.latest];
-    std::string message = "process " + process_text(invocation.process);
-    if (client.stage == Stage::kBusy) {
-      message += " invokes while its operation of event " + std::to_string(before.invoke_event) +
-                 " has not completed; a process has one operation at a time";
-    } else {
-      message +=
-          " invokes after its operation of event " + std::to_string(before.invoke_event) +
-          " ended in info; it may still take effect, so the client must continue as a new process";
-    }
-    return HistoryProblem{"process", std::move(message)};
+    return not_idle(process_text(invocation.process), history_.operations_[*client.latest],
+                    client.stage == Stage::kBusy);
   }
   client.stage = Stage::kBusy;
   if (!discards_operations_ || !client.latest) {

@@ -222,8 +222,6 @@ class HistoryBuilder {
   // Multiplies all times so far by `factor`, to change their unit. Returns false on overflow.
   bool multiply_times(double factor);
   bool times_go_back() const { return times_go_back_; }
-  // Returns true if every completion immediately follows its invocation.
-  bool has_no_overlap() const;
 
   // Replaces the times of the most recent operation. Without `completed_ns` the operation becomes
   // pending, and its process can issue no further operations.

@@ -210,12 +210,6 @@ void HistoryBuilder::forget_times() {
   forget_real_time();
 }
 
-bool HistoryBuilder::has_no_overlap() const {
-  return std::ranges::all_of(history_.operations_, [](const Operation& operation) {
-    return operation.is_pending() || operation.complete_event == operation.invoke_event + 1;
-  });
-}
-
 void HistoryBuilder::make_times_monotonic() {
   std::vector<std::int64_t> times(history_.event_end_, 0);
   for (const Operation& operation : history_.operations_) {

@@ -130,6 +130,8 @@ std::optional<std::int64_t> date_in(std::string_view text) {
 }  // namespace
 
 std::optional<std::int64_t> RecordedTimes::nanoseconds(Value value, TimeUnit unit) {
+  if (value.is_integer() && unit == TimeUnit::kUnspecified && !ns_per_unit_)
+    return value.as_integer();
   const std::string_view text =
       value.is_string() ? builder_.values().text_of(value) : std::string_view();
   const auto full = value.is_integer() ? value.as_integer() : number_in<std::int64_t>(text);

@@ -86,6 +86,10 @@ void add_budgets(CheckArgs& args, CommandLine& line) {
             "timeout per file, in seconds or such as 500ms, after which the verdict is unknown; "
             "default: none"},
            args.time);
+  line.add({"--follow", "",
+            "check the linearizability of registers while FILE grows, until the first violation, "
+            "Ctrl-C or the end of --time"},
+           args.follow);
   line.add({"-j,--jobs", "N",
             "number of threads, for reading and for independent keys and files; does not change "
             "the output; default: one per processor"},
@@ -129,10 +133,6 @@ CommandLine check_command_line(CheckArgs& args) {
             "treat the file's function THEIRS as the checker's function OURS: put-member=add; "
             "repeatable"},
            args.functions);
-  line.add({"--follow", "",
-            "check the linearizability of registers while FILE grows, until the first violation, "
-            "Ctrl-C or the end of --time"},
-           args.follow);
   add_semantic_flags(args, line);
   add_budgets(args, line);
   line.add({"--classify", "",
@@ -237,6 +237,7 @@ std::optional<UsageError> read_budgets(const CheckArgs& args, CheckRequest& requ
     }
     request.options.memory_max = *bytes;
   }
+  request.follows = args.follow;
   if (args.jobs) {
     std::uint64_t jobs = 0;
     if (!parse_unsigned(*args.jobs, jobs) || jobs == 0 || jobs > 1024) {
@@ -301,7 +302,6 @@ std::optional<UsageError> read_check_args(const CheckArgs& args, CheckRequest& r
   request.checkers = args.checkers;
   request.format = args.format.value_or("");
   request.verify = args.verify;
-  request.follows = args.follow;
   request.options.model = args.model.value_or("");
   request.initial = args.initial;
   const std::pair<const char*, const std::optional<std::string>*> switches[] = {

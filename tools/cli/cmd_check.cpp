@@ -56,6 +56,32 @@ std::optional<UsageError> follow_error(const CheckRequest& request,
                         *flag + " needs the complete history. Remove one of the two"};
 }
 
+ExitCode check_and_report(const std::vector<CheckInput>& inputs, bool many,
+                          const CheckRequest& request, const CheckArgs& args,
+                          const CommandLine& line, Environment& env) {
+  const Style style = style_for(env, "auto", env.err_is_terminal);
+  CheckSession session(args, many, env);
+  FlagEffects effects;
+  int signal = 0;
+  check_files(inputs, request, env, [&](const CheckedFile& file) {
+    effects.add_file(file);
+    if (!many && effects.error(request)) return;
+    signal = file.signal;
+    session.show(file);
+    if (args.diagram) session.draw(file, *args.diagram);
+  });
+  if (const auto error = many ? std::nullopt : effects.error(request)) {
+    return report_usage_error(*error, line.usage(), style, env);
+  }
+  ExitCode exit = session.finish();
+  if (signal != 0 && exit != ExitCode::violation) exit = interrupted_by(signal);
+  // Of many files, only the last one settles whether a flag had an effect.
+  const auto error = effects.error(request);
+  if (!error) return exit;
+  const ExitCode usage = report_usage_error(*error, line.usage(), style, env);
+  return exit == ExitCode::violation ? exit : usage;
+}
+
 }  // namespace
 
 ExitCode cmd_check(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
@@ -83,26 +109,7 @@ ExitCode cmd_check(const Args& arguments, const ProtocolSpecs& specs, Environmen
   if (const auto error = follow_error(request, inputs, many)) {
     return report_usage_error(*error, line.usage(), style, env);
   }
-  CheckSession session(args, many, env);
-  FlagEffects effects;
-  int signal = 0;
-  check_files(inputs, request, env, [&](const CheckedFile& file) {
-    effects.add_file(file);
-    if (!many && effects.error(request)) return;
-    signal = file.signal;
-    session.show(file);
-    if (args.diagram) session.draw(file, *args.diagram);
-  });
-  if (const auto error = many ? std::nullopt : effects.error(request)) {
-    return report_usage_error(*error, line.usage(), style, env);
-  }
-  exit = session.finish();
-  if (signal != 0 && exit != ExitCode::violation) exit = interrupted_by(signal);
-  // Of many files, only the last one settles whether a flag had an effect.
-  const auto error = effects.error(request);
-  if (!error) return exit;
-  const ExitCode usage = report_usage_error(*error, line.usage(), style, env);
-  return exit == ExitCode::violation ? exit : usage;
+  return check_and_report(inputs, many, request, args, line, env);
 }
 
 std::string check_help() {

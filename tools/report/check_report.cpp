@@ -102,6 +102,11 @@ void add_violation(Json& json, const checkers::History& history, const checkers:
   if (!report.steps.empty()) json["steps"] = steps_json(report.steps);
 }
 
+void add_extent(Json& json, const HistoryExtent& extent) {
+  if (extent.last_event) json["last_event"] = *extent.last_event;
+  if (extent.is_window) json["window"] = true;
+}
+
 void add_models(Json& json, const checkers::Report& report) {
   json["anomalies"] = Json::array();
   for (const checkers::AnomalyReport& anomaly : report.anomalies) {
@@ -184,8 +189,7 @@ Json check_json(const std::string& file, const std::string& format,
                {"model", report.model},
                {"verdict", is_refused(certification) ? "unknown" : verdict},
                {"operations", extent.operations.value_or(history.operations().size())}};
-  if (extent.last_event) json["last_event"] = *extent.last_event;
-  if (extent.is_window) json["window"] = true;
+  add_extent(json, extent);
   if (is_refused(certification)) json["refused_verdict"] = verdict;
   if (!report.refusal.empty()) json["refusal"] = report.refusal;
   if (report.exhausted) {
