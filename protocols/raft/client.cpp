@@ -5,6 +5,15 @@
 #include "sim/world.hpp"
 
 namespace ordeal::protocols::raft {
+namespace {
+
+// Servers never expire a session, and every snapshot holds all of them. Therefore only the first
+// processes of a run get a session of their own. Later processes share one session per machine and
+// put their number into the upper half of the serial number, like the epoch of a Kafka producer. A
+// command that an earlier process abandoned can then take effect only until the next command does.
+constexpr std::uint64_t kOwnSessionsMax = 256;
+
+}  // namespace
 
 RaftClient::RaftClient(const Cluster& cluster, sim::Node& machine, int process,
                        const ClientOptions& options, RetryPolicy retry_policy)
@@ -15,6 +24,10 @@ RaftClient::RaftClient(const Cluster& cluster, sim::Node& machine, int process,
       target_(static_cast<std::size_t>(process) % cluster.nodes.size()),
       home_(target_),
       session_(static_cast<std::uint64_t>(process) + 1) {
+  if (session_ > kOwnSessionsMax) {
+    serial_ = session_ << 32;
+    session_ = kOwnSessionsMax + 1 + machine.id().value;
+  }
   for (const sim::NodeId server : servers_) names_.push_back(cluster.world.node(server).name());
 }
 

@@ -24,7 +24,8 @@ class RaftClient final : public Client {
     bool read_from_home_server = false;  ///< send reads to the client's home server, leader or not
   };
 
-  /// `process` identifies the client's session and must be unique within the run.
+  /// `process` identifies the client's session and must be unique within the run. A machine runs
+  /// one client at a time, with increasing `process`.
   RaftClient(const Cluster& cluster, sim::Node& machine, int process, const ClientOptions& options,
              RetryPolicy retry_policy);
 

@@ -1,15 +1,23 @@
 #include "protocols/raft/state_machine.hpp"
 
+#include <algorithm>
+
 namespace ordeal::protocols::raft {
 
 StateMachine::ApplyResult StateMachine::apply(const Command& command) {
   if (command.session == kConfigurationSession) return {};  // a configuration change
-  Session& session = sessions_[command.session];
+  Session& session = find_or_add_session(command.session);
   // A smaller serial number is a delayed copy of a command that the client has abandoned. It must
   // not take effect after later commands, and its result is never read.
   if (applies_once_ && command.serial <= session.serial) return {session.status, true};
   session = {command.serial, change(command)};
   return {session.status, false};
+}
+
+Session& StateMachine::find_or_add_session(std::uint64_t id) {
+  const auto found = std::ranges::lower_bound(sessions_, id, {}, &SessionTable::value_type::first);
+  if (found != sessions_.end() && found->first == id) return found->second;
+  return sessions_.emplace(found, id, Session{})->second;
 }
 
 Status StateMachine::change(const Command& command) {
@@ -37,14 +45,14 @@ std::optional<std::int64_t> StateMachine::read(const std::string& key) const {
 
 MachineState StateMachine::state() const {
   return {fingerprint_,
-          {values_.begin(), values_.end()},       // tidy-ok: the map puts them in order
-          {sessions_.begin(), sessions_.end()}};  // tidy-ok: the same
+          {values_.begin(), values_.end()},  // tidy-ok: the map puts them in order
+          sessions_};
 }
 
 void StateMachine::restore(const MachineState& state) {
   fingerprint_ = state.fingerprint;
   values_ = {state.values.begin(), state.values.end()};
-  sessions_ = {state.sessions.begin(), state.sessions.end()};
+  sessions_ = state.sessions;
 }
 
 }  // namespace ordeal::protocols::raft

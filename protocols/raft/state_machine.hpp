@@ -8,6 +8,8 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <utility>
+#include <vector>
 
 #include "protocols/raft/messages.hpp"
 
@@ -20,11 +22,14 @@ struct Session {
 };
 BOOST_DESCRIBE_STRUCT(Session, (), (serial, status))
 
+/// The sessions, sorted by id. Every snapshot copies them, which is fastest for a vector.
+using SessionTable = std::vector<std::pair<std::uint64_t, Session>>;
+
 /// The complete state in canonical order, so that equal states serialize to equal bytes.
 struct MachineState {
   std::uint64_t fingerprint = 0;
   std::map<std::string, std::int64_t> values;
-  std::map<std::uint64_t, Session> sessions;
+  SessionTable sessions;
 };
 BOOST_DESCRIBE_STRUCT(MachineState, (), (fingerprint, values, sessions))
 
@@ -54,12 +59,13 @@ class StateMachine {
   void restore(const MachineState& state);
 
  private:
+  Session& find_or_add_session(std::uint64_t id);
   Status change(const Command& command);
 
   bool applies_once_;
   std::uint64_t fingerprint_ = 0;
   boost::unordered_flat_map<std::string, std::int64_t> values_;  // order must not be relied on
-  boost::unordered_flat_map<std::uint64_t, Session> sessions_;   // order must not be relied on
+  SessionTable sessions_;
 };
 
 }  // namespace ordeal::protocols::raft
