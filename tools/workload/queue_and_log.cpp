@@ -3,6 +3,7 @@
 
 #include <array>
 
+#include "tools/workload/read_budget.hpp"
 #include "tools/workload/recording.hpp"
 #include "tools/workload/workloads.hpp"
 
@@ -23,13 +24,20 @@ class ProducerConsumer : public Generator {
         take_(take),
         keys_(static_cast<std::size_t>(workload.number("keys"))),
         put_percent_(put_percent),
-        clients_(clients) {}
+        clients_(clients),
+        budget_(clients) {}
 
   Operation next(const RequestContext& context) override {
     const auto percent = static_cast<int>(context.machine.draw_below("function", 100));
     const std::string key = key_name(context.machine.draw_below("key", keys_));
-    if (percent >= put_percent_) return {take_, key, 0, 0};
+    if (percent >= put_percent_ && budget_.allows_read(context)) return {take_, key, 0, 0};
     return {put_, key, unique_value(context.issued + 1, context.index, clients_), 0};
+  }
+
+  // Each new process polls a log from its beginning.
+  void on_completion(const RequestContext& context, const Operation& /*operation*/,
+                     const Outcome& outcome) override {
+    budget_.spend(context, outcome.parts.size());
   }
 
   std::vector<Operation> final_reads() const override {
@@ -48,6 +56,7 @@ class ProducerConsumer : public Generator {
   std::size_t keys_;
   int put_percent_;
   std::size_t clients_;
+  ReadBudget budget_;
 };
 
 // Records operations in Jepsen's format. Invocations are ["send" log value] and ["poll"];

@@ -1,6 +1,7 @@
 // The set and counter workloads. The set workload adds unique elements and reads the entire set.
 // The counter workload adds numbers and reads their sum.
 
+#include "tools/workload/read_budget.hpp"
 #include "tools/workload/recording.hpp"
 #include "tools/workload/workloads.hpp"
 
@@ -13,15 +14,21 @@ using protocols::Operation;
 // Generates reads and adds. Subclasses choose the added value in amount().
 class Adder : public Generator {
  public:
-  explicit Adder(const Workload& workload)
+  Adder(const Workload& workload, std::size_t clients)
       : keys_(static_cast<std::size_t>(workload.number("keys"))),
-        read_percent_(workload.percent("read")) {}
+        read_percent_(workload.percent("read")),
+        budget_(clients) {}
 
   Operation next(const RequestContext& context) override {
     const auto percent = static_cast<int>(context.machine.draw_below("function", 100));
     const std::string key = key_name(context.machine.draw_below("key", keys_));
-    if (percent < read_percent_) return {Function::read, key, 0, 0};
+    if (percent < read_percent_ && budget_.allows_read(context)) return {Function::read, key, 0, 0};
     return {Function::add, key, amount(context), 0};
+  }
+
+  void on_completion(const RequestContext& context, const Operation& /*operation*/,
+                     const protocols::Outcome& outcome) override {
+    budget_.spend(context, outcome.values.size());
   }
 
   std::vector<Operation> final_reads() const override { return read_all_keys(keys_); }
@@ -31,11 +38,13 @@ class Adder : public Generator {
 
   std::size_t keys_;
   int read_percent_;
+  ReadBudget budget_;
 };
 
 class Set final : public Adder {
  public:
-  Set(const Workload& workload, std::size_t clients) : Adder(workload), clients_(clients) {}
+  Set(const Workload& workload, std::size_t clients)
+      : Adder(workload, clients), clients_(clients) {}
 
   checkers::Value output(checkers::HistoryBuilder& history, const Operation& operation,
                          const protocols::Outcome& outcome) const override {
@@ -52,8 +61,8 @@ class Set final : public Adder {
 
 class Counter final : public Adder {
  public:
-  explicit Counter(const Workload& workload)
-      : Adder(workload),
+  Counter(const Workload& workload, std::size_t clients)
+      : Adder(workload, clients),
         add_max_(workload.number("add_max")),
         subtract_max_(workload.number("subtract_max")) {}
 
@@ -83,8 +92,8 @@ std::unique_ptr<Generator> make_set(const Workload& workload, std::size_t client
   return std::make_unique<Set>(workload, clients);
 }
 
-std::unique_ptr<Generator> make_counter(const Workload& workload, std::size_t /*clients*/) {
-  return std::make_unique<Counter>(workload);
+std::unique_ptr<Generator> make_counter(const Workload& workload, std::size_t clients) {
+  return std::make_unique<Counter>(workload, clients);
 }
 
 }  // namespace ordeal::tools
