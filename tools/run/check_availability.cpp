@@ -1,6 +1,7 @@
 #include "tools/run/check_availability.hpp"
 
 #include <algorithm>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -55,26 +56,89 @@ struct LivenessViolation {
   std::vector<sim::NodeId> healthy;
 };
 
+// A sliding window over the faults and role changes of a run. It keeps the cost of examining an
+// interval independent of the length of the run.
+class RunWindow {
+ public:
+  explicit RunWindow(const RunResult& run) : run_(run) {
+    part_.node_names = run.node_names;
+    part_.leader_condition = run.leader_condition;
+  }
+
+  // Returns a result with only the faults and roles that matter from `begin` until before `end`.
+  // REQUIRES: neither time is earlier than in the previous call.
+  const RunResult& move_to(sim::Time begin, sim::Time end) {
+    const auto is_over = [&](const sim::FaultRecord& fault) {
+      return fault.ended && *fault.ended <= begin;
+    };
+    std::erase_if(part_.faults, is_over);
+    for (; faults_seen_ < run_.faults.size(); ++faults_seen_) {
+      const sim::FaultRecord& fault = run_.faults[faults_seen_];
+      if (fault.began >= end) break;
+      if (fault.affected_any_node && !is_over(fault) && !is_repetition(fault)) {
+        part_.faults.push_back(fault);
+      }
+    }
+    for (; roles_seen_ < run_.roles.size() && run_.roles[roles_seen_].time < end; ++roles_seen_) {
+      part_.roles.push_back(run_.roles[roles_seen_]);
+    }
+    // Of the changes up to `begin`, keep the last of each node.
+    std::set<std::string> nodes;
+    const auto is_superseded = [&](const RoleChange& change) {
+      return change.time <= begin && !nodes.insert(change.node).second;
+    };
+    part_.roles.erase(
+        part_.roles.begin(),
+        std::remove_if(part_.roles.rbegin(), part_.roles.rend(), is_superseded).base());
+    return part_;
+  }
+
+ private:
+  // Returns true if an earlier permanent fault of the same kind, such as a clock step, affects the
+  // same nodes.
+  bool is_repetition(const sim::FaultRecord& fault) const {
+    return fault.victims.links.empty() &&
+           std::ranges::any_of(part_.faults, [&](const sim::FaultRecord& earlier) {
+             return !earlier.ended && earlier.kind == fault.kind && earlier.victims.links.empty() &&
+                    earlier.victims.nodes == fault.victims.nodes;
+           });
+  }
+
+  const RunResult& run_;
+  RunResult part_;
+  std::size_t faults_seen_ = 0;
+  std::size_t roles_seen_ = 0;
+};
+
+// Returns the times, in ascending order, at which the cluster may have become able to serve.
+std::vector<sim::Time> recovery_times(const RunResult& result) {
+  std::vector<sim::Time> times;
+  for (const sim::FaultRecord& fault : result.faults) {
+    if (fault.ended) times.push_back(*fault.ended);
+  }
+  for (const RoleChange& change : result.roles) times.push_back(change.time);
+  std::ranges::sort(times);
+  return times;
+}
+
+// REQUIRES: `outages` are disjoint and in chronological order.
 std::optional<LivenessViolation> find_liveness_violation(const std::vector<Outage>& outages,
                                                          sim::Duration within,
                                                          const ClusterSize& machines,
                                                          const RunResult& result) {
+  const std::vector<sim::Time> times = recovery_times(result);
+  const auto time_after = [&](sim::Time time) {
+    const auto next = std::ranges::upper_bound(times, time);
+    return next == times.end() ? sim::kEndOfTime : *next;
+  };
+  RunWindow window(result);
   for (const Outage& outage : outages) {
-    std::vector<sim::Time> beginnings = {outage.began};
-    for (const sim::FaultRecord& fault : result.faults) {
-      if (fault.ended && *fault.ended > outage.began) beginnings.push_back(*fault.ended);
-    }
-    for (const RoleChange& change : result.roles) {
-      if (change.time > outage.began && change.time < outage.ended)
-        beginnings.push_back(change.time);
-    }
-    std::ranges::sort(beginnings);
-    for (const sim::Time begin : beginnings) {
-      if (outage.ended - begin <= within) break;
+    for (sim::Time begin = outage.began; begin < outage.ended - within; begin = time_after(begin)) {
+      const RunResult& part = window.move_to(begin, begin + within);
       std::vector<sim::NodeId> healthy =
-          healthy_nodes(result.faults, machines, begin, begin + within);
+          healthy_nodes(part.faults, machines, begin, begin + within);
       if (healthy.size() < result.nodes_needed) continue;
-      if (gray_failure_of_leader(result, begin, begin + within) != nullptr) continue;
+      if (gray_failure_of_leader(part, begin, begin + within) != nullptr) continue;
       return {{{begin, outage.ended}, std::move(healthy)}};
     }
   }
