@@ -1,6 +1,7 @@
 #include "sim/faults/plan.hpp"
 
 #include <algorithm>
+#include <limits>
 #include <utility>
 
 #include "sim/faults/registry.hpp"
@@ -23,21 +24,33 @@ const EventType kFaultDue = {
 }  // namespace
 
 FaultDriver::FaultDriver(World& world, std::vector<NodeId> nodes, std::vector<PlannedFault> plan)
-    : context_(world, std::move(nodes)), plan_(std::move(plan)) {
-  std::set<std::string> ids;
-  for (const PlannedFault& planned : plan_) {
-    require(ids.insert(planned.id).second, "planned faults must have unique ids");
+    : context_(world, std::move(nodes)) {
+  for (PlannedFault& planned : plan) {
+    require(ids_.insert(planned.id).second, "planned faults must have unique ids");
+    insert(0, std::move(planned));
   }
 }
 
+FaultDriver::Position FaultDriver::insert(std::size_t source, PlannedFault planned) {
+  return plan_.emplace(Position{source, inserted_++}, std::move(planned)).first->first;
+}
+
 void FaultDriver::arm() {
-  for (std::size_t i = 0; i < plan_.size(); ++i) {
-    if (plan_[i].at) {
-      schedule(*plan_[i].at, plan_[i].trigger ? Act::await : Act::begin, i, 0);
-    } else {
-      awaiting_.push_back({i});
-    }
+  for (const auto& [position, planned] : plan_) arm(position);
+  watch();
+}
+
+void FaultDriver::arm(Position position) {
+  const PlannedFault& planned = plan_.at(position);
+  if (planned.at) {
+    schedule(*planned.at, planned.trigger ? Act::await : Act::begin, position, 0);
+  } else {
+    awaiting_.push_back({position, &planned.trigger.value()});
   }
+}
+
+void FaultDriver::add(std::size_t source, std::vector<PlannedFault> faults) {
+  for (PlannedFault& planned : faults) arm(insert(source, std::move(planned)));
   watch();
 }
 
@@ -46,10 +59,10 @@ void FaultDriver::arm() {
 void FaultDriver::watch() {
   using Kind = Trigger::Kind;
   const auto is_new = [this](Kind kind) {
-    return std::ranges::any_of(plan_,
-                               [kind](const PlannedFault& planned) {
-                                 return planned.trigger && planned.trigger->kind == kind;
-                               }) &&
+    const auto uses_kind = [kind](const auto& entry) {
+      return entry.second.trigger && entry.second.trigger->kind == kind;
+    };
+    return !watched_.contains(kind) && std::ranges::any_of(plan_, uses_kind) &&
            watched_.insert(kind).second;
   };
   World& world = context_.world();
@@ -75,7 +88,7 @@ void FaultDriver::watch() {
   if (is_new(Kind::delivered)) watch_messages(Kind::delivered, MessagePhase::delivered);
 }
 
-void FaultDriver::schedule(Time when, Act act, std::size_t planned, std::uint64_t cause) {
+void FaultDriver::schedule(Time when, Act act, Position planned, std::uint64_t cause) {
   const Time due = std::max(when, context_.world().now());
   due_.insert({due, act, planned});
   Event event;
@@ -94,13 +107,12 @@ void FaultDriver::act_on_due() {
     case Act::end:
       return end(planned);
     case Act::begin: {
-      const auto fired_by = trigger_nodes_.find(planned);
-      return begin(planned, false, 0,
-                   fired_by == trigger_nodes_.end() ? kNoNode : fired_by->second);
+      const auto fired_by = trigger_nodes_.extract(planned);
+      return begin(planned, false, 0, fired_by ? fired_by.mapped() : kNoNode);
     }
     case Act::await:
-      awaiting_.push_back({planned});
-      if (const auto trigger_timeout = plan_[planned].trigger_timeout) {
+      awaiting_.push_back({planned, &*plan_.at(planned).trigger});
+      if (const auto trigger_timeout = plan_.at(planned).trigger_timeout) {
         schedule(when + *trigger_timeout, Act::trigger_timed_out, planned, 0);
       }
       return;
@@ -119,15 +131,15 @@ bool FaultDriver::watches_node(const Trigger& trigger, NodeId node) const {
 }
 
 void FaultDriver::on_trigger(Trigger::Kind kind, std::string_view name, NodeId node) {
-  std::vector<std::size_t> fired;
+  std::vector<Position> fired;
   std::erase_if(awaiting_, [&](Awaiting& awaiting) {
-    const Trigger& trigger = *plan_[awaiting.planned].trigger;
+    const Trigger& trigger = *awaiting.trigger;
     if (trigger.kind != kind || (trigger.name != name && trigger.name != "all")) return false;
     if (!watches_node(trigger, node) || ++awaiting.seen < trigger.count) return false;
     fired.push_back(awaiting.planned);
     return true;
   });
-  for (const std::size_t planned : fired) {
+  for (const Position& planned : fired) {
     if (kind == Trigger::Kind::failpoint) {
       begin(planned, true, 0, node);
     } else {  // These watchers may not modify the world, so defer the fault to its own event.
@@ -150,20 +162,21 @@ std::uint64_t FaultDriver::trace_fault(const std::string& text, std::uint64_t ca
   return kernel.current_event();
 }
 
-void FaultDriver::begin(std::size_t index, bool mid_event, std::uint64_t cause,
+void FaultDriver::begin(Position position, bool mid_event, std::uint64_t cause,
                         NodeId trigger_node) {
-  const PlannedFault& planned = plan_[index];
-  const std::string name = planned.name();
+  const std::string name = plan_.at(position).name();
   World& world = context_.world();
   if (stopped_) return;
   if (!world.decisions().chance(Name::parse(name) / kHappens, kAlways,
                                 [&] { return name + "/happens"; })) {
-    disabled_.insert(planned.id);
+    disabled_.insert(plan_.at(position).id);
     return;
   }
+  const PlannedFault planned = std::move(plan_.extract(position).mapped());
   FaultRecord record;
   record.id = planned.id;
   record.kind = planned.fault->kind();
+  record.drawn_as = planned.drawn_as;
   record.began = world.now();
   const FaultSpec* spec = find_fault(record.kind);
   record.heal_verb = spec != nullptr ? spec->heal_verb : "ended";
@@ -180,16 +193,16 @@ void FaultDriver::begin(std::size_t index, bool mid_event, std::uint64_t cause,
   if (!active) return;
   active->begin(context_);
   if (!active->lasts()) {
-    permanent_.push_back({index, records_.size() - 1, std::move(active)});
+    permanent_.push_back({position, records_.size() - 1, std::move(active)});
     return;
   }
-  active_.push_back({index, records_.size() - 1, std::move(active)});
+  active_.push_back({position, records_.size() - 1, std::move(active)});
   if (planned.lasts) {
-    schedule(world.now() + *planned.lasts, Act::end, index, record.began_event);
+    schedule(world.now() + *planned.lasts, Act::end, position, record.began_event);
   }
 }
 
-void FaultDriver::end(std::size_t planned) {
+void FaultDriver::end(Position planned) {
   const auto found = std::find_if(active_.begin(), active_.end(), [&](const Injected& injected) {
     return injected.planned == planned;
   });
@@ -204,30 +217,31 @@ void FaultDriver::end(std::size_t planned) {
 }
 
 void FaultDriver::inject_fault(PlannedFault unplanned, bool mid_event) {
-  for (const PlannedFault& planned : plan_) {
-    require(planned.id != unplanned.id, "planned faults must have unique ids");
-  }
-  plan_.push_back(std::move(unplanned));
-  begin(plan_.size() - 1, mid_event, context_.world().kernel().current_event(), kNoNode);
+  require(ids_.insert(unplanned.id).second, "planned faults must have unique ids");
+  begin(insert(std::numeric_limits<std::size_t>::max(), std::move(unplanned)), mid_event,
+        context_.world().kernel().current_event(), kNoNode);
 }
 
-void FaultDriver::redraw(std::vector<PlannedFault> drawn) {
+void FaultDriver::cancel_drawn() {
   std::erase_if(due_, [this](const Due& due) {
-    const PlannedFault& planned = plan_[std::get<2>(due)];
-    return planned.is_drawn && std::get<Act>(due) == (planned.trigger ? Act::await : Act::begin);
+    const auto found = plan_.find(std::get<Position>(due));
+    if (found == plan_.end() || !found->second.is_drawn) return false;
+    if (std::get<Act>(due) != (found->second.trigger ? Act::await : Act::begin)) return false;
+    plan_.erase(found);
+    return true;
   });
-  for (PlannedFault& planned : drawn) {
-    plan_.push_back(std::move(planned));
-    const Act act = plan_.back().trigger ? Act::await : Act::begin;
-    schedule(*plan_.back().at, act, plan_.size() - 1, 0);
-  }
-  watch();
 }
 
 void FaultDriver::heal_fault(std::string_view id) {
-  for (std::size_t i = 0; i < plan_.size(); ++i) {
-    if (plan_[i].id == id) end(i);
-  }
+  const auto found = std::ranges::find_if(
+      active_, [&](const Injected& injected) { return records_[injected.record].id == id; });
+  if (found != active_.end()) end(found->planned);
+}
+
+std::vector<const PlannedFault*> FaultDriver::not_begun() const {
+  std::vector<const PlannedFault*> faults;
+  for (const auto& [position, planned] : plan_) faults.push_back(&planned);
+  return faults;
 }
 
 void FaultDriver::update_effects() {

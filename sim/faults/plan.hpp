@@ -16,6 +16,7 @@
 #include <string>
 #include <string_view>
 #include <tuple>
+#include <utility>
 #include <vector>
 
 #include "sim/faults/fault.hpp"
@@ -59,6 +60,7 @@ struct FaultRecord {
   Victims victims;
   std::uint64_t began_event = 0;  ///< This and `ended_event` are trace indices.
   std::uint64_t ended_event = 0;
+  std::string drawn_as = {};  ///< see PlannedFault::drawn_as
 };
 
 /// Executes a copy of the fault plan during one run, and must outlive that run. Faults act before
@@ -81,8 +83,13 @@ class FaultDriver {
   /// is in the middle of handling an event and will continue afterwards.
   /// REQUIRES: the fault's id is not in use.
   void inject_fault(PlannedFault unplanned, bool mid_event);
-  /// Cancels the generated faults that are scheduled for later and schedules `drawn` instead.
-  void redraw(std::vector<PlannedFault> drawn);
+  /// Adds `faults` to the plan and schedules them. The plan is ordered by `source`, which is 0 for
+  /// the constructor's faults, and then by addition, so the order does not depend on how far ahead
+  /// each source is drawn. Faults given to inject_fault() come last.
+  /// REQUIRES: arm() was called, and the ids are not in use.
+  void add(std::size_t source, std::vector<PlannedFault> faults);
+  /// Cancels the generated faults that are scheduled for later.
+  void cancel_drawn();
   /// Heals the fault with the given id now. Does nothing if it is not active.
   void heal_fault(std::string_view id);
   /// In the order they began. `has_acted` is final only for faults that have ended.
@@ -90,8 +97,8 @@ class FaultDriver {
   /// Updates `has_acted` of the faults that are still active or are permanent, such as a bit flip.
   /// Call it at the end of the run. It does not change the trace.
   void update_effects();
-  /// Returns every fault that was planned so far, including those given to inject_fault().
-  const std::vector<PlannedFault>& plan() const { return plan_; }
+  /// Returns the planned faults that have not begun, in plan order.
+  std::vector<const PlannedFault*> not_begun() const;
   /// Returns true if the fault was due, but its decision faults/<id>/happens was false.
   bool was_disabled(const std::string& id) const { return disabled_.contains(id); }
 
@@ -100,33 +107,39 @@ class FaultDriver {
 
  private:
   enum class Act : std::uint8_t { end, begin, await, trigger_timed_out };
-  using Due = std::tuple<Time, Act, std::size_t>;  // The last element is an index into plan_.
+  using Position = std::pair<std::size_t, std::size_t>;  // In the plan: source, then addition.
+  using Due = std::tuple<Time, Act, Position>;
 
   struct Injected {
-    std::size_t planned;
+    Position planned;
     std::size_t record;
     std::unique_ptr<ActiveFault> fault;
   };
 
-  void schedule(Time when, Act act, std::size_t planned, std::uint64_t cause);
+  Position insert(std::size_t source, PlannedFault planned);
+  void arm(Position position);
+  void schedule(Time when, Act act, Position planned, std::uint64_t cause);
   void watch();
   bool watches_node(const Trigger& trigger, NodeId node) const;
   void on_trigger(Trigger::Kind kind, std::string_view name, NodeId node);
-  void begin(std::size_t index, bool mid_event, std::uint64_t cause, NodeId trigger_node);
-  void end(std::size_t planned);
+  void begin(Position position, bool mid_event, std::uint64_t cause, NodeId trigger_node);
+  void end(Position planned);
   std::uint64_t trace_fault(const std::string& text, std::uint64_t cause);
 
   FaultContext context_;
-  std::vector<PlannedFault> plan_;
+  std::map<Position, PlannedFault> plan_;  // The faults that have not begun.
+  std::size_t inserted_ = 0;
+  std::set<std::string> ids_;  // Of the faults given to the constructor and to inject_fault().
   // A fault that is waiting for its trigger.
   struct Awaiting {
-    std::size_t planned;
+    Position planned;
+    const Trigger* trigger;  // Points into plan_.
     std::uint64_t seen = 0;
   };
   std::vector<Awaiting> awaiting_;
   std::set<Trigger::Kind> watched_;
-  // The node that fired each trigger, by index into plan_.
-  std::map<std::size_t, NodeId> trigger_nodes_;
+  // The node that fired the trigger of each fault that is about to begin.
+  std::map<Position, NodeId> trigger_nodes_;
   std::set<Due> due_;
   std::vector<Injected> active_;     // Active faults, in start order.
   std::vector<Injected> permanent_;  // never ended; kept for update_effects()

@@ -1,6 +1,8 @@
 #include "sim/faults/random_plan.hpp"
 
 #include <algorithm>
+#include <functional>
+#include <iterator>
 #include <memory>
 #include <optional>
 #include <utility>
@@ -12,24 +14,18 @@ namespace ordeal::sim {
 namespace {
 
 using Names = std::vector<std::string>;
-
-// An interval during which a fault makes a node unavailable.
-struct Outage {
-  std::string node;  // Empty if it is the node that fires the trigger.
-  Time begin{};
-  Time end{};
-  bool is_stopped = false;  // Crashed or paused, rather than only disconnected.
-};
+using Outage = FaultGenerators::Outage;
 
 // Generates the k-th fault of one generator.
 class Draw final : public FaultDraw {
  public:
   Draw(Decisions& decisions, const Names& all_nodes, std::vector<Outage>& outages,
-       const RandomFaults& generator, std::uint64_t k)
+       const RandomFaults& generator, std::size_t position, std::uint64_t k)
       : decisions_(decisions),
         nodes_(generator.among.empty() ? all_nodes : generator.among),
         outages_(outages),
         generator_(generator),
+        position_(position),
         id_(generator.id + "/" + std::to_string(k)),
         name_("faults/" + id_),
         is_first_(k == 1),
@@ -45,8 +41,11 @@ class Draw final : public FaultDraw {
     return duration("gap/beyond", passed + Duration{1}, generator_.every_max);
   }
 
-  // Returns the fault. If it has no allowed target, appends it to `skipped` and returns nothing.
-  std::optional<PlannedFault> fault_at(Time at, std::vector<SkippedFault>& skipped) {
+  // Returns the fault. If it has no allowed target, adds it to `skipped` and returns nothing.
+  // Before choosing a target, calls `need_outages` with the time until which the outages must be
+  // known.
+  std::optional<PlannedFault> fault_at(Time at, std::vector<SkippedFault>& skipped,
+                                       const std::function<void(Time)>& need_outages) {
     begin_ = at;
     const std::string kind = choose("kind", generator_.kinds);
     lasts_ = duration("lasts", generator_.lasts_min, generator_.lasts_max);
@@ -61,11 +60,13 @@ class Draw final : public FaultDraw {
     planned.is_drawn = true;
     planned.drawn_as = kind;
     if (lasts_ > Duration::zero()) planned.lasts = lasts_;
+    need_outages(latest_end());
     planned.fault = generator_.repeated ? generator_.repeated : make(kind);
     if (!planned.fault) {
       using enum SkippedFault::Reason;
       const auto limit = out_max_ == 0 ? no_minority : too_many_down;
-      skipped.push_back({generator_.id, kind, has_too_few_nodes_ ? too_few_nodes : limit});
+      SkippedFault omitted{generator_.id, kind, has_too_few_nodes_ ? too_few_nodes : limit};
+      if (std::ranges::count(skipped, omitted) == 0) skipped.push_back(std::move(omitted));
       return std::nullopt;
     }
     if (planned.trigger) planned.trigger->node = victim_;
@@ -105,6 +106,7 @@ class Draw final : public FaultDraw {
     std::size_t unknown = 0;
     for (const Outage& outage : outages_) {
       if (outage.end <= begin_ || outage.begin >= latest_end()) continue;
+      if (outage.generator > position_) continue;
       if (outage.node.empty()) ++unknown;
       const auto other = std::find(nodes_.begin(), nodes_.end(), outage.node);
       if (other == nodes_.end()) continue;
@@ -132,7 +134,7 @@ class Draw final : public FaultDraw {
       }
     }
     for (const std::size_t node : chosen) {
-      outages_.push_back({nodes_[node], begin_, latest_end(), stops});
+      outages_.push_back({nodes_[node], begin_, latest_end(), stops, position_});
       victim_ = nodes_[node];
     }
     std::sort(chosen.begin(), chosen.end());
@@ -149,7 +151,7 @@ class Draw final : public FaultDraw {
   std::optional<Target> take_down_trigger_node(bool stops) {
     for (std::size_t node = 0; node < nodes_.size(); ++node) {
       if (!is_allowed(node, {}, stops)) continue;
-      outages_.push_back({"", begin_, latest_end(), stops});
+      outages_.push_back({"", begin_, latest_end(), stops, position_});
       return Target{Target::Kind::trigger_node, ""};
     }
     return std::nullopt;
@@ -185,6 +187,7 @@ class Draw final : public FaultDraw {
   const Names& nodes_;
   std::vector<Outage>& outages_;
   const RandomFaults& generator_;
+  std::size_t position_;  // Of the generator among all generators.
   std::string id_;
   std::string name_;
   bool is_first_;
@@ -197,91 +200,90 @@ class Draw final : public FaultDraw {
   std::string victim_;  // One of the targets, or empty if none is named.
 };
 
-// Runs all fault generators of one run.
-class Generators {
- public:
-  Generators(Decisions& decisions, const Names& nodes, const std::vector<RandomFaults>& generators,
-             Duration run_time)
-      : decisions_(decisions), nodes_(nodes), end_(Time{} + run_time), drawn_(generators.size()) {
-    require(!nodes.empty(), "faults need nodes");
-    for (const RandomFaults& generator : generators) {
-      require(!generator.kinds.empty() && generator.every_min > Duration::zero() &&
-                  generator.every_max >= generator.every_min &&
-                  generator.lasts_max >= generator.lasts_min,
-              "a generator needs fault kinds, a positive interval, and ranges with min <= max");
-      generators_.push_back(specialize_for_run(decisions, generator));
-    }
-  }
-
-  // Returns the faults that have not been generated yet.
-  // REQUIRES: they begin after `now`.
-  std::vector<PlannedFault> draw(Time now) {
-    std::vector<PlannedFault> plan;
-    for (std::size_t i = 0; i < generators_.size(); ++i) {
-      auto [count, at] = drawn_[i];
-      while (true) {
-        Draw fault(decisions_, nodes_, outages_, generators_[i], ++count);
-        const Duration gap = fault.gap();
-        at += at + gap > now || fault.has_fixed_gap() ? gap : fault.gap_beyond(now - at);
-        if (at >= end_) break;
-        std::optional<PlannedFault> planned = fault.fault_at(at, skipped_);
-        if (planned) plan.push_back(std::move(*planned));
-      }
-    }
-    return plan;
-  }
-
-  std::vector<SkippedFault> take_skipped() { return std::move(skipped_); }
-
-  // Discards the faults that begin after `now`, so that draw() generates them again.
-  void forget_after(Time now) {
-    std::erase_if(outages_, [now](const Outage& outage) { return outage.begin > now; });
-    for (std::size_t i = 0; i < generators_.size(); ++i) {
-      auto& [count, at] = drawn_[i];
-      while (true) {
-        const Time next = at + Draw(decisions_, nodes_, outages_, generators_[i], count + 1).gap();
-        if (next > now || next >= end_) break;
-        ++count;
-        at = next;
-      }
-    }
-  }
-
- private:
-  struct Drawn {
-    std::uint64_t count = 0;
-    Time last{};
-  };
-
-  Decisions& decisions_;
-  const Names& nodes_;
-  std::vector<RandomFaults> generators_;
-  const Time end_;
-  std::vector<Drawn> drawn_;  // Per generator, the point from which draw() continues.
-  std::vector<Outage> outages_;
-  std::vector<SkippedFault> skipped_;
-};
-
 }  // namespace
+
+FaultGenerators::FaultGenerators(Decisions& decisions, const Names& nodes,
+                                 const std::vector<RandomFaults>& generators, Duration run_time)
+    : decisions_(decisions), nodes_(nodes), end_(Time{} + run_time) {
+  require(!nodes.empty(), "faults need nodes");
+  generators_.reserve(generators.size());
+  for (const RandomFaults& generator : generators) {
+    require(!generator.kinds.empty() && generator.every_min > Duration::zero() &&
+                generator.every_max >= generator.every_min &&
+                generator.lasts_max >= generator.lasts_min,
+            "a generator needs fault kinds, a positive interval, and ranges with min <= max");
+    generators_.push_back({specialize_for_run(decisions, generator)});
+  }
+}
+
+std::vector<std::vector<PlannedFault>> FaultGenerators::draw(Time now, Time until) {
+  std::vector<std::vector<PlannedFault>> faults(generators_.size());
+  if (now >= end_) return faults;
+  discard_past(now);
+  for (std::size_t position = 0; position < generators_.size(); ++position) {
+    extend(position, until);
+    for (auto& [at, fault] : generators_[position].upcoming) {
+      if (at > until) break;
+      if (fault) faults[position].push_back(*std::exchange(fault, std::nullopt));
+    }
+  }
+  return faults;
+}
+
+// Draws the faults of one generator that begin up to and including `until`. A fault must respect
+// the outages that earlier generators cause at any time during it, so those are drawn further
+// ahead.
+void FaultGenerators::extend(std::size_t position, Time until) {
+  const auto extend_earlier = [&](Time end) {
+    for (std::size_t earlier = 0; earlier < position; ++earlier) extend(earlier, end);
+  };
+  auto& [options, past_count, past_at, upcoming, next_at] = generators_[position];
+  while (!next_at || (*next_at <= until && *next_at < end_)) {
+    Draw fault(decisions_, nodes_, outages_, options, position, past_count + upcoming.size() + 1);
+    if (!next_at) {
+      const Time last = upcoming.empty() ? past_at : upcoming.back().at;
+      next_at = last + fault.gap();
+      if (*next_at <= forgotten_after_ && !fault.has_fixed_gap()) {
+        next_at = last + fault.gap_beyond(forgotten_after_ - last);
+      }
+      if (*next_at > until || *next_at >= end_) return;
+    }
+    upcoming.push_back({*next_at, fault.fault_at(*next_at, skipped_, extend_earlier)});
+    next_at.reset();
+  }
+}
+
+void FaultGenerators::discard_past(Time now) {
+  std::erase_if(outages_, [now](const Outage& outage) { return outage.end <= now; });
+  for (Generator& generator : generators_) {
+    while (!generator.upcoming.empty() && generator.upcoming.front().at <= now) {
+      ++generator.past_count;
+      generator.past_at = generator.upcoming.front().at;
+      generator.upcoming.pop_front();
+    }
+  }
+}
+
+void FaultGenerators::forget_after(Time now) {
+  discard_past(now);
+  forgotten_after_ = now;
+  std::erase_if(outages_, [now](const Outage& outage) { return outage.begin > now; });
+  for (Outage& outage : outages_) outage.generator = 0;
+  for (Generator& generator : generators_) {
+    generator.upcoming.clear();
+    generator.next_at.reset();
+  }
+}
 
 std::vector<PlannedFault> draw_faults(Decisions& decisions, const std::vector<std::string>& nodes,
                                       const std::vector<RandomFaults>& generators,
-                                      Duration run_time, std::vector<SkippedFault>* skipped) {
-  Generators all(decisions, nodes, generators, run_time);
-  std::vector<PlannedFault> plan = all.draw(Time{});
-  if (skipped != nullptr) *skipped = all.take_skipped();
+                                      Duration run_time) {
+  std::vector<PlannedFault> plan;
+  FaultGenerators all(decisions, nodes, generators, run_time);
+  for (std::vector<PlannedFault>& faults : all.draw(Time{}, kEndOfTime)) {
+    std::ranges::move(faults, std::back_inserter(plan));
+  }
   return plan;
-}
-
-std::vector<PlannedFault> redraw_faults(Decisions& decisions, const std::vector<std::string>& nodes,
-                                        const std::vector<RandomFaults>& generators,
-                                        Duration run_time, Time now, std::uint64_t seed) {
-  Generators plan(decisions, nodes, generators, run_time);
-  plan.draw(Time{});  // Reconstructs the current outages.
-  plan.forget_after(now);
-  decisions.reseed(seed);
-  if (now >= Time{} + run_time) return {};
-  return plan.draw(now);
 }
 
 }  // namespace ordeal::sim

@@ -11,6 +11,7 @@
 // the configured rate (swarm testing: A. Groce et al., 2012).
 
 #include <cstdint>
+#include <deque>
 #include <memory>
 #include <optional>
 #include <string>
@@ -57,12 +58,16 @@ struct SkippedFault {
   std::string generator;
   std::string kind;
   Reason reason = Reason::too_many_down;
+
+  bool operator==(const SkippedFault&) const = default;
 };
 
-/// Returns the faults that begin before `run_time`, ordered by generator and then by time. A fault
-/// whose trigger does not fire within the generator's longest gap begins without it.
+/// Runs the fault generators of one run. Faults are drawn one period at a time, so the time per
+/// fault and the memory do not grow with the length of the run. The faults do not depend on how the
+/// run is divided into periods. A fault whose trigger does not fire within the generator's longest
+/// gap begins without it.
 ///
-/// The generator limits which nodes a fault may target:
+/// A generator limits which nodes a fault may target:
 /// - With `minority_down`, at most a minority of the nodes is unavailable at any time. A node is
 ///   unavailable while, according to the planned times, it is crashed, paused, isolated, on the
 ///   smaller side of a partition, or cut off in one direction. A generator with `among` counts only
@@ -71,20 +76,64 @@ struct SkippedFault {
 ///
 /// These limits count the faults of earlier generators too. They ignore scripted faults, so that
 /// adding one changes no generated fault. If the drawn target would break a limit, the next allowed
-/// node in `nodes` replaces it. If no node is allowed, the fault is omitted and, unless `skipped`
-/// is null, added to `skipped`.
-///
-/// REQUIRES: the generators are valid and have unique ids, and the node names are unique.
+/// node in `nodes` replaces it. If no node is allowed, the fault is omitted; see skipped().
+class FaultGenerators {
+ public:
+  /// No fault begins at or after `run_time`.
+  /// REQUIRES: the generators are valid and have unique ids, the node names are unique, and
+  /// `decisions` and `nodes` outlive this object.
+  FaultGenerators(Decisions& decisions, const std::vector<std::string>& nodes,
+                  const std::vector<RandomFaults>& generators, Duration run_time);
+
+  /// Returns, for each generator, its faults that begin up to and including `until` and have not
+  /// been returned before, in order of time.
+  /// REQUIRES: `now` is zero or at most the `until` of the previous call.
+  std::vector<std::vector<PlannedFault>> draw(Time now, Time until);
+  /// Forgets the faults that begin after `now`, so that draw() generates them again, normally from
+  /// another seed. The new faults take all ongoing faults into account, including those of later
+  /// generators. Apart from that, the same seed yields the same faults as before.
+  void forget_after(Time now);
+  /// Returns the omitted faults, without repetitions.
+  const std::vector<SkippedFault>& skipped() const { return skipped_; }
+
+  /// An interval during which a fault makes a node unavailable. Internal.
+  struct Outage {
+    std::string node;  ///< Empty if it is the node that fires the trigger.
+    Time begin{};
+    Time end{};
+    bool is_stopped = false;    ///< Crashed or paused, rather than only disconnected.
+    std::size_t generator = 0;  ///< The position of the first generator that counts this outage.
+  };
+
+ private:
+  struct Upcoming {
+    Time at;
+    std::optional<PlannedFault> fault;  // Empty if it was omitted or draw() has returned it.
+  };
+  struct Generator {
+    RandomFaults options;
+    std::uint64_t past_count = 0;  // The number of faults before those in `upcoming`.
+    Time past_at{};                // The start of the last of them.
+    std::deque<Upcoming> upcoming = {};
+    std::optional<Time> next_at = {};  // The start of the fault after `upcoming`, once drawn.
+  };
+
+  void discard_past(Time now);
+  void extend(std::size_t position, Time until);
+
+  Decisions& decisions_;
+  const std::vector<std::string>& nodes_;
+  const Time end_;
+  Time forgotten_after_{};
+  std::vector<Generator> generators_;
+  std::vector<Outage> outages_;
+  std::vector<SkippedFault> skipped_;
+};
+
+/// Returns all faults of a run at once, ordered by generator and then by time. The arguments are as
+/// for FaultGenerators.
 std::vector<PlannedFault> draw_faults(Decisions& decisions, const std::vector<std::string>& nodes,
                                       const std::vector<RandomFaults>& generators,
-                                      Duration run_time,
-                                      std::vector<SkippedFault>* skipped = nullptr);
-
-/// Reseeds `decisions` with `seed`, regenerates the faults that had not begun by `now`, and returns
-/// them. The new faults take all ongoing faults into account, including those of later generators.
-/// Apart from that, the same seed yields the same faults as before.
-std::vector<PlannedFault> redraw_faults(Decisions& decisions, const std::vector<std::string>& nodes,
-                                        const std::vector<RandomFaults>& generators,
-                                        Duration run_time, Time now, std::uint64_t seed);
+                                      Duration run_time);
 
 }  // namespace ordeal::sim

@@ -275,14 +275,41 @@ TEST_CASE("disabling a drawn fault by override gives the plan and the run withou
   }
 }
 
+TEST_CASE("the faults of several generators do not depend on the periods in which they are drawn") {
+  const std::vector<RandomFaults> generators = {generator("a"), generator("b"), generator("c")};
+  const std::vector<std::string> nodes = nodes_named(5);
+  // An overridden duration may reach further ahead than any drawn one.
+  for (const Overrides& overrides : {Overrides{}, Overrides{{"faults/c/2/lasts", "40s"}}}) {
+    for (std::uint64_t seed = 1; seed <= 30; ++seed) {
+      CAPTURE(seed);
+      Decisions decisions(seed, overrides);
+      FaultGenerators all(decisions, nodes, generators, seconds(60));
+      std::vector<PlannedFault> plan;
+      for (Time now{}; now < Time{seconds(60)}; now += seconds(1)) {
+        for (const auto& faults : all.draw(now, now + seconds(1))) {
+          for (const PlannedFault& planned : faults) CHECK(planned.at <= now + seconds(1));
+          plan.insert(plan.end(), faults.begin(), faults.end());
+        }
+      }
+      CHECK(by_id(plan) == by_id(drawn(seed, 5, generators, overrides)));
+    }
+  }
+}
+
 TEST_CASE("reseeding redraws faults that have not started and respects active faults") {
   constexpr Time kNow{seconds(20)};
   const auto redrawn = [&](std::uint64_t seed, const std::vector<RandomFaults>& generators,
                            std::uint64_t fresh) {
     Decisions decisions(seed);
-    const auto later =
-        redraw_faults(decisions, nodes_named(5), generators, seconds(60), kNow, fresh);
-    CHECK(decisions.seed() == fresh);
+    const std::vector<std::string> nodes = nodes_named(5);
+    FaultGenerators all(decisions, nodes, generators, seconds(60));
+    all.draw(Time{}, Time{seconds(30)});
+    all.forget_after(kNow);
+    decisions.reseed(fresh);
+    std::vector<PlannedFault> later;
+    for (const auto& faults : all.draw(kNow, kEndOfTime)) {
+      later.insert(later.end(), faults.begin(), faults.end());
+    }
     return later;
   };
   std::size_t same = 0;

@@ -259,7 +259,8 @@ void DetailedRun::print_outcome(bool is_shown) {
   for (const protocols::NodeLog& log : run_.result.logs) {
     if (!log.text.empty()) folder_->add_file(log.node + ".log", log.text);
   }
-  write_folder(session_, *folder_, validated_, run_.record, &run_.result.history, plain, is_shown);
+  const checkers::History* history = run_.result.streamed_report ? nullptr : &run_.result.history;
+  write_folder(session_, *folder_, validated_, run_.record, history, plain, is_shown);
   if (!passed() && run_.result.event_count > kKeptEventsMax) {
     session_.warn("seed " + std::to_string(requested_.seed) + " had " +
                   grouped(run_.result.event_count) + " events, more than are kept; " +

@@ -52,8 +52,11 @@ std::string resumed_runs_text(const Style& style, const ReferencedRun& reference
   ContinuationOptions continuations{static_cast<int>(std::clamp<std::uint64_t>(tries, 20, 100)),
                                     processor_count(), 10};
   if (validated.scenario.protocol == kDeployment) continuations = {4, processor_count(), 300};
-  const auto bound = find_failure_probability(validated.scenario, *validated.spec, options,
-                                              expectation, broken_at(result), continuations);
+  // A continuation gets as much time as the run had. Given a day, all of them would fail.
+  Scenario scenario = validated.scenario;
+  if (!result.ended_by.empty()) scenario.run_time = result.simulated;
+  const auto bound = find_failure_probability(scenario, *validated.spec, options, expectation,
+                                              broken_at(result), continuations);
   return bound ? '\n' + failure_probability_text(style, *bound, result) : "";
 }
 

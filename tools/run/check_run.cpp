@@ -14,15 +14,17 @@
 #include "checkers/registry/registry.hpp"
 #include "tools/run/certificate_text.hpp"
 #include "tools/run/check_availability.hpp"
+#include "tools/run/early_end.hpp"
 #include "tools/scenario/sample.hpp"
 #include "tools/support/numbers.hpp"
 
 namespace ordeal::tools {
 namespace {
 
-constexpr const char* kPropertyCode = "PRP001";
 constexpr const char* kVacuousCode = "EVD002";
 constexpr const char* kNoFinalStateCode = "EVD012";
+constexpr const char* kEndedEarlyCode = "EVD031";
+constexpr const char* kNoHistoryCode = "EVD032";
 
 RunVerdict run_verdict(checkers::Verdict verdict) {
   switch (verdict) {
@@ -92,10 +94,21 @@ CheckResult unknown_final_state(const Check& check, const Scenario& scenario,
   return outcome;
 }
 
+// Returns the result of a check that needs the end of the run, for a run that was ended early.
+CheckResult not_checked(const Check& check, const std::string& name) {
+  CheckResult outcome;
+  outcome.check = check;
+  outcome.name = name;
+  outcome.verdict = RunVerdict::inconclusive;
+  outcome.code = kEndedEarlyCode;
+  outcome.title = "not checked, because the run was ended early";
+  return outcome;
+}
+
 // Returns the number of keys that the checker looked at. A checker of transactions or logs reports
 // on the whole history as one object, so its keys are counted in the history.
 std::size_t checked_key_count(const checkers::History& history, const checkers::Report& report) {
-  if (report.keys.size() != 1) return report.keys.size();
+  if (report.keys.size() != 1 || history.operations().empty()) return report.keys.size();
   std::set<checkers::Value> keys;
   for (const checkers::Operation& operation : history.operations()) {
     if (operation.function != checkers::Function::kTxn) {
@@ -125,7 +138,12 @@ CheckResult run_checker(const Check& check, const Scenario& scenario, RunResult&
   sim::require(row != nullptr, "a scenario's checkers must be registered");
   checkers::HistoryChecker history_checker(result.history,
                                            check_options_of(check, scenario.workload));
-  checkers::Report report = history_checker.check(*row);
+  checkers::Report report =
+      result.streamed_report ? *result.streamed_report : history_checker.check(*row);
+  if (!result.ended_by.empty() && relies_on_final_reads(report) &&
+      (report.verdict != checkers::Verdict::kInvalid || finds_only_missing_updates(report))) {
+    return not_checked(check, check.name);
+  }
   if (relies_on_final_reads(report) && lacks_final_state(scenario, result)) {
     if (finds_only_missing_updates(report)) return unknown_final_state(check, scenario, result);
     if (!result.has_final_reads && !result.failure && report.verdict == checkers::Verdict::kValid) {
@@ -155,7 +173,12 @@ CheckResult run_checker(const Check& check, const Scenario& scenario, RunResult&
   return outcome;
 }
 
-CheckResult check_property(const Check& check, const protocols::Property& property) {
+CheckResult check_property(const Check& check, const protocols::Property& property,
+                           bool ended_early) {
+  if (ended_early && property.kind == protocols::PropertyKind::eventually &&
+      !property.is_violated()) {
+    return not_checked(check, property.name);
+  }
   CheckResult outcome;
   outcome.check = check;
   outcome.name = property.name;
@@ -207,13 +230,15 @@ CheckResult nothing_succeeded(const RunResult& result) {
 }  // namespace
 
 void check_run(const Scenario& scenario, RunResult& result) {
+  const bool ended_early = !result.ended_by.empty();
   for (const Check& check : scenario.checks) {
     switch (check.kind) {
       case Check::Kind::checker:
         result.checks.push_back(run_checker(check, scenario, result));
         break;
       case Check::Kind::available:
-        result.checks.push_back(check_availability(scenario, check, result));
+        result.checks.push_back(ended_early ? not_checked(check, "available")
+                                            : check_availability(scenario, check, result));
         break;
       case Check::Kind::properties:
       case Check::Kind::property:
@@ -221,12 +246,24 @@ void check_run(const Scenario& scenario, RunResult& result) {
           const bool is_requested = check.kind == Check::Kind::property
                                         ? property.name == check.name
                                         : property.kind != protocols::PropertyKind::sometimes;
-          if (is_requested) result.checks.push_back(check_property(check, property));
+          if (is_requested) result.checks.push_back(check_property(check, property, ended_early));
         }
         break;
     }
   }
   if (is_vacuous(scenario, result)) result.checks.push_back(nothing_succeeded(result));
+  if (result.streamed_report) {
+    result.warnings.push_back(
+        std::string(kNoHistoryCode) + ": the history of " +
+        counted(result.operations, "operation") +
+        " was checked during the run and not kept; `sim export` regenerates it");
+  }
+  if (ended_early) {
+    result.verdict = RunVerdict::inconclusive;  // at best: a part of a run cannot pass
+    result.warnings.push_back(
+        std::string(kEndedEarlyCode) + ": the run was ended early after the violation of " +
+        result.ended_by + "; liveness, availability and the final state were not checked");
+  }
   if (result.failure) {
     const bool spins = result.failure->kind == sim::FailureKind::spin;
     result.verdict = spins ? RunVerdict::inconclusive : RunVerdict::broken;
@@ -240,6 +277,7 @@ void check_run(const Scenario& scenario, RunResult& result) {
 }
 
 void classify_histories(const Scenario& scenario, RunResult& result) {
+  if (result.streamed_report) return;  // a part of a history says nothing about other models
   for (CheckResult& check : result.checks) {
     const bool is_violated = check.report && check.verdict == RunVerdict::violation;
     if (!check.report || (!is_violated && !check.check.classify)) continue;

@@ -87,9 +87,10 @@ FaultOutcome outcome_of(sim::SkippedFault::Reason reason) {
 
 // Returns the outcome of a planned fault that has no record.
 FaultOutcome outcome_if_not_begun(const Scenario& scenario, const sim::FaultDriver& driver,
-                                  const sim::PlannedFault& planned) {
+                                  const sim::PlannedFault& planned, sim::Time ended) {
   if (driver.was_disabled(planned.id)) return FaultOutcome::disabled;
-  const bool is_late = planned.at && *planned.at >= sim::Time{} + scenario.run_time;
+  const bool is_late =
+      planned.at && *planned.at >= std::min(ended, sim::Time{} + scenario.run_time);
   return planned.trigger && !is_late ? FaultOutcome::trigger_not_fired
                                      : FaultOutcome::after_the_end;
 }
@@ -160,7 +161,8 @@ std::optional<FaultOutcome> parse_outcome(std::string_view name) {
 bool tested_the_protocol(FaultOutcome outcome) { return outcome >= FaultOutcome::no_sync; }
 
 std::vector<FaultEffect> fault_effects(const Scenario& scenario, const sim::FaultDriver& driver,
-                                       std::span<const sim::SkippedFault> skipped) {
+                                       std::span<const sim::SkippedFault> skipped,
+                                       sim::Time ended) {
   std::vector<FaultEffect> effects = requested_faults(scenario);
   std::map<std::pair<std::string, std::string>, FaultEffect*> by_id_and_kind;
   for (FaultEffect& effect : effects) by_id_and_kind[{effect.id, effect.kind}] = &effect;
@@ -174,17 +176,18 @@ std::vector<FaultEffect> fault_effects(const Scenario& scenario, const sim::Faul
   for (const sim::SkippedFault& fault : skipped) {
     add(fault.generator, fault.kind, outcome_of(fault.reason));
   }
-  std::map<std::string_view, FaultOutcome> begun;
-  for (const sim::FaultRecord& record : driver.records()) begun[record.id] = outcome_of(record);
-  for (const sim::PlannedFault& planned : driver.plan()) {
-    const auto record = begun.find(planned.id);
-    const FaultOutcome outcome =
-        record != begun.end() ? record->second : outcome_if_not_begun(scenario, driver, planned);
-    const std::string kind = planned.fault->kind();
-    if (add(planned.id, kind, outcome)) continue;
+  const auto add_planned = [&](const auto& fault, const std::string& kind, FaultOutcome outcome) {
+    if (add(fault.id, kind, outcome)) return;
     // The generator 3 calls its faults 3/1, 3/2, and so on.
-    add(planned.id.substr(0, planned.id.rfind('/')),
-        planned.drawn_as.empty() ? kind : planned.drawn_as, outcome);
+    add(fault.id.substr(0, fault.id.rfind('/')), fault.drawn_as.empty() ? kind : fault.drawn_as,
+        outcome);
+  };
+  for (const sim::FaultRecord& record : driver.records()) {
+    add_planned(record, record.kind, outcome_of(record));
+  }
+  for (const sim::PlannedFault* planned : driver.not_begun()) {
+    add_planned(*planned, planned->fault->kind(),
+                outcome_if_not_begun(scenario, driver, *planned, ended));
   }
   return effects;
 }

@@ -57,10 +57,10 @@ struct FaultEffect {
 };
 
 /// Returns the effects of all faults that the scenario requests: scripted faults, steps, then
-/// generators. `skipped` comes from sim::draw_faults().
+/// generators. `skipped` comes from sim::FaultGenerators, and `ended` is when the run ended.
 /// REQUIRES: the run has ended, and driver.update_effects() was called.
 std::vector<FaultEffect> fault_effects(const Scenario& scenario, const sim::FaultDriver& driver,
-                                       std::span<const sim::SkippedFault> skipped);
+                                       std::span<const sim::SkippedFault> skipped, sim::Time ended);
 
 /// Adds the effects of one more run of the same scenario to `total`.
 void merge_effects(const std::vector<FaultEffect>& run, std::vector<FaultEffect>& total);

@@ -11,12 +11,16 @@
 #include "sim/faults/random_plan.hpp"
 #include "sim/world.hpp"
 #include "tools/run/check_run.hpp"
+#include "tools/run/early_end.hpp"
 #include "tools/run/programs.hpp"
 #include "tools/run/script.hpp"
+#include "tools/run/streamed_check.hpp"
 #include "tools/run/workload.hpp"
 
 namespace ordeal::tools {
 namespace {
+
+constexpr sim::Duration kPrefixMax = std::chrono::minutes(10);  // see RunPart::beginning
 
 sim::WorldOptions world_options(const Scenario& scenario, const RunOptions& options) {
   sim::WorldOptions world;
@@ -40,19 +44,6 @@ void set_clocks(const Scenario& scenario, sim::World& world) {
     clock.set_drift(setting.drift_ppm);
     clock.step_wall(setting.wall_offset);
   }
-}
-
-std::vector<sim::PlannedFault> plan_faults(const Scenario& scenario, sim::World& world,
-                                           std::uint64_t seed,
-                                           std::vector<sim::SkippedFault>& skipped) {
-  std::vector<sim::PlannedFault> plan = scenario.faults;
-  std::vector<sim::PlannedFault> drawn = sim::draw_faults(
-      world.decisions(), scenario.nodes, scenario.random_faults, scenario.run_time, &skipped);
-  std::move(drawn.begin(), drawn.end(), std::back_inserter(plan));
-  if (scenario.each_fault) {
-    std::ranges::move(sim::combination(*scenario.each_fault, seed), std::back_inserter(plan));
-  }
-  return plan;
 }
 
 // Ends the fault phase: heals all faults, resumes paused nodes and restarts crashed nodes.
@@ -88,10 +79,12 @@ class OngoingRun::Run {
     if (spec.properties) properties_ = spec.properties(cluster_);
     if (spec.client) workload_ = std::make_unique<WorkloadDriver>(cluster_, spec, scenario);
     if (workload_ && options.list_decisions) workload_->record_requests();
+    if (workload_) streamed_ = StreamedCheck::start(scenario, workload_->history());
     set_clocks(scenario, world_);
-    std::vector<sim::PlannedFault> plan = plan_faults(scenario, world_, options.seed, skipped_);
-    if (options.list_decisions) plan_ = plan;
-    faults_ = std::make_unique<sim::FaultDriver>(world_, cluster_.nodes, std::move(plan));
+    generators_.emplace(world_.decisions(), scenario.nodes, scenario.random_faults,
+                        scenario.run_time);
+    if (options.list_decisions) plan_ = scenario.faults;
+    faults_ = std::make_unique<sim::FaultDriver>(world_, cluster_.nodes, scenario.faults);
     if (!scenario.steps.empty()) {
       script_ = std::make_unique<Script>(cluster_, spec, scenario, workload_.get(), *faults_);
     }
@@ -110,6 +103,11 @@ class OngoingRun::Run {
       node_names_.push_back(world_.node({static_cast<std::uint32_t>(i)}).name());
     }
     faults_->arm();
+    draw_faults();
+    if (scenario_.each_fault) {
+      add_to_plan(scenario_.random_faults.size() + 1,
+                  sim::combination(*scenario_.each_fault, options_.seed));
+    }
     for (const sim::NodeId node : cluster_.nodes) world_.start(node);
     if (workload_) workload_->start();
     if (script_) script_->start();
@@ -118,14 +116,15 @@ class OngoingRun::Run {
   // Advances up to and including `instant`, or to the end of the run if that comes first.
   void advance_to(sim::Time instant) {
     const std::array<Phase, 4> phases = {
-        {{scenario_.run_time / 4, &Run::end_prefix},
+        {{std::min(scenario_.run_time / 4, kPrefixMax), &Run::end_prefix},
          {scenario_.run_time, &Run::end_faults},
          {scenario_.run_time + scenario_.recovery_time / 2, &Run::start_final_reads},
          {scenario_.run_time + scenario_.recovery_time, &Run::end}}};
     while (phases_done_ < phases.size()) {
       const Phase& next = phases[phases_done_];
       const sim::Time at = sim::Time{} + next.at;
-      const bool continues = run_until(std::min(at, instant));
+      const bool continues =
+          pass_checkpoints(std::min(at, instant)) && run_until(std::min(at, instant));
       if (continues && instant < at) return;
       ++phases_done_;
       if (!continues || !(this->*next.take)()) phases_done_ = phases.size();
@@ -133,8 +132,10 @@ class OngoingRun::Run {
   }
 
   void change_seed(std::uint64_t seed) {
-    faults_->redraw(sim::redraw_faults(world_.decisions(), scenario_.nodes, scenario_.random_faults,
-                                       scenario_.run_time, world_.now(), seed));
+    faults_->cancel_drawn();
+    generators_->forget_after(world_.now());
+    world_.decisions().reseed(seed);
+    draw_faults();
   }
 
   RunResult result() {
@@ -145,6 +146,7 @@ class OngoingRun::Run {
     result.prefix_digest = prefix_digest_.value_or(result.digest);
     result.event_count = world_.trace().count();
     result.simulated = world_.now().time_since_epoch();
+    result.ended_by = ended_by_;
     if (workload_) {
       result.operations = workload_->operation_count();
       result.operations_ok = workload_->ok_count();
@@ -152,7 +154,9 @@ class OngoingRun::Run {
       result.has_final_reads = workload_->has_final_reads();
       result.waits = workload_->waits();
       result.requests = workload_->requests();
+      const bool is_discarded = workload_->history().discards_operations();
       result.history = workload_->take_history();
+      if (is_discarded) streamed_->finish(result);
     }
     if (script_) result.operations_as_scripted = script_->stated_count();
     add_faults(result);
@@ -175,7 +179,7 @@ class OngoingRun::Run {
 
   // Copies the properties into `result`. End-of-run checks are skipped if the run was cut short.
   void finish_properties(RunResult& result) {
-    if (!world_.failure()) properties_->finish();
+    if (!world_.failure() && ended_by_.empty()) properties_->finish();
     result.had_time_to_converge = properties_->had_time_to_converge();
     result.properties = properties_->all();
     result.findings = properties_->diagnostics();
@@ -187,7 +191,7 @@ class OngoingRun::Run {
   void add_faults(RunResult& result) {
     faults_->update_effects();
     result.faults = faults_->records();
-    result.fault_effects = fault_effects(scenario_, *faults_, skipped_);
+    result.fault_effects = fault_effects(scenario_, *faults_, generators_->skipped(), world_.now());
   }
 
   // Adds a warning for each message type that a node received but has no handler for.
@@ -238,6 +242,56 @@ class OngoingRun::Run {
     return false;
   }
 
+  // Advances through the checkpoints of the fault phase up to `end`. At each of them, ends the run
+  // if a violation calls for that, or draws the random faults up to the next checkpoint. Their
+  // times do not depend on how the caller advances the run. Returns false if the run has ended.
+  bool pass_checkpoints(sim::Time end) {
+    while (checkpoint_ <= end && checkpoint_ < sim::Time{} + scenario_.run_time) {
+      if (!run_until(checkpoint_)) return false;
+      const std::optional<Violation> violation = final_violation();
+      if (violation && violation->at + kGracePeriod <= checkpoint_) {
+        ended_by_ = violation->check;
+        return false;
+      }
+      checkpoint_ = (violation ? violation->at : checkpoint_) + kGracePeriod;
+      draw_faults();
+      limit_history();
+    }
+    return true;
+  }
+
+  // Returns the violation after which the run may end. A script is always played to its end.
+  std::optional<Violation> final_violation() {
+    std::vector<Violation> violations;
+    if (properties_) violations = violated_invariants(scenario_, properties_->all());
+    if (auto found = streamed_ ? streamed_->catch_up() : std::nullopt) violations.push_back(*found);
+    if (has_steps_left()) return std::nullopt;
+    return first_awaited(scenario_, std::move(violations));
+  }
+
+  bool has_steps_left() const { return script_ && !script_->is_done(); }
+
+  // A step may issue an operation that the streaming check refuses, so the script must be over.
+  void limit_history() {
+    const bool is_observed = world_.trace().keeps_events() || options_.list_decisions;
+    if (streamed_ && !is_observed && !has_steps_left() &&
+        workload_->operation_count() > options_.history_max && streamed_->can_replace_history()) {
+      workload_->discard_history();
+    }
+  }
+
+  void draw_faults() {
+    std::size_t source = 0;
+    for (std::vector<sim::PlannedFault>& faults : generators_->draw(world_.now(), checkpoint_)) {
+      add_to_plan(++source, std::move(faults));
+    }
+  }
+
+  void add_to_plan(std::size_t source, std::vector<sim::PlannedFault> faults) {
+    if (options_.list_decisions) plan_.insert(plan_.end(), faults.begin(), faults.end());
+    faults_->add(source, std::move(faults));
+  }
+
   // Like World::run_until(). If events are being observed, advances in short time slices so that
   // few events are buffered. Observers are not called when an event is emitted, because that
   // happens on a fiber's small stack.
@@ -277,10 +331,13 @@ class OngoingRun::Run {
   std::deque<protocols::Cluster> versions_;
   std::unique_ptr<protocols::Properties> properties_;
   std::unique_ptr<WorkloadDriver> workload_;
+  std::unique_ptr<StreamedCheck> streamed_;
   std::unique_ptr<sim::FaultDriver> faults_;
   std::unique_ptr<Script> script_;
   std::vector<sim::PlannedFault> plan_;
-  std::vector<sim::SkippedFault> skipped_;
+  std::optional<sim::FaultGenerators> generators_;
+  sim::Time checkpoint_ = sim::Time{} + kGracePeriod;  // the next one
+  std::string ended_by_;
   std::vector<RoleChange> roles_;
   std::vector<std::string> node_names_;
   std::optional<std::uint64_t> prefix_digest_;

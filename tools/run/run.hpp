@@ -62,6 +62,9 @@ struct RunOptions {
   bool keep_events = false;                   ///< fill RunResult::events
   OnEvent on_event;                           ///< called for every event during the run
   bool list_decisions = false;                ///< fill RunResult::decisions, plan and requests
+  /// A long run discards its history after this many operations, if a streaming check can replace
+  /// it (see streamed_check.hpp) and none of the three outputs above is requested.
+  std::uint64_t history_max = 250'000;
   RunPart part = RunPart::all;
   sim::StackPool* stacks = nullptr;
   /// Called with the world before its first event and with null after its last, e.g. for a
@@ -104,8 +107,13 @@ struct RunResult {
   std::uint64_t prefix_digest = 0;  ///< digest after the first quarter of the run
   std::uint64_t event_count = 0;
   sim::Duration simulated{};
+  /// The check whose violation ended the run early (see early_end.hpp), or empty if none did.
+  std::string ended_by;
 
   checkers::History history;
+  /// The report of the `linearizable` check if the run discarded its history. `history` then holds
+  /// only the operations near a violation, and `waits` is complete only for an `available` check.
+  std::optional<checkers::Report> streamed_report;
   std::uint64_t operations = 0;
   std::uint64_t operations_ok = 0;
   std::uint64_t operations_as_scripted = 0;  ///< ended with the result stated in the script

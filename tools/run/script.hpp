@@ -36,6 +36,8 @@ class Script {
   /// scenario is a regression.
   void finish();
 
+  /// Returns true if all steps are complete.
+  bool is_done() const { return current_step() == nullptr; }
   /// Returns the number of awaited operations that ended with a result stated in the script.
   std::uint64_t stated_count() const { return stated_; }
 

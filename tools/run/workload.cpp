@@ -183,7 +183,7 @@ Outcome WorkloadDriver::perform(std::size_t client, const Operation& requested) 
   process.busy = false;
   generator_->on_completion({*process.machine, client, process.request_count}, operation, outcome);
   const bool is_served = outcome.type == OutcomeType::ok || outcome.is_refusal;
-  if (is_served || process.waits_since) {
+  if (is_recording_waits_ && (is_served || process.waits_since)) {
     waits_.push_back({process.waits_since.value_or(world_.now()), world_.now(), is_served});
   }
   process.waits_since.reset();
@@ -199,6 +199,12 @@ void WorkloadDriver::record_request(const Process& process, const Operation& ope
   step.at = world_.now();
   step.client = process.machine->name();
   step.operation = operation;
+}
+
+void WorkloadDriver::discard_history() {
+  history_.discard_operations();
+  is_recording_waits_ =
+      std::ranges::count(scenario_.checks, Check::Kind::available, &Check::kind) != 0;
 }
 
 std::vector<ClientWait> WorkloadDriver::waits() const {
@@ -239,7 +245,7 @@ void WorkloadDriver::renew(Process& process) {
   process.has_seen_setup = false;
   const auto on_blocked = [this, &process] {
     if (!process.waits_since) return;
-    waits_.push_back({*process.waits_since, world_.now(), true});
+    if (is_recording_waits_) waits_.push_back({*process.waits_since, world_.now(), true});
     process.waits_since = world_.now();
   };
   process.client = spec_.client(cluster_, *process.machine, static_cast<int>(process.number),

@@ -75,6 +75,9 @@ class WorkloadDriver {
   /// Returns the waiting intervals of all operations, including pending ones. Waits during which
   /// the client's node was paused or down are excluded.
   std::vector<ClientWait> waits() const;
+  checkers::HistoryBuilder& history() { return history_; }
+  /// Stops keeping operations and, unless the scenario checks availability, waits.
+  void discard_history();
   /// Finishes the history and returns it. Call at most once.
   checkers::History take_history() { return history_.finish(); }
 
@@ -120,6 +123,7 @@ class WorkloadDriver {
   bool is_stopping_ = false;
   bool has_final_reads_ = false;
   bool is_recording_requests_ = false;
+  bool is_recording_waits_ = true;
   std::vector<Step> requests_;
 };
 

@@ -1,6 +1,8 @@
 #include "tools/search/explicit_run.hpp"
 
 #include <algorithm>
+#include <map>
+#include <string_view>
 
 namespace ordeal::tools {
 namespace {
@@ -13,10 +15,12 @@ bool is_of_a_plan(const std::string& decision) {
 
 std::vector<sim::PlannedFault> effective_faults(const Scenario& scenario, const RunResult& result) {
   std::vector<sim::PlannedFault> faults;
+  std::map<std::string_view, const sim::PlannedFault*> plan;
+  for (const sim::PlannedFault& planned : result.plan) plan.emplace(planned.id, &planned);
   for (const sim::FaultRecord& record : result.faults) {
-    const auto planned = std::ranges::find(result.plan, record.id, &sim::PlannedFault::id);
-    if (planned == result.plan.end() || !record.affected_any_node) continue;
-    sim::PlannedFault& fault = faults.emplace_back(*planned);
+    const auto planned = plan.find(record.id);
+    if (planned == plan.end() || !record.affected_any_node) continue;
+    sim::PlannedFault& fault = faults.emplace_back(*planned->second);
     const sim::Duration rest = sim::Time{} + scenario.run_time - record.began;
     if (record.ended && (!fault.lasts || *fault.lasts > rest)) fault.lasts = rest;
   }
@@ -30,6 +34,7 @@ Scenario explicit_run(const Scenario& scenario, const RunResult& result, Recover
   out.random_faults.clear();
   out.each_fault.reset();
   out.faults = effective_faults(scenario, result);
+  if (!result.ended_by.empty()) out.run_time = result.simulated;
   out.overrides.clear();
   for (const sim::DecisionRecord& decision : result.decisions) {
     if (is_of_a_plan(decision.name)) continue;
