@@ -81,6 +81,7 @@ std::vector<std::string> recorded_files(const std::string& folder);
 void bench_kernel(Table& table);
 void bench_memory(Table& table);
 void bench_raft(Table& table);
+void bench_long_runs(Table& table);
 void bench_continuations(Table& table);
 void bench_shrink(Table& table);
 void bench_driven(Table& table);

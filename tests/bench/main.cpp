@@ -157,6 +157,7 @@ struct Group {
 constexpr Group kGroups[] = {{"kernel", bench_kernel},
                              {"memory", bench_memory},
                              {"raft", bench_raft},
+                             {"long", bench_long_runs},
                              {"continuations", bench_continuations},
                              {"shrink", bench_shrink},
                              {"driven", bench_driven},
