@@ -67,6 +67,12 @@ bool finds_only_missing_updates(const checkers::Report& report) {
   });
 }
 
+// Returns true if the verdict holds only for a run that has reached its final state.
+bool needs_end_of_run(const checkers::Report& report) {
+  return relies_on_final_reads(report) &&
+         (report.verdict != checkers::Verdict::kInvalid || finds_only_missing_updates(report));
+}
+
 // Returns true if the run ended before it could read the final state. With `final_reads: none`, the
 // scenario chooses its last reads itself.
 bool lacks_final_state(const Scenario& scenario, const RunResult& result) {
@@ -140,8 +146,7 @@ CheckResult run_checker(const Check& check, const Scenario& scenario, RunResult&
                                            check_options_of(check, scenario.workload));
   checkers::Report report =
       result.streamed_report ? *result.streamed_report : history_checker.check(*row);
-  if (!result.ended_by.empty() && relies_on_final_reads(report) &&
-      (report.verdict != checkers::Verdict::kInvalid || finds_only_missing_updates(report))) {
+  if (!result.ended_by.empty() && needs_end_of_run(report)) {
     return not_checked(check, check.name);
   }
   if (relies_on_final_reads(report) && lacks_final_state(scenario, result)) {
@@ -227,6 +232,22 @@ CheckResult nothing_succeeded(const RunResult& result) {
   return outcome;
 }
 
+// Records that the run discarded its history or was ended early.
+void note_long_run(RunResult& result) {
+  if (result.streamed_report) {
+    result.warnings.push_back(
+        std::string(kNoHistoryCode) + ": the history of " +
+        counted(result.operations, "operation") +
+        " was checked during the run and not kept; `sim export` regenerates it");
+  }
+  if (!result.ended_by.empty()) {
+    result.verdict = RunVerdict::inconclusive;  // at best: a part of a run cannot pass
+    result.warnings.push_back(
+        std::string(kEndedEarlyCode) + ": the run was ended early after the violation of " +
+        result.ended_by + "; liveness, availability and the final state were not checked");
+  }
+}
+
 }  // namespace
 
 void check_run(const Scenario& scenario, RunResult& result) {
@@ -252,18 +273,7 @@ void check_run(const Scenario& scenario, RunResult& result) {
     }
   }
   if (is_vacuous(scenario, result)) result.checks.push_back(nothing_succeeded(result));
-  if (result.streamed_report) {
-    result.warnings.push_back(
-        std::string(kNoHistoryCode) + ": the history of " +
-        counted(result.operations, "operation") +
-        " was checked during the run and not kept; `sim export` regenerates it");
-  }
-  if (ended_early) {
-    result.verdict = RunVerdict::inconclusive;  // at best: a part of a run cannot pass
-    result.warnings.push_back(
-        std::string(kEndedEarlyCode) + ": the run was ended early after the violation of " +
-        result.ended_by + "; liveness, availability and the final state were not checked");
-  }
+  note_long_run(result);
   if (result.failure) {
     const bool spins = result.failure->kind == sim::FailureKind::spin;
     result.verdict = spins ? RunVerdict::inconclusive : RunVerdict::broken;

@@ -1,0 +1,57 @@
+// Implements the functions of run.hpp that describe the result of a run.
+
+#include <algorithm>
+#include <map>
+
+#include "tools/run/run.hpp"
+
+namespace ordeal::tools {
+
+const char* run_verdict_text(RunVerdict verdict) {
+  switch (verdict) {
+    case RunVerdict::pass:
+      return "pass";
+    case RunVerdict::inconclusive:
+      return "inconclusive";
+    case RunVerdict::broken:
+      return "broken";
+    case RunVerdict::violation:
+      return "violation";
+  }
+  return "?";
+}
+
+std::vector<std::string> rarest_roles_first(const std::vector<RoleChange>& roles) {
+  std::map<std::string, std::size_t> taken;
+  for (const RoleChange& change : roles) ++taken[change.role];
+  std::vector<std::string> names;
+  for (const auto& [role, times] : taken) names.push_back(role);
+  std::ranges::stable_sort(names, {}, [&](const std::string& role) { return taken[role]; });
+  return names;
+}
+
+const char* regression_status_text(RegressionStatus regression_status) {
+  switch (regression_status) {
+    case RegressionStatus::none:
+      return "";
+    case RegressionStatus::fails:
+      return "fails";
+    case RegressionStatus::fixed:
+      return "fixed";
+    case RegressionStatus::stale:
+      return "stale";
+  }
+  return "?";
+}
+
+const CheckResult* RunResult::leading_check() const {
+  for (const RunVerdict wanted :
+       {RunVerdict::violation, RunVerdict::broken, RunVerdict::inconclusive}) {
+    for (const CheckResult& check : checks) {
+      if (check.verdict == wanted) return &check;
+    }
+  }
+  return nullptr;
+}
+
+}  // namespace ordeal::tools
