@@ -33,7 +33,11 @@ bool Membership::is_majority(const Members& servers) const {
 }
 
 bool Membership::may_campaign(sim::NodeId server, LogIndex commit_index) const {
-  return has(server) || holds(outgoing(), server) || holds(at(commit_index), server);
+  // Pitfall: if the committed configuration is joint, its outgoing members are still needed. One of
+  // them may be the only server with the C_new entry, and would refuse to vote for any other.
+  const Configuration& committed = configuration_at(commit_index);
+  return has(server) || holds(outgoing(), server) || holds(committed.members, server) ||
+         holds(committed.outgoing, server);
 }
 
 void Membership::change(LogIndex index, const Entry& entry, bool use_joint_consensus) {
