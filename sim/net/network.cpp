@@ -284,7 +284,10 @@ void Network::arrive(Event& event) {
 
 std::uint64_t Network::rank(const Event& event) {
   if (event.release_order != 0) return Kernel::kHeldRanks + event.release_order;
-  if (release_number(event) != 0) return kReleasedRanks + release_number(event);
+  // On a FIFO link, the messages that wait at a resuming node passed the gates earlier.
+  const std::uint64_t released =
+      options_.fifo ? Kernel::kHeldRanks + kReleasedRanks : kReleasedRanks;
+  if (release_number(event) != 0) return released + release_number(event);
   Payload message = Payload::adopt(event.words[0]);
   const PayloadType& type = message.type();
   message.release();
