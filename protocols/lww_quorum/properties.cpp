@@ -204,7 +204,10 @@ void StoreProperties::on_version_added(const VersionAdded& event, sim::Node& rep
   // an old timestamp does not count as a resurrection.
   std::set<std::size_t>& tombstones = key.tombstones[replica.id()];
   for (const std::size_t tombstone : tombstones) {
-    const bool is_back = supersedes(key, tombstone, index) &&
+    // A crash may lose a tombstone that was not yet synced.
+    const bool was_durable =
+        key.purged.contains(tombstone) || has_promised(key, replica.id(), tombstone);
+    const bool is_back = was_durable && supersedes(key, tombstone, index) &&
                          key.writes[index].creation_order < key.writes[tombstone].creation_order;
     expect(no_resurrection_, !is_back, [&] {
       return replica.name() + " has " + text(key, index) + " of " + event.key + " again, after " +
