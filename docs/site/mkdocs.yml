@@ -30,6 +30,7 @@ nav:
       - guide/12_record_a_real_system.md
       - guide/24_results_from_real_systems.md
       - guide/14_search_strategies.md
+      - guide/27_fuzzing.md
       - guide/23_gray_failures.md
       - reference/ci.md
       - guide/13_teach_a_course.md

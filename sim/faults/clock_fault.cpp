@@ -92,6 +92,7 @@ FaultPointer draw_clock_fault(FaultDraw& draw) {
   if (draw.choose("clock", {"drift", "step"}) == "step") {
     const Duration step =
         draw.duration("step", std::chrono::milliseconds(1), std::chrono::seconds(10));
+    draw.mark_permanent();
     return std::make_shared<ClockFault>(target, 0, back ? -step : step);
   }
   // Drift rates range from a poor quartz crystal to a badly broken clock.

@@ -56,6 +56,12 @@ inline FaultSpec corrupt_spec() {
                                     arguments.option<std::string>("field").value_or("")};
         return std::make_shared<Corrupt>(corruption, arguments.links);
       },
+      .draw = [](FaultDraw& draw) -> FaultPointer {
+        const Links links = draw_links(draw);
+        const bool has_checksum = draw.specified_index("checksum", {"true", "false"}) != 1U;
+        return std::make_shared<Corrupt>(Corruption{draw_share(draw), has_checksum, ""}, links);
+      },
+      .is_drawn_by_default = false,
       .gray_failure = GrayFailure::degradation,
   };
 }

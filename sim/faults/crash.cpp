@@ -97,7 +97,9 @@ FaultSpec crash_spec() {
       },
       .draw = [](FaultDraw& draw) -> FaultPointer {
         const std::optional<Target> target = draw.take_down_one(Unavailability::stopped);
-        return target ? std::make_shared<Crash>(*target) : nullptr;
+        const std::size_t disk = draw.specified_index("disk", unsynced_writes_names()).value_or(0);
+        return target ? std::make_shared<Crash>(*target, static_cast<UnsyncedWrites>(disk))
+                      : nullptr;
       },
       .substitute = Substitute::crash,
   };

@@ -58,6 +58,16 @@ class FaultDraw {
   virtual Split disconnect(std::size_t count) = 0;
   /// Returns RandomFaults::uses_triggers.
   virtual bool uses_triggers() const = 0;
+  /// Returns the protocol's message types, or an empty list if they are unknown.
+  virtual const std::vector<std::string>& message_types() const = 0;
+  /// For an option that is never drawn, because few protocols tolerate it: returns the index of the
+  /// one of `choices` that the caller asks for, if any.
+  virtual std::optional<std::size_t> specified_index(const std::string& /*purpose*/,
+                                                     const std::vector<std::string>& /*choices*/) {
+    return std::nullopt;
+  }
+  /// Reports that the fault being drawn is a one-time change, which needs no duration.
+  virtual void mark_permanent() {}
 };
 
 }  // namespace ordeal::sim

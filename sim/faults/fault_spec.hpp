@@ -148,9 +148,9 @@ struct FaultSpec {
   FaultPointer (*make)(const FaultArguments& arguments) = nullptr;
 
   // Random generation
-  /// Null if the fault needs scenario-specific parameters, such as a message type or a bandwidth.
+  /// Null if the kind cannot be drawn; every built-in kind can.
   DrawFault draw = nullptr;
-  /// If false, `random: all` omits the kind, because few protocols tolerate it.
+  /// If false, `random: all` omits the kind: few protocols tolerate it, or it would change seeds.
   bool is_drawn_by_default = true;
   /// An optional second name for generators, which is drawn by `draw_alias`.
   std::string_view alias = {};

@@ -127,6 +127,22 @@ MessageTarget message_target(const FaultArguments& arguments, std::uint64_t defa
           arguments.option<std::uint64_t>("nth").value_or(default_nth)};
 }
 
+// Selects every message of one type, or of all types, that one node sends or receives, that takes
+// one link or, for a single type, that any node sends.
+MessageTarget draw_message_target(FaultDraw& draw) {
+  std::vector<std::string> types = draw.message_types();
+  types.insert(types.end(), 1 + types.size() / 4, "all");
+  MessageTarget selector{draw.choose("message", types), {}, {}, 0};
+  const std::string route = draw.choose("route", {"from", "to", "link", "any"});
+  if (route == "any" && selector.type != "all") return selector;
+  (route == "to" ? selector.to : selector.from) = draw.choose_target();
+  if (route != "link") return selector;
+  std::vector<std::string> peers = draw.nodes();
+  std::erase(peers, selector.from->name);
+  if (!peers.empty()) selector.to = Target::of_node(draw.choose("peer", peers));
+  return selector;
+}
+
 }  // namespace
 
 FaultSpec hold_spec() {
@@ -141,6 +157,10 @@ FaultSpec hold_spec() {
       .make = [](const FaultArguments& arguments) -> FaultPointer {
         return std::make_shared<Hold>(message_target(arguments, /*default_nth=*/0));
       },
+      .draw = [](FaultDraw& draw) -> FaultPointer {
+        return std::make_shared<Hold>(draw_message_target(draw));
+      },
+      .is_drawn_by_default = false,
       .idle_reason = IdleReason::no_matching_message,
       .gray_failure = GrayFailure::degradation,
       .substitute = Substitute::hold,
@@ -157,6 +177,10 @@ FaultSpec drop_spec() {
       .make = [](const FaultArguments& arguments) -> FaultPointer {
         return std::make_shared<Drop>(message_target(arguments, /*default_nth=*/1));
       },
+      .draw = [](FaultDraw& draw) -> FaultPointer {
+        return std::make_shared<Drop>(draw_message_target(draw));
+      },
+      .is_drawn_by_default = false,
       .idle_reason = IdleReason::no_matching_message,
       .gray_failure = GrayFailure::degradation,
       .substitute = Substitute::drop,

@@ -174,6 +174,7 @@ class Draw final : public FaultDraw {
     return !has_too_few_nodes_;
   }
   bool uses_triggers() const override { return generator_.uses_triggers; }
+  const Names& message_types() const override { return generator_.messages; }
 
   FaultPointer make(const std::string& kind) {
     const DrawFault draw = find_fault_draw(kind);

@@ -44,7 +44,8 @@ struct RandomFaults {
   /// scripted fault: the nodes it makes unavailable are not counted. A duration of zero means until
   /// the end of the run.
   std::shared_ptr<const Fault> repeated;
-  std::optional<Duration> first = {};  ///< start time of the first fault; empty: after one gap
+  std::optional<Duration> first = {};      ///< start time of the first fault; empty: after one gap
+  std::vector<std::string> messages = {};  ///< The types that `hold` and `drop` choose from.
 };
 
 /// A fault that a generator drew but left out of the plan.

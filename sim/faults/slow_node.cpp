@@ -65,6 +65,13 @@ FaultSpec slow_node_spec() {
         return std::make_shared<SlowNode>(arguments.value<Target>(),
                                           arguments.option<Distribution>("by").value());
       },
+      .draw = [](FaultDraw& draw) -> FaultPointer {
+        const Target target = draw.choose_target();
+        const Duration most =
+            draw.duration("by", std::chrono::microseconds(100), std::chrono::milliseconds(10));
+        return std::make_shared<SlowNode>(target, Distribution::uniform({}, most));
+      },
+      .is_drawn_by_default = false,
       .idle_reason = IdleReason::no_event,
       .gray_failure = GrayFailure::degradation,
   };

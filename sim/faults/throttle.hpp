@@ -43,6 +43,13 @@ inline FaultSpec throttle_spec() {
       .make = [](const FaultArguments& arguments) -> FaultPointer {
         return std::make_shared<Throttle>(arguments.value<std::uint64_t>(), arguments.links);
       },
+      .draw = [](FaultDraw& draw) -> FaultPointer {
+        constexpr std::uint64_t kRates[] = {2'000, 20'000, 200'000};
+        const Links links = draw_links(draw);
+        const std::size_t rate = draw.choose_index("rate", {"2kB/s", "20kB/s", "200kB/s"});
+        return std::make_shared<Throttle>(kRates[rate], links);
+      },
+      .is_drawn_by_default = false,
       .gray_failure = GrayFailure::degradation,
   };
 }

@@ -221,7 +221,10 @@ std::string DetailedRun::report_text(const Style& style,
           {"smaller", sim_command("run ") + (folder_->path() / kCounterexampleFile).string()});
     }
     const bool has_servers = validated_.scenario.protocol == kDeployment;
-    if (is_kept && has_servers && record().verdict == RunVerdict::violation) {
+    if (is_kept && validated_.fuzzer && is_shrinkable(record())) {
+      commands.push_back({"shrink", session_.saved_run_command("shrink", folder_->reference())});
+      commands.push_back({"keep", session_.saved_run_command("keep", folder_->reference())});
+    } else if (is_kept && has_servers && record().verdict == RunVerdict::violation) {
       commands.push_back({"smaller", session_.saved_run_command("shrink", folder_->reference())});
     }
     if (is_kept && record().crash) {

@@ -9,6 +9,7 @@
 #include <fstream>
 #include <functional>
 
+#include "tools/app/fuzz_coverage.hpp"
 #include "tools/crash/guarded_run.hpp"
 #include "tools/crash/watchdog.hpp"
 #include "tools/deploy/deployment_protocol.hpp"
@@ -30,6 +31,21 @@ RunOptions options_of(const ExecuteOptions& requested, sim::StackPool& stacks) {
   options.list_decisions = requested.decisions;
   options.stacks = &stacks;
   return options;
+}
+
+// Adds the fuzzer's choices to the result of a drawn scenario.
+void describe_draw(const ValidatedScenario& validated, const ExecuteOptions& requested,
+                   RunResult& result) {
+  if (validated.draws_faults()) {
+    std::erase_if(result.warnings,
+                  [](const auto& text) { return text.starts_with(kNoEffectCode); });
+  }
+  if (result.verdict != RunVerdict::pass) {
+    result.findings.push_back(drawn_configuration(validated.scenario, *validated.spec));
+  }
+  if (!requested.decisions) return;
+  const auto decisions = validated.fuzzer->draw(requested.seed, true).decisions;
+  result.decisions.insert(result.decisions.begin(), decisions.begin(), decisions.end());
 }
 
 // Returns an unlinked temporary file, which disappears when the stream is closed.
@@ -156,6 +172,7 @@ FinishedRun execute_run(const ValidatedScenario& validated, const ExecuteOptions
   options.keep_events = options.keep_events || runs_untraced_programs(validated.scenario);
   run.result = run_guarded(validated.scenario, *validated.spec, options);
   const auto wall = std::chrono::steady_clock::now() - begin;
+  if (validated.fuzzer) describe_draw(validated, requested, run.result);
   run.record = record_of(validated.scenario, run.result);
   run.record.wall_ns = std::chrono::duration_cast<std::chrono::nanoseconds>(wall).count();
   return run;

@@ -4,6 +4,7 @@
 
 #include "tools/app/crash_handler.hpp"
 #include "tools/app/detailed_run.hpp"
+#include "tools/app/fuzz_coverage.hpp"
 #include "tools/app/progress.hpp"
 #include "tools/app/run_seeds.hpp"
 #include "tools/crash/watchdog.hpp"
@@ -32,6 +33,7 @@ class SweepRunner {
         progress_(session.env(), session.flags().progress, session.style().color,
                   validated.scenario.name, summary_.planned(), seeds.until) {
     for (const auto& [name, value] : session.flags().overrides) unused_.push_back(name);
+    if (validated.fuzzer) summary_.expect_fuzzing(reachable_by(*validated.fuzzer));
     if (!session.flags().results.empty() && !session.shard_results().has(origin_)) {
       session.warn("--results has no run of " + validated.scenario.name +
                    " in its current form: all seeds are run again");
@@ -91,8 +93,16 @@ class SweepRunner {
     return SweepEnd::all;
   }
 
+  // Returns the scenario that `seed` runs. It is valid until the next call.
+  const ValidatedScenario& scenario_of(std::uint64_t seed) {
+    if (!validated_.fuzzer) return validated_;
+    crash_context().validated = &drawn_.emplace(validated_.for_seed(seed));
+    return *drawn_;
+  }
+
   RunRecord run(std::uint64_t seed) {
-    DetailedRun run(session_, validated_, seed, false, stacks_);
+    const ValidatedScenario& own = scenario_of(seed);
+    DetailedRun run(session_, own, seed, false, stacks_);
     const bool is_first = seed == seeds_.range.first;
     if (is_first) run.check_determinism();  // External programs are too slow for more samples.
     if (is_first || sim::fold(0, seed) % kDeterminismSampleEvery == 0) run.sample_determinism();
@@ -103,6 +113,8 @@ class SweepRunner {
       run.confirm_failure();
     }
     RunRecord record = run.record();
+    if (own.fuzzer) record.coverage = reached_in(*own.fuzzer, own.scenario, run.result());
+    if (own.draws_faults()) record.fault_effects.clear();  // They cannot be summed over seeds.
     if ((session_.is_human() || session_.flags().shard) && record.verdict == RunVerdict::pass &&
         record.expected) {
       record.checks.clear();  // The summary does not show them.
@@ -161,16 +173,19 @@ class SweepRunner {
              std::find(record.unused_overrides.begin(), record.unused_overrides.end(), name) ==
                  record.unused_overrides.end();
     });
-    const bool is_failure = !record.expected && (record.died || !summary_.is_search());
-    if (!is_failure || of_its_kind > kKeptOfAKind) return !summary_.is_settled();
+    const bool is_failure =
+        !record.expected && !summary_.sets_aside(record) && (record.died || !summary_.is_search());
+    const bool goes_on =
+        !summary_.is_settled() && summary_.failed() < session_.flags().failures_max;
+    if (!is_failure || of_its_kind > kKeptOfAKind) return goes_on;
     failures_.emplace(record.seed, record);
     // Save the record now in case this process is killed. The remaining files are written with the
     // summary.
     if (record.died || session_.flags().keep != Keep::all) {
-      save_record(session_, validated_, record,
+      save_record(session_, scenario_of(record.seed), record,
                   header_text(session_.plain_style(), validated_.scenario, record));
     }
-    return !summary_.is_settled() && !is_unreliable_;
+    return goes_on && !is_unreliable_;
   }
 
   bool tick(std::uint64_t finished) {
@@ -190,9 +205,10 @@ class SweepRunner {
     const std::int64_t wall_ns = std::chrono::duration_cast<std::chrono::nanoseconds>(wall).count();
     Watchdog::clear_interrupt();  // let the short final report complete
     session_.commit();
-    if (seeds_.until) summary_.stop();
+    if (seeds_.until || summary_.failed() >= session_.flags().failures_max) summary_.stop();
     const auto summary = [&](const Style& style) {
-      const std::string confidence = validated_.scenario.each_fault
+      const std::string confidence = validated_.fuzzer ? fuzz_text()
+                                     : validated_.scenario.each_fault
                                          ? covered_text()
                                          : summary_.confidence_text(validated_.failpoints());
       return summary_.text(style, wall_ns, interrupted) +
@@ -205,9 +221,15 @@ class SweepRunner {
     show_failures();
     if (session_.flags().keep == Keep::all && !summary_.reported_seed()) point_at_last_run();
     if (!interrupted) {
-      warn_about_unused_overrides(session_, validated_, seeds_.range.first, unused_, stacks_);
+      warn_about_unused_overrides(session_, scenario_of(seeds_.range.first), seeds_.range.first,
+                                  unused_, stacks_);
     }
     session_.close(validated_, summary_);
+  }
+
+  std::string fuzz_text() const {
+    return summary_.confidence_text({}) +
+           coverage_text(*validated_.fuzzer, summary_.fuzz_coverage());
   }
 
   // Returns true if every fault of the seed's combination was injected. A fault is not injected if
@@ -240,7 +262,7 @@ class SweepRunner {
     if (summary_.run() == 0) return;
     const std::uint64_t seed = seeds_.range.first + summary_.run() - 1;
     const std::string& runs = session_.flags().runs_dir;
-    update_latest_link(runs, run_folder(runs, single_run_scenario(validated_.scenario, seed,
+    update_latest_link(runs, run_folder(runs, single_run_scenario(scenario_of(seed).scenario, seed,
                                                                   session_.flags().overrides)));
   }
 
@@ -259,27 +281,29 @@ class SweepRunner {
       const bool is_shown = seed == shown;
       const bool is_late = session_.is_interrupted() && std::chrono::steady_clock::now() > end;
       if (is_late && !is_shown) continue;
+      const ValidatedScenario& own = scenario_of(seed);
       const auto failure = failures_.find(seed);
       const RunRecord* record = failure != failures_.end() ? &failure->second : nullptr;
       if (record != nullptr && record->died) {
-        if (is_shown) report_crashed_run(session_, validated_, *record);
+        if (is_shown) report_crashed_run(session_, own, *record);
         continue;
       }
       if (!is_shown && session_.flags().keep == Keep::all) continue;  // already saved
       if (!is_shown && !saves) continue;
-      DetailedRun run(session_, validated_, seed, false, stacks_);
+      DetailedRun run(session_, own, seed, false, stacks_);
       if (Watchdog::interrupted()) return;
       run.examine({true, saves});
       if (record == nullptr || !run.passed()) {
         run.print_outcome(is_shown);
       } else if (is_shown) {  // The code is nondeterministic.
-        report_crashed_run(session_, validated_, *record);
+        report_crashed_run(session_, own, *record);
       }
     }
   }
 
   RunSession& session_;
   const ValidatedScenario& validated_;
+  std::optional<ValidatedScenario> drawn_;  // see scenario_of()
   SeedChoice seeds_;
   const RunOrigin origin_;
   std::uint64_t covered_ = 0;  // `each_fault` combinations that occurred

@@ -40,7 +40,8 @@ struct RunFlags {
   std::optional<sim::Duration> time;  ///< wall-clock limit for all scenarios together
   SeedRange daily_seeds;       ///< With `time`: the seeds for scenarios that are expected to pass.
   std::optional<Shard> shard;  ///< the part of the seeds to run here
-  std::vector<std::string> results;  ///< paths of results from other machines
+  std::vector<std::string> results;         ///< paths of results from other machines
+  std::uint64_t failures_max = UINT64_MAX;  ///< a sweep stops after this many failing seeds
   std::vector<std::string> sets;
   sim::Overrides overrides;
   bool decisions = false;

@@ -7,6 +7,7 @@
 
 #include "sim/trace/trace.hpp"
 #include "tools/app/referenced_run.hpp"
+#include "tools/fuzz/fuzzer.hpp"
 #include "tools/store/run_folder.hpp"
 #include "tools/support/atomic_file.hpp"
 #include "tools/support/shell_quote.hpp"
@@ -83,11 +84,18 @@ RunOrigin RunSession::origin_of(const Scenario& scenario) const {
 }
 
 std::string RunSession::rerun_command(const ValidatedScenario& validated, SeedRange seeds) const {
-  std::string command =
-      sim_command("run " + shell_quote(validated.file) + " --" + seeds_text(seeds));
+  std::string command = sim_command((validated.fuzzer ? "fuzz " : "run ") +
+                                    shell_quote(validated.file) + " --" + seeds_text(seeds));
+  sim::Overrides overrides = flags_.overrides;
+  if (const auto& fuzzer = validated.fuzzer) {
+    std::string kinds;
+    for (const std::string& kind : fuzzer->base().fault_kinds) kinds += ',' + kind;
+    if (!kinds.empty()) command += " --faults " + shell_quote(kinds.substr(1));
+    overrides.insert(fuzzer->overrides().begin(), fuzzer->overrides().end());
+  }
   for (const std::string& set : flags_.sets) command += " --set " + shell_quote(set);
   for (const std::string& set : validated.sets) command += " --set " + shell_quote(set);
-  for (const auto& [name, value] : flags_.overrides) {
+  for (const auto& [name, value] : overrides) {
     command += " --override " + shell_quote(name + '=' + value);
   }
   if (flags_.budget) command += " --budget " + std::to_string(*flags_.budget);
@@ -144,7 +152,8 @@ void RunSession::close(const ValidatedScenario& validated, const SweepSummary& s
   using Status = TestCase::Status;
   Status status = summary.has_violation() ? Status::failed : Status::error;
   if (summary.failed() == 0 && is_interrupted()) status = Status::skipped;
-  if (summary.failed() + summary.skipped() + summary.stale() + summary.vacuous() == 0)
+  if (summary.failed() + summary.skipped() + summary.stale() + summary.vacuous() == 0 &&
+      !summary.has_inconclusive())
     status = Status::passed;
   TestCase& test = add_case(validated, status);
   test.seeds = summary.run();
@@ -155,7 +164,7 @@ void RunSession::close(const ValidatedScenario& validated, const SweepSummary& s
   failed_ += summary.failed();
   skipped_ += std::min(summary.skipped(), UINT64_MAX - skipped_);
   stale_ += summary.stale();
-  vacuous_ += summary.vacuous();
+  vacuous_ += summary.vacuous() + summary.set_aside();
   if (summary.has_violation()) end_with(ExitCode::violation);
   if (summary.has_broken()) end_with(ExitCode::broken);
   if (summary.has_inconclusive()) end_with(ExitCode::inconclusive);

@@ -3,10 +3,19 @@
 #include <utility>
 
 #include "tools/deploy/deployment_protocol.hpp"
+#include "tools/fuzz/fuzzer.hpp"
 #include "tools/scenario/load.hpp"
 #include "tools/support/usage_error.hpp"
 
 namespace ordeal::tools {
+
+ValidatedScenario ValidatedScenario::for_seed(std::uint64_t seed) const {
+  return fuzzer ? ValidatedScenario{file, fuzzer->draw(seed).scenario, spec, sets, fuzzer} : *this;
+}
+
+bool ValidatedScenario::draws_faults() const {
+  return fuzzer && !fuzzer->base().is_fixed("faults");
+}
 
 std::optional<UsageError> read_sets(const std::vector<std::string>& sets,
                                     std::vector<SetOption>& options) {

@@ -1,6 +1,8 @@
 #pragma once
 // Loads and validates scenario files for the subcommands, and prints their diagnostics.
 
+#include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -15,12 +17,21 @@
 
 namespace ordeal::tools {
 
+class Fuzzer;
+
 /// A validated scenario together with its protocol.
 struct ValidatedScenario {
   std::string file;  ///< path as given by the user
   Scenario scenario;
   const protocols::ProtocolSpec* spec = nullptr;
   std::vector<std::string> sets = {};  ///< extra `--set` options, beyond the command line's
+  /// For `sim fuzz`. Then `scenario` is either the fuzzer's base or one that it has drawn.
+  std::shared_ptr<const Fuzzer> fuzzer = {};
+
+  /// Returns the scenario to run with `seed`: the drawn one if there is a fuzzer, or else a copy.
+  ValidatedScenario for_seed(std::uint64_t seed) const;
+  /// Returns true if each seed has faults of its own, so that many of them are bound to miss.
+  bool draws_faults() const;
 
   /// Returns the failpoints that the scenario's nodes can reach without an operator command.
   std::vector<std::string> failpoints() const {

@@ -1,3 +1,5 @@
+#include "tools/cli/cmd_run.hpp"
+
 #include <algorithm>
 
 #include "checkers/registry/registry.hpp"
@@ -5,7 +7,6 @@
 #include "tools/app/progress_line.hpp"
 #include "tools/app/referenced_run.hpp"
 #include "tools/app/run_seeds.hpp"
-#include "tools/cli/commands.hpp"
 #include "tools/cli/run_flags.hpp"
 #include "tools/cli/usage.hpp"
 #include "tools/crash/watchdog.hpp"
@@ -113,6 +114,8 @@ void run_share(RunSession& session, const ValidatedScenario& validated, const Se
   run_all_seeds(session, validated, *share);
 }
 
+}  // namespace
+
 ExitCode run_scenarios(const RunFlags& flags, const Args& arguments,
                        std::vector<ValidatedScenario>& scenarios, const Args& empty_folders,
                        Environment& env) {
@@ -144,7 +147,7 @@ ExitCode run_scenarios(const RunFlags& flags, const Args& arguments,
     } else if (flags.replays(validated.scenario)) {
       run_regression(session, validated);
     } else if (is_one) {
-      run_one_seed(session, validated, seeds.range.first);
+      run_one_seed(session, validated.for_seed(seeds.range.first), seeds.range.first);
     } else {
       run_all_seeds(session, validated, seeds);
     }
@@ -152,8 +155,6 @@ ExitCode run_scenarios(const RunFlags& flags, const Args& arguments,
   crash_context() = {};
   return session.finish();
 }
-
-}  // namespace
 
 ExitCode cmd_run(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
   RunArgs args;

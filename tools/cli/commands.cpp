@@ -8,6 +8,8 @@ namespace {
 constexpr std::array kCommands = {
     CommandSpec{"run", "simulate scenarios with one or many seeds and check the results", &cmd_run,
                 &run_help},
+    CommandSpec{"fuzz", "search for bugs with random configurations, workloads and faults",
+                &cmd_fuzz, &fuzz_help},
     CommandSpec{"replay", "repeat a run and compare it event by event", &cmd_replay, &replay_help},
     CommandSpec{"shrink", "reduce a failing run to a minimal counterexample", &cmd_shrink,
                 &shrink_help},

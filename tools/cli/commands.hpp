@@ -34,6 +34,7 @@ std::string reference_markdown();
 
 // Entry points and help texts. Each pair is defined in cmd_<verb>.cpp.
 ExitCode cmd_run(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
+ExitCode cmd_fuzz(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
 ExitCode cmd_replay(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
 ExitCode cmd_shrink(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
 ExitCode cmd_explain(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
@@ -52,6 +53,7 @@ ExitCode cmd_check(const Args& arguments, const ProtocolSpecs& specs, Environmen
 ExitCode cmd_maelstrom(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
 ExitCode cmd_version(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
 std::string run_help();
+std::string fuzz_help();
 std::string replay_help();
 std::string shrink_help();
 std::string explain_help();

@@ -167,7 +167,21 @@ Problem read_limits(const RunArgs& args, RunFlags& flags) {
   return std::nullopt;
 }
 
-void add_seeds(RunArgs& args, CommandLine& line) {
+void add_checking(RunArgs& args, CommandLine& line) {
+  line.add({"--budget", "STEPS", "checker search steps per key; default: 200M"}, args.budget);
+  line.add({"--classify", "",
+            "find the strongest satisfied and the weakest violated models; default: for a reported "
+            "violation, up to 10,000 operations"},
+           args.classify);
+  line.add({"--verify", "",
+            "produce a certificate for each verdict (an order that explains the history, or a "
+            "subset that fails alone) and verify it independently"},
+           args.verify);
+}
+
+}  // namespace
+
+void add_seed_flags(RunArgs& args, CommandLine& line) {
   line.add({"--seed", "N", "the seed; default: the scenario's seeds, or 1"}, args.seed);
   line.add({"--seeds", "A..B", "every seed from A to B; a single number N means 1..N"}, args.seeds);
   line.add({"--for", "TIME",
@@ -184,7 +198,7 @@ void add_seeds(RunArgs& args, CommandLine& line) {
            args.results);
 }
 
-void add_output(RunArgs& args, CommandLine& line) {
+void add_output_flags(RunArgs& args, CommandLine& line) {
   line.add({"--json", "", "the same as --format json"}, args.json);
   line.add(
       {"--format", "FORMAT", "human (default), json: one document, or jsonl: one line per run"},
@@ -199,19 +213,16 @@ void add_output(RunArgs& args, CommandLine& line) {
       args.keep);
 }
 
-void add_checking(RunArgs& args, CommandLine& line) {
-  line.add({"--budget", "STEPS", "checker search steps per key; default: 200M"}, args.budget);
-  line.add({"--classify", "",
-            "find the strongest satisfied and the weakest violated models; default: for a reported "
-            "violation, up to 10,000 operations"},
-           args.classify);
-  line.add({"--verify", "",
-            "produce a certificate for each verdict (an order that explains the history, or a "
-            "subset that fails alone) and verify it independently"},
-           args.verify);
+void add_process_flags(RunArgs& args, CommandLine& line) {
+  line.add({"-j,--jobs", "N", "number of worker processes; default: one per processor"}, args.jobs);
+  line.add({"--stall", "SECONDS",
+            "wall-clock time without an event after which a run counts as stalled; default: 10"},
+           args.stall);
+  line.add({"--progress", "HOW", "progress on stderr: auto, bar, plain, json or none"},
+           args.progress);
+  line.add({"--color", "WHEN", "auto, always or never"}, args.color);
+  line.add({"-q,--quiet", "", "verdicts only"}, args.quiet);
 }
-
-}  // namespace
 
 CommandLine run_command_line(RunArgs& args) {
   CommandLine line(
@@ -230,23 +241,16 @@ CommandLine run_command_line(RunArgs& args) {
        {"run FILE --diagram run.html", "also write a diagram of the messages"},
        {"run FILE --json", "print one JSON document"}});
   line.add_positionals("SCENARIO", args.files, 1, 0);
-  add_seeds(args, line);
+  add_seed_flags(args, line);
   line.add({"--set", "PATH=VALUE", "set a key of the scenario: --set network.loss=5%; repeatable"},
            args.sets);
   line.add({"--override", "NAME=VALUE", "replace a named decision; repeatable"}, args.overrides);
   line.add({"--decisions", "", "list the run's decisions in the order they were made"},
            args.decisions);
   line.add_no_exec();
-  add_output(args, line);
-  line.add({"-j,--jobs", "N", "number of worker processes; default: one per processor"}, args.jobs);
+  add_output_flags(args, line);
   add_checking(args, line);
-  line.add({"--stall", "SECONDS",
-            "wall-clock time without an event after which a run counts as stalled; default: 10"},
-           args.stall);
-  line.add({"--progress", "HOW", "progress on stderr: auto, bar, plain, json or none"},
-           args.progress);
-  line.add({"--color", "WHEN", "auto, always or never"}, args.color);
-  line.add({"-q,--quiet", "", "verdicts only"}, args.quiet);
+  add_process_flags(args, line);
   return line;
 }
 

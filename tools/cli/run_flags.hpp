@@ -33,6 +33,11 @@ struct RunArgs {
 };
 /// Returns the command-line definition. Parsing it stores the arguments in `args`.
 CommandLine run_command_line(RunArgs& args);
+/// Each adds a group of flags that `sim run` and `sim fuzz` share: the choice of seeds and shards;
+/// the format and the saved files; workers, progress and verbosity.
+void add_seed_flags(RunArgs& args, CommandLine& line);
+void add_output_flags(RunArgs& args, CommandLine& line);
+void add_process_flags(RunArgs& args, CommandLine& line);
 
 /// Validates `args` and fills in missing values from the environment, then from the defaults.
 /// Returns the flags or the first error.

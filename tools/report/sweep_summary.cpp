@@ -21,6 +21,7 @@ constexpr std::size_t kKindsMax = 20;  // Broken runs may have a different messa
 constexpr const char* kVacuousSweepCode = "EVD010";
 constexpr const char* kVacuousSweepTitle =
     "no requested fault took effect in any seed, so the sweep says nothing about fault tolerance";
+constexpr const char* kLittleEvidenceCode = "EVD015";
 
 // Formats a percentage with two significant digits: 0.0597 -> "6%", 0.00597 -> "0.6%".
 std::string share_text(double share) {
@@ -77,6 +78,11 @@ SweepSummary::Kind& SweepSummary::kind_of(const RunRecord& record) {
                                   record.line, title, 0, record.seed});
 }
 
+// An inconclusive run whose thread spins is a finding.
+bool SweepSummary::sets_aside(const RunRecord& record) const {
+  return fuzzed_ && record.verdict == RunVerdict::inconclusive && record.code != "EVD023";
+}
+
 std::uint64_t SweepSummary::add(const RunRecord& record) {
   ++run_;
   last_run_ = record.seed;
@@ -94,6 +100,16 @@ std::uint64_t SweepSummary::add(const RunRecord& record) {
   }
   coverage_.add(record);
   if (record.determinism == protocols::Determinism::nondeterministic) ++nondeterministic_;
+  if (fuzzed_) merge_coverage(record.coverage, *fuzzed_);
+  if (sets_aside(record)) {
+    if (set_aside_ == 0) {
+      const std::string title = "most runs gave no evidence, such as seed " +
+                                std::to_string(record.seed) + ": " + record.title;
+      little_evidence_ = {record.verdict, false, kLittleEvidenceCode, "", 0, title, 0, record.seed};
+    }
+    little_evidence_.seeds = ++set_aside_;
+    return 0;
+  }
   if (record.expected) ++expectations_met_;
   if (record.regression_status == RegressionStatus::stale) ++stale_;
   if (!is_search_) {
@@ -136,7 +152,7 @@ std::uint64_t SweepSummary::passed() const {
 }
 
 std::uint64_t SweepSummary::failed() const {
-  if (!is_search_) return run_ - expectations_met_ - stale_;
+  if (!is_search_) return run_ - expectations_met_ - stale_ - set_aside_;
   if (passed() == 1) return 0;
   return is_settled() || has_broken() || run_ == planned() ? 1 : 0;
 }
@@ -157,8 +173,8 @@ bool SweepSummary::has_violation() const {
 
 bool SweepSummary::has_inconclusive() const {
   if (is_search_) return skipped() != 0;
-  if (vacuous() != 0) return true;
-  return !scenario_.expect.inconclusive && with(RunVerdict::inconclusive) != 0;
+  if (vacuous() != 0 || lacks_evidence()) return true;
+  return !scenario_.expect.inconclusive && with(RunVerdict::inconclusive) > set_aside_;
 }
 
 std::vector<SweepSummary::Kind> SweepSummary::failures() const {
@@ -174,11 +190,12 @@ std::vector<SweepSummary::Kind> SweepSummary::failures() const {
     failures.push_back({RunVerdict::inconclusive, false, kVacuousSweepCode, "", 0,
                         kVacuousSweepTitle, run_, first_});
   }
+  if (lacks_evidence()) failures.push_back(little_evidence_);
   return failures;
 }
 
 std::string SweepSummary::headline(const Style& style, std::int64_t wall_ns) const {
-  const bool good = failed() + skipped() + vacuous() == 0;
+  const bool good = failed() + skipped() + vacuous() == 0 && !lacks_evidence();
   const Tint tint = good ? Tint::good : failed() != 0 ? Tint::bad : Tint::doubt;
   const std::string sign = good ? style.tick() : failed() != 0 ? style.cross() : "?";
   std::vector<std::string> facts = {
@@ -242,6 +259,10 @@ std::string SweepSummary::warnings_summary(const Style& style) const {
   for (const std::string& sentence : ineffective) {
     out += hanging(lead("warning[" + std::string(kNoEffectCode) + "]:") + ' ', sentence);
   }
+  if (lacks_evidence()) {
+    out +=
+        hanging(lead("inconclusive[" + little_evidence_.code + "]:") + ' ', little_evidence_.title);
+  }
   if (vacuous() == 0) return out;
   return out + hanging(lead("inconclusive[" + std::string(kVacuousSweepCode) + "]:") + ' ',
                        kVacuousSweepTitle);
@@ -286,7 +307,7 @@ std::string SweepSummary::confidence_text(const std::vector<std::string>& failpo
   if (!is_clean() || vacuous() != 0) return "";
   const std::string reached = listed("never reached", coverage_.never_reached(failpoints));
   const std::string bound =
-      "  at most " + share_text(failure_bound(run_)) + " of all seeds fail (95%)\n";
+      "  at most " + share_text(failure_bound(run_ - set_aside_)) + " of all seeds fail (95%)\n";
   return reached.empty() ? bound : bound + hanging("  ", reached);
 }
 
@@ -296,11 +317,12 @@ void SweepSummary::add_confidence(const std::vector<std::string>& failpoints, Js
     json["fault_effects"] = fault_effects_json(effects);
     json["fault_warnings"] = describe_ineffective(scenario_, effects);
   }
+  if (fuzzed_) json["coverage"] = *fuzzed_;
   if (!is_clean()) return;
   if (vacuous() != 0) {
     json["inconclusive"] = {{"code", kVacuousSweepCode}, {"title", kVacuousSweepTitle}};
   } else {
-    json["failure_bound"] = failure_bound(run_);
+    json["failure_bound"] = failure_bound(run_ - set_aside_);
   }
   json["never_reached"] = coverage_.never_reached(failpoints);
   json["without_effect"] = coverage_.without_effect();

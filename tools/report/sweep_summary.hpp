@@ -40,6 +40,17 @@ class SweepSummary {
   /// there are several seeds, the sweep is a search: at least one seed must produce the violation.
   SweepSummary(const Scenario& scenario, std::uint64_t first, std::uint64_t last);
 
+  /// Prepares for seeds that each draw their own scenario. Some of those are bound to give no
+  /// evidence, so inconclusive runs are set aside unless they are the majority. `reachable` lists
+  /// the items that the runs could reach.
+  void expect_fuzzing(Coverage reachable) { fuzzed_ = std::move(reachable); }
+  /// Returns true if add() counts `record` neither as passed nor as failed.
+  bool sets_aside(const RunRecord& record) const;
+  /// Returns the number of such records.
+  std::uint64_t set_aside() const { return set_aside_; }
+  /// Returns the merged coverage of the runs. REQUIRES: expect_fuzzing() was called.
+  const Coverage& fuzz_coverage() const { return fuzzed_.value(); }
+
   /// Adds the next seed's record. Returns the number of seeds of the same kind so far, or 0 for an
   /// ordinary pass.
   std::uint64_t add(const RunRecord& record);
@@ -110,7 +121,11 @@ class SweepSummary {
   };
 
   Kind& kind_of(const RunRecord& record);
-  bool is_clean() const { return !is_search_ && run_ > 1 && run_ == with(RunVerdict::pass); }
+  bool is_clean() const {
+    return !is_search_ && run_ > 1 && run_ == with(RunVerdict::pass) + set_aside_ &&
+           !lacks_evidence();
+  }
+  bool lacks_evidence() const { return 2 * set_aside_ > run_; }
   std::uint64_t clean_seeds_needed() const;
   std::string headline(const Style& style, std::int64_t wall_ns) const;
   std::string search_text() const;
@@ -136,6 +151,9 @@ class SweepSummary {
   std::uint64_t operations_ = 0;
   std::uint64_t ok_ = 0;
   SweepCoverage coverage_;
+  std::optional<Coverage> fuzzed_;
+  std::uint64_t set_aside_ = 0;
+  Kind little_evidence_;  // describes the runs that were set aside
   std::vector<Kind> kinds_;
   std::map<std::string, Warning> warnings_;  // Keyed by warning code.
 };

@@ -7,6 +7,12 @@
 namespace ordeal::tools {
 namespace {
 
+template <class Mapped>
+struct MapEntry {
+  std::string key;
+  Mapped mapped;
+};
+
 // Passes each integer and string in `value` to `transfer`, which writes or reads it. Returns false
 // as soon as `transfer` does. Aggregates are traversed by reflection, so new fields need no code
 // here.
@@ -23,6 +29,17 @@ bool transfer_fields(T& value, const auto& transfer) {
       if (is_set) value.emplace(typename Plain::value_type{});
     }
     return !is_set || transfer_fields(*value, transfer);
+  } else if constexpr (requires { typename Plain::mapped_type; }) {
+    // A map travels as the list of its entries.
+    using Entries = std::vector<MapEntry<typename Plain::mapped_type>>;
+    Entries entries;
+    for (const auto& [key, mapped] : value) entries.push_back({key, mapped});
+    std::conditional_t<kIsRead, Entries, const Entries>& transferred = entries;
+    if (!transfer_fields(transferred, transfer)) return false;
+    if constexpr (kIsRead) {
+      for (auto& entry : entries) value.emplace(std::move(entry.key), std::move(entry.mapped));
+    }
+    return true;
   } else if constexpr (requires { value.size(); }) {
     std::size_t size = value.size();
     if (!transfer(size)) return false;

@@ -121,6 +121,7 @@ void read_lists(const Json& json, RunRecord& record) {
   }
   record.fault_effects = fault_effects_from_json(json);
   record.failpoints = json.value("failpoints", std::vector<std::string>());
+  if (json.contains("coverage")) record.coverage = json["coverage"].get<Coverage>();
   if (json.contains("diagnostics")) {
     for (const Json& finding : json["diagnostics"]) {
       record.findings.push_back({finding.at("title"), finding.at("lines")});
@@ -270,11 +271,19 @@ bool is_shrinkable(const RunRecord& record) {
   return record.verdict == RunVerdict::violation || record.crash.has_value();
 }
 
+void merge_coverage(const Coverage& coverage, Coverage& total) {
+  for (const auto& [category, items] : coverage) {
+    std::map<std::string, bool>& known = total[category];
+    for (const auto& [name, is_reached] : items) known[name] |= is_reached;
+  }
+}
+
 void add_coverage(const RunRecord& record, RunRecord& total) {
   for (const std::string& failpoint : record.failpoints) {
     if (std::ranges::count(total.failpoints, failpoint) == 0) total.failpoints.push_back(failpoint);
   }
   merge_effects(record.fault_effects, total.fault_effects);
+  merge_coverage(record.coverage, total.coverage);
 }
 
 Json fault_effects_json(const std::vector<FaultEffect>& effects) {
@@ -313,6 +322,7 @@ Json to_json(const RunRecord& record) {
   json["checks"] = checks_json(record);
   add_faults_json(record, json);
   if (!record.failpoints.empty()) json["failpoints"] = record.failpoints;
+  if (!record.coverage.empty()) json["coverage"] = record.coverage;
   for (const protocols::Diagnostic& finding : record.findings) {
     json["diagnostics"].push_back({{"title", finding.title}, {"lines", finding.lines}});
   }

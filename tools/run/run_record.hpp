@@ -4,6 +4,7 @@
 // nor the trace.
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -20,6 +21,12 @@ namespace ordeal::tools {
 inline constexpr std::string_view kNondeterministicCode = "EVD011";
 /// The code of a run that fails in a sweep and passes alone.
 inline constexpr std::string_view kSurvivingStateCode = "EVD014";
+
+/// Maps a category, such as "settings", to its items and whether each was reached.
+using Coverage = std::map<std::string, std::map<std::string, bool>>;
+
+/// Adds the items of `coverage` to `total`. An item that either has reached counts as reached.
+void merge_coverage(const Coverage& coverage, Coverage& total);
 
 /// The serializable summary of one run.
 struct RunRecord {
@@ -96,6 +103,7 @@ struct RunRecord {
   std::vector<FaultSummary> faults;
   std::vector<FaultEffect> fault_effects;
   std::vector<std::string> failpoints;  ///< Failpoints that were reached.
+  Coverage coverage;                    ///< Empty except in `sim fuzz`.
   std::vector<protocols::Diagnostic> findings;
   std::vector<Metric> metrics;  ///< Metrics; empty unless the events were analyzed.
   std::vector<std::string> warnings;

@@ -1,6 +1,7 @@
 #include "tools/run/script.hpp"
 
 #include <algorithm>
+#include <span>
 #include <utility>
 
 #include "tools/workload/recording.hpp"
@@ -357,6 +358,15 @@ void Script::finish() {
   // Regressions may leave steps incomplete: once the protocol is fixed, an operation may never
   // finish, and its client then never reaches the next step.
   if (step == nullptr || world_.failure() || scenario_.guards) return;
+  // Commands with `result: any` state no expectation, so the run may end before the last of them.
+  const auto is_optional = [](const Step& later) {
+    return later.kind == StepKind::wait || (later.kind == StepKind::operate && later.result.is_any);
+  };
+  const std::span rest = std::span(scenario_.steps).subspan(next_);
+  if (rest.back().kind == StepKind::operate && std::ranges::all_of(rest, is_optional)) {
+    next_ = scenario_.steps.size();
+    return;
+  }
   std::string what = "not completed when the faults ended";
   std::string waiting;
   for (const std::string& held : world_.network().held_texts()) {

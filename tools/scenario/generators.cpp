@@ -73,6 +73,13 @@ Strings read_among(ParseContext& context, const Value& value) {
 
 }  // namespace
 
+void add_protocol_names(const Scenario& scenario, const protocols::ProtocolSpec& spec,
+                        sim::RandomFaults& generator) {
+  const protocols::Settings settings = settings_with_optional_features(scenario, spec);
+  generator.messages = names_enabled_by(spec, settings, spec.messages);
+  if (generator.uses_triggers) generator.triggers = triggers_of(spec, settings);
+}
+
 void add_generator(ParseContext& context, const Value& every, sim::RandomFaults random) {
   if (random.first.value_or(random.every_min) >= context.scenario.run_time) {
     context.document.warning(codes::kAfterTheEnd, every.location,
@@ -124,10 +131,7 @@ void read_random(ParseContext& context, const Value& item, std::size_t position)
     random.uses_triggers = token == "triggers";
     is_valid = is_valid && token.has_value();
   }
-  if (random.uses_triggers && context.spec != nullptr) {
-    random.triggers = triggers_of(*context.spec,
-                                  settings_with_optional_features(context.scenario, *context.spec));
-  }
+  if (context.spec != nullptr) add_protocol_names(context.scenario, *context.spec, random);
   if (every == nullptr || !kinds || !is_valid ||
       !check_fault_id_is_unique(context, fields, random.id))
     return;

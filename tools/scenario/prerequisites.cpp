@@ -3,6 +3,7 @@
 
 #include "tools/scenario/codes.hpp"
 #include "tools/scenario/parsers.hpp"
+#include "tools/scenario/settings.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -36,24 +37,12 @@ std::vector<std::string> possible_values(const Scenario& scenario, const std::st
   return values;
 }
 
-// Returns true if `key` can have one of the `accepted` values; see Prerequisite::values.
-bool can_be(const ParseContext& context, const std::string& key, std::string accepted) {
-  if (accepted.empty()) {
-    const auto row = std::ranges::find(context.spec->settings, key, &protocols::SettingSpec::name);
-    sim::require(row != context.spec->settings.end(), "a prerequisite names an existing setting");
-    accepted = '!' + row->default_value;
-  }
-  return std::ranges::any_of(possible_values(context.scenario, key), [&](const std::string& value) {
-    return accepted.starts_with('!') ? canonical_value(value) != canonical_value(accepted.substr(1))
-                                     : contains(choices_of(accepted), value);
-  });
-}
-
 bool is_met(const ParseContext& context, const protocols::Prerequisite& prerequisite) {
   // Steps can perform operations that the workload does not generate.
   const bool is_scripted =
       prerequisite.key == protocols::kNeedsWorkload && !context.scenario.steps.empty();
-  return is_scripted || can_be(context, prerequisite.key, prerequisite.values);
+  return is_scripted ||
+         can_be(context.scenario, *context.spec, prerequisite.key, prerequisite.values);
 }
 
 std::string condition_text(const protocols::Prerequisite& prerequisite) {
@@ -75,7 +64,8 @@ void check_name(ParseContext& context, const std::string& subject, const std::st
                 const YamlLocation& location) {
   for (const protocols::Prerequisite& prerequisite : context.spec->prerequisites) {
     if (!contains(prerequisite.names, name) || is_met(context, prerequisite)) continue;
-    if (subject == "setting" && !can_be(context, name, "")) return;  // it only restates the default
+    if (subject == "setting" && !can_be(context.scenario, *context.spec, name, ""))
+      return;  // it only restates the default
     context.document.warning(
         codes::kUnmetPrerequisite, location,
         "the " + subject + ' ' + name + " has no effect unless " + condition_text(prerequisite),
@@ -142,6 +132,26 @@ void check_outage_bounds(ParseContext& context) {
 }
 
 }  // namespace
+
+bool can_be(const Scenario& scenario, const protocols::ProtocolSpec& spec, const std::string& key,
+            std::string accepted) {
+  if (accepted.empty()) {
+    const auto row = std::ranges::find(spec.settings, key, &protocols::SettingSpec::name);
+    sim::require(row != spec.settings.end(), "a prerequisite names an existing setting");
+    accepted = '!' + row->default_value;
+  }
+  return std::ranges::any_of(possible_values(scenario, key), [&](const std::string& value) {
+    return accepted.starts_with('!') ? canonical_value(value) != canonical_value(accepted.substr(1))
+                                     : contains(choices_of(accepted), value);
+  });
+}
+
+bool are_prerequisites_met(const Scenario& scenario, const protocols::ProtocolSpec& spec,
+                           const std::string& name) {
+  return std::ranges::all_of(spec.prerequisites, [&](const protocols::Prerequisite& needed) {
+    return !contains(needed.names, name) || can_be(scenario, spec, needed.key, needed.values);
+  });
+}
 
 void check_prerequisites(ParseContext& context, const Value& nodes) {
   check_program(context, nodes);

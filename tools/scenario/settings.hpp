@@ -11,4 +11,18 @@ namespace ordeal::tools {
 protocols::Settings settings_with_optional_features(const Scenario& scenario,
                                                     const protocols::ProtocolSpec& spec);
 
+/// Gives `generator` the message types and the triggers that can occur in `scenario`.
+void add_protocol_names(const Scenario& scenario, const protocols::ProtocolSpec& spec,
+                        sim::RandomFaults& generator);
+
+/// Returns true if, in some run of `scenario`, `key` has one of the `accepted` values. Both are as
+/// in protocols::Prerequisite.
+bool can_be(const Scenario& scenario, const protocols::ProtocolSpec& spec, const std::string& key,
+            std::string accepted);
+
+/// Returns true if, in some run of `scenario`, each prerequisite of `name` holds. `name` is as in
+/// protocols::Prerequisite::names.
+bool are_prerequisites_met(const Scenario& scenario, const protocols::ProtocolSpec& spec,
+                           const std::string& name);
+
 }  // namespace ordeal::tools

@@ -1,0 +1,105 @@
+#pragma once
+// Defines `FuzzSpec`, which tells `sim fuzz` in which configurations and under which faults a
+// protocol must be correct. It states the protocol's fault model and never the location of a bug.
+// See docs/guide/26_fuzzing.md, and protocols/raft/fuzz_spec.cpp for an example.
+
+#include <chrono>
+#include <cstddef>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/core/time.hpp"
+
+namespace ordeal::protocols {
+
+/// A condition on the configuration of a run, such as {"leases", "off"}.
+struct FuzzCondition {
+  std::string key;     ///< The name of a setting, or kNeedsWorkload.
+  std::string values;  ///< As in Prerequisite::values: "on", "set|sequence" or "!0s".
+};
+/// Conditions that must all hold.
+using FuzzConditions = std::vector<FuzzCondition>;
+
+/// The values that a setting may take. Each is equally likely; repeat a value to favor it.
+struct FuzzSetting {
+  std::string name;
+  std::vector<std::string> values;
+  /// Conditions on settings that are listed earlier. Of several entries with the same name, the
+  /// first whose conditions hold is used. If there is none, the setting keeps its default.
+  FuzzConditions when = {};
+};
+
+/// A workload, and the checker that its histories must pass under the conditions `when`.
+struct FuzzWorkload {
+  std::string kind;
+  std::string checker;  ///< Empty if only the protocol's properties are checked.
+  FuzzConditions when = {};
+  std::string model = {};  ///< The checker's model; empty for its default.
+};
+
+/// An admin command that an operator may issue at any time, and that may fail.
+struct FuzzCommand {
+  std::string name;
+  /// The values of its text arguments. Nodes and alternatives are drawn from CommandSpec::args.
+  std::map<std::string, std::vector<std::string>> args = {};
+  FuzzConditions when = {};
+};
+
+/// A form of a fault that the protocol tolerates under the conditions `when`.
+struct FuzzFault {
+  std::string name;  ///< Identifies the form in decisions and reports, e.g. "frozen_pause".
+  std::string kind;  ///< See `sim list faults`.
+  int weight = 1;    ///< The relative frequency with which it is drawn.
+  /// Fixed answers to the random choices of the kind (see sim::FaultDraw), e.g. {"clocks", "run"}.
+  std::map<std::string, std::string> choices = {};
+  bool targets_clients = false;
+  /// If set, a run has at most this many of these faults, each on one node.
+  std::optional<std::size_t> count_max = {};
+  FuzzConditions when = {};
+};
+
+/// Returns the faults of the asynchronous crash-recovery model with stable storage. Any number of
+/// nodes may fail at once. The names are:
+/// - crash, lossy_crash (all unsynced writes are lost), kill, write_error, stall;
+/// - pause, frozen_pause (clocks stop), slow_node, clock_step, clock_drift;
+/// - partition, isolate, one_way, ring;
+/// - hold, drop, slow, loss, duplicate, reorder, throttle, corrupt (detected by a checksum);
+/// - client_crash, client_pause, client_frozen_pause, client_isolate, client_clock.
+std::vector<FuzzFault> standard_faults();
+
+/// The space of scenarios from which `sim fuzz` draws.
+struct FuzzSpec {
+  /// Cluster sizes. Combinations that ProtocolSpec::validate_settings rejects are drawn again.
+  std::vector<std::size_t> nodes = {3, 3, 3, 4, 5};
+  /// Settings that are not listed, or whose ProtocolSpec::prerequisites are unmet, keep their
+  /// defaults.
+  std::vector<FuzzSetting> settings;
+  /// If empty, all of ProtocolSpec::workloads are used, with their default checkers.
+  std::vector<FuzzWorkload> workloads;
+  std::vector<FuzzCommand> commands;
+  /// If loss, duplicate or reorder is tolerated, the network may also do that throughout a run.
+  std::vector<FuzzFault> faults = standard_faults();
+  /// The longest `time.run`. Faults last up to about a third of it, so it should be some ten times
+  /// the protocol's longest timeout.
+  sim::Duration run_time = std::chrono::seconds(8);
+  /// `time.recover`: the time that the `eventually` properties need after the faults are healed.
+  sim::Duration recovery_time = std::chrono::seconds(3);
+  /// The longest message delay and disk sync in the absence of faults.
+  sim::Duration latency_max = std::chrono::milliseconds(12);
+  /// The largest error of a wall clock from the start of a run, in either direction.
+  sim::Duration clock_offset_max{};
+
+  /// Tolerates the faults called `names` only if `condition` holds.
+  /// REQUIRES: `faults` has these names.
+  void restrict_faults(const std::vector<std::string>& names, const FuzzCondition& condition);
+  /// Removes the faults called `names`.
+  /// REQUIRES: `faults` has these names.
+  void remove_faults(const std::vector<std::string>& names);
+  /// Tolerates all faults other than those called `names` only if `condition` holds.
+  void restrict_faults_except(const std::vector<std::string>& names,
+                              const FuzzCondition& condition);
+};
+
+}  // namespace ordeal::protocols

@@ -1,0 +1,18 @@
+// Declares the configurations and faults under which `sim fuzz` expects the protocol to be correct.
+#include "protocols/api/fuzz_spec.hpp"
+
+namespace ordeal::protocols::calvin {
+
+FuzzSpec fuzz_spec() {
+  FuzzSpec fuzz;
+  fuzz.nodes = {2, 3, 4, 4, 5};
+  fuzz.settings = {{"reads", {"log", "snapshot"}}, {"rpc_timeout", {"50ms", "200ms"}}};
+  for (const char* kind : {"list-append", "rw-register"}) {
+    fuzz.workloads.push_back({kind, "strict-serializable", {{"reads", "log"}}});
+    fuzz.workloads.push_back({kind, "strong-session-serializable", {{"reads", "snapshot"}}});
+  }
+  fuzz.workloads.push_back({"bank", "bank"});
+  return fuzz;
+}
+
+}  // namespace ordeal::protocols::calvin

@@ -1,0 +1,27 @@
+// Declares the configurations and faults under which `sim fuzz` expects the protocol to be correct.
+#include "protocols/api/fuzz_spec.hpp"
+
+namespace ordeal::protocols::lww_quorum {
+
+FuzzSpec fuzz_spec() {
+  FuzzSpec fuzz;
+  fuzz.settings = {
+      {"order", {"wall", "lamport", "siblings", "clients"}},
+      {"n", {"3", "3", "2", "5"}},
+      {"r", {"1", "2", "2", "3"}},
+      {"w", {"1", "2", "2", "3"}},
+      {"tokens", {"8", "1"}},
+      {"read_repair", {"none", "after", "before"}},
+      {"handoff", {"200ms", "0s"}},
+      {"grace", {"10s", "4s"}},
+  };
+  // The store is eventually consistent; its properties state what each `order` guarantees.
+  fuzz.workloads = {{"register", ""}, {"register", ""}, {"set", ""}};
+  fuzz.commands = {{"delete", {{"key", {"x", "y"}}}}};
+  // Last-writer-wins by wall clock respects causality only if the clocks agree.
+  fuzz.restrict_faults({"clock_step", "clock_drift", "frozen_pause"}, {"order", "!wall"});
+  fuzz.recovery_time = std::chrono::seconds(8);
+  return fuzz;
+}
+
+}  // namespace ordeal::protocols::lww_quorum

@@ -1,0 +1,19 @@
+// Declares the configurations and faults under which `sim fuzz` expects the protocol to be correct.
+#include "protocols/api/fuzz_spec.hpp"
+
+namespace ordeal::protocols::paxos {
+
+FuzzSpec fuzz_spec() {
+  FuzzSpec fuzz;
+  fuzz.settings = {
+      {"proposers", {"leader", "leader", "any"}},
+      {"accept_quorum", {"majority", "majority", "majority", "1", "2", "3"}},
+      {"leader_timeout", {"250ms..500ms", "150ms..300ms"}},
+      {"lease", {"0s", "0s", "500ms", "1500ms"}, {{"proposers", "leader"}}},
+  };
+  // Leases assume bounded clock drift (Chandra, Griesemer and Redstone 2007, section 5.2).
+  fuzz.restrict_faults({"clock_drift", "frozen_pause"}, {"lease", "0s"});
+  return fuzz;
+}
+
+}  // namespace ordeal::protocols::paxos

@@ -1,0 +1,30 @@
+// Declares the configurations and faults under which `sim fuzz` expects the protocol to be correct.
+#include "protocols/api/fuzz_spec.hpp"
+
+namespace ordeal::protocols::raft {
+
+FuzzSpec fuzz_spec() {
+  FuzzSpec fuzz;
+  fuzz.settings = {
+      {"election_timeout",
+       {"150ms..300ms", "150ms..300ms", "100ms..200ms", "100ms..200ms", "300ms..600ms"}},
+      {"rpc_timeout", {"50ms", "50ms", "300ms"}},
+      {"batch_max", {"64", "1", "2"}},
+      {"pipeline", {"1", "4"}},
+      {"snapshot_every", {"1000000000", "1000000000", "2", "10"}},
+      {"snapshot_chunk_max", {"65536", "200"}},
+      {"members", {"1000", "1000", "3"}},
+      {"replacement", {"joint", "joint", "one_by_one"}},
+      {"pre_vote", {"off", "on"}},
+      {"check_quorum", {"off", "on"}},
+      {"follower_reads", {"off", "on"}},
+      {"leases", {"off", "off", "on"}},
+  };
+  fuzz.commands = {{"transfer"}, {"add"}, {"remove"}, {"replace"}};
+  fuzz.faults.push_back({"torn_crash", "crash", 1, {{"disk", "tear-unsynced"}}});
+  // Leases assume bounded clock drift (Ongaro 2014, section 6.4.1).
+  fuzz.restrict_faults({"clock_drift", "frozen_pause"}, {"leases", "off"});
+  return fuzz;
+}
+
+}  // namespace ordeal::protocols::raft

@@ -1,0 +1,81 @@
+// Tests that the scenarios which `sim fuzz` draws are valid, ordinary and independent of the
+// variant.
+
+#include "tools/fuzz/fuzzer.hpp"
+
+#include <doctest/doctest.h>
+
+#include "protocols/registry.hpp"
+#include "sim/faults/registry.hpp"
+#include "tools/run/run.hpp"
+#include "tools/scenario/load.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+// Returns the base for `spec` as if the user had named only the protocol.
+FuzzBase fuzz_base_for(const protocols::ProtocolSpec& spec, const std::string& variant = "none") {
+  const std::string text =
+      "sim: 1\nnodes: {count: " + std::string(spec.name == "isolation" ? "1" : "3") +
+      ", run: " + spec.name + ", variant: " + variant + "}\n";
+  FuzzBase base{load_scenario_text("base.yaml", text, {spec}).scenario.value(), &spec};
+  prepare_for_fuzzing(base, {});
+  return base;
+}
+
+void check_drawn_scenarios_load(const protocols::ProtocolSpec& spec, std::uint64_t seeds) {
+  const Fuzzer fuzzer(fuzz_base_for(spec));
+  CHECK(!find_mismatch(fuzzer.fuzz_spec(), spec));
+  for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
+    const Scenario drawn = fuzzer.draw(seed).scenario;
+    INFO(drawn.resolved);
+    const LoadedScenario loaded = load_scenario_text("drawn.yaml", drawn.resolved, {spec});
+    for (const Diagnostic& diagnostic : loaded.diagnostics) FAIL_CHECK(diagnostic.message);
+    if (!loaded.scenario || seed > 3) continue;
+    RunOptions options;
+    options.seed = seed;
+    options.part = RunPart::trace;
+    CHECK(run_scenario(drawn, spec, options).digest ==
+          run_scenario(*loaded.scenario, spec, options).digest);
+  }
+}
+
+TEST_CASE("every drawn scenario passes lint and runs as its text does") {
+  for (const protocols::ProtocolSpec& spec : protocols::registry()) {
+    CHECK(spec.fuzz != nullptr);
+    check_drawn_scenarios_load(spec, 20);
+    protocols::ProtocolSpec undeclared = spec;
+    undeclared.fuzz = nullptr;
+    check_drawn_scenarios_load(undeclared, 5);
+  }
+}
+
+TEST_CASE("the draw does not depend on the variant") {
+  for (const protocols::ProtocolSpec& spec : protocols::registry()) {
+    const std::string correct = Fuzzer(fuzz_base_for(spec)).draw(7).scenario.resolved;
+    for (const protocols::VariantSpec& variant : spec.variants) {
+      std::string text = Fuzzer(fuzz_base_for(spec, variant.name)).draw(7).scenario.resolved;
+      const std::string line = "  variant: " + variant.name + '\n';
+      CHECK(text.erase(text.find(line), line.size()) == correct);
+    }
+  }
+}
+
+TEST_CASE("a FuzzSpec that does not fit its protocol is rejected") {
+  const protocols::ProtocolSpec& raft = *protocols::find_protocol(protocols::registry(), "raft");
+  protocols::FuzzSpec fuzz = raft.fuzz();
+  SUBCASE("unknown setting") { fuzz.settings.push_back({"lease", {"on"}}); }
+  SUBCASE("invalid value") { fuzz.settings.push_back({"leases", {"3"}}); }
+  SUBCASE("unknown condition") { fuzz.restrict_faults({"crash"}, {"lease", "on"}); }
+  SUBCASE("unknown checker") { fuzz.workloads.push_back({"register", "linear"}); }
+  SUBCASE("unknown command") { fuzz.commands.push_back({"promote"}); }
+  SUBCASE("unknown fault") { fuzz.faults.push_back({"fire", "fire"}); }
+  CHECK(find_mismatch(fuzz, raft).has_value());
+}
+
+TEST_CASE("every kind of fault can be drawn") {
+  for (const sim::FaultSpec& kind : sim::fault_table()) CHECK(kind.draw != nullptr);
+}
+
+}  // namespace
+}  // namespace ordeal::tools

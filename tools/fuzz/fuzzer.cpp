@@ -1,0 +1,451 @@
+#include "tools/fuzz/fuzzer.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "checkers/registry/registry.hpp"
+#include "sim/faults/fault_text.hpp"
+#include "tools/deploy/deployment_protocol.hpp"
+#include "tools/scenario/parsers.hpp"
+#include "tools/scenario/print.hpp"
+#include "tools/scenario/settings.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+using protocols::FuzzSpec;
+
+// A configuration that the protocol rejects is drawn again. After this many attempts, the base
+// scenario's own configuration is used.
+constexpr std::uint64_t kConfigurationAttempts = 100;
+constexpr std::uint64_t kSearchSteps = 300'000;
+
+void add_missing(const std::vector<std::string>& names, std::vector<std::string>& list) {
+  for (const std::string& name : names) {
+    if (!contains(list, name)) list.push_back(name);
+  }
+}
+
+// Draws one scenario, section by section. Each section depends only on earlier ones.
+class ScenarioDraw {
+ public:
+  ScenarioDraw(const FuzzBase& base, const FuzzSpec& fuzz, sim::Decisions& decisions)
+      : base_(base),
+        spec_(*base.spec),
+        fuzz_(fuzz),
+        choose_(decisions, "fuzz"),
+        scenario_(base.scenario),
+        is_external_(runs_external_programs(base.scenario.protocol)) {}
+
+  // Draws the cluster, its settings, the kind of workload and the commands. Returns false if the
+  // protocol rejects the combination.
+  bool draw_configuration() {
+    const bool has_faults = !scenario_.faults.empty() || !scenario_.random_faults.empty();
+    // Only a protocol without a FuzzSpec needs its scenario to show what else it tolerates.
+    keeps_faults_ = base_.is_fixed("faults") ||
+                    (has_faults && spec_.fuzz == nullptr && base_.fault_kinds.empty() &&
+                     choose_.chance("keeps_faults", 25));
+    draw_size_and_time();
+    draw_settings();
+    if (!draw_workload_kind()) return false;
+    draw_commands();
+    reset_ineffective_settings();
+    return are_settings_valid();
+  }
+
+  Scenario draw_rest() {
+    draw_clients();
+    draw_workload_parameters();
+    draw_environment();
+    draw_faults();
+    limit_searches();
+    return std::move(scenario_);
+  }
+
+ private:
+  bool hold(const protocols::FuzzConditions& conditions) const {
+    return std::ranges::all_of(conditions, [&](const protocols::FuzzCondition& condition) {
+      return can_be(scenario_, spec_, condition.key, condition.values);
+    });
+  }
+
+  // Returns true if a part of the base scenario that is kept may refer to nodes, clients or times.
+  bool keeps_references() const {
+    return keeps_faults_ || base_.is_fixed("steps") || !base_.scenario.clocks.empty();
+  }
+
+  void draw_size_and_time() {
+    if (!keeps_references() && !base_.is_fixed("nodes.count") && !base_.is_fixed("nodes.ids") &&
+        scenario_.versions.empty() && scenario_.protocol != kDeployment) {
+      const std::int64_t count = choose_.number("nodes", {fuzz_.nodes.begin(), fuzz_.nodes.end()});
+      scenario_.nodes.clear();
+      for (std::int64_t i = 1; i <= count; ++i) scenario_.nodes.push_back('n' + std::to_string(i));
+    }
+    if (!base_.is_fixed("time.recover")) scenario_.recovery_time = fuzz_.recovery_time;
+    if (keeps_faults_ || base_.is_fixed("steps") || base_.is_fixed("time.run")) return;
+    const sim::Duration longest = fuzz_.run_time;
+    // Servers spend much of a short run starting.
+    scenario_.run_time = scenario_.protocol == kDeployment
+                             ? longest
+                             : choose_.duration("time", {longest / 2, longest, longest});
+  }
+
+  void draw_settings() {
+    std::set<std::string> drawn;
+    for (const protocols::FuzzSetting& setting : fuzz_.settings) {
+      if (base_.is_fixed("nodes.settings." + setting.name) || !hold(setting.when)) continue;
+      if (!drawn.insert(setting.name).second) continue;
+      scenario_.settings[setting.name] = (choose_ / "settings").text(setting.name, setting.values);
+    }
+    // Conditions need one value for each setting, so draw from a list in the scenario now.
+    for (const auto& [name, values] : std::exchange(scenario_.randomized_settings, {})) {
+      scenario_.settings[name] = (choose_ / "settings").text(name, values);
+    }
+  }
+
+  void reset_ineffective_settings() {
+    for (const protocols::SettingSpec& setting : spec_.settings) {
+      if (are_prerequisites_met(scenario_, spec_, setting.name)) continue;
+      if (base_.is_fixed("nodes.settings." + setting.name)) continue;
+      scenario_.settings[setting.name] = setting.default_value;
+    }
+  }
+
+  bool are_settings_valid() const {
+    if (!spec_.validate_settings) return true;
+    const auto is_valid = [&](const NodeVersion& version) {
+      protocols::Settings settings = version.settings;
+      settings.insert(scenario_.settings.begin(), scenario_.settings.end());
+      return spec_.validate_settings(settings, scenario_.nodes.size()).empty();
+    };
+    return is_valid({}) && std::ranges::all_of(scenario_.versions, is_valid);
+  }
+
+  // Returns false if no workload fits the settings.
+  bool draw_workload_kind() {
+    if (scenario_.clients.count == 0) return true;
+    const bool is_kind_fixed = base_.is_fixed("workload.kind");
+    std::vector<const protocols::FuzzWorkload*> fitting;
+    std::vector<std::string> kinds;
+    for (const protocols::FuzzWorkload& workload : fuzz_.workloads) {
+      if (is_kind_fixed && workload.kind != scenario_.workload.kind) continue;
+      if (!hold(workload.when) ||
+          !are_prerequisites_met(scenario_, spec_, "workload " + workload.kind))
+        continue;
+      fitting.push_back(&workload);
+      kinds.push_back(workload.kind);
+    }
+    if (fitting.empty()) {
+      return base_.is_fixed("check") &&
+             are_prerequisites_met(scenario_, spec_, "workload " + scenario_.workload.kind);
+    }
+    const protocols::FuzzWorkload& workload =
+        *fitting[is_kind_fixed ? 0 : choose_.index("workload", kinds)];
+    if (workload.kind != scenario_.workload.kind) {
+      const std::int64_t rate = scenario_.workload.operations_per_minute;
+      scenario_.workload = Workload::default_value(workload.kind);
+      scenario_.workload.operations_per_minute = rate;
+      is_mix_valid_ = false;
+    }
+    if (base_.is_fixed("check")) return true;
+    remove_checkers();
+    if (workload.checker.empty()) return true;
+    Check check;
+    check.name = workload.checker;
+    check.model = workload.model;
+    check.location = {scenario_.location.file, 0, 0};
+    scenario_.checks.insert(scenario_.checks.begin(), check);
+    return true;
+  }
+
+  // A history with many timeouts can take a checker as long as a thousand other runs.
+  void limit_searches() {
+    for (Check& check : scenario_.checks) {
+      if (check.kind != Check::Kind::checker || check.budget != 0 || is_external_) continue;
+      if (reads_option(*checkers::find_checker(check.name), "", "budget"))
+        check.budget = kSearchSteps;
+    }
+  }
+
+  void remove_checkers() {
+    std::erase_if(scenario_.checks,
+                  [](const Check& check) { return check.kind == Check::Kind::checker; });
+  }
+
+  const protocols::CommandSpec& spec_of(const protocols::FuzzCommand& command) const {
+    return *std::ranges::find(spec_.commands, command.name, &protocols::CommandSpec::name);
+  }
+
+  Step draw_command(const Chooser& choose, const protocols::FuzzCommand& command) {
+    Step step;
+    step.kind = StepKind::operate;
+    step.location = scenario_.location;
+    step.result.is_any = true;
+    step.command.name = command.name;
+    for (const protocols::CommandArgSpec& arg : spec_of(command).args) {
+      const auto listed = command.args.find(arg.name);
+      if (listed == command.args.end() && arg.kind == "text") continue;
+      step.command.args[arg.name] =
+          choose.text(arg.name, listed != command.args.end() ? listed->second
+                                : arg.kind == "node"         ? scenario_.nodes
+                                                             : choices_of(arg.kind));
+    }
+    // The history lacks the command, so no checker could explain it.
+    if (spec_of(command).changes_data) remove_checkers();
+    return step;
+  }
+
+  void draw_commands() {
+    if (base_.is_fixed("steps")) return;
+    const Chooser choose = choose_ / "operator";
+    std::vector<const protocols::FuzzCommand*> commands;
+    std::vector<std::string> names;
+    for (const protocols::FuzzCommand& command : fuzz_.commands) {
+      if (!hold(command.when) || (spec_of(command).changes_data && base_.is_fixed("check")))
+        continue;
+      if (!choose.chance("uses/" + command.name, 65)) continue;
+      commands.push_back(&command);
+      names.push_back(command.name);
+    }
+    if (commands.empty() || !choose.chance("works", 45)) return;
+    const sim::Duration scale = fuzz_.run_time;
+    const sim::Duration gap = choose.duration("gap", {scale / 200, scale / 50, scale / 10});
+    constexpr int kCommandsMax = 30;
+    sim::Duration waited{};
+    for (int k = 1; k <= kCommandsMax; ++k) {
+      const Chooser own = choose / std::to_string(k);
+      Step wait;
+      wait.location = scenario_.location;
+      wait.duration = own.between("wait", {}, k == 1 ? scenario_.run_time / 3 : 2 * gap);
+      waited += wait.duration;
+      if (waited >= scenario_.run_time) return;
+      scenario_.steps.push_back(wait);
+      scenario_.steps.push_back(draw_command(own, *commands[own.index("command", names)]));
+    }
+  }
+
+  void draw_clients() {
+    Clients& clients = scenario_.clients;
+    if (clients.count == 0) return;
+    const Chooser choose = choose_ / "clients";
+    const bool is_server = scenario_.protocol == kDeployment;
+    if (!keeps_references() && !is_server && !base_.is_fixed("clients.count") &&
+        !base_.is_fixed("clients.per_node")) {
+      clients.count = static_cast<int>(choose.number("count", {clients.count, 3, 4, 4, 6, 8}));
+    }
+    const sim::Duration usual = clients.timeout;
+    if (!base_.is_fixed("clients.timeout")) {
+      clients.timeout = choose.duration("timeout", {usual / 5, usual, usual, 2 * usual});
+    }
+    if (!is_external_ && !base_.is_fixed("clients.retries") && clients.retries) {
+      clients.retries = choose.chance("retries", 85);
+    }
+  }
+
+  void draw_rate(const Chooser& choose) {
+    std::int64_t& per_minute = scenario_.workload.operations_per_minute;
+    if (is_external_ && per_minute != 0) {
+      per_minute =
+          std::max<std::int64_t>(per_minute * choose.number("pace", {50, 100, 200}) / 100, 1);
+      return;
+    }
+    // The number of operations, rather than their rate, determines the cost of a run.
+    const std::int64_t operations = choose.number("operations", {50, 100, 100, 200, 400, 800});
+    const std::int64_t rate =
+        operations * std::chrono::minutes(1) / (scenario_.run_time * scenario_.clients.count);
+    per_minute = std::max<std::int64_t>(rate < 60 ? rate : rate - rate % 60, 1);
+  }
+
+  void draw_mix(const Chooser& choose, const WorkloadSpec& row) {
+    std::map<std::string, int>& mix = scenario_.workload.mix;
+    if (is_mix_valid_ && choose.chance("keeps_mix", 25)) return;
+    // A client may not implement an operation that its scenario leaves out.
+    const bool adds_operations = spec_.fuzz != nullptr && !base_.is_fixed("check");
+    std::map<std::string, int> weights;
+    int total = 0;
+    for (const MixSpec& part : row.mix) {
+      const std::string name(part.name);
+      if (contains(spec_.unsupported_functions, name)) continue;
+      if (mix[name] == 0 && !adds_operations) continue;
+      // The first two are the essential operations, such as read and write.
+      const auto weight = weights.size() < 2 ? choose.number(name, {1, 2, 2, 5, 12})
+                                             : choose.number(name, {0, 0, 1, 2});
+      total += weights[name] = static_cast<int>(weight);
+    }
+    if (weights.empty()) return;
+    int left = 100;
+    for (auto& [name, percent] : mix) left -= percent = 100 * weights[name] / total;
+    std::ranges::max_element(mix, {}, [](const auto& entry) { return entry.second; })->second +=
+        left;
+  }
+
+  void draw_workload_parameters() {
+    if (scenario_.clients.count == 0) return;
+    const Chooser choose = choose_ / "workload";
+    const WorkloadSpec& row = *find_workload(scenario_.workload.kind);
+    if (!base_.is_fixed("workload.rate")) draw_rate(choose);
+    if (!base_.is_fixed("workload.mix")) draw_mix(choose / "mix", row);
+    for (const WorkloadParameterSpec& parameter : row.numbers) {
+      const std::string name(parameter.name);
+      std::int64_t& value = scenario_.workload.numbers[name];
+      // A program that is tested with one key may ignore the key.
+      if (base_.is_fixed("workload." + name) || (value == 1 && spec_.fuzz == nullptr)) continue;
+      const std::vector<std::int64_t> usual = {value, value, value / 10, value / 2, 2 * value};
+      const std::vector<std::int64_t> keys = {value, 1, 1, 1, 2, 2, 20};
+      value = std::clamp(choose.number(name, name == "keys" ? keys : usual), parameter.least,
+                         parameter.greatest);
+    }
+  }
+
+  sim::Distribution draw_delay(const std::string& purpose, const sim::Distribution& usual) const {
+    using sim::Distribution;
+    const sim::Duration most = fuzz_.latency_max;
+    const std::vector<Distribution> choices = {
+        usual, Distribution::uniform(most / 12, most / 3), Distribution::uniform(most / 12, most),
+        Distribution::uniform(most / 2, most), Distribution::constant(most / 4)};
+    std::vector<std::string> texts;
+    for (const Distribution& choice : choices) texts.push_back(sim::distribution_text(choice));
+    return choices[choose_.index(purpose, texts)];
+  }
+
+  void draw_environment() {
+    sim::NetworkOptions& network = scenario_.network;
+    const Chooser choose = choose_ / "network";
+    if (!base_.is_fixed("network.latency")) {
+      network.latency = draw_delay("network/latency", network.latency);
+    }
+    for (const auto& [kind, share] : {std::pair{"loss", &network.loss},
+                                      {"duplicate", &network.duplicate},
+                                      {"reorder", &network.reorder}}) {
+      if (base_.is_fixed(std::string("network.") + kind)) continue;
+      const bool is_tolerated =
+          std::ranges::any_of(fuzz_.faults, [&, name = kind](const protocols::FuzzFault& form) {
+            return form.kind == name && !form.count_max && hold(form.when);
+          });
+      const auto percent = is_tolerated ? choose.number(kind, {0, 0, 0, 1, 4}) : 0;
+      *share = sim::Probability::per_million(static_cast<std::uint32_t>(percent * 10'000));
+    }
+    if (!base_.is_fixed("network.in_flight")) {
+      const bool are_lost = choose.text("in_flight", {"lost", "lost", "arrives"}) == "lost";
+      network.in_flight = are_lost ? sim::InFlightAtCut::lost : sim::InFlightAtCut::arrives;
+    }
+    if (!is_external_ && !base_.is_fixed("disk.sync")) {
+      scenario_.disk.sync_latency = draw_delay("disk/sync", scenario_.disk.sync_latency);
+    }
+    const sim::Duration most = fuzz_.clock_offset_max;
+    if (most == sim::Duration::zero() || !scenario_.clocks.empty()) return;
+    std::vector<std::string> machines = scenario_.nodes;
+    add_missing(client_names(), machines);
+    for (const std::string& machine : machines) {
+      const sim::Duration offset = (choose_ / "clocks").duration(machine, {-most, {}, most});
+      if (offset != sim::Duration::zero()) scenario_.clocks.push_back({machine, 0, offset});
+    }
+  }
+
+  std::vector<std::string> client_names() const {
+    std::vector<std::string> names;
+    for (int i = 1; i <= scenario_.clients.count; ++i) names.push_back('c' + std::to_string(i));
+    return names;
+  }
+
+  // Returns those of the declared `names` that can occur in this run.
+  std::vector<std::string> enabled(const std::vector<std::string>& names) const {
+    std::vector<std::string> possible = names_enabled_by(spec_, scenario_.settings, names);
+    for (const protocols::ConditionalNames& conditional : spec_.conditional_names) {
+      if (!conditional.setting.empty() || scenario_.steps.empty()) continue;
+      for (const std::string& name : conditional.names) {
+        if (contains(names, name)) possible.push_back(name);
+      }
+    }
+    return possible;
+  }
+
+  Vocabulary vocabulary() const {
+    Vocabulary names = base_.observed;
+    if (!spec_.messages.empty()) names.messages = enabled(spec_.messages);
+    if (is_external_) return names;  // Most programs reach none of the declared failpoints.
+    if (!spec_.failpoints.empty()) names.failpoints = enabled(spec_.failpoints);
+    if (spec_.roles) names.roles = *spec_.roles;
+    return names;
+  }
+
+  void draw_faults() {
+    if (!keeps_faults_) {
+      scenario_.faults.clear();
+      scenario_.random_faults.clear();
+    }
+    for (sim::RandomFaults& generator : scenario_.random_faults) {
+      if (!is_external_ && !generator.repeated) add_protocol_names(scenario_, spec_, generator);
+    }
+    if (base_.is_fixed("faults")) return;
+    scenario_.each_fault.reset();
+    FaultSpace space{
+        {},
+        scenario_.nodes,
+        client_names(),
+        vocabulary(),
+        scenario_.run_time,
+        base_.is_fixed("time.run") ? std::min(scenario_.run_time, fuzz_.run_time) : fuzz_.run_time,
+        scenario_.protocol == kDeployment};
+    for (const protocols::FuzzFault& form : fuzz_.faults) {
+      if (hold(form.when) && !(form.targets_clients && space.clients.empty())) {
+        space.faults.push_back(&form);
+      }
+    }
+    std::ranges::move(draw_fault_patterns(choose_ / "faults", space),
+                      std::back_inserter(scenario_.faults));
+  }
+
+  const FuzzBase& base_;
+  const protocols::ProtocolSpec& spec_;
+  const FuzzSpec& fuzz_;
+  const Chooser choose_;
+  Scenario scenario_;
+  const bool is_external_;
+  bool keeps_faults_ = false;  // the base scenario's own
+  bool is_mix_valid_ = true;   // false if it may contain unsupported operations
+};
+
+}  // namespace
+
+Fuzzer::Fuzzer(FuzzBase base, sim::Overrides overrides)
+    : base_(std::move(base)),
+      fuzz_(fuzz_spec_of(base_)),
+      overrides_(std::move(overrides)),
+      varied_settings_(base_.scenario.randomized_settings) {
+  for (const protocols::FuzzSetting& setting : fuzz_.settings) {
+    if (base_.is_fixed("nodes.settings." + setting.name)) continue;
+    add_missing(setting.values, varied_settings_[setting.name]);
+  }
+}
+
+FuzzDraw Fuzzer::draw(std::uint64_t seed, bool lists_decisions) const {
+  for (std::uint64_t attempt = 0;; ++attempt) {
+    sim::Decisions decisions(attempt == 0 ? seed : sim::fold(seed, attempt), overrides_);
+    if (lists_decisions) decisions.start_recording();
+    ScenarioDraw draw(base_, fuzz_, decisions);
+    const bool is_last = attempt == kConfigurationAttempts;
+    if (!is_last && !draw.draw_configuration()) continue;
+    FuzzDraw drawn{draw.draw_rest(), {}, decisions.bad(), decisions.unused()};
+    std::set<std::string> listed;  // A pattern repeats the decisions that its faults share.
+    for (const sim::DecisionRecord& decision : decisions.records()) {
+      if (listed.insert(decision.name).second) drawn.decisions.push_back(decision);
+    }
+    drawn.scenario.seeds = {seed, seed};
+    drawn.scenario.resolved = resolved_text(drawn.scenario);
+    drawn.scenario.hash = sim::hash_bytes(drawn.scenario.resolved);
+    return drawn;
+  }
+}
+
+std::uint64_t Fuzzer::hash() const {
+  std::string inputs = resolved_text(base_.scenario);
+  for (const auto* names : {&base_.fixed, &base_.fault_kinds, &base_.observed.messages,
+                            &base_.observed.failpoints, &base_.observed.roles}) {
+    inputs += sim::names_text(*names);
+  }
+  for (const auto& [name, value] : overrides_) inputs += name + '=' + value + '\n';
+  return sim::hash_bytes(inputs);
+}
+
+}  // namespace ordeal::tools
