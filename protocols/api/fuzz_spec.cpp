@@ -35,7 +35,7 @@ std::vector<FuzzFault> standard_faults() {
       {"ring", "ring", 2},
       {"hold", "hold", 12},
       {"drop", "drop", 8},
-      {"slow", "slow", 4},
+      {"slow", "slow", 4, {}, false, 4},  // Delays add up, and must not outlast the recovery.
       {"loss", "loss", 3},
       {"duplicate", "duplicate"},
       {"reorder", "reorder"},
@@ -56,6 +56,10 @@ void FuzzSpec::restrict_faults(const std::vector<std::string>& names,
 
 void FuzzSpec::remove_faults(const std::vector<std::string>& names) {
   for (const std::string& name : names) faults.erase(fault_named(faults, name));
+}
+
+void FuzzSpec::favor_faults(const std::vector<std::string>& names, int factor) {
+  for (const std::string& name : names) fault_named(faults, name)->weight *= factor;
 }
 
 void FuzzSpec::restrict_faults_except(const std::vector<std::string>& names,

@@ -1,7 +1,7 @@
 #pragma once
 // Defines `FuzzSpec`, which tells `sim fuzz` in which configurations and under which faults a
 // protocol must be correct. It states the protocol's fault model and never the location of a bug.
-// See docs/guide/26_fuzzing.md, and protocols/raft/fuzz_spec.cpp for an example.
+// See docs/guide/27_fuzzing.md, and protocols/raft/fuzz_spec.cpp for an example.
 
 #include <chrono>
 #include <cstddef>
@@ -81,8 +81,8 @@ struct FuzzSpec {
   std::vector<FuzzCommand> commands;
   /// If loss, duplicate or reorder is tolerated, the network may also do that throughout a run.
   std::vector<FuzzFault> faults = standard_faults();
-  /// The longest `time.run`. Faults last up to about a third of it, so it should be some ten times
-  /// the protocol's longest timeout.
+  /// The longest `time.run`. Most faults last less than a third of it, so it should be some ten
+  /// times the protocol's longest timeout.
   sim::Duration run_time = std::chrono::seconds(8);
   /// `time.recover`: the time that the `eventually` properties need after the faults are healed.
   sim::Duration recovery_time = std::chrono::seconds(3);
@@ -90,6 +90,8 @@ struct FuzzSpec {
   sim::Duration latency_max = std::chrono::milliseconds(12);
   /// The largest error of a wall clock from the start of a run, in either direction.
   sim::Duration clock_offset_max{};
+  /// If set, runs without commands also check liveness, as `available: {served_within: ...}` does.
+  std::optional<sim::Duration> served_within;
 
   /// Tolerates the faults called `names` only if `condition` holds.
   /// REQUIRES: `faults` has these names.
@@ -97,6 +99,9 @@ struct FuzzSpec {
   /// Removes the faults called `names`.
   /// REQUIRES: `faults` has these names.
   void remove_faults(const std::vector<std::string>& names);
+  /// Multiplies the weights of the faults called `names` by `factor`.
+  /// REQUIRES: `faults` has these names.
+  void favor_faults(const std::vector<std::string>& names, int factor);
   /// Tolerates all faults other than those called `names` only if `condition` holds.
   void restrict_faults_except(const std::vector<std::string>& names,
                               const FuzzCondition& condition);

@@ -19,9 +19,10 @@ FuzzSpec fuzz_spec() {
     fuzz.workloads.insert(fuzz.workloads.end(),
                           {{kind, "strict-serializable", {serializable}},
                            {kind, "strong-snapshot-isolation", {{"isolation", "snapshot"}}},
-                           {kind, "read-committed", {{"isolation", "read_committed"}}},
-                           {kind, "read-uncommitted", {{"isolation", "read_uncommitted"}}}});
+                           {kind, "read-committed", {{"isolation", "read_committed"}}}});
   }
+  // A dirty read may return a value from an aborted attempt, which the history does not record.
+  fuzz.workloads.push_back({"list-append", "", {{"isolation", "read_uncommitted"}}});
   // Repeatable read allows phantoms (Berenson et al. 1995), and an appended element is one.
   const FuzzCondition repeatable = {"isolation", "repeatable_read"};
   fuzz.workloads.push_back({"rw-register", "repeatable-read", {repeatable}});

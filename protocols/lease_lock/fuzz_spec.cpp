@@ -8,6 +8,8 @@ FuzzSpec fuzz_spec() {
   fuzz.nodes = {2, 2, 3};
   fuzz.settings = {{"lease", {"100ms", "300ms", "1s"}}};
   fuzz.recovery_time = std::chrono::seconds(2);
+  // A lock holder is part of the protocol, so its failures matter as much as those of a server.
+  fuzz.favor_faults({"client_pause", "client_frozen_pause"}, 6);
   return fuzz;
 }
 

@@ -13,13 +13,16 @@ FuzzSpec fuzz_spec() {
       {"tokens", {"8", "1"}},
       {"read_repair", {"none", "after", "before"}},
       {"handoff", {"200ms", "0s"}},
-      {"grace", {"10s", "4s"}},
+      {"grace", {"10s", "10s", "2s"}},
   };
   // The store is eventually consistent; its properties state what each `order` guarantees.
   fuzz.workloads = {{"register", ""}, {"register", ""}, {"set", ""}};
   fuzz.commands = {{"delete", {{"key", {"x", "y"}}}}};
   // Last-writer-wins by wall clock respects causality only if the clocks agree.
   fuzz.restrict_faults({"clock_step", "clock_drift", "frozen_pause"}, {"order", "!wall"});
+  // Tombstones must be kept for longer than any message is delayed.
+  fuzz.restrict_faults({"hold", "pause", "frozen_pause", "stall", "slow", "slow_node", "throttle"},
+                       {"grace", "10s"});
   fuzz.recovery_time = std::chrono::seconds(8);
   return fuzz;
 }

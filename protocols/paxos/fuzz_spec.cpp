@@ -9,10 +9,13 @@ FuzzSpec fuzz_spec() {
       {"proposers", {"leader", "leader", "any"}},
       {"accept_quorum", {"majority", "majority", "majority", "1", "2", "3"}},
       {"leader_timeout", {"250ms..500ms", "150ms..300ms"}},
-      {"lease", {"0s", "0s", "500ms", "1500ms"}, {{"proposers", "leader"}}},
+      {"lease", {"0s", "0s", "500ms", "1s"}, {{"proposers", "leader"}}},
   };
   // Leases assume bounded clock drift (Chandra, Griesemer and Redstone 2007, section 5.2).
   fuzz.restrict_faults({"clock_drift", "frozen_pause"}, {"lease", "0s"});
+  // An election may have to wait for several leases to expire, one after another.
+  fuzz.recovery_time = std::chrono::seconds(6);
+  fuzz.served_within = std::chrono::seconds(5);
   return fuzz;
 }
 

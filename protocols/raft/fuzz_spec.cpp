@@ -5,6 +5,7 @@ namespace ordeal::protocols::raft {
 
 FuzzSpec fuzz_spec() {
   FuzzSpec fuzz;
+  fuzz.nodes = {3, 3, 4, 5};
   fuzz.settings = {
       {"election_timeout",
        {"150ms..300ms", "150ms..300ms", "100ms..200ms", "100ms..200ms", "300ms..600ms"}},
@@ -13,7 +14,7 @@ FuzzSpec fuzz_spec() {
       {"pipeline", {"1", "4"}},
       {"snapshot_every", {"1000000000", "1000000000", "2", "10"}},
       {"snapshot_chunk_max", {"65536", "200"}},
-      {"members", {"1000", "1000", "3"}},
+      {"members", {"1000", "3"}},
       {"replacement", {"joint", "joint", "one_by_one"}},
       {"pre_vote", {"off", "on"}},
       {"check_quorum", {"off", "on"}},
@@ -24,6 +25,7 @@ FuzzSpec fuzz_spec() {
   fuzz.faults.push_back({"torn_crash", "crash", 1, {{"disk", "tear-unsynced"}}});
   // Leases assume bounded clock drift (Ongaro 2014, section 6.4.1).
   fuzz.restrict_faults({"clock_drift", "frozen_pause"}, {"leases", "off"});
+  fuzz.served_within = std::chrono::seconds(4);
   return fuzz;
 }
 

@@ -18,6 +18,9 @@ FuzzSpec fuzz_spec() {
       {"lock", "mutex"},
       {"recipes", ""},
   };
+  fuzz.served_within = std::chrono::seconds(4);
+  // A lock holder is part of the protocol, so its failures matter as much as those of a server.
+  fuzz.favor_faults({"client_pause", "client_frozen_pause"}, 4);
   return fuzz;
 }
 

@@ -122,7 +122,7 @@ class Pattern {
       gaps.insert(gaps.end(), {scale / 20, scale / 20, scale / 50, scale / 125});
     gap_ = choose_.duration("gap", gaps);
     lasts_max_ = choose_.duration("lasts", {scale / 1000, scale / 100, scale / 25, scale / 10,
-                                            scale / 5, scale / 5, scale * 3 / 8});
+                                            scale / 5, scale / 5, scale * 3 / 8, scale});
     // A cluster that is down all the time reaches few states.
     gap_ = std::max(gap_, lasts_max_ * choose_.number("gap_percent", {25, 50, 100, 100}) / 100);
     targets_ =
@@ -245,9 +245,20 @@ class Pattern {
   bool targets_trigger_node_ = false;
 };
 
+// Returns false if the cluster is too small for `form`, as a single node is for a partition.
+bool fits_cluster(const FuzzFault& form, const FaultSpace& space) {
+  sim::Decisions scratch(0);
+  const Chooser choose(scratch, "trial");
+  PatternDraw draw(choose, choose, space, form, {sim::Target::Kind::any, ""});
+  return sim::find_fault_draw(form.kind)(draw) != nullptr;
+}
+
 }  // namespace
 
-std::vector<sim::PlannedFault> draw_fault_patterns(const Chooser& choose, const FaultSpace& space) {
+std::vector<sim::PlannedFault> draw_fault_patterns(const Chooser& choose, FaultSpace space) {
+  if (space.nodes.size() < 3) {
+    std::erase_if(space.faults, [&](const FuzzFault* form) { return !fits_cluster(*form, space); });
+  }
   if (space.faults.empty()) return {};
   // Some bugs, such as undetected deadlocks, show only in a run without faults.
   const std::int64_t count =

@@ -33,6 +33,6 @@ struct FaultSpace {
 /// Returns explicit faults that all begin, or begin to wait for their trigger, before
 /// `space.run_time`. The k-th fault of pattern p has the id `f<p>/<k>`, followed by a letter if it
 /// has several parts.
-std::vector<sim::PlannedFault> draw_fault_patterns(const Chooser& choose, const FaultSpace& space);
+std::vector<sim::PlannedFault> draw_fault_patterns(const Chooser& choose, FaultSpace space);
 
 }  // namespace ordeal::tools

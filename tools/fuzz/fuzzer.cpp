@@ -59,6 +59,7 @@ class ScenarioDraw {
     draw_environment();
     draw_faults();
     limit_searches();
+    add_liveness_check();
     return std::move(scenario_);
   }
 
@@ -167,6 +168,16 @@ class ScenarioDraw {
     }
   }
 
+  // A command may change the number of nodes that the protocol needs.
+  void add_liveness_check() {
+    if (!fuzz_.served_within || *fuzz_.served_within >= scenario_.run_time) return;
+    if (base_.is_fixed("check") || !scenario_.steps.empty() || scenario_.clients.count == 0) return;
+    Check& check = scenario_.checks.emplace_back();
+    check.kind = Check::Kind::available;
+    check.name = "available";
+    check.served_within = fuzz_.served_within;
+  }
+
   void remove_checkers() {
     std::erase_if(scenario_.checks,
                   [](const Check& check) { return check.kind == Check::Kind::checker; });
@@ -207,7 +218,7 @@ class ScenarioDraw {
       commands.push_back(&command);
       names.push_back(command.name);
     }
-    if (commands.empty() || !choose.chance("works", 45)) return;
+    if (commands.empty() || !choose.chance("works", 55)) return;
     const sim::Duration scale = fuzz_.run_time;
     const sim::Duration gap = choose.duration("gap", {scale / 200, scale / 50, scale / 10});
     constexpr int kCommandsMax = 30;
@@ -392,7 +403,7 @@ class ScenarioDraw {
         space.faults.push_back(&form);
       }
     }
-    std::ranges::move(draw_fault_patterns(choose_ / "faults", space),
+    std::ranges::move(draw_fault_patterns(choose_ / "faults", std::move(space)),
                       std::back_inserter(scenario_.faults));
   }
 
