@@ -229,6 +229,7 @@ void RaftProperties::on_committed(const Committed& event, sim::Node& node) {
   const Raft& server = raft(node);
   const Log& log = server.log();
   held(entry_committed_);
+  if (event.through <= committed_when_healed_) catching_up_at_ = world_.now();
   if (event.through < committed_log_.first()) {
     return expect(state_machine_safety_, node.name() + " went back to index " +
                                              number(event.through) +
@@ -290,6 +291,18 @@ void RaftProperties::before_healing() {
   check_leaders();
   healed_at_ = world_.now();
   committed_when_healed_ = committed_log_.last();
+}
+
+// With small batches, a long backlog takes time. A server fails only if it stops making progress.
+sim::Duration RaftProperties::extend_run() {
+  const sim::Time now = world_.now();
+  if (now - healed_at_ < kCatchUpTimeout || now - catching_up_at_ >= kCatchUpTimeout) return {};
+  for (std::uint32_t i = 0; i < world_.node_count(); ++i) {
+    const Raft* server = world_.node(sim::NodeId{i}).program<Raft>();
+    if (server != nullptr && server->commit_index() < committed_when_healed_)
+      return kCatchUpTimeout;
+  }
+  return {};
 }
 
 // Checks that every running server has caught up. Skipped unless the run leaves enough time for an

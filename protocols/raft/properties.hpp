@@ -23,6 +23,7 @@ class RaftProperties final : public WorldProperties {
   /// REQUIRES: the servers have not started yet.
   RaftProperties(sim::World& world, const Options& options);
   void before_healing() override;
+  sim::Duration extend_run() override;
   void finish() override;
 
  private:
@@ -98,6 +99,7 @@ class RaftProperties final : public WorldProperties {
   std::vector<sim::NodeId> outgoing_;  // likewise for C_old during joint consensus
   sim::Time healed_at_;
   LogIndex committed_when_healed_ = 0;
+  sim::Time catching_up_at_{};  // when a server last applied entries of that backlog
 };
 
 }  // namespace ordeal::protocols::raft
