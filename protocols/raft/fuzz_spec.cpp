@@ -9,22 +9,23 @@ FuzzSpec fuzz_spec() {
   fuzz.settings = {
       {"election_timeout",
        {"150ms..300ms", "150ms..300ms", "100ms..200ms", "100ms..200ms", "300ms..600ms"}},
-      {"rpc_timeout", {"50ms", "50ms", "300ms"}},
+      {"rpc_timeout", {"50ms", "50ms", "500ms"}},
       {"batch_max", {"64", "1", "2"}},
       {"pipeline", {"1", "4"}},
       {"snapshot_every", {"1000000000", "1000000000", "2", "10"}},
       {"snapshot_chunk_max", {"65536", "200"}},
-      {"members", {"1000", "3"}},
+      {"members", {"1000", "1000", "3", "3", "1"}},
       {"replacement", {"joint", "joint", "one_by_one"}},
       {"pre_vote", {"off", "on"}},
       {"check_quorum", {"off", "on"}},
       {"follower_reads", {"off", "on"}},
-      {"leases", {"off", "off", "on"}},
+      {"leases", {"off", "on"}},
   };
   fuzz.commands = {{"transfer"}, {"add"}, {"remove"}, {"replace"}};
   fuzz.faults.push_back({"torn_crash", "crash", 1, {{"disk", "tear-unsynced"}}});
   // Leases assume bounded clock drift (Ongaro 2014, section 6.4.1).
   fuzz.restrict_faults({"clock_drift", "frozen_pause"}, {"leases", "off"});
+  fuzz.recovery_time = std::chrono::seconds(4);
   fuzz.served_within = std::chrono::seconds(4);
   return fuzz;
 }

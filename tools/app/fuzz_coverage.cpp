@@ -30,6 +30,7 @@ Coverage reachable_by(const Fuzzer& fuzzer) {
   }
   if (base.is_fixed("faults")) return coverage;
   for (const protocols::FuzzFault& form : fuzzer.fuzz_spec().faults) {
+    if (form.targets_clients && base.scenario.clients.count == 0) continue;
     if (sim::find_fault(form.kind) != nullptr) coverage[kFaultsCategory][form.kind] = false;
   }
   return coverage;

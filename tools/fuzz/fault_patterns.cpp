@@ -53,6 +53,8 @@ class PatternDraw final : public sim::FaultDraw {
   sim::Target choose_target() override { return target_; }
   std::optional<sim::Target> take_down_one(sim::Unavailability) override { return target_; }
   Split disconnect(std::size_t count) override {
+    // Generators cut off only a minority. Halves also test clusters of an even size.
+    if (shared_.chance("halves", 50)) count = std::max(count, space_.nodes.size() / 2);
     Split sides{{}, space_.nodes};
     while (sides.chosen.size() < count && !sides.rest.empty()) {
       const std::string purpose = "side/" + std::to_string(sides.chosen.size() + 1);
@@ -121,8 +123,11 @@ class Pattern {
     if (!space_.is_gentle)
       gaps.insert(gaps.end(), {scale / 20, scale / 20, scale / 50, scale / 125});
     gap_ = choose_.duration("gap", gaps);
-    lasts_max_ = choose_.duration("lasts", {scale / 1000, scale / 100, scale / 25, scale / 10,
-                                            scale / 5, scale / 5, scale * 3 / 8, scale});
+    std::vector<sim::Duration> spans = {scale / 1000, scale / 100, scale / 25,    scale / 10,
+                                        scale / 5,    scale / 5,   scale * 3 / 8, scale};
+    // A node that restarts before its peers notice has forgotten what they still rely on.
+    if (forms_.front()->kind == "crash") spans.insert(spans.end(), 4, scale / 250);
+    lasts_max_ = choose_.duration("lasts", spans);
     // A cluster that is down all the time reaches few states.
     gap_ = std::max(gap_, lasts_max_ * choose_.number("gap_percent", {25, 50, 100, 100}) / 100);
     targets_ =

@@ -193,13 +193,15 @@ class ScenarioDraw {
     step.location = scenario_.location;
     step.result.is_any = true;
     step.command.name = command.name;
+    std::vector<std::string> nodes = scenario_.nodes;  // those that the command does not name yet
     for (const protocols::CommandArgSpec& arg : spec_of(command).args) {
       const auto listed = command.args.find(arg.name);
       if (listed == command.args.end() && arg.kind == "text") continue;
-      step.command.args[arg.name] =
-          choose.text(arg.name, listed != command.args.end() ? listed->second
-                                : arg.kind == "node"         ? scenario_.nodes
-                                                             : choices_of(arg.kind));
+      const std::string value = choose.text(arg.name, listed != command.args.end() ? listed->second
+                                                      : arg.kind == "node"         ? nodes
+                                                                           : choices_of(arg.kind));
+      step.command.args[arg.name] = value;
+      if (nodes.size() > 1) std::erase(nodes, value);
     }
     // The history lacks the command, so no checker could explain it.
     if (spec_of(command).changes_data) remove_checkers();
@@ -221,7 +223,7 @@ class ScenarioDraw {
     if (commands.empty() || !choose.chance("works", 55)) return;
     const sim::Duration scale = fuzz_.run_time;
     const sim::Duration gap = choose.duration("gap", {scale / 200, scale / 50, scale / 10});
-    constexpr int kCommandsMax = 30;
+    constexpr int kCommandsMax = 50;
     sim::Duration waited{};
     for (int k = 1; k <= kCommandsMax; ++k) {
       const Chooser own = choose / std::to_string(k);
