@@ -12,6 +12,7 @@
 #include <system_error>
 
 #include "tools/crash/guarded_run.hpp"
+#include "tools/crash/output_capture.hpp"
 #include "tools/crash/sanitizer_hooks.hpp"
 #include "tools/crash/watchdog.hpp"
 #include "tools/run/record_encoding.hpp"
@@ -25,8 +26,8 @@ namespace {
 using FrameSize = std::uint32_t;
 
 // Returns false if the peer is gone.
-bool send_all(int socket, const void* data, std::size_t size) {
-  for (std::string_view rest(static_cast<const char*>(data), size); !rest.empty();) {
+bool send_all(int socket, const void* bytes, std::size_t size) {
+  for (std::string_view rest(static_cast<const char*>(bytes), size); !rest.empty();) {
     const ssize_t sent = ::send(socket, rest.data(), rest.size(), MSG_NOSIGNAL);
     if (sent < 0 && errno == EINTR) continue;
     if (sent <= 0) return false;
@@ -42,7 +43,7 @@ bool receive_seed(int socket, std::uint64_t& seed) {
 }
 
 [[noreturn]] void work(const SweepOptions& seeds, int socket, bool probes_first) {
-  Watchdog::enter_child_process(nullptr, seeds.stall_seconds);
+  Watchdog::enter_worker(seeds.stall_seconds);
   use_probes(probes_first || seeds.probes);
   for (std::uint64_t seed = 0; receive_seed(socket, seed); use_probes(seeds.probes)) {
     std::string frame = encode_record(seeds.run(seed));
@@ -66,6 +67,7 @@ void Worker::start(const SweepOptions& seeds, const std::vector<int>& foreign, b
   socket_ = Descriptor(ends[0]);
   errors_ = std::move(errors->read_end);
   const Descriptor workers_end(ends[1]);
+  flush_streams();
   process_ = ::fork();
   if (process_ < 0) throw std::system_error(errno, std::generic_category(), "a worker process");
   if (process_ == 0) {
