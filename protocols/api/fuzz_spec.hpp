@@ -36,7 +36,8 @@ struct FuzzWorkload {
   std::string kind;
   std::string checker;  ///< Empty if only the protocol's properties are checked.
   FuzzConditions when = {};
-  std::string model = {};  ///< The checker's model; empty for its default.
+  std::string model = {};                 ///< The checker's model; empty for its default.
+  std::vector<std::string> without = {};  ///< Operations that are left out of the mix.
 };
 
 /// An admin command that an operator may issue at any time, and that may fail.

@@ -201,13 +201,14 @@ void StoreProperties::on_version_added(const VersionAdded& event, sim::Node& rep
   const Peer* peer = replica.program<Peer>();
   if (peer != nullptr && peer->store().at(event.key).size() > 1) held(siblings_observed_);
   // A deleted version must not be resurrected after its tombstone is purged. A new write that has
-  // an old timestamp does not count as a resurrection.
+  // an old timestamp does not count as a resurrection, and neither does an older tombstone.
   std::set<std::size_t>& tombstones = key.tombstones[replica.id()];
   for (const std::size_t tombstone : tombstones) {
     // A crash may lose a tombstone that was not yet synced.
     const bool was_durable =
         key.purged.contains(tombstone) || has_promised(key, replica.id(), tombstone);
-    const bool is_back = was_durable && supersedes(key, tombstone, index) &&
+    const bool is_back = was_durable && !event.version.deleted &&
+                         supersedes(key, tombstone, index) &&
                          key.writes[index].creation_order < key.writes[tombstone].creation_order;
     expect(no_resurrection_, !is_back, [&] {
       return replica.name() + " has " + text(key, index) + " of " + event.key + " again, after " +

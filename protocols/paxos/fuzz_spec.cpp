@@ -8,6 +8,8 @@ FuzzSpec fuzz_spec() {
   fuzz.settings = {
       {"proposers", {"leader", "leader", "any"}},
       {"accept_quorum", {"majority", "majority", "majority", "1", "2", "3"}},
+      // Competing proposers make progress only if the backoff is much longer than both phases.
+      {"backoff", {"0s..400ms"}},
       {"leader_timeout", {"250ms..500ms", "150ms..300ms"}},
       {"lease", {"0s", "0s", "500ms", "1s"}, {{"proposers", "leader"}}},
   };

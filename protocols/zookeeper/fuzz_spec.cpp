@@ -10,14 +10,13 @@ FuzzSpec fuzz_spec() {
       {"election_timeout", {"300ms", "150ms", "600ms"}},
       {"session_timeout", {"1s", "400ms"}},
   };
-  fuzz.workloads = {
-      {"register", "linearizable", {{"reads", "sync"}}},
-      {"register", "linearizable", {{"reads", "sync"}}},
-      {"register", "sequential-consistency", {{"reads", "local"}}},
-      {"register", "sequential-consistency", {{"reads", "local"}}},
-      {"lock", "mutex"},
-      {"recipes", ""},
-  };
+  fuzz.workloads = {{"lock", "mutex"}, {"recipes", ""}};
+  // As in ZooKeeper, a recreated znode restarts at version 0, so cas is not atomic across a delete.
+  for (const char* left_out : {"cas", "delete"}) {
+    fuzz.workloads.push_back({"register", "linearizable", {{"reads", "sync"}}, "", {left_out}});
+    fuzz.workloads.push_back(
+        {"register", "sequential-consistency", {{"reads", "local"}}, "", {left_out}});
+  }
   fuzz.served_within = std::chrono::seconds(4);
   // A lock holder is part of the protocol, so its failures matter as much as those of a server.
   fuzz.favor_faults({"client_pause", "client_frozen_pause"}, 4);

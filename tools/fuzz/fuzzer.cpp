@@ -140,8 +140,8 @@ class ScenarioDraw {
       return base_.is_fixed("check") &&
              are_prerequisites_met(scenario_, spec_, "workload " + scenario_.workload.kind);
     }
-    const protocols::FuzzWorkload& workload =
-        *fitting[is_kind_fixed ? 0 : choose_.index("workload", kinds)];
+    const protocols::FuzzWorkload& workload = *fitting[choose_.index("workload", kinds)];
+    left_out_ = workload.without;
     if (workload.kind != scenario_.workload.kind) {
       const std::int64_t rate = scenario_.workload.operations_per_minute;
       scenario_.workload = Workload::default_value(workload.kind);
@@ -271,7 +271,7 @@ class ScenarioDraw {
 
   void draw_mix(const Chooser& choose, const WorkloadSpec& row) {
     std::map<std::string, int>& mix = scenario_.workload.mix;
-    if (is_mix_valid_ && choose.chance("keeps_mix", 25)) return;
+    if (is_mix_valid_ && left_out_.empty() && choose.chance("keeps_mix", 25)) return;
     // A client may not implement an operation that its scenario leaves out.
     const bool adds_operations = spec_.fuzz != nullptr && !base_.is_fixed("check");
     std::map<std::string, int> weights;
@@ -279,7 +279,7 @@ class ScenarioDraw {
     for (const MixSpec& part : row.mix) {
       const std::string name(part.name);
       if (contains(spec_.unsupported_functions, name)) continue;
-      if (mix[name] == 0 && !adds_operations) continue;
+      if (adds_operations ? contains(left_out_, name) : mix[name] == 0) continue;
       // The first two are the essential operations, such as read and write.
       const auto weight = weights.size() < 2 ? choose.number(name, {1, 2, 2, 5, 12})
                                              : choose.number(name, {0, 0, 1, 2});
@@ -415,8 +415,9 @@ class ScenarioDraw {
   const Chooser choose_;
   Scenario scenario_;
   const bool is_external_;
-  bool keeps_faults_ = false;  // the base scenario's own
-  bool is_mix_valid_ = true;   // false if it may contain unsupported operations
+  bool keeps_faults_ = false;          // the base scenario's own
+  bool is_mix_valid_ = true;           // false if it may contain unsupported operations
+  std::vector<std::string> left_out_;  // see FuzzWorkload::without
 };
 
 }  // namespace
