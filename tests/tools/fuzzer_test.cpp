@@ -42,7 +42,7 @@ void check_drawn_scenarios_load(const protocols::ProtocolSpec& spec, std::uint64
 
 TEST_CASE("every drawn scenario passes lint and runs as its text does") {
   for (const protocols::ProtocolSpec& spec : protocols::registry()) {
-    CHECK(spec.fuzz != nullptr);
+    CHECK((spec.fuzz != nullptr));
     check_drawn_scenarios_load(spec, 20);
     protocols::ProtocolSpec undeclared = spec;
     undeclared.fuzz = nullptr;
@@ -74,7 +74,7 @@ TEST_CASE("a FuzzSpec that does not fit its protocol is rejected") {
 }
 
 TEST_CASE("every kind of fault can be drawn") {
-  for (const sim::FaultSpec& kind : sim::fault_table()) CHECK(kind.draw != nullptr);
+  for (const sim::FaultSpec& kind : sim::fault_table()) CHECK((kind.draw != nullptr));
 }
 
 }  // namespace

@@ -168,8 +168,10 @@ class ScenarioDraw {
     }
   }
 
-  // A command may change the number of nodes that the protocol needs.
+  // A command may change the number of nodes that the protocol needs, and a network that the user
+  // has chosen may be too bad for any service.
   void add_liveness_check() {
+    if (base_.is_fixed("network") || base_.is_fixed("disk")) return;
     if (!fuzz_.served_within || *fuzz_.served_within >= scenario_.run_time) return;
     if (base_.is_fixed("check") || !scenario_.steps.empty() || scenario_.clients.count == 0) return;
     Check& check = scenario_.checks.emplace_back();
