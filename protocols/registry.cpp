@@ -21,77 +21,24 @@
 
 namespace ordeal::protocols {
 
-namespace raft {
-FuzzSpec fuzz_spec();
-}
-namespace lww_quorum {
-FuzzSpec fuzz_spec();
-}
-namespace abd {
-FuzzSpec fuzz_spec();
-}
-namespace two_phase_commit {
-FuzzSpec fuzz_spec();
-}
-namespace chandy_lamport {
-FuzzSpec fuzz_spec();
-}
-namespace lease_lock {
-FuzzSpec fuzz_spec();
-}
-namespace paxos {
-FuzzSpec fuzz_spec();
-}
-namespace isolation {
-FuzzSpec fuzz_spec();
-}
-namespace spanner {
-FuzzSpec fuzz_spec();
-}
-namespace calvin {
-FuzzSpec fuzz_spec();
-}
-namespace primary_backup {
-FuzzSpec fuzz_spec();
-}
-namespace kafka {
-FuzzSpec fuzz_spec();
-}
-namespace atomic_commit {
-FuzzSpec fuzz_spec();
-}
-namespace zookeeper {
-FuzzSpec fuzz_spec();
-}
-namespace gossip {
-FuzzSpec fuzz_spec();
-}
-namespace consumer_group {
-FuzzSpec fuzz_spec();
-}
-static ProtocolSpec fuzzed(ProtocolSpec spec, FuzzSpec (*fuzz)()) {
-  spec.fuzz = fuzz;
-  return spec;
-}
-
 const std::vector<ProtocolSpec>& registry() {
   static const std::vector<ProtocolSpec> specs = {
-      fuzzed(raft::spec(), raft::fuzz_spec),
-      fuzzed(lww_quorum::spec(), lww_quorum::fuzz_spec),
-      fuzzed(abd::spec(), abd::fuzz_spec),
-      fuzzed(two_phase_commit::spec(), two_phase_commit::fuzz_spec),
-      fuzzed(chandy_lamport::spec(), chandy_lamport::fuzz_spec),
-      fuzzed(lease_lock::spec(), lease_lock::fuzz_spec),
-      fuzzed(paxos::spec(), paxos::fuzz_spec),
-      fuzzed(isolation::spec(), isolation::fuzz_spec),
-      fuzzed(spanner::spec(), spanner::fuzz_spec),
-      fuzzed(calvin::spec(), calvin::fuzz_spec),
-      fuzzed(primary_backup::spec(), primary_backup::fuzz_spec),
-      fuzzed(kafka::spec(), kafka::fuzz_spec),
-      fuzzed(atomic_commit::spec(), atomic_commit::fuzz_spec),
-      fuzzed(zookeeper::spec(), zookeeper::fuzz_spec),
-      fuzzed(gossip::spec(), gossip::fuzz_spec),
-      fuzzed(consumer_group::spec(), consumer_group::fuzz_spec),
+      raft::spec(),
+      lww_quorum::spec(),
+      abd::spec(),
+      two_phase_commit::spec(),
+      chandy_lamport::spec(),
+      lease_lock::spec(),
+      paxos::spec(),
+      isolation::spec(),
+      spanner::spec(),
+      calvin::spec(),
+      primary_backup::spec(),
+      kafka::spec(),
+      atomic_commit::spec(),
+      zookeeper::spec(),
+      gossip::spec(),
+      consumer_group::spec(),
   };
   return specs;
 }

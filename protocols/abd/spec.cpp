@@ -62,6 +62,7 @@ ProtocolSpec spec() {
   spec.messages = {"Query", "Tagged", "Update", "Updated"};
   spec.failpoints = {"update_unsynced"};
   spec.min_healthy_nodes = [](const Settings&, std::size_t nodes) { return nodes / 2 + 1; };
+  spec.fuzz = fuzz_spec;
   spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Replica>(options_of(cluster).rules);
   };

@@ -167,6 +167,7 @@ ProtocolSpec spec() {
   spec.roles = {{"participant"}};
   spec.failpoints = {"voted_yes", "all_voted_yes"};
   spec.validate_settings = validate_settings;
+  spec.fuzz = fuzz_spec;
   spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Site>(options_of(cluster));
   };

@@ -100,6 +100,7 @@ ProtocolSpec spec() {
   spec.validate_settings = [](const Settings&, std::size_t nodes) -> std::string {
     return nodes < 2 ? "at least two nodes are needed: a sequencer and a scheduler" : "";
   };
+  spec.fuzz = fuzz_spec;
   spec.boot = [](const Cluster& cluster,
                  sim::NodeId node) -> std::shared_ptr<const sim::ProgramFactory> {
     const Options options = options_of(cluster);

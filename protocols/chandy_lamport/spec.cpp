@@ -153,6 +153,7 @@ ProtocolSpec spec() {
   spec.validate_settings = [](const Settings&, std::size_t nodes) -> std::string {
     return nodes < 2 ? "at least two processes are needed" : "";
   };
+  spec.fuzz = fuzz_spec;
   spec.boot = [](const Cluster& cluster, sim::NodeId) {
     const Options options = options_of(cluster);
     return apps()[options.app_index].boot(options);

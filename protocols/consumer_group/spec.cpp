@@ -99,6 +99,7 @@ ProtocolSpec spec() {
   spec.roles = std::vector<std::string>{"joining", "consumer"};
   spec.role_number = "generation";
   spec.min_healthy_nodes = [](const Settings&, std::size_t) { return std::size_t{1}; };
+  spec.fuzz = fuzz_spec;
   spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Consumer>(options_of(cluster));
   };

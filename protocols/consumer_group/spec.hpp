@@ -13,4 +13,7 @@ Options options_of(const Cluster& cluster);
 /// properties.
 ProtocolSpec spec();
 
+/// Returns the configurations and faults under which the protocol must be correct.
+FuzzSpec fuzz_spec();
+
 }  // namespace ordeal::protocols::consumer_group

@@ -208,6 +208,7 @@ ProtocolSpec spec() {
   spec.roles.emplace();  // nodes have no roles
   spec.failpoints = {"change_unsynced"};
   spec.commands = commands();
+  spec.fuzz = fuzz_spec;
   spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Peer>(options_of(cluster));
   };

@@ -153,6 +153,7 @@ ProtocolSpec spec() {
     return nodes == 1 ? ""
                       : "the store needs exactly one node, but there are " + std::to_string(nodes);
   };
+  spec.fuzz = fuzz_spec;
   spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Store>(options_of(cluster));
   };

@@ -169,6 +169,7 @@ ProtocolSpec spec() {
   spec.failpoints.emplace_back("appended");
   spec.role_number = "epoch";
   spec.validate_settings = validate_settings;
+  spec.fuzz = fuzz_spec;
   spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Broker>(options_of(cluster));
   };

@@ -96,6 +96,7 @@ ProtocolSpec spec() {
   spec.validate_settings = [](const Settings&, std::size_t nodes) {
     return nodes >= 2 ? "" : "two nodes are needed: n1 grants the locks, the others keep the files";
   };
+  spec.fuzz = fuzz_spec;
   spec.boot = [](const Cluster& cluster, sim::NodeId node) {
     const Options options = options_of(cluster);
     return node == cluster.nodes.front() ? sim::runs<LockServer>(options)

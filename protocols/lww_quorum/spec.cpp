@@ -198,6 +198,7 @@ ProtocolSpec spec() {
     const std::size_t quorum = std::max(options.read_quorum, options.write_quorum);
     return nodes + quorum - std::min(options.replicas, nodes);
   };
+  spec.fuzz = fuzz_spec;
   spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Peer>(options_of(cluster));
   };

@@ -186,6 +186,7 @@ ProtocolSpec spec() {
     const Quorums quorums = quorums_of(values, nodes);
     return std::max(quorums.prepare, quorums.accept);
   };
+  spec.fuzz = fuzz_spec;
   spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Paxos>(options_of(cluster));
   };

@@ -147,6 +147,7 @@ ProtocolSpec spec() {
   spec.failpoints = {"update_synced", "awaiting_acks"};
   spec.role_number = "view";
   spec.validate_settings = validate_settings;
+  spec.fuzz = fuzz_spec;
   spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Server>(options_of(cluster));
   };

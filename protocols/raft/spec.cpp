@@ -229,6 +229,7 @@ ProtocolSpec spec() {
   spec.role_number = "term";
   spec.min_healthy_nodes = min_healthy_nodes;
   spec.leader_condition = leader_condition;
+  spec.fuzz = fuzz_spec;
   spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Raft>(options_of(cluster));
   };

@@ -12,4 +12,7 @@ Options options_of(const Cluster& cluster);
 /// Returns the protocol descriptor for Raft.
 ProtocolSpec spec();
 
+/// Returns the configurations and faults under which the protocol must be correct.
+FuzzSpec fuzz_spec();
+
 }  // namespace ordeal::protocols::raft

@@ -90,6 +90,7 @@ ProtocolSpec spec() {
   spec.messages = {"Read", "ReadAt",  "Seen",   "Commit", "Known",
                    "Vote", "Prepare", "Decide", "Inquire"};
   spec.roles = std::vector<std::string>{};
+  spec.fuzz = fuzz_spec;
   spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Shard>(options_of(cluster));
   };

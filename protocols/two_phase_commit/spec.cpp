@@ -213,6 +213,7 @@ ProtocolSpec spec() {
                             {{"Force", "Forced"}, "", ""}};
   spec.roles = {{"coordinator", "participant"}};
   spec.failpoints = {"voted_yes", "all_voted_yes", "decided", "committed"};
+  spec.fuzz = fuzz_spec;
   spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Site>(options_of(cluster));
   };

@@ -163,6 +163,7 @@ ProtocolSpec spec() {
     const auto boot = sim::runs<FencedStorage>(options_of(cluster));
     cluster.world.start(cluster.world.add_node("files", boot).id());
   };
+  spec.fuzz = fuzz_spec;
   spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Server>(options_of(cluster));
   };

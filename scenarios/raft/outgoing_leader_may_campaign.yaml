@@ -2,8 +2,8 @@
 sim: 1
 scenario: outgoing_leader_may_campaign
 about: >-
-  n1 commits the joint configuration and appends the new one, which n2 does not receive. n2 starts an
-  election and deposes n1, but needs its vote and has the shorter log. Only n1 can be elected.
+  n1 commits the joint configuration and appends the new one, which n2 does not receive. n2 starts
+  an election and deposes n1, but needs its vote and has the shorter log. Only n1 can be elected.
   `sim fuzz raft` found that n1 no longer campaigned, so that the cluster stayed without a leader.
 nodes: {count: 2, run: raft, settings: {members: 1}}
 clients: {count: 1, timeout: 3s}

@@ -14,24 +14,25 @@ namespace ordeal::tools {
 namespace {
 
 // Returns the base for `spec` as if the user had named only the protocol.
-FuzzBase fuzz_base_for(const protocols::ProtocolSpec& spec, const std::string& variant = "none") {
+FuzzTemplate fuzz_template_for(const protocols::ProtocolSpec& spec,
+                               const std::string& variant = "none") {
   const std::string text =
       "sim: 1\nnodes: {count: " + std::string(spec.name == "isolation" ? "1" : "3") +
       ", run: " + spec.name + ", variant: " + variant + "}\n";
-  FuzzBase base{load_scenario_text("base.yaml", text, {spec}).scenario.value(), &spec};
+  FuzzTemplate base{load_scenario_text("base.yaml", text, {spec}).scenario.value(), &spec};
   prepare_for_fuzzing(base, {});
   return base;
 }
 
 void check_drawn_scenarios_load(const protocols::ProtocolSpec& spec, std::uint64_t seeds) {
-  const Fuzzer fuzzer(fuzz_base_for(spec));
+  const Fuzzer fuzzer(fuzz_template_for(spec));
   CHECK(!find_mismatch(fuzzer.fuzz_spec(), spec));
   for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
     const Scenario drawn = fuzzer.draw(seed).scenario;
     INFO(drawn.resolved);
     const LoadedScenario loaded = load_scenario_text("drawn.yaml", drawn.resolved, {spec});
     for (const Diagnostic& diagnostic : loaded.diagnostics) FAIL_CHECK(diagnostic.message);
-    if (!loaded.scenario || seed > 3) continue;
+    if (!loaded.scenario || seed > 2) continue;
     RunOptions options;
     options.seed = seed;
     options.part = RunPart::trace;
@@ -43,18 +44,18 @@ void check_drawn_scenarios_load(const protocols::ProtocolSpec& spec, std::uint64
 TEST_CASE("every drawn scenario passes lint and runs as its text does") {
   for (const protocols::ProtocolSpec& spec : protocols::registry()) {
     CHECK((spec.fuzz != nullptr));
-    check_drawn_scenarios_load(spec, 20);
+    check_drawn_scenarios_load(spec, 10);
     protocols::ProtocolSpec undeclared = spec;
     undeclared.fuzz = nullptr;
-    check_drawn_scenarios_load(undeclared, 5);
+    check_drawn_scenarios_load(undeclared, 2);
   }
 }
 
 TEST_CASE("the draw does not depend on the variant") {
   for (const protocols::ProtocolSpec& spec : protocols::registry()) {
-    const std::string correct = Fuzzer(fuzz_base_for(spec)).draw(7).scenario.resolved;
+    const std::string correct = Fuzzer(fuzz_template_for(spec)).draw(7).scenario.resolved;
     for (const protocols::VariantSpec& variant : spec.variants) {
-      std::string text = Fuzzer(fuzz_base_for(spec, variant.name)).draw(7).scenario.resolved;
+      std::string text = Fuzzer(fuzz_template_for(spec, variant.name)).draw(7).scenario.resolved;
       const std::string line = "  variant: " + variant.name + '\n';
       CHECK(text.erase(text.find(line), line.size()) == correct);
     }

@@ -20,7 +20,7 @@ constexpr const char* kSettingsCategory = "settings";
 }  // namespace
 
 Coverage reachable_by(const Fuzzer& fuzzer) {
-  const FuzzBase& base = fuzzer.base();
+  const FuzzTemplate& base = fuzzer.base();
   Coverage coverage;
   for (const auto* failpoints : {&base.spec->failpoints, &base.observed.failpoints}) {
     for (const std::string& name : *failpoints) coverage[kFailpointsCategory][name] = false;
@@ -70,7 +70,7 @@ std::string coverage_text(const Fuzzer& fuzzer, const Coverage& coverage) {
     counts.push_back(grouped(all - missing.size()) + " of " + counted(all, noun));
     if (!missing.empty()) gaps += hanging("  " + std::string(gap) + ": ", comma_list(missing));
   }
-  const FuzzBase& base = fuzzer.base();
+  const FuzzTemplate& base = fuzzer.base();
   const bool is_external = runs_external_programs(base.spec->name);
   const RandomizedSettings varied = fuzzer.varied_settings();
   std::vector<std::string> constant;

@@ -41,7 +41,7 @@ class FuzzTargetReader {
     if (!read_set_options() || !find_source()) return {{}, exit_};
     std::optional<Scenario> scenario = load();
     if (!scenario || !can_inject(fault_kinds)) return {{}, exit_};
-    FuzzBase base{std::move(*scenario), nullptr, {}, fault_kinds};
+    FuzzTemplate base{std::move(*scenario), nullptr, {}, fault_kinds};
     base.spec = protocols::find_protocol(specs_, base.scenario.protocol);
     if (const auto mismatch = find_mismatch(fuzz_spec_of(base), *base.spec)) {
       env_.err << list_item_line(
@@ -200,7 +200,7 @@ class FuzzTargetReader {
 
   // Rejects invalid overrides, and warns about overrides, settings and variants without effect.
   bool are_flags_effective(const Fuzzer& fuzzer) {
-    const FuzzBase& base = fuzzer.base();
+    const FuzzTemplate& base = fuzzer.base();
     std::set<std::string> unused;
     std::set<std::string> ineffective;
     for (const auto& [name, value] : fuzzer.overrides()) unused.insert(name);

@@ -56,7 +56,7 @@ std::vector<std::string> plain_names(const std::map<std::string, bool>& seen) {
 
 }  // namespace
 
-Vocabulary observe_vocabulary(FuzzBase base, int stall_seconds) {
+Vocabulary observe_vocabulary(FuzzTemplate base, int stall_seconds) {
   const protocols::ProtocolSpec& spec = *base.spec;
   if (spec.fuzz != nullptr && !spec.messages.empty()) return {};
   base.scenario.variant.clear();

@@ -6,6 +6,7 @@
 #include "checkers/registry/registry.hpp"
 #include "sim/faults/fault_text.hpp"
 #include "tools/deploy/deployment_protocol.hpp"
+#include "tools/fuzz/workload_draw.hpp"
 #include "tools/scenario/parsers.hpp"
 #include "tools/scenario/print.hpp"
 #include "tools/scenario/settings.hpp"
@@ -29,7 +30,7 @@ void add_missing(const std::vector<std::string>& names, std::vector<std::string>
 // Draws one scenario, section by section. Each section depends only on earlier ones.
 class ScenarioDraw {
  public:
-  ScenarioDraw(const FuzzBase& base, const FuzzSpec& fuzz, sim::Decisions& decisions)
+  ScenarioDraw(const FuzzTemplate& base, const FuzzSpec& fuzz, sim::Decisions& decisions)
       : base_(base),
         spec_(*base.spec),
         fuzz_(fuzz),
@@ -55,7 +56,7 @@ class ScenarioDraw {
 
   Scenario draw_rest() {
     draw_clients();
-    draw_workload_parameters();
+    draw_workload(choose_ / "workload", base_, left_out_, is_mix_valid_, scenario_);
     draw_environment();
     draw_faults();
     limit_searches();
@@ -257,61 +258,6 @@ class ScenarioDraw {
     }
   }
 
-  void draw_rate(const Chooser& choose) {
-    std::int64_t& per_minute = scenario_.workload.operations_per_minute;
-    if (is_external_ && per_minute != 0) {
-      per_minute =
-          std::max<std::int64_t>(per_minute * choose.number("pace", {50, 100, 200}) / 100, 1);
-      return;
-    }
-    // The number of operations, rather than their rate, determines the cost of a run.
-    const std::int64_t operations = choose.number("operations", {50, 100, 100, 200, 400, 800});
-    const std::int64_t rate =
-        operations * std::chrono::minutes(1) / (scenario_.run_time * scenario_.clients.count);
-    per_minute = std::max<std::int64_t>(rate < 60 ? rate : rate - rate % 60, 1);
-  }
-
-  void draw_mix(const Chooser& choose, const WorkloadSpec& row) {
-    std::map<std::string, int>& mix = scenario_.workload.mix;
-    if (is_mix_valid_ && left_out_.empty() && choose.chance("keeps_mix", 25)) return;
-    // A client may not implement an operation that its scenario leaves out.
-    const bool adds_operations = spec_.fuzz != nullptr && !base_.is_fixed("check");
-    std::map<std::string, int> weights;
-    int total = 0;
-    for (const MixSpec& part : row.mix) {
-      const std::string name(part.name);
-      if (contains(spec_.unsupported_functions, name)) continue;
-      if (adds_operations ? contains(left_out_, name) : mix[name] == 0) continue;
-      // The first two are the essential operations, such as read and write.
-      const auto weight = weights.size() < 2 ? choose.number(name, {1, 2, 2, 5, 12})
-                                             : choose.number(name, {0, 0, 1, 2});
-      total += weights[name] = static_cast<int>(weight);
-    }
-    if (weights.empty()) return;
-    int left = 100;
-    for (auto& [name, percent] : mix) left -= percent = 100 * weights[name] / total;
-    std::ranges::max_element(mix, {}, [](const auto& entry) { return entry.second; })->second +=
-        left;
-  }
-
-  void draw_workload_parameters() {
-    if (scenario_.clients.count == 0) return;
-    const Chooser choose = choose_ / "workload";
-    const WorkloadSpec& row = *find_workload(scenario_.workload.kind);
-    if (!base_.is_fixed("workload.rate")) draw_rate(choose);
-    if (!base_.is_fixed("workload.mix")) draw_mix(choose / "mix", row);
-    for (const WorkloadParameterSpec& parameter : row.numbers) {
-      const std::string name(parameter.name);
-      std::int64_t& value = scenario_.workload.numbers[name];
-      // A program that is tested with one key may ignore the key.
-      if (base_.is_fixed("workload." + name) || (value == 1 && spec_.fuzz == nullptr)) continue;
-      const std::vector<std::int64_t> usual = {value, value, value / 10, value / 2, 2 * value};
-      const std::vector<std::int64_t> keys = {value, 1, 1, 1, 2, 2, 20};
-      value = std::clamp(choose.number(name, name == "keys" ? keys : usual), parameter.least,
-                         parameter.greatest);
-    }
-  }
-
   sim::Distribution draw_delay(const std::string& purpose, const sim::Distribution& usual) const {
     using sim::Distribution;
     const sim::Duration most = fuzz_.latency_max;
@@ -411,7 +357,7 @@ class ScenarioDraw {
                       std::back_inserter(scenario_.faults));
   }
 
-  const FuzzBase& base_;
+  const FuzzTemplate& base_;
   const protocols::ProtocolSpec& spec_;
   const FuzzSpec& fuzz_;
   const Chooser choose_;
@@ -424,7 +370,7 @@ class ScenarioDraw {
 
 }  // namespace
 
-Fuzzer::Fuzzer(FuzzBase base, sim::Overrides overrides)
+Fuzzer::Fuzzer(FuzzTemplate base, sim::Overrides overrides)
     : base_(std::move(base)),
       fuzz_(fuzz_spec_of(base_)),
       overrides_(std::move(overrides)),

@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "tools/fuzz/fuzz_base.hpp"
+#include "tools/fuzz/fuzz_template.hpp"
 
 namespace ordeal::tools {
 
@@ -29,13 +29,13 @@ class Fuzzer {
  public:
   /// `overrides` replace decisions of the draw.
   /// REQUIRES: find_mismatch() finds nothing in fuzz_spec_of(base).
-  explicit Fuzzer(FuzzBase base, sim::Overrides overrides = {});
+  explicit Fuzzer(FuzzTemplate base, sim::Overrides overrides = {});
 
   /// Returns the scenario for `seed`, which is meant to be run with the same seed. Loading its
   /// `resolved` text yields an equivalent scenario.
   FuzzDraw draw(std::uint64_t seed, bool lists_decisions = false) const;
 
-  const FuzzBase& base() const { return base_; }
+  const FuzzTemplate& base() const { return base_; }
   const protocols::FuzzSpec& fuzz_spec() const { return fuzz_; }
   const sim::Overrides& overrides() const { return overrides_; }
   /// Returns the settings whose values the draw varies, each with its distinct values.
@@ -44,7 +44,7 @@ class Fuzzer {
   std::uint64_t hash() const;
 
  private:
-  FuzzBase base_;
+  FuzzTemplate base_;
   protocols::FuzzSpec fuzz_;
   sim::Overrides overrides_;
   RandomizedSettings varied_settings_;

@@ -83,6 +83,15 @@ bool SweepSummary::sets_aside(const RunRecord& record) const {
   return fuzzed_ && record.verdict == RunVerdict::inconclusive && record.code != "EVD023";
 }
 
+void SweepSummary::add_set_aside(const RunRecord& record) {
+  if (set_aside_ == 0) {
+    const std::string title = "most runs gave no evidence, such as seed " +
+                              std::to_string(record.seed) + ": " + record.title;
+    little_evidence_ = {record.verdict, false, kLittleEvidenceCode, "", 0, title, 0, record.seed};
+  }
+  little_evidence_.seeds = ++set_aside_;
+}
+
 std::uint64_t SweepSummary::add(const RunRecord& record) {
   ++run_;
   last_run_ = record.seed;
@@ -102,12 +111,7 @@ std::uint64_t SweepSummary::add(const RunRecord& record) {
   if (record.determinism == protocols::Determinism::nondeterministic) ++nondeterministic_;
   if (fuzzed_) merge_coverage(record.coverage, *fuzzed_);
   if (sets_aside(record)) {
-    if (set_aside_ == 0) {
-      const std::string title = "most runs gave no evidence, such as seed " +
-                                std::to_string(record.seed) + ": " + record.title;
-      little_evidence_ = {record.verdict, false, kLittleEvidenceCode, "", 0, title, 0, record.seed};
-    }
-    little_evidence_.seeds = ++set_aside_;
+    add_set_aside(record);
     return 0;
   }
   if (record.expected) ++expectations_met_;

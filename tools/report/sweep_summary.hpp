@@ -121,6 +121,7 @@ class SweepSummary {
   };
 
   Kind& kind_of(const RunRecord& record);
+  void add_set_aside(const RunRecord& record);
   bool is_clean() const {
     return !is_search_ && run_ > 1 && run_ == with(RunVerdict::pass) + set_aside_ &&
            !lacks_evidence();

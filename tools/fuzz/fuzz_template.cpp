@@ -1,4 +1,4 @@
-#include "tools/fuzz/fuzz_base.hpp"
+#include "tools/fuzz/fuzz_template.hpp"
 
 #include <algorithm>
 
@@ -59,7 +59,7 @@ void select_kinds(const Names& kinds, std::vector<FuzzFault>& faults) {
 
 // Programs that were not written for Ordeal are assumed to tolerate an asynchronous network, and
 // to survive a restart only if they sync files.
-void restrict_to_external_programs(const FuzzBase& base, FuzzSpec& fuzz) {
+void restrict_to_external_programs(const FuzzTemplate& base, FuzzSpec& fuzz) {
   std::erase_if(fuzz.faults, [](const FuzzFault& form) {
     return form.targets_clients || form.name == "frozen_pause" || form.name == "lossy_crash";
   });
@@ -73,7 +73,7 @@ void restrict_to_external_programs(const FuzzBase& base, FuzzSpec& fuzz) {
   select_kinds(kinds, fuzz.faults);
 }
 
-FuzzSpec derived_spec(const FuzzBase& base) {
+FuzzSpec derived_spec(const FuzzTemplate& base) {
   const Scenario& scenario = base.scenario;
   FuzzSpec fuzz;
   // One or two nodes are probably not a replicated cluster, which could have any size.
@@ -135,7 +135,7 @@ std::optional<std::string> find_setting_mismatch(const FuzzSpec& fuzz,
 }
 
 // The scenario's checker must stay valid, so the settings that determine the guarantee stay too.
-void fix_guarantee(FuzzBase& base) {
+void fix_guarantee(FuzzTemplate& base) {
   if (base.spec->fuzz == nullptr) return;
   const FuzzSpec fuzz = fuzz_spec_of(base);
   for (const Check& check : base.scenario.checks) {
@@ -154,7 +154,7 @@ void fix_guarantee(FuzzBase& base) {
 }
 
 // Removes the script and the limits on outages, which hold only under the scenario's own faults.
-Names remove_scripted_parts(FuzzBase& base) {
+Names remove_scripted_parts(FuzzTemplate& base) {
   Scenario& scenario = base.scenario;
   Names warnings;
   if (!scenario.steps.empty() && !base.is_fixed("steps")) {
@@ -178,7 +178,7 @@ Names remove_scripted_parts(FuzzBase& base) {
 
 }  // namespace
 
-Names prepare_for_fuzzing(FuzzBase& base, const StatedKeys& stated) {
+Names prepare_for_fuzzing(FuzzTemplate& base, const StatedKeys& stated) {
   Scenario& scenario = base.scenario;
   base.fixed = stated.set_paths;
   const Names warnings = remove_scripted_parts(base);
@@ -207,7 +207,7 @@ Names prepare_for_fuzzing(FuzzBase& base, const StatedKeys& stated) {
   return warnings;
 }
 
-bool FuzzBase::is_fixed(const std::string& path) const {
+bool FuzzTemplate::is_fixed(const std::string& path) const {
   return std::ranges::any_of(fixed, [&](const std::string& other) {
     const auto& [shorter, longer] =
         std::minmax(path, other, [](const auto& a, const auto& b) { return a.size() < b.size(); });
@@ -216,7 +216,7 @@ bool FuzzBase::is_fixed(const std::string& path) const {
   });
 }
 
-FuzzSpec fuzz_spec_of(const FuzzBase& base) {
+FuzzSpec fuzz_spec_of(const FuzzTemplate& base) {
   FuzzSpec fuzz = base.spec->fuzz != nullptr ? base.spec->fuzz() : derived_spec(base);
   if (!base.fault_kinds.empty()) select_kinds(base.fault_kinds, fuzz.faults);
   if (!fuzz.workloads.empty()) return fuzz;

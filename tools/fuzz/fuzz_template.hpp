@@ -12,7 +12,7 @@
 namespace ordeal::tools {
 
 /// The starting point of all scenarios that one `sim fuzz` draws.
-struct FuzzBase {
+struct FuzzTemplate {
   Scenario scenario;
   const protocols::ProtocolSpec* spec = nullptr;
   /// The paths of the keys that keep their values, as in `--set`, e.g. "network.loss" or "faults".
@@ -37,11 +37,11 @@ struct StatedKeys {
 /// Fills in `base.fixed`, and removes the parts of `base.scenario` that make no sense under other
 /// faults, such as its script and its expectation. Returns a warning for each part that the user
 /// might miss.
-std::vector<std::string> prepare_for_fuzzing(FuzzBase& base, const StatedKeys& stated);
+std::vector<std::string> prepare_for_fuzzing(FuzzTemplate& base, const StatedKeys& stated);
 
 /// Returns the protocol's own FuzzSpec or, if it has none, one derived from its other declarations
 /// and from `base.scenario`. Either is then adapted to `base.fault_kinds`.
-protocols::FuzzSpec fuzz_spec_of(const FuzzBase& base);
+protocols::FuzzSpec fuzz_spec_of(const FuzzTemplate& base);
 
 /// Returns a message about the first entry of `fuzz` that does not fit `spec`, such as an unknown
 /// setting, or nullopt if all fit.

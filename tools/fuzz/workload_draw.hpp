@@ -1,0 +1,18 @@
+#pragma once
+// Draws the rate, the operation mix and the numeric parameters of a fuzzed scenario's workload.
+
+#include <string>
+#include <vector>
+
+#include "tools/fuzz/chooser.hpp"
+#include "tools/fuzz/fuzz_template.hpp"
+
+namespace ordeal::tools {
+
+/// Changes the parts of `scenario.workload` that `base` does not fix. The operations in `left_out`
+/// get no share. The current mix may be kept only if `is_mix_valid` is set.
+/// REQUIRES: the workload's kind, the clients and the run time have been drawn.
+void draw_workload(const Chooser& choose, const FuzzTemplate& base,
+                   const std::vector<std::string>& left_out, bool is_mix_valid, Scenario& scenario);
+
+}  // namespace ordeal::tools
