@@ -320,6 +320,22 @@ TEST_CASE("an infinite loop is detected in single runs, sweeps and workers") {
   CHECK(last_line(apart.out) == "0 passed, 3 failed");
 }
 
+TEST_CASE("a client that never waits is stopped") {
+  struct HastyClient : ordeal::protocols::Client {
+    ordeal::protocols::Outcome perform(const ordeal::protocols::Operation&) override {
+      return ordeal::protocols::Outcome::failed("no connection");
+    }
+  };
+  auto hasty = specs();
+  hasty[0].client = [](auto&&...) { return std::make_unique<HastyClient>(); };
+  TestDirectory directory(hasty);
+  directory.write("hasty.yaml",
+                  "sim: 1\nnodes: {count: 1, run: shelf}\nworkload: {kind: register}\n");
+  const Result result = directory.sim({"run", "hasty.yaml", "--keep", "none", "--json"});
+  CHECK(result.exit == 3);
+  CHECK(contains(result.out, "operations without time advancing"));
+}
+
 TEST_CASE("code that would crash the process is reported as a broken run") {
   const std::pair<const char*, const char*> kWays[] = {
       {"segfaults", "killed by a signal: 11 (Segmentation fault)"},

@@ -139,7 +139,11 @@ void WorkloadDriver::perform_final_reads(std::size_t client) {
 void WorkloadDriver::run(std::size_t client) {
   Process& process = processes_[client];
   const std::optional<std::int64_t>& most = scenario_.workload.operations_max;
-  while (true) {
+  // A client that never blocks emits events, but the kernel's limits count only those that it
+  // fires.
+  constexpr int kInstantOperationsMax = 100'000;
+  for (int instant_operations = 0; instant_operations < kInstantOperationsMax;) {
+    const sim::Time began = world_.now();
     pace(process);
     while ((process.busy || process.is_suspended) && !is_stopping_) {  // in use by the script
       process.machine->sleep(std::chrono::milliseconds(1));
@@ -148,7 +152,11 @@ void WorkloadDriver::run(std::size_t client) {
     const Operation operation = generator_->next({*process.machine, client, process.request_count});
     ++process.request_count;
     perform(client, operation);
+    instant_operations = world_.now() == began ? instant_operations + 1 : 0;
   }
+  world_.kernel().fail(sim::FailureKind::livelock,
+                       "a client completed 100,000 operations without time advancing; make it "
+                       "wait, or set workload.rate");
 }
 
 // Sleeps to maintain the configured rate. The rate is per client: with a shared rate, adding a
