@@ -31,7 +31,7 @@ CheckOptions options_of_elle() {
   return options;
 }
 
-Report evaluate(const History& history, std::string_view level) {
+Report evaluate_switch(const History& history, std::string_view level) {
   return find_checker(level)->check(history, options_of_elle());
 }
 
@@ -77,7 +77,7 @@ TEST_CASE("process order applies only to session levels: other levels ignore it"
     const History apart = with_processes_apart(history);
     for (Row& row : rows) {
       CAPTURE(row.level);
-      const Report report = evaluate(history, row.level);
+      const Report report = evaluate_switch(history, row.level);
       const bool accepts = oracle_accepts(apart, row.definition);
       ++(accepts ? row.valid : row.invalid);
       if (accepts && !oracle_accepts(history, row.definition)) ++row.freed;
@@ -100,13 +100,13 @@ TEST_CASE("process order applies only to session levels: certificates and the la
     const History history = SmallTransactions(seed, true).history();
     CheckOptions options = options_of_elle();
     options.shrink = seed % 4 == 0;
-    HistoryChecker evaluate(history, options);
+    HistoryChecker history_checker(history, options);
     std::map<std::string_view, Report> reports;
     for (const LevelSpec& row : levels()) {
       CAPTURE(row.name);
-      Report report = evaluate.check(*find_checker(row.name));
+      Report report = history_checker.check(*find_checker(row.name));
       if (report.verdict == Verdict::kUnknown) continue;
-      const Certification made = certify(evaluate, report);
+      const Certification made = certify(history_checker, report);
       CAPTURE(report.code);
       CHECK(made.verification.why == "");
       CHECK(made.verification.outcome == Verification::Outcome::kVerified);
@@ -135,7 +135,7 @@ TEST_CASE("process order applies only to session levels: certificates and the la
       const auto& name = level;
       CAPTURE(name);
       Report completed = report;
-      find_model_bounds(evaluate, {}, completed);
+      find_model_bounds(history_checker, {}, completed);
       CHECK(sorted(completed.models_satisfied) == sorted({strongest.begin(), strongest.end()}));
       CHECK(sorted(completed.models_violated) == sorted({weakest.begin(), weakest.end()}));
       CHECK(contradiction_in(completed) == "");
@@ -149,23 +149,23 @@ TEST_CASE("process order applies only to session levels: own writes may be misse
   for (const char* level : {"serializable", "snapshot-isolation", "read-atomic",
                             "parallel-snapshot-isolation", "repeatable-read"}) {
     CAPTURE(level);
-    CHECK(evaluate(missed, level).verdict == Verdict::kValid);
+    CHECK(evaluate_switch(missed, level).verdict == Verdict::kValid);
     CHECK(find_checker(level)->check(missed, {}).verdict == Verdict::kInvalid);
   }
   for (const char* level :
        {"transactional-causal", "strong-session-serializable", "strict-serializable",
         "strong-session-snapshot-isolation", "strong-snapshot-isolation"}) {
     CAPTURE(level);
-    CHECK(evaluate(missed, level).verdict == Verdict::kInvalid);
+    CHECK(evaluate_switch(missed, level).verdict == Verdict::kInvalid);
   }
   // An earlier read constrains a later one only at monotonic atomic view and above.
   const History skewed = transactions_of("1 0 3: w x 1, w y 1\n2 1 2: r x 1, r y nil\n");
   for (const char* level : {"read-committed", "cursor-stability"}) {
     CAPTURE(level);
-    CHECK(evaluate(skewed, level).verdict == Verdict::kValid);
+    CHECK(evaluate_switch(skewed, level).verdict == Verdict::kValid);
     CHECK(find_checker(level)->check(skewed, {}).verdict == Verdict::kInvalid);
   }
-  CHECK(evaluate(skewed, "monotonic-atomic-view").verdict == Verdict::kInvalid);
+  CHECK(evaluate_switch(skewed, "monotonic-atomic-view").verdict == Verdict::kInvalid);
 }
 
 TEST_CASE("process order follows the format's default unless specified") {

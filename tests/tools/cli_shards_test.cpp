@@ -8,12 +8,11 @@
 #include <vector>
 
 #include "tests/tools/cli_fixtures.hpp"
-#include "tools/support/json.hpp"
 
 namespace cli_test {
 namespace {
 
-using ordeal::tools::Json;
+using Json = nlohmann::json;
 using Words = std::vector<std::string>;
 
 TEST_CASE("merged shards match a single machine, even if a line or a shard is lost") {

@@ -19,8 +19,12 @@ namespace {
 constexpr std::uint64_t kSearchedEventsMax = 100'000'000;  // about 30 s of simulation work
 
 std::string place_of(const ReferencedRun& run) {
-  if (run.stored) return (run.stored->folder / kCounterexampleFile).string();
-  return run.scenario.scenario.name + "." + kCounterexampleFile;
+  if (!run.stored) return run.scenario.scenario.name + "." + kCounterexampleFile;
+  // The name is printed, so it must remain valid when the link `latest` moves to another run.
+  const std::filesystem::path& folder = run.stored->folder;
+  std::error_code not_a_link;
+  const std::filesystem::path target = std::filesystem::read_symlink(folder, not_a_link);
+  return (not_a_link ? folder : folder.parent_path() / target) / kCounterexampleFile;
 }
 
 // Returns "violates linearizable" or "crashes with CRS001".

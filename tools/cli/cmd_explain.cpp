@@ -59,6 +59,7 @@ std::string resumed_runs_text(const Style& style, const ReferencedRun& reference
   const std::uint64_t tries = kContinuedEvents / std::max<std::uint64_t>(result.event_count, 1);
   ContinuationOptions continuations{static_cast<int>(std::clamp<std::uint64_t>(tries, 20, 100)),
                                     processor_count(), 10};
+  if (result.has_crashed()) continuations.tries = 20;  // Each needs its own process.
   if (validated.scenario.protocol == kDeployment) continuations = {4, processor_count(), 300};
   // A continuation gets as much time as the run had. Given a day, all of them would fail.
   Scenario scenario = validated.scenario;

@@ -74,8 +74,9 @@ std::string failure_probability_text(const Style& style, const FailureProbabilit
       return hanging("  ", "With each of " + tries + " other seeds, the run fails too: the cause " +
                                "is probably in the scenario, not in the timing.");
     }
-    return hanging("  ", "With any randomness, " + run +
-                             " fails: the cause is in the scenario, not in the timing.");
+    return hanging(
+        "  ",
+        "The original run fails with every seed: the cause is in its scenario, not in the timing.");
   }
   std::string out = hanging("  ", "Failure rate when " + run + " is resumed from each point with " +
                                       tries + " new seeds:");

@@ -3,13 +3,16 @@ project(keeper LANGUAGES CXX)
 if(NOT CMAKE_BUILD_TYPE)
   set(CMAKE_BUILD_TYPE Release)
 endif()
+# Keep assert() enabled in optimized builds: a failed assertion is a failure that Ordeal can explain.
+add_compile_options(-UNDEBUG)
 
 find_package(ordeal REQUIRED)
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS src/*.cpp)
 add_executable(keeper ${sources})
 target_include_directories(keeper PRIVATE src)
 target_link_libraries(keeper PRIVATE ordeal::tools)
-target_precompile_headers(keeper PRIVATE <ordeal/ordeal.hpp>)  # shortens rebuilds
+# Shortens rebuilds.
+target_precompile_headers(keeper PRIVATE "$<$<COMPILE_LANGUAGE:CXX>:<ordeal/ordeal.hpp$<ANGLE-R>>")
 
 # ctest runs each scenario, and replays each failure that `keeper keep` has saved in regressions/.
 # --no-exec rejects scenarios that start external programs, so that a YAML file cannot run a command.
