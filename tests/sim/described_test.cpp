@@ -220,7 +220,7 @@ TEST_CASE("text names types, fields, enumerators and nodes") {
   add_to_text(text, e, {&names, true});
   CHECK(text ==
         R"({"type": "Everything", "flag": false, "small": 0, "negative": 0, "large": 0, )"
-        R"("colour": "green", "level": -1, "words": "say \"hi\"\u000a", "node": "n2", )"
+        R"("colour": "green", "level": -1, "words": "say \"hi\"\n", "node": "n2", )"
         R"("span": 150000000, "coarse": 0, "point": {"type": "Point", "x": 0, "y": 0}, )"
         R"("nothing": {"type": "Nothing"}, "points": [{"type": "Point", "x": 1, "y": -2}], )"
         R"("lines": [], "maybe": [7, 8], "table": [["k", [3, true]]]})");

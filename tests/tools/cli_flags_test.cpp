@@ -116,7 +116,7 @@ TEST_CASE("bad command lines of other commands are rejected too") {
   const std::string good = "good.yaml";
   const std::vector<Refused> rows = {
       {{"runn"}, "error[CLI002]: unknown command \"runn\"; did you mean \"run\"?"},
-      {{"banana"}, "error[CLI002]: unknown command \"banana\"; the commands are run, replay"},
+      {{"banana"}, "error[CLI002]: unknown command \"banana\"; the commands are run, fuzz"},
       {{"sweep"}, "error[CLI002]: unknown command \"sweep\"; did you mean \"run\"?"},
       {{"hlep"}, "did you mean \"help\"?"},
       {{"help", "rnu"}, "error[CLI002]: unknown command \"rnu\"; did you mean \"run\"?"},

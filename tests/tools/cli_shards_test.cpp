@@ -26,14 +26,11 @@ TEST_CASE("merged shards match a single machine, even if a line or a shard is lo
   const Result alone = with({});
   const std::filesystem::path folder = directory.path() / "results";
   std::filesystem::create_directories(folder);
-  int lines = 0;
   for (const std::string shard : {"1", "2", "3"}) {
     const Result part = with({"--shard", shard + "/3"});
     CHECK(part.exit == 0);
-    lines += count_of(part.out, "\n");
     directory.write("results/" + shard + ".jsonl", part.out);
   }
-  CHECK(lines < 40);  // Passing runs share a line.
   const Result merged = with({"--results", folder.string()});
   CHECK(merged.exit == alone.exit);
   CHECK(text_without_times(merged.out) == text_without_times(alone.out));

@@ -1,12 +1,14 @@
-// Tests the parts of crash reporting. tests/foreign_code/crashes.md tests the commands.
+// Tests broken runs and the parts of crash reporting. See also tests/foreign_code/crashes.md.
 
 #include <doctest/doctest.h>
 #include <unistd.h>
 
 #include <csignal>
 #include <cstdio>
+#include <memory>
 #include <nlohmann/json.hpp>
 
+#include "tests/tools/cli_fixtures.hpp"
 #include "tools/crash/fatal_error.hpp"
 #include "tools/crash/output_capture.hpp"
 #include "tools/run/crash_codes.hpp"
@@ -81,3 +83,86 @@ TEST_CASE("a record survives its encoding, and a truncated encoding is rejected"
 
 }  // namespace
 }  // namespace ordeal::tools
+
+namespace cli_test {
+namespace {
+
+TEST_CASE("broken runs name node, fiber, event and seed") {
+  TestDirectory directory;
+  const Result result =
+      directory.sim({"run", directory.scenario("throws", "throws"), "--seed", "9"});
+  CHECK(result.exit == 3);
+  CHECK(contains(result.out, "the shelf fell down"));
+  CHECK(contains(result.out, "node   n1"));
+  CHECK(contains(result.out, "fiber  "));
+  CHECK(contains(result.out, "event  "));
+  CHECK(contains(result.out, "seed   9"));
+}
+
+TEST_CASE("an infinite loop is detected in single runs, sweeps and workers") {
+  TestDirectory directory;
+  const std::string file = directory.scenario("spins", "spins");
+  const Result one = directory.sim_in_subprocess({"run", file, "--stall", "1"});
+  CHECK(one.exit == 3);
+  CHECK(contains(one.out, "error[CRS007]: livelock: the code under test ran for 1 s"));
+  CHECK(contains(one.out, "node   n1"));
+  CHECK(contains(one.out, "seed   1"));
+  CHECK(last_line(one.out) == "0 passed, 1 failed");
+  const Result many = directory.sim_in_subprocess({"run", file, "--stall", "1", "--seeds", "1..3"});
+  CHECK(many.exit == 3);
+  CHECK(last_line(many.out) == "0 passed, 3 failed");
+  const Result apart =
+      directory.sim_in_subprocess({"run", file, "--stall", "1", "--seeds", "1..3", "-j", "3"});
+  CHECK(apart.exit == 3);
+  CHECK(last_line(apart.out) == "0 passed, 3 failed");
+}
+
+TEST_CASE("a client that never waits is stopped") {
+  struct HastyClient : ordeal::protocols::Client {
+    ordeal::protocols::Outcome perform(const ordeal::protocols::Operation&) override {
+      return ordeal::protocols::Outcome::failed("no connection");
+    }
+  };
+  auto hasty = specs();
+  hasty[0].client = [](auto&&...) { return std::make_unique<HastyClient>(); };
+  TestDirectory directory(hasty);
+  directory.write("hasty.yaml",
+                  "sim: 1\nnodes: {count: 1, run: shelf}\nworkload: {kind: register}\n");
+  const Result result = directory.sim({"run", "hasty.yaml", "--keep", "none", "--json"});
+  CHECK(result.exit == 3);
+  CHECK(contains(result.out, "operations without time advancing"));
+}
+
+TEST_CASE("code that would crash the process is reported as a broken run") {
+  const std::pair<const char*, const char*> kWays[] = {
+      {"segfaults", "killed by a signal: 11 (Segmentation fault)"},
+      {"aborts", "killed by a signal: 6 (Aborted)"},
+      {"exits", "exit called: the code under test exited the process"},
+      {"overflows", "fiber stack overflow: raise limits.stack"}};
+  TestDirectory directory;
+  for (const auto& way : kWays) {
+    const char* const variant = way.first;
+    const char* const words = way.second;
+    CAPTURE(variant);
+    const std::string file = directory.scenario(variant, variant);
+    const Result one = directory.sim_in_subprocess({"run", file, "--seed", "4"});
+    CAPTURE(one.out + one.err);
+    CHECK(one.exit == 3);
+    CHECK(contains(one.out, words));
+    CHECK(contains(one.out, "node   n1"));
+    CHECK(contains(one.out, "seed   4"));
+    CHECK(last_line(one.out) == "0 passed, 1 failed");
+    CHECK(contains(directory.read("runs/latest/scenario.yaml"), "\nseeds: 4..4\n"));
+    CHECK(contains(directory.read("runs/latest/report.txt"), words));
+    for (const char* jobs : {"1", "3"}) {
+      const Result many = directory.sim_in_subprocess({"run", file, "--seeds", "1..3", "-j", jobs});
+      CAPTURE(many.out);
+      CHECK(many.exit == 3);
+      CHECK(contains(many.out, words));
+      CHECK(last_line(many.out) == "0 passed, 3 failed");
+    }
+  }
+}
+
+}  // namespace
+}  // namespace cli_test

@@ -274,6 +274,8 @@ void mark_nondeterministic(const ValidatedScenario& validated, const ExecuteOpti
   const std::int64_t wall_ns = run.record.wall_ns;
   run.record = record_of(validated.scenario, run.result);
   run.record.wall_ns = wall_ns;
+  // Code in this process can still be replayed, which shows the first difference.
+  if (!runs_external_programs(validated.scenario.protocol)) return;
   run.record.determinism = protocols::Determinism::nondeterministic;
 }
 

@@ -127,6 +127,7 @@ class SweepRunner {
   // crash has been repeated in a new process already.
   bool needs_verification(const RunRecord& record) const {
     const bool is_failure = record.verdict > RunVerdict::inconclusive && !record.died &&
+                            record.code != kNondeterministicCode &&
                             record.determinism == protocols::Determinism::full;
     const bool was_repeated = record.crash && record.crash->ends_process;
     return is_failure && !was_repeated && record.seed != seeds_.range.first &&

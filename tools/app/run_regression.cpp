@@ -1,6 +1,7 @@
 #include "tools/app/crash_handler.hpp"
 #include "tools/app/execute_run.hpp"
 #include "tools/app/run_seeds.hpp"
+#include "tools/crash/guarded_run.hpp"
 #include "tools/crash/watchdog.hpp"
 
 namespace ordeal::tools {
@@ -18,10 +19,13 @@ void run_regression(RunSession& session, const ValidatedScenario& validated) {
     shown.sets =
         is_kept ? std::vector<std::string>{} : std::vector<std::string>{"randomness=seeded"};
   };
-  const RegressionResult replay = replay_regression(validated.scenario, [&](const Scenario& run) {
+  const RunFirstSeed run_first = [&](const Scenario& run) {
     take(run);
     return execute_run(shown, {run.seeds.first, overrides, false, false}, stacks).result;
-  });
+  };
+  RegressionResult replay;
+  run_rehearsed(validated.scenario,
+                [&] { replay = replay_regression(validated.scenario, run_first); });
   if (const int signal = Watchdog::interrupted()) {
     session.interrupt(signal);
     session.skip(validated, 1);

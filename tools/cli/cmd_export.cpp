@@ -73,8 +73,7 @@ ExitCode cmd_export(const Args& arguments, const ProtocolSpecs& specs, Environme
   sim::StackPool stacks(validated.scenario.stack_size);
   const ExecuteOptions requested{run->seed, {}, false, false};
   // A run whose events are observed keeps its history, however long it is.
-  const OnEvent observe = [](std::uint64_t, const sim::TraceEvent&, sim::NodeNames) {};
-  const RunResult result = execute_run(validated, requested, stacks, observe).result;
+  const RunResult result = execute_run(validated, requested, stacks, [](auto&&...) {}).result;
   if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
   if (format->needs_clients && result.history.operations().empty()) {
     return report_usage_error({"CLI006", "--to " + std::string(format->name) +

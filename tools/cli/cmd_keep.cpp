@@ -8,6 +8,7 @@
 #include "tools/cli/reference_flags.hpp"
 #include "tools/cli/run_flags.hpp"
 #include "tools/cli/usage.hpp"
+#include "tools/crash/guarded_run.hpp"
 #include "tools/crash/watchdog.hpp"
 #include "tools/search/new_regression.hpp"
 #include "tools/store/regressions.hpp"
@@ -98,7 +99,9 @@ ExitCode cmd_keep(const Args& arguments, const ProtocolSpecs& specs, Environment
     validated->scenario = scenario;
     return execute_run(*validated, {scenario.seeds.first, {}, false, false}, stacks).result;
   };
-  const auto regression = new_regression(Scenario(validated->scenario), run_first);
+  const Scenario failing = validated->scenario;
+  std::optional<Scenario> regression;
+  run_rehearsed(failing, [&] { regression = new_regression(failing, run_first); });
   if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
   if (!regression) return report_nothing_failed(args.reference(), env);
   const std::string since = "Kept " + today() + " with sim " + sim_version() + ", of " +

@@ -36,7 +36,7 @@ constexpr std::array kRuns = {
                 "the run did not read the final state, so lost updates could not be checked"},
     OwnCodeSpec{"EVD013", "exec programs ran without the tracer, which this machine cannot use"},
     OwnCodeSpec{"EVD014", "a seed fails in a sweep and passes alone: state survives between runs"},
-    OwnCodeSpec{"EVD015", "most runs of `sim fuzz` gave no evidence: the search is inconclusive"},
+    OwnCodeSpec{"EVD015", "most fuzzed runs gave no evidence: the search is inconclusive"},
     OwnCodeSpec{"EVD020", "a traced program used a system call or option that is not simulated"},
     OwnCodeSpec{"EVD022", "a program or script has changed since the failure was kept"},
     OwnCodeSpec{"EVD023", "a thread spins without system calls: the run is inconclusive"},

@@ -26,6 +26,8 @@
 namespace ordeal::tools {
 namespace {
 
+constexpr int kRehearsed = 97;  // an exit code that the code under test is unlikely to use
+
 bool uses_probes = true;
 
 // A forked process that performs a run ahead of its parent.
@@ -258,6 +260,26 @@ bool is_probed(const Scenario& scenario) {
   return uses_probes && !runs_external_programs(scenario.protocol);
 }
 
+// Returns true if a child process completes `work` without probes.
+bool survives_rehearsal(const std::function<void()>& work) {
+  flush_streams();
+  const pid_t process = ::fork();
+  if (process < 0) return false;
+  if (process == 0) {
+    ::prctl(PR_SET_PDEATHSIG, SIGKILL);
+    Watchdog::enter_worker({});
+    use_probes(false);
+    [&]() noexcept { work(); }();
+    ::_exit(kRehearsed);
+  }
+  int status = 0;
+  while (::waitpid(process, &status, WNOHANG) == 0) {
+    if (Watchdog::interrupted() != 0) ::kill(process, SIGKILL);
+    ::usleep(1'000);
+  }
+  return WIFEXITED(status) && WEXITSTATUS(status) == kRehearsed;
+}
+
 RunResult with_stack(RunResult result) {
   if (result.failure && result.failure->stack.empty()) symbolize(*result.failure);
   return result;
@@ -268,6 +290,13 @@ RunResult with_stack(RunResult result) {
 void use_probes(bool enabled) {
   uses_probes = enabled;
   Watchdog::exit_quietly(!enabled);
+}
+
+void run_rehearsed(const Scenario& scenario, const std::function<void()>& work) {
+  if (!is_probed(scenario) || !survives_rehearsal(work)) return work();
+  uses_probes = false;
+  work();
+  uses_probes = true;
 }
 
 RunResult run_guarded(const Scenario& scenario, const protocols::ProtocolSpec& spec,
