@@ -48,7 +48,7 @@ struct WindowContext {
 // window_cut.hpp for why the others can be discarded.
 class RegisterWindow {
  public:
-  // What check() may discard if the window is linearizable.
+  // The operations that check() may discard if the window is linearizable.
   enum class Discard : std::uint8_t {
     kNothing,
     kPrefix,  // see cut_before_write()

@@ -8,8 +8,8 @@
 
 namespace ordeal::checkers {
 
-// Finds prefixes of a register's linearization that can be discarded exactly: whatever events
-// follow, the history is linearizable if and only if the remaining operations are, starting from
+// Finds prefixes of a register's linearization that can be discarded exactly: for any later
+// events, the history is linearizable if and only if the remaining operations are, starting from
 // the value that the prefix leaves.
 //
 // The "if" holds for any prefix without pending operations, because the prefix can be put in front

@@ -1,5 +1,5 @@
 #pragma once
-// Defines `FuzzSpec`, which tells `sim fuzz` in which configurations and under which faults a
+// Defines `FuzzSpec`, which declares for `sim fuzz` the configurations and faults under which a
 // protocol must be correct. It states the protocol's fault model and never the location of a bug.
 // See docs/guide/27_fuzzing.md, and protocols/raft/fuzz_spec.cpp for an example.
 

@@ -129,7 +129,7 @@ class FaultDriver {
   FaultContext context_;
   std::map<Position, PlannedFault> plan_;  // The faults that have not begun.
   std::size_t inserted_ = 0;
-  std::set<std::string> ids_;  // Of the faults given to the constructor and to inject_fault().
+  std::set<std::string> ids_;  // The ids of the initial plan and of the injected faults.
   // A fault that is waiting for its trigger.
   struct Awaiting {
     Position planned;

@@ -188,7 +188,7 @@ class Draw final : public FaultDraw {
   const Names& nodes_;
   std::vector<Outage>& outages_;
   const RandomFaults& generator_;
-  std::size_t position_;  // Of the generator among all generators.
+  std::size_t position_;  // The generator's index among all generators.
   std::string id_;
   std::string name_;
   bool is_first_;

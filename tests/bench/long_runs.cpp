@@ -17,7 +17,7 @@ struct LongRunCost {
   double bytes = 0;    // growth of the peak resident memory
 };
 
-// Runs once, whatever the number of rounds.
+// Runs once, regardless of the number of rounds.
 LongRunCost cost_of_run(const std::string& file, sim::Duration run_time) {
   auto scenario = tools::load_scenario("scenarios/" + file, protocols::registry()).scenario;
   sim::require(scenario.has_value(), "the scenario can be read");

@@ -10,7 +10,7 @@
 
 namespace ordeal::tools {
 
-/// The environment variable that tells the program under gdb the slice to stop at (see
+/// The environment variable that holds the slice at which the program stops under gdb (see
 /// sim::Kernel::observe_slices()).
 inline constexpr const char* kBreakSliceVariable = "SIM_BREAK_SLICE";
 

@@ -143,7 +143,7 @@ class SweepRunner {
   }
 
   // Replaces `record`, which failed with `title` in the sweep, because the seed gave `alone` in a
-  // new process. Another new process tells surviving state from nondeterminism.
+  // new process. A second new process distinguishes surviving state from nondeterminism.
   void mark_unrepeatable(RunRecord& record, const RunRecord& alone, const std::string& title) {
     const std::optional<RunRecord> again = run_alone(sweep_, record.seed);
     const bool is_state = !again || again->digest == alone.digest;

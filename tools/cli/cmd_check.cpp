@@ -75,7 +75,7 @@ ExitCode check_and_report(const std::vector<CheckInput>& inputs, bool many,
   }
   ExitCode exit = session.finish();
   if (signal != 0 && exit != ExitCode::violation) exit = interrupted_by(signal);
-  // Of many files, only the last one settles whether a flag had an effect.
+  // With several files, whether a flag had an effect is known only after the last file.
   const auto error = effects.error(request);
   if (!error) return exit;
   const ExitCode usage = report_usage_error(*error, line.usage(), style, env);

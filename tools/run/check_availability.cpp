@@ -82,7 +82,7 @@ class RunWindow {
     for (; roles_seen_ < run_.roles.size() && run_.roles[roles_seen_].time < end; ++roles_seen_) {
       part_.roles.push_back(run_.roles[roles_seen_]);
     }
-    // Of the changes up to `begin`, keep the last of each node.
+    // Keep only each node's last change up to `begin`.
     std::set<std::string> nodes;
     const auto is_superseded = [&](const RoleChange& change) {
       return change.time <= begin && !nodes.insert(change.node).second;

@@ -88,7 +88,7 @@ class WorkerPool {
     return std::nullopt;
   }
 
-  // Returns the mean time that a worker takes for a seed, once there are enough to tell.
+  // Returns the mean time that a worker takes for a seed, or nullopt if too few have finished.
   std::optional<Clock::duration> seed_time() const {
     if (received_ < 2 * kBatchSeedsMax * std::ssize(workers_) || all_given_) return std::nullopt;
     return (Clock::now() - begin_) * std::ssize(workers_) / received_;
