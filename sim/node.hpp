@@ -12,6 +12,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <type_traits>
@@ -28,6 +29,7 @@ namespace ordeal::sim {
 
 class World;
 class AnyInbox;
+class Node;
 class Transport;
 
 /// An RPC request: a described struct that declares its response type as `Reply`.
@@ -49,6 +51,35 @@ struct ReplyOf<M> {
 /// Identifies a timer for Node::cancel(). Remains safe to use after the timer has fired.
 using Timer = EventHandle;
 
+/// Makes an object a part of the program on a node or component. While the attachment exists, the
+/// messages in `P::Handles` are delivered to that object, and Node::program<P>() returns it.
+/// Declare the attachment as the last member of the part:
+///
+///   sim::Attachment attachment_{node_, *this};
+///
+/// If several parts handle a message type, the oldest receives it; the program itself is attached
+/// when its constructor returns.
+/// REQUIRES: no handler of the part is running when it is destroyed, unless the node has crashed.
+class Attachment {
+ public:
+  template <class P>
+  Attachment(Node& node, P& part)
+      : Attachment(node, &part, &program_type<P>,
+                   program_detail::TableOf<P, typename P::Handles>::kEntries) {}
+  Attachment(const Attachment&) = delete;
+  Attachment& operator=(const Attachment&) = delete;
+  ~Attachment();
+
+ private:
+  friend class Node;
+  Attachment(Node& node, void* part, const char* type, std::span<const HandlerSpec> handlers);
+
+  Node& node_;
+  void* part_;
+  const char* type_;
+  std::span<const HandlerSpec> handlers_;
+};
+
 /// One simulated machine, created by World::add_node(). The Node, its clocks and its disk persist
 /// across crashes; its program does not.
 class Node {
@@ -64,6 +95,22 @@ class Node {
 
   NodeId id() const { return id_; }
   const std::string& name() const;
+
+  // Components
+  /// Returns the handle of a component: a part of this machine's software that has its own
+  /// messages, files, random decisions, failpoints, role and trace events. Their names are
+  /// qualified, as in "shard2.Vote". A message sent through the handle arrives at the component of
+  /// the same name on the receiving node, so a client also needs the handle to call that component.
+  /// Components share the machine's id, name, clocks and faults. Handles are valid for the whole
+  /// run. An empty name returns this handle.
+  /// REQUIRES: `name` contains no '/', '>' or whitespace.
+  Node& component(std::string_view name);
+  /// Like component(), but returns null if that component has never been used on this machine.
+  const Node* find_component(std::string_view name) const;
+  /// Returns the handle of the machine itself, which is this one unless it is a component.
+  Node& machine() { return *machine_; }
+  /// Returns the name of this component, or an empty string for the machine's own handle.
+  const std::string& component_name() const { return component_; }
 
   // Messages
   /// Sends a one-way message without blocking. The message may be lost, delayed, duplicated or
@@ -87,10 +134,13 @@ class Node {
     }
     return std::nullopt;
   }
+  /// Like call(), with a boxed request. Returns the boxed reply, which may be ConnectionRefused, or
+  /// null if there was none.
+  Payload call_payload(NodeId to, Payload&& message, Duration timeout);
 
   // Time
-  Clock& clock() { return clock_; }
-  const Clock& clock() const { return clock_; }
+  Clock& clock() { return machine_->clock_; }
+  const Clock& clock() const { return machine_->clock_; }
   /// Blocks for `span` on this node's monotonic clock.
   void sleep(Duration span);
   /// Starts a timer that runs `action` on a new fiber after `span` on this node's clock, unless it
@@ -142,10 +192,10 @@ class Node {
   /// Returns the node's TCP and UDP ports. Protocol code uses sim/stream.hpp instead.
   Transport& transport();
   /// Returns the slot that owns the node's process::Host, which outlives its incarnations.
-  std::shared_ptr<void>& host() { return host_; }
+  std::shared_ptr<void>& host() { return machine_->host_; }
   /// Returns the slot for the action with which the current program begins a clean shutdown. The
   /// action runs on a new fiber; see World::shut_down().
-  std::function<void()>& on_shutdown() { return on_shutdown_; }
+  std::function<void()>& on_shutdown() { return machine_->on_shutdown_; }
   /// Sets the factory for the programs of future incarnations.
   /// REQUIRES: the node is down, because a running program may refer to data owned by its factory.
   void set_factory(std::shared_ptr<const ProgramFactory> factory) { factory_ = std::move(factory); }
@@ -154,22 +204,28 @@ class Node {
   void start_incarnation();
   void end_incarnation(UnsyncedWrites rule);
   void receive(NodeId from, Payload&& message, CallTag call);
-  /// Returns the running program if it is a P and has been constructed, and null otherwise.
-  /// Intended for properties and clients.
+  /// Returns the running program, or the attached part, that is a P. Returns null if there is none
+  /// or the program is still being constructed. Intended for properties and clients.
   template <class P>
   const P* program() const {
-    const bool is_p = program_ && program_->type() == &program_type<P>;
-    return is_p ? static_cast<const P*>(program_->object()) : nullptr;
+    return static_cast<const P*>(find_part(&program_type<P>));
   }
   /// Returns the running program's state() as text, e.g. "State{count: 3}". Empty if no program is
   /// running or it has no state() method.
   std::string state_text(NodeNames names) const;
+  /// Returns the current role, which is qualified in a component. Empty if there is none.
   const std::string& role() const { return role_; }
   std::uint64_t role_number() const { return role_number_; }
   void add_inbox(AnyInbox& inbox);
   void remove_inbox(AnyInbox& inbox);
+  /// Returns `type` as this component names it.
+  const PayloadType& own_type(const PayloadType& type) {
+    return component_.empty() ? type : qualified_type_of(type);
+  }
 
  private:
+  friend class Attachment;
+  friend class World;
   struct Counter {
     std::uint64_t purpose;
     std::uint64_t count;
@@ -179,18 +235,30 @@ class Node {
   using SmallAction = void (*)(const std::uint64_t* words);
 
   void send_payload(NodeId to, Payload&& message);
-  Payload call_payload(NodeId to, Payload&& message, Duration timeout);
+  std::string qualified(std::string_view name) const;
+  const void* find_part(const char* type) const;
   Timer after_small(Duration span, SmallAction action, std::uint64_t first, std::uint64_t second);
   Timer after_task(Duration span, Task task);
   std::uint64_t next(std::uint64_t purpose);
+  template <class Decide>
+  auto draw_decision(NamePart purpose, const Decide& decide);
+  const PayloadType& qualified_type_of(const PayloadType& type);
+  bool is_constructing() const { return machine_->factory_ && !machine_->program_; }
 
   World& world_;
   Kernel& kernel_;
   NodeId id_;
+  Node* machine_ = this;  // The machine's own handle.
+  std::string component_;
+  std::vector<std::unique_ptr<Node>> components_;  // Only in the machine's own handle.
+  std::vector<std::pair<const PayloadType*, const PayloadType*>> qualified_types_;
+  std::vector<const Attachment*> parts_;
   std::uint64_t role_number_ = 0;
+  bool has_taken_role_ = false;  // In any incarnation.
   Clock clock_;
   std::shared_ptr<const ProgramFactory> factory_;
   std::unique_ptr<Program> program_;
+  std::unique_ptr<Attachment> program_attachment_;
   std::unique_ptr<Disk> disk_;
   std::unique_ptr<Transport> transport_;
   std::shared_ptr<void> host_;  // Uses the disk and the transport, so it is destroyed first.

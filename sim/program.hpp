@@ -18,7 +18,9 @@
 // Listing a message type without a handler is a compile error.
 //
 // An RPC request declares `using Reply = R;`. Its handler returns R, or std::optional<R> if it may
-// choose not to reply.
+// choose not to reply. A handler that boxes its reply itself returns a Payload, or null.
+//
+// A program can be made of parts that handle their own messages; see Attachment in node.hpp.
 
 #include <array>
 #include <concepts>
@@ -110,6 +112,9 @@ void handle(void* program, Node& node, const Payload& message, NodeId from, Call
   using Result = decltype(self.on(message.get<Message>(), from));
   if constexpr (std::is_void_v<Result>) {
     self.on(message.get<Message>(), from);
+  } else if constexpr (std::is_same_v<Result, Payload>) {
+    Payload reply = self.on(message.get<Message>(), from);
+    if (reply && call.id != 0) send_reply(node, from, std::move(reply), call);
   } else {
     using Reply = typename Unwrapped<Result>::type;
     static_assert(std::is_same_v<Reply, typename Message::Reply>,

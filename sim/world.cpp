@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/core/qualified_name.hpp"
 #include "sim/net/transport.hpp"
 
 namespace ordeal::sim {
@@ -40,6 +41,22 @@ Node& World::add_node(const std::string& name, std::shared_ptr<const ProgramFact
 Node* World::find(std::string_view name) {
   const auto found = ids_.find(Name(name).key());
   return found == ids_.end() ? nullptr : nodes_[found->second.value].get();
+}
+
+std::vector<const Node*> World::role_holders(const std::vector<NodeId>& nodes,
+                                             std::string_view role) const {
+  const bool includes_components =
+      role != unqualified(role) ||
+      std::ranges::none_of(nodes, [&](NodeId id) { return node(id).has_taken_role_; });
+  std::vector<const Node*> holders;
+  for (const NodeId id : nodes) {
+    if (node(id).role() == role) holders.push_back(&node(id));
+    for (const std::unique_ptr<Node>& component : node(id).components_) {
+      if (includes_components && matches_name(role, component->role()))
+        holders.push_back(component.get());
+    }
+  }
+  return holders;
 }
 
 void World::add_version(NodeId id, const std::string& version,
@@ -179,7 +196,9 @@ void World::receive(NodeId to, NodeId from, Payload&& message, CallTag call) {
   if (call.id == CallTag::kSegment) [[unlikely]]
     return node(to).transport().receive(from, message.get<Segment>());
   if (!call.is_reply()) {
-    node(to).receive(from, std::move(message), call);
+    const std::string_view component = message.type().component;
+    Node& receiver = component.empty() ? node(to) : node(to).component(component);
+    receiver.receive(from, std::move(message), call);
     return;
   }
   const auto slot = static_cast<std::uint32_t>(call.id & 0xffffffffU);
@@ -229,8 +248,11 @@ void World::notify_lifecycle_watchers(NodeId id) const {
 
 void World::notify_failpoint_watchers(std::string_view failpoint, NodeId node) {
   // Linear search; the list is short.
-  if (std::ranges::find(failpoints_, failpoint) == failpoints_.end())
+  if (std::ranges::find(failpoints_, failpoint) == failpoints_.end()) {
     failpoints_.push_back(failpoint);
+    if (std::ranges::find(failpoints_, unqualified(failpoint)) == failpoints_.end())
+      failpoints_.push_back(unqualified(failpoint));
+  }
   if (failpoint_watchers_.empty()) return;
   kernel_.in_hub([this, failpoint, node] {
     for (const auto& watch : failpoint_watchers_) watch(failpoint, node);

@@ -66,6 +66,10 @@ class World {
   std::size_t node_count() const { return nodes_.size(); }
   /// Returns the node named `name`, or null if there is none.
   Node* find(std::string_view name);
+  /// Returns the handles on `nodes` whose role matches `role` (see matches_name()). The roles of
+  /// components match an unqualified name only if none of `nodes` has ever taken a role itself.
+  std::vector<const Node*> role_holders(const std::vector<NodeId>& nodes,
+                                        std::string_view role) const;
   /// Registers an alternative version of the node's program, which runs on the same disk once
   /// selected with install().
   void add_version(NodeId id, const std::string& version,
@@ -94,7 +98,8 @@ class World {
     std::string_view message;
   };
   const std::vector<UnhandledMessage>& unhandled() const { return unhandled_; }
-  /// Returns the failpoints reached by any node, in the order in which they were first reached.
+  /// Returns the failpoints reached by any node, in the order in which they were first reached. A
+  /// failpoint of a component is listed both with and without the component's name.
   const std::vector<std::string_view>& failpoints() const { return failpoints_; }
   /// Kills all fibers and discards all events, so that nothing runs afterwards. Call this before
   /// destroying any object that fibers or events refer to. The destructor also calls it.
@@ -136,13 +141,21 @@ class World {
 
   // Observers
   /// Calls `watch` synchronously whenever a node emits an event of type N with Node::emit(). The
-  /// callback must not modify the world.
+  /// callback receives the handle that emitted it, and must not modify the world.
   template <Described N>
   void watch(std::function<void(const N&, Node&)> watch) {
     watchers_.push_back(
         {&payload_type<N>, [watch = std::move(watch)](const void* emitted, Node& node) {
            watch(*static_cast<const N*>(emitted), node);
          }});
+  }
+  /// Like watch(), for the events of one component only; the empty name selects the machines.
+  template <Described N, class Watch>
+  void watch(const std::string& component, Watch callback) {
+    watchers_.push_back({&payload_type<N>, [=](const void* emitted, Node& node) {
+                           if (node.component_name() == component)
+                             callback(*static_cast<const N*>(emitted), node);
+                         }});
   }
   /// Calls `watch` for every event emitted with Node::emit(), passing the name of its type.
   void watch_all_events(std::function<void(std::string_view type, Node& node)> watch) {
@@ -235,9 +248,9 @@ template <class N>
 void Node::emit(const N& emitted) {
   if constexpr (require_described<N>()) {
     if (kernel_.is_ending()) return;
-    kernel_.record(EventKind::emit, id_, kNoNode,
-                   fold(payload_type<N>.name_hash, hash_of(emitted)));
-    if (kernel_.trace().keeps_events()) kernel_.trace().attach_last(Payload::of(N(emitted)));
+    const PayloadType& type = own_type(payload_type<N>);
+    kernel_.record(EventKind::emit, id_, kNoNode, fold(type.name_hash, hash_of(emitted)));
+    if (kernel_.trace().keeps_events()) kernel_.trace().attach_last(Payload::of(N(emitted), type));
     world_.notify_event_watchers(payload_type<N>, &emitted, *this);
   }
 }

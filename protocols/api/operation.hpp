@@ -10,6 +10,8 @@
 #include <string_view>
 #include <vector>
 
+#include "protocols/api/value.hpp"
+
 namespace ordeal::protocols {
 
 /// The function that an operation invokes. Each workload uses a subset. function_table() gives
@@ -77,6 +79,9 @@ struct Operation {
   /// chooses. Set by scripts.
   std::string through{};
   std::string name{};  ///< The function's name for Function::other, e.g. "reserve".
+  /// If not nil, these replace `value` and `expected` with values of any type.
+  Value argument{};
+  Value expected_argument{};
 };
 
 /// Returns the syntax of `operation`. A protocol-specific operation is written with its value only
@@ -117,6 +122,7 @@ struct Outcome {
   /// For a failed operation, true if the object rejected it, e.g. a cas mismatch or a transfer with
   /// insufficient funds. False if it was not served at all.
   bool is_refusal = false;
+  Value result{};  ///< If not nil, a result of any type, which replaces `value` and `values`.
 };
 
 }  // namespace ordeal::protocols

@@ -80,7 +80,7 @@ class Properties {
   /// Returns the logs of the programs that write any.
   virtual std::vector<NodeLog> logs() const { return {}; }
   /// Returns all declared properties with their results so far.
-  const std::vector<Property>& all() const { return properties_; }
+  virtual const std::vector<Property>& all() const { return properties_; }
 
  protected:
   /// Declares a property and returns its index for held() and violated().

@@ -77,15 +77,39 @@ inline constexpr const char* kNeedsWorkload = "workload.kind";
 /// Prerequisite::key for an admin command that a step of the scenario's script issues.
 inline constexpr const char* kNeedsCommand = "operator";
 
+/// Declares a kind of machine in a protocol that has several, such as Kafka's brokers and
+/// controllers. A scenario has one node group of each kind.
+struct NodeGroupSpec {
+  std::string name;  ///< E.g. "controller". Its nodes are controller1, controller2, ... by default.
+  std::string about;
+  std::size_t default_count = 3;  ///< The size if the scenario does not mention the group.
+  std::size_t count_max = 1000;
+  /// Returns the number of healthy nodes, of `nodes` in this group, that the protocol needs to stay
+  /// available. If null, all are needed. The main group uses ProtocolSpec::min_healthy_nodes.
+  std::size_t (*min_healthy_nodes)(const Settings&, std::size_t nodes) = nullptr;
+};
+
+/// Returns the size of a majority; a value for `min_healthy_nodes`.
+inline std::size_t majority_of(const Settings&, std::size_t nodes) { return nodes / 2 + 1; }
+
 /// The cluster of one run, as passed to the callbacks of `ProtocolSpec`.
 struct Cluster {
   sim::World& world;
-  std::vector<sim::NodeId> nodes;  ///< The protocol's nodes: n1, n2, and so on.
+  std::vector<sim::NodeId> nodes;  ///< The nodes of the main group: n1, n2, and so on.
   std::string variant;             ///< The broken variant, or empty for the correct protocol.
   Settings settings;               ///< Already validated against ProtocolSpec::settings.
   /// Storage in which ProtocolSpec::boot may keep per-node state, other than the disk, that all
   /// versions of the node's program share.
   mutable std::map<sim::NodeId, std::shared_ptr<const void>> shared_by_versions = {};
+  /// The nodes of each of ProtocolSpec::groups, by its name.
+  std::map<std::string, std::vector<sim::NodeId>> groups = {};
+
+  /// Returns the nodes of a group. REQUIRES: ProtocolSpec::groups declares `name`.
+  const std::vector<sim::NodeId>& group(const std::string& name) const;
+  /// Returns true if `node` belongs to the group `name`. REQUIRES: as for group().
+  bool is_in(const std::string& name, sim::NodeId node) const;
+  /// Returns the nodes of all groups, sorted by id. Clients are not included.
+  std::vector<sim::NodeId> all_nodes() const;
 };
 
 /// One row of a node's state in a diagram, such as a log or a key.
@@ -95,7 +119,8 @@ struct StateRow {
   std::vector<std::string> cells;
   std::size_t settled = 0;  ///< Number of leading cells that can no longer change.
 };
-/// A callback that reports the current state of a node for diagrams.
+/// A callback that reports the current state of a node for diagrams. The rows replace those that
+/// were last reported for the same handle: the node itself, or one of its components.
 using StateCallback = std::function<void(const sim::Node&, std::vector<StateRow>)>;
 
 /// A callback that adds the current event to the named cut. A cut is a set of events on different
@@ -132,6 +157,13 @@ struct ProtocolSpec {
   std::string name;   ///< The name used in scenarios, e.g. "raft".
   std::string about;  ///< A one-line description.
   std::string paper;  ///< Citation of the algorithm's source.
+  /// The kinds of machine, if there are several. The first is the main group, whose size is
+  /// `nodes.count` in a scenario and `nodes` in the callbacks below.
+  std::vector<NodeGroupSpec> groups;
+  /// Returns the names of the components (see sim::Node::component()) that exist with these
+  /// settings, by which a scenario may qualify messages, failpoints and roles. Null if there are
+  /// none.
+  std::function<std::vector<std::string>(const Settings&)> components;
   std::vector<VariantSpec> variants;
   std::vector<SettingSpec> settings;  ///< See setting_specs() in settings.hpp.
   /// A scenario that uses a setting or variant without its prerequisite gets a warning.
@@ -177,7 +209,8 @@ struct ProtocolSpec {
   /// Returns the program factory for `node`. Called again for each version of the program, with
   /// that version's variant and settings.
   std::function<std::shared_ptr<const sim::ProgramFactory>(const Cluster&, sim::NodeId node)> boot;
-  /// Adds and starts auxiliary nodes, which faults do not target. Null if there are none.
+  /// Adds and starts nodes that belong to the test harness, which faults do not target. A machine
+  /// of the protocol belongs in `groups` instead. Null if there are none.
   std::function<void(const Cluster&)> add_auxiliary_nodes;
   /// Creates the client for the logical process `process`, running on `machine`. Null if the
   /// protocol has no clients.

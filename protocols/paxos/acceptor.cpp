@@ -5,10 +5,31 @@
 #include "protocols/paxos/events.hpp"
 
 namespace ordeal::protocols::paxos {
+namespace {
 
-Acceptor::Acceptor(sim::Node& node, const Rules& rules)
-    : node_(node), rules_(rules), file_(node, "acceptor") {
-  file_.recover([this](const Accept& earlier) { accept(earlier); });
+AcceptRecord record_of(const Accept& request, const rsm::CommandCodec& codec) {
+  AcceptRecord record{request.ballot, {}};
+  for (const Decree& decree : request.decrees) {
+    auto& bytes = record.decrees.emplace_back(decree.instance, std::nullopt).second;
+    if (decree.command) codec.encode(bytes.emplace(), decree.command);
+  }
+  return record;
+}
+
+Accept request_of(const AcceptRecord& record, const rsm::CommandCodec& codec) {
+  Accept request{record.ballot, {}};
+  for (const auto& [instance, bytes] : record.decrees) {
+    std::string_view rest = bytes ? *bytes : std::string_view();
+    request.decrees.push_back({instance, bytes ? codec.decode(rest) : sim::Payload()});
+  }
+  return request;
+}
+
+}  // namespace
+
+Acceptor::Acceptor(sim::Node& node, const Rules& rules, const rsm::CommandCodec& codec)
+    : node_(node), rules_(rules), codec_(codec), file_(node, "acceptor") {
+  file_.recover([this](const AcceptRecord& earlier) { accept(request_of(earlier, codec_)); });
 }
 
 // Phase 1b. A repeated Prepare gets the promise again. This is safe because each ballot has one
@@ -38,7 +59,7 @@ Accepted Acceptor::on(const Accept& request) {
   if (request.decrees.empty()) return {request.ballot};
   node_.emit(Accepting{request.ballot});
   accept(request);
-  file_.append(request);
+  file_.append(record_of(request, codec_));
   node_.reached("vote_unsynced");
   if (rules_.vote_is_synced) file_.sync();
   for (const Decree& decree : request.decrees) node_.emit(Voted{request.ballot, decree.instance});

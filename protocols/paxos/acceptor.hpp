@@ -7,16 +7,24 @@
 #include <vector>
 
 #include "protocols/lib/record_file.hpp"
+#include "protocols/lib/replicated_log.hpp"
 #include "protocols/paxos/messages.hpp"
 #include "protocols/paxos/rules.hpp"
 #include "sim/node.hpp"
 
 namespace ordeal::protocols::paxos {
 
+/// An Accept as stored on disk. A promise has no decrees.
+struct AcceptRecord {
+  Ballot ballot;
+  std::vector<std::pair<Instance, std::optional<std::string>>> decrees;  ///< encoded commands
+};
+BOOST_DESCRIBE_STRUCT(AcceptRecord, (), (ballot, decrees))
+
 class Acceptor {
  public:
   /// Recovers the promise and the accepted proposals from disk.
-  Acceptor(sim::Node& node, const Rules& rules);
+  Acceptor(sim::Node& node, const Rules& rules, const rsm::CommandCodec& codec);
 
   /// The handlers for phase 1 and phase 2 requests. Both block until the promise or acceptance that
   /// they report is durable. A reply that carries a higher ballot is a rejection.
@@ -33,7 +41,8 @@ class Acceptor {
 
   sim::Node& node_;
   const Rules rules_;
-  RecordFile<Accept> file_;  // a promise is stored as an Accept with no decrees
+  const rsm::CommandCodec& codec_;
+  RecordFile<AcceptRecord> file_;
   Ballot promised_;
   std::vector<Proposal> accepted_;  // by instance; ballot 0 means none accepted
 };

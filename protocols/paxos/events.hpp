@@ -6,9 +6,9 @@
 
 namespace ordeal::protocols::paxos {
 
-/// The server received a client command. Unless it is a retry, it has not been proposed yet.
+/// The server was asked to propose a command.
 struct CommandReceived {
-  Command command;
+  sim::Payload command;
 };
 BOOST_DESCRIBE_STRUCT(CommandReceived, (), (command))
 
@@ -66,17 +66,8 @@ struct Applied {
 };
 BOOST_DESCRIBE_STRUCT(Applied, (), (first, last))
 
-/// A command was chosen for a second instance and was not applied again.
-struct Deduplicated {
-  std::uint64_t session = 0;
-  std::uint64_t serial = 0;
-};
-BOOST_DESCRIBE_STRUCT(Deduplicated, (), (session, serial))
-
 /// A leader served a read from local state under its lease.
-struct ReadUnderLease {
-  std::string key;
-};
-BOOST_DESCRIBE_STRUCT(ReadUnderLease, (), (key))
+struct ReadUnderLease {};
+BOOST_DESCRIBE_STRUCT(ReadUnderLease, (), ())
 
 }  // namespace ordeal::protocols::paxos

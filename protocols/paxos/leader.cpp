@@ -2,17 +2,19 @@
 // proposer, runs phase 1 once and then needs only phase 2 for each command. A unique leader matters
 // only for progress: two leaders preempt each other but cannot violate safety.
 #include <algorithm>
+#include <utility>
 
 #include "protocols/paxos/events.hpp"
 #include "protocols/paxos/paxos.hpp"
 
 namespace ordeal::protocols::paxos {
 
-Paxos::Paxos(sim::Node& node, const Options& options)
+Paxos::Paxos(sim::Node& node, const Options& options, rsm::StateMachine& machine)
     : node_(node),
       options_(options),
-      acceptor_(node, options.rules),
-      learner_(node, options.rules),
+      machine_(machine),
+      acceptor_(node, options.rules, machine),
+      learner_(node, machine),
       lease_(node, options.rules, options.lease, options.accept_quorum),
       highest_number_(acceptor_.promised().number),
       progress_(node) {
@@ -27,9 +29,10 @@ void Paxos::start() {
 }
 
 void Paxos::become_acceptor() {
-  role_ = Role::acceptor;
+  const bool was_leader = std::exchange(role_, Role::acceptor) == Role::leader;
   node_.take_role("acceptor", highest_number_);
   progress_.notify_all();
+  if (was_leader) machine_.on_leadership_change();
 }
 
 void Paxos::become_proposer() {
@@ -51,11 +54,12 @@ void Paxos::become_leader(const std::vector<Decree>& unfinished) {
   node_.emit(BecameLeader{ballot_, unfinished.size(), static_cast<std::uint64_t>(filled)});
   progress_.notify_all();
   if (!unfinished.empty()) {
-    node_.spawn("finish", [this, unfinished, ballot = ballot_] { propose(ballot, unfinished); });
+    node_.spawn("finish", [this, unfinished, ballot = ballot_] { choose(ballot, unfinished); });
   }
   for (const sim::NodeId server : others_) {
     node_.spawn("inform", [this, server, ballot = ballot_] { send_chosen_loop(server, ballot); });
   }
+  machine_.on_leadership_change();
 }
 
 // Records that some server has started or promised `ballot`. Steps down if it is higher than ours.

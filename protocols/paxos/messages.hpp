@@ -1,5 +1,5 @@
 #pragma once
-// Defines the messages between Paxos servers and clients, named as in L. Lamport, "Paxos Made
+// Defines the messages between Paxos servers, named as in L. Lamport, "Paxos Made
 // Simple" (2001), except that the paper's proposal number is called a ballot here. Any message may
 // be lost, duplicated or delayed.
 
@@ -9,8 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "protocols/api/operation.hpp"
-#include "sim/core/described.hpp"
+#include "sim/core/payload_field.hpp"
 
 namespace ordeal::protocols::paxos {
 
@@ -26,44 +25,10 @@ BOOST_DESCRIBE_STRUCT(Ballot, (), (number, proposer))
 /// Identifies one instance of the consensus algorithm, that is, one log position. Starts at 1.
 using Instance = std::uint64_t;
 
-// Client requests
-
-/// The result of a client request.
-enum class Status : std::uint8_t {
-  ok,
-  mismatch,    ///< a cas found a different value; it has not taken effect and never will
-  not_leader,  ///< the server is not the leader; retry at `leader`
-  preempted,   ///< preempted by a higher ballot; the command may still be chosen
-};
-BOOST_DESCRIBE_ENUM(Status, ok, mismatch, not_leader, preempted)
-
-struct ClientReply {
-  Status status = Status::ok;
-  std::optional<std::int64_t> value;  ///< the value read, if any
-  Ballot ballot;                      ///< the ballot in which the request was served
-  std::optional<sim::NodeId> leader;  ///< the distinguished proposer, if known
-};
-BOOST_DESCRIBE_STRUCT(ClientReply, (), (status, value, ballot, leader))
-
-/// A client operation on the key-value store. Commands are the values that Paxos chooses. A retry
-/// carries the same session and serial number.
-struct Command {
-  using Reply = ClientReply;
-  std::uint64_t session = 0;           ///< unique per client
-  std::uint64_t serial = 0;            ///< increases with each command of the session
-  Function function = Function::read;  ///< read, write, cas or remove
-  std::string key;
-  std::int64_t value = 0;
-  std::int64_t expected = 0;
-};
-BOOST_DESCRIBE_STRUCT(Command, (), (session, serial, function, key, value, expected))
-
-// Messages between servers
-
 /// A value for one instance.
 struct Decree {
   Instance instance = 0;
-  std::optional<Command> command;  ///< empty for a no-op that fills a gap (section 3)
+  sim::Payload command;  ///< null for a no-op that fills a gap (section 3)
 };
 BOOST_DESCRIBE_STRUCT(Decree, (), (instance, command))
 

@@ -14,7 +14,7 @@
 //   proposer.cpp  phases 1a and 2a
 //   leader.cpp    leader election and heartbeats
 //   learner.cpp   applying chosen commands in order
-//   service.cpp   client requests
+//   service.cpp   proposals and reads for the state machine
 //   lease.cpp     master lease, for reads without a quorum
 //
 // A single instance is the Synod algorithm of the paper's section 2. With `proposers: any`,
@@ -28,6 +28,7 @@
 #include <optional>
 #include <vector>
 
+#include "protocols/lib/replicated_log.hpp"
 #include "protocols/lib/round.hpp"
 #include "protocols/paxos/acceptor.hpp"
 #include "protocols/paxos/learner.hpp"
@@ -66,35 +67,34 @@ struct Options {
 enum class Role : std::uint8_t { acceptor, proposer, leader };
 
 /// One Paxos server, which combines the acceptor, proposer and learner roles.
-class Paxos {
+class Paxos final : public rsm::ReplicatedLog {
  public:
-  using Handles = sim::Handles<Prepare, Accept, Learn, Command>;
+  using Handles = sim::Handles<Prepare, Accept, Learn>;
 
-  Paxos(sim::Node& node, const Options& options);
-  void start();
+  Paxos(sim::Node& node, const Options& options, rsm::StateMachine& machine);
+  void start() override;
+  /// If any server may propose, a command may be chosen more than once.
+  rsm::Result<sim::Payload> propose(sim::Payload command) override;
+  rsm::Status read_barrier() override;
+  rsm::Leadership leadership() const override {
+    return {role_ == Role::leader ? ballot_.number : highest_number_, leader_,
+            role_ == Role::leader};
+  }
 
   Promise on(const Prepare& request, sim::NodeId from);
   Accepted on(const Accept& request, sim::NodeId from);
   Learned on(const Learn& request, sim::NodeId from);
-  ClientReply on(const Command& command, sim::NodeId from);
 
   // Accessors for properties and diagrams
   const Acceptor& acceptor() const { return acceptor_; }
   const Learner& learner() const { return learner_; }
 
  private:
-  /// A session's latest command, with the ballot and instance in which we proposed it.
-  struct Pending {
-    Ballot ballot;
-    std::uint64_t serial = 0;
-    Instance instance = 0;
-  };
-
   // Phases 1 and 2 (proposer.cpp)
   void prepare();
   bool has_promise_quorum(const Ballot& ballot, const Round<Prepare>& promises);
   std::vector<Decree> decrees_to_finish(Instance first, const Round<Prepare>& promises);
-  void propose(const Ballot& ballot, const std::vector<Decree>& decrees);
+  void choose(const Ballot& ballot, const std::vector<Decree>& decrees);
   bool is_accepted(const Ballot& ballot, const std::vector<Decree>& decrees);
 
   // Leader election (leader.cpp)
@@ -110,13 +110,13 @@ class Paxos {
   void wait_for_leader(sim::Duration span);
   void on_leader_timeout();
 
-  // Client requests (service.cpp)
-  std::optional<ClientReply> serve(const Command& command);
-  std::optional<ClientReply> serve_read(const std::string& key);
-  ClientReply reply(const Result& result) const;
+  // Proposals and reads (service.cpp)
+  template <class Attempt>
+  rsm::Status as_leader(const Attempt& attempt);
 
   sim::Node& node_;
   const Options options_;
+  rsm::StateMachine& machine_;
   std::vector<sim::NodeId> others_;
 
   Acceptor acceptor_;  // the only state that survives a crash
@@ -131,12 +131,12 @@ class Paxos {
   sim::Duration leader_timeout_{};
 
   // Leader state
-  Instance next_instance_ = 1;                // first instance not yet proposed
-  std::map<std::uint64_t, Pending> pending_;  // by session
+  Instance next_instance_ = 1;  // first instance not yet proposed
   // Earlier leaders cannot have had a value chosen beyond this instance.
   Instance unfinished_through_ = 0;
 
   sim::Condition progress_;  // signaled when commands are applied or the role changes
+  sim::Attachment attachment_{node_, *this};
 };
 
 }  // namespace ordeal::protocols::paxos

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/core/bytes.hpp"
+#include "protocols/lib/session_table.hpp"
 
 namespace ordeal::protocols::paxos {
 namespace {
@@ -11,20 +11,13 @@ bool is_same(const Proposal& a, const Proposal& b) {
   return sim::hash_of(a.decree) == sim::hash_of(b.decree);
 }
 
-std::string value_text(const Decree& decree) {
-  if (!decree.command) return "a no-op";
-  const Command& command = *decree.command;
-  return "\"" +
-         operation_text(
-             {command.function, command.key, command.value, command.expected, {}, {}, {}}) +
-         "\"";
-}
-
 }  // namespace
 
-PaxosProperties::PaxosProperties(sim::World& world, std::size_t accept_quorum)
+PaxosProperties::PaxosProperties(sim::World& world, const Options& options, std::string component)
     : WorldProperties(world),
-      accept_quorum_(accept_quorum),
+      component_(std::move(component)),
+      servers_(options.servers),
+      accept_quorum_(options.accept_quorum),
       one_value_is_chosen_(declare("one-value-is-chosen", PropertyKind::always)),
       chosen_value_is_stable_(declare("chosen-value-is-stable", PropertyKind::always)),
       value_was_requested_(declare("value-was-requested", PropertyKind::always)),
@@ -40,29 +33,37 @@ PaxosProperties::PaxosProperties(sim::World& world, std::size_t accept_quorum)
       gap_filled_(declare("gap-filled", PropertyKind::sometimes)),
       command_chosen_twice_(declare("command-chosen-twice", PropertyKind::sometimes)),
       read_under_lease_(declare("read-under-lease", PropertyKind::sometimes)) {
-  world.watch<CommandReceived>([this](const CommandReceived& event, sim::Node&) {
+  watch_events();
+}
+
+void PaxosProperties::watch_events() {
+  world_.watch<CommandReceived>(component_, [this](const CommandReceived& event, sim::Node&) {
     requested_.insert(sim::hash_of(event.command));
   });
-  world.watch<BallotStarted>(
-      [this](const BallotStarted& event, sim::Node& node) { on_ballot_started(event, node); });
-  world.watch<Promised>(
-      [this](const Promised& event, sim::Node& node) { on_promised(event, node); });
-  world.watch<Accepting>(
-      [this](const Accepting& event, sim::Node& node) { on_accepting(event, node); });
-  world.watch<Proposed>(
-      [this](const Proposed& event, sim::Node& node) { on_proposed(event, node); });
-  world.watch<Voted>([this](const Voted& event, sim::Node& node) { on_voted(event, node); });
-  world.watch<Applied>([this](const Applied& event, sim::Node& node) { on_applied(event, node); });
-  world.watch<BecameLeader>([this](const BecameLeader& event, sim::Node&) {
+  world_.watch<BallotStarted>(component_, [this](const BallotStarted& event, sim::Node& node) {
+    on_ballot_started(event, node);
+  });
+  world_.watch<Promised>(
+      component_, [this](const Promised& event, sim::Node& node) { on_promised(event, node); });
+  world_.watch<Accepting>(
+      component_, [this](const Accepting& event, sim::Node& node) { on_accepting(event, node); });
+  world_.watch<Proposed>(
+      component_, [this](const Proposed& event, sim::Node& node) { on_proposed(event, node); });
+  world_.watch<Voted>(component_,
+                      [this](const Voted& event, sim::Node& node) { on_voted(event, node); });
+  world_.watch<Applied>(component_,
+                        [this](const Applied& event, sim::Node& node) { on_applied(event, node); });
+  world_.watch<BecameLeader>(component_, [this](const BecameLeader& event, sim::Node&) {
     if (event.ballot.number > 1) held(leader_changed_);
     if (event.unfinished > event.no_ops) held(value_adopted_);
     if (event.no_ops > 0) held(gap_filled_);
   });
-  world.watch<Deduplicated>(
-      [this](const Deduplicated&, sim::Node&) { held(command_chosen_twice_); });
-  world.watch<Preempted>([this](const Preempted&, sim::Node&) { held(proposer_preempted_); });
-  world.watch<ReadUnderLease>(
-      [this](const ReadUnderLease&, sim::Node&) { held(read_under_lease_); });
+  world_.watch<rsm::Deduplicated>(
+      component_, [this](const rsm::Deduplicated&, sim::Node&) { held(command_chosen_twice_); });
+  world_.watch<Preempted>(component_,
+                          [this](const Preempted&, sim::Node&) { held(proposer_preempted_); });
+  world_.watch<ReadUnderLease>(
+      component_, [this](const ReadUnderLease&, sim::Node&) { held(read_under_lease_); });
 }
 
 // Checks that no ballot is used twice, by different proposers or by one proposer across a crash.
@@ -101,9 +102,9 @@ void PaxosProperties::on_accepting(const Accepting& event, sim::Node& node) {
 
 void PaxosProperties::on_proposed(const Proposed& event, sim::Node& node) {
   const Proposal& proposal = event.proposal;
-  const std::optional<Command>& command = proposal.decree.command;
-  expect(value_was_requested_, !command || requested_.contains(sim::hash_of(*command)), [&] {
-    return node.name() + " proposed " + value_text(proposal.decree) + ", which no client asked for";
+  const sim::Payload& command = proposal.decree.command;
+  expect(value_was_requested_, !command || requested_.contains(sim::hash_of(command)), [&] {
+    return node.name() + " proposed " + text(proposal.decree) + ", which no client asked for";
   });
   InstanceState& state = state_of_instance(proposal.decree.instance);
   if (state.chosen) check_later_proposal(*state.chosen, proposal);
@@ -173,9 +174,10 @@ void PaxosProperties::before_healing() {
 // elect a leader after the faults are healed.
 void PaxosProperties::finish() {
   if (world_.now() - healed_at_ < kCatchUpTimeout) return;
-  for (std::uint32_t i = 0; i < world_.node_count(); ++i) {
-    const sim::Node& node = world_.node(sim::NodeId{i});
-    const Paxos* paxos = node.program<Paxos>();
+  for (const sim::NodeId id : servers_) {
+    const sim::Node& node = world_.node(id);
+    const sim::Node* component = node.find_component(component_);
+    const Paxos* paxos = component != nullptr ? component->program<Paxos>() : nullptr;
     if (paxos == nullptr) continue;
     const Instance applied = paxos->learner().applied();
     expect(all_nodes_learn_, applied >= chosen_when_healed_, [&] {
@@ -191,12 +193,16 @@ PaxosProperties::InstanceState& PaxosProperties::state_of_instance(Instance inst
   return instances_[instance];
 }
 
+std::string PaxosProperties::text(const Decree& decree) const {
+  return decree.command ? decree.command.text(world_.kernel().names()) : "a no-op";
+}
+
 std::string PaxosProperties::text(const Ballot& ballot) const {
   return "ballot " + std::to_string(ballot.number) + " of " + world_.node(ballot.proposer).name();
 }
 
 std::string PaxosProperties::text(const Proposal& proposal) const {
-  return value_text(proposal.decree) + " (" + text(proposal.ballot) + ")";
+  return text(proposal.decree) + " (" + text(proposal.ballot) + ")";
 }
 
 }  // namespace ordeal::protocols::paxos

@@ -18,8 +18,9 @@ namespace ordeal::protocols::paxos {
 
 class PaxosProperties final : public WorldProperties {
  public:
-  /// Watches the servers of `world`. REQUIRES: the servers have not started yet.
-  PaxosProperties(sim::World& world, std::size_t accept_quorum);
+  /// Watches one Paxos group, `options.servers` in `component`.
+  /// REQUIRES: the servers have not started yet.
+  PaxosProperties(sim::World& world, const Options& options, std::string component = {});
   void before_healing() override;
   void finish() override;
 
@@ -44,6 +45,7 @@ class PaxosProperties final : public WorldProperties {
     Instance voted_instance = 0;  // highest instance accepted
   };
 
+  void watch_events();
   void on_ballot_started(const BallotStarted& event, sim::Node& node);
   void on_promised(const Promised& event, sim::Node& node);
   void on_accepting(const Accepting& event, sim::Node& node);
@@ -54,10 +56,13 @@ class PaxosProperties final : public WorldProperties {
   void choose(InstanceState& state, const ProposalVotes& votes);
   void check_later_proposal(const Proposal& chosen, const Proposal& later);
   InstanceState& state_of_instance(Instance instance);
+  std::string text(const Decree& decree) const;
   std::string text(const Ballot& ballot) const;
   std::string text(const Proposal& proposal) const;
   static const Paxos& server(const sim::Node& node) { return *node.program<Paxos>(); }
 
+  const std::string component_;
+  const std::vector<sim::NodeId> servers_;
   const std::size_t accept_quorum_;
   std::size_t one_value_is_chosen_;
   std::size_t chosen_value_is_stable_;

@@ -60,7 +60,7 @@ std::vector<Decree> Paxos::decrees_to_finish(Instance first, const Round<Prepare
 
 // Runs phase 2 and blocks until `decrees` are chosen or we no longer lead `ballot`. Retries after a
 // timeout, because some acceptors may have accepted them and later instances depend on them.
-void Paxos::propose(const Ballot& ballot, const std::vector<Decree>& decrees) {
+void Paxos::choose(const Ballot& ballot, const std::vector<Decree>& decrees) {
   for (const Decree& decree : decrees) node_.emit(Proposed{{ballot, decree}});
   while (leads(ballot)) {
     if (!is_accepted(ballot, decrees)) continue;

@@ -5,8 +5,8 @@
 
 #include "protocols/api/settings.hpp"
 #include "protocols/api/variant.hpp"
-#include "protocols/paxos/client.hpp"
-#include "protocols/paxos/properties.hpp"
+#include "protocols/lib/key_value.hpp"
+#include "protocols/paxos/api.hpp"
 
 namespace ordeal::protocols::paxos {
 namespace {
@@ -125,29 +125,6 @@ std::string validate_settings(const Settings& values, std::size_t nodes) {
   return "lease must be longer than two heartbeats, or it expires before it is renewed";
 }
 
-// Returns the accepted ballots of the last instances for display, with applied instances marked as
-// settled.
-std::vector<StateRow> state_of(const Paxos& server) {
-  constexpr Instance kShown = 16;
-  const Instance applied = server.learner().applied();
-  const Instance first = applied < kShown ? 1 : applied - kShown + 2;
-  StateRow row{first == 1 ? "accepted" : "accepted from " + std::to_string(first), {}, 0};
-  for (Instance i = first; i <= applied || server.acceptor().accepted(i) != nullptr; ++i) {
-    const Proposal* accepted = server.acceptor().accepted(i);
-    row.cells.push_back(accepted == nullptr ? "-" : std::to_string(accepted->ballot.number));
-    if (i <= applied) row.settled = row.cells.size();
-  }
-  return {row};
-}
-
-void watch_states(sim::World& world, const StateCallback& report_state) {
-  const auto report_node = [report_state](const auto&, sim::Node& node) {
-    if (const Paxos* server = node.program<Paxos>()) report_state(node, state_of(*server));
-  };
-  world.watch<Voted>(report_node);
-  world.watch<Applied>(report_node);
-}
-
 }  // namespace
 
 Options options_of(const Cluster& cluster) {
@@ -175,8 +152,8 @@ ProtocolSpec spec() {
   };
   spec.settings = setting_specs(settings);
   spec.workloads = {"register"};
-  spec.messages = {"Prepare", "Promise", "Accept",  "Accepted",
-                   "Learn",   "Learned", "Command", "ClientReply"};
+  spec.messages = {"Prepare", "Promise", "Accept", "Accepted",   "Learn",
+                   "Learned", "Command", "Read",   "ClientReply"};
   spec.roles = {{"acceptor", "proposer", "leader"}};
   spec.failpoints = {"promise_unsynced", "vote_unsynced", "chosen"};
   spec.role_number = "ballot";
@@ -188,15 +165,17 @@ ProtocolSpec spec() {
   };
   spec.fuzz = fuzz_spec;
   spec.boot = [](const Cluster& cluster, sim::NodeId) {
-    return sim::runs<Paxos>(options_of(cluster));
+    return key_value::server(replica_options(options_of(cluster)));
   };
   spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
                    const ClientOptions& client) -> std::unique_ptr<Client> {
-    const sim::Duration response_timeout = options_of(cluster).response_timeout;
-    return std::make_unique<PaxosClient>(cluster, machine, process, client, response_timeout);
+    const rsm::RetryPolicy policy{client.timeout, options_of(cluster).response_timeout,
+                                  std::chrono::milliseconds(10), client.retries};
+    return std::make_unique<key_value::StoreClient>(
+        rsm::ServiceClient(machine, cluster.nodes, policy, process), "ballot");
   };
   spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
-    return std::make_unique<PaxosProperties>(cluster.world, options_of(cluster).accept_quorum);
+    return std::make_unique<PaxosProperties>(cluster.world, options_of(cluster));
   };
   spec.watch_states = watch_states;
   return spec;

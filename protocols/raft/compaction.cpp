@@ -28,9 +28,8 @@ void Raft::take_snapshot() {
     return;
   }
   const LogIndex before = snapshot_file_.covers().last.index;
-  Snapshot snapshot{log_.prefix(last_applied_), members_.at(last_applied_), machine_.state()};
-  if (!options_.rules.snapshot_holds_sessions) snapshot.machine.sessions.clear();
-  snapshot_file_.save(snapshot);
+  snapshot_file_.save(
+      {log_.prefix(last_applied_), members_.at(last_applied_), machine_.snapshot()});
   log_.compact_through(before);
   node_.emit(Compacted{log_.before_first()});
   node_.reached("snapshot_taken");

@@ -59,11 +59,4 @@ struct SnapshotInstalled {
 };
 BOOST_DESCRIBE_STRUCT(SnapshotInstalled, (), (through))
 
-/// The server recognized a duplicate command and took the result from the session table.
-struct Deduplicated {
-  std::uint64_t session = 0;
-  std::uint64_t serial = 0;
-};
-BOOST_DESCRIBE_STRUCT(Deduplicated, (), (session, serial))
-
 }  // namespace ordeal::protocols::raft

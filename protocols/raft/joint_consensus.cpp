@@ -16,11 +16,7 @@ ClientReply Raft::on(const ReplaceMember& request, sim::NodeId) {
   if (is_already_member && !members_.has(request.server))
     return reply(Status::ok);  // duplicate request
   if (is_already_member || !members_.has(request.server)) return reply(Status::mismatch);
-  append({term, Command{.session = kConfigurationSession,
-                        .function = Function::cas,
-                        .key = {},
-                        .value = static_cast<std::int64_t>(request.replacement.value),
-                        .expected = static_cast<std::int64_t>(request.server.value)}});
+  append({term, sim::Payload::of(ConfigurationChange{request.replacement, request.server})});
   return end_joint_change(term);
 }
 
@@ -37,7 +33,7 @@ ClientReply Raft::end_joint_change(Term term) {
   }
   if (!leads(term)) return reply(Status::deposed);
   if (!members_.is_joint()) return reply(Status::ok);
-  return propose(*log_[members_.changed_at()].command);
+  return commit_change(log_[members_.changed_at()].command);
 }
 
 }  // namespace ordeal::protocols::raft

@@ -25,10 +25,33 @@ bool decode_header(std::string_view& in, Prefix& header) {
   return sim::decode(in, header);
 }
 
+enum class EntryKind : std::uint8_t { no_op, command, configuration_change };
+
+void encode_entry(std::string& out, const Entry& entry, const rsm::CommandCodec& codec) {
+  sim::encode(out, entry.term);
+  if (is_configuration_change(entry)) {
+    sim::encode(out, EntryKind::configuration_change);
+    sim::encode(out, entry.command.get<ConfigurationChange>());
+    return;
+  }
+  sim::encode(out, entry.command ? EntryKind::command : EntryKind::no_op);
+  if (entry.command) codec.encode(out, entry.command);
+}
+
+bool decode_entry(std::string_view& in, Entry& entry, const rsm::CommandCodec& codec) {
+  EntryKind kind = EntryKind::no_op;
+  if (!sim::decode(in, entry.term) || !sim::decode(in, kind)) return false;
+  ConfigurationChange change;
+  if (kind == EntryKind::command) entry.command = codec.decode(in);
+  if (kind == EntryKind::configuration_change && sim::decode(in, change))
+    entry.command = sim::Payload::of(change);
+  return kind == EntryKind::no_op || entry.command;
+}
+
 }  // namespace
 
-Log::Log(sim::Node& node, const Prefix& snapshot)
-    : files_{StableFile(node, "log"), StableFile(node, "log.2")} {
+Log::Log(sim::Node& node, const rsm::CommandCodec& codec, const Prefix& snapshot)
+    : codec_(codec), files_{StableFile(node, "log"), StableFile(node, "log.2")} {
   std::array<FileContents, 2> rows = {recover(files_[0]), recover(files_[1])};
   const auto is_older = [&](std::size_t a, std::size_t b) {
     return !rows[a].records.empty() &&
@@ -45,7 +68,7 @@ Log::Log(sim::Node& node, const Prefix& snapshot)
   }
   const std::size_t newer = 1 - older;
   const Prefix& first = rows[older].records.empty() ? snapshot : rows[older].base;
-  records_.reset(first.last.index, {{first.last.term, std::nullopt}, first.checksum});
+  records_.reset(first.last.index, {{first.last.term, {}}, first.checksum});
   adopt_file(older, rows[older]);
   // Pitfall: the newer file may be stale. It may predate a truncation of the older file, if the
   // crash lost its own truncation.
@@ -67,7 +90,7 @@ Log::Log(sim::Node& node, const Prefix& snapshot)
 // Pitfall: independent per-entry checksums are not enough. Suppose a follower truncates its log,
 // appends records of the same size and crashes, and the disk persists the appended bytes but not
 // the truncation. The deleted records then reappear after the new ones, each with a valid checksum.
-Log::FileContents Log::recover(StableFile& file) {
+Log::FileContents Log::recover(StableFile& file) const {
   const std::string bytes = file.read();
   std::string_view rest = bytes;
   FileContents contents;
@@ -76,7 +99,8 @@ Log::FileContents Log::recover(StableFile& file) {
   std::uint64_t valid_bytes = 0;
   while (true) {
     Record record;
-    const bool is_complete = sim::decode(rest, record.entry) && sim::decode(rest, record.checksum);
+    const bool is_complete =
+        decode_entry(rest, record.entry, codec_) && sim::decode(rest, record.checksum);
     if (!is_complete || record.checksum != checksum_after(checksum, record.entry)) break;
     checksum = record.checksum;
     record.end = valid_bytes = bytes.size() - rest.size();
@@ -126,7 +150,7 @@ void Log::add_record(const Entry& entry) {
   const std::uint64_t checksum = checksum_after(records_.back().checksum, entry);
   const std::size_t base = encode_buffer_.size();
   if (is_first) encode_header(encode_buffer_, prefix(last_index()));
-  sim::encode(encode_buffer_, entry);
+  encode_entry(encode_buffer_, entry, codec_);
   sim::encode(encode_buffer_, checksum);
   const std::uint64_t end = begin + encode_buffer_.size() - base;
   records_.push_back({entry, checksum, end, files_[newer_].changes() + 1});
@@ -158,7 +182,7 @@ void Log::compact_through(LogIndex index) {
 }
 
 void Log::reset_to_snapshot(const Prefix& snapshot) {
-  records_.reset(snapshot.last.index, {{snapshot.last.term, std::nullopt}, snapshot.checksum});
+  records_.reset(snapshot.last.index, {{snapshot.last.term, {}}, snapshot.checksum});
   begin_file(1 - newer_);
   begin_file(1 - newer_);
 }

@@ -12,6 +12,7 @@
 #include <string>
 #include <vector>
 
+#include "protocols/lib/replicated_log.hpp"
 #include "protocols/lib/stable_file.hpp"
 #include "protocols/raft/indexed_deque.hpp"
 #include "protocols/raft/messages.hpp"
@@ -23,7 +24,8 @@ class Log {
   /// Recovers the log from disk, up to the first torn, missing or misplaced record. No later entry
   /// can have been acknowledged, because an acknowledgment waits for sync(). If the recovered log
   /// does not contain the prefix `snapshot`, it is discarded and restarts after the snapshot.
-  explicit Log(sim::Node& node, const Prefix& snapshot = {});
+  /// REQUIRES: `codec` outlives the log.
+  Log(sim::Node& node, const rsm::CommandCodec& codec, const Prefix& snapshot = {});
 
   /// Returns the index just before the first retained entry, or 0 if nothing has been compacted.
   LogIndex before_first() const { return records_.first(); }
@@ -98,7 +100,7 @@ class Log {
     std::vector<Record> records;
   };
 
-  static FileContents recover(StableFile& file);
+  FileContents recover(StableFile& file) const;
   void adopt_file(std::size_t file, FileContents& contents);
   void add_record(const Entry& entry);
   void truncate_from(LogIndex index);
@@ -107,6 +109,7 @@ class Log {
     return files_[index > file_base_index_[newer_] ? newer_ : 1 - newer_];
   }
 
+  const rsm::CommandCodec& codec_;
   std::array<StableFile, 2> files_;            // each holds a Prefix, then records
   std::array<LogIndex, 2> file_base_index_{};  // last index of each file's Prefix
   std::size_t newer_ = 0;                      // the file that receives appends

@@ -41,17 +41,16 @@ bool Membership::may_campaign(sim::NodeId server, LogIndex commit_index) const {
 }
 
 void Membership::change(LogIndex index, const Entry& entry, bool use_joint_consensus) {
-  const Command& command = *entry.command;
+  const auto& change = entry.command.get<ConfigurationChange>();
   if (is_joint()) {  // the repeated command is the C_new entry
     configurations_.push_back({index, members(), {}});
     return;
   }
-  const sim::NodeId server{static_cast<std::uint32_t>(command.value)};
-  const bool replaces = command.function == Function::cas;
+  const bool replaces = change.added && change.removed;
   Members changed = members();
-  std::erase(changed, server);
-  if (replaces) std::erase(changed, sim::NodeId{static_cast<std::uint32_t>(command.expected)});
-  if (command.function != Function::remove) changed.push_back(server);
+  std::erase_if(changed,
+                [&](sim::NodeId id) { return id == change.added || id == change.removed; });
+  if (change.added) changed.push_back(*change.added);
   configurations_.push_back(
       {index, std::move(changed), replaces && use_joint_consensus ? members() : Members{}});
 }

@@ -10,11 +10,6 @@
 
 namespace ordeal::protocols::raft {
 
-/// Returns true if `entry` is a configuration change.
-inline bool is_configuration_change(const Entry& entry) {
-  return entry.command && entry.command->session == kConfigurationSession;
-}
-
 /// The sequence of configurations in a server's log. A configuration takes effect as soon as its
 /// entry is appended, committed or not, and is rolled back if the entry is truncated. The initial
 /// configuration is never removed.

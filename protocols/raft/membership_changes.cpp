@@ -9,7 +9,7 @@ namespace ordeal::protocols::raft {
 ClientReply Raft::on(const ChangeMembers& request, sim::NodeId) {
   if (role_ != Role::leader || is_transferring_) return reply(Status::not_leader);
   const Term term = current_term();
-  const bool adds = request.function == Function::add;
+  const bool adds = request.adds;
   if (members_.has(request.server) == adds) return reply(Status::ok);  // duplicate request
   if (!wait_until_change_is_allowed(term, adds ? request.server : node_.id()))
     return reply(Status::deposed);
@@ -18,10 +18,14 @@ ClientReply Raft::on(const ChangeMembers& request, sim::NodeId) {
   if (members_.has(request.server) == adds) return reply(Status::ok);
   // Refuse to remove the last member.
   if (!adds && members_.members().size() == 1) return reply(Status::mismatch);
-  return propose({.session = kConfigurationSession,
-                  .function = request.function,
-                  .key = {},
-                  .value = static_cast<std::int64_t>(request.server.value)});
+  ConfigurationChange change;
+  (adds ? change.added : change.removed) = request.server;
+  return commit_change(sim::Payload::of(change));
+}
+
+// Appends a ConfigurationChange and blocks until it is committed or leadership is lost.
+ClientReply Raft::commit_change(sim::Payload change) {
+  return reply(append_and_wait(std::move(change)) ? Status::ok : Status::deposed);
 }
 
 // Waits until a configuration change may start: earlier changes are committed and `new_member` has

@@ -1,6 +1,6 @@
 #pragma once
-// Defines the RPCs between Raft servers and clients, named as in Ongaro and Ousterhout 2014, figure
-// 2 and section 8. Log indexes and terms start at 1; 0 means "before the first".
+// Defines the RPCs between Raft servers and from admin clients, named as in Ongaro and Ousterhout
+// 2014, figure 2 and section 8. Log indexes and terms start at 1; 0 means "before the first".
 
 #include <compare>
 #include <cstdint>
@@ -8,8 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "protocols/api/operation.hpp"
-#include "sim/core/described.hpp"
+#include "sim/core/payload_field.hpp"
 
 namespace ordeal::protocols::raft {
 
@@ -34,48 +33,24 @@ struct Prefix {
 };
 BOOST_DESCRIBE_STRUCT(Prefix, (), (last, checksum))
 
-// Client requests
+// Admin requests
 
-/// The result of a client request.
+/// The result of an admin request or a ReadIndex.
 enum class Status : std::uint8_t {
   ok,
-  mismatch,    ///< a cas found a different value; it has not taken effect and never will
+  mismatch,    ///< the request does not apply to the current configuration
   not_leader,  ///< the server did not process the request; retry at `leader`
   deposed,     ///< leadership was lost mid-request; the request may still take effect
 };
 BOOST_DESCRIBE_ENUM(Status, ok, mismatch, not_leader, deposed)
 
+/// The reply to an admin client.
 struct ClientReply {
   Status status = Status::ok;
-  std::optional<std::int64_t> value;  ///< the value read, if any
   Term term = 0;                      ///< the replying server's current term
   std::optional<sim::NodeId> leader;  ///< the leader of that term, if known
 };
-BOOST_DESCRIBE_STRUCT(ClientReply, (), (status, value, term, leader))
-
-/// An update to the key-value store, as stored in a log entry. A retried command carries the same
-/// session and serial number, and is applied only once (section 8).
-struct Command {
-  using Reply = ClientReply;
-  std::uint64_t session = 0;            ///< unique per client
-  std::uint64_t serial = 0;             ///< increases with each command of the session
-  Function function = Function::write;  ///< write, cas or remove
-  std::string key;
-  std::int64_t value = 0;
-  std::int64_t expected = 0;
-};
-BOOST_DESCRIBE_STRUCT(Command, (), (session, serial, function, key, value, expected))
-
-/// The session reserved for configuration changes. Its commands add or remove the server whose id
-/// is `value`. A cas replaces the member `expected` with the server `value`.
-inline constexpr std::uint64_t kConfigurationSession = 0;
-
-/// Reads the value of a key without appending a log entry.
-struct Read {
-  using Reply = ClientReply;
-  std::string key;
-};
-BOOST_DESCRIBE_STRUCT(Read, (), (key))
+BOOST_DESCRIBE_STRUCT(ClientReply, (), (status, term, leader))
 
 /// Admin request to transfer leadership to `to`. The reply is `ok` once the receiver has stepped
 /// down.
@@ -89,10 +64,10 @@ BOOST_DESCRIBE_STRUCT(TransferLeadership, (), (to))
 /// immediately if the leader's latest configuration, committed or not, already reflects it.
 struct ChangeMembers {
   using Reply = ClientReply;
-  Function function = Function::add;  ///< `add` or `remove`
+  bool adds = true;  ///< false to remove `server`
   sim::NodeId server;
 };
-BOOST_DESCRIBE_STRUCT(ChangeMembers, (), (function, server))
+BOOST_DESCRIBE_STRUCT(ChangeMembers, (), (adds, server))
 
 /// Admin request to replace the member `server` with `replacement` in a single change (joint
 /// consensus).
@@ -105,11 +80,25 @@ BOOST_DESCRIBE_STRUCT(ReplaceMember, (), (server, replacement))
 
 // RPCs between servers
 
+/// The command of an entry that changes the members. With both fields set, it replaces a member.
+struct ConfigurationChange {
+  std::optional<sim::NodeId> added;
+  std::optional<sim::NodeId> removed;
+};
+BOOST_DESCRIBE_STRUCT(ConfigurationChange, (), (added, removed))
+
 struct Entry {
   Term term = 0;
-  std::optional<Command> command;  ///< empty for a new leader's no-op entry (section 8)
+  /// A command of the state machine, a ConfigurationChange, or null for a new leader's no-op entry
+  /// (section 8).
+  sim::Payload command = {};
 };
 BOOST_DESCRIBE_STRUCT(Entry, (), (term, command))
+
+/// Returns true if `entry` is a configuration change.
+inline bool is_configuration_change(const Entry& entry) {
+  return entry.command && entry.command.holds<ConfigurationChange>();
+}
 
 /// The reply to a vote or pre-vote request.
 struct Vote {

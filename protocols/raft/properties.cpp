@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "protocols/lib/replica.hpp"
+
 namespace ordeal::protocols::raft {
 namespace {
 
@@ -9,8 +11,10 @@ std::string number(std::uint64_t value) { return std::to_string(value); }
 
 }  // namespace
 
-RaftProperties::RaftProperties(sim::World& world, const Options& options)
+RaftProperties::RaftProperties(sim::World& world, const Options& options, std::string component)
     : WorldProperties(world),
+      component_(std::move(component)),
+      servers_(options.servers),
       one_vote_per_term_(declare("one-vote-per-term", PropertyKind::always)),
       election_safety_(declare("election-safety", PropertyKind::always)),
       leader_append_only_(declare("leader-append-only", PropertyKind::always)),
@@ -35,22 +39,33 @@ RaftProperties::RaftProperties(sim::World& world, const Options& options)
   if (options.leases) {
     lease_excludes_others_ = declare("lease-excludes-others", PropertyKind::always);
   }
-  world.watch<Voted>([this](const Voted& event, sim::Node& node) { on_voted(event, node); });
-  world.watch<WonPreVote>(
-      [this](const WonPreVote& event, sim::Node& node) { on_won_pre_vote(event, node); });
-  world.watch<BecameLeader>(
-      [this](const BecameLeader& event, sim::Node& node) { on_became_leader(event, node); });
-  world.watch<Truncated>(
-      [this](const Truncated& event, sim::Node& node) { on_truncated(event, node); });
-  world.watch<Appended>(
-      [this](const Appended& event, sim::Node& node) { on_appended(event, node); });
-  world.watch<Committed>(
-      [this](const Committed& event, sim::Node& node) { on_committed(event, node); });
-  world.watch<Deduplicated>([this](const Deduplicated&, sim::Node&) { held(retry_deduplicated_); });
-  world.watch<SnapshotInstalled>(
-      [this](const SnapshotInstalled&, sim::Node&) { held(snapshot_installed_); });
-  world.watch<Compacted>(
-      [this](const Compacted& event, sim::Node& node) { on_compacted(event, node); });
+  watch_events();
+}
+
+void RaftProperties::watch_events() {
+  const auto watch =
+      [this]<class Event, class Node>(void (RaftProperties::*check)(const Event&, Node&)) {
+        world_.watch<Event>(component_, [=, this](const Event& event, sim::Node& node) {
+          (this->*check)(event, node);
+        });
+      };
+  watch(&RaftProperties::on_voted);
+  watch(&RaftProperties::on_won_pre_vote);
+  watch(&RaftProperties::on_became_leader);
+  watch(&RaftProperties::on_truncated);
+  watch(&RaftProperties::on_appended);
+  watch(&RaftProperties::on_committed);
+  watch(&RaftProperties::on_compacted);
+  world_.watch<rsm::Deduplicated>(component_,
+                                  [this](const auto&, auto&) { held(retry_deduplicated_); });
+  world_.watch<SnapshotInstalled>(component_,
+                                  [this](const auto&, auto&) { held(snapshot_installed_); });
+}
+
+// Returns the group's server on the node `id`, or null while it is down.
+const Raft* RaftProperties::server_on(sim::NodeId id) const {
+  const sim::Node* node = world_.node(id).find_component(component_);
+  return node != nullptr ? node->program<Raft>() : nullptr;
 }
 
 // Checks that a server votes for at most one candidate per term, even across crashes. Election
@@ -76,7 +91,7 @@ void RaftProperties::on_won_pre_vote(const WonPreVote& event, const sim::Node& n
   if (world_.now() - woke_at_[node.id()] <= 2 * event.duration) return;
   const Raft& candidate = raft(node);
   const auto would_reject = [&](sim::NodeId id) {
-    const Raft* server = world_.node(id).program<Raft>();
+    const Raft* server = server_on(id);
     return id != node.id() && server != nullptr && server->role() != Role::leader &&
            server->time_since_contact() > 3 * event.duration &&
            server->time_since_contact() < server->options().election_timeout.low;
@@ -95,9 +110,9 @@ void RaftProperties::on_won_pre_vote(const WonPreVote& event, const sim::Node& n
 // configuration, which notices only at its next heartbeat.
 void RaftProperties::check_leaders() {
   if (!leader_has_majority_) return;
-  for (std::uint32_t i = 0; i < world_.node_count(); ++i) {
-    const sim::Node& node = world_.node(sim::NodeId{i});
-    const Raft* server = node.program<Raft>();
+  for (const sim::NodeId id : servers_) {
+    const sim::Node& node = world_.node(id);
+    const Raft* server = server_on(id);
     const bool leads =
         server != nullptr && server->role() == Role::leader && !world_.is_paused(node.id());
     // This server runs a version without check quorum.
@@ -137,9 +152,9 @@ void RaftProperties::on_became_leader(const BecameLeader& event, sim::Node& node
 // Checks that no leader is elected while another still holds a read lease (dissertation, section
 // 6.4.1).
 void RaftProperties::check_leases(const sim::Node& elected, Term term) {
-  for (std::uint32_t i = 0; i < world_.node_count(); ++i) {
-    const sim::Node& node = world_.node(sim::NodeId{i});
-    const Raft* server = node.program<Raft>();
+  for (const sim::NodeId id : servers_) {
+    const sim::Node& node = world_.node(id);
+    const Raft* server = server_on(id);
     if (server == nullptr || node.id() == elected.id() || world_.is_paused(node.id())) continue;
     // The votes arrived late, and this server is already in a later term.
     if (server->current_term() > term) continue;
@@ -249,7 +264,9 @@ void RaftProperties::on_committed(const Committed& event, sim::Node& node) {
     check_majority();
     check_newest_leader();
   }
-  const std::uint64_t fingerprint = server.machine().fingerprint();
+  const auto* replica = node.program<rsm::ReplicaBase>();
+  if (replica == nullptr) return;  // The state machine is of an unknown kind.
+  const std::uint64_t fingerprint = replica->sessions().fingerprint;
   expect(state_machine_safety_, fingerprint == committed_log_[event.through].fingerprint, [&] {
     return node.name() + " applied the entries up to index " + number(event.through) +
            " and is not in the state that they produce";
@@ -261,7 +278,7 @@ void RaftProperties::on_committed(const Committed& event, sim::Node& node) {
 void RaftProperties::check_majority() {
   const LogIndex last = committed_log_.last();
   const auto has_all = [&](sim::NodeId id) {
-    const Raft* server = world_.node(id).program<Raft>();
+    const Raft* server = server_on(id);
     return server == nullptr ||
            (server->is_durable(last) && matches_committed_log(server->log(), last));
   };
@@ -282,7 +299,7 @@ void RaftProperties::check_majority() {
 void RaftProperties::check_newest_leader() {
   const auto& [term, leadership] = *leaderships_.rbegin();
   const sim::Node& node = world_.node(leadership.leader);
-  const Raft* server = node.program<Raft>();
+  const Raft* server = server_on(node.id());
   const bool leads = server != nullptr && server->role() == Role::leader;
   if (leads && server->current_term() == term) check_completeness(server->log(), term, node);
 }
@@ -297,8 +314,8 @@ void RaftProperties::before_healing() {
 sim::Duration RaftProperties::extend_run() {
   const sim::Time now = world_.now();
   if (now - healed_at_ < kCatchUpTimeout || now - catching_up_at_ >= kCatchUpTimeout) return {};
-  for (std::uint32_t i = 0; i < world_.node_count(); ++i) {
-    const Raft* server = world_.node(sim::NodeId{i}).program<Raft>();
+  for (const sim::NodeId id : servers_) {
+    const Raft* server = server_on(id);
     if (server != nullptr && server->commit_index() < committed_when_healed_)
       return kCatchUpTimeout;
   }
@@ -309,9 +326,9 @@ sim::Duration RaftProperties::extend_run() {
 // election after the faults are healed.
 void RaftProperties::finish() {
   if (world_.now() - healed_at_ < kCatchUpTimeout) return;
-  for (std::uint32_t i = 0; i < world_.node_count(); ++i) {
-    const sim::Node& node = world_.node(sim::NodeId{i});
-    const Raft* server = node.program<Raft>();
+  for (const sim::NodeId id : servers_) {
+    const sim::Node& node = world_.node(id);
+    const Raft* server = server_on(id);
     if (server == nullptr) continue;
     expect(replicas_catch_up_, server->commit_index() >= committed_when_healed_, [&] {
       return node.name() + " has applied entries up to index " + number(server->commit_index()) +
@@ -337,9 +354,10 @@ void RaftProperties::record_commit(const Log& log, const Committed& event, const
   members_ = raft(node).membership().members();
   outgoing_ = raft(node).membership().outgoing();
   for (LogIndex i = committed_log_.last() + 1; i <= event.through; ++i) {
-    if (const auto& command = log[i].command) reference_machine_.apply(*command);
+    const sim::Payload& command = log[i].command;
+    if (command && command.holds<rsm::Request>()) reference_.admit(i, command.get<rsm::Request>());
     committed_log_.push_back(
-        {log.checksum(i), log.term_at(i), event.term, node.id(), reference_machine_.fingerprint()});
+        {log.checksum(i), log.term_at(i), event.term, node.id(), reference_.fingerprint});
   }
 }
 

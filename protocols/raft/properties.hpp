@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "protocols/api/world_properties.hpp"
+#include "protocols/lib/session_table.hpp"
 #include "protocols/raft/events.hpp"
 #include "protocols/raft/indexed_deque.hpp"
 #include "protocols/raft/raft.hpp"
@@ -19,9 +20,9 @@ namespace ordeal::protocols::raft {
 
 class RaftProperties final : public WorldProperties {
  public:
-  /// Watches the servers of `world` and declares the properties that apply under `options`.
-  /// REQUIRES: the servers have not started yet.
-  RaftProperties(sim::World& world, const Options& options);
+  /// Watches one Raft group, `options.servers` in `component`, and declares the properties that
+  /// apply under `options`. REQUIRES: the servers have not started yet.
+  RaftProperties(sim::World& world, const Options& options, std::string component = {});
   void before_healing() override;
   sim::Duration extend_run() override;
   void finish() override;
@@ -48,6 +49,7 @@ class RaftProperties final : public WorldProperties {
     std::uint64_t checksum = 0;
   };
 
+  void watch_events();
   void on_voted(const Voted& event, sim::Node& node);
   void on_won_pre_vote(const WonPreVote& event, const sim::Node& node);
   void on_became_leader(const BecameLeader& event, sim::Node& node);
@@ -65,6 +67,10 @@ class RaftProperties final : public WorldProperties {
   void check_newest_leader();
   void record_commit(const Log& log, const Committed& event, const sim::Node& node);
   static const Raft& raft(const sim::Node& node) { return *node.program<Raft>(); }
+  const Raft* server_on(sim::NodeId id) const;
+
+  const std::string component_;
+  const std::vector<sim::NodeId> servers_;
 
   std::size_t one_vote_per_term_;
   std::size_t election_safety_;
@@ -94,9 +100,9 @@ class RaftProperties final : public WorldProperties {
   // Checksums of entries whose term differs from the first term seen at their index.
   std::map<std::pair<LogIndex, Term>, std::uint64_t> conflicting_entries_;
   IndexedDeque<CommittedEntry> committed_log_;  // committed entries that some log may still hold
-  StateMachine reference_machine_;
-  std::vector<sim::NodeId> members_;   // a majority must store all committed entries
-  std::vector<sim::NodeId> outgoing_;  // likewise for C_old during joint consensus
+  rsm::SessionTable reference_;                 // decides which commands a correct Replica executes
+  std::vector<sim::NodeId> members_;            // a majority must store all committed entries
+  std::vector<sim::NodeId> outgoing_;           // likewise for C_old during joint consensus
   sim::Time healed_at_;
   LogIndex committed_when_healed_ = 0;
   sim::Time catching_up_at_{};  // when a server last applied entries of that backlog

@@ -6,14 +6,14 @@
 
 namespace ordeal::protocols::raft {
 
-Raft::Raft(sim::Node& node, const Options& options)
+Raft::Raft(sim::Node& node, const Options& options, rsm::StateMachine& machine)
     : node_(node),
       options_(options),
+      machine_(machine),
       vote_(node),
       snapshot_file_(node),
-      log_(node, snapshot_file_.covers()),
+      log_(node, machine, snapshot_file_.covers()),
       members_(0, options.members.empty() ? options.servers : options.members),
-      machine_(options.rules.retry_applies_once),
       work_(node),
       progress_(node) {
   for (const sim::NodeId server : options_.servers) {
@@ -48,11 +48,12 @@ void Raft::become_follower(Term term) {
   node_.take_role("follower", term);
   // Keep the election timer running. Only a message from the leader or a granted vote resets it.
   if (!was_leader) return;
-  for (const Proposal& proposal : proposals_) proposal.result->set(Status::deposed);
+  for (const Proposal& proposal : proposals_) proposal.result->set(rsm::Status::unknown);
   proposals_.clear();
   work_.notify_all();
   progress_.notify_all();
   restart_election_timer();
+  machine_.on_leadership_change();
 }
 
 void Raft::become_candidate(ElectionReason reason) {
@@ -139,7 +140,7 @@ void Raft::become_leader() {
   const Term term = current_term();
   node_.take_role("leader", term);
   node_.emit(BecameLeader{term, log_.last_index()});
-  append({term, std::nullopt});
+  append({term, {}});
   no_op_index_ = log_.last_index();
   for (Follower& follower : followers_) {
     node_.spawn("replicate", [this, &follower, term] { replicate(follower, term); });
@@ -155,6 +156,7 @@ void Raft::become_leader() {
   if (options_.check_quorum && options_.rules.leader_needs_majority) {
     node_.spawn("watch_majority", [this, term] { check_quorum_loop(term); });
   }
+  machine_.on_leadership_change();
 }
 
 void Raft::restart_election_timer() {

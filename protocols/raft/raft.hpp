@@ -1,21 +1,21 @@
 #pragma once
-// Implements a Raft server, which replicates a log for one state machine. Sources: D. Ongaro and J.
-// Ousterhout, "In Search of an Understandable Consensus Algorithm" (2014, extended version), and D.
-// Ongaro's dissertation (2014) for reads (section 6.4) and for writing to the leader's disk in
-// parallel (section 10.2.1).
+// Implements a Raft server, which replicates a log for any state machine (see
+// protocols/lib/replicated_log.hpp). Sources: D. Ongaro and J. Ousterhout, "In Search of an
+// Understandable Consensus Algorithm" (2014, extended version), and D. Ongaro's dissertation (2014)
+// for reads (section 6.4) and for writing to the leader's disk in parallel (section 10.2.1).
 //
 // Fault model: fewer than half of the servers may crash, losing unsynced writes. Messages may be
 // lost, delayed, duplicated or reordered. Clock errors and pauses affect only how soon a leader is
 // elected. With leases, however, clock drift must stay within `drift_max` and clocks must keep
 // running during a pause.
 //
-// Not implemented: joint changes of several members at once, and session expiry.
+// Not implemented: joint changes of several members at once.
 //
 //   raft.cpp                roles and elections
 //   replication.cpp         log replication and commitment
 //   leader_stability.cpp    pre-vote and check quorum
 //   compaction.cpp          snapshots
-//   service.cpp             client commands
+//   service.cpp             proposals
 //   reads.cpp               read index and leases
 //   transfer.cpp            leadership transfer
 //   membership_changes.cpp  single-server membership changes
@@ -32,11 +32,11 @@
 #include <string>
 #include <vector>
 
+#include "protocols/lib/replicated_log.hpp"
 #include "protocols/raft/log.hpp"
 #include "protocols/raft/membership.hpp"
 #include "protocols/raft/messages.hpp"
 #include "protocols/raft/snapshot_file.hpp"
-#include "protocols/raft/state_machine.hpp"
 #include "protocols/raft/vote_file.hpp"
 #include "sim/node.hpp"
 #include "sim/sync.hpp"
@@ -112,16 +112,22 @@ enum class Role : std::uint8_t { follower, candidate, leader };
 enum class ElectionReason : std::uint8_t { by_timeout, by_transfer };
 
 /// One Raft server. Each `on` overload handles one message type and may block its fiber.
-class Raft {
+class Raft final : public rsm::ReplicatedLog {
  public:
-  using Handles = sim::Handles<RequestVote, RequestPreVote, RequestVoteByOrder, TimeoutNow,
-                               AppendEntries, InstallSnapshot, ReadIndex, Command, Read,
-                               TransferLeadership, ChangeMembers, ReplaceMember>;
+  using Handles =
+      sim::Handles<RequestVote, RequestPreVote, RequestVoteByOrder, TimeoutNow, AppendEntries,
+                   InstallSnapshot, ReadIndex, TransferLeadership, ChangeMembers, ReplaceMember>;
 
-  /// Recovers the term, vote, snapshot and log from the node's disk.
-  Raft(sim::Node& node, const Options& options);
+  /// Recovers the term, vote, snapshot and log from the node's disk, and restores `machine` from
+  /// the snapshot.
+  Raft(sim::Node& node, const Options& options, rsm::StateMachine& machine);
   /// Starts as a follower and sets the election timer.
-  void start();
+  void start() override;
+  rsm::Result<sim::Payload> propose(sim::Payload command) override;
+  rsm::Status read_barrier() override;
+  rsm::Leadership leadership() const override {
+    return {current_term(), leader_, role_ == Role::leader};
+  }
 
   Vote on(const RequestVote& request, sim::NodeId from);
   Vote on(const RequestPreVote& request, sim::NodeId from);
@@ -130,8 +136,6 @@ class Raft {
   AppendEntriesReply on(const AppendEntries& request, sim::NodeId from);
   InstallSnapshotReply on(const InstallSnapshot& request, sim::NodeId from);
   ReadIndexReply on(const ReadIndex& request, sim::NodeId from);
-  ClientReply on(const Command& command, sim::NodeId from);
-  ClientReply on(const Read& read, sim::NodeId from);
   ClientReply on(const TransferLeadership& request, sim::NodeId from);
   ClientReply on(const ChangeMembers& request, sim::NodeId from);
   ClientReply on(const ReplaceMember& request, sim::NodeId from);
@@ -147,7 +151,6 @@ class Raft {
     return index <= log_.last_index() &&
            (index <= snapshot_file_.covers().last.index || log_.is_durable(index));
   }
-  const StateMachine& machine() const { return machine_; }
   const std::vector<sim::NodeId>& servers() const { return options_.servers; }
   const Membership& membership() const { return members_; }
   const Options& options() const { return options_; }
@@ -189,10 +192,10 @@ class Raft {
     std::uint64_t round;
     std::uint64_t sent_at;  // by lease_clock(), in nanoseconds
   };
-  /// A client command that has been appended but not yet committed.
+  /// A command that has been appended but not yet committed.
   struct Proposal {
     LogIndex index;
-    sim::Future<Status>* result;
+    sim::Future<rsm::Result<sim::Payload>>* result;
   };
 
   // Roles and elections (raft.cpp)
@@ -258,13 +261,15 @@ class Raft {
   void step_down_if_removed();
   bool wait_until_change_is_allowed(Term term, sim::NodeId new_member);
   ClientReply end_joint_change(Term term);
+  ClientReply commit_change(sim::Payload change);
 
-  // Client commands (service.cpp)
-  ClientReply propose(const Command& command);
-  ClientReply reply(Status status, std::optional<std::int64_t> value = std::nullopt) const;
+  // Proposals (service.cpp)
+  rsm::Result<sim::Payload> append_and_wait(sim::Payload command);
+  ClientReply reply(Status status) const;
 
   sim::Node& node_;
   const Options options_;
+  rsm::StateMachine& machine_;
 
   // Persistent state on all servers (figure 2)
   VoteFile vote_;
@@ -278,7 +283,6 @@ class Raft {
   std::optional<sim::NodeId> leader_;  // leader of the current term, if known
   LogIndex commit_index_ = 0;          // last_applied_ <= commit_index_ <= log_.last_index()
   LogIndex last_applied_ = 0;
-  StateMachine machine_;
   sim::Timer election_timer_;
   sim::Duration election_timeout_{};
   sim::Duration election_timer_start_{};  // start of the current election timeout
@@ -307,6 +311,7 @@ class Raft {
   sim::Condition work_;
   // Signaled when a follower replies or an entry is committed, and on loss of leadership.
   sim::Condition progress_;
+  sim::Attachment attachment_{node_, *this};
 };
 
 }  // namespace ordeal::protocols::raft

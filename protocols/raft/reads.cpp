@@ -4,17 +4,17 @@
 
 namespace ordeal::protocols::raft {
 
-// Serves a linearizable read. The read needs no log entry, but it must observe every entry
-// committed before it began, and this server may be behind or may have been deposed.
-ClientReply Raft::on(const Read& read, sim::NodeId) {
+// A read needs no log entry, but it must observe every entry committed before it began, and this
+// server may be behind or may have been deposed.
+rsm::Status Raft::read_barrier() {
   const bool forwards_to_leader = options_.follower_reads && role_ != Role::leader && leader_;
-  const ReadIndexReply read_index_reply = forwards_to_leader ? request_read_index() : read_index();
-  if (read_index_reply.status != Status::ok) return reply(read_index_reply.status);
-  const bool is_applied = progress_.wait(options_.election_timeout.low,
-                                         [&] { return last_applied_ >= read_index_reply.index; });
-  // Probably partitioned; the client should try another server.
-  if (!is_applied) return reply(Status::deposed);
-  return reply(Status::ok, machine_.read(read.key));
+  const ReadIndexReply reply = forwards_to_leader ? request_read_index() : read_index();
+  if (reply.status == Status::not_leader) return rsm::Status::not_leader;
+  // After a timeout this server is probably partitioned, and the client should try another one.
+  const bool is_applied =
+      reply.status == Status::ok &&
+      progress_.wait(options_.election_timeout.low, [&] { return last_applied_ >= reply.index; });
+  return is_applied ? rsm::Status::ok : rsm::Status::unknown;
 }
 
 ReadIndexReply Raft::on(const ReadIndex&, sim::NodeId) { return read_index(); }

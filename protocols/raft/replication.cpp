@@ -126,7 +126,7 @@ void Raft::sync_own_log(Term term) {
 void Raft::truncate_from(LogIndex index) {
   for (Follower& follower : followers_) follower.send_from(std::min(follower.next_index, index));
   while (!proposals_.empty() && proposals_.back().index >= index) {
-    proposals_.back().result->set(Status::deposed);
+    proposals_.back().result->set(rsm::Status::unknown);
     proposals_.pop_back();
   }
   if (members_.truncate_from(index)) refresh_voter_status();
@@ -233,14 +233,12 @@ LogIndex Raft::conflict_hint(const Position& previous) const {
 void Raft::commit_and_apply(LogIndex through) {
   commit_index_ = through;
   while (last_applied_ < commit_index_) {
-    Status status = Status::ok;
-    if (const auto& command = log_[++last_applied_].command) {
-      const StateMachine::ApplyResult applied = machine_.apply(*command);
-      if (applied.is_duplicate) node_.emit(Deduplicated{command->session, command->serial});
-      status = applied.status;
-    }
+    const Entry& entry = log_[++last_applied_];
+    sim::Payload result;
+    if (entry.command && !is_configuration_change(entry))
+      result = machine_.apply(last_applied_, entry.command);
     if (!proposals_.empty() && proposals_.front().index == last_applied_) {
-      proposals_.front().result->set(status);
+      proposals_.front().result->set(std::move(result));
       proposals_.pop_front();
     }
   }

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "protocols/raft/state_machine.hpp"
+#include "protocols/raft/messages.hpp"
 #include "sim/node.hpp"
 #include "sim/sync.hpp"
 
@@ -15,7 +15,7 @@ namespace ordeal::protocols::raft {
 struct Snapshot {
   Prefix covers;
   std::vector<sim::NodeId> members;  // configuration at the last covered entry
-  MachineState machine;
+  std::string machine;               // from rsm::StateMachine::snapshot()
 
   /// Serializes the snapshot.
   std::string bytes() const;

@@ -4,8 +4,8 @@
 #include <memory>
 
 #include "protocols/api/settings.hpp"
-#include "protocols/raft/client.hpp"
-#include "protocols/raft/properties.hpp"
+#include "protocols/lib/key_value.hpp"
+#include "protocols/raft/api.hpp"
 #include "protocols/raft/variants.hpp"
 
 namespace ordeal::protocols::raft {
@@ -52,29 +52,6 @@ std::vector<Setting> settings(Options& options) {
   };
 }
 
-// Returns the terms of the last log entries for display, with committed entries marked as settled.
-std::vector<StateRow> state_of(const Raft& server) {
-  constexpr LogIndex kShown = 16;
-  const Log& log = server.log();
-  const LogIndex shown = log.last_index() < kShown ? 1 : log.last_index() - kShown + 1;
-  const LogIndex first = std::max(shown, log.before_first() + 1);
-  StateRow row{first == 1 ? "log" : "log from " + std::to_string(first), {}, 0};
-  for (LogIndex i = first; i <= log.last_index(); ++i) {
-    row.cells.push_back(std::to_string(log.term_at(i)));
-    if (i <= server.commit_index()) row.settled = row.cells.size();
-  }
-  return {row};
-}
-
-void watch_states(sim::World& world, const StateCallback& report_state) {
-  const auto report_node = [report_state](const auto&, sim::Node& node) {
-    if (const Raft* server = node.program<Raft>()) report_state(node, state_of(*server));
-  };
-  world.watch<Appended>(report_node);
-  world.watch<Truncated>(report_node);
-  world.watch<Committed>(report_node);
-}
-
 // Sends the admin request `admin_request` to each server in turn, since the leader is unknown.
 // Returns true on the first `ok`, or false after five rounds.
 template <class AdminRequest>
@@ -93,8 +70,8 @@ bool call_leader(const Cluster& cluster, sim::Node& admin, const AdminRequest& a
 bool replace(const Cluster& cluster, sim::Node& admin, sim::NodeId server, sim::NodeId by) {
   const bool is_joint = parse_settings(settings, cluster.settings).uses_joint_consensus;
   if (is_joint) return call_leader(cluster, admin, ReplaceMember{server, by});
-  return call_leader(cluster, admin, ChangeMembers{Function::add, by}) &&
-         call_leader(cluster, admin, ChangeMembers{Function::remove, server});
+  return call_leader(cluster, admin, ChangeMembers{true, by}) &&
+         call_leader(cluster, admin, ChangeMembers{false, server});
 }
 
 std::string run_command(const Cluster& cluster, sim::Node& admin,
@@ -108,8 +85,7 @@ std::string run_command(const Cluster& cluster, sim::Node& admin,
   } else if (command.name == "replace") {
     is_done = replace(cluster, admin, server("server"), server("by"));
   } else {
-    const Function change = command.name == "add" ? Function::add : Function::remove;
-    is_done = call_leader(cluster, admin, ChangeMembers{change, server("server")});
+    is_done = call_leader(cluster, admin, ChangeMembers{command.name == "add", server("server")});
   }
   return is_done ? "" : "no leader completed the command: " + command.name;
 }
@@ -164,9 +140,10 @@ std::unique_ptr<Client> client_of(const Cluster& cluster, sim::Node& machine, in
                                   const ClientOptions& client) {
   const Options options = options_of(cluster);
   // A request takes two round trips: client to leader, and leader to followers.
-  const RaftClient::RetryPolicy retry_policy{2 * options.rpc_timeout, options.heartbeat,
-                                             options.follower_reads};
-  return std::make_unique<RaftClient>(cluster, machine, process, client, retry_policy);
+  const rsm::RetryPolicy policy{client.timeout, 2 * options.rpc_timeout, options.heartbeat,
+                                client.retries};
+  return std::make_unique<key_value::StoreClient>(
+      rsm::ServiceClient(machine, cluster.nodes, policy, process), "term", options.follower_reads);
 }
 
 std::vector<Prerequisite> prerequisites() {
@@ -231,7 +208,7 @@ ProtocolSpec spec() {
   spec.leader_condition = leader_condition;
   spec.fuzz = fuzz_spec;
   spec.boot = [](const Cluster& cluster, sim::NodeId) {
-    return sim::runs<Raft>(options_of(cluster));
+    return key_value::server(replica_options(options_of(cluster)));
   };
   spec.client = client_of;
   spec.run_command = run_command;

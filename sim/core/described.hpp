@@ -154,11 +154,27 @@ void add_identifier(std::string& out, std::string_view word, NodeNames names);
 /// Appends a string in quotation marks. Special characters are escaped only in JSON.
 void add_quoted(std::string& out, std::string_view text, NodeNames names);
 
+template <class T>
+void add_to_text(std::string& out, const T& value, NodeNames names = {});
+
+/// Appends the start of a struct's text form: `Vote{`, or `{"type": "Vote"` in JSON.
+void open_struct_text(std::string& out, std::string_view type, NodeNames names);
+/// Appends the name of the next field to an open struct, with its separators.
+void add_field_name(std::string& out, std::string_view name, NodeNames names);
+/// Appends the fields of a described struct to an open struct.
+template <Described T>
+void add_fields(std::string& out, const T& value, NodeNames names) {
+  for_each_member(value, [&](std::string_view name, const auto& field) {
+    add_field_name(out, name, names);
+    add_to_text(out, field, names);
+  });
+}
+
 /// Appends the text form of `value`, e.g. `RequestVote{term: 4, candidate: n3}`. The JSON form is
 /// `{"type": "RequestVote", "term": 4, "candidate": "n3"}`, with durations in nanoseconds and maps
 /// as lists of pairs.
 template <class T>
-void add_to_text(std::string& out, const T& value, NodeNames names = {}) {
+void add_to_text(std::string& out, const T& value, NodeNames names) {
   using namespace described_detail;
   if constexpr (std::is_same_v<T, bool>) {
     out += value ? "true" : "false";
@@ -195,17 +211,8 @@ void add_to_text(std::string& out, const T& value, NodeNames names = {}) {
     }
     out += ']';
   } else {
-    out += names.is_json ? "{\"type\": " : "";
-    add_identifier(out, type_name<T>(), names);
-    out += names.is_json ? "" : "{";
-    const char* separator = names.is_json ? ", " : "";
-    for_each_member(value, [&](std::string_view name, const auto& field) {
-      out += separator;
-      add_identifier(out, name, names);
-      out += ": ";
-      add_to_text(out, field, names);
-      separator = ", ";
-    });
+    open_struct_text(out, type_name<T>(), names);
+    add_fields(out, value, names);
     out += '}';
   }
 }

@@ -40,6 +40,8 @@ enum class ResumeOrder : std::uint8_t { in_order, timers_first, messages_first }
 struct Machine {
   std::string name;
   std::string group;  ///< The node group of the scenario that it belongs to, if any.
+  std::string zone;   ///< Its availability zone, if any.
+  std::string rack;   ///< Its rack, if any.
   Name root;          ///< Name(name), the prefix of the node's decision names.
   /// Incarnation number, incremented at each start. Events of earlier incarnations are dropped.
   std::uint32_t incarnation = 0;

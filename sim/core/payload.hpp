@@ -30,7 +30,12 @@ struct PayloadType {
   /// harness names messages at run time (payload_type_named()), it is the type of the boxed C++
   /// value.
   const PayloadType* dispatch_type;
+  std::string_view component = {};  ///< The prefix of `name` if it is qualified, e.g. "shard2".
 };
+
+/// Returns `type` with its name qualified by `component` (see qualified_name.hpp). The result lives
+/// as long as the process, because a trace outlives its World.
+const PayloadType& qualified_type(const PayloadType& type, std::string_view component);
 
 namespace payload_detail {
 
@@ -68,10 +73,16 @@ inline constexpr PayloadType payload_type{
 /// Returns a PayloadType that boxes values of T under a custom name. Decisions, faults and traces
 /// treat it as a distinct message type.
 template <class T>
-constexpr PayloadType payload_type_named(std::string_view name,
-                                         void (*add_text)(std::string&, const void*, NodeNames),
-                                         Payload (*transmit)(Wire&, const Payload&)) {
+constexpr PayloadType payload_type_named(
+    std::string_view name, void (*add_text)(std::string&, const void*, NodeNames),
+    Payload (*transmit)(Wire&, const Payload&) = payload_type<T>.transmit) {
   return {name, hash_bytes(name), payload_type<T>.destroy, add_text, transmit, &payload_type<T>};
+}
+
+/// Returns the value in `box`, the argument of PayloadType::add_text for a payload that holds a T.
+template <class T>
+const T& boxed_value(const void* box) {
+  return static_cast<const payload_detail::BoxOf<T>*>(box)->value;
 }
 
 /// A reference-counted pointer to an immutable boxed value; null by default. Not thread-safe.
@@ -118,15 +129,14 @@ class Payload {
   }
   /// Returns the value as text, e.g. "RequestVote{term: 4, candidate: n3}". Empty if the payload is
   /// null.
-  std::string text(NodeNames names) const {
-    std::string out;
-    if (box_ != nullptr) box_->type->add_text(out, box_, names);
-    return out;
-  }
+  std::string text(NodeNames names) const;
   /// Passes a copy of the value through `wire`, which measures it and may flip a bit, and returns
   /// the copy.
   /// REQUIRES: the payload is not null.
-  Payload transmit(Wire& wire) const { return box_->type->transmit(wire, *this); }
+  Payload transmit(Wire& wire) const;
+  /// Gives the payload another type name. Copies the value if another payload shares it.
+  /// REQUIRES: the payload is not null, and `type` has the same dispatch type.
+  void rename(const PayloadType& type);
 
   /// Gives up ownership of the reference and returns it as an integer that an Event can carry. The
   /// integer must be passed to adopt() exactly once.

@@ -15,7 +15,7 @@ inline void add_to_hash(Hasher& hasher, const Payload& value) {
   hasher.add(value ? value.type().name_hash : 0);
   hasher.add(value ? value.content_hash() : 0);
 }
-inline void add_to_text(std::string& out, const Payload& value, NodeNames names = {}) {
+inline void add_to_text(std::string& out, const Payload& value, NodeNames names) {
   out += value ? value.text(names) : names.is_json ? "null" : "nil";
 }
 inline void transmit_field(Wire& wire, std::string_view /*name*/, Payload& value) {

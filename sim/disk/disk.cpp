@@ -26,12 +26,23 @@ constexpr NamePart kFlip = "flip";
 Disk::Disk(Kernel& kernel, NodeId node, const DiskOptions& options)
     : kernel_(kernel), node_(node), options_(options), root_(kernel.machine(node).root / "disk") {}
 
+Disk::Disk(Disk& disk, std::string prefix) : Disk(disk.kernel_, disk.node_, disk.options_) {
+  viewed_ = &disk;
+  prefix_ = std::move(prefix);
+}
+
+bool Disk::exists(const std::string& file) const {
+  return viewed_ != nullptr ? viewed_->exists(prefix_ + file) : files_.contains(file);
+}
+
 std::uint64_t Disk::size(const std::string& file) const {
+  if (viewed_ != nullptr) return viewed_->size(prefix_ + file);
   const auto found = files_.find(file);
   return found == files_.end() ? 0 : found->second->size;
 }
 
 std::string Disk::read(const std::string& file) const {
+  if (viewed_ != nullptr) return viewed_->read(prefix_ + file);
   const auto found = files_.find(file);
   if (found == files_.end()) return {};
   ++reads_[file];
@@ -41,6 +52,7 @@ std::string Disk::read(const std::string& file) const {
 }
 
 std::string Disk::read(const std::string& file, std::uint64_t offset, std::uint64_t length) const {
+  if (viewed_ != nullptr) return viewed_->read(prefix_ + file, offset, length);
   const auto found = files_.find(file);
   if (found == files_.end()) return {};
   ++reads_[file];
@@ -65,8 +77,9 @@ std::string Disk::read(const std::string& file, std::uint64_t offset, std::uint6
 
 std::vector<std::string> Disk::list(std::string_view prefix) const {
   std::vector<std::string> names;
-  for (const auto& [name, file] : files_) {
-    if (name.starts_with(prefix)) names.push_back(name);
+  const std::string full_prefix = prefix_ + std::string(prefix);
+  for (const auto& [name, file] : (viewed_ != nullptr ? viewed_ : this)->files_) {
+    if (name.starts_with(full_prefix)) names.push_back(name.substr(prefix_.size()));
   }
   return names;
 }
@@ -80,17 +93,20 @@ const std::shared_ptr<Disk::File>& Disk::open(const std::string& name) {
 }
 
 void Disk::append(const std::string& name, std::string_view bytes) {
+  if (viewed_ != nullptr) return viewed_->append(prefix_ + name, bytes);
   if (kernel_.is_ending()) return;
   File& file = *open(name);
   change(name, file, {0, false, file.size, std::string(bytes)});
 }
 
 void Disk::write(const std::string& name, std::uint64_t offset, std::string_view bytes) {
+  if (viewed_ != nullptr) return viewed_->write(prefix_ + name, offset, bytes);
   if (kernel_.is_ending()) return;
   change(name, *open(name), {0, false, offset, std::string(bytes)});
 }
 
 void Disk::truncate(const std::string& name, std::uint64_t size) {
+  if (viewed_ != nullptr) return viewed_->truncate(prefix_ + name, size);
   if (kernel_.is_ending()) return;
   change(name, *open(name), {0, true, size, {}});
 }
@@ -110,6 +126,7 @@ void Disk::apply(std::string& content, const Change& change) {
 }
 
 void Disk::rename(const std::string& from, const std::string& to) {
+  if (viewed_ != nullptr) return viewed_->rename(prefix_ + from, prefix_ + to);
   if (kernel_.is_ending()) return;
   require(exists(from), "a file must exist to be renamed");
   if (from == to) return;
@@ -122,6 +139,7 @@ void Disk::rename(const std::string& from, const std::string& to) {
 }
 
 bool Disk::remove(const std::string& name) {
+  if (viewed_ != nullptr) return viewed_->remove(prefix_ + name);
   if (kernel_.is_ending() || !exists(name)) return false;
   kernel_.record(EventKind::disk, node_, kNoNode, hash_bytes(name), kRemove);
   opened_ = nullptr;
@@ -135,10 +153,12 @@ void Disk::crash_node() {
 }
 
 void Disk::sync(const std::string& name) {
+  if (viewed_ != nullptr) return viewed_->sync(prefix_ + name);
   if (!try_sync(name)) crash_node();
 }
 
 void Disk::sync_directory() {
+  if (viewed_ != nullptr) return viewed_->sync_directory();
   if (kernel_.is_ending()) return kernel_.abort_wait();
   const std::uint64_t covered = changes_;
   if (!await_sync("")) return crash_node();
@@ -173,6 +193,7 @@ bool Disk::await_sync(const std::string& name) {
 }
 
 bool Disk::try_sync(const std::string& name) {
+  if (viewed_ != nullptr) return viewed_->try_sync(prefix_ + name);
   if (kernel_.is_ending()) {
     kernel_.abort_wait();
     return true;

@@ -68,8 +68,11 @@ class ExternalFiles {
 class Disk {
  public:
   Disk(Kernel& kernel, NodeId node, const DiskOptions& options);
+  /// Creates the view of `disk` that a component has: the files whose names begin with `prefix`,
+  /// without that prefix. A view supports only the methods up to sync_directory().
+  Disk(Disk& disk, std::string prefix);
 
-  bool exists(const std::string& file) const { return files_.contains(file); }
+  bool exists(const std::string& file) const;
   /// Returns the file's size in bytes, or 0 if it does not exist.
   std::uint64_t size(const std::string& file) const;
   /// Returns the file's contents, including unsynced writes. Empty if the file does not exist.
@@ -181,6 +184,8 @@ class Disk {
   Kernel& kernel_;
   NodeId node_;
   const DiskOptions& options_;
+  Disk* viewed_ = nullptr;  // Null unless this is a view.
+  std::string prefix_;
   ExternalFiles* external_ = nullptr;
   Name root_;  // Decision name prefix, e.g. `n1/disk`.
   std::uint64_t changes_ = 0;

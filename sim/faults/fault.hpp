@@ -33,6 +33,8 @@ struct Target {
   Kind kind = Kind::node;
   std::string name;
   std::string group = {};  ///< If not empty, only nodes of this group match; see Machine::group.
+  std::string zone = {};   ///< Likewise for Machine::zone.
+  std::string rack = {};   ///< Likewise for Machine::rack.
 
   static Target of_node(std::string name) { return {Kind::node, std::move(name)}; }
   static Target of_role(std::string role) { return {Kind::role, std::move(role)}; }

@@ -6,17 +6,17 @@ namespace ordeal::sim {
 
 namespace {
 
-// Returns those of `nodes` that have `role` with the highest number.
+// Returns those of `nodes` that have `role` with the highest number of their component.
 std::vector<NodeId> role_holders(const World& world, const std::vector<NodeId>& nodes,
                                  const std::string& role) {
-  std::uint64_t highest = 0;
+  const std::vector<const Node*> candidates = world.role_holders(nodes, role);
   std::vector<NodeId> holders;
-  for (const NodeId id : nodes) {
-    const Node& node = world.node(id);
-    if (node.role() != role) continue;
-    if (node.role_number() > highest) holders.clear();
-    highest = std::max(highest, node.role_number());
-    if (node.role_number() == highest) holders.push_back(id);
+  for (const Node* node : candidates) {
+    const bool is_superseded = std::ranges::any_of(candidates, [&](const Node* other) {
+      return other->role() == node->role() && other->role_number() > node->role_number();
+    });
+    if (!is_superseded && (holders.empty() || holders.back() != node->id()))
+      holders.push_back(node->id());
   }
   return holders;
 }

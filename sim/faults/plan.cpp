@@ -4,6 +4,7 @@
 #include <limits>
 #include <utility>
 
+#include "sim/core/qualified_name.hpp"
 #include "sim/faults/registry.hpp"
 
 namespace ordeal::sim {
@@ -134,7 +135,8 @@ void FaultDriver::on_trigger(Trigger::Kind kind, std::string_view name, NodeId n
   std::vector<Position> fired;
   std::erase_if(awaiting_, [&](Awaiting& awaiting) {
     const Trigger& trigger = *awaiting.trigger;
-    if (trigger.kind != kind || (trigger.name != name && trigger.name != "all")) return false;
+    if (trigger.kind != kind) return false;
+    if (!matches_name(trigger.name, name) && trigger.name != "all") return false;
     if (!watches_node(trigger, node) || ++awaiting.seen < trigger.count) return false;
     fired.push_back(awaiting.planned);
     return true;

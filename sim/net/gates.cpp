@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "sim/core/payload.hpp"
+#include "sim/core/qualified_name.hpp"
 
 namespace ordeal::sim {
 namespace {
@@ -28,8 +29,8 @@ bool includes(const std::vector<NodeId>& side, NodeId node) {
 NodeId sender_of(const Event& event) { return NodeId{static_cast<std::uint32_t>(event.words[1])}; }
 
 bool MessagePattern::matches(std::string_view message, NodeId sender, NodeId receiver) const {
-  return sender != receiver && (type.empty() || type == message) && includes(from, sender) &&
-         includes(to, receiver);
+  return sender != receiver && (type.empty() || matches_name(type, message)) &&
+         includes(from, sender) && includes(to, receiver);
 }
 
 Gates::~Gates() {

@@ -62,6 +62,14 @@ Time after_latest(auto& latest_by_link, NodeId from, NodeId to, Time when) {
   return latest = std::max(when, latest + Duration{1});
 }
 
+const Distribution& latency_between(const NetworkOptions& options, const Machine& a,
+                                    const Machine& b) {
+  for (const ZoneLatency& pair : options.zone_latencies) {
+    if (std::minmax(pair.first, pair.second) == std::minmax(a.zone, b.zone)) return pair.latency;
+  }
+  return options.latency;
+}
+
 }  // namespace
 
 Network::Channel& Network::channel(NodeId from, NodeId to, const PayloadType& type) {
@@ -72,6 +80,7 @@ Network::Channel& Network::channel(NodeId from, NodeId to, const PayloadType& ty
   Channel& found = position->second;
   if (fresh) {
     found.name = Name("net") / (kernel_.name_of(from) + ">" + kernel_.name_of(to)) / type.name;
+    found.latency = &latency_between(options_, kernel_.machine(from), kernel_.machine(to));
   }
   return found;
 }
@@ -88,6 +97,7 @@ void Network::send(NodeId from, NodeId to, Payload&& message, CallTag call) {
   Channel& link = channel(from, to, type);
   const std::uint64_t k = ++link.sent;
   const Name name = link.name / k;
+  const Distribution& latency = *link.latency;
   const std::uint64_t cause = record_sending(kernel_, from, to, message, name);
   notify_watchers(watches_, MessagePhase::sent, type.name, from, to);
   if (from == to) {
@@ -100,8 +110,7 @@ void Network::send(NodeId from, NodeId to, Payload&& message, CallTag call) {
   const auto text = [&](const char* purpose) {
     return message_text(from, to, type.name, k) + "/" + purpose;
   };
-  const Duration delay =
-      decisions.duration(name / kDelay, options_.latency, [&] { return text("delay"); });
+  const Duration delay = decisions.duration(name / kDelay, latency, [&] { return text("delay"); });
   RuleEffects effects;
   if (!rules_.empty()) {
     effects = apply_rules(name, from, to, message, k);
@@ -124,8 +133,8 @@ void Network::send(NodeId from, NodeId to, Payload&& message, CallTag call) {
   }
   const Time soonest = kernel_.now() + effects.slowed;
   if (effects.is_duplicated) {
-    const Duration copy_delay = decisions.duration(name / kCopy / kDelay, options_.latency,
-                                                   [&] { return text("copy/delay"); });
+    const Duration copy_delay =
+        decisions.duration(name / kCopy / kDelay, latency, [&] { return text("copy/delay"); });
     deliver_at(fifo_arrival_time(from, to, soonest + copy_delay), from, to, k, Payload(message),
                call, cause);
   }

@@ -30,10 +30,21 @@ class Kernel;
 /// Specifies what happens to a message that is in flight when its link is cut.
 enum class InFlightAtCut : std::uint8_t { lost, arrives };
 
+/// The one-way latency between the machines of two zones, in both directions. The zones may be the
+/// same. See Machine::zone.
+struct ZoneLatency {
+  std::string first;
+  std::string second;
+  Distribution latency;
+
+  bool operator==(const ZoneLatency&) const = default;
+};
+
 /// The baseline behavior of all links, before any faults are injected.
 struct NetworkOptions {
   Distribution latency =
       Distribution::uniform(std::chrono::microseconds(500), std::chrono::microseconds(1500));
+  std::vector<ZoneLatency> zone_latencies;  ///< Each replaces `latency` for its pair of zones.
   Probability loss;
   Probability duplicate;
   Probability reorder;
@@ -120,6 +131,7 @@ class Network {
   struct Channel {  // State per link and message type.
     Name name;
     std::uint64_t sent = 0;
+    const Distribution* latency = nullptr;
   };
   struct RuleEffects {           // The combined effect of the rules on one message.
     const char* lost = nullptr;  // The reason for the drop, or null.

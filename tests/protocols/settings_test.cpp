@@ -12,16 +12,16 @@
 #include <sstream>
 
 #include "protocols/atomic_commit/spec.hpp"
-#include "protocols/calvin/spec.hpp"
 #include "protocols/consumer_group/spec.hpp"
 #include "protocols/gossip/spec.hpp"
 #include "protocols/isolation/spec.hpp"
-#include "protocols/kafka/spec.hpp"
 #include "protocols/paxos/spec.hpp"
 #include "protocols/primary_backup/spec.hpp"
 #include "protocols/raft/spec.hpp"
 #include "protocols/registry.hpp"
-#include "protocols/spanner/spec.hpp"
+#include "protocols/systems/calvin/spec.hpp"
+#include "protocols/systems/kafka/spec.hpp"
+#include "protocols/systems/spanner/spec.hpp"
 #include "protocols/zookeeper/spec.hpp"
 #include "sim/core/failure.hpp"
 

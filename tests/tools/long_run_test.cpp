@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <string>
 
-#include "protocols/raft/raft.hpp"
+#include "protocols/lib/replica.hpp"
 #include "protocols/registry.hpp"
 #include "tools/run/early_end.hpp"
 #include "tools/run/run.hpp"
@@ -154,7 +154,7 @@ TEST_CASE("Raft's snapshots stop growing with the number of client processes") {
   options.on_world = [&](sim::World* world) {
     if (world == nullptr) {
       sessions =
-          observed->find("n1")->program<protocols::raft::Raft>()->machine().state().sessions.size();
+          observed->find("n1")->program<protocols::rsm::ReplicaBase>()->sessions().sessions.size();
     }
     observed = world;
   };

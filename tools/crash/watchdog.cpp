@@ -157,8 +157,8 @@ void on_alarm(int, siginfo_t*, void* context) {
   // The tracer has its own watchdog for unmodified servers, which names the thread and needs
   // longer.
   constexpr int kServerStallSeconds = 100;
-  const bool has_servers =
-      world != nullptr && world->node_count() > 0 && !world->kernel().machine({0}).group.empty();
+  const bool has_servers = world != nullptr && world->node_count() > 0 &&
+                           !world->kernel().machine({0}).group.empty() && world->node({0}).host();
   const int limit = has_servers ? std::max(stall_limit, kServerStallSeconds) : stall_limit;
   seconds_without_event = seconds_without_event + 1;
   if (seconds_without_event < limit) return;

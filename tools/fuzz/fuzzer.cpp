@@ -82,6 +82,8 @@ class ScenarioDraw {
       const std::int64_t count = choose_.number("nodes", {fuzz_.nodes.begin(), fuzz_.nodes.end()});
       scenario_.nodes.clear();
       for (std::int64_t i = 1; i <= count; ++i) scenario_.nodes.push_back('n' + std::to_string(i));
+      scenario_.groups.clear();
+      add_default_groups(scenario_, spec_);
     }
     if (!base_.is_fixed("time.recover")) scenario_.recovery_time = fuzz_.recovery_time;
     if (keeps_faults_ || base_.is_fixed("steps") || base_.is_fixed("time.run")) return;
@@ -118,7 +120,7 @@ class ScenarioDraw {
     const auto is_valid = [&](const NodeVersion& version) {
       protocols::Settings settings = version.settings;
       settings.insert(scenario_.settings.begin(), scenario_.settings.end());
-      return spec_.validate_settings(settings, scenario_.nodes.size()).empty();
+      return spec_.validate_settings(settings, main_nodes(scenario_).size()).empty();
     };
     return is_valid({}) && std::ranges::all_of(scenario_.versions, is_valid);
   }

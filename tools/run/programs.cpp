@@ -16,16 +16,20 @@ std::deque<protocols::Cluster> add_nodes(const Scenario& scenario,
                                          protocols::Cluster& cluster) {
   sim::World& world = cluster.world;
   cluster.settings = draw_settings(scenario, world.decisions());
-  for (std::uint32_t i = 0; i < scenario.nodes.size(); ++i) cluster.nodes.push_back({i});
-  for (const sim::NodeId node : cluster.nodes) {
+  assign_node_ids(scenario, cluster);
+  for (const sim::NodeId node : cluster.all_nodes()) {
     world.add_node(scenario.nodes[node.value], spec.boot(cluster, node));
+  }
+  for (const ProtocolGroup& group : scenario.groups) {
+    for (const std::string& node : group.nodes)
+      world.kernel().machine(world.find(node)->id()).group = group.name;
   }
   std::deque<protocols::Cluster> versions;
   for (const NodeVersion& version : scenario.versions) {
     protocols::Cluster& other = versions.emplace_back(cluster);
     other.variant = version.variant.value_or(cluster.variant);
     for (const auto& [setting, value] : version.settings) other.settings[setting] = value;
-    for (const sim::NodeId node : cluster.nodes) {
+    for (const sim::NodeId node : cluster.all_nodes()) {
       world.add_version(node, version.name, spec.boot(other, node));
     }
     for (const std::string& node : version.nodes) {

@@ -73,7 +73,7 @@ class OngoingRun::Run {
         cluster_{world_, {}, scenario.variant, {}} {
     if (options.list_decisions) world_.decisions().start_recording();
     versions_ = add_nodes(scenario, spec, cluster_);
-    const std::size_t nodes = scenario.nodes.size();
+    const std::size_t nodes = cluster_.nodes.size();
     nodes_needed_ =
         spec.min_healthy_nodes ? spec.min_healthy_nodes(cluster_.settings, nodes) : nodes;
     if (spec.leader_condition) leader_condition_ = spec.leader_condition(cluster_.settings);
@@ -86,7 +86,7 @@ class OngoingRun::Run {
     generators_.emplace(world_.decisions(), scenario.nodes, scenario.random_faults,
                         scenario.run_time);
     if (options.list_decisions) plan_ = scenario.faults;
-    faults_ = std::make_unique<sim::FaultDriver>(world_, cluster_.nodes, scenario.faults);
+    faults_ = std::make_unique<sim::FaultDriver>(world_, cluster_.all_nodes(), scenario.faults);
     if (!scenario.steps.empty()) {
       script_ = std::make_unique<Script>(cluster_, spec, scenario, workload_.get(), *faults_);
     }
@@ -110,7 +110,7 @@ class OngoingRun::Run {
       add_to_plan(scenario_.random_faults.size() + 1,
                   sim::combination(*scenario_.each_fault, options_.seed));
     }
-    for (const sim::NodeId node : cluster_.nodes) world_.start(node);
+    for (const sim::NodeId node : cluster_.all_nodes()) world_.start(node);
     if (workload_) workload_->start();
     if (script_) script_->start();
   }
@@ -229,7 +229,7 @@ class OngoingRun::Run {
     if (script_) script_->finish();
     if (properties_ && !world_.failure()) properties_->before_healing();
     if (world_.failure() || scenario_.recovery_time == sim::Duration::zero()) return false;
-    heal_all_faults(world_, *faults_, cluster_.nodes);
+    heal_all_faults(world_, *faults_, cluster_.all_nodes());
     if (workload_) workload_->stop_new_operations();
     return true;
   }

@@ -4,6 +4,7 @@
 #include <span>
 #include <utility>
 
+#include "sim/core/qualified_name.hpp"
 #include "tools/workload/recording.hpp"
 
 namespace ordeal::tools {
@@ -275,10 +276,10 @@ bool Script::has_happened(const Step& step) {
       return world_.network().held_count(pattern_of(step.message), sim::HeldSelection::all) >=
              step.nth;
     case UntilKind::role:
-      return std::any_of(cluster_.nodes.begin(), cluster_.nodes.end(), [&](sim::NodeId id) {
-        const sim::Node& node = world_.node(id);
-        return node.role() == step.name && (step.node.empty() || step.node == node.name());
-      });
+      return std::ranges::any_of(world_.role_holders(cluster_.all_nodes(), step.name),
+                                 [&](const sim::Node* holder) {
+                                   return step.node.empty() || step.node == holder->name();
+                                 });
     case UntilKind::sent:
     case UntilKind::delivered:
     case UntilKind::failpoint:
@@ -306,7 +307,8 @@ void Script::on_message(sim::MessagePhase phase, std::string_view type, sim::Nod
 // runs before the code after the failpoint.
 void Script::on_failpoint(std::string_view failpoint, sim::NodeId node) {
   const Step* step = current_step();
-  if (!is_until(step, UntilKind::failpoint) || !progress_.is_begun || failpoint != step->name)
+  if (!is_until(step, UntilKind::failpoint) || !progress_.is_begun ||
+      !sim::matches_name(step->name, failpoint))
     return;
   if (!step->node.empty() && step->node != world_.node(node).name()) return;
   if (++progress_.seen == step->nth) resume(true);

@@ -178,6 +178,8 @@ void read_program(ParseContext& context, const Fields& fields) {
     scenario.variant = read_variant(context, *variant);
   }
   if (context.spec == nullptr) return;
+  add_default_groups(scenario, *context.spec);
+  for (const ProtocolGroup& group : scenario.groups) context.groups[group.name] = group.nodes;
   for (const protocols::SettingSpec& row : context.spec->settings) {
     scenario.settings[row.name] = row.default_value;
   }
@@ -212,7 +214,7 @@ std::optional<std::string> read_version_name(ParseContext& context, const Value&
   std::vector<std::string> known;
   for (const NodeVersion& version : context.scenario.versions) known.push_back(version.name);
   if (!name || context.spec == nullptr || contains(known, *name)) return name;
-  const std::string example = context.groups.empty() ? "settings: ..." : "command: [...]";
+  const std::string example = !context.has_servers ? "settings: ..." : "command: [...]";
   report_unknown(
       context.document, codes::kNoSuchVersion, value.location, "there is no version", *name, known,
       known.empty() ? "define it under \"nodes\": versions: {" + *name + ": {" + example + "}}"

@@ -33,7 +33,7 @@ void read_clients(ParseContext& context, const Value& value) {
   Document& document = context.document;
   Clients& clients = context.scenario.clients;
   std::vector<std::string> keys = {"count", "per_node", "timeout"};
-  if (context.groups.empty()) {
+  if (!context.has_servers) {
     keys.emplace_back("retries");
   } else {
     keys.insert(keys.end(), {"command", "connect", "isolation", "env"});
@@ -55,7 +55,7 @@ void read_clients(ParseContext& context, const Value& value) {
   });
   take(fields, "retries", clients.retries,
        [&](const Value& retries) { return read_bool(document, retries, "\"retries\""); });
-  if (!context.groups.empty()) read_client_program(context, fields);
+  if (context.has_servers) read_client_program(context, fields);
   if (clients.count > 0 && context.spec != nullptr && !context.spec->client) {
     document.error(codes::kUnsupportedOperation, fields.location_of("count"),
                    context.spec->name + " has no clients",

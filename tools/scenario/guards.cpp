@@ -94,7 +94,7 @@ std::vector<std::string> fault_ids(const Scenario& scenario) {
 void read_guards(ParseContext& context, const Value& value) {
   Document& document = context.document;
   Strings keys = {"breaks", "reached", "runs"};
-  if (!context.groups.empty()) keys.emplace_back("binaries");
+  if (context.has_servers) keys.emplace_back("binaries");
   const Fields fields(document, value, "\"guards\"", keys);
   if (!fields.is_map()) return;
   const Expectation& expect = context.scenario.expect;

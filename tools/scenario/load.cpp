@@ -76,7 +76,7 @@ void read_sections(ParseContext& context, const Fields& fields) {
   }
   default_workload(context);
   if (!read("clients", read_clients) && context.spec != nullptr &&
-      (!context.spec->client || !context.groups.empty())) {
+      (!context.spec->client || context.has_servers)) {
     context.scenario.clients.count = 0;
   }
   context.scenario.network.fifo = context.spec != nullptr && context.spec->needs_fifo;
@@ -91,9 +91,9 @@ void read_sections(ParseContext& context, const Fields& fields) {
   if (runs_external_programs(context.scenario.protocol)) {
     context.scenario.settings[kWorkloadSetting] = context.scenario.workload.kind;
   }
-  if (!context.groups.empty()) check_deployment(context, fields);
+  if (context.has_servers) check_deployment(context, fields);
   if (!read("check", read_checks)) default_checks(context);
-  if (!context.groups.empty()) always_check_properties(context.scenario);
+  if (context.has_servers) always_check_properties(context.scenario);
   read("expect", read_expect);
   read("guards", read_guards);
   if (const auto& each = context.scenario.each_fault) {

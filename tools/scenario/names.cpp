@@ -1,5 +1,6 @@
 #include <algorithm>
 
+#include "sim/core/qualified_name.hpp"
 #include "tools/scenario/codes.hpp"
 #include "tools/scenario/parsers.hpp"
 #include "tools/scenario/values.hpp"
@@ -42,13 +43,23 @@ void report_no_such_node(ParseContext& context, const YamlLocation& location,
   if (without_digits(error.suggestion) == without_digits(name)) error.suggestion.clear();
 }
 
+// Returns true if `name` is in `declared_names`, by itself or qualified with a component.
+bool is_declared(const ParseContext& context, const std::vector<std::string>& declared_names,
+                 const std::string& name) {
+  if (contains(declared_names, name)) return true;
+  const std::string plain(sim::unqualified(name));
+  return context.spec != nullptr && context.spec->components && contains(declared_names, plain) &&
+         contains(context.spec->components(context.scenario.settings),
+                  name.substr(0, name.rfind('.')));
+}
+
 // Parses a name that must be in `declared_names`. Accepts any name if the protocol lists none.
 std::optional<std::string> read_declared_name(ParseContext& context, const Value& value,
                                               std::string_view code, const std::string& subject,
                                               const std::vector<std::string>& declared_names) {
   const auto name = read_text(context.document, value, "the name of a " + subject);
   if (!name || context.spec == nullptr || declared_names.empty()) return name;
-  if (contains(declared_names, *name)) return name;
+  if (is_declared(context, declared_names, *name)) return name;
   report_unknown(context.document, code, value.location, context.spec->name + " has no " + subject,
                  *name, declared_names, context.spec->name + " has: " + comma_list(declared_names));
   return std::nullopt;
@@ -153,7 +164,7 @@ std::optional<std::string> read_role(ParseContext& context, const Value& value) 
   const auto name = read_name(context.document, value, "a role");
   if (!name || context.spec == nullptr || !context.spec->roles) return name;
   const std::vector<std::string>& roles = *context.spec->roles;
-  if (contains(roles, *name)) return name;
+  if (is_declared(context, roles, *name)) return name;
   report_unknown(context.document, codes::kNoSuchRole, value.location,
                  context.spec->name + " has no role", *name, roles,
                  roles.empty() ? "its nodes have no roles"
@@ -213,7 +224,7 @@ std::optional<sim::Target> read_target(ParseContext& context, const Value& value
     return sim::Target::of_node(token);
   }
   const std::vector<std::string> roles = roles_of(context);
-  if (contains(roles, token)) return sim::Target::of_role(token);
+  if (is_declared(context, roles, token)) return sim::Target::of_role(token);
   if (!context.nodes_are_known) return sim::Target::of_node(token);
   std::vector<std::string> tokens = {"any", "minority", "all"};
   tokens.insert(tokens.end(), roles.begin(), roles.end());

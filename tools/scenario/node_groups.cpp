@@ -278,6 +278,7 @@ void declare_group_names(ParseContext& context) {
 
 void read_node_groups(ParseContext& context, const Value& value) {
   Document& document = context.document;
+  context.has_servers = true;
   const std::size_t errors = document.error_count();
   std::vector<std::string> keys = {"name", "count"};
   for (const GroupReader::KeySpec& spec : group_keys()) keys.emplace_back(spec.key);

@@ -26,6 +26,7 @@ struct ParseContext {
   /// For node groups: the protocol, with the roles and failpoints that the scenario declares.
   std::optional<protocols::ProtocolSpec> declared_spec = {};
   std::map<std::string, std::vector<std::string>> groups = {};  ///< the nodes of each node group
+  bool has_servers = false;  ///< the nodes are groups of unmodified servers
 
   /// Returns the names of the client nodes.
   std::vector<std::string> client_names() const;

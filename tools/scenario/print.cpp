@@ -85,7 +85,7 @@ std::string client_keys(const Scenario& scenario) {
 
 std::string nodes_section(const Scenario& scenario) {
   if (scenario.protocol == kDeployment) return node_groups_section(scenario);
-  std::string text = "nodes:\n  ids: " + sim::names_text(scenario.nodes) + "\n";
+  std::string text = "nodes:\n  ids: " + sim::names_text(main_nodes(scenario)) + "\n";
   const bool is_exec = scenario.protocol == kExec;
   text +=
       is_exec ? "  exec: " + scenario.settings.at(kCommandSetting) : "  run: " + scenario.protocol;

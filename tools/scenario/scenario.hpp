@@ -103,6 +103,19 @@ struct NodeVersion {
   std::vector<std::string> nodes;      ///< nodes that start with this version
 };
 
+/// The nodes that run one of ProtocolSpec::groups.
+struct ProtocolGroup {
+  std::string name;  ///< the name in the scenario, e.g. "zk"
+  std::string kind;  ///< NodeGroupSpec::name; empty if the protocol declares no groups
+  std::vector<std::string> nodes;
+};
+
+/// The failure domains of a node or client. Both names may be empty.
+struct Placement {
+  std::string zone;
+  std::string rack;
+};
+
 /// A complete description of a simulation: cluster, environment, workload, faults and checks.
 struct Scenario {
   std::string name;
@@ -113,7 +126,10 @@ struct Scenario {
   protocols::Settings settings;  ///< all settings; a randomized one has its first value
   RandomizedSettings randomized_settings;
   std::vector<NodeVersion> versions;
-  std::vector<std::string> nodes;  ///< node names
+  std::vector<std::string> nodes;  ///< the names of all nodes; a node's id is its index
+  /// A partition of `nodes`, with the main group first. May be empty if there is only that group.
+  std::vector<ProtocolGroup> groups;
+  std::map<std::string, Placement> placements;  ///< by the name of a node or client
   Clients clients;
   sim::NetworkOptions network;
   sim::DiskOptions disk;
@@ -143,6 +159,18 @@ struct Scenario {
   std::uint64_t hash = 0;  ///< hash of `resolved`; identifies the scenario
   std::string resolved;    ///< runnable YAML with defaults and --set options applied
 };
+
+/// Returns the names of the nodes in the protocol's main group.
+inline const std::vector<std::string>& main_nodes(const Scenario& scenario) {
+  return scenario.groups.empty() ? scenario.nodes : scenario.groups.front().nodes;
+}
+
+/// Adds a group of the default size for each of `spec.groups` that the scenario lacks. If it has no
+/// groups, its nodes become the main group.
+void add_default_groups(Scenario& scenario, const protocols::ProtocolSpec& spec);
+
+/// Sets the nodes and groups of `cluster` to those of the scenario.
+void assign_node_ids(const Scenario& scenario, protocols::Cluster& cluster);
 
 /// Returns the ids of the explicitly listed faults, followed by those of fault steps.
 std::vector<std::string> fault_ids(const Scenario& scenario);

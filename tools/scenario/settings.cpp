@@ -113,7 +113,7 @@ bool accept_settings(ParseContext& context, const protocols::Settings& own,
     settings.insert(scenario.settings.begin(), scenario.settings.end());
     rejection =
         combination < kCombinationsMax
-            ? context.spec->validate_settings(settings, scenario.nodes.size())
+            ? context.spec->validate_settings(settings, main_nodes(scenario).size())
             : "the lists have more than " + std::to_string(kCombinationsMax) + " combinations";
   }
   context.document.error(codes::kUnsupportedSettings, location,

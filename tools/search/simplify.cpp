@@ -126,7 +126,7 @@ class ScenarioSimplifier {
 
   void make_cluster_smaller() {
     const std::size_t nodes = scenario_.nodes.size() - 1;
-    if (accepts_node_count(scenario_, spec_, nodes)) {
+    if (scenario_.groups.empty() && accepts_node_count(scenario_, spec_, nodes)) {
       add([&](Scenario& changed) { return truncate_nodes(changed, nodes), true; });
     }
     if (scenario_.clients.count > 1 && !is_used(scenario_, last_client(scenario_))) {

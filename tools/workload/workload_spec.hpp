@@ -24,6 +24,19 @@ struct WorkloadSpec;
 /// Which clients read every key once after all faults are healed.
 enum class FinalReads : std::uint8_t { none, one, all };
 
+/// The popularity of the keys that a workload chooses from, in the order of key_name().
+struct KeyDistribution {
+  enum class Kind : std::uint8_t { uniform, zipf, hotspot };
+  Kind kind = Kind::uniform;
+  /// zipf: the k-th key has a weight of 1 / k^s. This is s, in thousandths.
+  std::int64_t exponent_milli = 990;
+  /// hotspot: the first `hot_keys` keys receive `hot_percent` percent of the operations.
+  std::int64_t hot_keys = 1;
+  std::int64_t hot_percent = 90;
+
+  bool operator==(const KeyDistribution&) const = default;
+};
+
 /// The workload configuration of a scenario.
 struct Workload {
   std::string kind;
@@ -34,6 +47,10 @@ struct Workload {
   std::map<std::string, std::int64_t> numbers;  ///< the kind's parameters, e.g. "keys"
   std::map<std::string, int> mix;               ///< percent per operation; sums to 100
   FinalReads final_reads = FinalReads::one;
+  KeyDistribution key_distribution;
+  /// The type of the values that a register workload writes.
+  enum class Values : std::uint8_t { integer, text };
+  Values values = Values::integer;
   /// Limit on the total number of operations. If 0, only script steps issue operations.
   std::optional<std::int64_t> operations_max;
 

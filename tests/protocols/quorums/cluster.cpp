@@ -27,10 +27,21 @@ Cluster::Cluster(const protocols::ProtocolSpec& spec, const Setup& setup)
       spec_(spec),
       cluster_{world, {}, setup.variant, setup.settings},
       client_options_(setup.client) {
-  for (std::size_t i = 1; i <= setup.nodes; ++i) cluster_.nodes.push_back(id(i));
-  for (std::size_t i = 1; i <= setup.nodes; ++i) {
-    names_.push_back("n" + std::to_string(i));
-    world.add_node(names_.back(), spec_.boot(cluster_, id(i)));
+  const auto add = [&](const std::string& prefix, std::size_t count) {
+    std::vector<sim::NodeId> ids;
+    while (ids.size() < count) {
+      ids.push_back(id(names_.size() + 1));
+      names_.push_back(prefix + std::to_string(ids.size()));
+    }
+    return ids;
+  };
+  cluster_.nodes = add("n", setup.nodes);
+  for (const protocols::NodeGroupSpec& group : spec_.groups) {
+    const bool is_main = cluster_.groups.empty();
+    cluster_.groups[group.name] = is_main ? cluster_.nodes : add(group.name, group.default_count);
+  }
+  for (const sim::NodeId node : cluster_.all_nodes()) {
+    world.add_node(names_[node.value], spec_.boot(cluster_, node));
   }
   if (spec_.add_auxiliary_nodes) spec_.add_auxiliary_nodes(cluster_);
   properties_ =
@@ -38,7 +49,7 @@ Cluster::Cluster(const protocols::ProtocolSpec& spec, const Setup& setup)
 }
 
 void Cluster::start() {
-  for (const sim::NodeId node : cluster_.nodes) world.start(node);
+  for (const sim::NodeId node : cluster_.all_nodes()) world.start(node);
 }
 
 sim::Node& Cluster::client_machine(int process) {

@@ -217,16 +217,25 @@ std::string find_stale_read(const std::vector<ObservedOperation>& history) {
   return {};
 }
 
+sim::Payload write_command(std::int64_t value, protocols::rsm::RequestId id) {
+  return protocols::rsm::make_request(
+      protocols::key_value::Command{protocols::Function::write, "x", value}, id);
+}
+
+const protocols::rsm::CommandCodec& store_codec() {
+  static sim::World world({});
+  static const protocols::rsm::Replica<protocols::key_value::Store> replica(
+      world.add_node("n1"), {[](sim::Node&, protocols::rsm::StateMachine&) { return nullptr; }});
+  return replica.codec();
+}
+
 void preload(Cluster& cluster, std::size_t number, const std::vector<protocols::raft::Term>& terms,
              protocols::raft::Term current, std::int64_t salt) {
-  protocols::raft::Log log(cluster.node(number));
+  protocols::raft::Log log(cluster.node(number), store_codec());
   for (const protocols::raft::Term term : terms) {
-    protocols::raft::Command command;
-    command.session = 100;
-    command.serial = log.last_index() + 1;
-    command.key = "x";
-    command.value = static_cast<std::int64_t>(term * 1000 + command.serial) + salt;
-    log.append({term, command});
+    const std::uint64_t serial = log.last_index() + 1;
+    log.append({term, write_command(static_cast<std::int64_t>(term * 1000 + serial) + salt,
+                                    {100, serial})});
   }
   protocols::raft::VoteFile(cluster.node(number)).enter(current);
 }

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "protocols/api/client.hpp"
+#include "protocols/lib/key_value.hpp"
 #include "protocols/raft/properties.hpp"
 #include "protocols/raft/raft.hpp"
 #include "protocols/raft/spec.hpp"
@@ -55,6 +56,11 @@ class Cluster {
   /// Returns the Raft instance of server n<number>, or null while the server is down.
   const protocols::raft::Raft* raft(std::size_t number) {
     return node(number).program<protocols::raft::Raft>();
+  }
+  /// Returns the value of `key` in the state machine of server n<number>, which must be up.
+  std::optional<std::int64_t> value(std::size_t number, const std::string& key) {
+    const auto* replica = protocols::rsm::replica_on<protocols::key_value::Store>(node(number));
+    return replica->machine().query({key}).value;
   }
   std::size_t size() const { return cluster_.nodes.size(); }
   /// Returns the number of the running leader with the highest term, or 0 if there is none.
@@ -110,6 +116,11 @@ std::string find_stale_read(const std::vector<ObservedOperation>& history);
 
 /// Returns the number of seeds to run: `nightly` if `ORDEAL_NIGHTLY` is set, otherwise `usual`.
 std::uint64_t seeds(std::uint64_t usual, std::uint64_t nightly);
+
+/// Returns the command of a log entry that writes `value` to x.
+sim::Payload write_command(std::int64_t value, protocols::rsm::RequestId id);
+/// Returns the codec of the key-value store's commands.
+const protocols::rsm::CommandCodec& store_codec();
 
 /// Populates a server's disk before it starts, with one log entry for each of `terms` and the
 /// current term `current`. Calls with different values of `salt` produce different entries.

@@ -20,7 +20,7 @@ TEST_CASE("the snapshot interval bounds the log length, in memory and on disk") 
     CHECK(log.last_index() >= 3000);
     CHECK(log.last_index() - log.before_first() < 220);
     CHECK(cluster.node(i).disk().size("log") + cluster.node(i).disk().size("log.2") < 12'000);
-    CHECK(cluster.raft(i)->machine().read("x") == 3000);
+    CHECK(cluster.value(i, "x") == 3000);
   }
   CHECK(cluster.checks("snapshot-installed") == 0);  // no server fell far behind
   CHECK(cluster.error_message() == "");
@@ -42,15 +42,15 @@ TEST_CASE("a lagging follower receives the snapshot in chunks, then the later en
     cluster.world.start(cluster.id(away));
     cluster.world.run_for(500ms);
     CHECK(cluster.raft(away)->log().before_first() >= 30);
-    CHECK(cluster.raft(away)->machine().read("x") == 44);
-    CHECK(cluster.raft(away)->machine().read("y") == 45);
+    CHECK(cluster.value(away, "x") == 44);
+    CHECK(cluster.value(away, "y") == 45);
     CHECK(cluster.checks("snapshot-installed") == 1);
     // The snapshot survives a crash, without any help from other servers.
     cluster.world.crash(cluster.id(away), sim::UnsyncedWrites::lose);
     cluster.isolate(away);
     cluster.world.start(cluster.id(away));
     cluster.world.run_for(1ms);
-    CHECK(cluster.raft(away)->machine().read("x").value_or(0) >= 30);
+    CHECK(cluster.value(away, "x").value_or(0) >= 30);
     CHECK(cluster.error_message() == "");
   }
 }

@@ -91,7 +91,7 @@ TEST_CASE("a learner replicates the log but does not vote until promoted") {
   REQUIRE(cluster.run_until([&] { return cluster.leader() == 1; }));
   REQUIRE(cluster.perform(0, write("x", 1)).type == OutcomeType::ok);
   cluster.world.run_for(100ms);
-  CHECK(cluster.raft(3)->machine().read("x") == 1);
+  CHECK(cluster.value(3, "x") == 1);
   const std::uint32_t cut = cluster.isolate(2);
   CHECK(cluster.perform(0, write("x", 2)).type ==
         OutcomeType::info);  // n1 and n3 are not a majority
@@ -121,7 +121,7 @@ TEST_CASE("a leader that is removed leads until that is committed, and never aga
   cluster.world.run_for(5s);
   CHECK(cluster.leader() > 1);
   CHECK(cluster.raft(1)->membership().members().size() == 2);
-  CHECK(cluster.raft(1)->machine().read("x") == 9);
+  CHECK(cluster.value(1, "x") == 9);
   CHECK(cluster.error_message() == "");
 }
 

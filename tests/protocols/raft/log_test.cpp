@@ -8,11 +8,11 @@
 
 #include "protocols/raft/vote_file.hpp"
 #include "sim/world.hpp"
+#include "tests/protocols/raft/cluster.hpp"
 
 namespace ordeal::tests {
 namespace {
 
-using protocols::raft::Command;
 using protocols::raft::Entry;
 using protocols::raft::Log;
 using protocols::raft::LogIndex;
@@ -21,13 +21,7 @@ using protocols::raft::Prefix;
 using protocols::raft::Term;
 using protocols::raft::VoteFile;
 
-Entry entry(Term term, std::int64_t value = 0) {
-  Command command;
-  command.session = 1;
-  command.key = "x";
-  command.value = value;
-  return {term, command};
-}
+Entry entry(Term term, std::int64_t value = 0) { return {term, write_command(value, {1, 0})}; }
 
 // A node whose disk the test accesses directly.
 struct Machine {
@@ -63,7 +57,7 @@ std::vector<Term> terms(const Log& log) {
 
 TEST_CASE("entries that are there already are kept, and a late message shortens nothing") {
   Machine machine;
-  Log log(machine.node);
+  Log log(machine.node, store_codec());
   log.store(0, {entry(1), entry(1), entry(2)});
   const auto stored = log.store(0, {entry(1), entry(1)});
   CHECK(stored.truncated_from == 0);
@@ -73,7 +67,7 @@ TEST_CASE("entries that are there already are kept, and a late message shortens 
 
 TEST_CASE("a conflicting entry and all that follow it are removed") {
   Machine machine;
-  Log log(machine.node);
+  Log log(machine.node, store_codec());
   log.store(0, {entry(1), entry(2), entry(2), entry(2)});
   const auto stored = log.store(1, {entry(2), entry(3), entry(3)});
   CHECK(stored.truncated_from == 3);
@@ -84,13 +78,13 @@ TEST_CASE("a conflicting entry and all that follow it are removed") {
 TEST_CASE("equal logs have equal checksums, others do not") {
   Machine one;
   Machine two;
-  Log a(one.node);
-  Log b(two.node);
+  Log a(one.node, store_codec());
+  Log b(two.node, store_codec());
   a.store(0, {entry(1, 5), entry(1, 6)});
   b.store(0, {entry(1, 4), entry(1, 6)});
   CHECK(a.checksum(2) != b.checksum(2));  // same entry, different predecessor
   Machine three;
-  Log c(three.node);
+  Log c(three.node, store_codec());
   c.store(0, {entry(1, 5)});
   c.append(entry(1, 6));
   CHECK(a.checksum(2) == c.checksum(2));
@@ -99,21 +93,21 @@ TEST_CASE("equal logs have equal checksums, others do not") {
 TEST_CASE("synced entries survive a crash, and the next incarnation appends after them") {
   Machine machine;
   machine.run([&] {
-    Log log(machine.node);
+    Log log(machine.node, store_codec());
     log.store(0, {entry(1, 10), entry(2, 11)});
     log.sync();
     log.append(entry(2, 12));  // not synced
   });
   machine.crash_and_restart(sim::UnsyncedWrites::lose);
   machine.run([&] {
-    Log log(machine.node);
+    Log log(machine.node, store_codec());
     CHECK(terms(log) == std::vector<Term>{1, 2});
-    CHECK(log[2].command->value == 11);
+    CHECK(sim::hash_of(log[2].command) == sim::hash_of(entry(0, 11).command));
     log.append(entry(3, 13));
     log.sync();
   });
   machine.crash_and_restart(sim::UnsyncedWrites::lose);
-  CHECK(terms(Log(machine.node)) == std::vector<Term>{1, 2, 3});
+  CHECK(terms(Log(machine.node, store_codec())) == std::vector<Term>{1, 2, 3});
 }
 
 TEST_CASE("recovery stops at a record that is torn or damaged, and cuts off the rest") {
@@ -122,7 +116,7 @@ TEST_CASE("recovery stops at a record that is torn or damaged, and cuts off the 
     Machine machine;
     std::uint64_t second_begins = 0;
     {
-      Log log(machine.node);
+      Log log(machine.node, store_codec());
       log.append(entry(1, 10));
       second_begins = machine.node.disk().size("log");
       log.append(entry(1, 11));
@@ -136,7 +130,7 @@ TEST_CASE("recovery stops at a record that is torn or damaged, and cuts off the 
     SUBCASE("the end of the second record and all behind it") {
       machine.node.disk().truncate("log", second_begins + damaged);
     }
-    Log log(machine.node);
+    Log log(machine.node, store_codec());
     CHECK(terms(log) == std::vector<Term>{1});
     CHECK(machine.node.disk().size("log") == second_begins);
   }
@@ -149,13 +143,13 @@ TEST_CASE("truncated records do not reappear after new records") {
     CAPTURE(seed);
     Machine machine(seed);
     machine.run([&] {
-      Log log(machine.node);
+      Log log(machine.node, store_codec());
       log.store(0, {entry(1, 10), entry(1, 11), entry(1, 12)});
       log.sync();
       log.store(1, {entry(2, 11)});  // not synced: truncation and append survive independently
     });
     machine.crash_and_restart(sim::UnsyncedWrites::random);
-    const std::vector<Term> found = terms(Log(machine.node));
+    const std::vector<Term> found = terms(Log(machine.node, store_codec()));
     const bool possible = found == std::vector<Term>{1, 1, 1} || found == std::vector<Term>{1, 2} ||
                           found == std::vector<Term>{1};
     CHECK(possible);
@@ -170,7 +164,7 @@ TEST_CASE("a crash leaves a prefix of the log that includes all synced entries")
     std::size_t synced = 0;
     for (int incarnation = 0; incarnation < 3; ++incarnation) {
       machine.run([&] {
-        Log log(machine.node);
+        Log log(machine.node, store_codec());
         for (int i = 0; i < 6; ++i) {
           written.push_back(1 + machine.node.draw_below("term", 3));
           log.append(entry(written.back(), incarnation));
@@ -180,7 +174,7 @@ TEST_CASE("a crash leaves a prefix of the log that includes all synced entries")
         }
       });
       machine.crash_and_restart(sim::UnsyncedWrites::random);
-      const std::vector<Term> found = terms(Log(machine.node));
+      const std::vector<Term> found = terms(Log(machine.node, store_codec()));
       REQUIRE(found.size() >= synced);
       REQUIRE(found.size() <= written.size());
       written.resize(found.size());
@@ -199,7 +193,7 @@ TEST_CASE("compaction preserves the remaining entries across any crash") {
     LogIndex synced = 0;
     for (int incarnation = 0; incarnation < 4; ++incarnation) {
       machine.run([&] {
-        Log log(machine.node, snapshot);
+        Log log(machine.node, store_codec(), snapshot);
         REQUIRE(log.before_first() <= snapshot.last.index);
         REQUIRE(log.last_index() >= synced);
         written.resize(log.last_index() + 1);
@@ -235,14 +229,14 @@ TEST_CASE("a log that does not match the snapshot restarts after it") {
   Machine machine;
   const Prefix snapshot{{3, 7}, 12345};
   {
-    Log log(machine.node);
+    Log log(machine.node, store_codec());
     log.store(0, {entry(1), entry(1)});
   }
-  Log log(machine.node, snapshot);
+  Log log(machine.node, store_codec(), snapshot);
   CHECK(log.before_first() == 7);
   CHECK(log.last() == Position{3, 7});
   log.append(entry(4));
-  CHECK(terms(Log(machine.node, snapshot)) == std::vector<Term>{4});
+  CHECK(terms(Log(machine.node, store_codec(), snapshot)) == std::vector<Term>{4});
 }
 
 TEST_CASE("the vote file remembers the term and the vote, once synced") {
@@ -276,7 +270,7 @@ TEST_CASE("a sync covers what another fiber wrote before it, and waits for it") 
     });
   });
   machine.world.start(machine.node.id());
-  CHECK(Log(machine.node).last_index() == 1);
+  CHECK(Log(machine.node, store_codec()).last_index() == 1);
 }
 
 }  // namespace

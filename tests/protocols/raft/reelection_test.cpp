@@ -7,8 +7,10 @@
 #include <memory>
 #include <optional>
 
+#include "protocols/raft/api.hpp"
 #include "protocols/raft/raft.hpp"
 #include "sim/world.hpp"
+#include "tests/protocols/raft/cluster.hpp"
 
 namespace ordeal::tests {
 namespace {
@@ -51,7 +53,7 @@ class Stage {
     world.run_for(60ms);
     REQUIRE(raft().log().last_index() == 6);
     // n3 leads term 2 and replaces n1's six entries with one of its own.
-    const AppendEntries other{2, sim::NodeId{2}, {}, {Entry{2, std::nullopt}}, 0};
+    const AppendEntries other{2, sim::NodeId{2}, {}, {Entry{2}}, 0};
     world.node(sim::NodeId{2}).send(n1.id(), other);
     REQUIRE(run_until([&] { return raft().log().last_index() == 1; }));
     REQUIRE(run_until([&] { return leads(3); }));
@@ -78,7 +80,7 @@ class Stage {
     options.election_timeout = sim::Distribution::constant(20ms);
     options.heartbeat = 10ms;
     options.rpc_timeout = 10s;
-    return sim::runs<Raft>(options);
+    return protocols::key_value::server(protocols::raft::replica_options(options));
   }
   bool leads(Term term) const {
     const Raft* server = n1.program<Raft>();
@@ -91,7 +93,7 @@ class Stage {
   }
   void send_commands(sim::Node& client) {
     for (int i = 0; i < 5; ++i) {
-      client.send(n1.id(), Command{7, ++serial_, protocols::Function::write, "x", i, 0});
+      client.send(n1.id(), write_command(i, {7, ++serial_}));
     }
   }
   std::uint64_t serial_ = 0;

@@ -169,7 +169,7 @@ TEST_CASE("a follower that was down for a long time catches up in batches") {
   cluster.world.start(cluster.id(away));
   cluster.world.run_for(1s);
   CHECK(cluster.raft(away)->commit_index() == cluster.raft(cluster.leader())->commit_index());
-  CHECK(cluster.raft(away)->machine().read("x") == 100);
+  CHECK(cluster.value(away, "x") == 100);
   CHECK(cluster.error_message() == "");
 }
 

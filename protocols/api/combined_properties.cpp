@@ -1,0 +1,77 @@
+#include "protocols/api/combined_properties.hpp"
+
+#include <algorithm>
+#include <iterator>
+
+namespace ordeal::protocols {
+namespace {
+
+// Adds the results of `property`, which belongs to `instance`, to `total`.
+void merge_property(Property& total, const Property& property, const std::string& instance) {
+  const bool is_first =
+      property.violations > 0 &&
+      (total.violations == 0 || property.first_violation_event < total.first_violation_event);
+  total.checks += property.checks;
+  total.violations += property.violations;
+  if (!is_first) return;
+  total.first_violation = (instance.empty() ? "" : instance + ": ") + property.first_violation;
+  total.first_violation_at = property.first_violation_at;
+  total.first_violation_event = property.first_violation_event;
+}
+
+}  // namespace
+
+void CombinedProperties::add(std::unique_ptr<Properties> properties, std::string instance) {
+  parts_.push_back({std::move(properties), std::move(instance)});
+}
+
+void CombinedProperties::finish() {
+  for (const Part& part : parts_) part.properties->finish();
+}
+
+void CombinedProperties::before_healing() {
+  for (const Part& part : parts_) part.properties->before_healing();
+}
+
+bool CombinedProperties::had_time_to_converge() const {
+  return std::ranges::all_of(
+      parts_, [](const Part& part) { return part.properties->had_time_to_converge(); });
+}
+
+std::vector<Diagnostic> CombinedProperties::diagnostics() const {
+  std::vector<Diagnostic> all;
+  for (const Part& part : parts_)
+    std::ranges::move(part.properties->diagnostics(), std::back_inserter(all));
+  return all;
+}
+
+std::vector<std::string> CombinedProperties::warnings() const {
+  std::vector<std::string> all;
+  for (const Part& part : parts_)
+    std::ranges::move(part.properties->warnings(), std::back_inserter(all));
+  return all;
+}
+
+sim::Duration CombinedProperties::extend_run() {
+  sim::Duration longest{};
+  for (const Part& part : parts_) longest = std::max(longest, part.properties->extend_run());
+  return longest;
+}
+
+const std::vector<Property>& CombinedProperties::all() const {
+  merged_.clear();
+  for (const Part& part : parts_) {
+    for (const Property& property : part.properties->all()) {
+      auto total = std::ranges::find(merged_, property.name, &Property::name);
+      if (total == merged_.end()) {
+        total = merged_.emplace(total);
+        total->name = property.name;
+        total->kind = property.kind;
+      }
+      merge_property(*total, property, part.instance);
+    }
+  }
+  return merged_;
+}
+
+}  // namespace ordeal::protocols

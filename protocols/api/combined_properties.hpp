@@ -1,0 +1,38 @@
+#pragma once
+// Combines the properties of a system's parts, such as those of each of its consensus groups.
+
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "protocols/api/property.hpp"
+
+namespace ordeal::protocols {
+
+/// Checks several sets of properties in one run. Each set has its own state, so two Raft groups may
+/// each have a leader in term 3. Properties of the same name are reported as one, whose violation
+/// names the instance: "shard2: n1 and n3 both lead term 4".
+class CombinedProperties final : public Properties {
+ public:
+  /// Adds `properties`. `instance` names them in violations, unless it is empty.
+  void add(std::unique_ptr<Properties> properties, std::string instance = {});
+
+  void finish() override;
+  void before_healing() override;
+  bool had_time_to_converge() const override;
+  std::vector<Diagnostic> diagnostics() const override;
+  std::vector<std::string> warnings() const override;
+  sim::Duration extend_run() override;
+  /// The result is valid until the next call.
+  const std::vector<Property>& all() const override;
+
+ private:
+  struct Part {
+    std::unique_ptr<Properties> properties;
+    std::string instance;
+  };
+  std::vector<Part> parts_;
+  mutable std::vector<Property> merged_;
+};
+
+}  // namespace ordeal::protocols

@@ -1,0 +1,63 @@
+#pragma once
+// Lets a service run on Raft or on Multi-Paxos, as the scenario's `consensus` setting chooses. A
+// Group describes one instance of the algorithm, and creates its replicas, clients and properties.
+// Sources: Ongaro and Ousterhout 2014; Lamport 2001.
+//
+// Raft runs with pre-vote and check quorum, as in etcd. Paxos has no snapshots, so a restarted
+// server learns all commands again. The members of a group are fixed.
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "protocols/api/combined_properties.hpp"
+#include "protocols/api/protocol_spec.hpp"
+#include "protocols/api/settings.hpp"
+#include "protocols/lib/replica.hpp"
+#include "protocols/lib/service_client.hpp"
+
+namespace ordeal::protocols::consensus {
+
+enum class Algorithm : std::uint8_t { raft, paxos };
+
+struct Options {
+  Algorithm algorithm = Algorithm::raft;
+  sim::Distribution election_timeout =
+      sim::Distribution::uniform(std::chrono::milliseconds(150), std::chrono::milliseconds(300));
+  sim::Duration heartbeat = std::chrono::milliseconds(50);
+  sim::Duration rpc_timeout = std::chrono::milliseconds(50);
+  std::uint64_t snapshot_every = 1000;  ///< Raft only: applied entries between snapshots.
+};
+
+/// Returns `own` followed by the settings of `options`: consensus, election_timeout,
+/// consensus_heartbeat, consensus_timeout and snapshot_every.
+std::vector<Setting> with_settings(std::vector<Setting> own, Options& options);
+
+/// Adds the messages, failpoints, roles, setting prerequisites and leader condition of both
+/// algorithms to `spec`, and their logs to its diagrams unless it has `watch_states`. Call it after
+/// setting the protocol's own. REQUIRES: `spec.settings` includes those of with_settings().
+void add_to_spec(ProtocolSpec& spec);
+
+/// One consensus group.
+struct Group {
+  std::string component;  ///< Its name on servers and clients. May be empty if it is the only one.
+  std::vector<sim::NodeId> servers;
+  Options options = {};
+
+  bool has(sim::NodeId node) const;
+  /// Returns the options of an rsm::Replica in this group. Construct it on
+  /// `node.component(component)`.
+  rsm::ReplicaOptions replica_options() const;
+  /// Returns the retry policy that suits the group's timeouts.
+  rsm::RetryPolicy retry_policy() const;
+  /// Returns a client of this group for a process of the workload on `machine`.
+  rsm::ServiceClient client(sim::Node& machine, int process, const ClientOptions& client) const;
+  /// Returns a client without a session, for a server that calls this group.
+  rsm::ServiceClient client(sim::Node& machine) const;
+  /// Adds the algorithm's properties for this group, and `replicas-agree`: at the end of the run,
+  /// replicas that have applied the same commands are in the same state.
+  void add_properties(CombinedProperties& properties, sim::World& world) const;
+};
+
+}  // namespace ordeal::protocols::consensus

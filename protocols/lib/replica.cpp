@@ -1,0 +1,194 @@
+#include "protocols/lib/replica.hpp"
+
+#include <algorithm>
+#include <stdexcept>
+
+namespace ordeal::protocols::rsm {
+namespace {
+
+// The result of applying BeginEpoch.
+struct EpochBegun {
+  Epoch epoch = 0;
+};
+BOOST_DESCRIBE_STRUCT(EpochBegun, (), (epoch))
+
+// The pause before a leader that refuses proposals, e.g. during a transfer, tries to begin an
+// epoch.
+constexpr sim::Duration kEpochRetryDelay = std::chrono::milliseconds(10);
+
+// Returns `result` if it is a `reply`. The state machine returns no reply to a fenced command, and
+// that of a later command to a delayed retry.
+Result<sim::Payload> checked_reply(Result<sim::Payload> result, const sim::PayloadType& reply) {
+  if (result && (!result.reply || result->type().name != reply.name)) return Status::unknown;
+  return result;
+}
+
+}  // namespace
+
+ReplicaBase::ReplicaBase(sim::Node& node, const ReplicaOptions& options,
+                         std::vector<CommandType> commands)
+    : node_(node),
+      retry_applies_once_(options.retry_applies_once),
+      snapshot_holds_sessions_(options.snapshot_holds_sessions),
+      commands_(std::move(commands)),
+      changed_(node) {
+  commands_.push_back({&sim::payload_type<BeginEpoch>,
+                       &envelope_type<Request, BeginEpoch>,
+                       nullptr,
+                       kSerializer<BeginEpoch>,
+                       {},
+                       nullptr});
+}
+
+void ReplicaBase::start() {
+  log_->start();
+  if (leader_task_) node_.spawn("lead", [this] { lead_next_epoch(); });
+}
+
+// Serving requests
+
+void ReplicaBase::add_route(const sim::PayloadType& body, const sim::PayloadType& response,
+                            Handler handler) {
+  std::erase_if(routes_, [&](const Route& route) { return route.body == &body; });
+  routes_.push_back({&body, &response, std::move(handler)});
+}
+
+sim::Payload ReplicaBase::on(const Request& request, sim::NodeId from) {
+  for (const Route& route : routes_) {
+    if (route.body == &request.body.type())
+      return respond(route.handler(request.body, {from, request.id}), *route.response);
+  }
+  const CommandType& type = commands_[command_type_of(request.body)];
+  const Result<sim::Payload> result = log_->propose(sim::Payload::of(request, *type.request));
+  return respond(checked_reply(result, *type.response), *type.response);
+}
+
+sim::Payload ReplicaBase::respond(const Result<sim::Payload>& result,
+                                  const sim::PayloadType& type) const {
+  const Leadership view = leadership();
+  return sim::Payload::of(Response{result.status, view.term, view.leader, result.reply}, type);
+}
+
+std::size_t ReplicaBase::command_type_of(const sim::Payload& body) const {
+  const auto found = std::ranges::find(commands_, &body.type(), &CommandType::body);
+  if (found == commands_.end()) {
+    throw std::logic_error("the service has no handler for " + std::string(body.type().name) +
+                           ": list it in Commands or Queries, or call Replica::serve()");
+  }
+  return static_cast<std::size_t>(found - commands_.begin());
+}
+
+// Epochs
+
+// Waits for the leadership, begins an epoch and runs the leader's task. No other fiber runs between
+// the last two, so no request is served in the epoch before the task has begun.
+void ReplicaBase::lead_next_epoch() {
+  while (true) {
+    changed_.wait([&] { return epoch_ == 0 && leadership().is_leader; });
+    const std::uint64_t changes = leadership_changes_;
+    const Result<sim::Payload> result = log_->propose(make_request(BeginEpoch{node_.id()}));
+    if (result && changes == leadership_changes_ && result->get<EpochBegun>().epoch == table_.epoch)
+      break;
+    node_.sleep(kEpochRetryDelay);
+  }
+  epoch_ = table_.epoch;
+  changed_.notify_all();
+  node_.spawn("lead", [this] { lead_next_epoch(); });
+  leader_task_(epoch_);
+}
+
+void ReplicaBase::end_epoch() {
+  epoch_ = 0;
+  changed_.notify_all();
+}
+
+void ReplicaBase::on_leadership_change() {
+  ++leadership_changes_;
+  end_epoch();
+}
+
+Result<sim::Payload> ReplicaBase::propose_in(Epoch epoch, sim::Payload request,
+                                             const sim::PayloadType& reply) {
+  sim::require(leader_task_ != nullptr, "Replica::propose() needs epochs: call on_leadership()");
+  if (!leads(epoch)) return Status::not_leader;
+  Result<sim::Payload> result = checked_reply(log_->propose(std::move(request)), reply);
+  if (!result && leads(epoch)) end_epoch();
+  return result;
+}
+
+// The state machine
+
+sim::Payload ReplicaBase::apply(Index index, const sim::Payload& command) {
+  const Request& request = command.get<Request>();
+  applied_ = index;
+  changed_.notify_all();
+  switch (table_.admit(index, request, retry_applies_once_)) {
+    case SessionTable::Action::begin_epoch:
+      epoch_ = 0;
+      return sim::Payload::of(EpochBegun{index});
+    case SessionTable::Action::reject:
+      return {};
+    case SessionTable::Action::repeat_reply:
+      node_.emit(Deduplicated{request.id.session, request.id.serial});
+      return table_.session(request.id.session).reply;
+    case SessionTable::Action::execute:
+      break;
+  }
+  const std::size_t type = command_type_of(request.body);
+  sim::Payload reply = commands_[type].apply(*this, request.body);
+  if (request.id.session != 0) {
+    SessionTable::Session& session = table_.session(request.id.session);
+    session.command_type = type;
+    session.reply = reply;
+  }
+  return reply;
+}
+
+std::string ReplicaBase::snapshot() const {
+  std::string bytes;
+  const std::size_t count = snapshot_holds_sessions_ ? table_.sessions.size() : 0;
+  for (const std::uint64_t word : {applied_, table_.epoch, table_.fingerprint, count})
+    sim::encode(bytes, word);
+  for (const SessionTable::Session& session : std::span(table_.sessions).first(count)) {
+    for (const std::uint64_t word : {session.id, session.serial, session.command_type})
+      sim::encode(bytes, word);
+    commands_[session.command_type].reply.encode(bytes, session.reply);
+  }
+  return bytes + encoded_state();
+}
+
+void ReplicaBase::restore(std::string_view snapshot) {
+  const auto read = [&](auto&... words) { return (sim::decode(snapshot, words) && ...); };
+  std::size_t count = 0;
+  bool is_valid = read(applied_, table_.epoch, table_.fingerprint, count);
+  table_.sessions.clear();
+  while (is_valid && table_.sessions.size() < count) {
+    SessionTable::Session& session = table_.sessions.emplace_back();
+    is_valid = read(session.id, session.serial, session.command_type) &&
+               session.command_type + 1 < commands_.size();
+    if (is_valid) session.reply = commands_[session.command_type].reply.decode(snapshot);
+  }
+  sim::require(is_valid && decode_state(snapshot), "a state machine's snapshot must be decodable");
+  end_epoch();
+}
+
+void ReplicaBase::encode(std::string& out, const sim::Payload& command) const {
+  const Request& request = command.get<Request>();
+  const std::size_t type = command_type_of(request.body);
+  sim::encode(out, type);
+  sim::encode(out, request.id);
+  sim::encode(out, request.epoch);
+  commands_[type].command.encode(out, request.body);
+}
+
+sim::Payload ReplicaBase::decode(std::string_view& in) const {
+  std::size_t type = 0;
+  Request request;
+  if (!sim::decode(in, type) || type >= commands_.size()) return {};
+  if (!sim::decode(in, request.id) || !sim::decode(in, request.epoch)) return {};
+  request.body = commands_[type].command.decode(in);
+  if (!request.body) return {};
+  return sim::Payload::of(std::move(request), *commands_[type].request);
+}
+
+}  // namespace ordeal::protocols::rsm

@@ -1,0 +1,235 @@
+#pragma once
+// Turns a plain C++ class into a replicated service. The class lists its commands and queries, each
+// a described struct that declares its `Reply`, and keeps everything replicated in `state`:
+//
+//   struct Bank {
+//     using Commands = sim::Handles<Deposit>;
+//     using Queries = sim::Handles<GetBalance>;     // optional
+//     Balance apply(const Deposit& deposit);        // runs on every server, in log order
+//     Balance query(const GetBalance& get) const;   // runs on one server, after a read barrier
+//     std::map<std::string, std::int64_t> state;    // any type that sim::encode() accepts
+//   };
+//
+// apply() must be deterministic and must not block: it may not use a clock or randomness. It runs
+// again for old commands after a restart, and not at all for those that a snapshot covers.
+//
+// A Replica<Bank> serves the requests of ServiceClient. It can be a node's program, or a member of
+// a program that has several replicas in different components. See
+// docs/guide/28_build_a_service_on_raft.md.
+
+#include <functional>
+#include <memory>
+#include <optional>
+#include <span>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "protocols/lib/session_table.hpp"
+#include "sim/core/bytes.hpp"
+#include "sim/sync.hpp"
+
+namespace ordeal::protocols::rsm {
+
+/// The configuration of a Replica. consensus::Group::replica_options() creates one.
+struct ReplicaOptions {
+  LogFactory open_log;
+  /// Only broken variants set these to false.
+  bool retry_applies_once = true;
+  bool snapshot_holds_sessions = true;
+};
+
+/// The origin of a request.
+struct Caller {
+  sim::NodeId node;
+  RequestId id;  ///< Pass it to Replica::propose() to apply the request at most once.
+};
+
+/// The part of Replica that does not depend on the type of the state machine.
+class ReplicaBase : private StateMachine {
+ public:
+  using Handles = sim::Handles<Request>;
+
+  /// Starts the log. Call it from the program's start().
+  void start();
+  sim::Payload on(const Request& request, sim::NodeId from);
+
+  /// Returns the node or component on which this replica runs.
+  sim::Node& node() const { return node_; }
+  Leadership leadership() const { return log_->leadership(); }
+  /// See ReplicatedLog::read_barrier().
+  Status read_barrier() { return log_->read_barrier(); }
+  /// Returns a condition that is notified after each applied command, after a snapshot is restored,
+  /// and when an epoch or the leadership begins or ends. Users may notify it too.
+  sim::Condition& changed() { return changed_; }
+
+  /// Enables epochs. Whenever this server has become the leader and has applied all commands of
+  /// earlier epochs, `task` runs on a new fiber. This is the place to rebuild state that only the
+  /// leader keeps, such as timers and locks, and to do the leader's periodic work. The task should
+  /// return once leads() is false; it may overlap with that of the next epoch.
+  /// REQUIRES: called at most once, before start().
+  void on_leadership(std::function<void(Epoch)> task) { leader_task_ = std::move(task); }
+  /// Returns the epoch that this server believes it leads, or 0. Another server may have begun a
+  /// later one; only propose() and read_barrier() can tell.
+  Epoch epoch() const { return epoch_; }
+  bool leads(Epoch epoch) const { return epoch != 0 && epoch == epoch_; }
+
+  // For properties
+  const SessionTable& sessions() const { return table_; }
+  /// Returns the index of the last applied command.
+  Index applied() const { return applied_; }
+  /// Returns the encoding of the state machine's `state`.
+  virtual std::string encoded_state() const = 0;
+  const CommandCodec& codec() const { return *this; }
+
+ protected:
+  struct Serializer {
+    void (*encode)(std::string& out, const sim::Payload& value);
+    sim::Payload (*decode)(std::string_view& in);
+  };
+  template <class T>
+  static constexpr Serializer kSerializer = {
+      [](std::string& out, const sim::Payload& value) { sim::encode(out, value.get<T>()); },
+      [](std::string_view& in) {
+        T value;
+        return sim::decode(in, value) ? sim::Payload::of(std::move(value)) : sim::Payload();
+      }};
+  struct CommandType {
+    const sim::PayloadType* body;
+    const sim::PayloadType* request;
+    const sim::PayloadType* response;
+    Serializer command;
+    Serializer reply;
+    sim::Payload (*apply)(ReplicaBase& replica, const sim::Payload& body);
+  };
+  using Handler = std::function<Result<sim::Payload>(const sim::Payload& body, const Caller&)>;
+
+  ReplicaBase(sim::Node& node, const ReplicaOptions& options, std::vector<CommandType> commands);
+  /// Recovers the log. REQUIRES: the state machine has been constructed.
+  void open_log(const LogFactory& factory) { log_ = factory(node_, *this); }
+  void add_route(const sim::PayloadType& body, const sim::PayloadType& response, Handler handler);
+  Result<sim::Payload> propose_in(Epoch epoch, sim::Payload request, const sim::PayloadType& reply);
+  virtual bool decode_state(std::string_view bytes) = 0;
+
+ private:
+  struct Route {
+    const sim::PayloadType* body;
+    const sim::PayloadType* response;
+    Handler handler;
+  };
+
+  sim::Payload apply(Index index, const sim::Payload& command) override;
+  std::string snapshot() const override;
+  void restore(std::string_view snapshot) override;
+  void on_leadership_change() override;
+  void encode(std::string& out, const sim::Payload& command) const override;
+  sim::Payload decode(std::string_view& in) const override;
+
+  std::size_t command_type_of(const sim::Payload& body) const;
+  sim::Payload respond(const Result<sim::Payload>& result, const sim::PayloadType& type) const;
+  void lead_next_epoch();
+  void end_epoch();
+
+  sim::Node& node_;
+  const bool retry_applies_once_;
+  const bool snapshot_holds_sessions_;
+  std::vector<CommandType> commands_;
+  std::vector<Route> routes_;
+  std::function<void(Epoch)> leader_task_;
+
+  // Replicated state
+  SessionTable table_;
+  Index applied_ = 0;
+
+  // Volatile state
+  Epoch epoch_ = 0;  // 0 or table_.epoch
+  std::uint64_t leadership_changes_ = 0;
+  sim::Condition changed_;
+  std::unique_ptr<ReplicatedLog> log_;
+  sim::Attachment attachment_{node_, *this};
+};
+
+/// One server of the service that `Machine` implements.
+template <class Machine>
+class Replica final : public ReplicaBase {
+ public:
+  /// Constructs Machine(arguments...) and recovers the log from the disk of `node`.
+  template <class... Arguments>
+  Replica(sim::Node& node, const ReplicaOptions& options, Arguments&&... arguments)
+      : ReplicaBase(node, options, command_types(typename Machine::Commands{})),
+        machine_(std::forward<Arguments>(arguments)...) {
+    if constexpr (requires { typename Machine::Queries; }) add_queries(typename Machine::Queries{});
+    open_log(options.open_log);
+  }
+
+  /// Returns the state machine. It may lag behind the leader's. References into its state are
+  /// invalid after a blocking call.
+  const Machine& machine() const { return machine_; }
+
+  /// Serves requests of type M with `handler`, in place of the default for a command or query:
+  ///   Result<M::Reply> handler(const M&, const Caller&)
+  /// The handler runs on whichever server the client contacts, and may block. It redirects the
+  /// client by returning Status::not_leader. REQUIRES: called before start().
+  template <sim::RpcRequest M, class F>
+  void serve(F handler) {
+    add_route(sim::payload_type<M>, envelope_type<Response, typename M::Reply>,
+              [handler](const sim::Payload& body, const Caller& caller) -> Result<sim::Payload> {
+                Result<typename M::Reply> result = handler(body.get<M>(), caller);
+                if (!result) return result.status;
+                return sim::Payload::of(std::move(result.reply));
+              });
+  }
+
+  /// Proposes `command` as the leader of `epoch`, and blocks until it is applied. The command takes
+  /// effect before the next epoch begins or never, so it may depend on state that only this leader
+  /// keeps. Returns the reply, `not_leader` or `unknown`; after those two, leads(epoch) is false.
+  /// Of concurrent proposals, a later one may take effect although an earlier one does not.
+  /// REQUIRES: M is one of Machine::Commands; on_leadership() has been called.
+  template <sim::RpcRequest M>
+  Result<typename M::Reply> propose(Epoch epoch, M command, RequestId id = {}) {
+    using Reply = typename M::Reply;
+    const Result<sim::Payload> result =
+        propose_in(epoch, make_request(std::move(command), id, epoch), sim::payload_type<Reply>);
+    if (!result) return result.status;
+    return result->template get<Reply>();
+  }
+
+  std::string encoded_state() const override {
+    std::string bytes;
+    sim::encode(bytes, machine_.state);
+    return bytes;
+  }
+
+ private:
+  template <class... M>
+  static std::vector<CommandType> command_types(sim::Handles<M...>) {
+    return {{&sim::payload_type<M>, &envelope_type<Request, M>,
+             &envelope_type<Response, typename M::Reply>, kSerializer<M>,
+             kSerializer<typename M::Reply>, &apply_command<M>}...};
+  }
+  template <class M>
+  static sim::Payload apply_command(ReplicaBase& replica, const sim::Payload& body) {
+    Machine& machine = static_cast<Replica&>(replica).machine_;
+    return sim::Payload::of<typename M::Reply>(machine.apply(body.get<M>()));
+  }
+  template <class... M>
+  void add_queries(sim::Handles<M...>) {
+    (serve<M>([this](const M& query, const Caller&) -> Result<typename M::Reply> {
+       if (const Status status = read_barrier(); status != Status::ok) return status;
+       return machine().query(query);
+     }),
+     ...);
+  }
+  bool decode_state(std::string_view bytes) override { return sim::decode(bytes, machine_.state); }
+
+  Machine machine_;
+};
+
+/// Returns the replica of `Machine` on a node or component, or null while there is none. Intended
+/// for properties and diagrams.
+template <class Machine>
+const Replica<Machine>* replica_on(const sim::Node& node) {
+  return dynamic_cast<const Replica<Machine>*>(node.program<ReplicaBase>());
+}
+
+}  // namespace ordeal::protocols::rsm

@@ -1,0 +1,102 @@
+#include "protocols/lib/service_client.hpp"
+
+#include <algorithm>
+
+namespace ordeal::protocols::rsm {
+namespace {
+
+// Servers never expire a session, and every snapshot holds all of them. Therefore only the first
+// processes of a run get a session of their own. Later processes share one session per machine and
+// put their number into the upper half of the serial number, like the epoch of a Kafka producer. A
+// command that an earlier process abandoned can then take effect only until the next command does.
+constexpr std::uint64_t kOwnSessionsMax = 256;
+
+}  // namespace
+
+ServiceClient::ServiceClient(sim::Node& node, std::vector<sim::NodeId> servers, RetryPolicy policy,
+                             std::optional<int> process)
+    : node_(node), servers_(std::move(servers)), policy_(policy) {
+  sim::require(!servers_.empty(), "a service must have at least one server");
+  target_ = (process ? static_cast<std::size_t>(*process) : node.id().value) % servers_.size();
+  if (!process) return;
+  const std::uint64_t number = static_cast<std::uint64_t>(*process) + 1;
+  last_id_ = number <= kOwnSessionsMax
+                 ? RequestId{number, 0}
+                 : RequestId{kOwnSessionsMax + 1 + node.id().value, number << 32};
+}
+
+RequestId ServiceClient::next_id() {
+  sim::require(last_id_.session != 0, "ServiceClient::execute() needs a client with a process");
+  ++last_id_.serial;
+  return last_id_;
+}
+
+// Sends `request` until a server handles it, and returns the body of the response. Returns null on
+// timeout, or after an indeterminate attempt if retries are disabled.
+sim::Payload ServiceClient::send(sim::Payload request, std::optional<sim::Duration> timeout) {
+  request.rename(node_.own_type(request.type()));  // once, so that retries need no copy
+  const sim::Duration deadline = node_.clock().monotonic() + timeout.value_or(policy_.timeout);
+  bool redirected = false;
+  std::size_t refusals = 0;
+  while (true) {
+    const sim::Duration left = deadline - node_.clock().monotonic();
+    if (left <= sim::Duration::zero()) return {};
+    const std::size_t target = target_;
+    const sim::Payload reply = node_.call_payload(servers_[target], sim::Payload(request),
+                                                  std::min(left, policy_.attempt_timeout));
+    const Response* response = reply && reply.holds<Response>() ? &reply.get<Response>() : nullptr;
+    if (response == nullptr || response->status == Status::unknown) {
+      // The request may have taken effect, so sending it again counts as a retry.
+      if (!policy_.retries) return {};
+      fail_over(target);
+      // A refused connection takes no time if the server is on this machine.
+      if (reply && response == nullptr && ++refusals % servers_.size() == 0)
+        node_.sleep(policy_.backoff);
+    } else if (response->status == Status::not_leader) {
+      // Follow a hint immediately, but back off after two hints in a row: two servers may each
+      // believe that the other is the leader.
+      redirected = follow_hint(target, *response) && !redirected;
+      if (!redirected) node_.sleep(policy_.backoff);
+    } else {
+      last_reply_ = {servers_[target], response->term, response->leader == servers_[target]};
+      return response->body;
+    }
+  }
+}
+
+// Switches to the leader named in `rejection` and returns true. If it names no other server, moves
+// on to the next server and returns false.
+bool ServiceClient::follow_hint(std::size_t rejecting, const Response& rejection) {
+  const bool is_usable = !is_pinned_ && rejection.leader &&
+                         rejection.leader != servers_[rejecting] &&
+                         std::ranges::count(servers_, *rejection.leader) != 0;
+  is_usable ? prefer(*rejection.leader) : fail_over(rejecting);
+  return is_usable;
+}
+
+// Moves on from the server `failed`, unless a concurrent request already has.
+void ServiceClient::fail_over(std::size_t failed) {
+  if (!is_pinned_ && target_ == failed) target_ = (target_ + 1) % servers_.size();
+}
+
+void ServiceClient::prefer(sim::NodeId server) {
+  const auto found = std::ranges::find(servers_, server);
+  if (!is_pinned_ && found != servers_.end())
+    target_ = static_cast<std::size_t>(found - servers_.begin());
+}
+
+void ServiceClient::pin(const std::string& name) {
+  is_pinned_ = false;
+  const sim::Node* server = name.empty() ? nullptr : node_.world().find(name);
+  if (server == nullptr) return;
+  prefer(server->id());
+  is_pinned_ = servers_[target_] == server->id();
+}
+
+std::string ServiceClient::served_by(std::string_view term_name) const {
+  return node_.kernel().name_of(last_reply_.server) +
+         (last_reply_.is_leader ? ", leader of " : ", follower in ") + std::string(term_name) +
+         ' ' + std::to_string(last_reply_.term);
+}
+
+}  // namespace ordeal::protocols::rsm

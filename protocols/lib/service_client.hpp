@@ -1,0 +1,81 @@
+#pragma once
+// Implements the client of a replicated service (Ongaro and Ousterhout 2014, section 8). It follows
+// the servers' hints to find the leader, and resends a request until it gets a reply or times out.
+// It is a library: a workload's client and the server of another system can both own one.
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "protocols/lib/service_messages.hpp"
+
+namespace ordeal::protocols::rsm {
+
+struct RetryPolicy {
+  sim::Duration timeout = std::chrono::seconds(1);  ///< The default for a request with its retries.
+  sim::Duration attempt_timeout = std::chrono::milliseconds(100);  ///< For one attempt.
+  sim::Duration backoff = std::chrono::milliseconds(50);  ///< Pause while no leader is known.
+  bool retries = true;  ///< If false, a request that may have taken effect is not sent again.
+};
+
+class ServiceClient {
+ public:
+  /// Sends through `node`, which must be the handle of the service's component, if it has one.
+  /// `process` identifies the client's session and must be unique within the run. A machine runs
+  /// one process at a time, with increasing numbers. A client without a process cannot use
+  /// execute(). REQUIRES: `servers` is not empty.
+  ServiceClient(sim::Node& node, std::vector<sim::NodeId> servers, RetryPolicy policy,
+                std::optional<int> process = std::nullopt);
+
+  /// Sends a command that takes effect at most once, however often it is retried. Blocks until
+  /// there is a reply, or returns nullopt after `timeout`. The command may then still take effect,
+  /// but not after this client's next command. REQUIRES: no other execute() of this client is in
+  /// progress.
+  template <sim::RpcRequest M>
+  std::optional<typename M::Reply> execute(M command, std::optional<sim::Duration> timeout = {}) {
+    return unbox<M>(send(make_request(std::move(command), next_id()), timeout));
+  }
+  /// Like execute(), for a query or an idempotent request, which may be processed several times.
+  /// Several fibers may call it concurrently.
+  template <sim::RpcRequest M>
+  std::optional<typename M::Reply> call(M request, std::optional<sim::Duration> timeout = {}) {
+    return unbox<M>(send(make_request(std::move(request)), timeout));
+  }
+
+  /// Sends all further requests only to the server named `name`, as Operation::through demands. Any
+  /// other name, such as the empty one, restores failover.
+  void pin(const std::string& name);
+  bool is_pinned() const { return is_pinned_; }
+  /// Returns the server that will be contacted next: after a reply, the one that sent it.
+  sim::NodeId server() const { return servers_[target_]; }
+  /// Contacts `server` next. Does nothing if it is not one of the servers, or the client is pinned.
+  void prefer(sim::NodeId server);
+  /// Describes the sender of the latest reply for Outcome::served_by: "n3, leader of term 5".
+  std::string served_by(std::string_view term_name = "term") const;
+
+ private:
+  template <class M>
+  static std::optional<typename M::Reply> unbox(const sim::Payload& reply) {
+    if (!reply) return std::nullopt;
+    return reply.get<typename M::Reply>();
+  }
+  RequestId next_id();
+  sim::Payload send(sim::Payload request, std::optional<sim::Duration> timeout);
+  bool follow_hint(std::size_t rejecting, const Response& rejection);
+  void fail_over(std::size_t failed);
+
+  sim::Node& node_;
+  std::vector<sim::NodeId> servers_;
+  RetryPolicy policy_;
+  std::size_t target_;  // index of the server to contact next
+  bool is_pinned_ = false;
+  RequestId last_id_;
+  struct {
+    sim::NodeId server;
+    std::uint64_t term = 0;
+    bool is_leader = false;
+  } last_reply_;
+};
+
+}  // namespace ordeal::protocols::rsm

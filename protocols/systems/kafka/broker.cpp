@@ -1,0 +1,55 @@
+#include "protocols/systems/kafka/broker.hpp"
+
+#include <algorithm>
+
+namespace ordeal::protocols::kafka {
+
+std::vector<sim::NodeId> replicas_of(const Options& options, std::uint64_t partition) {
+  std::vector<sim::NodeId> replicas;
+  const std::uint64_t count = std::min<std::uint64_t>(options.replicas, options.brokers.size());
+  for (std::uint64_t i = 0; i < count; ++i) {
+    replicas.push_back(options.brokers[(partition + i) % options.brokers.size()]);
+  }
+  return replicas;
+}
+
+Broker::Broker(sim::Node& node, const Options& options)
+    : node_(node), options_(options), replicas_(options.partitions) {
+  for (std::uint64_t i = 0; i < options_.partitions; ++i) {
+    const std::vector<sim::NodeId> replicas = replicas_of(options_, i);
+    const bool is_ours = std::ranges::find(replicas, node_.id()) != replicas.end();
+    if (is_ours) replicas_[i] = std::make_unique<Replica>(node_, options_, i);
+  }
+}
+
+void Broker::start() {
+  node_.spawn("heartbeat", [this] { heartbeat_loop(); });
+}
+
+void Broker::heartbeat_loop() {
+  const auto began = node_.clock().wall().time_since_epoch().count();
+  const Heartbeat request{static_cast<std::uint64_t>(began) + 1};  // 0 means not registered yet
+  while (true) {
+    const auto metadata = node_.call(options_.controller, request, 2 * options_.heartbeat);
+    if (!metadata) continue;
+    sim::require(metadata->partitions.size() == replicas_.size(),
+                 "brokers and the controller know the same number of partitions");
+    for (std::uint64_t i = 0; i < replicas_.size(); ++i) {
+      if (replicas_[i])
+        replicas_[i]->apply_metadata(metadata->partitions[i], metadata->broker_epoch);
+    }
+    node_.sleep(options_.heartbeat);
+  }
+}
+
+Produced Broker::on(const Produce& request, sim::NodeId) {
+  if (!replicas_.at(request.partition)) return {Error::not_leader, 0, {}};
+  return replicas_[request.partition]->on(request);
+}
+
+Fetched Broker::on(const Fetch& request, sim::NodeId from) {
+  if (!replicas_.at(request.partition)) return {Error::not_leader, {}, 0, {}, {}};
+  return replicas_[request.partition]->on(request, from);
+}
+
+}  // namespace ordeal::protocols::kafka

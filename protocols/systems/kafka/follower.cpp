@@ -1,0 +1,81 @@
+// Implements the follower role: fetches records from the leader, and truncates any suffix that
+// diverges from the leader's log.
+#include <algorithm>
+
+#include "protocols/systems/kafka/events.hpp"
+#include "protocols/systems/kafka/replica.hpp"
+
+namespace ordeal::protocols::kafka {
+
+Replica::Replica(sim::Node& node, const Options& options, std::uint64_t partition)
+    : node_(node),
+      options_(options),
+      partition_(partition),
+      log_(node, "log-" + std::to_string(partition), options.is_flushed),
+      changed_(node) {}
+
+void Replica::apply_metadata(const PartitionState& state, Epoch broker_epoch) {
+  broker_epoch_ = broker_epoch;
+  if (state.partition_epoch <= state_.partition_epoch) return;
+  const bool is_new_leader = state.leader_epoch > state_.leader_epoch;
+  state_ = state;
+  joiner_.reset();
+  is_altering_ = false;
+  if (is_new_leader && state.leader == node_.id()) become_leader();
+  if (is_new_leader && state.leader && state.leader != node_.id()) become_follower();
+  if (leads(state.leader_epoch)) advance_watermark();
+  changed_.notify_all();
+}
+
+// Reports the role to the trace. A broker has a role per partition but a node can report only one,
+// so partition 0 is used.
+void Replica::report_role(std::string_view role) {
+  if (partition_ == 0) node_.take_role(role, state_.leader_epoch);
+}
+
+bool Replica::follows(Epoch epoch) const {
+  return state_.leader_epoch == epoch && state_.leader && state_.leader != node_.id();
+}
+
+void Replica::become_follower() {
+  report_role("follower");
+  node_.spawn("follow", [this, epoch = state_.leader_epoch] { follow(epoch); });
+}
+
+void Replica::follow(Epoch epoch) {
+  // The broken variant truncates to the high watermark, as Kafka did before leader epochs
+  // (KIP-101). Records above the follower's high watermark may have diverged from the leader, but
+  // they may also have been acknowledged.
+  if (!options_.rules.truncate_by_leader_epoch)
+    log_.truncate(std::min(high_watermark_, log_.end()));
+  while (follows(epoch)) {
+    const ReplicaState self{log_.last_epoch(), epoch, broker_epoch_};
+    const Fetch request{partition_, log_.end(), self};
+    const auto response =
+        node_.call(*state_.leader, request, options_.fetch_wait + options_.request_timeout);
+    if (!follows(epoch)) return;
+    if (!response || response->error != Error::none) {
+      if (response) node_.sleep(options_.heartbeat);
+      continue;
+    }
+    if (response->diverging) {
+      truncate(*response->diverging);
+      continue;
+    }
+    log_.append(response->records);
+    high_watermark_ = std::max(high_watermark_, std::min(response->high_watermark, log_.end()));
+    log_.flush();
+  }
+}
+
+// Truncates the log to the end of the epoch that the leader reported, in whichever log it ends
+// first. If this log lacks that epoch, the end of an earlier epoch is used. The next fetch checks
+// for divergence again.
+void Replica::truncate(const EpochEnd& leader_epoch_end) {
+  const Offset end = std::min(leader_epoch_end.offset, log_.end_of(leader_epoch_end.epoch).offset);
+  node_.emit(Truncated{partition_, end});
+  log_.truncate(end);
+  high_watermark_ = std::min(high_watermark_, end);
+}
+
+}  // namespace ordeal::protocols::kafka

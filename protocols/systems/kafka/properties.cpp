@@ -1,0 +1,125 @@
+#include "protocols/systems/kafka/properties.hpp"
+
+#include <algorithm>
+#include <string>
+
+#include "sim/core/bytes.hpp"
+
+namespace ordeal::protocols::kafka {
+namespace {
+
+const Log& log_of(const sim::Node& node, std::uint64_t partition) {
+  return node.program<Broker>()->replica(partition)->log();
+}
+
+std::string text(std::uint64_t partition) { return "partition " + std::to_string(partition); }
+
+}  // namespace
+
+KafkaProperties::KafkaProperties(sim::World& world, const Options& options)
+    : WorldProperties(world),
+      options_(options),
+      acknowledged_writes_survive_(declare("acknowledged-writes-survive", PropertyKind::always)),
+      committed_records_are_stable_(declare("committed-records-are-stable", PropertyKind::always)),
+      min_insync_enforced_(declare("min-insync-enforced", PropertyKind::always)),
+      one_leader_per_epoch_(declare("one-leader-per-epoch", PropertyKind::always)),
+      all_replicas_in_sync_(declare("all-replicas-in-sync", PropertyKind::eventually)),
+      leader_changed_(declare("leader-changed", PropertyKind::sometimes)),
+      in_sync_shrank_(declare("in-sync-shrank", PropertyKind::sometimes)),
+      in_sync_grew_(declare("in-sync-grew", PropertyKind::sometimes)),
+      eligible_elected_(declare("eligible-elected", PropertyKind::sometimes)),
+      log_truncated_(declare("log-truncated", PropertyKind::sometimes)),
+      retry_detected_(declare("retry-detected", PropertyKind::sometimes)),
+      partitions_(options.partitions) {
+  for (std::uint64_t i = 0; i < options.partitions; ++i) {
+    partitions_[i].in_sync = replicas_of(options, i).size();
+  }
+  world.watch<PartitionChanged>(
+      [this](const PartitionChanged& event, sim::Node&) { on_partition_changed(event); });
+  world.watch<BecameLeader>(
+      [this](const BecameLeader& event, sim::Node& node) { on_became_leader(event, node); });
+  world.watch<Committed>(
+      [this](const Committed& event, sim::Node& node) { on_committed(event, node); });
+  world.watch<Acknowledged>(
+      [this](const Acknowledged& event, sim::Node& node) { on_acknowledged(event, node); });
+  world.watch<Truncated>([this](const Truncated&, sim::Node&) { held(log_truncated_); });
+  world.watch<RetryDetected>([this](const RetryDetected&, sim::Node&) { held(retry_detected_); });
+}
+
+void KafkaProperties::on_partition_changed(const PartitionChanged& event) {
+  Partition& partition = partitions_[event.partition];
+  partition.in_sync = event.state.in_sync.size();
+  if (partition.in_sync == replicas_of(options_, event.partition).size())
+    partition.was_healthy = true;
+  if (event.change == Change::shrunk) return held(in_sync_shrank_);
+  if (event.change == Change::grown) return held(in_sync_grew_);
+  if (event.change == Change::elected_eligible) held(eligible_elected_);
+  held(leader_changed_);
+}
+
+void KafkaProperties::on_became_leader(const BecameLeader& event, const sim::Node& node) {
+  const auto [entry, is_first] = leaders_.try_emplace({event.partition, event.epoch}, node.id());
+  expect(one_leader_per_epoch_, is_first, [&, first = entry->second] {
+    return node.name() + " leads " + text(event.partition) + " in epoch " +
+           std::to_string(event.epoch) + ", in which " + world_.node(first).name() +
+           (first == node.id() ? " led it in an earlier incarnation" : " led it");
+  });
+  const Partition& partition = partitions_[event.partition];
+  if (event.epoch < partition.acknowledged_in) return;  // a stale leader that is already superseded
+  const Offset end = partition.acknowledged_end;
+  const bool has_record =
+      end == 0 || (event.end >= end && sim::hash_of(log_of(node, event.partition).at(end - 1)) ==
+                                           partition.acknowledged);
+  expect(acknowledged_writes_survive_, has_record, [&] {
+    return node.name() + " leads " + text(event.partition) + " with a log that ends at offset " +
+           std::to_string(event.end) + (event.end < end ? ", and lacks" : " and has replaced") +
+           " the record at " + std::to_string(end - 1) + ", which was acknowledged to a producer";
+  });
+}
+
+void KafkaProperties::on_committed(const Committed& event, const sim::Node& node) {
+  std::vector<std::uint64_t>& committed = partitions_[event.partition].committed;
+  const Log& log = log_of(node, event.partition);
+  const Offset last = event.high_watermark - 1;
+  const bool is_same = last >= committed.size() || committed[last] == sim::hash_of(log.at(last));
+  expect(committed_records_are_stable_, is_same, [&] {
+    return "offset " + std::to_string(last) + " of " + text(event.partition) +
+           " has another record at " + node.name() + " than when all in-sync replicas had it";
+  });
+  for (Offset i = committed.size(); i <= last; ++i) committed.push_back(sim::hash_of(log.at(i)));
+}
+
+void KafkaProperties::on_acknowledged(const Acknowledged& event, const sim::Node& node) {
+  Partition& partition = partitions_[event.partition];
+  partition.acknowledged_in = std::max(partition.acknowledged_in, event.epoch);
+  if (event.offset >= partition.acknowledged_end) {
+    partition.acknowledged_end = event.offset + 1;
+    partition.acknowledged = sim::hash_of(log_of(node, event.partition).at(event.offset));
+  }
+  expect(min_insync_enforced_, event.in_sync >= options_.min_insync, [&] {
+    return node.name() + " acknowledged offset " + std::to_string(event.offset) + " of " +
+           text(event.partition) + " with " + std::to_string(event.in_sync) + " in sync, and " +
+           std::to_string(options_.min_insync) + " are required";
+  });
+}
+
+void KafkaProperties::before_healing() {
+  healed_at_ = world_.now();
+  for (std::uint64_t i = 0; i < partitions_.size(); ++i) {
+    partitions_[i].was_healthy = partitions_[i].in_sync == replicas_of(options_, i).size();
+  }
+}
+
+// Checks liveness, but only if the run continued for at least `kCatchUpTimeout` after faults were
+// healed.
+void KafkaProperties::finish() {
+  if (world_.now() - healed_at_ < kCatchUpTimeout) return;
+  for (std::uint64_t i = 0; i < partitions_.size(); ++i) {
+    expect(all_replicas_in_sync_, partitions_[i].was_healthy, [&] {
+      return "since the faults were healed the replicas of " + text(i) +
+             " were never all in sync; now " + std::to_string(partitions_[i].in_sync) + " are";
+    });
+  }
+}
+
+}  // namespace ordeal::protocols::kafka

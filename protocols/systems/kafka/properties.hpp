@@ -1,0 +1,69 @@
+#pragma once
+// Checks the guarantees of Kafka's replication during a run.
+//
+// - `acknowledged-writes-survive` (always): a new leader has the last acknowledged record.
+// - `committed-records-are-stable` (always): no record below the high watermark is ever replaced.
+// - `min-insync-enforced` (always): a record is acknowledged only with at least
+//   min.insync.replicas in sync.
+// - `one-leader-per-epoch` (always): at most one broker incarnation leads a partition in each
+//   leader epoch.
+// - `all-replicas-in-sync` (eventually): all replicas are in sync at some point after the faults
+//   end.
+// - `leader-changed`, `in-sync-shrank`, `in-sync-grew`, `eligible-elected`, `log-truncated`,
+//   `retry-detected` (sometimes): record whether a run reached these situations.
+
+#include <cstdint>
+#include <map>
+#include <utility>
+#include <vector>
+
+#include "protocols/api/world_properties.hpp"
+#include "protocols/systems/kafka/broker.hpp"
+#include "protocols/systems/kafka/events.hpp"
+
+namespace ordeal::protocols::kafka {
+
+class KafkaProperties final : public WorldProperties {
+ public:
+  KafkaProperties(sim::World& world, const Options& options);
+
+  void before_healing() override;
+  void finish() override;
+
+ private:
+  /// The observed state of a partition. Records are represented by their hashes.
+  struct Partition {
+    std::vector<std::uint64_t> committed;  ///< indexed by offset
+    Offset acknowledged_end = 0;           ///< offset just past the last acknowledged record
+    std::uint64_t acknowledged = 0;        ///< hash of that record
+    Epoch acknowledged_in = 0;             ///< latest leader epoch with an acknowledgment
+    std::size_t in_sync = 0;
+    bool was_healthy = true;  ///< all replicas were in sync at some point after the faults
+  };
+
+  void on_partition_changed(const PartitionChanged& event);
+  void on_became_leader(const BecameLeader& event, const sim::Node& node);
+  void on_committed(const Committed& event, const sim::Node& node);
+  void on_acknowledged(const Acknowledged& event, const sim::Node& node);
+
+  static constexpr sim::Duration kCatchUpTimeout = std::chrono::seconds(2);
+
+  const Options options_;
+  std::size_t acknowledged_writes_survive_;
+  std::size_t committed_records_are_stable_;
+  std::size_t min_insync_enforced_;
+  std::size_t one_leader_per_epoch_;
+  std::size_t all_replicas_in_sync_;
+  std::size_t leader_changed_;
+  std::size_t in_sync_shrank_;
+  std::size_t in_sync_grew_;
+  std::size_t eligible_elected_;
+  std::size_t log_truncated_;
+  std::size_t retry_detected_;
+
+  std::vector<Partition> partitions_;
+  std::map<std::pair<std::uint64_t, Epoch>, sim::NodeId> leaders_;  // by (partition, leader epoch)
+  sim::Time healed_at_{};
+};
+
+}  // namespace ordeal::protocols::kafka

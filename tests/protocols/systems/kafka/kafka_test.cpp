@@ -1,0 +1,135 @@
+// Tests the Kafka-style partitioned log: its guarantees under faults, the in-sync replica set and
+// leader eligibility.
+#include <doctest/doctest.h>
+
+#include "protocols/systems/kafka/broker.hpp"
+#include "protocols/systems/kafka/events.hpp"
+#include "protocols/systems/kafka/spec.hpp"
+#include "tests/protocols/quorums/cluster.hpp"
+
+namespace ordeal::tests::kafka {
+namespace {
+
+using namespace quorums;
+using protocols::Function;
+using protocols::OutcomeType;
+using protocols::kafka::PartitionChanged;
+using protocols::kafka::PartitionState;
+
+const protocols::ProtocolSpec kSpec = protocols::kafka::spec();
+
+protocols::Operation send(const std::string& log, std::int64_t message) {
+  return {Function::send, log, message};
+}
+protocols::Operation poll(const std::string& log) { return {Function::poll, log}; }
+
+using Messages = std::vector<std::vector<std::int64_t>>;
+
+TEST_CASE("each consumer gets every message once, in the order of their offsets") {
+  Cluster cluster(kSpec, {.nodes = 3});
+  cluster.start();
+  CHECK(cluster.perform(0, send("x", 10)).value == 0);
+  CHECK(cluster.perform(1, send("x", 20)).value == 1);
+  CHECK(cluster.perform(1, send("y", 30)).value == 0);
+  CHECK(cluster.perform(0, poll("x")).parts == Messages{{0, 10}, {1, 20}});
+  CHECK(cluster.perform(0, poll("x")).parts.empty());
+  CHECK(cluster.perform(0, send("x", 40)).value == 2);
+  CHECK(cluster.perform(0, poll("x")).parts == Messages{{2, 40}});
+  CHECK(cluster.perform(1, poll("x")).parts == Messages{{0, 10}, {1, 20}, {2, 40}});
+  CHECK(cluster.error_message() == "");
+}
+
+TEST_CASE("logs of one partition share its offsets") {
+  Cluster cluster(kSpec, {.nodes = 3, .settings = {{"partitions", "1"}}});
+  cluster.start();
+  CHECK(cluster.perform(0, send("x", 10)).value == 0);
+  CHECK(cluster.perform(0, send("y", 20)).value == 1);
+  CHECK(cluster.perform(0, send("x", 30)).value == 2);
+  CHECK(cluster.perform(1, poll("x")).parts == Messages{{0, 10}, {2, 30}});
+}
+
+std::string names(const Cluster& cluster, const std::vector<sim::NodeId>& brokers) {
+  std::string text;
+  for (const sim::NodeId broker : brokers) text += cluster.world.node(broker).name();
+  return text;
+}
+
+// Returns the in-sync replicas, the leader and the eligible leader replicas. The expected values
+// are those that Kafka 4.2 records with min.insync.replicas=2 when a partition's brokers are killed
+// one by one and restart after an unclean shutdown.
+std::string describe_state(const Cluster& cluster, const PartitionState& state) {
+  const std::string leader = state.leader ? cluster.world.node(*state.leader).name() : "none";
+  return names(cluster, state.in_sync) + " " + leader + " " + names(cluster, state.eligible);
+}
+
+TEST_CASE("a replica that leaves an undersized ISR may lead unless it restarts") {
+  Cluster cluster(kSpec, {.nodes = 3, .settings = {{"partitions", "1"}, {"min_insync", "2"}}});
+  PartitionState state;
+  cluster.world.watch<PartitionChanged>(
+      [&](const PartitionChanged& event, sim::Node&) { state = event.state; });
+  cluster.start();
+  REQUIRE(cluster.perform(0, send("x", 1)).type == OutcomeType::ok);
+  const auto crash = [&](std::size_t number) {
+    cluster.world.crash(cluster.id(number), sim::UnsyncedWrites::keep);
+    cluster.world.run_for(2s);
+  };
+  const auto restart = [&](std::size_t number) {
+    cluster.world.start(cluster.id(number));
+    cluster.world.run_for(1s);
+  };
+  crash(3);
+  CHECK(describe_state(cluster, state) == "n1n2 n1 ");
+  crash(2);
+  CHECK(describe_state(cluster, state) == "n1 n1 n2");
+  crash(1);
+  CHECK(describe_state(cluster, state) == " none n1n2");
+  restart(3);
+  CHECK(describe_state(cluster, state) == " none n1n2");
+  restart(2);
+  CHECK(describe_state(cluster, state) == " none n1");
+  restart(1);  // No replica is known to be complete, so the last leader wins an unclean election.
+  CHECK(state.leader == cluster.id(1));
+  CHECK(cluster.perform(1, poll("x")).parts == Messages{{0, 1}});
+}
+
+TEST_CASE("impossible replica counts are rejected") {
+  CHECK(kSpec.validate_settings({}, 5) == "");
+  CHECK(kSpec.validate_settings({}, 1) == "");
+  CHECK(kSpec.validate_settings({{"replicas", "4"}}, 3) ==
+        "replicas is 4, and there are 3 brokers");
+  CHECK(kSpec.validate_settings({{"min_insync", "4"}}, 5) ==
+        "min_insync is 4, and a partition has 3 replicas: nothing could ever be acknowledged");
+}
+
+protocols::Operation send_or_poll(sim::Node& machine, std::int64_t fresh) {
+  const std::string log = machine.draw_below("log", 2) == 0 ? "x" : "y";
+  return machine.draw_below("function", 2) == 0 ? send(log, fresh) : poll(log);
+}
+
+TEST_CASE("Kafka keeps its properties under random faults") {
+  std::size_t ok = 0;
+  std::uint64_t truncated = 0;
+  std::uint64_t eligible = 0;
+  for (std::uint64_t seed = 1; seed <= seeds(200, 20'000); ++seed) {
+    CAPTURE(seed);
+    Setup setup;
+    setup.seed = seed;
+    setup.nodes = 3 + seed % 3;
+    setup.settings = {{"partitions", "2"}, {"flush", "always"}};
+    if (seed % 2 == 0) setup.network = bad_network();
+    if (seed % 3 != 0) setup.settings["min_insync"] = "2";
+    if (seed % 7 == 0) setup.disk.sync_latency = sim::Distribution::uniform(1ms, 30ms);
+    Cluster cluster(kSpec, setup);
+    cluster.run_with_faults(many_faults(), send_or_poll, 5s, 3s);
+    REQUIRE(cluster.error_message() == "");
+    ok += cluster.ok;
+    truncated += cluster.checks("log-truncated");
+    eligible += cluster.checks("eligible-elected");
+  }
+  CHECK(ok > 5'000);
+  CHECK(truncated > 0);
+  CHECK(eligible > 0);
+}
+
+}  // namespace
+}  // namespace ordeal::tests::kafka
