@@ -120,9 +120,6 @@ Options options_of(const Cluster& cluster) {
   Options options = parse_settings(settings, cluster.settings);
   options.rules = rules_of(variants(), cluster.variant);
   options.servers = cluster.nodes;
-  // The storage node is the first node after the servers; `ProtocolSpec::add_auxiliary_nodes` adds
-  // it.
-  options.files = sim::NodeId{static_cast<std::uint32_t>(cluster.nodes.size())};
   return options;
 }
 
@@ -133,6 +130,11 @@ ProtocolSpec spec() {
   spec.paper =
       "F. Junqueira, B. Reed, M. Serafini: Zab: High-performance broadcast for primary-backup "
       "systems, 2011";
+  spec.groups = {{.name = "server", .about = "the ZooKeeper ensemble"},
+                 {.name = "files",
+                  .about = "the storage that the locks protect, which checks fencing tokens",
+                  .default_count = 1,
+                  .count_max = 1}};
   spec.variants = variant_specs(variants());
   spec.prerequisites = {
       {{"sync_without_quorum"}, "reads", "sync"},
@@ -159,17 +161,17 @@ ProtocolSpec spec() {
     return LeaderCondition{.roles = {"looking", "prospective", "leader"},
                            .tolerates_partial_cuts = true};
   };
-  spec.add_auxiliary_nodes = [](const Cluster& cluster) {
-    const auto boot = sim::runs<FencedStorage>(options_of(cluster));
-    cluster.world.start(cluster.world.add_node("files", boot).id());
-  };
   spec.fuzz = fuzz_spec;
-  spec.boot = [](const Cluster& cluster, sim::NodeId) {
+  spec.boot = [](const Cluster& cluster,
+                 sim::NodeId node) -> std::shared_ptr<const sim::ProgramFactory> {
+    if (cluster.is_in("files", node)) return sim::runs<FencedStorage>(options_of(cluster));
     return sim::runs<Server>(options_of(cluster));
   };
   spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
                    const ClientOptions& client) -> std::unique_ptr<Client> {
-    return std::make_unique<ZooKeeperClient>(machine, process, options_of(cluster), client);
+    Options options = options_of(cluster);
+    options.files = cluster.group("files").front();
+    return std::make_unique<ZooKeeperClient>(machine, process, options, client);
   };
   spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
     return std::make_unique<ZabProperties>(cluster.world);

@@ -1,6 +1,7 @@
 #include <algorithm>
 
 #include "sim/faults/fault.hpp"
+#include "sim/faults/random_plan.hpp"
 
 namespace ordeal::sim {
 
@@ -21,6 +22,23 @@ std::vector<NodeId> role_holders(const World& world, const std::vector<NodeId>& 
   return holders;
 }
 
+// Returns the distinct values of a property of the machines, in order of their first node.
+std::vector<std::string> values_of(World& world, const std::vector<NodeId>& nodes,
+                                   std::string Machine::*property) {
+  std::vector<std::string> values;
+  for (const NodeId node : nodes) {
+    const std::string& value = world.kernel().machine(node).*property;
+    if (std::ranges::count(values, value) == 0) values.push_back(value);
+  }
+  return values;
+}
+
+std::vector<NodeId> nodes_with(World& world, std::vector<NodeId> nodes,
+                               std::string Machine::*property, const std::string& value) {
+  std::erase_if(nodes, [&](NodeId id) { return world.kernel().machine(id).*property != value; });
+  return nodes;
+}
+
 }  // namespace
 
 NodeId FaultContext::choose(const std::vector<NodeId>& from, const std::string& decision) const {
@@ -31,11 +49,22 @@ NodeId FaultContext::choose(const std::vector<NodeId>& from, const std::string& 
 }
 
 std::vector<NodeId> FaultContext::resolve(const Target& target, const std::string& fault) const {
-  if (!target.group.empty()) {
+  for (const auto& [filter, property] : {std::pair{&Target::group, &Machine::group},
+                                         {&Target::zone, &Machine::zone},
+                                         {&Target::rack, &Machine::rack}}) {
+    Target rest = target;
+    std::string value = std::exchange(rest.*filter, "");
+    if (value.empty()) continue;
+    if (value == kAnyDomain && filter != &Target::group) {
+      std::vector<std::string> names = values_of(world_, nodes_, property);
+      std::erase(names, "");
+      if (names.empty()) return {};
+      const std::string decision = fault + "/target";
+      value = names[world_.decisions().choice(Name::parse(decision), names, decision)];
+    }
     FaultContext members = *this;
-    std::erase_if(members.nodes_,
-                  [&](NodeId id) { return world_.kernel().machine(id).group != target.group; });
-    return members.resolve({target.kind, target.name}, fault);
+    members.nodes_ = nodes_with(world_, nodes_, property, value);
+    return members.resolve(rest, fault);
   }
   switch (target.kind) {
     case Target::Kind::node:
@@ -52,13 +81,14 @@ std::vector<NodeId> FaultContext::resolve(const Target& target, const std::strin
       if (nodes_.empty()) return {};
       return {choose(nodes_, fault + "/target")};
     case Target::Kind::minority: {
-      std::vector<NodeId> left = nodes_;
       std::vector<NodeId> chosen;
-      const std::size_t count = nodes_.empty() ? 0 : (nodes_.size() - 1) / 2;
-      while (chosen.size() < count) {
-        const std::string number = std::to_string(chosen.size() + 1);
-        chosen.push_back(choose(left, fault + "/target/" + number));
-        std::erase(left, chosen.back());
+      for (const std::string& group : values_of(world_, nodes_, &Machine::group)) {
+        std::vector<NodeId> left = nodes_with(world_, nodes_, &Machine::group, group);
+        for (std::size_t count = (left.size() - 1) / 2; count > 0; --count) {
+          const std::string number = std::to_string(chosen.size() + 1);
+          chosen.push_back(choose(left, fault + "/target/" + number));
+          std::erase(left, chosen.back());
+        }
       }
       std::sort(chosen.begin(), chosen.end());
       return chosen;
@@ -95,7 +125,18 @@ std::vector<NodeId> FaultContext::others(const std::vector<NodeId>& nodes) const
 std::string FaultContext::text(const std::vector<NodeId>& nodes) const {
   std::string names;
   for (const NodeId node : nodes) names += (names.empty() ? "" : " ") + world_.node(node).name();
-  return nodes.size() == 1 ? names : "{" + names + "}";
+  if (nodes.size() == 1) return names;
+  names = "{" + names + "}";
+  if (nodes.empty()) return names;
+  // Name the zone or rack if the nodes are exactly its members.
+  for (const auto& [label, property] :
+       {std::pair{"zone ", &Machine::zone}, {"rack ", &Machine::rack}}) {
+    const std::string& domain = world_.kernel().machine(nodes.front()).*property;
+    if (!domain.empty() && nodes_with(world_, nodes_, property, domain) == nodes) {
+      return label + domain + ' ' + names;
+    }
+  }
+  return names;
 }
 
 }  // namespace ordeal::sim

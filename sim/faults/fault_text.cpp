@@ -2,6 +2,7 @@
 
 #include <array>
 
+#include "sim/faults/random_plan.hpp"
 #include "sim/faults/trigger.hpp"
 
 namespace ordeal::sim {
@@ -58,6 +59,8 @@ std::vector<std::pair<std::string, std::string>> trigger_fields(const Trigger& t
 }
 
 std::string target_text(const Target& target) {
+  if (!target.zone.empty()) return "{zone: " + target.zone + "}";
+  if (!target.rack.empty()) return "{rack: " + target.rack + "}";
   if (!target.group.empty()) {
     const bool is_role = target.kind == Target::Kind::role;
     return target.group + '.' + (is_role ? target.name : target_text({target.kind, ""}));
@@ -80,6 +83,8 @@ std::string target_text(const Target& target) {
 }
 
 std::string target_phrase(const Target& target) {
+  if (!target.zone.empty()) return target.zone == kAnyDomain ? "any zone" : "zone " + target.zone;
+  if (!target.rack.empty()) return target.rack == kAnyDomain ? "any rack" : "rack " + target.rack;
   if (!target.group.empty())
     return target_phrase({target.kind, target.name}) + " of " + target.group;
   switch (target.kind) {

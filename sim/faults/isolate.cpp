@@ -15,7 +15,8 @@ std::unique_ptr<ActiveFault> Isolate::prepare(FaultContext& context, const std::
     return nullptr;
   }
   LinkSet links = LinkSet::between({victims, context.others(victims)});
-  links.affected[1][1] = true;
+  // The nodes of a zone or rack lose their uplink, but still reach each other.
+  links.affected[1][1] = target_.zone.empty() && target_.rack.empty();
   text = "isolate " + context.text(victims);
   std::vector<LinkRule> rules;
   rules.push_back(cut_rule(name, std::move(links)));

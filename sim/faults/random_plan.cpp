@@ -16,20 +16,45 @@ namespace {
 using Names = std::vector<std::string>;
 using Outage = FaultGenerators::Outage;
 
+std::string kind_of(const NodeLayout& layout, const std::string& node) {
+  const auto found = layout.kind_of.find(node);
+  return found == layout.kind_of.end() ? "" : found->second;
+}
+
+// Returns the number of `nodes` that are the same kind of machine as `node`.
+std::size_t count_of_kind(const NodeLayout& layout, const Names& nodes, const std::string& node) {
+  if (layout.kind_of.empty()) return nodes.size();
+  const std::string kind = kind_of(layout, node);
+  return static_cast<std::size_t>(std::ranges::count_if(
+      nodes, [&](const std::string& other) { return kind_of(layout, other) == kind; }));
+}
+
+// Returns the machines that `generator` chooses from.
+Names targets_of(const RandomFaults& generator, const Names& all_nodes, const NodeLayout& layout) {
+  const Names& candidates = generator.among.empty() ? all_nodes : generator.among;
+  if (!generator.minority_down || !generator.among.empty()) return candidates;
+  Names targets;
+  for (const std::string& node : candidates) {
+    if (count_of_kind(layout, candidates, node) >= 3) targets.push_back(node);
+  }
+  return targets.empty() ? candidates : targets;
+}
+
 // Generates the k-th fault of one generator.
 class Draw final : public FaultDraw {
  public:
-  Draw(Decisions& decisions, const Names& all_nodes, std::vector<Outage>& outages,
-       const RandomFaults& generator, std::size_t position, std::uint64_t k)
+  Draw(Decisions& decisions, const Names& nodes, const NodeLayout& layout,
+       std::vector<Outage>& outages, const RandomFaults& generator, std::size_t position,
+       std::uint64_t k)
       : decisions_(decisions),
-        nodes_(generator.among.empty() ? all_nodes : generator.among),
+        nodes_(nodes),
+        layout_(layout),
         outages_(outages),
         generator_(generator),
         position_(position),
         id_(generator.id + "/" + std::to_string(k)),
         name_("faults/" + id_),
-        is_first_(k == 1),
-        out_max_(generator.minority_down ? (nodes_.size() - 1) / 2 : nodes_.size()) {}
+        is_first_(k == 1) {}
 
   Duration gap() {
     if (has_fixed_gap()) return *generator_.first;
@@ -53,7 +78,7 @@ class Draw final : public FaultDraw {
     if (!generator_.triggers.empty()) {
       planned.trigger = choose_trigger();
       planned.trigger_timeout = trigger_timeout_ = generator_.every_max;
-      targets_trigger_node_ = generator_.among.empty();
+      targets_trigger_node_ = generator_.among.empty() && !targets_domains();
     }
     planned.id = id_;
     planned.at = at;
@@ -64,7 +89,9 @@ class Draw final : public FaultDraw {
     planned.fault = generator_.repeated ? generator_.repeated : make(kind);
     if (!planned.fault) {
       using enum SkippedFault::Reason;
-      const auto limit = out_max_ == 0 ? no_minority : too_many_down;
+      const bool is_hopeless = std::ranges::none_of(
+          nodes_, [this](const std::string& node) { return out_max(node) != 0; });
+      const auto limit = is_hopeless ? no_minority : too_many_down;
       SkippedFault omitted{generator_.id, kind, has_too_few_nodes_ ? too_few_nodes : limit};
       if (std::ranges::count(skipped, omitted) == 0) skipped.push_back(std::move(omitted));
       return std::nullopt;
@@ -101,23 +128,51 @@ class Draw final : public FaultDraw {
 
   // Choosing the nodes to make unavailable
   Time latest_end() const { return begin_ + trigger_timeout_ + lasts_; }
-  bool is_allowed(std::size_t node, const std::vector<std::size_t>& chosen, bool stops) const {
-    std::vector<std::size_t> out = chosen;
+  bool overlaps(const Outage& outage) const {
+    return outage.end > begin_ && outage.begin < latest_end() && outage.generator <= position_;
+  }
+  // Returns the number of nodes of the same kind as `node` that may be unavailable at once.
+  std::size_t out_max(const std::string& node) const {
+    return generator_.minority_down ? (count_of_kind(layout_, nodes_, node) - 1) / 2
+                                    : nodes_.size();
+  }
+  // Returns true if the kind of `node` stays within its limit when `victims` become unavailable. An
+  // outage of a node that is not yet known counts against every kind.
+  bool is_within_limit(const std::string& node, Names victims) const {
     std::size_t unknown = 0;
     for (const Outage& outage : outages_) {
-      if (outage.end <= begin_ || outage.begin >= latest_end()) continue;
-      if (outage.generator > position_) continue;
+      if (!overlaps(outage)) continue;
       if (outage.node.empty()) ++unknown;
-      const auto other = std::find(nodes_.begin(), nodes_.end(), outage.node);
-      if (other == nodes_.end()) continue;
-      if (stops && outage.is_stopped && outage.node == nodes_[node]) return false;
-      out.push_back(static_cast<std::size_t>(other - nodes_.begin()));
+      victims.push_back(outage.node);
     }
-    if (std::find(chosen.begin(), chosen.end(), node) != chosen.end()) return false;
-    out.push_back(node);
-    std::sort(out.begin(), out.end());
-    out.erase(std::unique(out.begin(), out.end()), out.end());
-    return out.size() + unknown <= out_max_;
+    Names out;
+    for (const std::string& other : nodes_) {
+      if (std::ranges::count(victims, other) != 0) out.push_back(other);
+    }
+    return count_of_kind(layout_, out, node) + unknown <= out_max(node);
+  }
+  bool is_stopped(const std::string& node) const {
+    return std::ranges::any_of(outages_, [&](const Outage& outage) {
+      return overlaps(outage) && outage.is_stopped && outage.node == node;
+    });
+  }
+  bool can_take_down(const Names& victims, bool stops) const {
+    return std::ranges::all_of(victims, [&](const std::string& node) {
+      if (stops && is_stopped(node)) return false;
+      return std::ranges::count(nodes_, node) == 0 || is_within_limit(node, victims);
+    });
+  }
+  bool is_allowed(std::size_t node, const std::vector<std::size_t>& chosen, bool stops) const {
+    if (std::ranges::count(chosen, node) != 0 || (stops && is_stopped(nodes_[node]))) return false;
+    Names victims = {nodes_[node]};
+    for (const std::size_t other : chosen) victims.push_back(nodes_[other]);
+    return is_within_limit(nodes_[node], std::move(victims));
+  }
+  // Returns true if any one node of another kind than `node` may become unavailable.
+  bool has_room_in_other_kinds(const std::string& node) const {
+    return std::ranges::all_of(nodes_, [&](const std::string& other) {
+      return kind_of(layout_, other) == kind_of(layout_, node) || is_within_limit(other, {other});
+    });
   }
   // Chooses up to `count` distinct nodes and records their outages. Returns their indices in
   // ascending order.
@@ -143,6 +198,10 @@ class Draw final : public FaultDraw {
   std::optional<Target> take_down_one(Unavailability how) override {
     const bool stops = how == Unavailability::stopped;
     if (targets_trigger_node_) return take_down_trigger_node(stops);
+    if (targets_domains()) {
+      const std::optional<std::string> domain = take_down_domain(stops);
+      return domain ? std::optional(domain_target(*domain)) : std::nullopt;
+    }
     const std::vector<std::size_t> chosen = take_down(1, stops);
     if (chosen.empty()) return std::nullopt;
     return Target::of_node(victim_);
@@ -150,7 +209,7 @@ class Draw final : public FaultDraw {
   // The triggering node is not known in advance, so count it as one more unavailable node.
   std::optional<Target> take_down_trigger_node(bool stops) {
     for (std::size_t node = 0; node < nodes_.size(); ++node) {
-      if (!is_allowed(node, {}, stops)) continue;
+      if (!is_allowed(node, {}, stops) || !has_room_in_other_kinds(nodes_[node])) continue;
       outages_.push_back({"", begin_, latest_end(), stops, position_});
       return Target{Target::Kind::trigger_node, ""};
     }
@@ -158,10 +217,12 @@ class Draw final : public FaultDraw {
   }
   Target choose_target() override {
     if (targets_trigger_node_) return {Target::Kind::trigger_node, ""};
+    if (targets_domains()) return domain_target(choose("target", domain_names()));
     victim_ = nodes_[choose_index("target", nodes_)];
     return Target::of_node(victim_);
   }
   Split disconnect(std::size_t count) override {
+    if (targets_domains()) return disconnect_domain();
     const std::vector<std::size_t> chosen = take_down(count, false);
     Split sides;
     for (std::size_t i = 0; i < nodes_.size(); ++i) {
@@ -170,6 +231,43 @@ class Draw final : public FaultDraw {
     }
     return sides;
   }
+
+  // Zones and racks as targets
+  bool targets_domains() const { return generator_.unit != RandomFaults::Unit::node; }
+  const std::map<std::string, Names>& domains() const {
+    return generator_.unit == RandomFaults::Unit::zone ? layout_.zones : layout_.racks;
+  }
+  Names domain_names() const {
+    Names names;
+    for (const auto& entry : domains()) names.push_back(entry.first);
+    return names;
+  }
+  Target domain_target(const std::string& domain) const {
+    Target target{Target::Kind::all, ""};
+    (generator_.unit == RandomFaults::Unit::zone ? target.zone : target.rack) = domain;
+    return target;
+  }
+  // Chooses a zone or rack and records the outages of its nodes. Returns its name.
+  std::optional<std::string> take_down_domain(bool stops) {
+    const Names names = domain_names();
+    const std::size_t drawn = choose_index("target", names);
+    for (std::size_t step = 0; step < names.size(); ++step) {
+      const std::string& name = names[(drawn + step) % names.size()];
+      if (!can_take_down(domains().at(name), stops)) continue;
+      for (const std::string& node : domains().at(name)) {
+        outages_.push_back({node, begin_, latest_end(), stops, position_});
+      }
+      return name;
+    }
+    return std::nullopt;
+  }
+  Split disconnect_domain() {
+    Split sides{{}, nodes_};
+    if (const auto domain = take_down_domain(false)) sides.chosen = domains().at(*domain);
+    for (const std::string& node : sides.chosen) std::erase(sides.rest, node);
+    return sides;
+  }
+
   const Names& nodes() const override { return nodes_; }
   bool require_nodes(std::size_t count) override {
     has_too_few_nodes_ = nodes_.size() < count;
@@ -186,13 +284,13 @@ class Draw final : public FaultDraw {
 
   Decisions& decisions_;
   const Names& nodes_;
+  const NodeLayout& layout_;
   std::vector<Outage>& outages_;
   const RandomFaults& generator_;
   std::size_t position_;  // The generator's index among all generators.
   std::string id_;
   std::string name_;
   bool is_first_;
-  std::size_t out_max_;
   bool has_too_few_nodes_ = false;
   Time begin_{};
   Duration lasts_{};
@@ -204,8 +302,9 @@ class Draw final : public FaultDraw {
 }  // namespace
 
 FaultGenerators::FaultGenerators(Decisions& decisions, const Names& nodes,
-                                 const std::vector<RandomFaults>& generators, Duration run_time)
-    : decisions_(decisions), nodes_(nodes), end_(Time{} + run_time) {
+                                 const std::vector<RandomFaults>& generators, Duration run_time,
+                                 NodeLayout layout)
+    : decisions_(decisions), nodes_(nodes), layout_(std::move(layout)), end_(Time{} + run_time) {
   require(!nodes.empty(), "faults need nodes");
   generators_.reserve(generators.size());
   for (const RandomFaults& generator : generators) {
@@ -213,7 +312,8 @@ FaultGenerators::FaultGenerators(Decisions& decisions, const Names& nodes,
                 generator.every_max >= generator.every_min &&
                 generator.lasts_max >= generator.lasts_min,
             "a generator needs fault kinds, a positive interval, and ranges with min <= max");
-    generators_.push_back({specialize_for_run(decisions, generator)});
+    generators_.push_back(
+        {specialize_for_run(decisions, generator), targets_of(generator, nodes_, layout_)});
   }
 }
 
@@ -238,9 +338,10 @@ void FaultGenerators::extend(std::size_t position, Time until) {
   const auto extend_earlier = [&](Time end) {
     for (std::size_t earlier = 0; earlier < position; ++earlier) extend(earlier, end);
   };
-  auto& [options, past_count, past_at, upcoming, next_at] = generators_[position];
+  auto& [options, targets, past_count, past_at, upcoming, next_at] = generators_[position];
   while (!next_at || (*next_at <= until && *next_at < end_)) {
-    Draw fault(decisions_, nodes_, outages_, options, position, past_count + upcoming.size() + 1);
+    Draw fault(decisions_, targets, layout_, outages_, options, position,
+               past_count + upcoming.size() + 1);
     if (!next_at) {
       const Time last = upcoming.empty() ? past_at : upcoming.back().at;
       next_at = last + fault.gap();

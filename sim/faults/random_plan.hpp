@@ -12,6 +12,7 @@
 
 #include <cstdint>
 #include <deque>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -22,6 +23,17 @@
 #include "sim/faults/plan.hpp"
 
 namespace ordeal::sim {
+
+/// The name in Target::zone or Target::rack that stands for a randomly chosen zone or rack.
+inline constexpr const char* kAnyDomain = "any";
+
+/// The structure of a cluster, as far as it matters to fault generators. All members may be empty.
+struct NodeLayout {
+  /// The kind of machine that each node is. The nodes of one kind form a quorum of their own.
+  std::map<std::string, std::string> kind_of;
+  std::map<std::string, std::vector<std::string>> zones;  ///< The nodes in each zone.
+  std::map<std::string, std::vector<std::string>> racks;  ///< The nodes in each rack.
+};
 
 /// The configuration of one fault generator.
 struct RandomFaults {
@@ -47,6 +59,9 @@ struct RandomFaults {
   std::shared_ptr<const Fault> repeated;
   std::optional<Duration> first = {};      ///< start time of the first fault; empty: after one gap
   std::vector<std::string> messages = {};  ///< The types that `hold` and `drop` choose from.
+  /// The target of each fault: one node, or all nodes of a zone or rack.
+  enum class Unit : std::uint8_t { node, zone, rack };
+  Unit unit = Unit::node;
 };
 
 /// A fault that a generator drew but left out of the plan.
@@ -72,7 +87,9 @@ struct SkippedFault {
 /// - With `minority_down`, at most a minority of the nodes is unavailable at any time. A node is
 ///   unavailable while, according to the planned times, it is crashed, paused, isolated, on the
 ///   smaller side of a partition, or cut off in one direction. A generator with `among` counts only
-///   the outages of those nodes.
+///   the outages of those nodes. If there are several kinds of machine, the limit applies to each
+///   kind. A kind with one or two nodes has no minority, so it is affected only as a part of a zone
+///   or rack, or if it fires a trigger.
 /// - A node is never crashed or paused by two faults at once.
 ///
 /// These limits count the faults of earlier generators too. They ignore scripted faults, so that
@@ -82,9 +99,10 @@ class FaultGenerators {
  public:
   /// No fault begins at or after `run_time`.
   /// REQUIRES: the generators are valid and have unique ids, the node names are unique, and
-  /// `decisions` and `nodes` outlive this object.
+  /// `decisions` and `nodes` outlive this object. `layout` has the zones or racks that they target.
   FaultGenerators(Decisions& decisions, const std::vector<std::string>& nodes,
-                  const std::vector<RandomFaults>& generators, Duration run_time);
+                  const std::vector<RandomFaults>& generators, Duration run_time,
+                  NodeLayout layout = {});
 
   /// Returns, for each generator, its faults that begin up to and including `until` and have not
   /// been returned before, in order of time.
@@ -113,8 +131,9 @@ class FaultGenerators {
   };
   struct Generator {
     RandomFaults options;
-    std::uint64_t past_count = 0;  // The number of faults before those in `upcoming`.
-    Time past_at{};                // The start of the last of them.
+    std::vector<std::string> targets;  // The machines that it chooses from.
+    std::uint64_t past_count = 0;      // The number of faults before those in `upcoming`.
+    Time past_at{};                    // The start of the last of them.
     std::deque<Upcoming> upcoming = {};
     std::optional<Time> next_at = {};  // The start of the fault after `upcoming`, once drawn.
   };
@@ -124,6 +143,7 @@ class FaultGenerators {
 
   Decisions& decisions_;
   const std::vector<std::string>& nodes_;
+  const NodeLayout layout_;
   const Time end_;
   Time forgotten_after_{};
   std::vector<Generator> generators_;

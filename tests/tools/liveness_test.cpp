@@ -111,7 +111,7 @@ TEST_CASE("an outage is not a violation without a liveness guarantee") {
   CHECK(both.checks.front().summary.ends_with(" was outside the guarantee"));
   const RunResult one =
       run("run: primary_backup", "faults:\n  - {at: 2s, crash: n1, restart_after: 4s}\n");
-  CHECK(one.nodes_needed == 3);
+  CHECK(one.nodes_needed.front().count == 3);
   CHECK(one.checks.front().verdict == RunVerdict::pass);
 }
 

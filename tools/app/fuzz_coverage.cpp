@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/core/qualified_name.hpp"
 #include "sim/faults/fault_text.hpp"
 #include "sim/faults/registry.hpp"
 #include "tools/deploy/deployment_protocol.hpp"
@@ -38,7 +39,12 @@ Coverage reachable_by(const Fuzzer& fuzzer) {
 
 Coverage reached_in(const Fuzzer& fuzzer, const Scenario& scenario, const RunResult& result) {
   Coverage coverage;
-  for (const std::string& name : result.failpoints) coverage[kFailpointsCategory][name] = true;
+  for (const std::string& name : result.failpoints) {
+    // A failpoint is covered if any component reaches it.
+    const bool may_be_qualified = static_cast<bool>(fuzzer.base().spec->components);
+    coverage[kFailpointsCategory][may_be_qualified ? std::string(sim::unqualified(name)) : name] =
+        true;
+  }
   for (const auto& [name, values] : fuzzer.varied_settings()) {
     coverage[kSettingsCategory][name + '=' + scenario.settings.at(name)] = true;
   }
@@ -92,6 +98,11 @@ protocols::Diagnostic drawn_configuration(const Scenario& scenario,
                                           const protocols::ProtocolSpec& spec) {
   protocols::Diagnostic drawn{"Drawn configuration", {}};
   std::string cluster = counted(scenario.nodes.size(), "node");
+  std::vector<std::string> sizes;
+  for (const ProtocolGroup& group : scenario.groups) {
+    sizes.push_back(group.name + ": " + std::to_string(group.nodes.size()));
+  }
+  if (sizes.size() > 1) cluster += " (" + comma_list(sizes) + ')';
   if (scenario.clients.count != 0) {
     cluster += ", " + counted(static_cast<std::uint64_t>(scenario.clients.count), "client") +
                ", workload " + scenario.workload.kind;

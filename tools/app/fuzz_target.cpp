@@ -15,6 +15,7 @@
 #include "tools/scenario/fields.hpp"
 #include "tools/scenario/find_scenario.hpp"
 #include "tools/scenario/load.hpp"
+#include "tools/scenario/parsers.hpp"
 #include "tools/scenario/settings.hpp"
 #include "tools/scenario/upgrade.hpp"
 #include "tools/support/suggest.hpp"
@@ -175,7 +176,9 @@ class FuzzTargetReader {
     upgrade_names(document, permitted_);
     stated.has_checks = document.root().find("check") != nullptr;
     const Value& nodes = *document.root().find("nodes");
-    if (const Value* settings = nodes.is_map() ? nodes.find("settings") : nullptr) {
+    stated.has_groups = has_protocol_groups(nodes);
+    const Value program = program_of(nodes);
+    if (const Value* settings = program.is_map() ? program.find("settings") : nullptr) {
       for (const Key& key : settings->keys) stated.settings.push_back(key.text);
     }
     return stated;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "sim/core/qualified_name.hpp"
 #include "tools/crash/guarded_run.hpp"
 #include "tools/crash/watchdog.hpp"
 #include "tools/deploy/deployment.hpp"
@@ -33,9 +34,13 @@ RunRecord trial_run(const Scenario& scenario, const protocols::ProtocolSpec& spe
   RunRecord record;
   record.seed = seed;
   record.verdict = result.failure ? RunVerdict::broken : RunVerdict::pass;
-  record.failpoints.assign(result.failpoints.begin(), result.failpoints.end());
-  for (const std::string& type : types) record.coverage["messages"][type] = true;
-  for (const RoleChange& change : result.roles) record.coverage["roles"][change.role] = true;
+  // The components may differ from run to run, and an unqualified name matches all of them.
+  const auto plain = [&](const std::string& name) {
+    return spec.components ? std::string(sim::unqualified(name)) : name;
+  };
+  for (const std::string& name : result.failpoints) record.failpoints.push_back(plain(name));
+  for (const std::string& type : types) record.coverage["messages"][plain(type)] = true;
+  for (const RoleChange& change : result.roles) record.coverage["roles"][plain(change.role)] = true;
   return record;
 }
 

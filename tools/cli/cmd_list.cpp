@@ -112,6 +112,26 @@ void add_script_names(const protocols::ProtocolSpec& spec, Entry& entry) {
   }
 }
 
+// Appends the kinds of machine, and the components that exist with the default settings.
+void add_structure(const protocols::ProtocolSpec& spec, Entry& entry) {
+  if (!spec.groups.empty()) {
+    Entry groups{"groups", "the kinds of machine, for `run` in a list of node groups"};
+    for (const protocols::NodeGroupSpec& kind : spec.groups) {
+      const bool is_main = groups.parts.empty();
+      groups.parts.push_back(
+          {spec.name + '.' + kind.name,
+           kind.about + (is_main ? " (the main group)"
+                                 : " (default: " + std::to_string(kind.default_count) + ')')});
+    }
+    entry.parts.push_back(std::move(groups));
+  }
+  if (!spec.components) return;
+  protocols::Settings defaults;
+  for (const protocols::SettingSpec& row : spec.settings) defaults[row.name] = row.default_value;
+  const std::vector<std::string> components = spec.components(defaults);
+  if (!components.empty()) entry.parts.push_back({"components", comma_list(components)});
+}
+
 Entries protocols_of(const ProtocolSpecs& specs) {
   Entries entries;
   for (const protocols::ProtocolSpec& spec : specs) {
@@ -127,6 +147,7 @@ Entries protocols_of(const ProtocolSpecs& specs) {
                            " of " + std::to_string(kNodes) + " nodes are healthy" +
                            (spec.leader_condition ? ", unless a leader has a gray failure" : "")});
     }
+    add_structure(spec, entry);
     add_script_names(spec, entry);
     entries.push_back(std::move(entry));
   }

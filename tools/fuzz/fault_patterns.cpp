@@ -201,6 +201,9 @@ class Pattern {
       if (std::ranges::count(roles, "leader") != 0) roles.insert(roles.end(), 3, "leader");
       return sim::Target::of_role(choose_.text("target_role", roles));
     }
+    if (!space_.domains.empty() && !form.count_max && choose_.chance("targets_domains", 50)) {
+      return space_.domains[own.below("domain", space_.domains.size())];
+    }
     if (targets_ == "several" && !form.count_max && own.chance("several", 50)) {
       const bool is_all = space_.nodes.size() < 5 || own.chance("all", 50);
       return {is_all ? Kind::all : Kind::minority, ""};

@@ -28,6 +28,7 @@ struct FaultSpace {
   sim::Duration run_time{};
   sim::Duration time_scale{};  ///< See FuzzSpec::run_time.
   bool is_gentle = false;      ///< Fewer faults, for servers that take seconds to restart.
+  std::vector<sim::Target> domains = {};  ///< The zones and racks of the nodes.
 };
 
 /// Returns explicit faults that all begin, or begin to wait for their trigger, before

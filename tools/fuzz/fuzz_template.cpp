@@ -77,7 +77,7 @@ FuzzSpec derived_spec(const FuzzTemplate& base) {
   const Scenario& scenario = base.scenario;
   FuzzSpec fuzz;
   // One or two nodes are probably not a replicated cluster, which could have any size.
-  const std::size_t count = scenario.nodes.size();
+  const std::size_t count = main_nodes(scenario).size();
   fuzz.nodes = count < 3 ? std::vector{count} : std::vector<std::size_t>{count, count, 3, 4, 5};
   fuzz.run_time = scenario.run_time;
   fuzz.recovery_time = scenario.recovery_time;
@@ -201,7 +201,8 @@ Names prepare_for_fuzzing(FuzzTemplate& base, const StatedKeys& stated) {
   } else if (scenario.checks.empty() && base.spec->properties) {
     scenario.checks.emplace_back().kind = Check::Kind::properties;
   }
-  if (scenario.nodes.back() != 'n' + std::to_string(scenario.nodes.size())) {
+  const Names nodes = main_nodes(scenario);
+  if (stated.has_groups || nodes.back() != 'n' + std::to_string(nodes.size())) {
     base.fixed.emplace_back("nodes.ids");
   }
   return warnings;

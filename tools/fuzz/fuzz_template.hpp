@@ -32,6 +32,7 @@ struct StatedKeys {
   std::vector<std::string> settings;   ///< The keys of `nodes.settings`.
   bool is_file = false;                ///< False if the user named only a protocol.
   bool has_checks = false;
+  bool has_groups = false;  ///< `nodes` is a list.
 };
 
 /// Fills in `base.fixed`, and removes the parts of `base.scenario` that make no sense under other

@@ -73,7 +73,8 @@ class ScenarioDraw {
 
   // Returns true if a part of the base scenario that is kept may refer to nodes, clients or times.
   bool keeps_references() const {
-    return keeps_faults_ || base_.is_fixed("steps") || !base_.scenario.clocks.empty();
+    return keeps_faults_ || base_.is_fixed("steps") || !base_.scenario.clocks.empty() ||
+           !base_.scenario.placements.empty();
   }
 
   void draw_size_and_time() {
@@ -83,7 +84,7 @@ class ScenarioDraw {
       scenario_.nodes.clear();
       for (std::int64_t i = 1; i <= count; ++i) scenario_.nodes.push_back('n' + std::to_string(i));
       scenario_.groups.clear();
-      add_default_groups(scenario_, spec_);
+      draw_other_groups();
     }
     if (!base_.is_fixed("time.recover")) scenario_.recovery_time = fuzz_.recovery_time;
     if (keeps_faults_ || base_.is_fixed("steps") || base_.is_fixed("time.run")) return;
@@ -92,6 +93,24 @@ class ScenarioDraw {
     scenario_.run_time = scenario_.protocol == kDeployment
                              ? longest
                              : choose_.duration("time", {longest / 2, longest, longest});
+  }
+
+  // Varies the size of each group that is replicated for fault tolerance. The others may have a
+  // fixed structure, so they keep their default size.
+  void draw_other_groups() {
+    for (const protocols::NodeGroupSpec& kind : spec_.groups) {
+      if (scenario_.groups.empty()) {
+        scenario_.groups.push_back({kind.name, kind.name, scenario_.nodes});
+      } else if (kind.min_healthy_nodes != nullptr && kind.default_count > 1) {
+        const auto usual = static_cast<std::int64_t>(kind.default_count);
+        const auto larger = std::min(usual + 2, static_cast<std::int64_t>(kind.count_max));
+        const std::int64_t count =
+            choose_.number("nodes/" + kind.name, {usual, usual, usual, usual, larger, 1});
+        scenario_.groups.push_back(
+            {kind.name, kind.name, default_node_names(kind.name, static_cast<std::size_t>(count))});
+      }
+    }
+    add_default_groups(scenario_, spec_);
   }
 
   void draw_settings() {
@@ -175,6 +194,7 @@ class ScenarioDraw {
   // has chosen may be too bad for any service.
   void add_liveness_check() {
     if (base_.is_fixed("network") || base_.is_fixed("disk")) return;
+    if (!scenario_.network.zone_latencies.empty()) return;
     if (!fuzz_.served_within || *fuzz_.served_within >= scenario_.run_time) return;
     if (base_.is_fixed("check") || !scenario_.steps.empty() || scenario_.clients.count == 0) return;
     Check& check = scenario_.checks.emplace_back();
@@ -198,7 +218,8 @@ class ScenarioDraw {
     step.location = scenario_.location;
     step.result.is_any = true;
     step.command.name = command.name;
-    std::vector<std::string> nodes = scenario_.nodes;  // those that the command does not name yet
+    std::vector<std::string> nodes =
+        main_nodes(scenario_);  // those that the command does not name yet
     for (const protocols::CommandArgSpec& arg : spec_of(command).args) {
       const auto listed = command.args.find(arg.name);
       if (listed == command.args.end() && arg.kind == "text") continue;
@@ -298,17 +319,11 @@ class ScenarioDraw {
     const sim::Duration most = fuzz_.clock_offset_max;
     if (most == sim::Duration::zero() || !scenario_.clocks.empty()) return;
     std::vector<std::string> machines = scenario_.nodes;
-    add_missing(client_names(), machines);
+    add_missing(client_names(scenario_), machines);
     for (const std::string& machine : machines) {
       const sim::Duration offset = (choose_ / "clocks").duration(machine, {-most, {}, most});
       if (offset != sim::Duration::zero()) scenario_.clocks.push_back({machine, 0, offset});
     }
-  }
-
-  std::vector<std::string> client_names() const {
-    std::vector<std::string> names;
-    for (int i = 1; i <= scenario_.clients.count; ++i) names.push_back('c' + std::to_string(i));
-    return names;
   }
 
   // Returns those of the declared `names` that can occur in this run.
@@ -329,6 +344,12 @@ class ScenarioDraw {
     if (is_external_) return names;  // Most programs reach none of the declared failpoints.
     if (!spec_.failpoints.empty()) names.failpoints = enabled(spec_.failpoints);
     if (spec_.roles) names.roles = *spec_.roles;
+    // An unqualified role may select only the roles of the nodes themselves.
+    if (spec_.components && contains(names.roles, "leader")) {
+      for (const std::string& component : spec_.components(scenario_.settings)) {
+        names.roles.push_back(component + ".leader");
+      }
+    }
     return names;
   }
 
@@ -345,11 +366,17 @@ class ScenarioDraw {
     FaultSpace space{
         {},
         scenario_.nodes,
-        client_names(),
+        client_names(scenario_),
         vocabulary(),
         scenario_.run_time,
         base_.is_fixed("time.run") ? std::min(scenario_.run_time, fuzz_.run_time) : fuzz_.run_time,
         scenario_.protocol == kDeployment};
+    for (const DomainSpec& domain : kDomainSpecs) {
+      for (const auto& [name, members] : domain_members(scenario_, domain, false)) {
+        space.domains.push_back({sim::Target::Kind::all, ""});
+        space.domains.back().*domain.of_target = name;
+      }
+    }
     for (const protocols::FuzzFault& form : fuzz_.faults) {
       if (hold(form.when) && !(form.targets_clients && space.clients.empty())) {
         space.faults.push_back(&form);

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "checkers/core/codes.hpp"
+#include "sim/core/qualified_name.hpp"
 #include "sim/faults/registry.hpp"
 #include "tools/deploy/deployment_protocol.hpp"
 #include "tools/run/operation_cells.hpp"
@@ -81,7 +82,7 @@ std::string role_description(const RoleChange& change, const std::string& role_n
 // an empty string if no node ever changes its role.
 std::string rarest_role(const std::vector<RoleChange>& roles) {
   std::set<std::string> nodes;
-  for (const RoleChange& change : roles) nodes.insert(change.node);
+  for (const RoleChange& change : roles) nodes.insert(change.holder());
   return roles.size() == nodes.size() ? "" : rarest_roles_first(roles).front();
 }
 
@@ -96,10 +97,10 @@ std::string operation_description(const Style& style, const checkers::History& h
   return in_doubt ? text : text + (is_answer ? ", " : " ") + returned;
 }
 
-// Returns true if the node of `roles[index]` has no later role change up to `time`.
+// Returns true if the holder of `roles[index]` has no later role change up to `time`.
 bool holds_at(const std::vector<RoleChange>& roles, std::size_t index, sim::Time time) {
   for (std::size_t i = index + 1; i < roles.size() && roles[i].time <= time; ++i) {
-    if (roles[i].node == roles[index].node) return false;
+    if (roles[i].holder() == roles[index].holder()) return false;
   }
   return true;
 }
@@ -110,7 +111,7 @@ std::vector<std::size_t> relevant_roles(const std::vector<RoleChange>& roles,
                                         const Window& window) {
   std::vector<std::size_t> relevant;
   for (std::size_t i = 0; i < roles.size() && roles[i].time <= window.end; ++i) {
-    if (roles[i].role == roles.front().role) continue;
+    if (sim::unqualified(roles[i].role) == sim::unqualified(roles.front().role)) continue;
     if (roles[i].time >= window.begin || holds_at(roles, i, window.begin)) relevant.push_back(i);
   }
   return relevant;
@@ -235,7 +236,7 @@ std::string event_summary_text(const Style& style, const RunResult& result, cons
   }
   const std::string role = rarest_role(result.roles);
   for (const RoleChange& change : result.roles) {
-    if (change.role == role)
+    if (sim::unqualified(change.role) == sim::unqualified(role))
       lines.emplace_back(change.time, role_description(change, result.role_number));
   }
   std::erase_if(lines, [&](const auto& line) { return line.first > window.end; });

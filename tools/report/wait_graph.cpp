@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "tools/report/violation_context.hpp"
+#include "tools/run/node_states.hpp"
 #include "tools/support/numbers.hpp"
 
 namespace ordeal::tools {
@@ -53,13 +54,13 @@ std::string WaitGraph::describe_link(sim::NodeId requester, sim::NodeId responde
 
 // Returns text such as ", leader of term 2,", or an empty string if the node has no role.
 std::string WaitGraph::role_of(sim::NodeId node) const {
-  std::string text;
+  ByComponent roles;
   for (const RoleChange& change : result_.roles) {
     if (change.time > outage_.ended) break;
     if (change.node != result_.node_names[node.value]) continue;
-    text = ", " + role_text(change, result_.role_number) + ',';
+    roles[component_of_role(change.role)] = role_text(change, result_.role_number);
   }
-  return text;
+  return roles.empty() ? "" : ", " + join_components(roles, ", ") + ',';
 }
 
 protocols::Diagnostic WaitGraph::diagnostic() const {

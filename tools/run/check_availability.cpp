@@ -82,10 +82,10 @@ class RunWindow {
     for (; roles_seen_ < run_.roles.size() && run_.roles[roles_seen_].time < end; ++roles_seen_) {
       part_.roles.push_back(run_.roles[roles_seen_]);
     }
-    // Keep only each node's last change up to `begin`.
-    std::set<std::string> nodes;
+    // Keep only the last change of each node or component up to `begin`.
+    std::set<std::string> holders;
     const auto is_superseded = [&](const RoleChange& change) {
-      return change.time <= begin && !nodes.insert(change.node).second;
+      return change.time <= begin && !holders.insert(change.holder()).second;
     };
     part_.roles.erase(
         part_.roles.begin(),
@@ -137,7 +137,7 @@ std::optional<LivenessViolation> find_liveness_violation(const std::vector<Outag
       const RunResult& part = window.move_to(begin, begin + within);
       std::vector<sim::NodeId> healthy =
           healthy_nodes(part.faults, machines, begin, begin + within);
-      if (healthy.size() < result.nodes_needed) continue;
+      if (!are_enough(healthy, result.nodes_needed)) continue;
       if (gray_failure_of_leader(part, begin, begin + within) != nullptr) continue;
       return {{{begin, outage.ended}, std::move(healthy)}};
     }
@@ -173,8 +173,13 @@ void check_liveness(const Scenario& scenario, sim::Duration within, const RunRes
   const sim::Time end = sim::Time{} + result.simulated;
   const Availability found =
       availability_of(waits_split_at_final_reads(scenario, result), end, within);
-  const std::string needed =
-      std::to_string(result.nodes_needed) + " of " + counted(machines.nodes, "node");
+  std::vector<std::string> requirements;
+  for (const NodesNeeded& group : result.nodes_needed) {
+    requirements.push_back(
+        std::to_string(group.count) + " of " +
+        counted(group.nodes.size(), group.kind + (group.kind.empty() ? "node" : " node")));
+  }
+  const std::string needed = enumerated(requirements);
   const auto broken = find_liveness_violation(found.outages, within, machines, result);
   if (!broken) {
     outcome.summary += (outcome.summary.empty() ? "" : ", ") +

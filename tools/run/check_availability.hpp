@@ -2,8 +2,9 @@
 // Implements the check `available`, which has two requirements:
 // - Uptime: clients are served for a given share of the time, regardless of faults.
 // - Liveness: clients are served within a time bound while as many nodes are healthy as the
-//   protocol needs (ProtocolSpec::min_healthy_nodes). An outage does not violate liveness if fewer
-//   nodes were healthy, or if the leader had a gray failure (see LeaderCondition).
+//   protocol needs of each kind of machine (see `min_healthy_nodes`). An outage does not violate
+//   liveness if fewer nodes were healthy, or if the leader had a gray failure (see
+//   LeaderCondition).
 
 #include "tools/run/run.hpp"
 #include "tools/scenario/scenario.hpp"

@@ -1,7 +1,9 @@
 #include "tools/run/healthy_nodes.hpp"
 
 #include <algorithm>
+#include <set>
 
+#include "sim/core/qualified_name.hpp"
 #include "sim/faults/registry.hpp"
 
 namespace ordeal::tools {
@@ -34,19 +36,50 @@ bool affects_node(const sim::FaultRecord& fault, sim::NodeId node, std::size_t m
   return false;
 }
 
-// Returns true if the node has one of `roles` at some time from `begin` until before `end`.
+// Returns true if the node or one of its components has one of `roles` at some time from `begin`
+// until before `end`.
 bool has_role_between(const RunResult& result, const std::string& node,
                       const std::vector<std::string>& roles, sim::Time begin, sim::Time end) {
-  bool has_role = false;
+  std::set<std::string> holders;
   for (const RoleChange& change : result.roles) {
     if (change.node != node) continue;
-    if (change.time >= end || (has_role && change.time > begin)) break;
-    has_role = std::ranges::count(roles, change.role) != 0;
+    if (change.time >= end || (!holders.empty() && change.time > begin)) break;
+    const auto matches = [&](const auto& role) { return sim::matches_name(role, change.role); };
+    if (std::ranges::any_of(roles, matches)) {
+      holders.insert(change.holder());
+    } else {
+      holders.erase(change.holder());
+    }
   }
-  return has_role;
+  return !holders.empty();
 }
 
 }  // namespace
+
+std::vector<NodesNeeded> nodes_needed_by(const protocols::ProtocolSpec& spec,
+                                         const protocols::Cluster& cluster) {
+  std::vector<NodesNeeded> needed;
+  const auto add = [&](const std::string& kind, const std::vector<sim::NodeId>& nodes,
+                       const auto& minimum) {
+    if (nodes.empty()) return;
+    needed.push_back(
+        {kind, nodes, minimum ? minimum(cluster.settings, nodes.size()) : nodes.size()});
+  };
+  add(spec.groups.size() > 1 ? spec.groups.front().name : "", cluster.nodes,
+      spec.min_healthy_nodes);
+  for (std::size_t i = 1; i < spec.groups.size(); ++i) {
+    const protocols::NodeGroupSpec& kind = spec.groups[i];
+    add(kind.name, cluster.group(kind.name), kind.min_healthy_nodes);
+  }
+  return needed;
+}
+
+bool are_enough(const std::vector<sim::NodeId>& healthy, const std::vector<NodesNeeded>& needed) {
+  return std::ranges::all_of(needed, [&](const NodesNeeded& kind) {
+    const auto is_healthy = [&](sim::NodeId id) { return std::ranges::count(healthy, id) != 0; };
+    return static_cast<std::size_t>(std::ranges::count_if(kind.nodes, is_healthy)) >= kind.count;
+  });
+}
 
 const sim::FaultRecord* gray_failure_of_leader(const RunResult& result, sim::Time begin,
                                                sim::Time end) {

@@ -18,6 +18,13 @@ struct ClusterSize {
   std::size_t all = 0;
 };
 
+/// Returns the number of healthy nodes that the protocol needs of each kind of machine.
+std::vector<NodesNeeded> nodes_needed_by(const protocols::ProtocolSpec& spec,
+                                         const protocols::Cluster& cluster);
+
+/// Returns true if `healthy` has enough nodes of every kind.
+bool are_enough(const std::vector<sim::NodeId>& healthy, const std::vector<NodesNeeded>& needed);
+
 /// Returns a set of nodes that are healthy from `begin` to `end`: no fault affects any of them, a
 /// link between two of them, or a link between one of them and a client. The search is greedy, so
 /// the set is usually but not always the largest. A fault affects its targets until it is healed,

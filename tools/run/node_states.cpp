@@ -10,38 +10,54 @@ constexpr std::size_t kCellsMax = 12;
 
 }  // namespace
 
+std::string join_components(const ByComponent& texts, const std::string& separator) {
+  std::string all;
+  for (const auto& [component, text] : texts) {
+    if (!text.empty()) all += (all.empty() ? "" : separator) + text;
+  }
+  return all;
+}
+
+std::string row_name(const sim::Node& node, const protocols::StateRow& row) {
+  return node.component_name().empty() ? row.name : node.component_name() + '.' + row.name;
+}
+
 void NodeStatusTracker::add(const sim::TraceEvent& event, sim::NodeNames names) {
   using enum sim::EventKind;
   if (event.node == sim::kNoNode) return;
   Node& node = nodes_[event.node];
   node.name = names.of(event.node);
-  if (event.kind == crash) node = {node.name, "down", "", false};
-  if (event.kind == start) node.role.clear();
+  if (event.kind == crash) node = {node.name, {{"", "down"}}, {}, false};
+  if (event.kind == start) node.roles.clear();
   if (event.kind == pause) node.is_paused = true;
   if (event.kind == resume) node.is_paused = false;
   if (event.kind != role) return;
-  node.role = event.label;
+  std::string& text = node.roles[component_of_role(event.label)];
+  text = event.label;
   if (role_number_.empty()) return;
-  node.role += " of " + role_number_ + ' ' + std::to_string(event.detail);
+  text += " of " + role_number_ + ' ' + std::to_string(event.detail);
 }
 
-void NodeStatusTracker::set_state(sim::NodeId node, const std::vector<protocols::StateRow>& rows) {
+void NodeStatusTracker::set_state(const sim::Node& node,
+                                  const std::vector<protocols::StateRow>& rows) {
   std::string text;
   for (const protocols::StateRow& row : rows) {
     const std::size_t first = row.cells.size() - std::min(row.cells.size(), kCellsMax);
-    text += (text.empty() ? "" : "  ") + row.name + (first > 0 ? " ..." : "");
+    text += (text.empty() ? "" : "  ") + row_name(node, row) + (first > 0 ? " ..." : "");
     for (std::size_t i = first; i < row.cells.size(); ++i) text += ' ' + row.cells[i];
   }
-  nodes_[node].state = text;
+  nodes_[node.id()].states[node.component_name()] = text;
 }
 
 std::vector<std::string> NodeStatusTracker::lines() const {
   std::vector<std::string> lines;
   for (const auto& [id, node] : nodes_) {
-    if (node.role.empty() && node.state.empty()) continue;  // a client node
+    const std::string role = join_components(node.roles, ", ");
+    const std::string state = join_components(node.states, "  ");
+    if (role.empty() && state.empty()) continue;  // a client node
     std::string line = node.name;
-    if (!node.role.empty()) line += "  " + node.role + (node.is_paused ? ", paused" : "");
-    if (!node.state.empty()) line += "  " + node.state;
+    if (!role.empty()) line += "  " + role + (node.is_paused ? ", paused" : "");
+    if (!state.empty()) line += "  " + state;
     lines.push_back(line);
   }
   return lines;
@@ -59,9 +75,8 @@ std::vector<std::string> node_statuses_at(sim::Time instant, const Scenario& sce
   until.on_world = [&, others = options.on_world](sim::World* made) {
     world = made;
     if (made != nullptr && spec.watch_states) {
-      spec.watch_states(*made, [&](const sim::Node& node, const auto& rows) {
-        statuses.set_state(node.id(), rows);
-      });
+      spec.watch_states(
+          *made, [&](const sim::Node& node, const auto& rows) { statuses.set_state(node, rows); });
     }
     if (others) others(made);
   };

@@ -11,6 +11,15 @@
 
 namespace ordeal::tools {
 
+/// A text for each component of a node. The node itself has the empty name.
+using ByComponent = std::map<std::string, std::string>;
+
+/// Joins the texts that are not empty, in order of their components.
+std::string join_components(const ByComponent& texts, const std::string& separator);
+
+/// Returns the name of a row of `node`, which is qualified in a component: "shard2.log".
+std::string row_name(const sim::Node& node, const protocols::StateRow& row);
+
 /// Tracks the status of each node. The caller adds trace events in order, up to the instant of
 /// interest.
 class NodeStatusTracker {
@@ -19,9 +28,9 @@ class NodeStatusTracker {
       : role_number_(spec.role_number) {}
 
   void add(const sim::TraceEvent& event, sim::NodeNames names);
-  /// Records the current state of `node`.
-  void set_state(sim::NodeId node, const std::vector<protocols::StateRow>& rows);
-  void set_state(sim::NodeId node, const std::string& text) { nodes_[node].state = text; }
+  /// Records the current state of a node or component.
+  void set_state(const sim::Node& node, const std::vector<protocols::StateRow>& rows);
+  void set_state(sim::NodeId node, const std::string& text) { nodes_[node].states[""] = text; }
 
   /// Returns one line for each node that has a role or a state, such as "n1  leader of term 1  log
   /// 1 1 1".
@@ -30,8 +39,8 @@ class NodeStatusTracker {
  private:
   struct Node {
     std::string name;
-    std::string role;  ///< "down" after a crash
-    std::string state;
+    ByComponent roles;  ///< only "down" after a crash
+    ByComponent states;
     bool is_paused = false;
   };
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "sim/core/qualified_name.hpp"
 #include "sim/faults/registry.hpp"
 
 namespace ordeal::tools {
@@ -13,11 +14,12 @@ const sim::FaultRecord* find_record(const RunResult& result, const std::string& 
   return found == result.faults.end() || !found->affected_any_node ? nullptr : &*found;
 }
 
-std::map<std::string, std::string> roles_at(const RunResult& result,
-                                            const sim::FaultRecord& record) {
-  std::map<std::string, std::string> roles;
+// Returns the last role change of each node or component before the fault began.
+std::map<std::string, RoleChange> roles_at(const RunResult& result,
+                                           const sim::FaultRecord& record) {
+  std::map<std::string, RoleChange> roles;
   for (const RoleChange& change : result.roles) {
-    if (change.event < record.began_event) roles[change.node] = change.role;
+    if (change.event < record.began_event) roles[change.holder()] = change;
   }
   return roles;
 }
@@ -29,10 +31,10 @@ std::string describe_unmet_fault(const FailureCondition& condition, const RunRes
   const bool is_gate = spec != nullptr && spec->idle_reason == sim::IdleReason::no_matching_message;
   if (is_gate && !record->has_acted) return "fault " + condition.name + " matched no message";
   if (condition.role.empty()) return "";
-  const std::map<std::string, std::string> roles = roles_at(result, *record);
+  const std::map<std::string, RoleChange> roles = roles_at(result, *record);
   const auto has_role = [&](const auto& holder) {
-    return holder.second == condition.role &&
-           (condition.node.empty() || holder.first == condition.node);
+    return sim::matches_name(condition.role, holder.second.role) &&
+           (condition.node.empty() || holder.second.node == condition.node);
   };
   if (std::ranges::any_of(roles, has_role)) return "";
   return (condition.node.empty() ? "no node was " : condition.node + " was not ") + condition.role +
@@ -54,7 +56,10 @@ std::string describe_unmet(const FailureCondition& condition, const RunResult& r
     case FailureCondition::Kind::fault:
       return describe_unmet_fault(condition, result);
     case FailureCondition::Kind::failpoint:
-      return result.failpoints.contains(condition.name)
+      return std::ranges::any_of(result.failpoints,
+                                 [&](const std::string& reached) {
+                                   return sim::matches_name(condition.name, reached);
+                                 })
                  ? ""
                  : "no node reached the failpoint " + condition.name;
     case FailureCondition::Kind::property: {

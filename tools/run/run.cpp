@@ -11,11 +11,13 @@
 #include "sim/world.hpp"
 #include "tools/run/check_run.hpp"
 #include "tools/run/early_end.hpp"
+#include "tools/run/healthy_nodes.hpp"
 #include "tools/run/programs.hpp"
 #include "tools/run/script.hpp"
 #include "tools/run/storm_detector.hpp"
 #include "tools/run/streamed_check.hpp"
 #include "tools/run/workload.hpp"
+#include "tools/scenario/topology.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -47,6 +49,16 @@ void set_clocks(const Scenario& scenario, sim::World& world) {
   }
 }
 
+void place_machines(const Scenario& scenario, sim::World& world) {
+  for (const auto& [name, placement] : scenario.placements) {
+    const sim::Node* node = world.find(name);
+    if (node == nullptr) continue;  // a client that shrinking has removed
+    sim::Machine& machine = world.kernel().machine(node->id());
+    machine.zone = placement.zone;
+    machine.rack = placement.rack;
+  }
+}
+
 // Ends the fault phase: heals all faults, resumes paused nodes and restarts crashed nodes.
 void heal_all_faults(sim::World& world, sim::FaultDriver& faults,
                      const std::vector<sim::NodeId>& nodes) {
@@ -73,9 +85,7 @@ class OngoingRun::Run {
         cluster_{world_, {}, scenario.variant, {}} {
     if (options.list_decisions) world_.decisions().start_recording();
     versions_ = add_nodes(scenario, spec, cluster_);
-    const std::size_t nodes = cluster_.nodes.size();
-    nodes_needed_ =
-        spec.min_healthy_nodes ? spec.min_healthy_nodes(cluster_.settings, nodes) : nodes;
+    nodes_needed_ = nodes_needed_by(spec, cluster_);
     if (spec.leader_condition) leader_condition_ = spec.leader_condition(cluster_.settings);
     if (spec.add_auxiliary_nodes) spec.add_auxiliary_nodes(cluster_);
     if (spec.properties) properties_ = spec.properties(cluster_);
@@ -83,8 +93,9 @@ class OngoingRun::Run {
     if (workload_ && options.list_decisions) workload_->record_requests();
     if (workload_) streamed_ = StreamedCheck::start(scenario, workload_->history());
     set_clocks(scenario, world_);
+    place_machines(scenario, world_);
     generators_.emplace(world_.decisions(), scenario.nodes, scenario.random_faults,
-                        scenario.run_time);
+                        scenario.run_time, node_layout(scenario));
     if (options.list_decisions) plan_ = scenario.faults;
     faults_ = std::make_unique<sim::FaultDriver>(world_, cluster_.all_nodes(), scenario.faults);
     if (!scenario.steps.empty()) {
@@ -327,7 +338,7 @@ class OngoingRun::Run {
   const Scenario& scenario_;
   const RunOptions& options_;
   const std::string role_number_;
-  std::size_t nodes_needed_ = 0;
+  std::vector<NodesNeeded> nodes_needed_;
   protocols::LeaderCondition leader_condition_;
   sim::World world_;
   StormDetector storm_detector_;

@@ -93,6 +93,20 @@ struct RoleChange {
   std::string role;
   std::uint64_t number = 0;
   std::uint64_t event = 0;  ///< index into the trace
+
+  /// Identifies the node or component that took the role, e.g. "n1/" or "n1/shard2". Each has one
+  /// role at a time.
+  std::string holder() const;
+};
+
+/// Returns the component in a qualified role ("shard2" in "shard2.leader"), or an empty string.
+std::string component_of_role(const std::string& role);
+
+/// The number of healthy nodes of one kind of machine that the protocol needs to serve requests.
+struct NodesNeeded {
+  std::string kind;  ///< empty if the protocol has only one kind
+  std::vector<sim::NodeId> nodes;
+  std::size_t count = 0;
 };
 
 /// Returns the distinct role names in `roles`, least frequent first.
@@ -121,7 +135,7 @@ struct RunResult {
   bool has_final_reads = false;              ///< some client completed its final reads
   bool had_time_to_converge = true;          ///< see Properties::had_time_to_converge()
   std::vector<ClientWait> waits;
-  std::size_t nodes_needed = 0;  ///< healthy nodes the protocol needs to serve requests
+  std::vector<NodesNeeded> nodes_needed;  ///< one entry for each kind of machine
   protocols::LeaderCondition leader_condition;
   std::vector<sim::FaultRecord> faults;
   std::vector<FaultEffect> fault_effects;  ///< of every requested fault, begun or not

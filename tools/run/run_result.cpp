@@ -22,6 +22,13 @@ const char* run_verdict_text(RunVerdict verdict) {
   return "?";
 }
 
+std::string component_of_role(const std::string& role) {
+  const std::size_t dot = role.rfind('.');
+  return dot == std::string::npos ? "" : role.substr(0, dot);
+}
+
+std::string RoleChange::holder() const { return node + '/' + component_of_role(role); }
+
 std::vector<std::string> rarest_roles_first(const std::vector<RoleChange>& roles) {
   std::map<std::string, std::size_t> taken;
   for (const RoleChange& change : roles) ++taken[change.role];

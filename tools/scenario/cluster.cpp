@@ -11,8 +11,6 @@
 namespace ordeal::tools {
 namespace {
 
-constexpr std::uint64_t kNodesMax = 1'000;
-
 // Returns true if `name` has the form of a client name: c1, c2, ...
 bool is_client_name(const std::string& name) {
   return name.size() > 1 && name[0] == 'c' && name[1] != '0' &&
@@ -23,63 +21,6 @@ bool is_reserved_name(const std::string& name) {
   const std::vector<std::string>& roles = common_role_names();
   return name == "any" || name == "minority" || name == "all" ||
          std::find(roles.begin(), roles.end(), name) != roles.end();
-}
-
-void read_ids(ParseContext& context, const Value& value) {
-  if (value.is_reported) return;
-  if (!value.is_list() || value.items.empty()) {
-    context.document.error(value.is_list() ? codes::kNoValue : codes::kWrongShape, value.location,
-                           "\"ids\" is a list of names", "for example [a, b, c]");
-    return;
-  }
-  std::vector<std::string> names;
-  bool is_valid = true;
-  for (const Value& item : value.items) {
-    const std::optional<std::string> name = read_name(context.document, item, "the name of a node");
-    if (!name) {
-      is_valid = false;
-      continue;
-    }
-    if (is_reserved_node_name(*name)) {
-      context.document.error(codes::kBadName, item.location,
-                             "\"" + *name + "\" cannot be the name of a node",
-                             is_client_name(*name) ? "c1, c2, ... are the clients"
-                                                   : "this name is reserved for fault targets");
-      is_valid = false;
-    } else if (std::find(names.begin(), names.end(), *name) != names.end()) {
-      context.document.error(codes::kDuplicateItem, item.location,
-                             "there is a node " + *name + " already");
-      is_valid = false;
-    } else {
-      names.push_back(*name);
-    }
-  }
-  if (!is_valid) return;
-  context.scenario.nodes = names;
-  context.nodes_are_known = true;
-}
-
-void read_protocol(ParseContext& context, const Value& value) {
-  const std::optional<std::string> text = read_text(context.document, value, "the protocol");
-  if (!text) return;
-  const std::string prefix = "builtin:";
-  const std::string name = text->starts_with(prefix) ? text->substr(prefix.size()) : *text;
-  if (name == kExec) {
-    context.document.error(codes::kNoSuchProtocol, value.location,
-                           "\"exec\" is a key, not a protocol",
-                           "for example nodes: {count: 3, exec: [python3, echo.py]}");
-    return;
-  }
-  std::vector<std::string> known;
-  for (const protocols::ProtocolSpec& spec : context.specs) {
-    if (spec.name == kDeployment) continue;  // selected by node groups
-    known.push_back(spec.name);
-    if (spec.name == name) context.spec = &spec;
-  }
-  context.scenario.protocol = name;
-  if (context.spec != nullptr) return;
-  report_unknown(context.document, codes::kNoSuchProtocol, value.location, "there is no protocol",
-                 name, known, "built-in protocols: " + comma_list(known));
 }
 
 // Returns the variant's name, or an empty string for the unmodified protocol or on error.
@@ -126,7 +67,7 @@ void read_first_nodes(ParseContext& context, const Value& value, NodeVersion& ve
   for (std::size_t i = 0; nodes && i < nodes->size(); ++i) {
     for (const NodeVersion& other : context.scenario.versions) {
       if (!contains(other.nodes, (*nodes)[i])) continue;
-      context.document.error(codes::kDuplicateItem, value.items[i].location,
+      context.document.error(codes::kDuplicateItem, location_of_name(value, (*nodes)[i]),
                              (*nodes)[i] + " runs version " + other.name + " already");
     }
   }
@@ -174,12 +115,79 @@ void read_program(ParseContext& context, const Fields& fields) {
   } else if (const Value* run = fields.require("run", "nodes: {count: 5, run: raft}")) {
     read_protocol(context, *run);
   }
+  if (context.spec != nullptr) complete_groups(context, fields.location_of("run"));
+  std::vector<std::vector<std::string>> groups;
+  for (const ProtocolGroup& group : scenario.groups) groups.push_back(group.nodes);
+  if (groups.empty()) groups.push_back(scenario.nodes);
+  read_placements(context, fields, groups);
+  read_program_options(context, fields);
+}
+
+}  // namespace
+
+std::optional<std::vector<std::string>> read_node_ids(ParseContext& context, const Value& value,
+                                                      const std::string& kind) {
+  if (value.is_reported) return std::nullopt;
+  if (!value.is_list() || value.items.empty()) {
+    context.document.error(value.is_list() ? codes::kNoValue : codes::kWrongShape, value.location,
+                           "\"ids\" is a list of names", "for example [a, b, c]");
+    return std::nullopt;
+  }
+  std::vector<std::string> names;
+  bool is_valid = true;
+  for (const Value& item : value.items) {
+    const std::optional<std::string> name = read_name(context.document, item, "the name of a node");
+    if (!name) {
+      is_valid = false;
+      continue;
+    }
+    if (*name != kind && is_reserved_node_name(*name)) {
+      context.document.error(codes::kBadName, item.location,
+                             "\"" + *name + "\" cannot be the name of a node",
+                             is_client_name(*name) ? "c1, c2, ... are the clients"
+                                                   : "this name is reserved for fault targets");
+      is_valid = false;
+    } else if (std::find(names.begin(), names.end(), *name) != names.end()) {
+      context.document.error(codes::kDuplicateItem, item.location,
+                             "there is a node " + *name + " already");
+      is_valid = false;
+    } else {
+      names.push_back(*name);
+    }
+  }
+  if (!is_valid) return std::nullopt;
+  return names;
+}
+
+void read_protocol(ParseContext& context, const Value& value) {
+  const std::optional<std::string> text = read_text(context.document, value, "the protocol");
+  if (!text) return;
+  const std::string prefix = "builtin:";
+  const std::string name = text->starts_with(prefix) ? text->substr(prefix.size()) : *text;
+  if (name == kExec) {
+    context.document.error(codes::kNoSuchProtocol, value.location,
+                           "\"exec\" is a key, not a protocol",
+                           "for example nodes: {count: 3, exec: [python3, echo.py]}");
+    return;
+  }
+  std::vector<std::string> known;
+  for (const protocols::ProtocolSpec& spec : context.specs) {
+    if (spec.name == kDeployment) continue;  // selected by node groups
+    known.push_back(spec.name);
+    if (spec.name == name) context.spec = &spec;
+  }
+  context.scenario.protocol = name;
+  if (context.spec != nullptr) return;
+  report_unknown(context.document, codes::kNoSuchProtocol, value.location, "there is no protocol",
+                 name, known, "built-in protocols: " + comma_list(known));
+}
+
+void read_program_options(ParseContext& context, const Fields& fields) {
+  Scenario& scenario = context.scenario;
   if (const Value* variant = fields.find("variant")) {
     scenario.variant = read_variant(context, *variant);
   }
   if (context.spec == nullptr) return;
-  add_default_groups(scenario, *context.spec);
-  for (const ProtocolGroup& group : scenario.groups) context.groups[group.name] = group.nodes;
   for (const protocols::SettingSpec& row : context.spec->settings) {
     scenario.settings[row.name] = row.default_value;
   }
@@ -194,8 +202,6 @@ void read_program(ParseContext& context, const Fields& fields) {
   }
   if (const Value* versions = fields.find("versions")) read_versions(context, *versions);
 }
-
-}  // namespace
 
 std::string resolve_argument(const ParseContext& context, const std::string& token) {
   const std::filesystem::path beside =
@@ -223,14 +229,18 @@ std::optional<std::string> read_version_name(ParseContext& context, const Value&
 }
 
 void read_nodes(ParseContext& context, const Value& value) {
+  if (has_protocol_groups(value)) return read_protocol_groups(context, value);
   if (value.is_list() && !value.items.empty() && value.items.front().is_map())
     return read_node_groups(context, value);
-  const Fields fields(context.document, value, "\"nodes\"",
-                      {"count", "ids", "run", "exec", "variant", "settings", "versions"});
+  const Fields fields(
+      context.document, value, "\"nodes\"",
+      {"count", "ids", "run", "exec", "variant", "settings", "versions", "zones", "racks"});
   if (!fields.is_map()) return;
   const bool are_both = fields.reject_both("count", "ids");
   if (const Value* ids = fields.find("ids"); ids != nullptr && !are_both) {
-    read_ids(context, *ids);
+    const auto names = read_node_ids(context, *ids);
+    if (names) context.scenario.nodes = *names;
+    context.nodes_are_known = names.has_value();
   } else if (!are_both) {
     if (const Value* count_value = fields.require("count", "nodes: {count: 5, run: raft}")) {
       const auto count =

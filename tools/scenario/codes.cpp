@@ -87,6 +87,7 @@ constexpr std::array kCodes = {
                      "The protocol does not support this combination of settings."},
     ScenarioCodeSpec{kCannotCheck, "The checker does not support the operations of this scenario."},
     ScenarioCodeSpec{kNoSuchVersion, "The scenario's nodes have no version of that name."},
+    ScenarioCodeSpec{kNoSuchDomain, "The scenario has no such zone or rack."},
     ScenarioCodeSpec{kAfterTheEnd, "The fault would begin after the run has ended."},
     ScenarioCodeSpec{kNodeInNoGroup,
                      "A node that is in no group of a partition keeps all of its links."},

@@ -31,6 +31,25 @@ std::size_t item_number(const std::string& part) {
   return number;
 }
 
+// Returns the item of the list `nodes` whose `name` is `part`, or null if there is none.
+Value* group_named(Value& nodes, const std::string& part) {
+  for (Value& group : nodes.items) {
+    const Value* name = group.is_map() ? group.find("name") : nullptr;
+    if (name != nullptr && name->text == part) return &group;
+  }
+  return nullptr;
+}
+
+// If `part` is a key that applies to all groups of a protocol, returns the item of the list `nodes`
+// that has it, or else the first item. Otherwise returns null.
+Value* group_for_key(Value& nodes, const std::string& part) {
+  if (part != "variant" && part != "settings" && part != "versions") return nullptr;
+  for (Value& group : nodes.items) {
+    if (group.is_map() && group.find(part) != nullptr) return &group;
+  }
+  return nodes.items.empty() ? nullptr : &nodes.items.front();
+}
+
 constexpr std::size_t kBytesMax = std::size_t{1} << 20;
 constexpr std::size_t kDepthMax = 64;
 
@@ -160,6 +179,18 @@ void Document::apply_set_option(int set) {
   if (!build_tree(*this, SourceText("", option.value), set, value)) return;
   Value* at = &root_;
   for (const std::string& part : parts_of(option.path)) {
+    if (at->is_list() && at == root_.find("nodes") && item_number(part) == 0) {
+      if (Value* named = group_named(*at, part)) {
+        at = named;
+        continue;
+      }
+      at = group_for_key(*at, part);
+      if (at == nullptr) {
+        error(codes::kBadSet, location, "no item of \"nodes\" has the name \"" + part + '"',
+              "select a group by its name or position: nodes.NAME.count or nodes.1.count");
+        return;
+      }
+    }
     if (at->is_list()) {
       const std::size_t number = item_number(part);
       if (number == 0 || number > at->items.size()) {

@@ -38,13 +38,14 @@ void read_clients(ParseContext& context, const Value& value) {
   } else {
     keys.insert(keys.end(), {"command", "connect", "isolation", "env"});
   }
+  keys.insert(keys.end(), {"zones", "racks"});
   const Fields fields(document, value, "\"clients\"", keys);
   if (!fields.is_map() || fields.reject_both("count", "per_node")) return;
   take(fields, "count", clients.count, [&](const Value& count) {
     return read_count(document, count, "the number of clients", 0, kClientsMax);
   });
   take(fields, "per_node", clients.count, [&](const Value& per_node) {
-    const std::uint64_t nodes = context.scenario.nodes.size();
+    const std::uint64_t nodes = main_nodes(context.scenario).size();
     const std::uint64_t most = kClientsMax / (nodes == 0 ? 1 : nodes);
     auto count = read_count(document, per_node, "the number of clients for each node", 0, most);
     if (count) *count *= nodes;
@@ -55,6 +56,7 @@ void read_clients(ParseContext& context, const Value& value) {
   });
   take(fields, "retries", clients.retries,
        [&](const Value& retries) { return read_bool(document, retries, "\"retries\""); });
+  read_placements(context, fields, {context.client_names()});
   if (context.has_servers) read_client_program(context, fields);
   if (clients.count > 0 && context.spec != nullptr && !context.spec->client) {
     document.error(codes::kUnsupportedOperation, fields.location_of("count"),
@@ -66,11 +68,12 @@ void read_clients(ParseContext& context, const Value& value) {
 void read_network(ParseContext& context, const Value& value) {
   Document& document = context.document;
   sim::NetworkOptions& network = context.scenario.network;
-  const Fields fields(
-      document, value, "\"network\"",
-      {"latency", "loss", "duplicate", "reorder", "reorder_by", "fifo", "in_flight"});
+  const Fields fields(document, value, "\"network\"",
+                      {"latency", "loss", "duplicate", "reorder", "reorder_by", "fifo", "in_flight",
+                       "between_zones"});
   const auto distribution = [&](const Value& given) { return read_distribution(document, given); };
   take(fields, "latency", network.latency, distribution);
+  if (const Value* zones = fields.find("between_zones")) read_zone_latencies(context, *zones);
   take_fraction(document, fields, "loss", network.loss);
   take_fraction(document, fields, "duplicate", network.duplicate);
   take_fraction(document, fields, "reorder", network.reorder);

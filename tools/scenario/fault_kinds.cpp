@@ -23,7 +23,8 @@ bool validate_groups(ParseContext& context, const Value& value, const std::vecto
   for (std::size_t i = 0; i < groups.size(); ++i) {
     for (std::size_t j = 0; j < groups[i].size(); ++j) {
       if (std::find(seen.begin(), seen.end(), groups[i][j]) != seen.end()) {
-        context.document.error(codes::kDuplicateItem, value.items[i].items[j].location,
+        context.document.error(codes::kDuplicateItem,
+                               location_of_name(value.items[i], groups[i][j]),
                                groups[i][j] + " is in two groups");
         is_valid = false;
       }
@@ -33,6 +34,12 @@ bool validate_groups(ParseContext& context, const Value& value, const std::vecto
   Names missing;
   for (const std::string& node : context.scenario.nodes) {
     if (std::find(seen.begin(), seen.end(), node) == seen.end()) missing.push_back(node);
+  }
+  // A partition of the brokers need not mention the controllers.
+  for (const ProtocolGroup& group : context.scenario.groups) {
+    const Names same_kind = nodes_of_kind(context.scenario, group.kind);
+    if (std::ranges::find_first_of(same_kind, seen) != same_kind.end()) continue;
+    std::erase_if(missing, [&](const std::string& node) { return contains(same_kind, node); });
   }
   if (is_valid && !missing.empty() && context.nodes_are_known) {
     context.document.warning(
@@ -91,7 +98,7 @@ std::optional<sim::NodeGroups> read_from_to(ParseContext& context, const Value& 
   if (!from || !to) return std::nullopt;
   for (std::size_t i = 0; i < to->size(); ++i) {
     if (std::find(from->begin(), from->end(), (*to)[i]) == from->end()) continue;
-    context.document.error(codes::kDuplicateItem, to_value->items[i].location,
+    context.document.error(codes::kDuplicateItem, location_of_name(*to_value, (*to)[i]),
                            (*to)[i] + " is on both sides of the cut");
     return std::nullopt;
   }

@@ -50,8 +50,8 @@ std::optional<Strings> read_kinds(ParseContext& context, const Value& value,
   return kinds;
 }
 
-// Parses `among`: a list of machines and node groups, or "clients". Returns an empty list after
-// reporting an error.
+// Parses `among`: a list of machines, node groups, zones and racks, or "clients". Returns an empty
+// list after reporting an error.
 Strings read_among(ParseContext& context, const Value& value) {
   if (value.is_scalar() && value.text == "clients") {
     const Strings clients = context.client_names();
@@ -65,10 +65,31 @@ Strings read_among(ParseContext& context, const Value& value) {
   if (!value.is_list() || value.items.empty()) {
     context.document.error(codes::kWrongShape, value.location,
                            "\"among\" selects the targets of random faults",
-                           "among: clients, or a list: among: [n1, c2]");
+                           "among: clients, zones or racks, or a list: among: [n1, c2]");
     return {};
   }
-  return read_node_names(context, value, "\"among\"", true).value_or(Strings{});
+  Strings names = read_node_names(context, value, "\"among\"", true).value_or(Strings{});
+  // As in a target, a zone or rack stands for its nodes only.
+  const Strings clients = context.client_names();
+  const auto is_implied_client = [&](const std::string& name) {
+    return contains(clients, name) && std::ranges::count(value.items, name, &Value::text) == 0;
+  };
+  if (std::erase_if(names, is_implied_client) != 0 && names.empty()) {
+    context.document.error(codes::kNoSuchDomain, value.location,
+                           "these zones or racks contain only clients", "list the clients by name");
+  }
+  return names;
+}
+
+// Parses `among` into `random`. Returns false after reporting an error.
+bool read_generator_targets(ParseContext& context, const Value& value, sim::RandomFaults& random) {
+  for (const DomainSpec& domain : kDomainSpecs) {
+    if (!value.is_scalar() || value.text != domain.plural) continue;
+    random.unit = domain.unit;
+    return require_domains(context, domain, value.location);
+  }
+  random.among = read_among(context, value);
+  return !random.among.empty();
 }
 
 }  // namespace
@@ -118,8 +139,7 @@ void read_random(ParseContext& context, const Value& item, std::size_t position)
       context, *fields.find("random"),
       {"random", "a random fault", sim::random_fault_kinds(false), sim::random_fault_kinds(true)});
   if (const Value* among = fields.find("among")) {
-    random.among = read_among(context, *among);
-    is_valid = is_valid && !random.among.empty();
+    is_valid = read_generator_targets(context, *among, random) && is_valid;
   }
   if (const Value* down = fields.find("max_down")) {
     const auto token = read_choice(document, *down, "\"max_down\"", {"minority", "all"});

@@ -88,6 +88,7 @@ void read_sections(ParseContext& context, const Fields& fields) {
   read("time", read_time);
   read("faults", read_faults);
   read("steps", read_steps);  // may choose the workload
+  read("workload", check_key_distribution);
   if (runs_external_programs(context.scenario.protocol)) {
     context.scenario.settings[kWorkloadSetting] = context.scenario.workload.kind;
   }
@@ -150,7 +151,7 @@ LoadedScenario load_scenario_text(const std::string& name, const std::string& te
   read_name_and_description(context, fields);
   read_sections(context, fields);
   if (document.error_count() == 0) {
-    if (context.spec != nullptr) check_prerequisites(context, *fields.find("nodes"));
+    if (context.spec != nullptr) check_prerequisites(context, program_of(*fields.find("nodes")));
     scenario.resolved = resolved_text(scenario);
     scenario.hash = sim::hash_bytes(scenario.resolved);
   }

@@ -252,6 +252,7 @@ Json read_group_members(ParseContext& context, const Fields& fields) {
     document.error(codes::kNoSuchNode, after->location, "\"after\" must name an earlier group");
   }
   context.groups[*name] = members;
+  read_placements(context, fields, {members});
   context.scenario.nodes.insert(context.scenario.nodes.end(), members.begin(), members.end());
   return group;
 }
@@ -282,6 +283,7 @@ void read_node_groups(ParseContext& context, const Value& value) {
   const std::size_t errors = document.error_count();
   std::vector<std::string> keys = {"name", "count"};
   for (const GroupReader::KeySpec& spec : group_keys()) keys.emplace_back(spec.key);
+  keys.insert(keys.end(), {"zones", "racks"});
   std::vector<Fields> maps;
   Json groups = Json::array();
   for (const Value& item : value.items) {

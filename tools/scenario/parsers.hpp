@@ -12,8 +12,11 @@
 #include "tools/scenario/document.hpp"
 #include "tools/scenario/fields.hpp"
 #include "tools/scenario/scenario.hpp"
+#include "tools/scenario/topology.hpp"
 
 namespace ordeal::tools {
+
+inline constexpr std::uint64_t kNodesMax = 1'000;
 
 /// The state shared by the parsers while one scenario is loaded.
 struct ParseContext {
@@ -36,6 +39,13 @@ struct ParseContext {
 
 // cluster.cpp
 void read_nodes(ParseContext& context, const Value& value);
+/// Parses the name of a protocol, and selects that protocol.
+void read_protocol(ParseContext& context, const Value& value);
+/// Parses a list of names for new nodes. `kind` is accepted even if it is reserved.
+std::optional<std::vector<std::string>> read_node_ids(ParseContext& context, const Value& value,
+                                                      const std::string& kind = "");
+/// Parses `variant`, `settings` and `versions`.
+void read_program_options(ParseContext& context, const Fields& fields);
 void read_clocks(ParseContext& context, const Value& value);
 /// Parses the name of a software version declared in the scenario.
 std::optional<std::string> read_version_name(ParseContext& context, const Value& value);
@@ -44,6 +54,40 @@ std::optional<std::string> read_version_name(ParseContext& context, const Value&
 bool is_reserved_node_name(const std::string& name);
 /// Returns the path of `token` if it names a file beside the scenario, and otherwise `token`.
 std::string resolve_argument(const ParseContext& context, const std::string& token);
+
+// protocol_groups.cpp
+/// Returns true if `nodes` is a list of groups that run a protocol.
+bool has_protocol_groups(const Value& nodes);
+/// REQUIRES: has_protocol_groups(value).
+void read_protocol_groups(ParseContext& context, const Value& value);
+/// Returns a map with the `variant`, `settings` and `versions` of `nodes`, in either form.
+Value program_of(const Value& nodes);
+/// Adds the protocol's default groups, and validates the names and sizes of all groups. Reports
+/// errors at the group's entry in `group_locations`, or else at `location`.
+/// REQUIRES: the protocol is known.
+void complete_groups(ParseContext& context, const YamlLocation& location,
+                     const std::map<std::string, YamlLocation>& group_locations = {});
+
+// failure_domains.cpp
+/// Assigns the machines of each of `groups` to the `zones` and `racks` in `fields`, round-robin.
+void read_placements(ParseContext& context, const Fields& fields,
+                     const std::vector<std::vector<std::string>>& groups);
+/// Returns true if a node is in a domain of this kind. Otherwise reports an error.
+bool require_domains(ParseContext& context, const DomainSpec& domain, const YamlLocation& location);
+/// Parses the name in a target such as {zone: a} or {rack: any}.
+std::optional<sim::Target> read_domain_target(ParseContext& context, const Value& value,
+                                              const DomainSpec& domain);
+/// Parses {zone: a} or {rack: r1}. Returns its nodes and, if `allow_client` is true, its clients.
+std::optional<std::vector<std::string>> read_domain_machines(ParseContext& context,
+                                                             const Value& value, bool allow_client);
+/// Parses `network.between_zones`.
+void read_zone_latencies(ParseContext& context, const Value& value);
+
+// key_distribution.cpp
+void read_key_distribution(ParseContext& context, const Value& value);
+/// Reports an error if the `distribution` in the section `workload_value` has no effect.
+/// REQUIRES: `steps` has been parsed.
+void check_key_distribution(ParseContext& context, const Value& workload_value);
 
 // node_groups.cpp
 /// Parses `nodes` in its list form, which declares groups of unmodified servers.
@@ -166,7 +210,10 @@ const std::vector<std::string>& common_role_names();
 /// Parses the name of one of the scenario's nodes or, if `allow_client` is true, of a client.
 std::optional<std::string> read_node_name(ParseContext& context, const Value& value,
                                           bool allow_client);
-/// Parses a non-empty list of node names without duplicates.
+/// Returns the location of the item of the list `value` that is `name`, or else that of `value`.
+YamlLocation location_of_name(const Value& value, const std::string& name);
+/// Parses a non-empty list of nodes without duplicates. An item may also be a node group, a zone or
+/// a rack, and a single zone or rack may stand for the list.
 std::optional<std::vector<std::string>> read_node_names(ParseContext& context, const Value& value,
                                                         const std::string& subject,
                                                         bool allow_client);
@@ -176,8 +223,8 @@ std::optional<std::string> read_message_type(ParseContext& context, const Value&
 std::optional<std::string> read_failpoint(ParseContext& context, const Value& value);
 /// Parses one of the protocol's role names.
 std::optional<std::string> read_role(ParseContext& context, const Value& value);
-/// Parses a fault target: "n1", "c1", "leader", "any", "minority", "all", {role: sequencer} or
-/// {node: n1}.
+/// Parses a fault target: "n1", "c1", "leader", "any", "minority", "all", "zk.leader",
+/// {role: sequencer}, {node: n1}, {zone: a} or {rack: r1}.
 std::optional<sim::Target> read_target(ParseContext& context, const Value& value);
 
 // checks.cpp

@@ -1,5 +1,6 @@
 #include "tools/scenario/print.hpp"
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 #include <string_view>
 
@@ -10,8 +11,10 @@
 #include "tools/deploy/program_files.hpp"
 #include "tools/exec/exec_protocol.hpp"
 #include "tools/scenario/fields.hpp"
+#include "tools/scenario/topology.hpp"
 #include "tools/support/json.hpp"
 #include "tools/workload/commands.hpp"
+#include "tools/workload/key_chooser.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -67,10 +70,31 @@ std::string keys_text(const Json& object, const std::string& separator) {
   return text;
 }
 
+// Returns the keys `zones` and `racks` of `machines`, each after `separator`. Their values are the
+// shortest lists that yield the same assignment.
+std::string placement_keys(const Scenario& scenario, const std::vector<std::string>& machines,
+                           const std::string& separator) {
+  std::string text;
+  if (scenario.placements.empty()) return text;
+  for (const DomainSpec& domain : kDomainSpecs) {
+    std::vector<std::string> names;
+    for (const std::string& machine : machines)
+      names.push_back(domain_of(scenario, domain, machine));
+    if (names.empty() || names.front().empty()) continue;
+    auto period = names.begin() + 1;
+    while (!std::equal(period, names.end(), names.begin())) ++period;
+    text += separator + domain.plural + ": " + sim::names_text({names.begin(), period});
+  }
+  return text;
+}
+
 std::string node_groups_section(const Scenario& scenario) {
   std::string text = "nodes:\n";
+  const Deployment deployment(scenario.settings);
+  auto members = deployment.groups.begin();
   for (const Json& group : Json::parse(scenario.settings.at(kGroupsSetting))) {
-    text += "  - " + keys_text(group, "\n    ") + '\n';
+    text += "  - " + keys_text(group, "\n    ") +
+            placement_keys(scenario, (members++)->nodes, "\n    ") + '\n';
   }
   return text;
 }
@@ -83,28 +107,78 @@ std::string client_keys(const Scenario& scenario) {
                                             : ", " + keys_text(Json::parse(program->second), ", ");
 }
 
-std::string nodes_section(const Scenario& scenario) {
-  if (scenario.protocol == kDeployment) return node_groups_section(scenario);
-  std::string text = "nodes:\n  ids: " + sim::names_text(main_nodes(scenario)) + "\n";
+// Returns the lines for `variant`, `settings` and `versions`, each after `indent`.
+std::string program_lines(const Scenario& scenario, const std::string& indent) {
   const bool is_exec = scenario.protocol == kExec;
-  text +=
-      is_exec ? "  exec: " + scenario.settings.at(kCommandSetting) : "  run: " + scenario.protocol;
-  text += '\n';
-  if (!scenario.variant.empty()) text += "  variant: " + scenario.variant + "\n";
-  if (!scenario.settings.empty()) text += "  settings:\n";
+  std::string text;
+  if (!scenario.variant.empty()) text += indent + "variant: " + scenario.variant + "\n";
+  if (!scenario.settings.empty()) text += indent + "settings:\n";
   for (const auto& [name, value] : scenario.settings) {
     const bool is_printed_elsewhere =
         is_exec && (name == kCommandSetting || name == kWorkloadSetting);
     if (is_printed_elsewhere) continue;
     const auto drawn = scenario.randomized_settings.find(name);
     const bool is_drawn = drawn != scenario.randomized_settings.end();
-    text += "    " + name + ": " + (is_drawn ? sim::names_text(drawn->second) : value) + "\n";
+    text +=
+        indent + "  " + name + ": " + (is_drawn ? sim::names_text(drawn->second) : value) + "\n";
   }
-  if (!scenario.versions.empty()) text += "  versions:\n";
+  if (!scenario.versions.empty()) text += indent + "versions:\n";
   for (const NodeVersion& version : scenario.versions) {
-    text += "    " + version_text(version, is_exec) + "\n";
+    text += indent + "  " + version_text(version, is_exec) + "\n";
   }
   return text;
+}
+
+std::string group_keys_text(const Scenario& scenario, const ProtocolGroup& group,
+                            const std::string& separator) {
+  return "name: " + group.name + separator + "ids: " + sim::names_text(group.nodes) + separator +
+         "run: " + scenario.protocol + (group.kind.empty() ? "" : '.' + group.kind) +
+         placement_keys(scenario, group.nodes, separator);
+}
+
+std::string nodes_section(const Scenario& scenario) {
+  if (scenario.protocol == kDeployment) return node_groups_section(scenario);
+  if (scenario.groups.empty()) {
+    return "nodes:\n  ids: " + sim::names_text(scenario.nodes) + "\n  " +
+           (scenario.protocol == kExec ? "exec: " + scenario.settings.at(kCommandSetting)
+                                       : "run: " + scenario.protocol) +
+           placement_keys(scenario, scenario.nodes, "\n  ") + '\n' + program_lines(scenario, "  ");
+  }
+  std::string text = "nodes:\n  - " + group_keys_text(scenario, scenario.groups.front(), "\n    ") +
+                     '\n' + program_lines(scenario, "    ");
+  for (std::size_t i = 1; i < scenario.groups.size(); ++i) {
+    if (scenario.groups[i].nodes.empty()) continue;  // a default size of 0
+    text += "  - {" + group_keys_text(scenario, scenario.groups[i], ", ") + "}\n";
+  }
+  return text;
+}
+
+// Omits the zones that have lost their last machine, for example by shrinking.
+std::string zone_latency_lines(const Scenario& scenario) {
+  const auto zones = domain_members(scenario, kZone, true);
+  std::string text;
+  for (const sim::ZoneLatency& pair : scenario.network.zone_latencies) {
+    if (!zones.contains(pair.first) || !zones.contains(pair.second)) continue;
+    text += "    - {zones: " + sim::names_text({pair.first, pair.second}) +
+            ", latency: " + distribution_text(pair.latency) + "}\n";
+  }
+  return text.empty() ? text : "  between_zones:\n" + text;
+}
+
+std::string key_distribution_text(const KeyDistribution& distribution) {
+  if (distribution.kind == KeyDistribution::Kind::hotspot) {
+    return "{hotspot: {keys: " + std::to_string(distribution.hot_keys) +
+           ", share: " + std::to_string(distribution.hot_percent) + "%}}";
+  }
+  return "{zipf: " + std::to_string(distribution.exponent_milli / 1000) + '.' +
+         std::to_string(1000 + distribution.exponent_milli % 1000).substr(1) + '}';
+}
+
+std::string among_key(const sim::RandomFaults& random) {
+  for (const DomainSpec& domain : kDomainSpecs) {
+    if (random.unit == domain.unit) return std::string(", among: ") + domain.plural;
+  }
+  return random.among.empty() ? "" : ", among: " + sim::names_text(random.among);
 }
 
 std::string environment_sections(const Scenario& scenario) {
@@ -112,14 +186,15 @@ std::string environment_sections(const Scenario& scenario) {
   const bool are_lost = network.in_flight == sim::InFlightAtCut::lost;
   std::string text = "clients: {count: " + std::to_string(scenario.clients.count) +
                      ", timeout: " + duration_text(scenario.clients.timeout) +
-                     client_keys(scenario) + "}\n";
+                     client_keys(scenario) +
+                     placement_keys(scenario, client_names(scenario), ", ") + "}\n";
   text += "network:\n  latency: " + distribution_text(network.latency) +
           "\n  loss: " + percent_text(network.loss) +
           "\n  duplicate: " + percent_text(network.duplicate) +
           "\n  reorder: " + percent_text(network.reorder) +
           "\n  reorder_by: " + distribution_text(network.reorder_by) +
           "\n  fifo: " + flag_text(network.fifo) +
-          "\n  in_flight: " + (are_lost ? "lost" : "arrives") + "\n";
+          "\n  in_flight: " + (are_lost ? "lost" : "arrives") + "\n" + zone_latency_lines(scenario);
   text += "disk: {sync: " + distribution_text(scenario.disk.sync_latency) + "}\n";
   if (!scenario.clocks.empty()) text += "clocks:\n";
   for (const Scenario::ClockSetting& clock : scenario.clocks) {
@@ -138,6 +213,9 @@ std::string workload_section(const Scenario& scenario) {
   for (const WorkloadParameterSpec& number : row.numbers) {
     const std::string name(number.name);
     text += "  " + name + ": " + std::to_string(workload.number(name)) + "\n";
+  }
+  if (has_skewed_keys(workload)) {
+    text += "  distribution: " + key_distribution_text(workload.key_distribution) + '\n';
   }
   std::string mix;
   for (const MixSpec& part : row.mix) {
@@ -186,8 +264,7 @@ std::string random_text(const sim::RandomFaults& random) {
   if (random.lasts_min > sim::Duration::zero()) lasts = random.lasts_min;
   if (random.repeated) return when + fault_keys(*random.repeated, lasts) + "}";
   return when + (random.first ? ", first: " + duration_text(*random.first) : "") +
-         ", random: " + sim::names_text(random.kinds) +
-         (random.among.empty() ? "" : ", among: " + sim::names_text(random.among)) +
+         ", random: " + sim::names_text(random.kinds) + among_key(random) +
          ", lasts: " + duration_text(random.lasts_min) + ".." + duration_text(random.lasts_max) +
          ", max_down: " + (random.minority_down ? "minority" : "all") +
          (random.uses_triggers ? ", timing: triggers}" : "}");

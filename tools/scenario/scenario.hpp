@@ -127,7 +127,8 @@ struct Scenario {
   RandomizedSettings randomized_settings;
   std::vector<NodeVersion> versions;
   std::vector<std::string> nodes;  ///< the names of all nodes; a node's id is its index
-  /// A partition of `nodes`, with the main group first. May be empty if there is only that group.
+  /// Consecutive parts of `nodes`, in the order of ProtocolSpec::groups. Several groups may have
+  /// the same kind. May be empty if the protocol declares no groups.
   std::vector<ProtocolGroup> groups;
   std::map<std::string, Placement> placements;  ///< by the name of a node or client
   Clients clients;
@@ -160,13 +161,11 @@ struct Scenario {
   std::string resolved;    ///< runnable YAML with defaults and --set options applied
 };
 
-/// Returns the names of the nodes in the protocol's main group.
-inline const std::vector<std::string>& main_nodes(const Scenario& scenario) {
-  return scenario.groups.empty() ? scenario.nodes : scenario.groups.front().nodes;
-}
+/// Returns the names of the nodes that are the protocol's main kind of machine.
+std::vector<std::string> main_nodes(const Scenario& scenario);
 
 /// Adds a group of the default size for each of `spec.groups` that the scenario lacks. If it has no
-/// groups, its nodes become the main group.
+/// groups, its nodes become the main group. Then orders the groups and nodes by kind.
 void add_default_groups(Scenario& scenario, const protocols::ProtocolSpec& spec);
 
 /// Sets the nodes and groups of `cluster` to those of the scenario.

@@ -54,16 +54,12 @@ class NameUpgrader {
   // Must be called first: most renames apply to one protocol only.
   void upgrade_protocol(const std::vector<protocols::ProtocolSpec>& specs) {
     Value* nodes = mutable_child(document_.mutable_root(), "nodes");
-    Value* name = nodes == nullptr ? nullptr : mutable_child(*nodes, "run");
-    if (name == nullptr || !name->is_scalar()) return;
-    const std::size_t start = name->text.starts_with(kBuiltinPrefix) ? kBuiltinPrefix.size() : 0;
-    std::string protocol = name->text.substr(start);
-    if (protocols::find_protocol(specs, protocol) == nullptr &&
-        replace(NameKind::protocol, protocol, name->location)) {
-      name->text = protocol;
+    if (nodes == nullptr) return;
+    if (!nodes->is_list()) return upgrade_protocol_name(mutable_child(*nodes, "run"), specs);
+    for (Value& group : nodes->items) {
+      for (const char* key : {"run", "protocol"})
+        upgrade_protocol_name(mutable_child(group, key), specs);
     }
-    protocol_ = protocol;
-    spec_ = protocols::find_protocol(specs, protocol_);
   }
 
   void upgrade_sections() {
@@ -81,6 +77,24 @@ class NameUpgrader {
   }
 
  private:
+  // `name` may be null, and may end in the kind of machine, as in "kafka.controller".
+  void upgrade_protocol_name(Value* name, const std::vector<protocols::ProtocolSpec>& specs) {
+    if (name == nullptr || !name->is_scalar()) return;
+    const std::size_t start = name->text.starts_with(kBuiltinPrefix) ? kBuiltinPrefix.size() : 0;
+    std::string protocol = name->text.substr(start);
+    if (protocols::find_protocol(specs, protocol) == nullptr) {
+      const std::size_t dot = std::min(protocol.find('.'), protocol.size());
+      const std::string kind = protocol.substr(dot);
+      protocol.resize(dot);
+      if (protocols::find_protocol(specs, protocol) == nullptr &&
+          replace(NameKind::protocol, protocol, name->location)) {
+        name->text = protocol + kind;
+      }
+    }
+    protocol_ = protocol;
+    spec_ = protocols::find_protocol(specs, protocol_);
+  }
+
   // Upgrades `value`, which is the value of `key` or an item of the list under `key`.
   void upgrade_value(const std::string& key, Value& value) {
     if (value.is_scalar()) return upgrade_scalar(key, value);

@@ -165,8 +165,8 @@ void read_workload(ParseContext& context, const Value& value) {
   const WorkloadSpec& row = row_of(context, value);
   Strings known = {"kind", "rate"};
   for (const WorkloadParameterSpec& number : row.numbers) known.emplace_back(number.name);
-  known.insert(known.end(),
-               {row.name == kCommandsWorkload ? "commands" : "mix", "operations", "final_reads"});
+  known.insert(known.end(), {row.name == kCommandsWorkload ? "commands" : "mix", "operations",
+                             "final_reads", "distribution"});
   const Fields fields(document, value, "\"workload\"", known);
   if (!fields.is_map()) return;
   check_kind(context, fields, row);
@@ -185,6 +185,7 @@ void read_workload(ParseContext& context, const Value& value) {
   }
   if (const Value* commands = fields.find("commands")) read_user_commands(context, *commands);
   if (const Value* mix = fields.find("mix")) read_mix(context, row, *mix);
+  if (const Value* skew = fields.find("distribution")) read_key_distribution(context, *skew);
   if (const Value* reads = fields.find("final_reads")) read_final_reads(context, *reads);
   if (const Value* operations = fields.find("operations")) {
     const auto most =

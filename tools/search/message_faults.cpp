@@ -5,6 +5,7 @@
 #include "sim/faults/message_faults.hpp"
 #include "tools/crash/guarded_run.hpp"
 #include "tools/run/run.hpp"
+#include "tools/scenario/topology.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -28,7 +29,7 @@ namespace {
 // Observes the trace of one run and collects the late and lost messages.
 class Look {
  public:
-  explicit Look(const Scenario& scenario) : usual_(scenario.network.latency.middle()) {
+  explicit Look(const Scenario& scenario) : scenario_(scenario) {
     for (const auto& [name, value] : scenario.overrides) {
       const std::string message = message_prefix(name);
       if (!message.empty()) named_[message].push_back(name);
@@ -48,7 +49,8 @@ class Look {
       if (overrides == named_.end()) return;
       const sim::MessageTarget message_target{type, sim::Target::of_node(from),
                                               sim::Target::of_node(to), 1};
-      in_flight_[index] = {overrides->second, message_target, event.time + usual_};
+      in_flight_[index] = {overrides->second, message_target,
+                           event.time + latency_between(scenario_, from, to).middle()};
       return;
     }
     const auto message = in_flight_.find(event.cause);
@@ -80,7 +82,7 @@ class Look {
     return late;
   }
 
-  const sim::Duration usual_;
+  const Scenario& scenario_;
   std::map<std::string, Names> named_;          // override names, by message
   std::map<std::string, std::uint64_t> sent_;   // count per link and type
   std::map<std::uint64_t, Message> in_flight_;  // by index of the send event

@@ -32,7 +32,7 @@ constexpr std::uint64_t kServerFailuresDue = 5;
 // a follower. Returns an empty list if no node ever changed its role.
 std::vector<std::string> roles_of(const RunResult& result) {
   std::map<std::string, std::set<std::string>> of_node;
-  for (const RoleChange& change : result.roles) of_node[change.node].insert(change.role);
+  for (const RoleChange& change : result.roles) of_node[change.holder()].insert(change.role);
   const auto has_several = [](const auto& one) { return one.second.size() > 1; };
   if (std::ranges::none_of(of_node, has_several)) return {};
   return rarest_roles_first(result.roles);

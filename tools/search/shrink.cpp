@@ -26,11 +26,9 @@ Scenario with_seed(Scenario scenario, std::uint64_t seed) {
   return scenario;
 }
 
-// Returns `run` reduced to three nodes, if the protocol allows that.
+// Returns `run` reduced to three nodes of each kind, if the protocol allows that.
 Scenario with_few_nodes(Scenario run, const protocols::ProtocolSpec& spec) {
-  constexpr std::size_t kNodes = 3;
-  if (accepts_node_count(run, spec, kNodes)) truncate_nodes(run, kNodes);
-  return run;
+  return with_at_most_nodes(std::move(run), spec, 3);
 }
 
 // Returns a cheaper version of `run` with the same protocol and random faults: three nodes, two

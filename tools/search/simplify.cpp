@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "tools/scenario/topology.hpp"
 #include "tools/search/rounding.hpp"
 
 namespace ordeal::tools {
@@ -83,6 +84,64 @@ bool is_used(const Scenario& scenario, const Names& names) {
          std::ranges::any_of(scenario.faults, is_named);
 }
 
+// Returns the groups that have nodes, or a single one if the scenario has no groups.
+std::vector<ProtocolGroup> groups_of(const Scenario& scenario) {
+  std::vector<ProtocolGroup> groups = scenario.groups;
+  std::erase_if(groups, [](const ProtocolGroup& group) { return group.nodes.empty(); });
+  if (groups.empty()) groups.push_back({"", "", scenario.nodes});
+  return groups;
+}
+
+// Removes the parts of the scenario that refer to one of the `gone` names.
+void remove_references(Scenario& scenario, const Names& gone) {
+  const auto is_gone = [&](const std::string& name) { return std::ranges::count(gone, name) != 0; };
+  std::erase_if(scenario.faults, [&](const sim::PlannedFault& planned) {
+    return names_one_of(planned, gone) || (planned.trigger && is_gone(planned.trigger->node));
+  });
+  std::erase_if(scenario.random_faults, [&](const sim::RandomFaults& random) {
+    return (random.repeated && names_one_of(*random.repeated, gone)) ||
+           (!random.among.empty() && std::ranges::all_of(random.among, is_gone));
+  });
+  for (sim::RandomFaults& random : scenario.random_faults) std::erase_if(random.among, is_gone);
+  std::erase_if(scenario.steps, [&](const auto& step) { return names_one_of(step, gone); });
+  for (NodeVersion& version : scenario.versions) std::erase_if(version.nodes, is_gone);
+  std::erase_if(scenario.clocks, [&](const auto& clock) { return is_gone(clock.node); });
+}
+
+// Removes the nodes `gone`. Returns false if the protocol rejects the remaining cluster with the
+// settings of the scenario or of one of its versions.
+bool remove_nodes(Scenario& scenario, const protocols::ProtocolSpec& spec, Names gone) {
+  const auto is_gone = [&](const std::string& name) { return std::ranges::count(gone, name) != 0; };
+  std::erase_if(scenario.nodes, is_gone);
+  for (ProtocolGroup& group : scenario.groups) std::erase_if(group.nodes, is_gone);
+  for (const std::string& node : Names(gone)) {
+    for (const DomainSpec& domain : kDomainSpecs) {
+      const std::string name = domain_of(scenario, domain, node);
+      if (name.empty() || domain_members(scenario, domain, false).contains(name)) continue;
+      gone.push_back(name);
+    }
+    scenario.placements.erase(node);
+  }
+  remove_references(scenario, gone);
+  const auto may_run = [&](protocols::Settings own) {
+    own.insert(scenario.settings.begin(), scenario.settings.end());
+    return !spec.validate_settings ||
+           spec.validate_settings(own, main_nodes(scenario).size()).empty();
+  };
+  return may_run({}) && std::ranges::all_of(scenario.versions, may_run, &NodeVersion::settings);
+}
+
+// Returns true if a fault or the network depends on zones or racks.
+bool uses_placements(const Scenario& scenario) {
+  const Names keys = {kZone.key, kRack.key};
+  const auto targets_domains = [&](const sim::RandomFaults& random) {
+    return random.unit != sim::RandomFaults::Unit::node ||
+           (random.repeated && names_one_of(*random.repeated, keys));
+  };
+  return !scenario.network.zone_latencies.empty() || is_used(scenario, keys) ||
+         std::ranges::any_of(scenario.random_faults, targets_domains);
+}
+
 class ScenarioSimplifier {
  public:
   ScenarioSimplifier(const Scenario& scenario, const protocols::ProtocolSpec& spec)
@@ -125,9 +184,12 @@ class ScenarioSimplifier {
   }
 
   void make_cluster_smaller() {
-    const std::size_t nodes = scenario_.nodes.size() - 1;
-    if (scenario_.groups.empty() && accepts_node_count(scenario_, spec_, nodes)) {
-      add([&](Scenario& changed) { return truncate_nodes(changed, nodes), true; });
+    for (const ProtocolGroup& group : groups_of(scenario_)) {
+      if (group.nodes.size() == 1) continue;
+      add([&](Scenario& changed) { return remove_nodes(changed, spec_, {group.nodes.back()}); });
+    }
+    if (!scenario_.placements.empty() && !uses_placements(scenario_)) {
+      add([](Scenario& changed) { return changed.placements.clear(), true; });
     }
     if (scenario_.clients.count > 1 && !is_used(scenario_, last_client(scenario_))) {
       add([](Scenario& changed) { return --changed.clients.count, true; });
@@ -175,32 +237,19 @@ class ScenarioSimplifier {
 
 }  // namespace
 
-bool accepts_node_count(const Scenario& scenario, const protocols::ProtocolSpec& spec,
-                        std::size_t count) {
-  const auto may_run = [&](protocols::Settings own) {
-    own.insert(scenario.settings.begin(), scenario.settings.end());
-    return !spec.validate_settings || spec.validate_settings(own, count).empty();
-  };
-  return count > 0 && may_run({}) &&
-         std::ranges::all_of(scenario.versions, may_run, &NodeVersion::settings);
-}
-
-void truncate_nodes(Scenario& scenario, std::size_t count) {
-  if (count >= scenario.nodes.size()) return;
-  const Names gone(scenario.nodes.begin() + static_cast<std::ptrdiff_t>(count),
-                   scenario.nodes.end());
-  scenario.nodes.resize(count);
-  std::erase_if(scenario.faults, [&](const auto& fault) { return names_one_of(fault, gone); });
-  std::erase_if(scenario.random_faults, [&](const sim::RandomFaults& random) {
-    return random.repeated && names_one_of(*random.repeated, gone);
-  });
-  std::erase_if(scenario.steps, [&](const auto& step) { return names_one_of(step, gone); });
-  for (NodeVersion& version : scenario.versions) {
-    std::erase_if(version.nodes, [&](const std::string& node) { return names_one_of(node, gone); });
+Scenario with_at_most_nodes(Scenario scenario, const protocols::ProtocolSpec& spec,
+                            std::size_t count) {
+  for (const ProtocolGroup& group : groups_of(scenario)) {
+    std::size_t left = scenario.groups.empty() ? scenario.nodes.size()
+                                               : nodes_of_kind(scenario, group.kind).size();
+    Names gone;
+    for (auto node = group.nodes.rbegin(); node + 1 != group.nodes.rend() && left > count; --left) {
+      gone.push_back(*node++);
+    }
+    Scenario smaller = scenario;
+    if (!gone.empty() && remove_nodes(smaller, spec, gone)) scenario = std::move(smaller);
   }
-  std::erase_if(scenario.clocks, [&](const auto& clock) {
-    return std::ranges::find(gone, clock.node) != gone.end();
-  });
+  return scenario;
 }
 
 std::vector<Scenario> simplifications(const Scenario& scenario,

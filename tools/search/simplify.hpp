@@ -12,20 +12,18 @@ namespace ordeal::tools {
 /// Returns copies of `scenario` that each have one simplification, or an empty list if none
 /// applies:
 /// - no recovery phase, no final reads, or half the run time;
-/// - one node or one client fewer;
+/// - one node fewer in a group, or one client fewer;
+/// - no zones and racks;
 /// - a fault that is never healed;
 /// - a setting, the network, the disk, the clocks or the workload reset to the default;
 /// - values renumbered 1, 2, 3, or clients renumbered in order of use.
 std::vector<Scenario> simplifications(const Scenario& scenario,
                                       const protocols::ProtocolSpec& spec);
 
-/// Keeps only the first `count` nodes, and removes the faults, steps and clock settings that name a
-/// removed node.
-void truncate_nodes(Scenario& scenario, std::size_t count);
-
-/// Returns true if the protocol accepts `count` nodes with the settings of the scenario and of each
-/// of its versions.
-bool accepts_node_count(const Scenario& scenario, const protocols::ProtocolSpec& spec,
-                        std::size_t count);
+/// Returns `scenario` with at most `count` nodes of each kind of machine, as far as the protocol
+/// accepts that. Every node group keeps a node. Faults, steps and clock settings that name a
+/// removed node, zone or rack are removed too.
+Scenario with_at_most_nodes(Scenario scenario, const protocols::ProtocolSpec& spec,
+                            std::size_t count);
 
 }  // namespace ordeal::tools

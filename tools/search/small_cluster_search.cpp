@@ -159,6 +159,9 @@ Scenario small_base_scenario(const Scenario& scenario) {
   Scenario little = scenario;
   little.run_time = std::min<sim::Duration>(scenario.run_time, std::chrono::seconds(2));
   little.network.latency = sim::Distribution::constant(scenario.network.latency.middle());
+  for (sim::ZoneLatency& pair : little.network.zone_latencies) {
+    pair.latency = sim::Distribution::constant(pair.latency.middle());
+  }
   little.network.loss = little.network.duplicate = little.network.reorder = {};
   little.disk.sync_latency = sim::Distribution::constant(scenario.disk.sync_latency.middle());
   return little;

@@ -46,7 +46,7 @@ class Excerpt {
   // trace's own event count therefore decides which changes to include.
   void listen(const protocols::ProtocolSpec& spec, sim::World& world) {
     spec.watch_states(world, [this, &world](const sim::Node& node, const auto& rows) {
-      if (world.trace().count() < event_) standings_.set_state(node.id(), rows);
+      if (world.trace().count() < event_) standings_.set_state(node, rows);
     });
   }
 

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 
+#include "tools/workload/key_chooser.hpp"
 #include "tools/workload/recording.hpp"
 #include "tools/workload/workloads.hpp"
 
@@ -35,6 +36,8 @@ class Bank final : public Generator {
  public:
   explicit Bank(const Workload& workload)
       : accounts_(static_cast<std::size_t>(workload.number("accounts"))),
+        payer_(workload, accounts_),
+        payee_(workload, accounts_ - 1),
         balance_(workload.number("balance")),
         transfer_max_(static_cast<std::uint64_t>(workload.number("transfer_max"))),
         read_percent_(workload.percent("read")) {}
@@ -57,8 +60,8 @@ class Bank final : public Generator {
   Operation next(const RequestContext& context) override {
     const auto percent = static_cast<int>(context.machine.draw_below("function", 100));
     if (percent < read_percent_) return over_all_accounts(MicroFunction::read, 0);
-    const std::uint64_t from = context.machine.draw_below("from", accounts_);
-    std::uint64_t to = context.machine.draw_below("to", accounts_ - 1);
+    const std::uint64_t from = payer_.draw(context.machine, "from");
+    std::uint64_t to = payee_.draw(context.machine, "to");
     if (to >= from) ++to;
     const auto amount =
         static_cast<std::int64_t>(context.machine.draw_below("amount", transfer_max_)) + 1;
@@ -125,6 +128,8 @@ class Bank final : public Generator {
   }
 
   std::size_t accounts_;
+  KeyChooser payer_;
+  KeyChooser payee_;  // Chooses among the other accounts.
   std::int64_t balance_;
   std::uint64_t transfer_max_;
   int read_percent_;

@@ -4,6 +4,7 @@
 #include <stdexcept>
 
 #include "tools/support/parse_integer.hpp"
+#include "tools/workload/key_chooser.hpp"
 #include "tools/workload/workloads.hpp"
 
 namespace ordeal::tools {
@@ -51,16 +52,14 @@ std::string expand_command(const std::string& pattern, const CommandValues& valu
 class UserCommands final : public Generator {
  public:
   UserCommands(const Workload& workload, std::size_t clients)
-      : patterns_(user_commands(workload)),
-        keys_(static_cast<std::uint64_t>(workload.number("keys"))),
-        clients_(clients) {}
+      : patterns_(user_commands(workload)), key_chooser_(workload), clients_(clients) {}
 
   protocols::Operation next(const RequestContext& context) override {
     sim::require(!patterns_.empty(), "the commands workload has commands");
     sim::Node& node = context.machine;
     const std::string& pattern = patterns_[node.draw_below("function", patterns_.size())];
     const CommandValues values{
-        {{"key", static_cast<std::int64_t>(node.draw_below("key", keys_)) + 1},
+        {{"key", static_cast<std::int64_t>(key_chooser_.draw(node)) + 1},
          {"value", unique_value(context.issued + 1, context.index, clients_)},
          {"client", static_cast<std::int64_t>(context.index) + 1}},
         [&node](std::uint64_t count) { return node.draw_below("range", count); }};
@@ -71,7 +70,7 @@ class UserCommands final : public Generator {
 
  private:
   std::vector<std::string> patterns_;
-  std::uint64_t keys_;
+  KeyChooser key_chooser_;
   std::size_t clients_;
 };
 

@@ -5,6 +5,7 @@
 #include <array>
 #include <optional>
 
+#include "tools/workload/key_chooser.hpp"
 #include "tools/workload/recording.hpp"
 #include "tools/workload/workloads.hpp"
 
@@ -20,13 +21,11 @@ using protocols::OutcomeType;
 class Lock final : public Generator {
  public:
   Lock(const Workload& workload, std::size_t clients)
-      : keys_(static_cast<std::size_t>(workload.number("keys"))),
-        write_percent_(workload.percent("write")),
-        held_(clients) {}
+      : key_chooser_(workload), write_percent_(workload.percent("write")), held_(clients) {}
 
   Operation next(const RequestContext& context) override {
     const std::optional<Held>& held = held_[context.index];
-    if (!held) return {Function::acquire, key_name(context.machine.draw_below("key", keys_)), 0, 0};
+    if (!held) return {Function::acquire, key_name(key_chooser_.draw(context.machine)), 0, 0};
     const auto percent = static_cast<int>(context.machine.draw_below("function", 100));
     if (percent >= write_percent_) return {Function::release, held->key, 0, 0};
     return {Function::write, held->key,
@@ -77,7 +76,7 @@ class Lock final : public Generator {
     std::int64_t token = 0;
   };
 
-  std::size_t keys_;
+  KeyChooser key_chooser_;
   int write_percent_;
   std::vector<std::optional<Held>> held_;  // indexed by client
 };

@@ -3,6 +3,7 @@
 
 #include <array>
 
+#include "tools/workload/key_chooser.hpp"
 #include "tools/workload/read_budget.hpp"
 #include "tools/workload/recording.hpp"
 #include "tools/workload/workloads.hpp"
@@ -23,13 +24,14 @@ class ProducerConsumer : public Generator {
       : put_(put),
         take_(take),
         keys_(static_cast<std::size_t>(workload.number("keys"))),
+        key_chooser_(workload),
         put_percent_(put_percent),
         clients_(clients),
         budget_(clients) {}
 
   Operation next(const RequestContext& context) override {
     const auto percent = static_cast<int>(context.machine.draw_below("function", 100));
-    const std::string key = key_name(context.machine.draw_below("key", keys_));
+    const std::string key = key_name(key_chooser_.draw(context.machine));
     if (percent >= put_percent_ && budget_.allows_read(context)) return {take_, key, 0, 0};
     return {put_, key, unique_value(context.issued + 1, context.index, clients_), 0};
   }
@@ -54,6 +56,7 @@ class ProducerConsumer : public Generator {
   Function put_;
   Function take_;
   std::size_t keys_;
+  KeyChooser key_chooser_;
   int put_percent_;
   std::size_t clients_;
   ReadBudget budget_;

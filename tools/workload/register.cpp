@@ -2,6 +2,7 @@
 // compare-and-set expects the last value that the process saw. Because values never repeat, this is
 // equivalent to a write conditional on the version.
 
+#include "tools/workload/key_chooser.hpp"
 #include "tools/workload/workloads.hpp"
 
 namespace ordeal::tools {
@@ -15,6 +16,7 @@ class Register final : public Generator {
  public:
   Register(const Workload& workload, std::size_t clients)
       : keys_(static_cast<std::size_t>(workload.number("keys"))),
+        key_chooser_(workload),
         read_percent_(workload.percent("read")),
         write_percent_(workload.percent("write")),
         cas_percent_(workload.percent("cas")),
@@ -22,7 +24,7 @@ class Register final : public Generator {
 
   Operation next(const RequestContext& context) override {
     const auto percent = static_cast<int>(context.machine.draw_below("function", 100));
-    const std::uint64_t key = context.machine.draw_below("key", keys_);
+    const std::uint64_t key = key_chooser_.draw(context.machine);
     const std::int64_t value = unique_value(context.issued + 1, context.index, last_seen_.size());
     if (percent < read_percent_) return {Function::read, key_name(key), 0, 0};
     const bool deletes = percent >= read_percent_ + write_percent_ + cas_percent_;
@@ -50,6 +52,7 @@ class Register final : public Generator {
 
  private:
   std::size_t keys_;
+  KeyChooser key_chooser_;
   int read_percent_;
   int write_percent_;
   int cas_percent_;

@@ -1,6 +1,7 @@
 // The set and counter workloads. The set workload adds unique elements and reads the entire set.
 // The counter workload adds numbers and reads their sum.
 
+#include "tools/workload/key_chooser.hpp"
 #include "tools/workload/read_budget.hpp"
 #include "tools/workload/recording.hpp"
 #include "tools/workload/workloads.hpp"
@@ -16,12 +17,13 @@ class Adder : public Generator {
  public:
   Adder(const Workload& workload, std::size_t clients)
       : keys_(static_cast<std::size_t>(workload.number("keys"))),
+        key_chooser_(workload),
         read_percent_(workload.percent("read")),
         budget_(clients) {}
 
   Operation next(const RequestContext& context) override {
     const auto percent = static_cast<int>(context.machine.draw_below("function", 100));
-    const std::string key = key_name(context.machine.draw_below("key", keys_));
+    const std::string key = key_name(key_chooser_.draw(context.machine));
     if (percent < read_percent_ && budget_.allows_read(context)) return {Function::read, key, 0, 0};
     return {Function::add, key, amount(context), 0};
   }
@@ -37,6 +39,7 @@ class Adder : public Generator {
   virtual std::int64_t amount(const RequestContext& context) const = 0;
 
   std::size_t keys_;
+  KeyChooser key_chooser_;
   int read_percent_;
   ReadBudget budget_;
 };

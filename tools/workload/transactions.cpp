@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "tools/workload/key_chooser.hpp"
 #include "tools/workload/recording.hpp"
 #include "tools/workload/workloads.hpp"
 
@@ -19,6 +20,7 @@ class Transactions final : public Generator {
  public:
   Transactions(const Workload& workload, std::size_t clients, MicroFunction change, Reads reads)
       : keys_(static_cast<std::uint64_t>(workload.number("keys"))),
+        key_chooser_(workload),
         parts_max_(static_cast<std::uint64_t>(workload.number("parts_max"))),
         transactions_per_key_(static_cast<std::uint64_t>(workload.number("transactions_per_key"))),
         read_percent_(workload.percent("read")),
@@ -35,7 +37,7 @@ class Transactions final : public Generator {
     const std::uint64_t parts = context.machine.draw_below("parts", parts_max_) + 1;
     for (std::uint64_t i = 0; i < parts; ++i) {
       const auto percent = static_cast<int>(context.machine.draw_below("function", 100));
-      const std::string key = key_name(first_key + context.machine.draw_below("key", keys_));
+      const std::string key = key_name(first_key + key_chooser_.draw(context.machine));
       if (percent < read_percent_) {
         transaction.parts.push_back({MicroFunction::read, key, 0});
       } else {
@@ -66,6 +68,7 @@ class Transactions final : public Generator {
 
  private:
   std::uint64_t keys_;
+  KeyChooser key_chooser_;
   std::uint64_t parts_max_;
   std::uint64_t transactions_per_key_;
   int read_percent_;

@@ -14,6 +14,7 @@
 
 #include "checkers/formats/json_text.hpp"
 #include "tools/report/export/formats.hpp"
+#include "tools/run/node_states.hpp"
 #include "tools/run/workload.hpp"
 
 namespace ordeal::tools {
@@ -187,8 +188,9 @@ class Machine {
     if (event.kind == EventKind::resume) return leave_state(event.time);
     leave_states(event.time);
     if (event.kind == EventKind::crash) enter_state(index, event, "down");
-    if (event.kind != EventKind::role) return;
-    enter_state(index, event, event.label,
+    if (event.kind != EventKind::role) return roles_.clear();
+    roles_[component_of_role(event.label)] = event.label;
+    enter_state(index, event, join_components(roles_, ", "),
                 role_number_.empty() ? "" : role_number_ + ' ' + std::to_string(event.detail));
   }
   void enter_state(std::uint64_t index, const sim::TraceEvent& event, std::string_view name,
@@ -209,6 +211,7 @@ class Machine {
   Track events_, state_;
   const std::string& role_number_;
   Slice slice_;
+  ByComponent roles_;
   int states_ = 0;  // Nesting depth of open state slices.
 };
 

@@ -214,13 +214,17 @@ void SpaceTime::add_state(std::uint64_t index, const sim::Node& node,
                           const std::vector<protocols::StateRow>& rows) {
   std::string text;
   for (const protocols::StateRow& row : rows) {
-    text += (text.empty() ? "" : "\n") + row.name + '\t';
+    text += (text.empty() ? "" : "\n") + row_name(node, row) + '\t';
     for (std::size_t i = 0; i < row.cells.size(); ++i) {
       if (i == row.settled) text += '\t';
       text += (text.back() == '\t' ? "" : " ") + row.cells[i];
     }
   }
   if (states_.size() <= node.id().value) states_.resize(node.id().value + 1);
+  latest_states_.resize(states_.size());
+  ByComponent& components = latest_states_[node.id().value];
+  components[node.component_name()] = std::move(text);
+  text = join_components(components, "\n");
   std::deque<State>& states = states_[node.id().value];
   if (is_full() || (!states.empty() && states.back().text == text)) return;
   states.push_back({index, std::move(text)});
@@ -242,9 +246,9 @@ void SpaceTime::drop_oldest() {
   if (event.node != sim::kNoNode) {
     if (before_.size() <= event.node.value) before_.resize(event.node.value + 1);
     Before& before = before_[event.node.value];
-    if (event.kind == role) before.role = event.label;
+    if (event.kind == role) before.roles[component_of_role(event.label)] = event.label;
     if (event.kind == start || event.kind == resume) before.up = "";
-    if (event.kind == crash) before = {"", "down"};
+    if (event.kind == crash) before = {{}, "down"};
     if (event.kind == pause) before.up = "paused";
   }
   events_.pop_front();
@@ -340,7 +344,11 @@ std::string SpaceTime::data(const Scenario& scenario, const protocols::ProtocolS
   }
   Json out = {{"from", from}, {"to", nanoseconds(end)}, {"focus", focus}};
   out["hasFocus"] = focus_.time != sim::Time{};
-  out["usual"] = usual_latency(scenario.network.latency).count();
+  sim::Duration usual = usual_latency(scenario.network.latency);
+  for (const sim::ZoneLatency& pair : scenario.network.zone_latencies) {
+    usual = std::max(usual, usual_latency(pair.latency));
+  }
+  out["usual"] = usual.count();
   out["roles"] = spec.roles.value_or(std::vector<std::string>());
   out["lanes"] = Json::array();
   for (std::size_t i = 0; i < result.node_names.size(); ++i) {
@@ -348,7 +356,7 @@ std::string SpaceTime::data(const Scenario& scenario, const protocols::ProtocolS
     const std::string& name = result.node_names[i];
     out["lanes"].push_back({{"name", name},
                             {"client", !is_node(scenario, name)},
-                            {"role", before.role},
+                            {"role", join_components(before.roles, ", ")},
                             {"up", before.up}});
   }
   for (int kind = 0; kind <= static_cast<int>(sim::EventKind::step); ++kind) {

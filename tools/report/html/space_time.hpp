@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "protocols/api/protocol_spec.hpp"
+#include "tools/run/node_states.hpp"
 #include "tools/run/run.hpp"
 
 namespace ordeal::tools {
@@ -33,7 +34,7 @@ class SpaceTime {
 
   /// Adds the next event of the trace.
   void add(std::uint64_t index, const sim::TraceEvent& event);
-  /// Records the state of `node` as of the event `index`.
+  /// Records the state of a node or component as of the event `index`.
   void add_state(std::uint64_t index, const sim::Node& node,
                  const std::vector<protocols::StateRow>& rows);
   /// Records the reading and drift of the node's clock, which apply from `now` on.
@@ -69,7 +70,7 @@ class SpaceTime {
   };
   /// The role and status of a node just before the first kept event.
   struct Before {
-    std::string role;
+    ByComponent roles;
     std::string up;  ///< "down", "paused", or empty.
   };
 
@@ -107,8 +108,9 @@ class SpaceTime {
   std::vector<Before> before_;  // Indexed by node.
   // Indexed by node: the last state before the first kept event, and all later states.
   std::vector<std::deque<State>> states_;
-  std::vector<ClockReading> clocks_;  // In time order.
-  std::deque<CutPart> cuts_;          // In event order.
+  std::vector<ByComponent> latest_states_;  // Indexed by node.
+  std::vector<ClockReading> clocks_;        // In time order.
+  std::deque<CutPart> cuts_;                // In event order.
 };
 
 }  // namespace ordeal::tools

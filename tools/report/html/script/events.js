@@ -69,6 +69,14 @@ const roleSpans = run.lanes.map(() => []);
 // Per lane, `emit` events and the crashes that invalidate them.
 const loggedEvents = run.lanes.map(() => []);
 const states = run.lanes.map(({ role, up }) => ({ role, up, since: run.from, event: kNone }));
+// A node has one role for each component, as in "shard1.leader of term 2, shard2.follower of term 1".
+const splitRoles = (roles) => roles ? roles.split(", ") : [];
+const roleNameOf = (role) => role.split(" ")[0].split(".").pop();
+const componentOf = (role) => role.split(" ")[0].split(".").slice(0, -1).join(".");
+function withRole(roles, role) {
+  const others = splitRoles(roles).filter((other) => componentOf(other) !== componentOf(role));
+  return [...others, role].sort((a, b) => componentOf(a) < componentOf(b) ? -1 : 1).join(", ");
+}
 function changeState(lane, event, time, change) {
   const { since, ...state } = states[lane];
   roleSpans[lane].push({ from: since, to: time, ...state });
@@ -78,7 +86,7 @@ for (let i = 0; i < count; ++i) {
   const lane = laneOf(i);
   if (lane < 0) continue;
   const kind = kindOf(i);
-  if (kind === "role") changeState(lane, i, at[i], { role: textOf(i) });
+  if (kind === "role") changeState(lane, i, at[i], { role: withRole(states[lane].role, textOf(i)) });
   if (kind === "crash") changeState(lane, i, at[i], { role: "", up: "down" });
   if (kind === "pause") changeState(lane, i, at[i], { up: "paused" });
   if (kind === "start" || kind === "resume") changeState(lane, i, at[i], { up: "" });

@@ -14,16 +14,21 @@ function drawRoleSpan(viewport, { middle }, roleSpan) {
     ctx.fillRect(from, middle - 7, to - from, 14);
     return drawText("paused", from + 5, middle, colors.ink, to - from - 8);
   }
-  const rank = run.roles.indexOf(roleSpan.role.split(" ")[0]);
-  if (rank > 0) {
-    ctx.fillStyle = colors[kRoleColors[(run.roles.length - 1 - rank) % kRoleColors.length]];
-    ctx.fillRect(from, middle - 4, to - from, 8);
-  } else {
-    line(from, middle, to, middle, colors["pale-edge"], rank === 0 ? 3 : 1.5);
-  }
-  if (roleSpan.role && rank !== 0) {
-    drawText(roleSpan.role, from + 3, middle - 12, colors.ink, to - from - 4);
-  }
+  // The roles of a node's components share the strip, from top to bottom.
+  const roles = roleSpan.role ? splitRoles(roleSpan.role) : [""];
+  const rankOf = (role) => run.roles.indexOf(roleNameOf(role));
+  const height = roles.length === 1 ? 8 : 12 / roles.length;
+  roles.forEach((role, i) => {
+    const rank = rankOf(role), y = middle + (i - (roles.length - 1) / 2) * height;
+    if (rank > 0) {
+      ctx.fillStyle = colors[kRoleColors[(run.roles.length - 1 - rank) % kRoleColors.length]];
+      ctx.fillRect(from, y - height / 2, to - from, height);
+    } else {
+      line(from, y, to, y, colors["pale-edge"], Math.min(height, rank === 0 ? 3 : 1.5));
+    }
+  });
+  const label = roles.filter((role) => role && rankOf(role) !== 0).join(", ");
+  if (label) drawText(label, from + 3, middle - 12, colors.ink, to - from - 4);
 }
 function drawOperation(viewport, { middle }, one) {
   const isOpen = one.to === null;
