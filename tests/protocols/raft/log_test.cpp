@@ -20,6 +20,8 @@ using protocols::raft::Position;
 using protocols::raft::Prefix;
 using protocols::raft::Term;
 using protocols::raft::VoteFile;
+using tests::raft::store_codec;
+using tests::raft::write_command;
 
 Entry entry(Term term, std::int64_t value = 0) { return {term, write_command(value, {1, 0})}; }
 

@@ -93,7 +93,7 @@ class Stage {
   }
   void send_commands(sim::Node& client) {
     for (int i = 0; i < 5; ++i) {
-      client.send(n1.id(), write_command(i, {7, ++serial_}));
+      client.send(n1.id(), tests::raft::write_command(i, {7, ++serial_}));
     }
   }
   std::uint64_t serial_ = 0;
