@@ -260,7 +260,7 @@ TEST_CASE("the vote file remembers the term and the vote, once synced") {
 TEST_CASE("a sync covers what another fiber wrote before it, and waits for it") {
   Machine machine;
   machine.run([&] {
-    auto log = std::make_shared<Log>(machine.node);
+    auto log = std::make_shared<Log>(machine.node, store_codec());
     log->append(entry(1));
     machine.node.spawn("first", [log] { log->sync(); });
     machine.node.spawn("second", [log, &machine] {
