@@ -9,6 +9,7 @@
 #include "protocols/consensus/service.hpp"
 #include "protocols/lib/key_value.hpp"
 #include "tools/fuzz/fuzzer.hpp"
+#include "tools/run/healthy_nodes.hpp"
 #include "tools/run/node_states.hpp"
 #include "tools/run/regression_conditions.hpp"
 #include "tools/scenario/load.hpp"
@@ -133,9 +134,14 @@ TEST_CASE("liveness needs enough healthy nodes of each kind") {
 }
 
 TEST_CASE("a gray failure of the leader of any component excuses an outage") {
-  const CheckResult check = liveness_under("{at: 1s, stall: left.leader}");
-  CHECK(check.verdict == RunVerdict::pass);
-  CHECK(check.summary.find("gray failure") != std::string::npos);
+  for (const std::string role : {"left.leader", "right.leader", "map.leader", "map.follower"}) {
+    const RunResult result =
+        run_scenario(duo_scenario("faults: [{at: 1s, stall: " + role + "}]"), duo(), {});
+    const sim::Time begin = result.faults.at(0).began;
+    const bool is_excused =
+        gray_failure_of_leader(result, begin, begin + std::chrono::milliseconds(1)) != nullptr;
+    CHECK(is_excused == role.ends_with("leader"));
+  }
 }
 
 TEST_CASE("random faults leave a majority of each kind") {
