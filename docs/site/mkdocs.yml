@@ -62,6 +62,7 @@ nav:
       - design/architecture.md
       - design/determinism.md
       - design/crashes.md
+      - design/composition.md
       - design/unmodified_programs.md
       - design/scripts.md
       - design/triggered_faults.md
