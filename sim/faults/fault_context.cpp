@@ -39,6 +39,25 @@ std::vector<NodeId> nodes_with(World& world, std::vector<NodeId> nodes,
   return nodes;
 }
 
+// Returns those of `nodes` that are in the group, zone and rack of `target`.
+std::vector<NodeId> nodes_in_scope(World& world, std::vector<NodeId> nodes, const Target& target,
+                                   const std::string& decision) {
+  for (const auto& [filter, property] : {std::pair{&Target::group, &Machine::group},
+                                         {&Target::zone, &Machine::zone},
+                                         {&Target::rack, &Machine::rack}}) {
+    std::string value = target.*filter;
+    if (value.empty()) continue;
+    if (value == kAnyDomain && filter != &Target::group) {
+      std::vector<std::string> names = values_of(world, nodes, property);
+      std::erase(names, "");
+      if (names.empty()) return {};
+      value = names[world.decisions().choice(Name::parse(decision), names, decision)];
+    }
+    nodes = nodes_with(world, nodes, property, value);
+  }
+  return nodes;
+}
+
 }  // namespace
 
 NodeId FaultContext::choose(const std::vector<NodeId>& from, const std::string& decision) const {
@@ -49,22 +68,10 @@ NodeId FaultContext::choose(const std::vector<NodeId>& from, const std::string& 
 }
 
 std::vector<NodeId> FaultContext::resolve(const Target& target, const std::string& fault) const {
-  for (const auto& [filter, property] : {std::pair{&Target::group, &Machine::group},
-                                         {&Target::zone, &Machine::zone},
-                                         {&Target::rack, &Machine::rack}}) {
-    Target rest = target;
-    std::string value = std::exchange(rest.*filter, "");
-    if (value.empty()) continue;
-    if (value == kAnyDomain && filter != &Target::group) {
-      std::vector<std::string> names = values_of(world_, nodes_, property);
-      std::erase(names, "");
-      if (names.empty()) return {};
-      const std::string decision = fault + "/target";
-      value = names[world_.decisions().choice(Name::parse(decision), names, decision)];
-    }
+  if (!target.group.empty() || !target.zone.empty() || !target.rack.empty()) {
     FaultContext members = *this;
-    members.nodes_ = nodes_with(world_, nodes_, property, value);
-    return members.resolve(rest, fault);
+    members.nodes_ = nodes_in_scope(world_, nodes_, target, fault + "/target");
+    return members.resolve({target.kind, target.name}, fault);
   }
   switch (target.kind) {
     case Target::Kind::node:

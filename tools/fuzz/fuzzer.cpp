@@ -6,6 +6,7 @@
 #include "checkers/registry/registry.hpp"
 #include "sim/faults/fault_text.hpp"
 #include "tools/deploy/deployment_protocol.hpp"
+#include "tools/fuzz/cluster_draw.hpp"
 #include "tools/fuzz/workload_draw.hpp"
 #include "tools/scenario/parsers.hpp"
 #include "tools/scenario/print.hpp"
@@ -80,11 +81,7 @@ class ScenarioDraw {
   void draw_size_and_time() {
     if (!keeps_references() && !base_.is_fixed("nodes.count") && !base_.is_fixed("nodes.ids") &&
         scenario_.versions.empty() && scenario_.protocol != kDeployment) {
-      const std::int64_t count = choose_.number("nodes", {fuzz_.nodes.begin(), fuzz_.nodes.end()});
-      scenario_.nodes.clear();
-      for (std::int64_t i = 1; i <= count; ++i) scenario_.nodes.push_back('n' + std::to_string(i));
-      scenario_.groups.clear();
-      draw_other_groups();
+      draw_nodes(choose_, spec_, fuzz_, scenario_);
     }
     if (!base_.is_fixed("time.recover")) scenario_.recovery_time = fuzz_.recovery_time;
     if (keeps_faults_ || base_.is_fixed("steps") || base_.is_fixed("time.run")) return;
@@ -93,24 +90,6 @@ class ScenarioDraw {
     scenario_.run_time = scenario_.protocol == kDeployment
                              ? longest
                              : choose_.duration("time", {longest / 2, longest, longest});
-  }
-
-  // Varies the size of each group that is replicated for fault tolerance. The others may have a
-  // fixed structure, so they keep their default size.
-  void draw_other_groups() {
-    for (const protocols::NodeGroupSpec& kind : spec_.groups) {
-      if (scenario_.groups.empty()) {
-        scenario_.groups.push_back({kind.name, kind.name, scenario_.nodes});
-      } else if (kind.min_healthy_nodes != nullptr && kind.default_count > 1) {
-        const auto usual = static_cast<std::int64_t>(kind.default_count);
-        const auto larger = std::min(usual + 2, static_cast<std::int64_t>(kind.count_max));
-        const std::int64_t count =
-            choose_.number("nodes/" + kind.name, {usual, usual, usual, usual, larger, 1});
-        scenario_.groups.push_back(
-            {kind.name, kind.name, default_node_names(kind.name, static_cast<std::size_t>(count))});
-      }
-    }
-    add_default_groups(scenario_, spec_);
   }
 
   void draw_settings() {
@@ -371,12 +350,7 @@ class ScenarioDraw {
         scenario_.run_time,
         base_.is_fixed("time.run") ? std::min(scenario_.run_time, fuzz_.run_time) : fuzz_.run_time,
         scenario_.protocol == kDeployment};
-    for (const DomainSpec& domain : kDomainSpecs) {
-      for (const auto& [name, members] : domain_members(scenario_, domain, false)) {
-        space.domains.push_back({sim::Target::Kind::all, ""});
-        space.domains.back().*domain.of_target = name;
-      }
-    }
+    space.domains = domain_targets(scenario_);
     for (const protocols::FuzzFault& form : fuzz_.faults) {
       if (hold(form.when) && !(form.targets_clients && space.clients.empty())) {
         space.faults.push_back(&form);

@@ -39,4 +39,14 @@ std::deque<protocols::Cluster> add_nodes(const Scenario& scenario,
   return versions;
 }
 
+void place_machines(const Scenario& scenario, sim::World& world) {
+  for (const auto& [name, placement] : scenario.placements) {
+    const sim::Node* node = world.find(name);
+    if (node == nullptr) continue;  // a client that shrinking has removed
+    sim::Machine& machine = world.kernel().machine(node->id());
+    machine.zone = placement.zone;
+    machine.rack = placement.rack;
+  }
+}
+
 }  // namespace ordeal::tools

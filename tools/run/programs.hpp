@@ -19,4 +19,7 @@ protocols::Settings draw_settings(const Scenario& scenario, sim::Decisions& deci
                                                        const protocols::ProtocolSpec& spec,
                                                        protocols::Cluster& cluster);
 
+/// Gives the nodes and clients of `world` their zones and racks.
+void place_machines(const Scenario& scenario, sim::World& world);
+
 }  // namespace ordeal::tools

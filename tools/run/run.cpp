@@ -49,16 +49,6 @@ void set_clocks(const Scenario& scenario, sim::World& world) {
   }
 }
 
-void place_machines(const Scenario& scenario, sim::World& world) {
-  for (const auto& [name, placement] : scenario.placements) {
-    const sim::Node* node = world.find(name);
-    if (node == nullptr) continue;  // a client that shrinking has removed
-    sim::Machine& machine = world.kernel().machine(node->id());
-    machine.zone = placement.zone;
-    machine.rack = placement.rack;
-  }
-}
-
 // Ends the fault phase: heals all faults, resumes paused nodes and restarts crashed nodes.
 void heal_all_faults(sim::World& world, sim::FaultDriver& faults,
                      const std::vector<sim::NodeId>& nodes) {

@@ -70,24 +70,6 @@ std::string keys_text(const Json& object, const std::string& separator) {
   return text;
 }
 
-// Returns the keys `zones` and `racks` of `machines`, each after `separator`. Their values are the
-// shortest lists that yield the same assignment.
-std::string placement_keys(const Scenario& scenario, const std::vector<std::string>& machines,
-                           const std::string& separator) {
-  std::string text;
-  if (scenario.placements.empty()) return text;
-  for (const DomainSpec& domain : kDomainSpecs) {
-    std::vector<std::string> names;
-    for (const std::string& machine : machines)
-      names.push_back(domain_of(scenario, domain, machine));
-    if (names.empty() || names.front().empty()) continue;
-    auto period = names.begin() + 1;
-    while (!std::equal(period, names.end(), names.begin())) ++period;
-    text += separator + domain.plural + ": " + sim::names_text({names.begin(), period});
-  }
-  return text;
-}
-
 std::string node_groups_section(const Scenario& scenario) {
   std::string text = "nodes:\n";
   const Deployment deployment(scenario.settings);

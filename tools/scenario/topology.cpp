@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/faults/fault_text.hpp"
+
 namespace ordeal::tools {
 
 std::vector<std::string> client_names(const Scenario& scenario) {
@@ -102,6 +104,22 @@ sim::NodeLayout node_layout(const Scenario& scenario) {
     for (const std::string& node : group.nodes) layout.kind_of[node] = group.kind;
   }
   return layout;
+}
+
+std::string placement_keys(const Scenario& scenario, const std::vector<std::string>& machines,
+                           const std::string& separator) {
+  std::string text;
+  if (scenario.placements.empty()) return text;
+  for (const DomainSpec& domain : kDomainSpecs) {
+    std::vector<std::string> names;
+    for (const std::string& machine : machines)
+      names.push_back(domain_of(scenario, domain, machine));
+    if (names.empty() || names.front().empty()) continue;
+    auto period = names.begin() + 1;
+    while (!std::equal(period, names.end(), names.begin())) ++period;
+    text += separator + domain.plural + ": " + sim::names_text({names.begin(), period});
+  }
+  return text;
 }
 
 }  // namespace ordeal::tools

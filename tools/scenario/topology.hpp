@@ -50,4 +50,9 @@ const sim::Distribution& latency_between(const Scenario& scenario, const std::st
 /// Returns the layout of the nodes for random fault generators.
 sim::NodeLayout node_layout(const Scenario& scenario);
 
+/// Formats the keys `zones` and `racks` of `machines`, each after `separator`. Their values are the
+/// shortest lists that yield the same assignment.
+std::string placement_keys(const Scenario& scenario, const std::vector<std::string>& machines,
+                           const std::string& separator);
+
 }  // namespace ordeal::tools

@@ -1,0 +1,21 @@
+#pragma once
+// Draws the nodes of a fuzzed scenario, and lists the failure domains that its faults may target.
+
+#include <vector>
+
+#include "protocols/api/fuzz_spec.hpp"
+#include "tools/fuzz/chooser.hpp"
+#include "tools/scenario/scenario.hpp"
+
+namespace ordeal::tools {
+
+/// Replaces the nodes and groups of `scenario`. Varies the size of the main group and of each group
+/// that is replicated for fault tolerance. The others may have a fixed structure, so they keep
+/// their default size.
+void draw_nodes(const Chooser& choose, const protocols::ProtocolSpec& spec,
+                const protocols::FuzzSpec& fuzz, Scenario& scenario);
+
+/// Returns a target for each zone and rack that contains a node.
+std::vector<sim::Target> domain_targets(const Scenario& scenario);
+
+}  // namespace ordeal::tools
