@@ -163,18 +163,34 @@ target_link_libraries(ordeal_tools_support PRIVATE spdlog::spdlog_header_only)
 target_compile_definitions(ordeal_tools_support PRIVATE
   FMT_HEADER_ONLY ORDEAL_VERSION="${PROJECT_VERSION}")
 
-# The script and style sheet of the HTML report are embedded in the program.
+# read_assets(VARIABLE FILES...): sets VARIABLE to the concatenated FILES, for embedding in the program.
+function(read_assets variable)
+  set(all "")
+  foreach(file IN LISTS ARGN)
+    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${file})
+    file(READ ${file} text)
+    string(APPEND all "${text}")
+  endforeach()
+  set(${variable} "${all}" PARENT_SCOPE)
+endfunction()
+
 set(html tools/report/html)
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${html}/space_time.css)
-set(space_time_script "")
-foreach(part IN ITEMS events layout canvas faults arrows lanes frame legend details input start)
-  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${html}/script/${part}.js)
-  file(READ ${html}/script/${part}.js text)
-  string(APPEND space_time_script "${text}")
-endforeach()
-file(READ ${html}/space_time.css space_time_style)
+set(scripts events layout canvas faults arrows lanes frame legend details input start)
+list(TRANSFORM scripts REPLACE ".+" "${html}/script/\\0.js")
+read_assets(space_time_script ${scripts})
+read_assets(space_time_style ${html}/space_time.css)
 configure_file(${html}/space_time_text.hpp.in embedded/${html}/space_time_text.hpp @ONLY)
 target_include_directories(ordeal_tools_report PRIVATE ${PROJECT_BINARY_DIR}/embedded)
+
+set(scripts common campaign recording stage panels playground start)
+list(TRANSFORM scripts REPLACE ".+" "tools/ui/assets/\\0.js")
+read_assets(ui_script ${scripts})
+read_assets(ui_style tools/ui/assets/ui.css)
+read_assets(ui_page tools/ui/assets/index.html)
+configure_file(tools/ui/assets.hpp.in embedded/tools/ui/assets.hpp @ONLY)
+target_include_directories(ordeal_tools_ui PRIVATE ${PROJECT_BINARY_DIR}/embedded)
+# Boost.Asio is slow to compile, and its headers are needed in only one file.
+set_source_files_properties(tools/ui/http_server.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON COMPILE_OPTIONS -O0)
 
 # The database drivers of `sim record` load their client libraries at run time, so only the headers are
 # needed here. Without the headers, `sim record` reports which package to install.

@@ -110,9 +110,24 @@ std::string RunSession::saved_run_command(const std::string& verb,
   return command;
 }
 
+void RunSession::add_to_database(const ValidatedScenario& validated, const RunRecord& record) {
+  const auto yaml = [&] {
+    return single_run_scenario(validated.for_seed(record.seed).scenario, record.seed,
+                               flags_.overrides)
+        .resolved;
+  };
+  if (!database_->has_sweep()) {
+    std::string command = validated.fuzzer ? "fuzz" : "run";
+    for (const std::string& argument : arguments_) command += ' ' + shell_quote(argument);
+    database_->begin_sweep({validated.scenario.name, validated.scenario.hash, overrides_text(),
+                            sim_command(command), validated.fuzzer ? "" : yaml()});
+  }
+  database_->add(record, yaml);
+}
+
 void RunSession::add_run(const ValidatedScenario& validated, const RunRecord& record,
                          const Json& decisions) {
-  if (database_) database_->add(validated.scenario, record, overrides_text());
+  if (database_) add_to_database(validated, record);
   if (is_human()) return;
   if (flags_.shard) {
     return shard_writer_.add(origin_of(validated.scenario), record,
@@ -149,6 +164,7 @@ void RunSession::skip(const ValidatedScenario& validated, std::uint64_t runs) {
 }
 
 void RunSession::close(const ValidatedScenario& validated, const SweepSummary& summary) {
+  if (database_) database_->end_sweep();
   using Status = TestCase::Status;
   Status status = summary.has_violation() ? Status::failed : Status::error;
   if (summary.failed() == 0 && is_interrupted()) status = Status::skipped;

@@ -89,6 +89,7 @@ class RunSession {
 
  private:
   std::string overrides_text() const;
+  void add_to_database(const ValidatedScenario& validated, const RunRecord& record);
   TestCase& add_case(const ValidatedScenario& validated, TestCase::Status status);
   void report_cases();
 

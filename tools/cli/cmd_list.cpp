@@ -9,15 +9,19 @@
 #include "checkers/registry/registry.hpp"
 #include "checkers/transactions/lattice.hpp"
 #include "sim/faults/registry.hpp"
+#include "tools/app/referenced_run.hpp"
 #include "tools/cli/codes.hpp"
 #include "tools/cli/commands.hpp"
 #include "tools/cli/usage.hpp"
+#include "tools/report/campaign_text.hpp"
 #include "tools/report/model_difference.hpp"
 #include "tools/run/run_record.hpp"
 #include "tools/scenario/fields.hpp"
 #include "tools/scenario/find_scenario.hpp"
 #include "tools/scenario/load.hpp"
 #include "tools/scenario/parsers.hpp"
+#include "tools/store/campaign.hpp"
+#include "tools/store/sqlite.hpp"
 #include "tools/support/suggest.hpp"
 #include "tools/workload/workload_spec.hpp"
 
@@ -34,11 +38,12 @@ using Entries = std::vector<Entry>;
 struct ListArgs {
   Args what;
   bool json = false;
+  std::optional<std::string> runs_dir;
 };
 
 const Args& list_names() {
-  static const Args names = {"scenarios", "protocols", "workloads", "faults",  "steps",
-                             "checkers",  "models",    "lattice",   "formats", "codes"};
+  static const Args names = {"scenarios", "protocols", "workloads", "faults", "steps", "checkers",
+                             "models",    "lattice",   "formats",   "codes",  "runs"};
   return names;
 }
 
@@ -48,11 +53,13 @@ CommandLine list_command_line(ListArgs& args) {
                    {{"list scenarios", "in the folder scenarios, and those bundled with sim"},
                     {"list protocols", "with broken variants, settings, and names for scripts"},
                     {"list protocols raft", "a single entry"},
+                    {"list runs [SCENARIO]", "past sweeps, and their failures by cause"},
                     {"list lattice", "consistency models and their implications"},
                     {"list lattice SER SI", "the smallest history that distinguishes two models"},
                     {"list codes", "codes of errors, warnings and violations"}});
   line.add_positionals("what to list", args.what, 1, 3);
   line.add({"--json", "", "print one JSON document"}, args.json);
+  line.add({"--runs-dir", "DIR", "for `list runs`; default: SIM_RUNS_DIR, or runs"}, args.runs_dir);
   return line;
 }
 
@@ -267,6 +274,28 @@ std::optional<UsageError> report_difference(const ListArgs& args, Environment& e
   return std::nullopt;
 }
 
+ExitCode list_runs(const ListArgs& args, Environment& env) {
+  const std::string runs = runs_folder(args.runs_dir, env);
+  const std::string scenario = args.what.size() == 2 ? args.what[1] : "";
+  try {
+    const Json campaign = read_campaign(runs, scenario);
+    if (campaign["sweeps"].empty()) {
+      env.err << list_item_line(
+          "error: ", "no run" + (scenario.empty() ? "" : " of " + scenario) + " is recorded in " +
+                         runs +
+                         "; `sim run` and `sim fuzz` record theirs, except with --keep none");
+      return ExitCode::not_found;
+    }
+    env.out << (args.json ? compact_json(campaign) + '\n'
+                          : for_terminal(style_for(env, "never", false), campaign_text(campaign)));
+  } catch (const SqliteError& error) {
+    env.err << list_item_line("error: ",
+                              "cannot read the campaign in " + runs + ": " + error.what());
+    return ExitCode::invalid_file;
+  }
+  return ExitCode::ok;
+}
+
 }  // namespace
 
 ExitCode cmd_list(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
@@ -276,6 +305,8 @@ ExitCode cmd_list(const Args& arguments, const ProtocolSpecs& specs, Environment
   if (!read_arguments(line, arguments, env, exit)) return exit;
   const Style style = style_for(env, "auto", env.err_is_terminal);
   std::optional<UsageError> error = problem_with(args.what);
+  if (!error && args.what.front() == "runs") return list_runs(args, env);
+  if (!error && args.runs_dir) error = {"CLI007", "--runs-dir has an effect only on `list runs`"};
   const bool are_two = !error && args.what.size() == 3;
   if (are_two) error = report_difference(args, env);
   if (error) return report_usage_error(*error, line.usage(), style, env);

@@ -16,6 +16,8 @@ constexpr std::array kCommands = {
     CommandSpec{"explain", "explain why a run fails and when the failure became inevitable",
                 &cmd_explain, &explain_help},
     CommandSpec{"open", "open a diagram of a run in the browser", &cmd_open, &open_help},
+    CommandSpec{"ui", "browse past sweeps, and drive a cluster by hand in the browser", &cmd_ui,
+                &ui_help},
     CommandSpec{"compare", "compare the settings, metrics and traces of two runs", &cmd_compare,
                 &compare_help},
     CommandSpec{"trace", "print the events of a run and their causal order", &cmd_trace,

@@ -40,6 +40,7 @@ ExitCode cmd_shrink(const Args& arguments, const ProtocolSpecs& specs, Environme
 ExitCode cmd_explain(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
 ExitCode cmd_trace(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
 ExitCode cmd_open(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
+ExitCode cmd_ui(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
 ExitCode cmd_compare(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
 ExitCode cmd_keep(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
 ExitCode cmd_learn(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
@@ -59,6 +60,7 @@ std::string shrink_help();
 std::string explain_help();
 std::string trace_help();
 std::string open_help();
+std::string ui_help();
 std::string compare_help();
 std::string keep_help();
 std::string learn_help();
