@@ -32,6 +32,7 @@ nav:
       - guide/24_results_from_real_systems.md
       - guide/14_search_strategies.md
       - guide/27_fuzzing.md
+      - guide/35_web_interface.md
       - guide/23_gray_failures.md
       - reference/ci.md
       - guide/13_teach_a_course.md

@@ -117,10 +117,11 @@ void RunSession::add_to_database(const ValidatedScenario& validated, const RunRe
         .resolved;
   };
   if (!database_->has_sweep()) {
-    std::string command = validated.fuzzer ? "fuzz" : "run";
-    for (const std::string& argument : arguments_) command += ' ' + shell_quote(argument);
+    std::string command;
+    for (const std::string& argument : arguments_)
+      command += (command.empty() ? "" : " ") + shell_quote(argument);
     database_->begin_sweep({validated.scenario.name, validated.scenario.hash, overrides_text(),
-                            sim_command(command), validated.fuzzer ? "" : yaml()});
+                            command, validated.fuzzer ? "" : yaml()});
   }
   database_->add(record, yaml);
 }

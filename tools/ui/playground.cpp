@@ -56,6 +56,7 @@ Json checks_so_far(const RunResult& result) {
 Json example_operations(const ValidatedScenario& validated) {
   const WorkloadSpec& workload = *find_workload(validated.scenario.workload.kind);
   Json examples = Json::array();
+  if (validated.scenario.clients.count == 0) return examples;
   for (const protocols::FunctionSpec& function : protocols::function_table()) {
     const std::string name(function.name);
     if (std::ranges::count(workload.functions, function.function) == 0 ||

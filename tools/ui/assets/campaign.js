@@ -73,7 +73,7 @@ async function refreshCampaign() {
   const failures = campaign.failures.filter(isShown);
   byId("campaign-total").textContent =
     `${counted(campaign.total.runs, "run")} in ${counted(campaign.total.sweeps, "sweep")}`;
-  byId("sweep-chart").hidden = sweeps.length === 0;
+  byId("sweep-chart").hidden = byId("sweep-chart").nextElementSibling.hidden = sweeps.length === 0;
   const mostRuns = Math.max(...sweeps.map(runsOf));
   update(byId("sweep-chart"), sweeps, () => sweeps.slice(0, 120).reverse().map((sweep) => sweepBar(sweep, mostRuns)));
   update(byId("failures"), failures, () => (failures.length ? failures.map(failureItem) : soft("None.")));

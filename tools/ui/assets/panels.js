@@ -72,8 +72,8 @@ function stateLines(machine) {
   const components = [...new Set([...Object.keys(machine.roles), ...Object.keys(machine.rows)])].sort();
   const cells = (row) => [soft(` ${row.name} `),
     row.cells.map((cell, i) => html("span", { class: i < row.settled ? "cell settled" : "cell" }, cell))];
-  const parts = components.map((component) => html("div", {}, component && `${component}: `,
-    machine.roles[component], (machine.rows[component] ?? []).map(cells)));
+  const parts = components.map((component) => html("div", {},
+    html("span", { class: "role" }, component && `${component}: `, machine.roles[component]), (machine.rows[component] ?? []).map(cells)));
   if (machine.state) parts.push(html("div", { class: "mono" }, machine.state));
   if (machine.status !== "up") parts.unshift(html("div", {}, machine.status));
   return parts.length > 0 && line(machine.name, parts);

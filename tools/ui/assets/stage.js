@@ -23,9 +23,10 @@ function layOut(nodes) {
   const servers = nodes.filter((node) => !node.is_client);
   const clients = nodes.filter((node) => node.is_client);
   const places = new Map();
+  const angles = servers.map((_, i) => 2 * Math.PI * i / servers.length);
+  const height = Math.max(1, ...angles.map((angle) => 1 - Math.cos(angle)));
   servers.forEach((node, i) => {
-    const angle = 2 * Math.PI * i / servers.length;
-    places.set(node.name, { x: 330 + 175 * Math.sin(angle), y: 200 - 150 * Math.cos(angle) });
+    places.set(node.name, { x: 330 + 175 * Math.sin(angles[i]), y: 50 + 300 * (1 - Math.cos(angles[i])) / height });
   });
   clients.forEach((node, i) => places.set(node.name, { x: 40, y: 400 * (i + 1) / (clients.length + 1) }));
   return places;
