@@ -30,8 +30,29 @@ Outcome not_ok(OutcomeType type, std::string&& reason, bool is_refusal = false) 
   return outcome;
 }
 
+void store_by_type(Value any, std::int64_t& integer, Value& other) {
+  const std::int64_t* number = any.get_if<std::int64_t>();
+  integer = number != nullptr ? *number : 0;
+  other = number != nullptr ? Value() : std::move(any);
+}
+
+std::string argument_text(std::int64_t integer, const Value& other) {
+  return other.is_nil() ? std::to_string(integer) : other.to_text();
+}
+
 }  // namespace
 
+void Operation::set_value(Value any) { store_by_type(std::move(any), value, argument); }
+void Operation::set_expected(Value any) {
+  store_by_type(std::move(any), expected, expected_argument);
+}
+
+Outcome Outcome::ok_with(Value any) {
+  if (const std::int64_t* integer = any.get_if<std::int64_t>()) return ok(*integer);
+  Outcome outcome = ok();
+  outcome.result = std::move(any);
+  return outcome;
+}
 Outcome Outcome::ok(std::optional<std::int64_t> value) {
   Outcome outcome;
   outcome.type = OutcomeType::ok;
@@ -50,8 +71,8 @@ std::span<const FunctionSpec> function_table() { return kFunctions; }
 
 FunctionSpec function_spec(const Operation& operation) {
   if (operation.function == Function::other) {
-    const OperationSyntax syntax =
-        operation.value == 0 ? OperationSyntax::key : OperationSyntax::amount;
+    const bool has_value = operation.value != 0 || !operation.argument.is_nil();
+    const OperationSyntax syntax = has_value ? OperationSyntax::amount : OperationSyntax::key;
     return {Function::other, operation.name, syntax, true};
   }
   return *std::ranges::find(kFunctions, operation.function, &FunctionSpec::function);
@@ -59,7 +80,7 @@ FunctionSpec function_spec(const Operation& operation) {
 
 std::string operation_text(const Operation& operation) {
   const FunctionSpec spec = function_spec(operation);
-  const std::string value = std::to_string(operation.value);
+  const std::string value = argument_text(operation.value, operation.argument);
   const std::string text = std::string(spec.name) + " " + operation.key;
   switch (spec.syntax) {
     case OperationSyntax::key:
@@ -67,7 +88,8 @@ std::string operation_text(const Operation& operation) {
     case OperationSyntax::assignment:
       return text + " = " + value;
     case OperationSyntax::swap:
-      return text + " " + std::to_string(operation.expected) + " -> " + value;
+      return text + " " + argument_text(operation.expected, operation.expected_argument) + " -> " +
+             value;
     case OperationSyntax::amount:
       return text + " " + value;
   }

@@ -79,9 +79,20 @@ struct Operation {
   /// chooses. Set by scripts.
   std::string through{};
   std::string name{};  ///< The function's name for Function::other, e.g. "reserve".
-  /// If not nil, these replace `value` and `expected` with values of any type.
+  /// If not nil, these replace `value` and `expected` with values that are not integers. They are
+  /// always nil unless ProtocolSpec::accepts_text_values is set.
   Value argument{};
   Value expected_argument{};
+
+  /// Return the argument and the expected value, whether or not they are integers.
+  Value any_value() const { return argument.is_nil() ? Value(value) : argument; }
+  Value any_expected() const {
+    return expected_argument.is_nil() ? Value(expected) : expected_argument;
+  }
+  /// Store `any` in the member for its type. REQUIRES: `any` is not nil.
+  void set_value(Value any);
+  void set_expected(Value any);
+  bool has_text_values() const { return !argument.is_nil() || !expected_argument.is_nil(); }
 };
 
 /// Returns the syntax of `operation`. A protocol-specific operation is written with its value only
@@ -96,10 +107,12 @@ std::string operation_text(const Operation& operation);
 /// will. `info`: the outcome is unknown.
 enum class OutcomeType : std::uint8_t { ok, fail, info };
 
-/// The result of one operation. The four factory functions cover the needs of most clients.
+/// The result of one operation. The factory functions cover the needs of most clients.
 struct Outcome {
   /// Returns an `ok` outcome: the operation took effect and returned `value`.
   static Outcome ok(std::optional<std::int64_t> value = std::nullopt);
+  /// Like ok(), for a result of any type. Nil means that there is no result.
+  static Outcome ok_with(Value any);
   /// Returns a `fail` outcome: the operation was not served and will never take effect.
   static Outcome failed(std::string reason);
   /// Returns a `fail` outcome for an operation that was served but rejected (see `is_refusal`).

@@ -135,6 +135,7 @@ struct ClientOptions {
   /// A client calls this whenever the service answers that a blocking operation must keep waiting,
   /// for example for a lock that another client holds. The availability check counts it as service.
   std::function<void()> on_blocked = [] {};
+  bool has_text_values = false;  ///< Whether the run writes values that are not integers.
 };
 
 /// The extra liveness condition of a leader-based protocol. Timeouts replace a leader that has
@@ -172,6 +173,9 @@ struct ProtocolSpec {
   std::vector<std::string> workloads;
   /// Functions of those workloads that the clients do not support, e.g. "cas".
   std::vector<std::string> unsupported_functions;
+  /// True if the clients support values other than integers: they read Operation::any_value() and
+  /// return Outcome::ok_with(). Otherwise a scenario that uses such a value is an error.
+  bool accepts_text_values = false;
   /// Maps a workload to the checker used when a scenario has no `check` key, e.g. {"set", "set"}.
   /// Needed if the protocol guarantees less than the workload's default checker requires. An empty
   /// checker name means that only the protocol's properties are checked.

@@ -15,6 +15,7 @@ case $1 in
     server='command: [redis-server, --protected-mode, "no"], ready: {port: 6379}'
     client='connect: "redis://{db.address}"'
     commands='["SET \"k {key}\" {value}", "GET missing"]'
+    kinds+=('register, values: text')
     run=1s
     ;;
   postgres)

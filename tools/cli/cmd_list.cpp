@@ -146,6 +146,9 @@ Entry entry_of(const WorkloadSpec& row) {
     mix += (mix.empty() ? "" : ", ") + std::string(part.name) + ": " +
            std::to_string(part.percent) + "%";
   }
+  if (row.accepts_text_values) {
+    entry.parts.push_back({"values: integer", "the type of the written values: integer or text"});
+  }
   entry.parts.push_back({"mix", "relative frequency of operations: {" + mix + "}"});
   return entry;
 }

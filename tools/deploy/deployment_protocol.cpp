@@ -128,6 +128,7 @@ protocols::ProtocolSpec deployment_protocol() {
   spec.about = "unmodified Linux servers: nodes: [{name: db, count: 3, command: [COMMAND]}]";
   spec.workloads = {"register", "set",  "counter",     "queue",       "log",     "unique-ids",
                     "lock",     "bank", "list-append", "rw-register", "commands"};
+  spec.accepts_text_values = true;
   spec.messages = sim::segment_type_names();
   spec.failpoints = {std::string(sim::process::kBeforeSync.text),
                      std::string(sim::process::kAfterSync.text)};

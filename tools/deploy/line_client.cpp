@@ -16,10 +16,11 @@ using protocols::Outcome;
 class LineClient final : public protocols::Client {
  public:
   LineClient(const protocols::Cluster& cluster, sim::Node& machine, int process,
-             sim::Duration timeout)
+             const protocols::ClientOptions& options)
       : machine_(machine),
         state_(DeploymentState::of(cluster)),
-        timeout_(timeout),
+        timeout_(options.timeout),
+        has_text_values_(options.has_text_values),
         changed_(machine),
         arguments_(state_->deployment().client_command) {
     const std::string& kind = cluster.settings.at(kWorkloadSetting);
@@ -84,7 +85,8 @@ class LineClient final : public protocols::Client {
     if (!responses_.empty()) {
       state_->has_client_responded = true;
       if (responses_.size() > 1) return Outcome::in_doubt("more than a line: " + responses_[0]);
-      return parse_response(operation, invocation.function, std::exchange(responses_, {}).front());
+      return parse_response(operation, invocation.function, std::exchange(responses_, {}).front(),
+                            has_text_values_);
     }
     if (!status_) return Outcome::in_doubt("timeout");
     if (!state_->deployment().client_urls.empty() &&
@@ -116,6 +118,7 @@ class LineClient final : public protocols::Client {
   sim::Node& machine_;
   std::shared_ptr<DeploymentState> state_;
   sim::Duration timeout_;
+  bool has_text_values_;
   Workload workload_;
   std::unique_ptr<Generator> encoder_;  // Only encodes operations.
   sim::Condition changed_;
@@ -131,7 +134,7 @@ class LineClient final : public protocols::Client {
 std::unique_ptr<protocols::Client> make_line_client(const protocols::Cluster& cluster,
                                                     sim::Node& machine, int process,
                                                     const protocols::ClientOptions& options) {
-  return std::make_unique<LineClient>(cluster, machine, process, options.timeout);
+  return std::make_unique<LineClient>(cluster, machine, process, options);
 }
 
 }  // namespace ordeal::tools

@@ -65,6 +65,7 @@ struct DriverSpec {
   /// available.
   std::string (*unavailable_reason)();
   std::unique_ptr<Driver> (*make)(const DriverContext& context);
+  bool accepts_text_values = false;  ///< Whether a register can hold values other than integers.
 };
 
 std::span<const DriverSpec> driver_table();

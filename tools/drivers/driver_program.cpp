@@ -61,7 +61,8 @@ bool run_driver_program(const std::vector<std::string>& arguments, std::istream&
   for (std::string line; std::getline(in, line);) {
     const auto operation =
         workload == kCommandsWorkload ? user_command(line) : parse_request(line, workload);
-    if (!operation) return fail("the built-in drivers do not support the request: " + line);
+    if (!operation || (operation->has_text_values() && !spec->accepts_text_values))
+      return fail("the built-in drivers do not support the request: " + line);
     const std::string id = arguments[2] + '_' + std::to_string(++count);
     out << response_line(*operation, driver->run(*operation, id)) + '\n' << std::flush;
   }

@@ -48,7 +48,7 @@ Command part_command(const MicroOperation& part, const std::string& key, bool ha
 }
 
 Command single_command(const Operation& operation, bool has_sets) {
-  const std::string value = std::to_string(operation.value);
+  const std::string value = operation.any_value().to_text();
   switch (operation.function) {
     case Function::read:
       return {has_sets ? "SMEMBERS" : "GET", operation.key};
@@ -80,8 +80,8 @@ Command script_command(const Operation& operation, const std::vector<Command>& c
                        const std::string& result_key) {
   const std::string refusal = refusal_condition(operation);
   Command keys;
-  Command arguments = {
-      std::to_string(operation.parts.empty() ? operation.expected : -operation.parts[0].value)};
+  Command arguments = {operation.parts.empty() ? operation.any_expected().to_text()
+                                               : std::to_string(-operation.parts[0].value)};
   std::string calls;
   for (const Command& command : commands) {
     keys.push_back(command[1]);
@@ -133,8 +133,10 @@ Outcome redis_outcome(const Operation& operation, const RedisReply& reply) {
   Outcome outcome = Outcome::ok();
   if (is_user_command(operation)) return outcome;
   if (operation.function == Function::read) {
-    outcome.values = numbers_of(reply);
-    if (reply.kind == RedisReply::Kind::text) outcome.value = outcome.values[0];
+    if (reply.kind == RedisReply::Kind::text) {
+      outcome = Outcome::ok_with(protocols::Value::parse(reply.text).value_or(reply.text));
+    }
+    if (outcome.result.is_nil()) outcome.values = numbers_of(reply);
   } else if (reply.kind == RedisReply::Kind::nothing) {
     return Outcome::refused(operation.parts.empty() ? "not the expected value"
                                                     : "insufficient funds");

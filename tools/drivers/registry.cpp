@@ -16,7 +16,7 @@ constexpr std::string_view kWorkloads[] = {"set", "register",   "list-append", "
 constexpr DriverSpec kDrivers[] = {
     {"PostgreSQL", kPostgresSchemes, kIsolations, &postgres_unavailable_reason, &make_postgres},
     {"MariaDB and MySQL", kMariadbSchemes, kIsolations, &mariadb_unavailable_reason, &make_mariadb},
-    {"Redis", kRedisSchemes, {}, [] { return std::string(); }, &make_redis},
+    {"Redis", kRedisSchemes, {}, [] { return std::string(); }, &make_redis, true},
 };
 
 }  // namespace

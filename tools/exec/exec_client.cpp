@@ -29,6 +29,7 @@ ExecClient::ExecClient(const protocols::Cluster& cluster, sim::Node& machine, in
       workload_(*find_exec_workload(cluster.settings.at(kWorkloadSetting))),
       command_(command_of(cluster.settings)),
       timeout_(client.timeout),
+      has_text_values_(client.has_text_values),
       server_(cluster.nodes[index_of_client(machine) % cluster.nodes.size()]),
       // Each process has its own range of message IDs, so that a late response to an earlier
       // process on this node is not mistaken for a response to this process.
@@ -61,10 +62,15 @@ Outcome ExecClient::perform(const Operation& operation) {
     return is_read ? Outcome::failed("timeout") : Outcome::in_doubt("timeout");
   }
   Outcome outcome = Outcome::ok();
-  outcome.served_by = machine_.world().node(node).name();
-  const bool is_served = decode_response(
-      node, request, *response, [&] { workload_.read(operation, *response, outcome, next_); });
+  const bool is_served = decode_response(node, request, *response, [&] {
+    if (has_text_values_ && operation.function == Function::read) {
+      outcome = Outcome::ok_with(value_from_json(response->at("value")));
+    } else {
+      workload_.read(operation, *response, outcome, next_);
+    }
+  });
   if (!is_served) return outcome_of_error(operation, *response);
+  outcome.served_by = machine_.world().node(node).name();
   const Json commit = commit_after(operation, outcome);
   if (!commit.is_null()) call(node, commit);  // the poll succeeded even if the commit fails
   return outcome;

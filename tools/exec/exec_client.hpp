@@ -30,6 +30,7 @@ class ExecClient final : public protocols::Client {
   const ExecWorkload& workload_;
   std::vector<std::string> command_;  // the nodes' command, for error messages
   sim::Duration timeout_;
+  bool has_text_values_;
   sim::NodeId server_;
   std::int64_t last_request_;
   ExecWorkload::Offsets next_;

@@ -137,6 +137,7 @@ protocols::ProtocolSpec exec_protocol() {
     if (!is_known) spec.workloads.emplace_back(workload.name);
   }
   spec.unsupported_functions = {"delete"};
+  spec.accepts_text_values = true;
   spec.failpoints = {std::string(sim::process::kBeforeSync.text),
                      std::string(sim::process::kAfterSync.text)};
   spec.roles.emplace();  // no roles

@@ -33,13 +33,27 @@ std::vector<std::int64_t> numbers_in(const Json& list) {
   return list.is_null() ? std::vector<std::int64_t>() : list.get<std::vector<std::int64_t>>();
 }
 
+Json value_to_json(const protocols::Value& value) {
+  if (const auto* integer = value.get_if<std::int64_t>()) return *integer;
+  if (const auto* text = value.get_if<std::string>()) return *text;
+  if (const auto* truth = value.get_if<bool>()) return *truth;
+  if (value.is_nil()) return nullptr;
+  Json list = Json::array();
+  for (const auto& each : *value.get_if<protocols::Value::List>())
+    list.push_back(value_to_json(each));
+  return list;
+}
+
 Json register_request(const Operation& operation, const Offsets& /*next*/) {
   const std::int64_t key = key_number(operation.key);
   switch (operation.function) {
     case Function::write:
-      return {{"type", "write"}, {"key", key}, {"value", operation.value}};
+      return {{"type", "write"}, {"key", key}, {"value", value_to_json(operation.any_value())}};
     case Function::cas:
-      return {{"type", "cas"}, {"key", key}, {"from", operation.expected}, {"to", operation.value}};
+      return {{"type", "cas"},
+              {"key", key},
+              {"from", value_to_json(operation.any_expected())},
+              {"to", value_to_json(operation.any_value())}};
     default:
       return {{"type", "read"}, {"key", key}};
   }
@@ -204,6 +218,17 @@ const ExecWorkload* find_exec_workload(std::string_view name) {
     if (workload.name == name || workload.maelstrom == name) return &workload;
   }
   return nullptr;
+}
+
+protocols::Value value_from_json(const Json& json) {
+  if (json.is_null()) return {};
+  if (json.is_boolean()) return protocols::Value::boolean(json.get<bool>());
+  if (json.is_number_integer()) return json.get<std::int64_t>();
+  if (json.is_string()) return json.get<std::string>();
+  if (!json.is_array()) throw std::invalid_argument("an integer, a string, a boolean or a list");
+  protocols::Value::List list;
+  for (const Json& element : json) list.push_back(value_from_json(element));
+  return list;
 }
 
 Json committed_offsets_request(const Operation& operation, const Offsets& next) {

@@ -32,6 +32,9 @@ std::span<const ExecWorkload> exec_workloads();
 /// Finds a workload by its Ordeal or Maelstrom name. Returns null if there is none.
 const ExecWorkload* find_exec_workload(std::string_view name);
 
+/// Converts the value of a register. Throws std::invalid_argument for an object or a fraction.
+protocols::Value value_from_json(const Json& json);
+
 /// Returns the `list_committed_offsets` request to send before a client's first poll of a log, or
 /// JSON null if none is needed. The client resumes from the committed offset, like a member of a
 /// consumer group.

@@ -4,6 +4,7 @@
 #include <optional>
 #include <utility>
 
+#include "tools/scenario/text_values.hpp"
 #include "tools/workload/recording.hpp"
 
 namespace ordeal::tools {
@@ -173,6 +174,9 @@ Outcome WorkloadDriver::perform(std::size_t client, const Operation& requested) 
   sim::require(!process.busy, "a process runs one operation at a time");
   const Operation operation =
       generator_->with_client_state({*process.machine, client, process.request_count}, requested);
+  sim::require(spec_.accepts_text_values || !operation.has_text_values(),
+               "the workload passes a value that is not an integer: support it in the client, and "
+               "set ProtocolSpec::accepts_text_values");
   ++operations_;
   process.busy = true;
   process.client->await_service();
@@ -257,7 +261,8 @@ void WorkloadDriver::renew(Process& process) {
     process.waits_since = world_.now();
   };
   process.client = spec_.client(cluster_, *process.machine, static_cast<int>(process.number),
-                                {scenario_.clients.timeout, scenario_.clients.retries, on_blocked});
+                                {scenario_.clients.timeout, scenario_.clients.retries, on_blocked,
+                                 has_text_values(scenario_)});
 }
 
 }  // namespace ordeal::tools

@@ -6,6 +6,7 @@
 #include "tools/drivers/driver.hpp"
 #include "tools/scenario/codes.hpp"
 #include "tools/scenario/parsers.hpp"
+#include "tools/scenario/text_values.hpp"
 #include "tools/scenario/values.hpp"
 #include "tools/workload/commands.hpp"
 
@@ -62,6 +63,11 @@ void check_driver(ParseContext& context, const Deployment& deployment, const Val
   } else if (level != nullptr) {
     read_choice(document, *level, "\"isolation\"",
                 {driver->isolations.begin(), driver->isolations.end()});
+  }
+  if (has_text_values(context.scenario) && !driver->accepts_text_values) {
+    document.error(codes::kUnsupportedOperation, connect.location,
+                   "the driver for " + std::string(driver->name) + " supports only integer values",
+                   "use integers, or write a client program and name it in \"command\"");
   }
   const Workload& workload = context.scenario.workload;
   std::vector<std::string> kinds(driver_workloads().begin(), driver_workloads().end());

@@ -15,6 +15,7 @@
 #include "tools/scenario/find_scenario.hpp"
 #include "tools/scenario/parsers.hpp"
 #include "tools/scenario/print.hpp"
+#include "tools/scenario/text_values.hpp"
 #include "tools/scenario/upgrade.hpp"
 #include "tools/scenario/values.hpp"
 #include "tools/support/log.hpp"
@@ -88,6 +89,7 @@ void read_sections(ParseContext& context, const Fields& fields) {
   read("time", read_time);
   read("faults", read_faults);
   read("steps", read_steps);  // may choose the workload
+  check_text_values(context);
   if (runs_external_programs(context.scenario.protocol)) {
     context.scenario.settings[kWorkloadSetting] = context.scenario.workload.kind;
   }

@@ -24,9 +24,10 @@ using protocols::OutcomeType;
 constexpr const char* kOperations =
     "read x, write x = 1, cas x 1 -> 2, add x 1, delete x, enqueue x 1, dequeue x, acquire x, "
     "release x, generate x, send x 1, poll x, or a transaction: "
-    "[read x, write y = 1, append z 2, add x -1]";
+    "[read x, write y = 1, append z 2, add x -1]; write a string in double quotes";
 constexpr const char* kResults =
-    "ok, fail, info or any; a returned value: 2, nil, [1, 2]; a specific error: {fail: REASON}";
+    "ok, fail, info or any; a returned value: 2, \"a\", nil, [1, 2]; a specific error: {fail: "
+    "REASON}";
 
 bool is_key(const std::string& text) {
   for (const char c : text) {
@@ -47,22 +48,27 @@ struct OperationTokens {
 OperationTokens split(const std::string& text) {
   std::istringstream stream(text);
   OperationTokens parsed;
-  stream >> parsed.function >> parsed.key;
-  std::string token;
-  while (stream >> token) parsed.rest += (parsed.rest.empty() ? "" : " ") + token;
+  stream >> parsed.function >> parsed.key >> std::ws;
+  std::getline(stream, parsed.rest, '\0');
+  parsed.rest.erase(parsed.rest.find_last_not_of(" \t\n") + 1);
   return parsed;
 }
 
-// Parses "= 2".
-bool parse_assigned(const std::string& rest, std::int64_t& value) {
-  return rest.starts_with("= ") && parse_integer(rest.substr(2), value);
+// Parses the argument that follows `separator` and a space, or all of `rest` if that is empty.
+bool parse_argument(std::string_view rest, std::string_view separator, Operation& operation) {
+  if (!separator.empty() && !rest.starts_with(std::string(separator) + ' ')) return false;
+  const auto value = protocols::Value::parse(rest.substr(separator.size()));
+  if (!value || value->is_nil()) return false;
+  operation.set_value(*value);
+  return true;
 }
 
 // Parses "1 -> 2".
-bool parse_swap(const std::string& rest, std::int64_t& expected, std::int64_t& value) {
-  const std::size_t arrow = rest.find(" -> ");
-  return arrow != std::string::npos && parse_integer(rest.substr(0, arrow), expected) &&
-         parse_integer(rest.substr(arrow + 4), value);
+bool parse_swap(std::string_view rest, Operation& operation) {
+  const auto expected = protocols::Value::consume(rest);
+  if (!expected || expected->is_nil() || !rest.starts_with(' ')) return false;
+  operation.set_expected(*expected);
+  return parse_argument(rest.substr(rest.find_first_not_of(' ')), "->", operation);
 }
 
 // Returns the custom operation names, such as "reserve", from the mixes of all workloads.
@@ -85,11 +91,11 @@ bool parse_rest(const std::string& rest, OperationSyntax spelling, Operation& op
     case OperationSyntax::key:
       return rest.empty();
     case OperationSyntax::assignment:
-      return parse_assigned(rest, operation.value);
+      return parse_argument(rest, "=", operation);
     case OperationSyntax::swap:
-      return parse_swap(rest, operation.expected, operation.value);
+      return parse_swap(rest, operation);
     case OperationSyntax::amount:
-      return parse_integer(rest, operation.value);
+      return parse_argument(rest, "", operation);
   }
   return false;
 }
@@ -105,7 +111,7 @@ bool parse_single(const OperationTokens& parsed, Operation& operation) {
   operation.function = Function::other;
   operation.name = parsed.function;
   return std::ranges::count(protocol_specific_functions(), parsed.function) > 0 &&
-         (parsed.rest.empty() || parse_integer(parsed.rest, operation.value));
+         (parsed.rest.empty() || parse_argument(parsed.rest, "", operation));
 }
 
 bool parse_part(const OperationTokens& parsed, MicroOperation& part) {
@@ -116,7 +122,10 @@ bool parse_part(const OperationTokens& parsed, MicroOperation& part) {
   }
   if (parsed.function == "write") {
     part.function = MicroFunction::write;
-    return parse_assigned(parsed.rest, part.value);
+    Operation write;
+    const bool is_valid = parse_argument(parsed.rest, "=", write);
+    part.value = write.value;
+    return is_valid && !write.has_text_values();
   }
   part.function = parsed.function == "append" ? MicroFunction::append : MicroFunction::add;
   const bool is_known = parsed.function == "append" || parsed.function == "add";
@@ -147,47 +156,45 @@ std::optional<Operation> read_transaction(Document& document, const Value& value
       operation.parts.push_back(part);
       continue;
     }
-    report_operation(document, item, {"read", "write", "append", "add"});
     is_valid = false;
+    if (Operation single; parse_single(parsed, single) && single.has_text_values()) {
+      document.error(codes::kBadOperation, item.location,
+                     "a transaction supports only integer values", "write an integer");
+      continue;
+    }
+    report_operation(document, item, {"read", "write", "append", "add"});
   }
   if (!is_valid) return std::nullopt;
   return operation;
 }
 
-std::optional<std::string> seen_of(const Value& value, bool in_transaction) {
-  std::int64_t number = 0;
-  if (value.kind == Value::Kind::null) return "nil";
+// Converts an expected result. Only a quoted scalar is a string.
+std::optional<protocols::Value> expected_value(const Value& value) {
+  if (value.kind == Value::Kind::null) return protocols::Value();
   if (value.is_scalar()) {
-    if (value.text == "nil") return "nil";
-    if (!parse_integer(value.text, number)) return std::nullopt;
-    return in_transaction ? "[" + value.text + "]" : value.text;
+    return value.is_quoted ? protocols::Value(value.text) : protocols::Value::parse(value.text);
   }
   if (!value.is_list()) return std::nullopt;
-  std::string text = "[";
+  protocols::Value::List list;
   for (const Value& item : value.items) {
-    const std::optional<std::string> seen = seen_of(item, false);
-    if (!seen) return std::nullopt;
-    text += (text.size() > 1 ? ", " : "") + *seen;
+    const std::optional<protocols::Value> element = expected_value(item);
+    if (!element) return std::nullopt;
+    list.push_back(*element);
   }
-  return text + "]";
+  return protocols::Value(std::move(list));
 }
 
-// Normalizes an expected read result: a one-element list becomes that element, and an empty list
-// becomes nil.
-std::optional<std::string> expected_read_value(const Value& value) {
-  if (value.is_list() && value.items.empty()) return "nil";
-  return seen_of(value.is_list() && value.items.size() == 1 ? value.items[0] : value, false);
-}
-
-std::optional<std::string> expected_transaction_values(const Value& value) {
-  if (!value.is_list()) return std::nullopt;
-  std::string text = "[";
-  for (const Value& item : value.items) {
-    const std::optional<std::string> seen = seen_of(item, true);
-    if (!seen) return std::nullopt;
-    text += (text.size() > 1 ? ", " : "") + *seen;
+// Returns the text that observed_value_text() must produce. In a transaction, each read returns a
+// list, so a single integer stands for the list of that integer.
+std::optional<std::string> expected_text(const Value& value, bool is_transaction) {
+  const std::optional<protocols::Value> expected = expected_value(value);
+  if (!expected || (is_transaction && !value.is_list())) return std::nullopt;
+  if (!is_transaction) return comparable_text(*expected);
+  protocols::Value::List reads = *expected->get_if<protocols::Value::List>();
+  for (protocols::Value& read : reads) {
+    if (read.get_if<std::int64_t>() != nullptr) read = protocols::Value::List(1, read);
   }
-  return text + "]";
+  return protocols::Value(std::move(reads)).to_text();
 }
 
 bool read_ending(const std::string& word, ExpectedResult& result) {
@@ -229,7 +236,9 @@ std::optional<ExpectedResult> read_result(Document& document, const Value& value
     result.error = value.items[0].text;
     return result;
   }
-  result.value = is_transaction ? expected_transaction_values(value) : expected_read_value(value);
+  // {ok: VALUE} is needed for the strings that are also endings, such as "ok".
+  const Value* inner = value.is_map() && value.keys.size() == 1 ? value.find("ok") : nullptr;
+  result.value = expected_text(inner != nullptr ? *inner : value, is_transaction);
   if (result.value) return result;
   Diagnostic& error =
       document.error(codes::kBadResult, value.location, "this is not a result", kResults);

@@ -145,6 +145,7 @@ std::string workload_section(const Scenario& scenario) {
     mix += (mix.empty() ? "" : ", ") + name + ": " + std::to_string(workload.percent(name)) + "%";
   }
   if (workload.kind != kCommandsWorkload) text += "  mix: {" + mix + "}\n";
+  if (workload.values == Workload::Values::text) text += "  values: text\n";
   const std::vector<std::string> commands = user_commands(workload);
   if (!commands.empty()) text += "  commands:\n";
   for (const std::string& command : commands) text += "    - " + yaml_quoted(command) + '\n';

@@ -26,7 +26,37 @@ constexpr std::uint64_t kSampled = 40;  // enough operations to include each kin
 // queue, log or lock, depending on the operation.
 class SequentialObject {
  public:
-  Outcome perform(const Operation& operation) {
+  // Each value that is not an integer is replaced by an integer that stands for it.
+  Outcome perform(Operation operation) {
+    if (!operation.argument.is_nil()) operation.value = stand_in_for(operation.argument);
+    if (!operation.expected_argument.is_nil())
+      operation.expected = stand_in_for(operation.expected_argument);
+    Outcome outcome = perform_with_integers(operation);
+    if (originals_.empty()) return outcome;
+    protocols::Value::List seen;
+    for (const std::int64_t number : outcome.values) seen.push_back(original_of(number));
+    if (seen.size() > 1) {
+      outcome.result = seen;
+    } else if (outcome.value) {
+      outcome.result = original_of(*outcome.value);
+    }
+    return outcome;
+  }
+
+ private:
+  static constexpr std::int64_t kFirstStandIn = -(std::int64_t{1} << 40);
+
+  std::int64_t stand_in_for(const protocols::Value& value) {
+    const auto index = std::ranges::find(originals_, value) - originals_.begin();
+    if (index == std::ssize(originals_)) originals_.push_back(value);
+    return kFirstStandIn + index;
+  }
+  protocols::Value original_of(std::int64_t number) const {
+    if (number < kFirstStandIn || number >= kFirstStandIn + std::ssize(originals_)) return number;
+    return originals_[static_cast<std::size_t>(number - kFirstStandIn)];
+  }
+
+  Outcome perform_with_integers(const Operation& operation) {
     Outcome outcome;
     outcome.type = OutcomeType::ok;
     if (operation.function == Function::transaction) {
@@ -43,7 +73,6 @@ class SequentialObject {
     return outcome;
   }
 
- private:
   struct Key {
     std::vector<std::int64_t> elements;
     std::optional<std::int64_t> number;  // sum of `elements`
@@ -115,6 +144,7 @@ class SequentialObject {
 
   std::map<std::string, Key> keys_;
   std::int64_t last_number_ = 0;
+  protocols::Value::List originals_;  // by stand-in, from kFirstStandIn
 };
 
 }  // namespace

@@ -1,5 +1,6 @@
 #include "tools/scenario/step.hpp"
 
+#include <algorithm>
 #include <array>
 #include <vector>
 
@@ -63,8 +64,22 @@ std::string part_text(const MicroOperation& part) {
   return "";
 }
 
+// Returns `text` as a YAML scalar. Single quotes are used if necessary, because they leave the
+// double quotes of strings readable.
+std::string scalar_with_strings(const std::string& text) {
+  const auto is_plain = [](char c) {
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
+           std::string_view(" \"=>_-./").find(c) != std::string_view::npos;
+  };
+  if (std::ranges::all_of(text, is_plain)) return text;
+  std::string quoted = "'";
+  for (const char c : text) quoted.append(c == '\'' ? 2 : 1, c);
+  return quoted + '\'';
+}
+
 std::string spelled(const Operation& operation) {
   if (is_user_command(operation)) return yaml_quoted(protocols::operation_text(operation));
+  if (operation.has_text_values()) return scalar_with_strings(protocols::operation_text(operation));
   if (operation.function != Function::transaction) return protocols::operation_text(operation);
   std::string text = "[";
   for (const MicroOperation& part : operation.parts) {
@@ -134,12 +149,24 @@ std::span<const StepSpec> step_table() { return kSteps; }
 
 std::string result_text(const ExpectedResult& result) {
   if (result.is_any) return "any";
+  for (const std::string keyword : {"ok", "fail", "info", "any"}) {
+    if (result.value == '"' + keyword + '"') return "{ok: " + *result.value + "}";
+  }
   if (result.type == OutcomeType::ok) return result.value.value_or("ok");
   const std::string ending = result.type == OutcomeType::fail ? "fail" : "info";
   return result.error ? "{" + ending + ": " + yaml_quoted(*result.error) + "}" : ending;
 }
 
+std::string comparable_text(const protocols::Value& value) {
+  const auto* list = value.get_if<protocols::Value::List>();
+  if (list != nullptr && list->empty()) return "nil";
+  const bool is_single = list != nullptr && list->size() == 1 &&
+                         list->front().get_if<protocols::Value::List>() == nullptr;
+  return (is_single ? list->front() : value).to_text();
+}
+
 std::string observed_value_text(const Operation& operation, const Outcome& outcome) {
+  if (!outcome.result.is_nil()) return comparable_text(outcome.result);
   if (operation.function == Function::transaction) {
     std::string text = "[";
     for (std::size_t i = 0; i < operation.parts.size(); ++i) {

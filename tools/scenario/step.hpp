@@ -89,6 +89,10 @@ std::span<const StepSpec> step_table();
 /// Parsing the text yields an equal step.
 std::string step_text(const Step& step);
 
+/// Formats a result for comparison with the expected one. An empty list is the same as nil, and a
+/// list of one element that is not a list is the same as that element.
+std::string comparable_text(const protocols::Value& value);
+
 /// Formats the result of a successful operation in script syntax: "2", "nil", "[1, 2]".
 std::string observed_value_text(const protocols::Operation& operation,
                                 const protocols::Outcome& outcome);

@@ -5,6 +5,7 @@
 #include "tools/scenario/codes.hpp"
 #include "tools/scenario/parsers.hpp"
 #include "tools/scenario/sample.hpp"
+#include "tools/scenario/text_values.hpp"
 #include "tools/scenario/values.hpp"
 #include "tools/workload/commands.hpp"
 
@@ -139,6 +140,7 @@ void choose_workload_for_steps(ParseContext& context) {
   const bool is_given = given != nullptr && given->is_map() && given->find("kind") != nullptr;
   if (is_given || context.spec == nullptr || context.document.error_count() != 0) return;
   const Workload first = context.scenario.workload;
+  const bool has_text = has_text_values(context.scenario);
   for (const std::string& kind : context.spec->workloads) {
     Workload& workload = context.scenario.workload;
     const WorkloadSpec& row = *find_workload(kind);
@@ -146,10 +148,11 @@ void choose_workload_for_steps(ParseContext& context) {
       const bool is_operation = step.kind == StepKind::perform || step.kind == StepKind::begin;
       return !is_operation || issues_operation(row, step.operation);
     });
-    if (!is_supported) continue;
+    if (!is_supported || (has_text && !row.accepts_text_values)) continue;
     workload = make_default_workload(context, row);
     workload.operations_max = first.operations_max;
     workload.final_reads = first.final_reads;
+    workload.values = first.values;
     Check check;
     check.name = default_checker(context);
     if (check.name.empty()) return;
@@ -167,6 +170,7 @@ void read_workload(ParseContext& context, const Value& value) {
   for (const WorkloadParameterSpec& number : row.numbers) known.emplace_back(number.name);
   known.insert(known.end(),
                {row.name == kCommandsWorkload ? "commands" : "mix", "operations", "final_reads"});
+  if (row.accepts_text_values) known.emplace_back("values");
   const Fields fields(document, value, "\"workload\"", known);
   if (!fields.is_map()) return;
   check_kind(context, fields, row);
@@ -186,6 +190,10 @@ void read_workload(ParseContext& context, const Value& value) {
   if (const Value* commands = fields.find("commands")) read_user_commands(context, *commands);
   if (const Value* mix = fields.find("mix")) read_mix(context, row, *mix);
   if (const Value* reads = fields.find("final_reads")) read_final_reads(context, *reads);
+  if (const Value* values = fields.find("values")) {
+    if (read_choice(document, *values, "\"values\"", {"integer", "text"}) == "text")
+      workload.values = Workload::Values::text;
+  }
   if (const Value* operations = fields.find("operations")) {
     const auto most =
         read_count(document, *operations, "the number of operations", 0, 1'000'000'000);

@@ -36,17 +36,27 @@ bool names_one_of(const Step& step, const Names& names) {
   return names_one_of(step_text(step), names);
 }
 
-// Renumbers written values as 1, 2, 3 in order of appearance. The amounts of adds are unchanged.
+// Renumbers written values as 1, 2, 3 and strings as "v1", "v2", in order of appearance. The
+// amounts of adds are unchanged.
 void count_values(std::vector<Step>& steps) {
   std::map<std::int64_t, std::int64_t> renamed;
   const auto rename = [&](std::int64_t& value) {
     value = renamed.try_emplace(value, static_cast<std::int64_t>(renamed.size()) + 1).first->second;
   };
+  std::map<std::string, std::string> renamed_texts;
+  const auto rename_text = [&](protocols::Value& value) {
+    const std::string next = text_value(std::ssize(renamed_texts) + 1);
+    if (const auto* text = value.get_if<std::string>())
+      value = renamed_texts.try_emplace(*text, next).first->second;
+  };
   using protocols::Function;
   using protocols::MicroFunction;
   for (Step& step : steps) {
     protocols::Operation& operation = step.operation;
-    if (operation.function == Function::cas) rename(operation.expected);
+    rename_text(operation.expected_argument);
+    rename_text(operation.argument);
+    if (operation.function == Function::cas && operation.expected_argument.is_nil())
+      rename(operation.expected);
     const bool is_amount = operation.function == Function::add;
     if (operation.value != 0 && !is_amount) rename(operation.value);
     for (protocols::MicroOperation& part : operation.parts) {

@@ -161,6 +161,17 @@ std::string clipped_response(std::string_view line) { return std::string(line.su
 
 }  // namespace
 
+std::string line_token(const protocols::Value& value) {
+  std::string token;
+  if (const auto* list = value.get_if<protocols::Value::List>()) {
+    for (const protocols::Value& each : *list)
+      token += (token.empty() ? "" : ",") + line_token(each);
+    return '[' + token + ']';
+  }
+  for (const char c : value.to_text()) token += c == ' ' ? "\\x20" : std::string(1, c);
+  return token;
+}
+
 std::string request_line(checkers::HistoryBuilder& history, const checkers::Invocation& invocation,
                          const protocols::Operation& operation, std::string_view key_suffix) {
   if (is_user_command(operation)) return operation.key;
@@ -175,6 +186,10 @@ std::string request_line(checkers::HistoryBuilder& history, const checkers::Invo
     if (is_key) line += key_suffix;
   };
   add(invocation.key, true);
+  if (operation.has_text_values()) {
+    if (!invocation.expected.is_nil()) line += ' ' + line_token(operation.any_expected());
+    return line + ' ' + line_token(operation.any_value());
+  }
   add(invocation.expected, false);
   if (!invocation.input.is_list()) {
     add(invocation.input, false);
@@ -192,7 +207,7 @@ std::string request_line(checkers::HistoryBuilder& history, const checkers::Invo
 }
 
 Outcome parse_response(const protocols::Operation& operation, checkers::Function function,
-                       std::string_view line) {
+                       std::string_view line, bool has_text_values) {
   Outcome outcome = Outcome::ok();
   std::string_view rest = line;
   if (const std::size_t at = rest.rfind(" @"); at != std::string_view::npos) {
@@ -206,6 +221,13 @@ Outcome parse_response(const protocols::Operation& operation, checkers::Function
     outcome.is_refusal = function == checkers::Function::kCas || is_bank_transfer(operation);
     outcome.error = rest.substr(std::min(rest.find_first_not_of(kBetween), rest.size()));
     return outcome;
+  }
+  if (word == "ok" && has_text_values && operation.function == protocols::Function::read) {
+    if (const auto value = protocols::Value::parse(rest)) {
+      Outcome read = Outcome::ok_with(*value);
+      read.served_by = outcome.served_by;
+      return read;
+    }
   }
   if (word == "ok" && take_result(operation, function, rest, outcome)) return outcome;
   return Outcome::in_doubt(clipped_response(line));

@@ -17,6 +17,9 @@
 //   read a b c       ok 95 105 100  the balances of these accounts
 //   ANY COMMAND      ok ANY TEXT    in the `commands` workload
 //
+// In a scenario with text values, a register's value is one token as from line_token(), such as
+// `write x "v17"`, and the response to a read returns that token: `ok "v17"`.
+//
 // `fail` means that the operation never takes effect. After any other response, or none, it is
 // indeterminate. An optional ` @` suffix names the serving node: `ok 17 @n2`.
 
@@ -29,6 +32,9 @@
 
 namespace ordeal::tools {
 
+/// Formats `value` like Value::to_text(), but without spaces: "a\x20b", [1,"c"].
+std::string line_token(const protocols::Value& value);
+
 /// Returns the request line without a newline. `key_suffix` is a suffix added to every key, so that
 /// different recordings do not share keys.
 std::string request_line(checkers::HistoryBuilder& history, const checkers::Invocation& invocation,
@@ -36,8 +42,10 @@ std::string request_line(checkers::HistoryBuilder& history, const checkers::Invo
 
 /// Parses a response line. A malformed line is an indeterminate outcome with the line as its error.
 /// A generated id that is not a number is returned in `error` of an ok outcome without a value.
+/// If `has_text_values` is true, a read may return any protocols::Value.
 protocols::Outcome parse_response(const protocols::Operation& operation,
-                                  checkers::Function function, std::string_view line);
+                                  checkers::Function function, std::string_view line,
+                                  bool has_text_values = false);
 
 /// Returns the operation that a request line of `workload` stands for. Returns nothing if the line
 /// is malformed, deletes a register, or belongs to the `queue`, `lock` or `commands` workload.

@@ -34,6 +34,15 @@ bool parse_bank_request(const std::string& name, std::istream& tokens,
   return !transaction.parts.empty();
 }
 
+// Reads one token from line_token(). If it is malformed, sets the stream's fail bit.
+protocols::Value next_value(std::istream& tokens) {
+  std::string token;
+  tokens >> token;
+  const protocols::Value value = protocols::Value::parse(token).value_or(protocols::Value());
+  if (value.is_nil()) tokens.setstate(std::ios::failbit);
+  return value.is_nil() ? protocols::Value(0) : value;
+}
+
 bool parse_single_request(const std::string& name, std::istream& tokens,
                           protocols::Operation& operation) {
   const auto table = protocols::function_table();
@@ -41,10 +50,10 @@ bool parse_single_request(const std::string& name, std::istream& tokens,
   if (spec == table.end()) return false;
   operation.function = spec->function;
   tokens >> operation.key;
-  if (spec->syntax == protocols::OperationSyntax::swap) tokens >> operation.expected;
+  if (spec->syntax == protocols::OperationSyntax::swap) operation.set_expected(next_value(tokens));
   if (spec->syntax != protocols::OperationSyntax::key ||
       spec->function == protocols::Function::poll) {
-    tokens >> operation.value;
+    operation.set_value(next_value(tokens));
   }
   return !tokens.fail();
 }
@@ -63,7 +72,9 @@ std::string result_items(const protocols::Operation& operation, const protocols:
     }
   }
   if (!operation.parts.empty() || !text.empty()) return text;
+  if (!outcome.result.is_nil()) return ' ' + line_token(outcome.result);
   if (outcome.value) return ' ' + std::to_string(*outcome.value);
+  if (operation.function == protocols::Function::read && outcome.values.empty()) return " nil";
   return protocols::function_spec(operation).returns ? bracketed_values(outcome.values) : "";
 }
 

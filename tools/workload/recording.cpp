@@ -72,6 +72,17 @@ std::string list_text(const std::vector<std::int64_t>& numbers) {
 
 }  // namespace
 
+Value recorded_value(checkers::HistoryBuilder& history, const protocols::Value& value) {
+  if (const auto* integer = value.get_if<std::int64_t>()) return Value::integer(*integer);
+  if (const auto* text = value.get_if<std::string>()) return history.values().string(*text);
+  if (const auto* list = value.get_if<protocols::Value::List>()) {
+    std::vector<Value> elements;
+    for (const protocols::Value& each : *list) elements.push_back(recorded_value(history, each));
+    return history.values().list(elements);
+  }
+  return value.is_nil() ? Value::nil() : history.values().string(value.to_text());
+}
+
 Value list_of_integers(checkers::HistoryBuilder& history,
                        const std::vector<std::int64_t>& numbers) {
   std::vector<Value> elements;
@@ -90,10 +101,10 @@ checkers::Invocation recorded_invocation(checkers::HistoryBuilder& history,
   }
   invocation.key = history.values().string(operation.key);
   if (protocols::function_spec(operation).syntax != protocols::OperationSyntax::key) {
-    invocation.input = Value::integer(operation.value);
+    invocation.input = recorded_value(history, operation.any_value());
   }
   if (operation.function == Function::cas) {
-    invocation.expected = Value::integer(operation.expected);
+    invocation.expected = recorded_value(history, operation.any_expected());
   }
   return invocation;
 }
@@ -101,6 +112,11 @@ checkers::Invocation recorded_invocation(checkers::HistoryBuilder& history,
 Value recorded_output(checkers::HistoryBuilder& history, const Operation& operation,
                       const Outcome& outcome, Reads reads) {
   if (outcome.type != OutcomeType::ok) return Value::nil();
+  if (!outcome.result.is_nil()) {
+    const Value result = recorded_value(history, outcome.result);
+    const bool needs_list = operation.function == Function::read && reads == Reads::lists;
+    return needs_list && !result.is_list() ? history.values().list({&result, 1}) : result;
+  }
   if (operation.function == Function::transaction) {
     return recorded_parts(history, operation, &outcome, reads);
   }
@@ -137,6 +153,7 @@ std::string format_request(const Operation& operation) {
 std::string outcome_text(const Outcome& outcome) {
   if (outcome.type == OutcomeType::fail) return "fail: " + outcome.error;
   if (outcome.type == OutcomeType::info) return "info: " + outcome.error;
+  if (!outcome.result.is_nil()) return "ok -> " + outcome.result.to_text();
   if (!outcome.parts.empty()) {
     std::string text;
     for (const std::vector<std::int64_t>& seen : outcome.parts) {

@@ -21,10 +21,15 @@ enum class Reads : std::uint8_t { values, lists };
 
 /// Returns the output to record for an operation. For a read this is an integer, a list if it saw
 /// several values, or nil if it saw none. For a transaction it is the list of micro-operations.
-/// Returns nil if the operation has no result or did not end with ok.
+/// Outcome::result takes precedence. Returns nil if the operation has no result or did not end with
+/// ok.
 checkers::Value recorded_output(checkers::HistoryBuilder& history,
                                 const protocols::Operation& operation,
                                 const protocols::Outcome& outcome, Reads reads = Reads::values);
+
+/// Converts `value` to a history value. Histories have no booleans, so those become the strings
+/// "true" and "false", as they do when a history file is read.
+checkers::Value recorded_value(checkers::HistoryBuilder& history, const protocols::Value& value);
 
 /// Returns `numbers` as a history list value, such as [1 2 3].
 checkers::Value list_of_integers(checkers::HistoryBuilder& history,

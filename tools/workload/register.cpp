@@ -18,7 +18,8 @@ class Register final : public Generator {
         read_percent_(workload.percent("read")),
         write_percent_(workload.percent("write")),
         cas_percent_(workload.percent("cas")),
-        last_seen_(clients, std::vector<std::int64_t>(keys_, 0)) {}
+        writes_text_(workload.values == Workload::Values::text),
+        last_seen_(clients, protocols::Value::List(keys_, 0)) {}
 
   Operation next(const RequestContext& context) override {
     const auto percent = static_cast<int>(context.machine.draw_below("function", 100));
@@ -27,13 +28,15 @@ class Register final : public Generator {
     if (percent < read_percent_) return {Function::read, key_name(key), 0, 0};
     const bool deletes = percent >= read_percent_ + write_percent_ + cas_percent_;
     if (deletes) return {Function::remove, key_name(key), 0, 0};
-    const std::int64_t expected = last_seen_[context.index][key];
+    Operation update{Function::write, key_name(key), value, 0};
+    if (writes_text_) update.set_value(text_value(value));
+    const protocols::Value& expected = last_seen_[context.index][key];
     // Write instead if no value has been seen yet: the cas would almost always fail and test
     // nothing.
-    if (percent < read_percent_ + write_percent_ || expected == 0) {
-      return {Function::write, key_name(key), value, 0};
-    }
-    return {Function::cas, key_name(key), value, expected};
+    if (percent < read_percent_ + write_percent_ || expected == 0) return update;
+    update.function = Function::cas;
+    update.set_expected(expected);
+    return update;
   }
 
   void on_completion(const RequestContext& context, const Operation& operation,
@@ -42,7 +45,10 @@ class Register final : public Generator {
     const bool reads = operation.function == Function::read;
     for (std::size_t key = 0; key < keys_; ++key) {
       if (key_name(key) != operation.key) continue;
-      last_seen_[context.index][key] = reads ? outcome.value.value_or(0) : operation.value;
+      last_seen_[context.index][key] = !reads ? operation.any_value()
+                                       : outcome.result.is_nil()
+                                           ? protocols::Value(outcome.value.value_or(0))
+                                           : outcome.result;
     }
   }
 
@@ -53,7 +59,8 @@ class Register final : public Generator {
   int read_percent_;
   int write_percent_;
   int cas_percent_;
-  std::vector<std::vector<std::int64_t>> last_seen_;  // by client and key; 0 if none
+  bool writes_text_;
+  std::vector<protocols::Value::List> last_seen_;  // by client and key; 0 if none
 };
 
 }  // namespace

@@ -80,7 +80,8 @@ constexpr std::array kWorkloads = {
                  kRegisterCheckers,
                  kKeyNumbers,
                  kRegisterMix,
-                 &make_register},
+                 &make_register,
+                 true},
     WorkloadSpec{"set",
                  "adds unique elements and reads whole sets",
                  "add, read",
@@ -274,6 +275,8 @@ std::vector<protocols::Operation> read_all_keys(std::size_t keys) {
   }
   return reads;
 }
+
+std::string text_value(std::int64_t number) { return 'v' + std::to_string(number); }
 
 std::int64_t unique_value(std::uint64_t k, std::size_t client, std::size_t clients) {
   const std::int64_t stride = clients < 100 ? 100 : 1'000'000;

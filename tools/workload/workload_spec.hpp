@@ -48,7 +48,7 @@ struct Workload {
   std::map<std::string, int> mix;               ///< percent per operation; sums to 100
   FinalReads final_reads = FinalReads::one;
   KeyDistribution key_distribution;
-  /// The type of the values that a register workload writes.
+  /// The type of the values that the workload writes; see WorkloadSpec::accepts_text_values.
   enum class Values : std::uint8_t { integer, text };
   Values values = Values::integer;
   /// Limit on the total number of operations. If 0, only script steps issue operations.
@@ -143,6 +143,9 @@ struct WorkloadSpec {
   std::span<const MixSpec> mix;
   /// Creates a generator for `clients` clients.
   std::unique_ptr<Generator> (*make)(const Workload& workload, std::size_t clients);
+  /// True if the generator follows Workload::values, and can record operations whose values are not
+  /// integers, as the default encoding can. Otherwise a scenario that uses them is an error.
+  bool accepts_text_values = false;
 };
 
 /// Returns all workloads: the built-in ones in registry.cpp and those added by add_workload().
@@ -170,5 +173,7 @@ std::vector<protocols::Operation> read_all_keys(std::size_t keys);
 /// are unique and easy to read: the 12th value of c3 is 1203. With 100 or more clients, the client
 /// part takes six digits instead of two; otherwise values do not depend on the number of clients.
 std::int64_t unique_value(std::uint64_t k, std::size_t client, std::size_t clients);
+/// Returns the string that `values: text` uses in place of the value `number`: "v1203" for 1203.
+std::string text_value(std::int64_t number);
 
 }  // namespace ordeal::tools
