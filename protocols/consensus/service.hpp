@@ -35,15 +35,11 @@ ProtocolSpec service_spec(std::string name, std::string about, std::vector<std::
 template <class Machine>
 ProtocolSpec service(std::string name, std::string about, std::vector<std::string> workloads,
                      ServiceFunction perform) {
-  auto messages = [] {
-    using Commands = typename Machine::Commands;
-    if constexpr (requires { typename Machine::Queries; }) {
-      return simple_protocol_detail::names_of(
-          boost::mp11::mp_append<Commands, typename Machine::Queries>{});
-    } else {
-      return simple_protocol_detail::names_of(Commands{});
-    }
-  }();
+  std::vector<std::string> messages;
+  if constexpr (rsm::require_machine<Machine>()) {
+    messages = simple_protocol_detail::names_of(
+        boost::mp11::mp_append<typename Machine::Commands, rsm::QueriesOf<Machine>>{});
+  }
   ProtocolSpec spec = service_spec(std::move(name), std::move(about), std::move(workloads), perform,
                                    std::move(messages));
   spec.boot = [](const Cluster& cluster, sim::NodeId) {

@@ -17,6 +17,7 @@
 // a program that has several replicas in different components. See
 // docs/guide/28_build_a_service_on_raft.md.
 
+#include <concepts>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -149,6 +150,68 @@ class ReplicaBase : private StateMachine {
   sim::Attachment attachment_{node_, *this};
 };
 
+namespace replica_detail {
+
+template <class Machine, class M>
+constexpr bool require_command() {
+  if constexpr (require_request<M>()) {
+    constexpr bool kHasApply = requires(Machine & machine, const M& command) {
+      { machine.apply(command) } -> std::convertible_to<typename M::Reply>;
+    };
+    static_assert(kHasApply,
+                  "each of Commands needs an overload that returns its Reply: write `Answer "
+                  "apply(const Command&)` in the state machine");
+    return kHasApply;
+  }
+  return false;
+}
+
+template <class Machine, class M>
+constexpr bool require_query() {
+  if constexpr (require_request<M>()) {
+    constexpr bool kHasQuery = requires(const Machine& machine, const M& query) {
+      { machine.query(query) } -> std::convertible_to<typename M::Reply>;
+    };
+    static_assert(kHasQuery,
+                  "each of Queries needs a const overload that returns its Reply: write `Answer "
+                  "query(const Query&) const` in the state machine");
+    return kHasQuery;
+  }
+  return false;
+}
+
+template <class Machine, class... Commands, class... Queries>
+constexpr bool require_handlers(sim::Handles<Commands...>, sim::Handles<Queries...>) {
+  return (require_command<Machine, Commands>() && ...) &&
+         (require_query<Machine, Queries>() && ...);
+}
+
+template <class Machine>
+using DeclaredQueries = typename Machine::Queries;
+
+}  // namespace replica_detail
+
+/// Machine::Queries, or an empty list if it has none.
+template <class Machine>
+using QueriesOf = boost::mp11::mp_eval_or<sim::Handles<>, replica_detail::DeclaredQueries, Machine>;
+
+/// Fails compilation with a one-line explanation unless `Machine` is a valid state machine.
+template <class Machine>
+constexpr bool require_machine() {
+  if constexpr (!requires { typename Machine::Commands; }) {
+    static_assert(sizeof(Machine) == 0,
+                  "a state machine must list its commands: write `using Commands = "
+                  "sim::Handles<Put, Remove>;` in it");
+  } else if constexpr (!requires(Machine & machine) { machine.state; }) {
+    static_assert(sizeof(Machine) == 0,
+                  "a state machine must keep its replicated data in a public member named `state`");
+  } else {
+    return replica_detail::require_handlers<Machine>(typename Machine::Commands{},
+                                                     QueriesOf<Machine>{});
+  }
+  return false;
+}
+
 /// One server of the service that `Machine` implements.
 template <class Machine>
 class Replica final : public ReplicaBase {
@@ -156,9 +219,9 @@ class Replica final : public ReplicaBase {
   /// Constructs Machine(arguments...) and recovers the log from the disk of `node`.
   template <class... Arguments>
   Replica(sim::Node& node, const ReplicaOptions& options, Arguments&&... arguments)
-      : ReplicaBase(node, options, command_types(typename Machine::Commands{})),
+      : ReplicaBase(node, options, command_types()),
         machine_(std::forward<Arguments>(arguments)...) {
-    if constexpr (requires { typename Machine::Queries; }) add_queries(typename Machine::Queries{});
+    if constexpr (require_machine<Machine>()) add_queries(QueriesOf<Machine>{});
     open_log(options.open_log);
   }
 
@@ -196,11 +259,15 @@ class Replica final : public ReplicaBase {
 
   std::string encoded_state() const override {
     std::string bytes;
-    sim::encode(bytes, machine_.state);
+    if constexpr (require_machine<Machine>()) sim::encode(bytes, machine_.state);
     return bytes;
   }
 
  private:
+  static std::vector<CommandType> command_types() {
+    if constexpr (require_machine<Machine>()) return command_types(typename Machine::Commands{});
+    return {};
+  }
   template <class... M>
   static std::vector<CommandType> command_types(sim::Handles<M...>) {
     return {{&sim::payload_type<M>, &envelope_type<Request, M>,
@@ -220,7 +287,10 @@ class Replica final : public ReplicaBase {
      }),
      ...);
   }
-  bool decode_state(std::string_view bytes) override { return sim::decode(bytes, machine_.state); }
+  bool decode_state(std::string_view bytes) override {
+    if constexpr (require_machine<Machine>()) return sim::decode(bytes, machine_.state);
+    return false;
+  }
 
   Machine machine_;
 };

@@ -32,15 +32,15 @@ class ServiceClient {
   /// there is a reply, or returns nullopt after `timeout`. The command may then still take effect,
   /// but not after this client's next command. REQUIRES: no other execute() of this client is in
   /// progress.
-  template <sim::RpcRequest M>
-  std::optional<typename M::Reply> execute(M command, std::optional<sim::Duration> timeout = {}) {
-    return unbox<M>(send(make_request(std::move(command), next_id()), timeout));
+  template <class M>
+  std::optional<ReplyTo<M>> execute(M command, std::optional<sim::Duration> timeout = {}) {
+    return exchange(std::move(command), next_id(), timeout);
   }
   /// Like execute(), for a query or an idempotent request, which may be processed several times.
   /// Several fibers may call it concurrently.
-  template <sim::RpcRequest M>
-  std::optional<typename M::Reply> call(M request, std::optional<sim::Duration> timeout = {}) {
-    return unbox<M>(send(make_request(std::move(request)), timeout));
+  template <class M>
+  std::optional<ReplyTo<M>> call(M request, std::optional<sim::Duration> timeout = {}) {
+    return exchange(std::move(request), {}, timeout);
   }
 
   /// Sends all further requests only to the server named `name`, as Operation::through demands. Any
@@ -56,9 +56,13 @@ class ServiceClient {
 
  private:
   template <class M>
-  static std::optional<typename M::Reply> unbox(const sim::Payload& reply) {
-    if (!reply) return std::nullopt;
-    return reply.get<typename M::Reply>();
+  std::optional<ReplyTo<M>> exchange(M request, RequestId id,
+                                     std::optional<sim::Duration> timeout) {
+    if constexpr (require_request<M>()) {
+      const sim::Payload reply = send(make_request(std::move(request), id), timeout);
+      if (reply) return reply.get<typename M::Reply>();
+    }
+    return std::nullopt;
   }
   RequestId next_id();
   sim::Payload send(sim::Payload request, std::optional<sim::Duration> timeout);

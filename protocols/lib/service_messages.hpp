@@ -3,6 +3,7 @@
 // scenarios, an envelope has the name of the message that it carries, and prints the fields of
 // both: `Deposit{session: 5, serial: 1, amount: 20}`.
 
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -60,6 +61,27 @@ inline constexpr sim::PayloadType envelope_type = sim::payload_type_named<Envelo
         sim::add_fields(out, envelope.body.template get<Body>(), names);
       out += '}';
     });
+
+template <class M>
+using DeclaredReply = typename M::Reply;
+/// M::Reply, or a placeholder if there is none, so that require_request() can report the mistake.
+template <class M>
+using ReplyTo = boost::mp11::mp_eval_or<std::nullptr_t, DeclaredReply, M>;
+
+/// Fails compilation with a one-line explanation unless M can be sent to a service.
+template <class M>
+constexpr bool require_request() {
+  if constexpr (!requires { typename M::Reply; }) {
+    static_assert(
+        sizeof(M) == 0,
+        "a command or query must declare its reply type: write `using Reply = Answer;` in it");
+  } else {
+    static_assert(sim::RpcRequest<M>,
+                  "a command, a query and their replies must be described structs: write "
+                  "BOOST_DESCRIBE_STRUCT(Name, (), (its, fields)) after each");
+  }
+  return sim::RpcRequest<M>;
+}
 
 /// Returns `body` in a boxed Request.
 template <sim::Described Body>
