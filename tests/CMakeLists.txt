@@ -71,6 +71,7 @@ ordeal_test(failing_scenarios unit ${CMAKE_CURRENT_SOURCE_DIR}/failing_scenarios
 ordeal_test(incidents unit ${CMAKE_CURRENT_SOURCE_DIR}/incidents.sh)
 if(NOT ORDEAL_SANITIZE)  # documents and sources do not depend on the build, and the exercises test Python programs
   ordeal_test(tidy house ${PROJECT_SOURCE_DIR}/tools/tidy)
+  ordeal_test(copied_protocols unit ${CMAKE_CURRENT_SOURCE_DIR}/copied_protocols.sh)
   ordeal_test(tidy/snapshots house ${CMAKE_CURRENT_SOURCE_DIR}/tidy/snapshots.sh)
   ordeal_optional_test(browser browser unit ${CMAKE_CURRENT_SOURCE_DIR}/browser/run)
   file(GLOB exercises RELATIVE ${PROJECT_SOURCE_DIR}/tools/exercises CONFIGURE_DEPENDS

@@ -1,5 +1,5 @@
-#include <algorithm>
 #include <filesystem>
+#include <map>
 #include <sstream>
 
 #include "tools/cli/commands.hpp"
@@ -18,6 +18,7 @@ struct NewArgs {
   Args names;
   std::optional<std::string> from;
   std::optional<std::string> language;
+  std::optional<std::string> template_name;
 };
 
 CommandLine new_command_line(NewArgs& args) {
@@ -25,11 +26,15 @@ CommandLine new_command_line(NewArgs& args) {
                    "creates a project for your own protocol: a program with all of sim's commands, "
                    "a twenty-line protocol with a bug, and scenarios that find the bug.",
                    {{"new mailbox", "in the new folder mailbox/"},
+                    {"new store --template service", "a key-value store that our Raft replicates"},
                     {"new my_raft --from raft", "a copy of Raft, to modify"},
                     {"new rumour --language python", "nodes in Python, and a scenario for them"}});
   line.add_positionals("NAME", args.names, 1, 1);
   line.add({"--from", "PROTOCOL", "start from a copy of a built-in protocol, such as raft"},
            args.from);
+  line.add(
+      {"--template", "NAME", "node (default): a single node; service: a state machine on Raft"},
+      args.template_name);
   line.add({"--language", "NAME", "cpp (default) or python"}, args.language);
   return line;
 }
@@ -69,6 +74,19 @@ void copy_example(const fs::path& shared, const std::string& name, FolderDraft& 
   copy_into(draft, shared / "templates/keeper", "", template_renames(shared, name));
 }
 
+// Copies the build files and the workflow, which all C++ projects share.
+void copy_build_files(const fs::path& shared, const std::string& name, FolderDraft& draft) {
+  for (const char* file : {"CMakeLists.txt", ".gitignore", ".github"}) {
+    copy_into(draft, shared / "templates/keeper" / file, file, template_renames(shared, name));
+  }
+}
+
+// Copies the example of a replicated service.
+void copy_service(const fs::path& shared, const std::string& name, FolderDraft& draft) {
+  copy_into(draft, shared / "templates/service", "", template_renames(shared, name));
+  copy_build_files(shared, name, draft);
+}
+
 // Copies the Python broadcast example and the library that reads and writes its messages.
 void copy_python(const fs::path& shared, const std::string& name, FolderDraft& draft) {
   const fs::path example = shared / "templates/python";
@@ -78,22 +96,34 @@ void copy_python(const fs::path& shared, const std::string& name, FolderDraft& d
   copy_into(draft, example / "broadcast.yaml", name + ".yaml", {{"broadcast.py", name + ".py"}});
 }
 
+// Maps the name of each built-in protocol to its folder, such as "protocols/systems/kafka".
+std::map<std::string, std::string> protocol_folders(const fs::path& shared) {
+  std::map<std::string, std::string> folders;
+  std::error_code ignored;
+  for (const std::string parent : {"protocols/", "protocols/systems/"}) {
+    for (const auto& entry : fs::directory_iterator(shared / parent, ignored)) {
+      const std::string name = entry.path().filename();
+      if (fs::exists(entry.path() / "spec.cpp", ignored)) folders[name] = parent + name;
+    }
+  }
+  return folders;
+}
+
 // Copies a built-in protocol and its scenarios, moving the code into a new namespace.
 void copy_protocol(const fs::path& shared, const std::string& protocol_name,
                    const std::string& name, FolderDraft& draft) {
-  Renames renames = {{"#include \"protocols/" + protocol_name + "/", "#include \""},
+  const std::string source = protocol_folders(shared).at(protocol_name);
+  Renames renames = {{"#include \"" + source + "/", "#include \""},
                      {"protocols::" + protocol_name, "protocols::" + name},
                      {"spec.name = \"" + protocol_name + '"', "spec.name = \"" + name + '"'}};
   for (const char* folder : {"sim/", "protocols/"}) {
     renames.emplace_back(std::string("#include \"") + folder,
                          std::string("#include \"ordeal/") + folder);
   }
-  copy_into(draft, shared / "protocols" / protocol_name, "src", renames);
+  copy_into(draft, shared / source, "src", renames);
   copy_into(draft, shared / "scenarios" / protocol_name, "scenarios",
             {{"run: " + protocol_name, "run: " + name}});
-  for (const char* file : {"CMakeLists.txt", ".gitignore", ".github"}) {
-    copy_into(draft, shared / "templates/keeper" / file, file, template_renames(shared, name));
-  }
+  copy_build_files(shared, name, draft);
   write_into(draft, "src/main.cpp",
              "#include \"ordeal/ordeal.hpp\"\n#include \"spec.hpp\"\n\n"
              "int main(int argc, char** argv) {\n"
@@ -114,15 +144,19 @@ std::optional<UsageError> check(const NewArgs& args, const fs::path& shared) {
                                     ? "protocols to copy are written in C++"
                                     : "--language takes cpp or python, not \"" + language + '"'};
   }
-  std::error_code ignored;
-  if (!args.from || fs::exists(shared / "protocols" / *args.from / "spec.cpp", ignored)) {
-    return std::nullopt;
+  if (args.template_name && args.template_name != "node" && args.template_name != "service") {
+    return UsageError{"CLI006",
+                      "--template takes node or service, not \"" + *args.template_name + '"'};
   }
+  if (args.template_name && (args.from || language != "cpp")) {
+    return UsageError{"CLI007", std::string("--template has no effect with ") +
+                                    (args.from ? "--from" : "--language python") +
+                                    ": remove one of them"};
+  }
+  const auto folders = protocol_folders(shared);
+  if (!args.from || folders.contains(*args.from)) return std::nullopt;
   std::vector<std::string> known;
-  for (const auto& entry : fs::directory_iterator(shared / "protocols", ignored)) {
-    if (fs::exists(entry.path() / "spec.cpp", ignored)) known.push_back(entry.path().filename());
-  }
-  std::sort(known.begin(), known.end());
+  for (const auto& [protocol, folder] : folders) known.push_back(protocol);
   return UsageError{"CLI006", "sim has no protocol \"" + *args.from + "\" to copy" +
                                   did_you_mean(nearest_or_completion(*args.from, known))};
 }
@@ -136,7 +170,7 @@ void print_next_steps(const fs::path& shared, const std::string& name, bool is_p
     env.out << "  cmake -B build && cmake --build build\n  ./build/" << name << " run scenarios\n";
   }
   if (read_file_or_empty(shared / "origin").find("ORDEAL_REPOSITORY=\n") != std::string::npos) {
-    env.out << "before the first push, tell CI where to get Ordeal: see "
+    env.out << "before the first push, configure the source from which CI installs Ordeal: see "
                ".github/workflows/ordeal.yml\n";
   }
 }
@@ -166,6 +200,8 @@ ExitCode cmd_new(const Args& arguments, const ProtocolSpecs& /*specs*/, Environm
   if (draft.error().empty()) {
     if (args.from) {
       copy_protocol(shared, *args.from, name, draft);
+    } else if (args.template_name == "service") {
+      copy_service(shared, name, draft);
     } else {
       (is_python ? copy_python : copy_example)(shared, name, draft);
     }

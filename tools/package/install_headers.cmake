@@ -4,7 +4,7 @@
 # The public headers are these, with everything that they include:
 # - the umbrella header, which is installed as ordeal/ordeal.hpp;
 # - each header that docs/reference/library.md names as `ordeal/PATH`;
-# - the library headers that built-in protocols use, because `sim new --from` copies those protocols.
+# - the headers that built-in protocols use from outside their folders, because `sim new --from` copies those protocols.
 cmake_policy(VERSION 3.25)
 
 set(umbrella tools/cli/ordeal.hpp)
@@ -20,11 +20,15 @@ endfunction()
 
 find_headers(pending docs/reference/library.md "`ordeal/")
 list(APPEND pending ${umbrella})
-file(GLOB protocol_files RELATIVE "${SOURCE}" "${SOURCE}/protocols/*/*.[ch]pp")
-foreach(path IN LISTS protocol_files)
-  find_headers(included ${path} "#include \"")
-  list(FILTER included INCLUDE REGEX "^(sim|protocols/api|protocols/lib)/")
-  list(APPEND pending ${included})
+file(GLOB_RECURSE specs RELATIVE "${SOURCE}" "${SOURCE}/protocols/spec.cpp")
+foreach(spec IN LISTS specs)
+  cmake_path(GET spec PARENT_PATH protocol)
+  file(GLOB_RECURSE protocol_files RELATIVE "${SOURCE}" "${SOURCE}/${protocol}/*.[ch]pp")
+  foreach(path IN LISTS protocol_files)
+    find_headers(included ${path} "#include \"")
+    list(FILTER included EXCLUDE REGEX "^${protocol}/")
+    list(APPEND pending ${included})
+  endforeach()
 endforeach()
 
 set(installed "")

@@ -1,4 +1,4 @@
-# Example programs that link an installed Ordeal. keeper/ is also a standalone project, which `sim new` copies.
+# Example programs that link an installed Ordeal. `sim new` copies keeper/ and service/.
 cmake_minimum_required(VERSION 3.25)
 project(ordeal_examples LANGUAGES CXX)
 enable_testing()
@@ -9,6 +9,13 @@ target_link_libraries(keeper PRIVATE ordeal::tools)
 ordeal_add_scenarios(keeper keeper/scenarios)
 set_tests_properties(keeper/scenarios/crashes keeper/scenarios/mixed_faults
   PROPERTIES WILL_FAIL TRUE)  # these scenarios must find the bug
+
+add_executable(service service/src/keeper.cpp)
+target_link_libraries(service PRIVATE ordeal::tools)
+target_compile_options(service PRIVATE -O0 -g0)  # compiles fastest; the simulator is optimized anyway
+ordeal_add_scenarios(service service/scenarios/quiet.yaml service/scenarios/failover.yaml)
+ordeal_add_scenarios(service service/scenarios/all_faults.yaml service/scenarios/paxos.yaml
+  ARGS --set expect=violation)  # these scenarios must find the bug
 
 add_executable(lock lock/lock.cpp)
 target_link_libraries(lock PRIVATE ordeal::tools)
