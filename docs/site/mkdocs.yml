@@ -21,6 +21,7 @@ nav:
       - guide/02_scripts.md
       - guide/08_shrinking_and_regressions.md
       - guide/09_your_own_protocol.md
+      - guide/28_build_a_service_on_raft.md
       - gallery.md
   - How-to guides:
       - guide/25_test_your_own_server.md
