@@ -12,13 +12,14 @@ include(GNUInstallDirs)
 
 option(ORDEAL_TESTS "Build the tests and the benchmarks" ${PROJECT_IS_TOP_LEVEL})
 option(ORDEAL_UNITY "Compile each folder as one translation unit" ON)
-option(ORDEAL_PRECOMPILE "Precompile the standard library's headers for the tests" OFF)
+option(ORDEAL_PRECOMPILE "Precompile the most widely used headers" ${ORDEAL_UNITY})
 option(ORDEAL_FAST_EDIT "Minimize the time to rebuild after a change to a protocol" OFF)
 set(ORDEAL_SANITIZE "" CACHE STRING "Sanitizers to build with, for example address,undefined")
 
 find_program(CCACHE ccache)
 if(CCACHE AND PROJECT_IS_TOP_LEVEL AND NOT DEFINED CMAKE_CXX_COMPILER_LAUNCHER)
-  set(CMAKE_CXX_COMPILER_LAUNCHER ${CCACHE})
+  # Without this setting, ccache does not cache files that use a precompiled header.
+  set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_SLOPPINESS=pch_defines,time_macros ${CCACHE})
 endif()
 
 # Boost 1.81 is the first packaged version with Describe, PFR and Context. Boost and yaml-cpp differ in
@@ -74,11 +75,13 @@ function(compile_folders_as_one target)
   endforeach()
 endfunction()
 
-# precompile(TARGET HEADERS...): for tests, whose files are many and small.
+# precompile(TARGET HEADERS...): precompiles the standard library and HEADERS, which saves about a
+# quarter of the time of each unit.
 function(precompile target)
   if(ORDEAL_PRECOMPILE)
-    target_precompile_headers(${target} PRIVATE <algorithm> <array> <cstdint> <functional> <map>
-      <memory> <optional> <set> <span> <sstream> <string> <string_view> <utility> <vector> ${ARGN})
+    target_precompile_headers(${target} PRIVATE <algorithm> <array> <chrono> <cstdint> <deque> <filesystem>
+      <functional> <map> <memory> <optional> <set> <span> <sstream> <string> <string_view> <utility> <vector>
+      ${ARGN})
   endif()
 endfunction()
 
@@ -140,6 +143,14 @@ ordeal_library(checkers)
 ordeal_library(protocols ordeal::sim)
 ordeal_library(tools ordeal::protocols ordeal::checkers ${yaml_cpp} SQLite::SQLite3 CLI11::CLI11
   nlohmann_json::nlohmann_json backtrace)
+precompile(ordeal_protocols protocols/api/fuzz_spec.hpp protocols/api/settings.hpp protocols/api/variant.hpp
+  protocols/api/world_properties.hpp sim/core/bytes.hpp sim/sync.hpp)
+precompile(ordeal_tools_run <nlohmann/json.hpp> tools/scenario/scenario.hpp)
+if(ORDEAL_PRECOMPILE)
+  foreach(layer IN ITEMS workload exec deploy scenario crash fuzz search report store record app learn embed cli)
+    target_precompile_headers(ordeal_tools_${layer} REUSE_FROM ordeal_tools_run)
+  endforeach()
+endif()
 target_compile_definitions(ordeal_tools_crash PRIVATE ORDEAL_BACKTRACE_HEADER="${BACKTRACE_HEADER}")
 # In users' projects: line tables for the stacks of crashes, and stack frames of any size touch the guard
 # area when they overflow.
@@ -231,7 +242,7 @@ install(TARGETS ordeal_cli COMPONENT program)
 
 # For the preset edit. Only the protocols are compiled differently from the release build.
 if(ORDEAL_FAST_EDIT)
-  # ccache cannot cache files that use a precompiled header, and would only add its preprocessing time.
+  # After an edit, ccache would only add its preprocessing time.
   set_target_properties(ordeal_protocols PROPERTIES UNITY_BUILD OFF CXX_COMPILER_LAUNCHER "")
   target_compile_options(ordeal_protocols PRIVATE -O0)
   file(GLOB shared_headers CONFIGURE_DEPENDS protocols/api/*.hpp protocols/lib/*.hpp)

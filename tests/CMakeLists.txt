@@ -20,7 +20,8 @@ function(ordeal_optional_test suite name label)
   ordeal_test(${name} ${label} ${PROJECT_SOURCE_DIR}/tests/optional_suite ${suite} ${ARGN})
 endfunction()
 
-# ordeal_doctests(FOLDER LIBRARY): builds tests/FOLDER/**/*.cpp and links it with the library under test.
+# ordeal_doctests(FOLDER LIBRARY HEADERS...): builds tests/FOLDER/**/*.cpp and links it with the library under
+# test. HEADERS are precompiled.
 function(ordeal_doctests folder library)
   file(GLOB_RECURSE sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS ${folder}/*.cpp)
   add_executable(ordeal_tests_${folder} ${sources})
@@ -31,7 +32,7 @@ function(ordeal_doctests folder library)
   set_target_properties(ordeal_tests_${folder} PROPERTIES
     UNITY_BUILD ${ORDEAL_UNITY} UNITY_BUILD_BATCH_SIZE 8)
   target_compile_options(ordeal_tests_${folder} PRIVATE $<$<CONFIG:Release>:-O1>)
-  precompile(ordeal_tests_${folder} <doctest/doctest.h>)
+  precompile(ordeal_tests_${folder} <doctest/doctest.h> ${ARGN})
   foreach(source IN LISTS sources)
     file(STRINGS ${source} cases REGEX "^TEST_CASE")
     if(NOT cases)
@@ -42,7 +43,7 @@ function(ordeal_doctests folder library)
   endforeach()
 endfunction()
 
-ordeal_doctests(sim ordeal::sim)
+ordeal_doctests(sim ordeal::sim <sim/world.hpp>)
 add_subdirectory(redirect)
 add_subdirectory(conformance)
 add_dependencies(ordeal_tests_sim ordeal_conformance ordeal_conformance_static)
@@ -50,8 +51,8 @@ set_source_files_properties(sim/process/traced_node.cpp PROPERTIES
   COMPILE_DEFINITIONS ORDEAL_CONFORMANCE_FOLDER="${CMAKE_CURRENT_BINARY_DIR}/conformance")
 ordeal_doctests(checkers ordeal::checkers)
 target_link_libraries(ordeal_tests_checkers PRIVATE nlohmann_json::nlohmann_json)  # as an oracle
-ordeal_doctests(protocols ordeal::protocols)
-ordeal_doctests(tools ordeal::tools)
+ordeal_doctests(protocols ordeal::protocols <protocols/api/protocol_spec.hpp>)
+ordeal_doctests(tools ordeal::tools <nlohmann/json.hpp> <tools/run/run.hpp>)
 # Small histories shared by the tests of several folders.
 target_sources(ordeal_tests_tools PRIVATE checkers/canonical_histories.cpp
   checkers/canonical_transactions.cpp checkers/history_text.cpp checkers/interleave.cpp
