@@ -18,7 +18,7 @@ void visit_contents(V& value, const Visit& visit) {
       [&]<class T>(T& contents) {
         if constexpr (!std::is_empty_v<T>) visit(contents);
       },
-      value.data);
+      value.contents);
 }
 
 std::string quoted_string(std::string_view text) {
@@ -120,7 +120,7 @@ void add_to_text(std::string& out, const Value& value, sim::NodeNames names) {
 }
 
 void add_to_hash(sim::Hasher& hasher, const Value& value) {
-  hasher.add(std::uint64_t{value.data.index()});
+  hasher.add(std::uint64_t{value.contents.index()});
   visit_contents(value, [&](const auto& contents) { sim::add_to_hash(hasher, contents); });
 }
 
@@ -130,7 +130,7 @@ void transmit_field(sim::Wire& wire, std::string_view name, Value& value) {
 }
 
 void encode(std::string& out, const Value& value) {
-  sim::encode(out, value.data.index());
+  sim::encode(out, value.contents.index());
   visit_contents(value, [&](const auto& contents) { sim::encode(out, contents); });
 }
 

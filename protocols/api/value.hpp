@@ -23,22 +23,22 @@ struct Value {
   using List = std::vector<Value>;
 
   Value() = default;
-  Value(int integer) : data(std::int64_t{integer}) {}
-  Value(std::int64_t integer) : data(integer) {}
-  Value(std::string text) : data(std::move(text)) {}
-  Value(const char* text) : data(std::string(text)) {}
-  Value(List list) : data(std::move(list)) {}
+  Value(int integer) : contents(std::int64_t{integer}) {}
+  Value(std::int64_t integer) : contents(integer) {}
+  Value(std::string text) : contents(std::move(text)) {}
+  Value(const char* text) : contents(std::string(text)) {}
+  Value(List list) : contents(std::move(list)) {}
   static Value boolean(bool truth) {
     Value value;
-    value.data = truth;
+    value.contents = truth;
     return value;
   }
 
-  bool is_nil() const { return data.index() == 0; }
+  bool is_nil() const { return contents.index() == 0; }
   /// Returns the contents if they are a T (bool, std::int64_t, std::string or List), or else null.
   template <class T>
   const T* get_if() const {
-    return std::get_if<T>(&data);
+    return std::get_if<T>(&contents);
   }
   bool operator==(const Value&) const = default;
 
@@ -58,7 +58,7 @@ struct Value {
   friend void encode(std::string& out, const Value& value);
   friend bool decode(std::string_view& in, Value& value);
 
-  std::variant<std::monostate, bool, std::int64_t, std::string, List> data;
+  std::variant<std::monostate, bool, std::int64_t, std::string, List> contents;
 };
 
 }  // namespace ordeal::protocols

@@ -42,12 +42,12 @@ class ReplicaAgreement final : public WorldProperties {
 
  private:
   void compare() {
-    std::map<rsm::Index, const rsm::ReplicaBase*> first_at;
+    std::map<rsm::Index, const rsm::AnyReplica*> first_at;
     for (const sim::NodeId id : group_.servers) {
       const sim::Node* node = world_.node(id).find_component(group_.component);
-      const auto* replica = node != nullptr ? node->program<rsm::ReplicaBase>() : nullptr;
+      const auto* replica = node != nullptr ? node->program<rsm::AnyReplica>() : nullptr;
       if (replica == nullptr) continue;
-      const rsm::ReplicaBase* first =
+      const rsm::AnyReplica* first =
           first_at.try_emplace(replica->applied(), replica).first->second;
       if (first == replica) continue;
       expect(agree_, first->encoded_state() == replica->encoded_state(), [&] {

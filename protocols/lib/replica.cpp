@@ -25,8 +25,8 @@ Result<sim::Payload> checked_reply(Result<sim::Payload> result, const sim::Paylo
 
 }  // namespace
 
-ReplicaBase::ReplicaBase(sim::Node& node, const ReplicaOptions& options,
-                         std::vector<CommandType> commands)
+AnyReplica::AnyReplica(sim::Node& node, const ReplicaOptions& options,
+                       std::vector<CommandType> commands)
     : node_(node),
       retry_applies_once_(options.retry_applies_once),
       snapshot_holds_sessions_(options.snapshot_holds_sessions),
@@ -40,20 +40,20 @@ ReplicaBase::ReplicaBase(sim::Node& node, const ReplicaOptions& options,
                        nullptr});
 }
 
-void ReplicaBase::start() {
+void AnyReplica::start() {
   log_->start();
   if (leader_task_) node_.spawn("lead", [this] { lead_next_epoch(); });
 }
 
 // Serving requests
 
-void ReplicaBase::add_route(const sim::PayloadType& body, const sim::PayloadType& response,
-                            Handler handler) {
+void AnyReplica::add_route(const sim::PayloadType& body, const sim::PayloadType& response,
+                           Handler handler) {
   std::erase_if(routes_, [&](const Route& route) { return route.body == &body; });
   routes_.push_back({&body, &response, std::move(handler)});
 }
 
-sim::Payload ReplicaBase::on(const Request& request, sim::NodeId from) {
+sim::Payload AnyReplica::on(const Request& request, sim::NodeId from) {
   for (const Route& route : routes_) {
     if (route.body == &request.body.type())
       return respond(route.handler(request.body, {from, request.id}), *route.response);
@@ -63,13 +63,13 @@ sim::Payload ReplicaBase::on(const Request& request, sim::NodeId from) {
   return respond(checked_reply(result, *type.response), *type.response);
 }
 
-sim::Payload ReplicaBase::respond(const Result<sim::Payload>& result,
-                                  const sim::PayloadType& type) const {
+sim::Payload AnyReplica::respond(const Result<sim::Payload>& result,
+                                 const sim::PayloadType& type) const {
   const Leadership view = leadership();
   return sim::Payload::of(Response{result.status, view.term, view.leader, result.reply}, type);
 }
 
-std::size_t ReplicaBase::command_type_of(const sim::Payload& body) const {
+std::size_t AnyReplica::command_type_of(const sim::Payload& body) const {
   const auto found = std::ranges::find(commands_, &body.type(), &CommandType::body);
   if (found == commands_.end()) {
     throw std::logic_error("the service has no handler for " + std::string(body.type().name) +
@@ -82,7 +82,7 @@ std::size_t ReplicaBase::command_type_of(const sim::Payload& body) const {
 
 // Waits for the leadership, begins an epoch and runs the leader's task. No other fiber runs between
 // the last two, so no request is served in the epoch before the task has begun.
-void ReplicaBase::lead_next_epoch() {
+void AnyReplica::lead_next_epoch() {
   while (true) {
     changed_.wait([&] { return epoch_ == 0 && leadership().is_leader; });
     const std::uint64_t changes = leadership_changes_;
@@ -97,18 +97,18 @@ void ReplicaBase::lead_next_epoch() {
   leader_task_(epoch_);
 }
 
-void ReplicaBase::end_epoch() {
+void AnyReplica::end_epoch() {
   epoch_ = 0;
   changed_.notify_all();
 }
 
-void ReplicaBase::on_leadership_change() {
+void AnyReplica::on_leadership_change() {
   ++leadership_changes_;
   end_epoch();
 }
 
-Result<sim::Payload> ReplicaBase::propose_in(Epoch epoch, sim::Payload request,
-                                             const sim::PayloadType& reply) {
+Result<sim::Payload> AnyReplica::propose_in(Epoch epoch, sim::Payload request,
+                                            const sim::PayloadType& reply) {
   sim::require(leader_task_ != nullptr, "Replica::propose() needs epochs: call on_leadership()");
   if (!leads(epoch)) return Status::not_leader;
   Result<sim::Payload> result = checked_reply(log_->propose(std::move(request)), reply);
@@ -118,7 +118,7 @@ Result<sim::Payload> ReplicaBase::propose_in(Epoch epoch, sim::Payload request,
 
 // The state machine
 
-sim::Payload ReplicaBase::apply(Index index, const sim::Payload& command) {
+sim::Payload AnyReplica::apply(Index index, const sim::Payload& command) {
   const Request& request = command.get<Request>();
   applied_ = index;
   changed_.notify_all();
@@ -144,7 +144,7 @@ sim::Payload ReplicaBase::apply(Index index, const sim::Payload& command) {
   return reply;
 }
 
-std::string ReplicaBase::snapshot() const {
+std::string AnyReplica::snapshot() const {
   std::string bytes;
   const std::size_t count = snapshot_holds_sessions_ ? table_.sessions.size() : 0;
   for (const std::uint64_t word : {applied_, table_.epoch, table_.fingerprint, count})
@@ -157,7 +157,7 @@ std::string ReplicaBase::snapshot() const {
   return bytes + encoded_state();
 }
 
-void ReplicaBase::restore(std::string_view snapshot) {
+void AnyReplica::restore(std::string_view snapshot) {
   const auto read = [&](auto&... words) { return (sim::decode(snapshot, words) && ...); };
   std::size_t count = 0;
   bool is_valid = read(applied_, table_.epoch, table_.fingerprint, count);
@@ -172,7 +172,7 @@ void ReplicaBase::restore(std::string_view snapshot) {
   end_epoch();
 }
 
-void ReplicaBase::encode(std::string& out, const sim::Payload& command) const {
+void AnyReplica::encode(std::string& out, const sim::Payload& command) const {
   const Request& request = command.get<Request>();
   const std::size_t type = command_type_of(request.body);
   sim::encode(out, type);
@@ -181,7 +181,7 @@ void ReplicaBase::encode(std::string& out, const sim::Payload& command) const {
   commands_[type].command.encode(out, request.body);
 }
 
-sim::Payload ReplicaBase::decode(std::string_view& in) const {
+sim::Payload AnyReplica::decode(std::string_view& in) const {
   std::size_t type = 0;
   Request request;
   if (!sim::decode(in, type) || type >= commands_.size()) return {};

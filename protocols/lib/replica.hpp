@@ -47,7 +47,7 @@ struct Caller {
 };
 
 /// The part of Replica that does not depend on the type of the state machine.
-class ReplicaBase : private StateMachine {
+class AnyReplica : private StateMachine {
  public:
   using Handles = sim::Handles<Request>;
 
@@ -101,11 +101,11 @@ class ReplicaBase : private StateMachine {
     const sim::PayloadType* response;
     Serializer command;
     Serializer reply;
-    sim::Payload (*apply)(ReplicaBase& replica, const sim::Payload& body);
+    sim::Payload (*apply)(AnyReplica& replica, const sim::Payload& body);
   };
   using Handler = std::function<Result<sim::Payload>(const sim::Payload& body, const Caller&)>;
 
-  ReplicaBase(sim::Node& node, const ReplicaOptions& options, std::vector<CommandType> commands);
+  AnyReplica(sim::Node& node, const ReplicaOptions& options, std::vector<CommandType> commands);
   /// Recovers the log. REQUIRES: the state machine has been constructed.
   void open_log(const LogFactory& factory) { log_ = factory(node_, *this); }
   void add_route(const sim::PayloadType& body, const sim::PayloadType& response, Handler handler);
@@ -214,12 +214,12 @@ constexpr bool require_machine() {
 
 /// One server of the service that `Machine` implements.
 template <class Machine>
-class Replica final : public ReplicaBase {
+class Replica final : public AnyReplica {
  public:
   /// Constructs Machine(arguments...) and recovers the log from the disk of `node`.
   template <class... Arguments>
   Replica(sim::Node& node, const ReplicaOptions& options, Arguments&&... arguments)
-      : ReplicaBase(node, options, command_types()),
+      : AnyReplica(node, options, command_types()),
         machine_(std::forward<Arguments>(arguments)...) {
     if constexpr (require_machine<Machine>()) add_queries(QueriesOf<Machine>{});
     open_log(options.open_log);
@@ -275,7 +275,7 @@ class Replica final : public ReplicaBase {
              kSerializer<typename M::Reply>, &apply_command<M>}...};
   }
   template <class M>
-  static sim::Payload apply_command(ReplicaBase& replica, const sim::Payload& body) {
+  static sim::Payload apply_command(AnyReplica& replica, const sim::Payload& body) {
     Machine& machine = static_cast<Replica&>(replica).machine_;
     return sim::Payload::of<typename M::Reply>(machine.apply(body.get<M>()));
   }
@@ -299,7 +299,7 @@ class Replica final : public ReplicaBase {
 /// for properties and diagrams.
 template <class Machine>
 const Replica<Machine>* replica_on(const sim::Node& node) {
-  return dynamic_cast<const Replica<Machine>*>(node.program<ReplicaBase>());
+  return dynamic_cast<const Replica<Machine>*>(node.program<AnyReplica>());
 }
 
 }  // namespace ordeal::protocols::rsm

@@ -264,7 +264,7 @@ void RaftProperties::on_committed(const Committed& event, sim::Node& node) {
     check_majority();
     check_newest_leader();
   }
-  const auto* replica = node.program<rsm::ReplicaBase>();
+  const auto* replica = node.program<rsm::AnyReplica>();
   if (replica == nullptr) return;  // The state machine is of an unknown kind.
   const std::uint64_t fingerprint = replica->sessions().fingerprint;
   expect(state_machine_safety_, fingerprint == committed_log_[event.through].fingerprint, [&] {

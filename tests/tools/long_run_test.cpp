@@ -154,7 +154,7 @@ TEST_CASE("Raft's snapshots stop growing with the number of client processes") {
   options.on_world = [&](sim::World* world) {
     if (world == nullptr) {
       sessions =
-          observed->find("n1")->program<protocols::rsm::ReplicaBase>()->sessions().sessions.size();
+          observed->find("n1")->program<protocols::rsm::AnyReplica>()->sessions().sessions.size();
     }
     observed = world;
   };
