@@ -15,6 +15,7 @@
 #include "protocols/raft/spec.hpp"
 #include "protocols/systems/calvin/spec.hpp"
 #include "protocols/systems/kafka/spec.hpp"
+#include "protocols/systems/sharded_store/spec.hpp"
 #include "protocols/systems/spanner/spec.hpp"
 #include "protocols/two_phase_commit/spec.hpp"
 #include "protocols/zookeeper/spec.hpp"
@@ -39,6 +40,7 @@ const std::vector<ProtocolSpec>& registry() {
       zookeeper::spec(),
       gossip::spec(),
       consumer_group::spec(),
+      sharded_store::spec(),
   };
   return specs;
 }
