@@ -3,7 +3,8 @@ sim: 1
 scenario: install_before_replication
 about: >-
   The source deletes its copy at once, so for a moment only the target's leader knows of the
-  hand-off. A slot migration in Valkey 9.1.0 likewise does not wait for the target's replica.
+  hand-off. A slot migration in Valkey 9.1.0 likewise does not wait for the target's replica. The
+  steps drop a message of Raft.
 nodes: {count: 9, run: sharded_store, variant: install_before_replication}
 clients: {count: 2, timeout: 5s}
 workload: {kind: register}

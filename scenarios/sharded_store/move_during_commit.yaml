@@ -4,8 +4,8 @@ scenario: move_during_commit
 about: >-
   The coordinator, shard1, has replicated its decision to commit when its leader crashes. The
   participant, shard2, is still in doubt when the operator moves y away. The move waits until a new
-  leader of shard2 has learned the decision, and takes the write along. move_ignores_prepared.yaml
-  runs the same steps without that wait.
+  leader of shard2 has learned the decision, and takes the write along. The broken variant
+  move_ignores_prepared omits that wait.
 nodes: {count: 9, run: sharded_store, settings: {consensus: [raft, paxos]}}
 clients: {count: 2, timeout: 5s}
 workload: {kind: list-append}

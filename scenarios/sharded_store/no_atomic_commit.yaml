@@ -12,7 +12,7 @@ time: {run: 5s, recover: 1s}
 steps:
   - {wait: 1s}
   - {begin: [add a1 -10, add a3 10], client: c1}
-  - {until: {failpoint: shard1.committed_before_reply}}
+  - {wait: 1ms}
   - {crash: c1}
   - {wait: 1s}
   - {perform: [read a1, read a2, read a3], client: c2}

@@ -13,7 +13,7 @@ steps:
   - {perform: [append x 1], client: c1}
   - {drop: Executed, nth: all, id: lost}
   - {begin: [append x 2], client: c1}
-  - {until: {failpoint: shard1.committed_before_reply}}
+  - {until: {sent: Executed}}
   - {operator: move, key: x, to: shard2}
   - {end: lost}
   - {await: c1}

@@ -21,6 +21,7 @@
 #include "protocols/registry.hpp"
 #include "protocols/systems/calvin/spec.hpp"
 #include "protocols/systems/kafka/spec.hpp"
+#include "protocols/systems/sharded_store/spec.hpp"
 #include "protocols/systems/spanner/spec.hpp"
 #include "protocols/zookeeper/spec.hpp"
 #include "sim/core/failure.hpp"
@@ -188,6 +189,7 @@ TEST_CASE("each variant omits one rule, and each rule has a variant and a scenar
   check_rules(zookeeper::spec(), &zookeeper::options_of);
   check_rules(consumer_group::spec(), &consumer_group::options_of);
   check_rules(gossip::spec(), &gossip::options_of);
+  check_rules(sharded_store::spec(), &sharded_store::options_of);
 }
 
 }  // namespace
