@@ -1,9 +1,10 @@
 #pragma once
-// The Spanner client runs a read-write transaction by reading its keys, buffering its writes and
-// asking a coordinator to commit. A read-only transaction takes no locks and needs no coordinator:
-// the client picks a read timestamp from its own clock.
+// Implements Spanner's client. A read-write transaction reads under locks at the leaders, buffers
+// its writes, and asks a coordinator to commit. A read-only transaction reads each key from a
+// random replica, at one timestamp.
 
 #include <cstdint>
+#include <string>
 #include <vector>
 
 #include "protocols/api/client.hpp"
@@ -17,25 +18,37 @@ namespace ordeal::protocols::spanner {
 
 class SpannerClient final : public Client {
  public:
-  /// `process` must be unique within the run, because the client's session id is derived from it.
-  SpannerClient(sim::Node& machine, int process, const ClientOptions& client,
+  /// `session` must be unique within the run.
+  SpannerClient(sim::Node& machine, std::uint64_t session, const ClientOptions& client,
                 const Options& options);
 
-  /// Runs a transaction, retrying after a conflict if `client` allows retries. Returns `info` if
-  /// the commit request times out, and `fail` for any other timeout or abort.
+  /// Runs a transaction, retrying after an abort if `client` allows retries. Returns `info` if the
+  /// commit request times out, and `fail` for any other timeout or abort.
   /// REQUIRES: `operation` is a transaction.
   Outcome perform(const Operation& operation) override;
 
+  /// Partitioned DML: applies `statement` to every key, in one transaction per shard. A transaction
+  /// whose outcome is unknown is run again, so the statement must be idempotent. Returns false if a
+  /// shard could not be updated; the shards before it remain updated.
+  bool update_all(MicroOperation statement);
+
  private:
   AttemptResult run_read_only(const std::vector<MicroOperation>& parts, sim::Duration deadline);
-  AttemptResult run_read_write(const std::vector<MicroOperation>& parts, sim::Duration deadline);
+  AttemptResult run_read_write(const std::vector<MicroOperation>& parts, Timestamp began,
+                               sim::Duration deadline);
+  AttemptResult execute(const std::vector<MicroOperation>& parts, Commit& request,
+                        sim::Duration deadline);
+  void release_locks(const Commit& request);
+  sim::Duration left_until(sim::Duration deadline) const;
 
   sim::Node& machine_;
   const ClientOptions client_;
   const Options options_;
   const std::uint64_t session_;
+  std::vector<rsm::ServiceClient> leaders_;   // by shard; each remembers the leader
+  std::vector<rsm::ServiceClient> replicas_;  // by shard, for snapshot reads
   std::uint64_t attempts_ = 0;
-  Timestamp max_seen_timestamp_ = 0;  // highest commit or read timestamp seen so far
+  Timestamp max_seen_ = 0;  // the highest commit or read timestamp seen so far
 };
 
 }  // namespace ordeal::protocols::spanner

@@ -1,43 +1,75 @@
 #pragma once
-// Defines the trace events that shards emit for property checks and reports.
+// Defines the trace events that servers emit for property checks and reports.
 
 #include "protocols/systems/spanner/messages.hpp"
 
 namespace ordeal::protocols::spanner {
 
-/// A coordinator starts two-phase commit for a transaction.
+/// A server's TrueTime interval just before it uses the result of a poll.
+struct TimePolled {
+  Interval now;
+  sim::Duration uncertainty{};  ///< Half the width of the interval.
+};
+BOOST_DESCRIBE_STRUCT(TimePolled, (), (now, uncertainty))
+
+/// A leader has acquired or extended its lease.
+struct LeaseHeld {
+  rsm::Epoch epoch = 0;
+  Timestamp end = 0;
+};
+BOOST_DESCRIBE_STRUCT(LeaseHeld, (), (epoch, end))
+
+/// A leader aborts `victim`, or asks its coordinator to, because an older transaction needs a lock.
+struct Wounded {
+  TransactionId victim;
+  TransactionId by;
+  bool is_prepared = false;
+};
+BOOST_DESCRIBE_STRUCT(Wounded, (), (victim, by, is_prepared))
+
+/// A new leader has restored the locks of a transaction that an earlier leader prepared.
+struct LocksRestored {
+  TransactionId transaction;
+};
+BOOST_DESCRIBE_STRUCT(LocksRestored, (), (transaction))
+
+/// A coordinator has received a commit request, possibly not for the first time.
 struct CommitStarted {
   TransactionId transaction;
 };
 BOOST_DESCRIBE_STRUCT(CommitStarted, (), (transaction))
 
-/// A coordinator is about to announce its decision. A commit decision is already durable.
+/// A coordinator is about to announce a replicated decision, possibly not for the first time.
 struct Decided {
   TransactionId transaction;
-  Known outcome;
+  Decision decision;
 };
-BOOST_DESCRIBE_STRUCT(Decided, (), (transaction, outcome))
+BOOST_DESCRIBE_STRUCT(Decided, (), (transaction, decision))
 
-/// How a node learned an outcome: it decided as the coordinator, received `Decide`, or sent
-/// `Inquire`.
-enum class OutcomeSource : std::uint8_t { own_decision, decide_message, inquiry };
-BOOST_DESCRIBE_ENUM(OutcomeSource, own_decision, decide_message, inquiry)
+/// A replica applies a prepare record. It does so again after a restart.
+struct PrepareApplied {
+  TransactionId transaction;
+  Timestamp timestamp = 0;
+  Timestamp closed = 0;  ///< The highest timestamp in the log before this record.
+};
+BOOST_DESCRIBE_STRUCT(PrepareApplied, (), (transaction, timestamp, closed))
 
-/// A node applies a transaction's outcome.
+/// A replica applies the outcome of a prepared transaction. It does so again after a restart.
 struct OutcomeApplied {
   TransactionId transaction;
-  Known outcome;
-  OutcomeSource source = OutcomeSource::own_decision;
-  std::vector<std::string> written;  ///< local keys that the transaction writes
+  Decision decision;
+  std::vector<std::string> written;  ///< The keys of this shard that the transaction writes.
 };
-BOOST_DESCRIBE_STRUCT(OutcomeApplied, (), (transaction, outcome, source, written))
+BOOST_DESCRIBE_STRUCT(OutcomeApplied, (), (transaction, decision, written))
 
-/// A node serves a snapshot read of `key` at timestamp `read_timestamp`. From now on, no write to
-/// that key may commit at or below that timestamp.
+/// A replica serves a snapshot read. From now on, no write to `key` may commit at or below
+/// `read_timestamp`.
 struct SnapshotRead {
   std::string key;
   Timestamp read_timestamp = 0;
+  Timestamp version = 0;  ///< The commit timestamp of the version returned; 0 if there is none.
+  bool is_leader = false;
 };
-BOOST_DESCRIBE_STRUCT(SnapshotRead, (), (key, read_timestamp))
+BOOST_DESCRIBE_STRUCT(SnapshotRead, (), (key, read_timestamp, version, is_leader))
 
 }  // namespace ordeal::protocols::spanner

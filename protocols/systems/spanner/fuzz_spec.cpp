@@ -4,19 +4,34 @@
 namespace ordeal::protocols::spanner {
 
 FuzzSpec fuzz_spec() {
+  const FuzzCondition hybrid{"uncertainty", "0s"};
+  const FuzzCondition true_time{"uncertainty", "!0s"};
   FuzzSpec fuzz;
-  fuzz.nodes = {2, 3, 4};
-  fuzz.settings = {{"uncertainty", {"7ms", "20ms", "0s"}}};
+  fuzz.nodes = {3, 3, 3, 4, 5};
+  fuzz.settings = {{"uncertainty", {"1ms", "1ms", "7ms", "0s"}},
+                   {"drift_max", {"6000", "20000"}},
+                   {"staleness", {"0s", "0s", "0s", "0s", "300ms"}},
+                   {"shards", {"1", "2", "2", "3"}},
+                   {"lease", {"200ms", "500ms"}},
+                   {"consensus", {"paxos", "raft"}},
+                   {"snapshot_every", {"10", "1000"}}};
   for (const char* kind : {"list-append", "rw-register"}) {
-    fuzz.workloads.push_back({kind, "strict-serializable", {{"uncertainty", "!0s"}}});
-    fuzz.workloads.push_back({kind, "strong-session-serializable", {{"uncertainty", "0s"}}});
+    fuzz.workloads.push_back({kind, "strict-serializable", {true_time, {"staleness", "0s"}}});
+    fuzz.workloads.push_back({kind, "serializable", {true_time, {"staleness", "!0s"}}});
+    fuzz.workloads.push_back({kind, "strong-session-serializable", {hybrid}});
   }
   fuzz.workloads.push_back({"bank", "bank"});
-  // TrueTime assumes that clock error stays within its bound (Corbett et al. 2012, section 3).
-  fuzz.clock_offset_max = std::chrono::milliseconds(6);
-  fuzz.restrict_faults(
-      {"clock_step", "clock_drift", "frozen_pause", "client_clock", "client_frozen_pause"},
-      {"uncertainty", "0s"});
+  fuzz.run_time = std::chrono::seconds(6);
+
+  // TrueTime assumes that the drift of servers is bounded and that most masters are right (Corbett
+  // et al. 2012, section 3). A clock fault may hit a master, so a run has only one.
+  fuzz.clock_offset_max = std::chrono::microseconds(900);
+  fuzz.restrict_faults({"clock_step", "clock_drift", "frozen_pause"}, hybrid);
+  const FuzzConditions exact = {true_time, {"drift_max", "6000"}};
+  const FuzzConditions drifting = {true_time, {"drift_max", "20000"}};
+  fuzz.faults.push_back({"single_step", "clock", 4, {{"clock", "step"}}, false, 1, exact});
+  fuzz.faults.push_back(
+      {"bounded_drift", "clock", 4, {{"clock", "drift"}, {"drift", "10000"}}, false, 1, drifting});
   return fuzz;
 }
 

@@ -1,112 +1,130 @@
 #pragma once
-// Defines the messages exchanged by clients, coordinators and participants. Any message may be
-// delayed, duplicated or lost. Duplicates are detected by transaction id.
+// Defines Spanner's own messages; those of phase 2 are in protocols/consensus/commit.hpp. Any
+// message may be delayed, duplicated or lost, so every request is idempotent.
 
-#include <compare>
 #include <cstdint>
 #include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "protocols/consensus/commit.hpp"
 #include "sim/core/described.hpp"
 
 namespace ordeal::protocols::spanner {
 
+using commit::Decision;
+using commit::TransactionId;
 /// A timestamp in wall-clock nanoseconds. Commit timestamps define the serial order. 0 means before
 /// the first commit.
-using Timestamp = std::int64_t;
+using Timestamp = commit::Timestamp;
 /// The value of a key: empty if the key is unset, one element for a register or an account, and any
 /// number of elements for a list.
-using Value = std::vector<std::int64_t>;
+using Row = std::vector<std::int64_t>;
+/// Identifies the period in which a transaction has held locks at one leader without interruption.
+/// A wound or a change of leader ends the period. 0 means none.
+using Grant = std::uint64_t;
 
-struct TransactionId {
-  std::uint64_t session = 0;  ///< identifies the client
-  std::uint64_t number = 0;   ///< attempt number within the session
-  auto operator<=>(const TransactionId&) const = default;
+/// The paper's TTinterval.
+struct Interval {
+  Timestamp earliest = 0;
+  Timestamp latest = 0;
 };
-BOOST_DESCRIBE_STRUCT(TransactionId, (), (session, number))
+BOOST_DESCRIBE_STRUCT(Interval, (), (earliest, latest))
 
-/// A transaction's read of one key and its buffered write, if any.
-struct Access {
-  Timestamp read_version = 0;  ///< timestamp of the version read
-  std::optional<Value> value;  ///< the new value; empty if only read
+/// Polls a time master.
+struct GetTime {
+  using Reply = Interval;
 };
-BOOST_DESCRIBE_STRUCT(Access, (), (read_version, value))
-using Accesses = std::map<std::string, Access>;
+BOOST_DESCRIBE_STRUCT(GetTime, (), ())
 
-/// The response to `Read` and `ReadAt`.
-struct Seen {
-  Timestamp timestamp = 0;  ///< commit timestamp of the version; 0 if there is none
-  Value value;
-  std::uint64_t incarnation = 0;  ///< incarnation of the responding node
+struct Done {};
+BOOST_DESCRIBE_STRUCT(Done, (), ())
+
+struct Locked {
+  Grant grant = 0;  ///< 0 if the transaction was wounded or timed out, and must abort.
+  Row value;
 };
-BOOST_DESCRIBE_STRUCT(Seen, (), (timestamp, value, incarnation))
+BOOST_DESCRIBE_STRUCT(Locked, (), (grant, value))
 
-/// Requests the latest version of a key, for a read-write transaction.
+/// Asks a leader for a read lock and the latest version of a key, for a read-write transaction.
 struct Read {
-  using Reply = Seen;
+  using Reply = Locked;
+  TransactionId transaction;
+  Timestamp began = 0;  ///< The start of the first attempt: the priority in wound-wait.
   std::string key;
 };
-BOOST_DESCRIBE_STRUCT(Read, (), (key))
+BOOST_DESCRIBE_STRUCT(Read, (), (transaction, began, key))
 
-/// A snapshot read for a read-only transaction. Requests the version of a key as of timestamp
-/// `read_timestamp`.
+/// Releases the read locks of a transaction that its client will not commit.
+struct Release {
+  using Reply = Done;
+  TransactionId transaction;
+};
+BOOST_DESCRIBE_STRUCT(Release, (), (transaction))
+
+struct Seen {
+  Timestamp read_timestamp = 0;
+  Row value;
+};
+BOOST_DESCRIBE_STRUCT(Seen, (), (read_timestamp, value))
+
+/// A snapshot read, which any replica may serve.
 struct ReadAt {
   using Reply = Seen;
   std::string key;
-  Timestamp read_timestamp = 0;
+  std::optional<Timestamp> read_timestamp;  ///< If empty, the server chooses it.
 };
 BOOST_DESCRIBE_STRUCT(ReadAt, (), (key, read_timestamp))
 
-/// The outcome of a transaction, as far as the responding node knows.
-enum class Status : std::uint8_t { undecided, committed, aborted };
-BOOST_DESCRIBE_ENUM(Status, undecided, committed, aborted)
-
-/// The response to `Commit` and `Inquire`: a transaction's outcome.
-struct Known {
-  Status status = Status::undecided;
-  Timestamp timestamp = 0;  ///< commit timestamp, if committed
+/// A follower asks its leader for a log entry that advances the safe time to `timestamp`.
+struct AdvanceSafeTime {
+  using Reply = Done;
+  Timestamp timestamp = 0;
 };
-BOOST_DESCRIBE_STRUCT(Known, (), (status, timestamp))
+BOOST_DESCRIBE_STRUCT(AdvanceSafeTime, (), (timestamp))
 
-/// Asks the owner of the transaction's first key to coordinate two-phase commit.
+/// A transaction's use of one key.
+struct Access {
+  Grant grant = 0;           ///< The grant under which the key was read; 0 if it was only written.
+  std::optional<Row> value;  ///< The buffered write; empty if the key was only read.
+};
+BOOST_DESCRIBE_STRUCT(Access, (), (grant, value))
+
+/// Asks the leader of the shard of the transaction's first key to coordinate two-phase commit.
 struct Commit {
-  using Reply = Known;
+  using Reply = Decision;
   TransactionId transaction;
-  std::uint64_t incarnation = 0;  ///< the coordinator's incarnation when the client read from it
-  Timestamp max_seen = 0;         ///< client's highest timestamp; the commit timestamp exceeds it
-  Accesses accesses;
+  Timestamp began = 0;     ///< As in Read.
+  Timestamp max_seen = 0;  ///< The client's highest timestamp; the commit timestamp exceeds it.
+  std::map<std::string, Access> accesses;
 };
-BOOST_DESCRIBE_STRUCT(Commit, (), (transaction, incarnation, max_seen, accesses))
+BOOST_DESCRIBE_STRUCT(Commit, (), (transaction, began, max_seen, accesses))
 
-struct Vote {
+/// A participant's vote.
+struct Prepared {
   bool yes = false;
-  Timestamp timestamp = 0;  ///< prepare timestamp: a lower bound on the commit timestamp
+  Timestamp timestamp = 0;  ///< The prepare timestamp: a lower bound on the commit timestamp.
 };
-BOOST_DESCRIBE_STRUCT(Vote, (), (yes, timestamp))
+BOOST_DESCRIBE_STRUCT(Prepared, (), (yes, timestamp))
 
-/// Phase 1 of two-phase commit: asks a participant to lock and validate its keys, and to vote.
-struct Prepare {
-  using Reply = Vote;
-  TransactionId transaction;
-  Accesses accesses;
+/// Phase 1 of two-phase commit: asks a participant's leader to take write locks and to vote.
+struct PrepareCommit {
+  using Reply = Prepared;
+  commit::GroupIndex coordinator = 0;
+  Commit part;  ///< The client's request, with only the keys of this participant.
 };
-BOOST_DESCRIBE_STRUCT(Prepare, (), (transaction, accesses))
+BOOST_DESCRIBE_STRUCT(PrepareCommit, (), (coordinator, part))
 
-/// Phase 2 of two-phase commit: the coordinator's decision. It is sent only once; a participant
-/// that misses it sends `Inquire`.
-struct Decide {
-  TransactionId transaction;
-  Known outcome;
+struct Keys {
+  std::vector<std::string> keys;
 };
-BOOST_DESCRIBE_STRUCT(Decide, (), (transaction, outcome))
+BOOST_DESCRIBE_STRUCT(Keys, (), (keys))
 
-/// Sent by an in-doubt participant to ask the coordinator for a transaction's outcome.
-struct Inquire {
-  using Reply = Known;
-  TransactionId transaction;
+/// Asks a shard for its keys, for partitioned DML.
+struct ListKeys {
+  using Reply = Keys;
 };
-BOOST_DESCRIBE_STRUCT(Inquire, (), (transaction))
+BOOST_DESCRIBE_STRUCT(ListKeys, (), ())
 
 }  // namespace ordeal::protocols::spanner

@@ -1,12 +1,12 @@
 #pragma once
 // Defines Spanner's configuration and the rules that its broken variants disable.
 
+#include <cstdint>
 #include <string>
+#include <string_view>
 #include <vector>
 
-#include "protocols/lib/key_owner.hpp"
-#include "sim/core/node_id.hpp"
-#include "sim/core/time.hpp"
+#include "protocols/consensus/group.hpp"
 
 namespace ordeal::protocols::spanner {
 
@@ -16,28 +16,64 @@ struct Rules {
   bool commit_wait = true;
   /// A snapshot read waits for prepared writes that may still commit at or below its timestamp.
   bool reader_waits_for_prepared = true;
-  /// A commit timestamp exceeds every timestamp already read at this shard.
+  /// A follower serves a snapshot read only when its log is complete up to the read timestamp.
+  bool follower_waits_for_log = true;
+  /// A commit timestamp exceeds every timestamp already read at this leader.
   bool commit_above_max_read_ts = true;
-  bool max_read_ts_is_durable = true;  ///< The previous rule also holds across a restart.
-  /// A transaction commits only if every version that it read is still the latest.
+  /// With hybrid clocks, a new leader assigns timestamps above the lease of its predecessor.
+  bool starts_above_old_lease = true;
+  /// With TrueTime, a new leader waits until the lease of its predecessor has expired.
+  bool waits_for_old_lease = true;
+  /// A leader serves a read on its own authority only at a timestamp within its lease.
+  bool reads_within_lease = true;
+  /// A transaction prepares only if it has held its read locks since it read.
   bool reads_are_validated = true;
+  /// A new leader restores the locks of prepared transactions from the log.
+  bool prepared_locks_are_restored = true;
+  /// The uncertainty grows by the worst-case drift since the last synchronization.
+  bool uncertainty_grows = true;
+  /// A minority of time masters cannot move a server's interval off the true time.
+  bool wrong_masters_are_outvoted = true;
+  /// A time master whose reference diverges from its local clock stops answering.
+  bool master_evicts_itself = true;
 };
 
+/// The defaults are the paper's with time compressed about 30 times: it has leases of 10 s, and
+/// polls every 30 s with a drift of 200 ppm. Either way, the uncertainty grows by 6 ms per poll.
 struct Options {
-  std::vector<sim::NodeId> nodes;
-  /// TrueTime's epsilon: the assumed bound on the error of every wall clock. Zero selects hybrid
-  /// logical clocks, which assume no bound and skip commit wait.
-  sim::Duration uncertainty = std::chrono::milliseconds(7);
-  /// A node is considered down after this long without a response. Must exceed a round trip plus a
-  /// disk sync.
+  std::uint64_t shard_count = 2;
+  std::uint64_t replicas = 3;  ///< Per shard; all servers if there are fewer.
+  /// The bound on the error of a time master's clock. Zero selects hybrid logical clocks, which
+  /// assume no bound, use no masters and skip commit wait.
+  sim::Duration uncertainty = std::chrono::milliseconds(1);
+  std::uint64_t drift_max_ppm = 6000;  ///< The assumed bound on the drift of a server's clock.
+  sim::Duration poll_interval = std::chrono::seconds(1);
+  sim::Duration lease = std::chrono::milliseconds(500);
+  sim::Duration staleness{};  ///< Read-only transactions read this far in the past.
+  /// Must exceed a round trip plus a disk sync. The timeouts below are multiples of it.
   sim::Duration rpc_timeout = std::chrono::milliseconds(50);
   /// A prepared participant asks the coordinator for the outcome after this long without a
   /// decision.
-  sim::Duration inquiry_interval = std::chrono::milliseconds(100);
+  sim::Duration inquiry_interval = std::chrono::milliseconds(200);
+  consensus::Options consensus = {.algorithm = consensus::Algorithm::paxos};
   Rules rules;
 
-  /// Returns the shard that stores `key`.
-  sim::NodeId owner_of(const std::string& key) const { return owner_of_key(nodes, key); }
+  std::vector<consensus::Group> shards;
+  std::vector<sim::NodeId> time_masters;
+
+  bool has_hybrid_clocks() const { return uncertainty == sim::Duration::zero(); }
+  /// The longest wait of a server for its lease or for safe time, before it redirects the client.
+  sim::Duration wait_timeout() const { return 3 * rpc_timeout; }
+  /// The longest wait for a lock or a vote. Locks whose client is silent for this long expire.
+  sim::Duration transaction_timeout() const { return 10 * rpc_timeout; }
+
+  /// Returns the index of the shard that stores `key`. Only the part before the first '/' counts,
+  /// so the row "singer1/album2" is interleaved with its parent "singer1" (section 2.3).
+  std::size_t shard_of(std::string_view key) const {
+    std::size_t sum = 0;
+    for (const char c : key.substr(0, key.find('/'))) sum += static_cast<unsigned char>(c);
+    return sum % shards.size();
+  }
 };
 
 }  // namespace ordeal::protocols::spanner

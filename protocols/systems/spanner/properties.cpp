@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "protocols/systems/spanner/shard.hpp"
+#include "protocols/systems/spanner/store.hpp"
 
 namespace ordeal::protocols::spanner {
 namespace {
@@ -12,77 +12,136 @@ std::string name(const TransactionId& transaction) {
          std::to_string(transaction.number);
 }
 
+std::string name(const sim::Node& replica) {
+  return replica.name() + " in " + replica.component_name();
+}
+
+std::string in_ns(Timestamp timestamp) { return std::to_string(timestamp) + " ns"; }
+
+std::string text_of(const Decision& decision) {
+  return decision.committed ? "a commit at " + in_ns(decision.timestamp) : "an abort";
+}
+
 }  // namespace
 
+template <class... Events>
+void SpannerProperties::watch() {
+  (world_.watch<Events>([this](const Events& event, sim::Node& node) { on(event, node); }), ...);
+}
+
 SpannerProperties::SpannerProperties(sim::World& world, const Options& options)
-    : WorldProperties(world),
-      options_(options),
-      external_consistency_(declare("external-consistency", PropertyKind::always)),
-      all_or_nothing_(declare("all-or-nothing", PropertyKind::always)),
-      snapshot_reads_are_stable_(declare("snapshot-reads-are-stable", PropertyKind::always)),
-      in_doubt_resolved_(declare("in-doubt-resolved", PropertyKind::eventually)),
-      multi_node_commit_(declare("multi-node-commit", PropertyKind::sometimes)),
-      learned_by_inquiry_(declare("learned-by-inquiry", PropertyKind::sometimes)) {
-  world.watch<CommitStarted>([this](const CommitStarted& event, sim::Node&) {
-    announced_at_start_.try_emplace(event.transaction, max_announced_);
+    : WorldProperties(world), options_(options) {
+  watch<TimePolled, LeaseHeld, Wounded, LocksRestored, CommitStarted, Decided, PrepareApplied,
+        OutcomeApplied, SnapshotRead>();
+}
+
+Timestamp SpannerProperties::true_time() const {
+  return (sim::Clock::kWallStart + (world_.now() - sim::Time{})).count();
+}
+
+void SpannerProperties::on(const TimePolled& event, const sim::Node& node) {
+  const Timestamp error =
+      std::max(event.now.earliest - true_time(), true_time() - event.now.latest);
+  expect(time_is_bounded_, error <= 0, [&] {
+    return "the true time is " + in_ns(error) + " outside the TrueTime interval of " + node.name();
   });
-  world.watch<Decided>([this](const Decided& event, sim::Node&) { on_decided(event); });
-  world.watch<OutcomeApplied>(
-      [this](const OutcomeApplied& event, sim::Node& node) { on_outcome_applied(event, node); });
-  world.watch<SnapshotRead>([this](const SnapshotRead& event, sim::Node&) {
-    Timestamp& read_timestamp = max_read_timestamp_[event.key];
-    read_timestamp = std::max(read_timestamp, event.read_timestamp);
-  });
+}
+
+// A paused leader may learn of its lease only after a successor has begun. That lease has expired.
+void SpannerProperties::on(const LeaseHeld& event, const sim::Node& node) {
+  HeldLease& latest = leases_[node.component_name()];
+  if (event.epoch != latest.lease.epoch && !options_.has_hybrid_clocks()) {
+    const Timestamp overlap = std::min(event.end, latest.lease.end) - true_time();
+    expect(leases_are_disjoint_, overlap <= 0, [&] {
+      return name(node) + " holds a lease that overlaps with the earlier lease of " +
+             latest.holder + " for " + in_ns(overlap);
+    });
+  }
+  if (event.epoch >= latest.lease.epoch) latest = {event, node.name()};
+}
+
+void SpannerProperties::on(const Wounded&, const sim::Node&) { held(wounded_); }
+
+void SpannerProperties::on(const LocksRestored& event, const sim::Node&) {
+  transactions_[event.transaction].has_changed_leader = true;
+}
+
+void SpannerProperties::on(const CommitStarted& event, const sim::Node&) {
+  transactions_.try_emplace(event.transaction, Transaction{world_.now(), max_announced_, {}, {}});
 }
 
 // Checks external consistency (Corbett et al. 2012, section 4.1.2). Skipped for hybrid logical
 // clocks, which do not guarantee it.
-void SpannerProperties::on_decided(const Decided& event) {
-  if (event.outcome.status != Status::committed) return;
-  const Timestamp before = announced_at_start_[event.transaction];
-  announced_at_start_.erase(event.transaction);
-  max_announced_ = std::max(max_announced_, event.outcome.timestamp);
-  if (options_.uncertainty == sim::Duration::zero()) return;
-  expect(external_consistency_, event.outcome.timestamp > before, [&] {
+void SpannerProperties::on(const Decided& event, const sim::Node& node) {
+  check_decision(event.transaction, event.decision, node);
+  if (!event.decision.committed || options_.has_hybrid_clocks()) return;
+  const Timestamp before = transactions_[event.transaction].announced_before;
+  max_announced_ = std::max(max_announced_, event.decision.timestamp);
+  expect(external_consistency_, event.decision.timestamp > before, [&] {
     return name(event.transaction) + " has a timestamp " +
-           std::to_string(before - event.outcome.timestamp) +
-           " ns below that of a transaction that finished before its commit request";
+           in_ns(before - event.decision.timestamp) +
+           " below that of a transaction that finished before its commit request";
   });
 }
 
-void SpannerProperties::on_outcome_applied(const OutcomeApplied& event, const sim::Node& node) {
-  const Status status =
-      statuses_.try_emplace(event.transaction, event.outcome.status).first->second;
-  expect(all_or_nothing_, status == event.outcome.status, [&] {
-    return node.name() + (status == Status::committed ? " has aborted " : " has committed ") +
-           name(event.transaction) + ", and another node has not";
+void SpannerProperties::check_decision(const TransactionId& id, const Decision& decision,
+                                       const sim::Node& node) {
+  std::optional<Decision>& first = transactions_[id].decision;
+  if (!first) first = decision;
+  expect(all_or_nothing_, *first == decision, [&] {
+    return name(node) + " ends " + name(id) + " with " + text_of(decision) +
+           ", and another replica with " + text_of(*first);
   });
-  if (event.source == OutcomeSource::inquiry) held(learned_by_inquiry_);
-  if (event.outcome.status != Status::committed) return;
-  if (event.source != OutcomeSource::own_decision) held(multi_node_commit_);
-  // A node that lost the outcome in a crash applies it again. Check only the first time.
-  if (!applied_.emplace(node.id(), event.transaction).second) return;
-  for (const std::string& key : event.written) {
-    const Timestamp read_timestamp = max_read_timestamp_[key];
-    expect(snapshot_reads_are_stable_, event.outcome.timestamp > read_timestamp, [&] {
-      return name(event.transaction) + " commits a change of " + key + " at " +
-             std::to_string(event.outcome.timestamp) + " ns, but a read missed it at " +
-             std::to_string(read_timestamp) + " ns";
+}
+
+void SpannerProperties::on(const PrepareApplied& event, const sim::Node& node) {
+  expect(timestamps_increase_, event.timestamp > event.closed, [&] {
+    return name(node) + " prepares " + name(event.transaction) + " at " + in_ns(event.timestamp) +
+           ", but its log has already reached " + in_ns(event.closed);
+  });
+}
+
+void SpannerProperties::on(const OutcomeApplied& event, const sim::Node& node) {
+  check_decision(event.transaction, event.decision, node);
+  Transaction& transaction = transactions_[event.transaction];
+  if (!event.decision.committed || !transaction.applied_in.insert(node.component_name()).second)
+    return;
+  if (transaction.applied_in.size() == 2) held(multi_shard_commit_);
+  if (transaction.has_changed_leader) held(commit_after_failover_);
+  for (const std::string& written : event.written) {
+    Key& key = keys_[written];
+    key.versions.insert(event.decision.timestamp);
+    expect(reads_are_stable_, event.decision.timestamp > key.max_read, [&] {
+      return name(event.transaction) + " commits a change of " + written + " at " +
+             in_ns(event.decision.timestamp) + ", but a read missed it at " + in_ns(key.max_read);
     });
   }
 }
 
-// Checks liveness, but only if the run continued for at least `kCatchUpTimeout` after faults were
-// healed.
+void SpannerProperties::on(const SnapshotRead& event, const sim::Node& node) {
+  if (!event.is_leader) held(read_at_follower_);
+  Key& key = keys_[event.key];
+  key.max_read = std::max(key.max_read, event.read_timestamp);
+  const auto next = key.versions.upper_bound(event.version);
+  expect(reads_are_stable_, next == key.versions.end() || *next > event.read_timestamp, [&] {
+    return name(node) + " reads " + event.key + " at " + in_ns(event.read_timestamp) +
+           " and misses the version that was committed at " + in_ns(*next);
+  });
+}
+
 void SpannerProperties::finish() {
-  if (world_.now() - healed_at_ < kCatchUpTimeout) return;
-  for (const sim::NodeId id : options_.nodes) {
-    const auto* shard = world_.node(id).program<Shard>();
-    if (shard == nullptr) continue;
-    expect(in_doubt_resolved_, shard->prepared_count() == 0, [&] {
-      return world_.node(id).name() + " is still in doubt about " +
-             std::to_string(shard->prepared_count()) + " transactions";
-    });
+  for (const consensus::Group& shard : options_.shards) {
+    for (const sim::NodeId id : shard.servers) {
+      const sim::Node* node = world_.node(id).find_component(shard.component);
+      const auto* replica = node != nullptr ? rsm::replica_on<Store>(*node) : nullptr;
+      if (replica == nullptr || world_.now() - healed_at_ < kCatchUpTimeout) continue;
+      const auto& prepared = replica->machine().state.prepared;
+      const auto overdue = std::ranges::find_if(prepared, [&](const auto& entry) {
+        return world_.now() - transactions_[entry.first].started_at >= kCatchUpTimeout;
+      });
+      expect(in_doubt_resolved_, overdue == prepared.end(),
+             [&] { return name(*node) + " is still in doubt about " + name(overdue->first); });
+    }
   }
 }
 

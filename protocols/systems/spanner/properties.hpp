@@ -1,11 +1,12 @@
 #pragma once
-// Checks Spanner's guarantees against the true order of events in the simulation: external
-// consistency, atomic commit, stable snapshot reads, and that no transaction stays in doubt.
+// Checks Spanner's guarantees against the true time and order of events in the simulation: TrueTime
+// bounds, disjoint leases, external consistency, atomic commit, stable snapshot reads, and that no
+// transaction stays in doubt. Replicas apply their logs again after a restart, so every check
+// tolerates repeated events.
 
 #include <map>
 #include <set>
 #include <string>
-#include <utility>
 
 #include "protocols/api/world_properties.hpp"
 #include "protocols/systems/spanner/events.hpp"
@@ -22,27 +23,58 @@ class SpannerProperties final : public WorldProperties {
   void finish() override;
 
  private:
-  /// Liveness bound: no participant may be in doubt this long after faults are healed.
-  static constexpr sim::Duration kCatchUpTimeout = std::chrono::seconds(1);
+  /// Liveness bound: no participant may be in doubt for this long after faults are healed.
+  static constexpr sim::Duration kCatchUpTimeout = std::chrono::seconds(2);
 
-  void on_decided(const Decided& event);
-  void on_outcome_applied(const OutcomeApplied& event, const sim::Node& node);
+  struct Transaction {
+    sim::Time started_at{};
+    Timestamp announced_before = 0;  // the highest commit timestamp announced when it started
+    std::optional<Decision> decision;
+    std::set<std::string> applied_in;  // shards
+    bool has_changed_leader = false;   // while it was prepared
+  };
+  struct Key {
+    Timestamp max_read = 0;
+    std::set<Timestamp> versions{0};
+  };
+  struct HeldLease {
+    LeaseHeld lease;
+    std::string holder;
+  };
+
+  Timestamp true_time() const;
+  void on(const TimePolled& event, const sim::Node& node);
+  void on(const LeaseHeld& event, const sim::Node& node);
+  void on(const Wounded& event, const sim::Node& node);
+  void on(const LocksRestored& event, const sim::Node& node);
+  void on(const CommitStarted& event, const sim::Node& node);
+  void on(const Decided& event, const sim::Node& node);
+  void on(const PrepareApplied& event, const sim::Node& node);
+  void on(const OutcomeApplied& event, const sim::Node& node);
+  void on(const SnapshotRead& event, const sim::Node& node);
+  void check_decision(const TransactionId& id, const Decision& decision, const sim::Node& node);
+  template <class... Events>
+  void watch();
 
   const Options options_;
-  // The highest commit timestamp already announced when each transaction started two-phase commit.
-  std::map<TransactionId, Timestamp> announced_at_start_;
+  std::map<TransactionId, Transaction> transactions_;
+  std::map<std::string, Key> keys_;
+  std::map<std::string, HeldLease> leases_;  // the latest lease of each shard
   Timestamp max_announced_ = 0;
-  std::map<TransactionId, Status> statuses_;
-  std::map<std::string, Timestamp> max_read_timestamp_;
-  std::set<std::pair<sim::NodeId, TransactionId>> applied_;  // commits applied per node
   sim::Time healed_at_{};
 
-  const std::size_t external_consistency_;
-  const std::size_t all_or_nothing_;
-  const std::size_t snapshot_reads_are_stable_;
-  const std::size_t in_doubt_resolved_;
-  const std::size_t multi_node_commit_;
-  const std::size_t learned_by_inquiry_;
+  const std::size_t time_is_bounded_ = declare("true-time-is-bounded", PropertyKind::always);
+  const std::size_t leases_are_disjoint_ = declare("leases-are-disjoint", PropertyKind::always);
+  const std::size_t timestamps_increase_ = declare("timestamps-increase", PropertyKind::always);
+  const std::size_t external_consistency_ = declare("external-consistency", PropertyKind::always);
+  const std::size_t all_or_nothing_ = declare("all-or-nothing", PropertyKind::always);
+  const std::size_t reads_are_stable_ = declare("snapshot-reads-are-stable", PropertyKind::always);
+  const std::size_t in_doubt_resolved_ = declare("in-doubt-resolved", PropertyKind::eventually);
+  const std::size_t multi_shard_commit_ = declare("multi-shard-commit", PropertyKind::sometimes);
+  const std::size_t commit_after_failover_ =
+      declare("commit-after-failover", PropertyKind::sometimes);
+  const std::size_t read_at_follower_ = declare("read-at-follower", PropertyKind::sometimes);
+  const std::size_t wounded_ = declare("younger-is-wounded", PropertyKind::sometimes);
 };
 
 }  // namespace ordeal::protocols::spanner

@@ -1,211 +1,186 @@
-// Implements a shard's reads, its participant role in two-phase commit, and crash recovery.
 #include "protocols/systems/spanner/shard.hpp"
 
 #include <algorithm>
+#include <limits>
 
 #include "protocols/systems/spanner/events.hpp"
 
 namespace ordeal::protocols::spanner {
 
-Shard::Shard(sim::Node& node, const Options& options)
-    : node_(node), options_(options), log_(node, "log"), changed_(node) {
-  log_.recover([this](const Record& record) { recover(record); });
-  ++incarnation_;
-  log_.append({});
-  log_.sync();
-  // The crash may have interrupted a commit wait, so finish it before exposing any recovered
-  // commit.
-  wait_until_past(last_timestamp_);
-}
-
-void Shard::recover(const Record& record) {
-  last_timestamp_ = std::max(last_timestamp_, record.timestamp);
-  switch (record.kind) {
-    case RecordKind::incarnation:
-      ++incarnation_;
-      break;
-    case RecordKind::read_bound:
-      read_bound_ = record.timestamp;
-      break;
-    case RecordKind::prepared:
-      prepared_[record.transaction] = {record.timestamp, record.accesses, record.coordinator, {}};
-      for (const auto& [key, access] : record.accesses) {
-        locks_.acquire(record.transaction, key, access.value.has_value());
-      }
-      break;
-    case RecordKind::committed:
-    case RecordKind::aborted:
-      if (!record.accesses.empty()) prepared_[record.transaction].accesses = record.accesses;
-      apply_outcome(record.transaction,
-                    {record.kind == RecordKind::committed ? Status::committed : Status::aborted,
-                     record.timestamp});
-      break;
+Spanserver::Spanserver(sim::Node& node, const Options& options)
+    : options_(options), time_(node, options_) {
+  for (commit::GroupIndex i = 0; i < options_.shards.size(); ++i) {
+    if (options_.shards[i].has(node.id()))
+      shards_.push_back(std::make_unique<Shard>(node, options_, i, time_));
   }
 }
 
-void Shard::start() {
-  node_.spawn("inquiries", [this] { inquiry_loop(); });
+void Spanserver::start() {
+  for (const std::unique_ptr<Shard>& shard : shards_) shard->start();
 }
 
-// Reads
-
-// Waits briefly for any prepared write to the key. Reading the version that is about to be replaced
-// would force the reader to abort later.
-std::optional<Seen> Shard::on(const Read& read, sim::NodeId) {
-  changed_.wait(options_.rpc_timeout / 2,
-                [&] { return !has_prepared_write(read.key, last_timestamp_); });
-  const Version* version = latest_version(read.key);
-  return version == nullptr ? Seen{0, {}, incarnation_}
-                            : Seen{version->timestamp, version->value, incarnation_};
-}
-
-// A commit timestamp can equal the prepare timestamp, so a read at exactly the prepare timestamp
-// must also wait for the outcome.
-std::optional<Seen> Shard::on(const ReadAt& read, sim::NodeId) {
-  if (options_.rules.commit_above_max_read_ts) record_read(read.read_timestamp);
-  const bool is_settled = changed_.wait(options_.rpc_timeout, [&] {
-    return !options_.rules.reader_waits_for_prepared ||
-           !has_prepared_write(read.key, read.read_timestamp);
-  });
-  if (!is_settled) return std::nullopt;
-  node_.emit(SnapshotRead{read.key, read.read_timestamp});
-  Seen response{0, {}, incarnation_};
-  const auto found = store_.find(read.key);
-  if (found == store_.end()) return response;
-  for (const Version& version : found->second) {
-    if (version.timestamp <= read.read_timestamp)
-      response = {version.timestamp, version.value, incarnation_};
-  }
-  return response;
-}
-
-bool Shard::has_prepared_write(const std::string& key, Timestamp read_timestamp) const {
-  return std::ranges::any_of(prepared_, [&](const auto& prepared) {
-    const auto access = prepared.second.accesses.find(key);
-    return prepared.second.timestamp <= read_timestamp &&
-           access != prepared.second.accesses.end() && access->second.value.has_value();
+template <class M>
+void Shard::serve_as_leader() {
+  replica_.serve<M>([this](const M& request, const rsm::Caller&) -> rsm::Result<typename M::Reply> {
+    const std::shared_ptr<Leader> leader = current_leader();
+    if (!leader) return rsm::Status::not_leader;
+    return on(*leader, request);
   });
 }
 
-// Ensures that transactions prepared from now on commit above the read timestamp `read_timestamp`.
-// The bound is logged well ahead of `read_timestamp`, so that few reads have to wait for a disk
-// write.
-void Shard::record_read(Timestamp read_timestamp) {
-  constexpr Timestamp kBoundLead = 100'000'000;
-  last_timestamp_ = std::max(last_timestamp_, read_timestamp);
-  if (read_timestamp > read_bound_ && options_.rules.max_read_ts_is_durable) {
-    read_bound_ = read_timestamp + kBoundLead;
-    log_.append({RecordKind::read_bound, {}, read_bound_, {}, {}});
+Shard::Shard(sim::Node& machine, const Options& options, commit::GroupIndex index,
+             const TrueTime& time)
+    : node_(machine.component(options.shards[index].component)),
+      options_(options),
+      index_(index),
+      time_(time),
+      replica_(node_, options.shards[index].replica_options(), node_),
+      committer_(replica_, options.shards, commit_options()) {
+  replica_.on_leadership([this](rsm::Epoch epoch) { lead(epoch); });
+  replica_.serve<ReadAt>([this](const ReadAt& read, const rsm::Caller&) { return read_at(read); });
+  serve_as_leader<AdvanceSafeTime>();
+  serve_as_leader<Read>();
+  serve_as_leader<Release>();
+  serve_as_leader<Commit>();
+  serve_as_leader<PrepareCommit>();
+}
+
+std::shared_ptr<Shard::Leader> Shard::current_leader() const {
+  return leader_ && replica_.leads(leader_->epoch) ? leader_ : nullptr;
+}
+
+void Shard::lead(rsm::Epoch epoch) {
+  const auto wound = [this](TransactionId victim, commit::GroupIndex coordinator) {
+    node_.spawn("wound", [=, this] { wound_prepared(victim, coordinator); });
+  };
+  leader_ = std::make_shared<Leader>(
+      Leader{epoch, {replica_, time_, options_}, {replica_, options_, wound}});
+  node_.spawn("lease", [leader = leader_] { leader->lease.hold(); });
+  committer_.resolve_in_doubt(epoch);
+}
+
+// Snapshot reads (sections 4.1.3 and 4.1.4)
+
+// TT.now().latest exceeds the timestamp of every commit that was acknowledged before the read.
+rsm::Result<Seen> Shard::read_at(const ReadAt& read) {
+  const Timestamp timestamp =
+      read.read_timestamp ? *read.read_timestamp : time_.now().latest - options_.staleness.count();
+  const std::shared_ptr<Leader> leader = current_leader();
+  if (leader) {
+    leader->lease.reserve(timestamp);
+  } else if (!is_safe(read.key, timestamp, nullptr)) {
+    committer_.client(index_).call(AdvanceSafeTime{timestamp}, options_.rpc_timeout);
   }
-  log_.sync();
+  if (!replica_.changed().wait(options_.wait_timeout(),
+                               [&] { return is_safe(read.key, timestamp, leader.get()); }))
+    return rsm::Status::not_leader;
+  Version version = store().version_at(read.key, timestamp);
+  node_.emit(SnapshotRead{read.key, timestamp, version.timestamp, leader != nullptr});
+  return Seen{timestamp, std::move(version.value)};
 }
 
-const Version* Shard::latest_version(const std::string& key) const {
-  const auto found = store_.find(key);
-  return found == store_.end() ? nullptr : &found->second.back();
+// Returns true if this replica has every version of `key` that will ever exist up to `timestamp`.
+bool Shard::is_safe(const std::string& key, Timestamp timestamp, const Leader* leader) const {
+  const bool knows_all_prepares = timestamp <= store().state.closed ||
+                                  (leader != nullptr ? leader->lease.covers(timestamp)
+                                                     : !options_.rules.follower_waits_for_log);
+  const bool is_pending = store().has_prepared_write(key, timestamp) ||
+                          (leader != nullptr && leader->locks.has_prepared_write(key, timestamp));
+  return knows_all_prepares && !(is_pending && options_.rules.reader_waits_for_prepared);
 }
 
-// Two-phase commit
+rsm::Result<Done> Shard::on(Leader& leader, const AdvanceSafeTime& request) {
+  leader.lease.close(request.timestamp);
+  return Done{};
+}
 
-std::optional<Vote> Shard::on(const Prepare& request, sim::NodeId from) {
-  const TransactionId& transaction = request.transaction;
-  if (outcomes_.contains(transaction)) return std::nullopt;  // stale duplicate
-  if (!prepared_.contains(transaction)) {
-    const Accesses local = local_accesses(request.accesses);
-    if (!prepare(transaction, local, from)) return Vote{false, 0};
-    log_.append({RecordKind::prepared, transaction, prepared_[transaction].timestamp, from, local});
+// Read-write transactions (section 4.2.1)
+
+rsm::Result<Locked> Shard::on(Leader& leader, const Read& read) {
+  if (!leader.lease.await()) return rsm::Status::not_leader;
+  if (store().transactions().decision(read.transaction)) return Locked{};  // a delayed copy
+  const Grant grant = leader.locks.enter(read.transaction, read.began);
+  if (!leader.locks.acquire(read.transaction, grant, read.key, false)) return Locked{};
+  return Locked{grant, store().version_at(read.key, std::numeric_limits<Timestamp>::max()).value};
+}
+
+rsm::Result<Done> Shard::on(Leader& leader, const Release& request) {
+  leader.locks.abort(request.transaction);
+  return Done{};
+}
+
+// The commit timestamp is the greatest prepare timestamp. The coordinator is a participant, so it
+// exceeds TT.now().latest at the arrival of the request, as the paper's start rule demands.
+rsm::Result<Decision> Shard::on(Leader& leader, const Commit& request) {
+  node_.emit(CommitStarted{request.transaction});
+  const PrepareCommit empty{index_, {request.transaction, request.began, request.max_seen, {}}};
+  std::map<commit::GroupIndex, PrepareCommit> prepares;
+  for (const auto& access : request.accesses) {
+    PrepareCommit& prepare = prepares.emplace(options_.shard_of(access.first), empty).first->second;
+    prepare.part.accesses.insert(access);
   }
-  const Timestamp timestamp = prepared_[transaction].timestamp;
-  log_.sync();
-  return Vote{true, timestamp};
+  const auto outcome = committer_.commit(leader.epoch, request.transaction, prepares);
+  if (!outcome) return outcome.status;
+  return outcome->decision;
 }
 
-// Locks the transaction's keys until its outcome is known, and assigns a prepare timestamp. Returns
-// false if another transaction holds a conflicting lock or a version that was read has been
-// replaced. Transactions never wait for locks, so deadlock is impossible.
-bool Shard::prepare(const TransactionId& transaction, const Accesses& accesses,
-                    sim::NodeId coordinator) {
-  for (const auto& [key, access] : accesses) {
-    const Version* version = latest_version(key);
-    const bool is_latest = access.read_version == (version == nullptr ? 0 : version->timestamp);
-    if ((options_.rules.reads_are_validated && !is_latest) ||
-        !locks_.acquire(transaction, key, access.value.has_value())) {
-      locks_.release(transaction);
-      return false;
-    }
+rsm::Result<Prepared> Shard::on(Leader& leader, const PrepareCommit& request) {
+  const TransactionId& transaction = request.part.transaction;
+  if (!leader.lease.await()) return rsm::Status::not_leader;
+  const auto& prepared = store().state.prepared;
+  const bool is_locked = !prepared.contains(transaction) && lock_for_commit(leader, request.part);
+  // A copy of this request may have prepared the transaction, also while this one was blocked.
+  if (prepared.contains(transaction)) return Prepared{true, prepared.at(transaction).timestamp};
+  if (leader.locks.is_prepared(transaction)) return rsm::Status::unknown;
+  if (!is_locked) {
+    leader.locks.abort(transaction);
+    return Prepared{};
   }
-  prepared_[transaction] = {next_timestamp(), accesses, coordinator, node_.clock().monotonic()};
-  return true;
+  // Nothing blocks from here to the proposal, so timestamps increase along the log.
+  const PrepareRecord record{request, leader.lease.next_timestamp(request.part.max_seen)};
+  leader.locks.mark_prepared(record);
+  const rsm::Result<Prepared> vote = replica_.propose(leader.epoch, record);
+  if (vote && !vote->yes) leader.locks.release(transaction);
+  if (vote && vote->yes) node_.reached("prepare_logged");
+  return vote;
 }
 
-Accesses Shard::local_accesses(const Accesses& accesses) const {
-  Accesses local;
-  for (const auto& [key, access] : accesses) {
-    if (options_.owner_of(key) == node_.id()) local[key] = access;
+// Takes the write locks. Returns true if the transaction holds all of its locks under the lease,
+// and has not lost a read lock since it read.
+bool Shard::lock_for_commit(Leader& leader, const Commit& part) {
+  if (store().transactions().decision(part.transaction)) return false;
+  const Grant grant = leader.locks.enter(part.transaction, part.began);
+  for (const auto& [key, access] : part.accesses) {
+    const bool has_lost_lock = access.grant != 0 && access.grant != grant;
+    if (has_lost_lock && options_.rules.reads_are_validated) return false;
+    if (!leader.locks.acquire(part.transaction, grant, key, access.value.has_value())) return false;
   }
-  return local;
+  return leader.lease.await() && leader.locks.is_valid(part.transaction, grant);
 }
 
-Timestamp Shard::next_timestamp() {
-  last_timestamp_ = std::max(last_timestamp_ + 1, true_time(node_, options_.uncertainty).latest);
-  return last_timestamp_;
+commit::Options Shard::commit_options() {
+  commit::Options options;
+  options.request_timeout = options_.transaction_timeout();
+  options.in_doubt_timeout = options_.inquiry_interval;
+  // Commit wait. Every leader that reveals the decision waits, because the one that logged it may
+  // have failed while it waited. Participants hold their locks and hide the writes until then.
+  options.before_announcing = [this](const TransactionId& transaction, const Decision& decision) {
+    if (options_.rules.commit_wait) time_.wait_until_after(decision.timestamp);
+    node_.emit(Decided{transaction, decision});
+  };
+  options.after_finishing = [this](const TransactionId& transaction, const Decision&) {
+    leader_->locks.release(transaction);
+  };
+  return options;
 }
 
-void Shard::on(const Decide& decision, sim::NodeId) {
-  follow_decision(decision, OutcomeSource::decide_message);
-}
-
-void Shard::follow_decision(const Decide& decision, OutcomeSource source) {
-  if (!prepared_.contains(decision.transaction)) return;
-  emit_outcome(decision, source);
-  const bool commits = decision.outcome.status == Status::committed;
-  log_.append({commits ? RecordKind::committed : RecordKind::aborted,
-               decision.transaction,
-               decision.outcome.timestamp,
-               {},
-               {}});
-  apply_outcome(decision.transaction, decision.outcome);
-}
-
-void Shard::emit_outcome(const Decide& decision, OutcomeSource source) {
-  OutcomeApplied event{decision.transaction, decision.outcome, source, {}};
-  for (const auto& [key, access] : prepared_[decision.transaction].accesses) {
-    if (access.value) event.written.push_back(key);
-  }
-  node_.emit(event);
-}
-
-// Applies the outcome and releases the locks. No sync is needed, because a participant that loses
-// the outcome in a crash asks the coordinator again.
-void Shard::apply_outcome(const TransactionId& transaction, const Known& outcome) {
-  if (outcome.status == Status::committed) {
-    for (auto& [key, access] : prepared_[transaction].accesses) {
-      if (access.value) store_[key].push_back({outcome.timestamp, std::move(*access.value)});
-    }
-    last_timestamp_ = std::max(last_timestamp_, outcome.timestamp);
-  }
-  prepared_.erase(transaction);
-  outcomes_[transaction] = outcome;
-  locks_.release(transaction);
-  changed_.notify_all();
-}
-
-void Shard::inquiry_loop() {
-  while (true) {
-    node_.sleep(options_.inquiry_interval);
-    std::vector<std::pair<TransactionId, sim::NodeId>> overdue;
-    const sim::Duration now = node_.clock().monotonic();
-    for (const auto& [transaction, prepared] : prepared_) {
-      const bool is_coordinator = prepared.coordinator == node_.id();
-      if (is_coordinator || now - prepared.since < options_.inquiry_interval) continue;
-      overdue.emplace_back(transaction, prepared.coordinator);
-    }
-    for (const auto& [transaction, coordinator] : overdue) {
-      const auto response = node_.call(coordinator, Inquire{transaction}, options_.rpc_timeout);
-      if (response && response->status != Status::undecided)
-        follow_decision({transaction, *response}, OutcomeSource::inquiry);
-    }
-  }
+// Proposes an abort to the coordinator. If a commit was decided first, the coordinator finishes the
+// transaction after its commit wait.
+void Shard::wound_prepared(TransactionId victim, commit::GroupIndex coordinator) {
+  const sim::Duration timeout = options_.transaction_timeout();
+  const auto decision = committer_.client(coordinator).call(commit::Decide{victim, {}}, timeout);
+  if (decision && !decision->committed)
+    committer_.client(index_).call(commit::Finish{victim, *decision}, timeout);
 }
 
 }  // namespace ordeal::protocols::spanner

@@ -1,5 +1,7 @@
 #include "protocols/systems/spanner/spec.hpp"
 
+#include <algorithm>
+#include <charconv>
 #include <memory>
 
 #include "protocols/api/settings.hpp"
@@ -12,96 +14,207 @@
 namespace ordeal::protocols::spanner {
 namespace {
 
-const std::vector<Variant<Rules>>& variants() {
-  static const std::vector<Variant<Rules>> rows = {
-      {{"skip_commit_wait",
-        "commit wait is skipped: a later transaction on a slower clock gets an earlier timestamp"},
-       &Rules::commit_wait},
-      {{"read_ignores_prepared",
-        "a read does not wait for prepared transactions that may commit below its timestamp: it "
-        "sees only part of one"},
-       &Rules::reader_waits_for_prepared},
-      {{"commit_below_reads",
-        "a commit gets a timestamp below that of an earlier read: the read has missed it"},
-       &Rules::commit_above_max_read_ts},
-      {{"crash_forgets_reads",
-        "a shard forgets its read timestamps in a crash: a commit gets a timestamp below that of "
-        "an earlier read"},
-       &Rules::max_read_ts_is_durable},
-      {{"skip_read_validation",
-        "a transaction commits although a value that it read was overwritten: the other update is "
-        "lost"},
-       &Rules::reads_are_validated},
-  };
-  return rows;
-}
+constexpr const char* kTimeMasters = "time_master";
+
+const std::vector<Variant<Rules>> kVariants = {
+    {{"skip_commit_wait",
+      "commit wait is skipped: a later transaction on a slower clock gets an earlier timestamp"},
+     &Rules::commit_wait},
+    {{"read_ignores_prepared",
+      "a read does not wait for prepared transactions that may commit below its timestamp: it sees "
+      "only part of one"},
+     &Rules::reader_waits_for_prepared},
+    {{"follower_ignores_safe_time",
+      "a follower serves a read before its log has reached the timestamp: the read misses commits"},
+     &Rules::follower_waits_for_log},
+    {{"commit_below_reads",
+      "a commit gets a timestamp below that of an earlier read: the read has missed it"},
+     &Rules::commit_above_max_read_ts},
+    {{"crash_forgets_reads",
+      "with hybrid clocks, a new leader assigns timestamps within the old lease: a commit gets a "
+      "timestamp below that of an earlier read"},
+     &Rules::starts_above_old_lease},
+    {{"overlapping_leases",
+      "a new leader does not wait for the old lease to expire: the old leader serves stale reads"},
+     &Rules::waits_for_old_lease},
+    {{"read_after_lease_expiry",
+      "a leader serves reads beyond the end of its lease: they miss the commits of its successor"},
+     &Rules::reads_within_lease},
+    {{"skip_read_validation",
+      "a transaction commits although it has lost a read lock: a concurrent update is lost"},
+     &Rules::reads_are_validated},
+    {{"new_leader_forgets_locks",
+      "a new leader does not restore the locks of prepared transactions: their updates are lost"},
+     &Rules::prepared_locks_are_restored},
+    {{"constant_uncertainty",
+      "the uncertainty does not grow between polls: a drifting clock leaves its interval"},
+     &Rules::uncertainty_grows},
+    {{"trust_every_master", "a server believes every time master: one wrong master misleads it"},
+     &Rules::wrong_masters_are_outvoted},
+    {{"master_never_evicts_itself",
+      "a time master keeps answering after its reference has jumped: two such masters mislead the "
+      "servers"},
+     &Rules::master_evicts_itself},
+};
 
 std::vector<Setting> settings(Options& options) {
-  return {
-      Setting::duration("uncertainty", options.uncertainty,
-                        "TrueTime's bound on clock error, which commits wait out; 0ms: hybrid "
-                        "logical clocks, without commit wait"),
-      Setting::timeout("rpc_timeout", options.rpc_timeout,
-                       "timeout for a reply; must exceed a round trip and a sync"),
-      Setting::timeout("inquiry_interval", options.inquiry_interval,
-                       "a participant asks for a transaction's outcome after this long without a "
-                       "message about it"),
-  };
+  return consensus::with_settings(
+      {Setting::count("shards", options.shard_count, "the number of shards: shard1, shard2, ..."),
+       Setting::count("replicas", options.replicas,
+                      "replicas of each shard, on consecutive servers; all if there are fewer"),
+       Setting::duration("uncertainty", options.uncertainty,
+                         "the bound on the clock error of a time master, and so TrueTime's least "
+                         "uncertainty; 0ms: hybrid logical clocks, without commit wait"),
+       Setting::count("drift_max", options.drift_max_ppm,
+                      "the bound on a server's clock drift in ppm, by which the uncertainty grows"),
+       Setting::timeout("poll_interval", options.poll_interval,
+                        "interval at which a server polls the time masters"),
+       Setting::timeout("lease", options.lease,
+                        "length of a leader lease, which is renewed after half of it"),
+       Setting::duration("staleness", options.staleness,
+                         "read-only transactions read this far in the past; 0ms: strong reads"),
+       Setting::timeout("rpc_timeout", options.rpc_timeout,
+                        "timeout for a reply; must exceed a round trip and a sync. Locks and votes "
+                        "time out after ten times as long"),
+       Setting::timeout("inquiry_interval", options.inquiry_interval,
+                        "a participant asks for a transaction's outcome after this long without a "
+                        "message about it")},
+      options.consensus);
 }
 
-std::vector<StateRow> state_of(const Shard& shard) {
-  StateRow row{"stored", {}, 0};
-  for (const auto& [key, versions] : shard.store()) {
-    row.cells.push_back(state_cell(key, versions.back().value));
+std::string validate_settings(const Settings& values, std::size_t) {
+  const Options options = parse_settings(settings, values);
+  if (options.shard_count == 0 || options.shard_count > 100) return "shards must be from 1 to 100";
+  if (options.replicas == 0) return "replicas must be at least 1";
+  if (options.drift_max_ppm > sim::Clock::kDriftMaxPpm) return "drift_max must be at most 500000";
+  return "";
+}
+
+std::vector<std::string> shard_names(const Settings& values) {
+  std::vector<std::string> names;
+  for (std::uint64_t i = parse_settings(settings, values).shard_count; names.size() < i;)
+    names.push_back("shard" + std::to_string(names.size() + 1));
+  return names;
+}
+
+// All failed servers may be replicas of the same shard.
+std::size_t min_healthy_servers(const Settings& values, std::size_t servers) {
+  const auto replicas = std::min<std::size_t>(parse_settings(settings, values).replicas, servers);
+  return servers - (replicas - 1) / 2;
+}
+
+std::unique_ptr<Properties> make_properties(const Cluster& cluster) {
+  const Options options = options_of(cluster);
+  auto properties = std::make_unique<CombinedProperties>();
+  properties->add(std::make_unique<SpannerProperties>(cluster.world, options));
+  for (const consensus::Group& shard : options.shards)
+    shard.add_properties(*properties, cluster.world);
+  return properties;
+}
+
+std::string partitioned_update(const Cluster& cluster, sim::Node& admin, const Command& command) {
+  MicroOperation statement;
+  statement.function =
+      command.args.at("statement") == "add" ? MicroFunction::add : MicroFunction::write;
+  const std::string& text = command.args.at("value");
+  const char* const end = text.data() + text.size();
+  const auto parsed = std::from_chars(text.data(), end, statement.value);
+  if (parsed.ec != std::errc{} || parsed.ptr != end) return "value must be an integer, not " + text;
+  // The sessions of the workload's processes are small numbers.
+  const auto session = static_cast<std::uint64_t>(wall_time(admin));
+  SpannerClient client(admin, session, {std::chrono::seconds(1)}, options_of(cluster));
+  return client.update_all(statement) ? "" : "timeout: only some of the shards may be updated";
+}
+
+void report_store(const sim::Node& node, const StateCallback& report_state) {
+  const auto* replica = rsm::replica_on<Store>(node);
+  if (replica == nullptr) return;
+  StateRow stored{"stored", {}, 0};
+  for (const auto& [key, versions] : replica->machine().state.versions)
+    stored.cells.push_back(state_cell(key, versions.back().value));
+  StateRow locked{"locked", {}, 0};
+  for (const auto& [transaction, record] : replica->machine().state.prepared) {
+    for (const auto& [key, access] : record.request.part.accesses) locked.cells.push_back(key);
   }
-  return {row};
+  report_state(node, {stored, locked});
 }
 
 void watch_states(sim::World& world, const StateCallback& report_state) {
-  world.watch<OutcomeApplied>([report_state](const OutcomeApplied&, sim::Node& node) {
-    if (const auto* shard = node.program<Shard>()) report_state(node, state_of(*shard));
-  });
+  const auto report = [report_state](const auto&, sim::Node& node) {
+    report_store(node, report_state);
+  };
+  world.watch<PrepareApplied>(report);
+  world.watch<OutcomeApplied>(report);
+}
+
+void add_vocabulary(ProtocolSpec& spec) {
+  spec.groups = {{"spanserver", "stores replicas of the shards"},
+                 {kTimeMasters, "tells the servers the time", 3, 1000, majority_of}};
+  spec.components = shard_names;
+  spec.variants = variant_specs(kVariants);
+  spec.settings = setting_specs(settings);
+  spec.prerequisites = {
+      {{"skip_commit_wait", "overlapping_leases", "constant_uncertainty", "trust_every_master",
+        "master_never_evicts_itself", "drift_max", "poll_interval", "staleness"},
+       "uncertainty",
+       "!0s"},
+      {{"crash_forgets_reads"}, "uncertainty", "0s"},
+  };
+  spec.workloads = {"list-append", "rw-register", "bank"};
+  spec.commands = {{"partitioned_update",
+                    "partitioned DML: adds to or sets every key, at least once in each shard",
+                    "{operator: partitioned_update, statement: add, value: 1}",
+                    {{"statement", "add|set"}, {"value"}},
+                    true}};
+  spec.messages = {"Read",     "Locked",   "Release",       "ReadAt",   "Seen",   "AdvanceSafeTime",
+                   "Done",     "Commit",   "PrepareCommit", "Prepared", "Decide", "GetTime",
+                   "Interval", "ListKeys", "Keys"};
+  spec.failpoints = {"prepare_logged"};
+  spec.conditional_names = {{{"ListKeys", "Keys"}, "", ""}};
+  spec.watch_states = watch_states;
+  commit::add_to_spec(spec);
+  consensus::add_to_spec(spec);
 }
 
 }  // namespace
 
 Options options_of(const Cluster& cluster) {
   Options options = parse_settings(settings, cluster.settings);
-  options.nodes = cluster.nodes;
-  options.rules = rules_of(variants(), cluster.variant);
+  options.rules = rules_of(kVariants, cluster.variant);
+  if (cluster.groups.contains(kTimeMasters)) options.time_masters = cluster.group(kTimeMasters);
+  const std::size_t replicas = std::min<std::size_t>(options.replicas, cluster.nodes.size());
+  std::size_t next = 0;
+  for (const std::string& name : shard_names(cluster.settings)) {
+    consensus::Group shard{name, {}, options.consensus};
+    while (shard.servers.size() < replicas)
+      shard.servers.push_back(cluster.nodes[next++ % cluster.nodes.size()]);
+    options.shards.push_back(std::move(shard));
+  }
   return options;
 }
 
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "spanner";
-  spec.about =
-      "Spanner: a sharded MVCC store, with transactions ordered by TrueTime or hybrid clocks";
+  spec.about = "Spanner: replicated MVCC shards, with transactions ordered by TrueTime";
   spec.paper =
       "J. Corbett and others: Spanner: Google's Globally-Distributed Database, 2012; hybrid "
-      "clocks: "
-      "S. Kulkarni and others, 2014";
-  spec.variants = variant_specs(variants());
-  spec.prerequisites = {
-      {{"skip_commit_wait"}, "uncertainty", "!0s"},
-  };
-  spec.settings = setting_specs(settings);
-  spec.workloads = {"list-append", "rw-register", "bank"};
-  spec.messages = {"Read", "ReadAt",  "Seen",   "Commit", "Known",
-                   "Vote", "Prepare", "Decide", "Inquire"};
-  spec.roles = std::vector<std::string>{};
+      "clocks: S. Kulkarni and others, 2014";
+  add_vocabulary(spec);
+  spec.validate_settings = validate_settings;
+  spec.min_healthy_nodes = min_healthy_servers;
   spec.fuzz = fuzz_spec;
-  spec.boot = [](const Cluster& cluster, sim::NodeId) {
-    return sim::runs<Shard>(options_of(cluster));
+  spec.boot = [](const Cluster& cluster, sim::NodeId node) {
+    return cluster.is_in(kTimeMasters, node) ? sim::runs<TimeMaster>(options_of(cluster))
+                                             : sim::runs<Spanserver>(options_of(cluster));
   };
   spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
                    const ClientOptions& client) -> std::unique_ptr<Client> {
-    return std::make_unique<SpannerClient>(machine, process, client, options_of(cluster));
+    const std::uint64_t session = static_cast<std::uint64_t>(process) + 1;
+    return std::make_unique<SpannerClient>(machine, session, client, options_of(cluster));
   };
-  spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
-    return std::make_unique<SpannerProperties>(cluster.world, options_of(cluster));
-  };
-  spec.watch_states = watch_states;
+  spec.run_command = partitioned_update;
+  spec.properties = make_properties;
   return spec;
 }
 
