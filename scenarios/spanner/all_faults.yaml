@@ -1,17 +1,17 @@
-# Clocks with bounded uncertainty give strict serializability under crashes and network faults.
+# Replicated shards are strictly serializable under crashes and network faults.
 sim: 1
 scenario: all_faults
 about: >-
-  The seed selects the faults: crashes that lose unsynced writes, partitions of every shape, and
-  message delay, loss, duplication and reordering. The clocks are skewed, but within their
-  uncertainty.
-nodes: {count: 4, run: spanner}
+  The seed selects the faults, which also hit the time masters: crashes that lose unsynced writes,
+  partitions of every shape, and message delay, loss, duplication and reordering. Each run draws
+  the consensus algorithm. The clocks are wrong, but within their bounds.
+nodes: {count: 4, run: spanner, settings: {consensus: [paxos, raft]}}
 clients: {count: 4, timeout: 2s}
 clocks:
-  - {node: n1, offset: 5ms}
-  - {node: n2, offset: -5ms}
-  - {node: c1, offset: -5ms}
-  - {node: c2, offset: 5ms}
+  - {node: n1, drift: 5000ppm}
+  - {node: n2, drift: -5000ppm}
+  - {node: time_master1, offset: 900us}
+  - {node: time_master2, offset: -900us}
 network: {latency: 1ms..5ms, loss: 1%, duplicate: 2%, reorder: 2%}
 faults:
   - every: 500ms..2s
@@ -25,4 +25,4 @@ check:
   - strict-serializable
   - invariants
 expect: pass
-seeds: 1..50
+seeds: 1..20

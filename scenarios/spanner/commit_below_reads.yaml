@@ -5,7 +5,7 @@ about: >-
   The broken variant omits the rule that a commit timestamp exceeds every timestamp at which its
   keys were read. See Raptis, Distributed Systems for Practitioners, on safe time in the section on
   Spanner.
-nodes: {count: 4, run: spanner, variant: commit_below_reads, settings: {uncertainty: 0ms}}
+nodes: {count: 3, run: spanner, variant: commit_below_reads, settings: {uncertainty: 0ms}}
 clients: {count: 4, timeout: 2s}
 clocks:
   - {node: c1, offset: 6ms}

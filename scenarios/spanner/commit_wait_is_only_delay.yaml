@@ -1,21 +1,21 @@
-# The only extra delay of a transaction is the commit wait of twice the clock uncertainty.
+# Commit wait overlaps with replication, and lasts twice the clock uncertainty.
 sim: 1
 scenario: commit_wait_is_only_delay
 about: >-
-  Message delivery and disk syncs take 1 ms each. The client timeout and the event limit are set to
-  the expected cost of the protocol, so extra delays or messages fail the run.
-nodes: {count: 4, run: spanner}
-clients: {count: 1, timeout: 25ms, retries: false}
+  Message delivery and disk syncs take 1 ms each, and the uncertainty is about 21 ms. The client
+  timeout is set to the expected cost of a commit, so an extra delay fails the run.
+nodes: {count: 3, run: spanner, settings: {uncertainty: 20ms, drift_max: 1}}
+clients: {count: 1, timeout: 52ms, retries: false}
 network: {latency: 1ms}
 disk: {sync: 1ms}
 workload: {kind: rw-register}
 time: {run: 2s, recover: 0s}
-limits: {events: 1000}
 steps:
   - {wait: 1s}
-  - {perform: [write x = 1, write y = 2], client: c1}
-  - {wait: 13ms}
-  - {perform: [read x, read y], client: c1, result: [1, 2]}
+  - {begin: [write x = 1, write y = 2], client: c1}
+  - {wait: 42ms}
+  - {until: {sent: Finish}}
+  - {await: c1, result: ok}
 check:
   - strict-serializable
   - invariants

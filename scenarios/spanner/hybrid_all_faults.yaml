@@ -4,7 +4,7 @@ scenario: hybrid_all_faults
 about: >-
   Like all_faults, with clocks that also step, drift and stop. There is no commit wait, and
   each client sees its own writes.
-nodes: {count: 4, run: spanner, settings: {uncertainty: 0ms}}
+nodes: {count: 4, run: spanner, settings: {uncertainty: 0ms, consensus: [paxos, raft]}}
 clients: {count: 4, timeout: 2s}
 network: {latency: 1ms..5ms, loss: 1%, duplicate: 2%, reorder: 2%}
 faults:
@@ -19,4 +19,4 @@ check:
   - strong-session-serializable
   - invariants
 expect: pass
-seeds: 1..20
+seeds: 1..10

@@ -5,7 +5,7 @@ about: >-
   This separates strong session serializability from strict serializability. Hybrid clocks have no
   uncertainty bound, so commit wait is impossible. See Raptis, Distributed Systems for
   Practitioners, figure 16.
-nodes: {count: 4, run: spanner, settings: {uncertainty: 0ms}}
+nodes: {count: 3, run: spanner, settings: {uncertainty: 0ms}}
 clients: {count: 4, timeout: 2s}
 clocks:
   - {node: c1, offset: -100ms}

@@ -2,20 +2,27 @@
 sim: 1
 scenario: no_vote_releases_locks
 about: >-
-  n1 stores x and z. It locks x and then finds that z has been overwritten.
-nodes: {count: 2, run: spanner, settings: {rpc_timeout: 500ms}}
+  shard1 stores x and z. The transaction of c1 loses its read lock on z to an older one. It then
+  locks x for its commit, finds that it has been wounded, and votes no. The abort does not reach
+  shard1.
+nodes: {count: 2, run: spanner, settings: {replicas: 1, rpc_timeout: 500ms}}
 clients: {count: 2, timeout: 2s, retries: false}
-workload: {kind: rw-register}
+workload: {kind: list-append}
 time: {run: 5s, recover: 0s}
 steps:
   - {wait: 1s}
-  - {hold: Prepare, from: n2, id: late}
-  - {begin: [write y = 1, write x = 1, write z = 1], client: c1}
-  - {until: {held: Prepare}}
-  - {perform: [write z = 2], client: c2}
+  - {hold: Commit, from: c2, id: older}
+  - {begin: [append z 2], client: c2}
+  - {until: {held: Commit}}
+  - {hold: PrepareCommit, from: n2, to: n1, id: late}
+  - {drop: shard1.Finish, from: n2, nth: all}
+  - {begin: [append y 1, append x 1, append z 1], client: c1}
+  - {until: {held: PrepareCommit}}
+  - {end: older}
+  - {await: c2, result: ok}
   - {end: late}
   - {await: c1, result: fail}
-  - {perform: [write x = 2], client: c2}
+  - {perform: [append x 3], client: c1}
 check:
   - strict-serializable
   - invariants

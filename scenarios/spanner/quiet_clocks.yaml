@@ -2,15 +2,15 @@
 sim: 1
 scenario: quiet_clocks
 about: >-
-  There are no faults, and the clocks are off by up to 5 ms. See Raptis, Distributed Systems for
-  Practitioners, section on Spanner.
-nodes: {count: 4, run: spanner}
+  There are no faults. The servers' clocks drift, and the time masters are off by almost their
+  bound. See Raptis, Distributed Systems for Practitioners, section on Spanner.
+nodes: {count: 3, run: spanner}
 clients: {count: 4, timeout: 2s}
 clocks:
-  - {node: n1, offset: 5ms}
-  - {node: n2, offset: -5ms}
-  - {node: c1, offset: -5ms}
-  - {node: c2, offset: 5ms}
+  - {node: n1, drift: 5000ppm}
+  - {node: n2, drift: -5000ppm}
+  - {node: time_master1, offset: 900us}
+  - {node: time_master2, offset: -900us}
 workload: {kind: list-append, rate: 20/s}
 time: {run: 5s, recover: 2s}
 check:

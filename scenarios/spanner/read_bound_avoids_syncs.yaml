@@ -1,18 +1,20 @@
-# The durable bound on read timestamps is set far ahead, so a second read soon after needs no sync.
+# A leader serves reads within its lease without a message to its followers or a disk sync.
 sim: 1
 scenario: read_bound_avoids_syncs
 about: >-
-  The run ends before a second sync could complete.
-nodes: {count: 1, run: spanner}
-clients: {count: 1, timeout: 1s}
-network: {latency: 1ms}
-disk: {sync: 40ms}
+  The lease is a replicated bound on read timestamps. The leader n1 is cut off from its followers,
+  so it cannot write to the log, but its lease has not yet expired.
+nodes: {count: 3, run: spanner, settings: {shards: 1}}
+clients: {count: 1, timeout: 10ms}
 workload: {kind: rw-register}
-time: {run: 1060ms, recover: 0s}
+time: {run: 2s, recover: 0s}
 steps:
   - {wait: 1s}
-  - {perform: [read x], client: c1, result: [nil]}
-  - {perform: [read y], client: c1, result: [nil]}
+  - {isolate: n1}
+  - {perform: [read x], client: c1, through: n1, result: [nil]}
+  - {wait: 200ms}
+  - {perform: [read y], client: c1, through: n1, result: [nil]}
+override: {n1/random/shard1.leader_timeout/1: 100ms}
 check:
   - strict-serializable
   - invariants

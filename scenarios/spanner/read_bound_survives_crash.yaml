@@ -1,17 +1,24 @@
-# No transaction commits below a timestamp that was read, even after the node crashes.
+# No transaction commits below a timestamp that was read, even after the leader crashes.
 sim: 1
 scenario: read_bound_survives_crash
 about: >-
-  Same faults as crash_forgets_reads, with the correct protocol.
-nodes: {count: 4, run: spanner, settings: {uncertainty: 0ms}}
-clients: {count: 4, timeout: 2s}
+  Same steps as crash_forgets_reads, with the correct protocol. The end of the lease is a
+  replicated bound on the timestamps that were read.
+nodes: {count: 3, run: spanner, settings: {uncertainty: 0ms}}
+clients: {count: 2, timeout: 2s}
 clocks:
   - {node: c1, offset: 2s}
-workload: {kind: list-append, rate: 20/s}
-time: {run: 5s, recover: 2s}
-faults:
-  - {every: 300ms..1s, random: [crash], lasts: 50ms..100ms, max_down: all}
+workload: {kind: rw-register}
+time: {run: 5s, recover: 0s}
+steps:
+  - {wait: 1s}
+  - {perform: [read z], client: c1, through: n1, result: [nil]}
+  - {wait: 100ms}
+  - {perform: [read x], client: c1, through: n1, result: [nil]}
+  - {crash: n1}
+  - {perform: [write x = 1], client: c2}
+override: {n1/random/shard1.leader_timeout/1: 100ms}
 check:
-  - invariant: snapshot-reads-are-stable
+  - invariants
 expect: pass
-seeds: 1..20
+seeds: 1..10

@@ -67,11 +67,11 @@ struct Options {
   /// The longest wait for a lock or a vote. Locks whose client is silent for this long expire.
   sim::Duration transaction_timeout() const { return 10 * rpc_timeout; }
 
-  /// Returns the index of the shard that stores `key`. Only the part before the first '/' counts,
-  /// so the row "singer1/album2" is interleaved with its parent "singer1" (section 2.3).
+  /// Returns the index of the shard that stores `key`. Only the part before the first '-' counts,
+  /// so the row "singer1-album2" is interleaved with its parent "singer1" (section 2.3).
   std::size_t shard_of(std::string_view key) const {
     std::size_t sum = 0;
-    for (const char c : key.substr(0, key.find('/'))) sum += static_cast<unsigned char>(c);
+    for (const char c : key.substr(0, key.find('-'))) sum += static_cast<unsigned char>(c);
     return sum % shards.size();
   }
 };

@@ -84,8 +84,7 @@ std::vector<Setting> settings(Options& options) {
 
 std::string validate_settings(const Settings& values, std::size_t) {
   const Options options = parse_settings(settings, values);
-  if (options.shard_count == 0 || options.shard_count > 100) return "shards must be from 1 to 100";
-  if (options.replicas == 0) return "replicas must be at least 1";
+  if (options.shard_count > 100) return "shards must be at most 100";
   if (options.drift_max_ppm > sim::Clock::kDriftMaxPpm) return "drift_max must be at most 500000";
   return "";
 }
