@@ -17,7 +17,7 @@ steps:
   - {perform: [read x], client: c2, through: n3, result: [1]}
 override: {n1/random/shard1.leader_timeout/1: 100ms}
 check:
-  - serializable
+  - strong-session-serializable
   - invariants
 expect: pass
 seeds: 1..10

@@ -44,17 +44,17 @@ Outcome SpannerClient::perform(const Operation& operation) {
 // read may miss commits that other clients have seen.
 AttemptResult SpannerClient::run_read_only(const std::vector<MicroOperation>& parts,
                                            sim::Duration deadline) {
-  std::optional<Timestamp> timestamp;
-  if (options_.has_hybrid_clocks()) timestamp = std::max(max_seen_, wall_time(machine_));
+  const bool is_hybrid = options_.has_hybrid_clocks();
+  if (is_hybrid) max_seen_ = std::max(max_seen_, wall_time(machine_));
   Outcome outcome = Outcome::ok();
   for (const MicroOperation& part : parts) {
     const std::size_t shard = options_.shard_of(part.key);
     const std::vector<sim::NodeId>& servers = options_.shards[shard].servers;
     replicas_[shard].prefer(servers[machine_.draw_below("replica", servers.size())]);
-    const auto seen = replicas_[shard].call(ReadAt{part.key, timestamp}, left_until(deadline));
+    const ReadAt read{part.key, max_seen_, !is_hybrid && outcome.parts.empty()};
+    const auto seen = replicas_[shard].call(read, left_until(deadline));
     if (!seen) return {Outcome::failed("timeout")};
-    timestamp = seen->read_timestamp;
-    max_seen_ = std::max(max_seen_, seen->read_timestamp);
+    max_seen_ = seen->read_timestamp;
     outcome.parts.push_back(seen->value);
     outcome.served_by = replicas_[shard].served_by();
   }

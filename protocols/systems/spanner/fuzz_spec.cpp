@@ -17,7 +17,8 @@ FuzzSpec fuzz_spec() {
                    {"snapshot_every", {"10", "1000"}}};
   for (const char* kind : {"list-append", "rw-register"}) {
     fuzz.workloads.push_back({kind, "strict-serializable", {true_time, {"staleness", "0s"}}});
-    fuzz.workloads.push_back({kind, "serializable", {true_time, {"staleness", "!0s"}}});
+    fuzz.workloads.push_back(
+        {kind, "strong-session-serializable", {true_time, {"staleness", "!0s"}}});
     fuzz.workloads.push_back({kind, "strong-session-serializable", {hybrid}});
   }
   fuzz.workloads.push_back({"bank", "bank"});

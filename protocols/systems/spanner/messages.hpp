@@ -73,9 +73,10 @@ BOOST_DESCRIBE_STRUCT(Seen, (), (read_timestamp, value))
 struct ReadAt {
   using Reply = Seen;
   std::string key;
-  std::optional<Timestamp> read_timestamp;  ///< If empty, the server chooses it.
+  Timestamp read_timestamp = 0;
+  bool is_lower_bound = false;  ///< If true, the server raises it to the present minus `staleness`.
 };
-BOOST_DESCRIBE_STRUCT(ReadAt, (), (key, read_timestamp))
+BOOST_DESCRIBE_STRUCT(ReadAt, (), (key, read_timestamp, is_lower_bound))
 
 /// A follower asks its leader for a log entry that advances the safe time to `timestamp`.
 struct AdvanceSafeTime {

@@ -49,7 +49,7 @@ struct Options {
   std::uint64_t drift_max_ppm = 6000;  ///< The assumed bound on the drift of a server's clock.
   sim::Duration poll_interval = std::chrono::seconds(1);
   sim::Duration lease = std::chrono::milliseconds(500);
-  sim::Duration staleness{};  ///< Read-only transactions read this far in the past.
+  sim::Duration staleness{};  ///< Read-only transactions read up to this far in the past.
   /// Must exceed a round trip plus a disk sync. The timeouts below are multiples of it.
   sim::Duration rpc_timeout = std::chrono::milliseconds(50);
   /// A prepared participant asks the coordinator for the outcome after this long without a

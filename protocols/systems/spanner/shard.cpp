@@ -63,8 +63,9 @@ void Shard::lead(rsm::Epoch epoch) {
 
 // TT.now().latest exceeds the timestamp of every commit that was acknowledged before the read.
 rsm::Result<Seen> Shard::read_at(const ReadAt& read) {
-  const Timestamp timestamp =
-      read.read_timestamp ? *read.read_timestamp : time_.now().latest - options_.staleness.count();
+  Timestamp timestamp = read.read_timestamp;
+  if (read.is_lower_bound)
+    timestamp = std::max(timestamp, time_.now().latest - options_.staleness.count());
   const std::shared_ptr<Leader> leader = current_leader();
   if (leader) {
     leader->lease.reserve(timestamp);

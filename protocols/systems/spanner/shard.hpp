@@ -22,7 +22,7 @@
 // - Keys are hashed to a fixed set of shards instead of being split into ranges that move.
 // - Clients send no keepalives; each request counts as one.
 //
-// Not implemented: reads with a staleness bound rather than an exact staleness, a leader's early
+// Not implemented: stale reads at the newest timestamp that needs no wait, a leader's early
 // abdication, eviction of servers whose clocks exceed the drift bound, schema changes, and garbage
 // collection of old versions.
 //

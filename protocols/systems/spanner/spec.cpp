@@ -72,7 +72,8 @@ std::vector<Setting> settings(Options& options) {
        Setting::timeout("lease", options.lease,
                         "length of a leader lease, which is renewed after half of it"),
        Setting::duration("staleness", options.staleness,
-                         "read-only transactions read this far in the past; 0ms: strong reads"),
+                         "read-only transactions read this far in the past, but never before what "
+                         "their client has seen; 0ms: strong reads"),
        Setting::timeout("rpc_timeout", options.rpc_timeout,
                         "timeout for a reply; must exceed a round trip and a sync. Locks and votes "
                         "time out after ten times as long"),
