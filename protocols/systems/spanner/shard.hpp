@@ -29,7 +29,7 @@
 //   shard.cpp        the handlers: snapshot reads, locking reads and two-phase commit
 //   store.hpp        the replicated state
 //   lease.hpp        leader leases and timestamps
-//   locks.hpp        the leader's lock table, with wound-wait
+//   wound_wait.hpp   the leader's lock table
 //   true_time.hpp    time masters and the time daemon
 //   client.hpp       transactions and partitioned DML
 //   properties.hpp   safety and liveness properties
@@ -39,7 +39,7 @@
 
 #include "protocols/consensus/commit.hpp"
 #include "protocols/systems/spanner/lease.hpp"
-#include "protocols/systems/spanner/locks.hpp"
+#include "protocols/systems/spanner/wound_wait.hpp"
 
 namespace ordeal::protocols::spanner {
 

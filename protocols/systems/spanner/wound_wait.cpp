@@ -1,4 +1,4 @@
-#include "protocols/systems/spanner/locks.hpp"
+#include "protocols/systems/spanner/wound_wait.hpp"
 
 #include <algorithm>
 #include <utility>
