@@ -5,7 +5,7 @@ about: >-
   The follower n3 has not yet learned of the second write. It asks the leader to advance the safe
   time, and answers when its log has reached the read timestamp. See Corbett et al. 2012, sections
   4.1.3 and 4.2.4.
-nodes: {count: 3, run: spanner}
+nodes: {count: 3, run: spanner, settings: {lease: 10s}}
 clients: {count: 2, timeout: 1s}
 workload: {kind: rw-register}
 time: {run: 10s, recover: 0s}

@@ -7,22 +7,22 @@ about: >-
   shard1.
 nodes: {count: 2, run: spanner, settings: {replicas: 1, rpc_timeout: 500ms}}
 clients: {count: 2, timeout: 2s, retries: false}
-workload: {kind: list-append}
+workload: {kind: rw-register}
 time: {run: 5s, recover: 0s}
 steps:
   - {wait: 1s}
   - {hold: Commit, from: c2, id: older}
-  - {begin: [append z 2], client: c2}
+  - {begin: [write z = 2], client: c2}
   - {until: {held: Commit}}
   - {hold: PrepareCommit, from: n2, to: n1, id: late}
   - {drop: shard1.Finish, from: n2, nth: all}
-  - {begin: [append y 1, append x 1, append z 1], client: c1}
+  - {begin: [write y = 1, write x = 1, read z], client: c1}
   - {until: {held: PrepareCommit}}
   - {end: older}
   - {await: c2, result: ok}
   - {end: late}
   - {await: c1, result: fail}
-  - {perform: [append x 3], client: c1}
+  - {perform: [write x = 3], client: c1}
 check:
   - strict-serializable
   - invariants

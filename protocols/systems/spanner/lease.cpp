@@ -31,14 +31,13 @@ Timestamp Lease::present() const {
   return std::max({last_, state().closed, state().last_commit, time_.now().latest});
 }
 
-bool Lease::await() {
+bool Lease::await(Timestamp floor) {
+  last_ = std::max(last_, floor);
   extend_beyond(present());
   const bool is_in_time = replica_.changed().wait(
       options_.wait_timeout(), [&] { return !replica_.leads(epoch_) || present() < end_; });
   return is_in_time && replica_.leads(epoch_);
 }
-
-Timestamp Lease::next_timestamp(Timestamp floor) { return last_ = std::max(present(), floor) + 1; }
 
 void Lease::reserve(Timestamp timestamp) {
   if (options_.rules.commit_above_max_read_ts) last_ = std::max(last_, timestamp);

@@ -20,11 +20,13 @@ class Lease {
 
   /// Waits for the previous lease to expire, and then renews this one until the epoch ends.
   void hold();
-  /// Blocks until the lease covers the present. Returns false on timeout or if the epoch has ended.
-  bool await();
+  /// Blocks until the lease covers the next timestamp, which will exceed `floor`. Returns false on
+  /// timeout or if the epoch has ended.
+  bool await(Timestamp floor = 0);
 
-  /// Returns a timestamp above `floor`, TT.now().latest and all that this shard has used so far.
-  Timestamp next_timestamp(Timestamp floor);
+  /// Returns a timestamp above TT.now().latest and above all that this shard has used so far.
+  /// REQUIRES: await() has succeeded, and the caller has not blocked since.
+  Timestamp next_timestamp() { return last_ = present() + 1; }
   /// Prepares for a read at `timestamp`: later timestamps will exceed it, and the lease is extended
   /// if it does not cover it. Does not block.
   void reserve(Timestamp timestamp);

@@ -108,6 +108,12 @@ void SpannerProperties::on(const OutcomeApplied& event, const sim::Node& node) {
     return;
   if (transaction.applied_in.size() == 2) held(multi_shard_commit_);
   if (transaction.has_changed_leader) held(commit_after_failover_);
+  if (!options_.has_hybrid_clocks()) {
+    expect(commit_is_past_, event.decision.timestamp < true_time(), [&] {
+      return name(node) + " makes " + name(event.transaction) + " visible " +
+             in_ns(event.decision.timestamp - true_time()) + " before its timestamp";
+    });
+  }
   for (const std::string& written : event.written) {
     Key& key = keys_[written];
     key.versions.insert(event.decision.timestamp);

@@ -67,6 +67,7 @@ class SpannerProperties final : public WorldProperties {
   const std::size_t leases_are_disjoint_ = declare("leases-are-disjoint", PropertyKind::always);
   const std::size_t timestamps_increase_ = declare("timestamps-increase", PropertyKind::always);
   const std::size_t external_consistency_ = declare("external-consistency", PropertyKind::always);
+  const std::size_t commit_is_past_ = declare("commit-is-in-the-past", PropertyKind::always);
   const std::size_t all_or_nothing_ = declare("all-or-nothing", PropertyKind::always);
   const std::size_t reads_are_stable_ = declare("snapshot-reads-are-stable", PropertyKind::always);
   const std::size_t in_doubt_resolved_ = declare("in-doubt-resolved", PropertyKind::eventually);

@@ -138,7 +138,7 @@ rsm::Result<Prepared> Shard::on(Leader& leader, const PrepareCommit& request) {
     return Prepared{};
   }
   // Nothing blocks from here to the proposal, so timestamps increase along the log.
-  const PrepareRecord record{request, leader.lease.next_timestamp(request.part.max_seen)};
+  const PrepareRecord record{request, leader.lease.next_timestamp()};
   leader.locks.mark_prepared(record);
   const rsm::Result<Prepared> vote = replica_.propose(leader.epoch, record);
   if (vote && !vote->yes) leader.locks.release(transaction);
@@ -156,7 +156,7 @@ bool Shard::lock_for_commit(Leader& leader, const Commit& part) {
     if (has_lost_lock && options_.rules.reads_are_validated) return false;
     if (!leader.locks.acquire(part.transaction, grant, key, access.value.has_value())) return false;
   }
-  return leader.lease.await() && leader.locks.is_valid(part.transaction, grant);
+  return leader.lease.await(part.max_seen) && leader.locks.is_valid(part.transaction, grant);
 }
 
 commit::Options Shard::commit_options() {
