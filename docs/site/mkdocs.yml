@@ -50,6 +50,7 @@ nav:
       - guide/19_atomic_commit.md
       - guide/17_isolation.md
       - guide/30_sharded_store.md
+      - guide/31_spanner.md
       - guide/04_snapshots.md
       - guide/11_leases.md
   - Reference:
