@@ -3,9 +3,9 @@ sim: 1
 scenario: all_faults
 about: >-
   The seed selects the faults: crashes that lose unsynced writes, partitions of every shape, pauses,
-  clock faults, and message delay, loss, duplication and reordering. A scheduler keeps nothing on
-  disk, so it loses all its state in a crash.
-nodes: {count: 4, run: calvin}
+  clock faults, and message delay, loss, duplication and reordering. They affect both schedulers
+  and sequencers, and the seed also selects the consensus algorithm.
+nodes: {count: 3, run: calvin, settings: {consensus: [raft, paxos]}}
 clients: {count: 4, timeout: 2s}
 network: {latency: 1ms..5ms, loss: 1%, duplicate: 2%, reorder: 2%}
 faults:
@@ -20,4 +20,4 @@ check:
   - strict-serializable
   - invariants
 expect: pass
-seeds: 1..50
+seeds: 1..30

@@ -2,10 +2,11 @@
 sim: 1
 scenario: execution_is_not_delayed
 about: >-
-  Message delivery and disk syncs take 1 ms each. The client timeout and the event limit are set to
-  the expected cost of the protocol, so extra delays or messages fail the run.
-nodes: {count: 4, run: calvin}
-clients: {count: 1, timeout: 10ms, retries: false}
+  Message delivery and disk syncs take 1 ms each, and an epoch takes 10 ms. The client timeout and
+  the event limit are set to the expected cost of the protocol, so extra delays or messages fail the
+  run.
+nodes: {count: 3, run: calvin}
+clients: {count: 1, timeout: 22ms, retries: false}
 network: {latency: 1ms}
 disk: {sync: 1ms}
 workload: {kind: rw-register}

@@ -4,7 +4,7 @@ scenario: ignore_remote_abort
 about: >-
   The broken variant omits the rule that no node applies a transaction if any node cannot apply its
   part.
-nodes: {count: 4, run: calvin, variant: ignore_remote_abort}
+nodes: {count: 3, run: calvin, variant: ignore_remote_abort}
 clients: {count: 4, timeout: 2s}
 workload: {kind: bank, rate: 20/s, balance: 5}
 time: {run: 5s, recover: 2s}

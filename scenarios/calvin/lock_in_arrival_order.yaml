@@ -4,7 +4,7 @@ scenario: lock_in_arrival_order
 about: >-
   The broken variant omits the rule that locks are granted in log order. No serial order explains
   the results on both nodes. See Raptis, Distributed Systems for Practitioners, section on FaunaDB.
-nodes: {count: 4, run: calvin, variant: lock_in_arrival_order}
+nodes: {count: 3, run: calvin, variant: lock_in_arrival_order}
 clients: {count: 4, timeout: 2s}
 workload: {kind: list-append, rate: 100/s}
 time: {run: 5s, recover: 2s}

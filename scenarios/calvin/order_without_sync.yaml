@@ -1,15 +1,25 @@
-# Without a sync, two transactions get the same log position, one before a crash and one after.
+# If an uncommitted epoch is published, two transactions get the same log position.
 sim: 1
 scenario: order_without_sync
 about: >-
-  The broken variant omits the rule that a log entry is synced before it is announced.
-nodes: {count: 4, run: calvin, variant: order_without_sync}
-clients: {count: 4, timeout: 2s}
-faults:
-  - {every: 200ms..600ms, random: [crash], among: [n1], lasts: 50ms..100ms, max_down: all}
-workload: {kind: list-append, rate: 20/s}
+  The broken variant omits the rule that schedulers receive an epoch only after a majority of the
+  sequencers has synced it. n1 executes an epoch that is then lost with the leader.
+nodes: {count: 3, run: calvin, variant: order_without_sync}
+clients: {count: 2, timeout: 3s}
+workload: {kind: list-append}
 time: {run: 5s, recover: 2s}
+steps:
+  - {perform: [append x 1], client: c1}
+  - {wait: 200ms}
+  - {drop: AppendEntries, nth: all, id: unreplicated}
+  - {begin: [append x 2], client: c1}
+  - {until: {failpoint: epoch_closed}}
+  - {wait: 20ms}
+  - {crash: sequencer.leader}
+  - {crash: c1}
+  - {end: unreplicated}
+  - {perform: [append y 3], client: c2, result: any}
 check:
   - invariant: same-log-everywhere
 expect: {violation: same-log-everywhere}
-seeds: 1..20
+seeds: 1..10

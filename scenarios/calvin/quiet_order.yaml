@@ -2,9 +2,9 @@
 sim: 1
 scenario: quiet_order
 about: >-
-  There are no faults. n1 is the sequencer, and the other nodes execute the transactions. See
+  There are no faults. Three sequencers order the transactions, and n1 to n3 execute them. See
   Raptis, Distributed Systems for Practitioners, section on FaunaDB.
-nodes: {count: 4, run: calvin}
+nodes: {count: 3, run: calvin}
 clients: {count: 4, timeout: 2s}
 workload: {kind: list-append, rate: 20/s}
 time: {run: 5s, recover: 2s}

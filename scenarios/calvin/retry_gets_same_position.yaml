@@ -1,7 +1,7 @@
 # A client that retries after losing the response with its log position gets the same position.
 sim: 1
 scenario: retry_gets_same_position
-nodes: {count: 3, run: calvin}
+nodes: {count: 2, run: calvin}
 clients: {count: 1, timeout: 1s}
 workload: {kind: list-append}
 time: {run: 3s, recover: 0s}

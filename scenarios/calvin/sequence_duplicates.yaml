@@ -3,7 +3,7 @@ sim: 1
 scenario: sequence_duplicates
 about: >-
   The broken variant omits the rule that a retried transaction keeps its first log position.
-nodes: {count: 4, run: calvin, variant: sequence_duplicates}
+nodes: {count: 3, run: calvin, variant: sequence_duplicates}
 clients: {count: 4, timeout: 2s}
 network: {loss: 3%}
 workload: {kind: list-append, rate: 20/s}

@@ -5,7 +5,7 @@ about: >-
   With `reads: snapshot`, a read-only transaction gets no log position. This separates strong
   session serializability from strict serializability. See Raptis, Distributed Systems for
   Practitioners, figure 16 and the section on FaunaDB.
-nodes: {count: 4, run: calvin, settings: {reads: snapshot}}
+nodes: {count: 3, run: calvin, settings: {reads: snapshot}}
 clients: {count: 4, timeout: 2s}
 faults:
   - {every: 300ms..800ms, random: [one_way, isolate], lasts: 200ms..500ms}

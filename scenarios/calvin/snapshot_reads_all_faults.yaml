@@ -5,7 +5,7 @@ about: >-
   Same faults as all_faults, but a read-only transaction gets no log position. Nodes serve
   it at a position that they have already reached. See Raptis, Distributed Systems for
   Practitioners, section on FaunaDB.
-nodes: {count: 4, run: calvin, settings: {reads: snapshot}}
+nodes: {count: 3, run: calvin, settings: {reads: snapshot}}
 clients: {count: 4, timeout: 2s}
 network: {latency: 1ms..5ms, loss: 1%, duplicate: 2%, reorder: 2%}
 faults:

@@ -5,26 +5,31 @@
 
 namespace ordeal::protocols::calvin {
 
-/// The sequencer has assigned a log position to a transaction. Other nodes learn of the entry only
-/// once it is durable.
+/// The sequencers have committed an epoch with `count` transactions.
+struct EpochCommitted {
+  Index first = 0;
+  std::uint64_t count = 0;
+};
+BOOST_DESCRIBE_STRUCT(EpochCommitted, (), (first, count))
+
+/// The leading sequencer is about to send a client the log position of its transaction.
 struct Sequenced {
   Index index = 0;
-  std::uint64_t session = 0;
-  std::uint64_t serial = 0;
+  rsm::RequestId id;
+  bool is_inherited = false;  ///< an earlier leader assigned the position
 };
-BOOST_DESCRIBE_STRUCT(Sequenced, (), (index, session, serial))
+BOOST_DESCRIBE_STRUCT(Sequenced, (), (index, id, is_inherited))
 
 /// A scheduler has finished its part of a transaction, by committing or aborting it.
 struct Finished {
   Index index = 0;
-  std::uint64_t session = 0;
-  std::uint64_t serial = 0;
-  bool is_committed = false;
-  std::vector<std::string> keys;  ///< local keys that the transaction writes
+  rsm::RequestId id;
+  Executed result;
+  Values writes;  ///< the new values of local keys
 };
-BOOST_DESCRIBE_STRUCT(Finished, (), (index, session, serial, is_committed, keys))
+BOOST_DESCRIBE_STRUCT(Finished, (), (index, id, result, writes))
 
-/// A scheduler has started with empty state and replays the log from index `from`.
+/// A scheduler has started from its checkpoint, if any, and replays the log from index `from`.
 struct ReplayStarted {
   Index from = 1;
 };

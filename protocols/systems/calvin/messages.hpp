@@ -1,5 +1,5 @@
 #pragma once
-// Defines the messages exchanged by Calvin's clients, sequencer and schedulers. The log holds
+// Defines the messages exchanged by Calvin's clients, sequencers and schedulers. The log holds
 // transaction inputs: each entry is a complete transaction as its client submitted it, before any
 // execution.
 
@@ -7,38 +7,44 @@
 #include <string>
 #include <vector>
 
-#include "protocols/api/operation.hpp"
-#include "sim/core/described.hpp"
+#include "protocols/lib/service_messages.hpp"
+#include "protocols/systems/calvin/transaction.hpp"
 
 namespace ordeal::protocols::calvin {
 
-/// A log position, starting at 1. 0 means before the first entry.
+/// The position of a transaction in the global order, starting at 1: by epoch, and then by arrival
+/// within the epoch. It also serves as the timestamp of versions and snapshots.
 using Index = std::uint64_t;
-/// The value of a key: empty if the key is unset, one element for a register or an account, and any
-/// number of elements for a list.
-using Value = std::vector<std::int64_t>;
 
-/// A transaction in the log. `session` and `serial` together identify it.
+/// A transaction in the log.
 struct Entry {
-  std::uint64_t session = 0;  ///< identifies the client
-  std::uint64_t serial = 0;   ///< transaction number within the session
-  std::vector<MicroOperation> parts;
+  rsm::RequestId id;
+  Transaction transaction;
 };
-BOOST_DESCRIBE_STRUCT(Entry, (), (session, serial, parts))
+BOOST_DESCRIBE_STRUCT(Entry, (), (id, transaction))
 
-/// The log position that the sequencer assigned to a transaction.
+// Sequencers
+
+/// The log position of a transaction.
 struct Ordered {
   Index index = 0;
 };
 BOOST_DESCRIBE_STRUCT(Ordered, (), (index))
 
-/// Asks the sequencer to append a transaction to the log. A duplicate request receives the same
-/// position.
+/// Asks the leading sequencer to order a transaction. A retry receives the same position.
 struct Submit {
   using Reply = Ordered;
-  Entry entry;
+  Transaction transaction;
 };
-BOOST_DESCRIBE_STRUCT(Submit, (), (entry))
+BOOST_DESCRIBE_STRUCT(Submit, (), (transaction))
+
+/// The command that the sequencers replicate: the transactions of one epoch.
+struct AppendEpoch {
+  using Reply = Ordered;
+  Index after = 0;  ///< the last position of the previous epoch
+  std::vector<Entry> entries;
+};
+BOOST_DESCRIBE_STRUCT(AppendEpoch, (), (after, entries))
 
 /// Consecutive log entries, starting at `Fetch::from`. Empty if there are no new entries.
 struct Batch {
@@ -53,28 +59,37 @@ struct Fetch {
 };
 BOOST_DESCRIBE_STRUCT(Fetch, (), (from))
 
-/// The response to `AskConsent`: `yes` if the responder's part can commit.
-struct Consent {
-  bool yes = false;
-};
-BOOST_DESCRIBE_STRUCT(Consent, (), (yes))
+// Schedulers
 
-/// Asks another scheduler whether its part of the transaction at `index` can commit. The response
-/// is a deterministic function of the log, so it never changes.
-struct AskConsent {
-  using Reply = Consent;
+struct RemoteValues {
+  Values values;
+};
+BOOST_DESCRIBE_STRUCT(RemoteValues, (), (values))
+
+/// Asks another partition for the values that the transaction at `index` reads there. Unlike a vote
+/// in two-phase commit, the response is determined by the log: any replica can give it at any time.
+struct RemoteRead {
+  using Reply = RemoteValues;
   Index index = 0;
+  std::vector<std::string> keys;
 };
-BOOST_DESCRIBE_STRUCT(AskConsent, (), (index))
+BOOST_DESCRIBE_STRUCT(RemoteRead, (), (index, keys))
 
-/// The result of a transaction at one scheduler.
+enum class Decision : std::uint8_t {
+  committed,
+  overdrawn,  ///< aborted by its own logic
+  stale,      ///< aborted because a reconnaissance read is out of date; the client restarts it
+};
+BOOST_DESCRIBE_ENUM(Decision, committed, overdrawn, stale)
+
+/// The result of a transaction at one partition.
 struct Executed {
-  bool is_committed = false;
+  Decision decision = Decision::committed;
   std::vector<Value> reads;  ///< one per micro-operation; empty except for reads of local keys
 };
-BOOST_DESCRIBE_STRUCT(Executed, (), (is_committed, reads))
+BOOST_DESCRIBE_STRUCT(Executed, (), (decision, reads))
 
-/// Sent by a client to request one scheduler's result for the transaction at `index`.
+/// Sent by a client to request one partition's result for the transaction at `index`.
 struct Collect {
   using Reply = Executed;
   Index index = 0;
@@ -84,18 +99,18 @@ BOOST_DESCRIBE_STRUCT(Collect, (), (index))
 /// The result of a snapshot read, and the log position at which it was taken.
 struct Seen {
   Index position = 0;
-  Value value;
+  Values values;
 };
-BOOST_DESCRIBE_STRUCT(Seen, (), (position, value))
+BOOST_DESCRIBE_STRUCT(Seen, (), (position, values))
 
-/// A snapshot read that bypasses the log. Requests the value of `key` after the entry at `position`
-/// has executed.
+/// A snapshot read, which bypasses the log. Requests the values of `keys` after the entry at
+/// `position` has executed.
 struct ReadAt {
   using Reply = Seen;
   Index position = 0;
   bool or_later = false;  ///< the scheduler may read at a later position
-  std::string key;
+  std::vector<std::string> keys;
 };
-BOOST_DESCRIBE_STRUCT(ReadAt, (), (position, or_later, key))
+BOOST_DESCRIBE_STRUCT(ReadAt, (), (position, or_later, keys))
 
 }  // namespace ordeal::protocols::calvin

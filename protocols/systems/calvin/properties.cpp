@@ -3,91 +3,116 @@
 #include <algorithm>
 
 #include "protocols/systems/calvin/scheduler.hpp"
-#include "protocols/systems/calvin/sequencer.hpp"
 
 namespace ordeal::protocols::calvin {
 
 CalvinProperties::CalvinProperties(sim::World& world, const Options& options)
-    : WorldProperties(world),
-      options_(options),
-      same_log_everywhere_(declare("same-log-everywhere", PropertyKind::always)),
-      one_position_per_transaction_(declare("one-position-per-transaction", PropertyKind::always)),
-      all_or_nothing_(declare("all-or-nothing", PropertyKind::always)),
-      writes_in_log_order_(declare("writes-in-log-order", PropertyKind::always)),
-      schedulers_catch_up_(declare("schedulers-catch-up", PropertyKind::eventually)),
-      finished_out_of_order_(declare("finished-out-of-order", PropertyKind::sometimes)),
-      aborted_by_all_(declare("aborted-by-all", PropertyKind::sometimes)),
-      log_was_replayed_(declare("log-was-replayed", PropertyKind::sometimes)) {
-  world.watch<Sequenced>([this](const Sequenced& event, sim::Node& node) {
-    const auto observed = outcomes_.find(event.index);
-    const bool is_free =
-        observed == outcomes_.end() ||
-        (observed->second.session == event.session && observed->second.serial == event.serial);
-    expect(same_log_everywhere_, is_free, [&] {
-      return node.name() + " assigns position " + std::to_string(event.index) +
-             " of the log to a transaction, but another transaction was executed there";
-    });
+    : WorldProperties(world), schedulers_(options.schedulers), partitions_(options) {
+  world.watch<EpochCommitted>([this](const EpochCommitted& event, sim::Node&) {
+    if (event.count > 1) held(batched_);
   });
-  world.watch<Finished>(
-      [this](const Finished& event, sim::Node& node) { on_finished(event, node); });
-  world.watch<ReplayStarted>([this](const ReplayStarted&, sim::Node& node) {
-    if (last_finished_[node.id()] > 0) held(log_was_replayed_);
-    last_finished_[node.id()] = 0;
-    std::erase_if(last_changes_, [&](const auto& last) { return last.first.first == node.id(); });
+  world.watch<Sequenced>([this](const Sequenced& event, sim::Node& node) {
+    check_position(event.index, event.id, node);
+    if (event.is_inherited) held(inherited_);
+  });
+  world.watch<Finished>([this](const Finished& event, sim::Node& node) {
+    check_position(event.index, event.id, node);
+    check_order(event, node);
+    check_result(event, node);
+    if (event.index <= backlog_end_) backlog_advanced_at_ = world_.now();
+  });
+  world.watch<ReplayStarted>([this](const ReplayStarted& event, sim::Node& node) {
+    if (progress_[node.id()].finished >= event.from) held(replayed_);
+    if (event.from > 1) held(restored_);
+    progress_[node.id()] = {};
   });
 }
 
-void CalvinProperties::on_finished(const Finished& event, const sim::Node& node) {
-  const std::string position_text = "position " + std::to_string(event.index);
-  const auto [found, is_first] = outcomes_.try_emplace(
-      event.index, ObservedOutcome{event.session, event.serial, event.is_committed});
-  const ObservedOutcome& observed = found->second;
-  expect(same_log_everywhere_, observed.session == event.session && observed.serial == event.serial,
-         [&] {
-           return node.name() + " has another transaction at " + position_text +
-                  " of the log than the first node " + "to execute it";
-         });
-  expect(all_or_nothing_, observed.is_committed == event.is_committed, [&] {
-    return node.name() + (event.is_committed ? " has committed" : " has not committed") +
-           " its part of the transaction at " + position_text + ", and another node " +
-           (event.is_committed ? "has not" : "has");
+void CalvinProperties::check_position(Index index, const rsm::RequestId& id,
+                                      const sim::Node& node) {
+  const Id key{id.session, id.serial};
+  const auto text = [](const Id& of) {
+    return "transaction " + std::to_string(of.second) + " of session " + std::to_string(of.first);
+  };
+  const First<Id>& first = log_.try_emplace(index, First<Id>{key, node.id()}).first->second;
+  expect(same_log_, first.value == key, [&] {
+    return node.name() + " has " + text(key) + " at position " + std::to_string(index) +
+           ", where " + world_.node(first.node).name() + " had " + text(first.value);
   });
-  const Index first =
-      positions_.try_emplace({event.session, event.serial}, event.index).first->second;
-  expect(one_position_per_transaction_, first == event.index, [&] {
-    return "the transaction at " + position_text + " is also at position " + std::to_string(first);
+  const Index position = positions_.try_emplace(key, index).first->second;
+  expect(one_position_, position == index, [&] {
+    return node.name() + " has " + text(key) + " at position " + std::to_string(index) +
+           ", but it is also at position " + std::to_string(position);
   });
-  for (const std::string& key : event.keys) {
-    Index& last = last_changes_[{node.id(), key}];
-    expect(writes_in_log_order_, event.index > last, [&, last] {
-      return node.name() + " has changed " + key + " for " + position_text +
-             " of the log after position " + std::to_string(last);
+}
+
+void CalvinProperties::check_result(const Finished& event, const sim::Node& node) {
+  const auto subject = [&] { return "the transaction at position " + std::to_string(event.index); };
+  const auto verb = [](Decision decision) -> std::string {
+    if (decision == Decision::committed) return " commits ";
+    return decision == Decision::stale ? " restarts " : " aborts ";
+  };
+  const Decision decision = event.result.decision;
+  const First<Decision>& first =
+      decisions_.try_emplace(event.index, First<Decision>{decision, node.id()}).first->second;
+  expect(all_or_nothing_, first.value == decision, [&] {
+    return node.name() + verb(decision) + subject() + ", but " + world_.node(first.node).name() +
+           verb(first.value) + "it";
+  });
+  if (decision != Decision::committed && first.node != node.id()) held(aborted_by_all_);
+  if (decision == Decision::stale) held(stale_);
+
+  const First<std::uint64_t> own{sim::hash_of(event), node.id()};
+  const First<std::uint64_t>& earlier =
+      result_hashes_.try_emplace({event.index, partitions_.of(node.id())}, own).first->second;
+  expect(deterministic_, earlier.value == own.value, [&] {
+    return node.name() + " executes " + subject() + " with other values than " +
+           (earlier.node == node.id() ? "before its restart" : world_.node(earlier.node).name());
+  });
+}
+
+void CalvinProperties::check_order(const Finished& event, const sim::Node& node) {
+  Progress& progress = progress_[node.id()];
+  for (const auto& write : event.writes) {
+    const Index last = std::exchange(progress.written[write.first], event.index);
+    expect(writes_in_order_, event.index > last, [&] {
+      return node.name() + " has changed " + write.first + " for position " +
+             std::to_string(event.index) + " of the log after position " + std::to_string(last);
     });
-    last = event.index;
   }
-  Index& last = last_finished_[node.id()];
-  if (event.index < last) held(finished_out_of_order_);
-  last = std::max(last, event.index);
-  if (!event.is_committed && !is_first) held(aborted_by_all_);
+  if (event.index < progress.finished) held(out_of_order_);
+  progress.finished = std::max(progress.finished, event.index);
 }
 
 void CalvinProperties::before_healing() {
   healed_at_ = world_.now();
-  const auto* sequencer = world_.node(options_.sequencer).program<Sequencer>();
-  if (sequencer != nullptr) durable_when_healed_ = sequencer->durable();
+  if (!log_.empty()) backlog_end_ = log_.rbegin()->first;
+}
+
+// A scheduler that is down has no backlog.
+Index CalvinProperties::finished_at(sim::NodeId scheduler) const {
+  const auto* program = world_.node(scheduler).program<Scheduler>();
+  return program != nullptr ? program->finished() : backlog_end_;
+}
+
+// Gives the schedulers more time while they are still working through a long backlog.
+sim::Duration CalvinProperties::extend_run() {
+  const bool is_checked = world_.now() - healed_at_ >= kCatchUpTimeout;
+  const bool is_advancing = world_.now() - backlog_advanced_at_ < kCatchUpTimeout;
+  const bool is_behind = std::ranges::any_of(
+      schedulers_, [&](sim::NodeId scheduler) { return finished_at(scheduler) < backlog_end_; });
+  return is_checked && is_advancing && is_behind ? kCatchUpTimeout : sim::Duration{};
 }
 
 // Checks liveness, but only if the run continued for at least `kCatchUpTimeout` after faults were
 // healed.
 void CalvinProperties::finish() {
   if (world_.now() - healed_at_ < kCatchUpTimeout) return;
-  for (const sim::NodeId id : options_.schedulers) {
-    const auto* scheduler = world_.node(id).program<Scheduler>();
-    if (scheduler == nullptr) continue;
-    expect(schedulers_catch_up_, scheduler->finished() >= durable_when_healed_, [&] {
+  for (const sim::NodeId id : schedulers_) {
+    expect(catch_up_, finished_at(id) >= backlog_end_, [&] {
       return world_.node(id).name() + " has executed the log up to position " +
-             std::to_string(scheduler->finished()) + ", but it reached position " +
-             std::to_string(durable_when_healed_) + " before the faults were healed";
+             std::to_string(finished_at(id)) + ", but it reached position " +
+             std::to_string(backlog_end_) + " before the faults were healed";
     });
   }
 }

@@ -1,78 +1,76 @@
 #pragma once
 // Implements Calvin's scheduler with deterministic locking (Thomson et al. 2012, section 3.2). Each
-// scheduler owns one partition and executes its part of every transaction in the log. Conflicting
+// scheduler stores one partition and executes its part of every transaction in the log. Conflicting
 // transactions acquire their locks in log order.
 //
 // As a result, all nodes follow the same serial order, deadlock is impossible, and no atomic commit
-// protocol is needed: the log alone determines a transaction's outcome. A scheduler recovers from a
-// crash by replaying the log from the beginning.
+// protocol is needed: each participant reads the same values and reaches the same decision. The
+// replicas of a partition never communicate. A scheduler recovers from a crash by replaying the log
+// from its last checkpoint.
 
-#include <cstdint>
-#include <deque>
 #include <map>
 #include <optional>
-#include <set>
 #include <string>
-#include <utility>
 #include <vector>
 
-#include "protocols/systems/calvin/messages.hpp"
-#include "protocols/systems/calvin/options.hpp"
-#include "sim/node.hpp"
+#include "protocols/systems/calvin/partitions.hpp"
+#include "protocols/systems/calvin/storage.hpp"
 #include "sim/sync.hpp"
 
 namespace ordeal::protocols::calvin {
 
 class Scheduler {
  public:
-  using Handles = sim::Handles<AskConsent, Collect, ReadAt>;
+  using Handles = sim::Handles<RemoteRead, Collect, ReadAt>;
 
-  Scheduler(sim::Node& node, const Options& options);
-  /// Fetches log entries from the sequencer and executes them. Never returns.
+  Scheduler(sim::Node& node, const Options& options, const consensus::Group& sequencers);
+  /// Fetches log entries from the sequencers and executes them. Never returns.
   void start();
 
-  /// Each handler waits up to `rpc_timeout` for execution to reach the requested position. On
-  /// timeout it returns nullopt, and the caller retries.
-  std::optional<Consent> on(const AskConsent& request, sim::NodeId from);
+  /// Each handler waits up to Options::poll_timeout() for execution to reach the requested
+  /// position. On timeout it returns nullopt, and the caller retries.
+  std::optional<RemoteValues> on(const RemoteRead& request, sim::NodeId from);
   std::optional<Executed> on(const Collect& request, sim::NodeId from);
   std::optional<Seen> on(const ReadAt& request, sim::NodeId from);
 
   // Accessors for properties and diagrams
   /// Returns the highest index up to which all transactions have finished on this node.
-  Index finished() const;
-  /// Returns the multiversion store: for each key, its (log index, value) versions, oldest first.
-  const std::map<std::string, std::vector<std::pair<Index, Value>>>& store() const {
-    return store_;
-  }
+  Index finished() const { return running_.empty() ? fetched_ : running_.begin()->first - 1; }
+  const Storage& storage() const { return storage_; }
 
  private:
-  /// A log entry and its execution state on this node.
+  /// An unfinished transaction that accesses this partition.
   struct Execution {
     Entry entry;
-    std::map<std::string, bool> keys;  // local keys; true if written
-    std::size_t blocker_count = 0;     // number of transactions it still waits for
-    std::vector<Index> waiters;        // transactions waiting for its locks
-    bool is_evaluated = false;         // if true, `can_commit` is valid for the local part
-    bool can_commit = true;
-    bool is_finished = false;
-    Executed result;
+    std::map<std::string, bool> locks;  // local keys; true if written
+    Values values = {};                 // the remote reads so far
+    bool is_queued = false;             // it has requested its locks
+    // It executes when this reaches 0. Counts the request for its locks, the transactions that hold
+    // or await conflicting locks, and the outstanding remote reads.
+    std::size_t blocker_count = 1;
+    std::vector<Index> waiters = {};  // transactions that wait for its locks
   };
 
-  void fetch_loop();
-  void append(const Entry& entry);
+  void admit(Index index, const Entry& entry);
   void request_locks(Index index);
-  void begin(Index index);
+  void unblock(Index index);
   void execute(Index index);
-  std::map<std::string, Value> evaluate(Execution& execution) const;
-  bool others_can_commit(Index index);
-  Value value_at(const std::string& key, Index position) const;
+  Decision decide(const Effects& effects) const;
+  void on_progress();
+  std::optional<Values> read_at(Index position, const std::vector<std::string>& keys);
+  bool is_local(const std::string& key) const { return partitions_.of(key) == partition_; }
 
   sim::Node& node_;
   const Options options_;
-  std::deque<Execution> log_;  // log index i is at `log_[i - 1]`
-  std::set<Index> in_progress_;
-  std::map<std::string, std::vector<std::pair<Index, Value>>> store_;
-  sim::Condition changed_;  // signaled when entries arrive, are evaluated or finish
+  const Partitions partitions_;
+  const Partition partition_;
+  rsm::ServiceClient sequencers_;
+  PartitionClient peers_;
+  Storage storage_;  // its checkpoints are the only durable state
+
+  Index fetched_;                       // the last position received from the sequencers
+  std::map<Index, Execution> running_;  // all positions are at most `fetched_`
+  sim::Condition changed_;              // notified when entries arrive or finish
 };
 
 }  // namespace ordeal::protocols::calvin

@@ -1,6 +1,7 @@
 #include "protocols/systems/calvin/spec.hpp"
 
 #include <memory>
+#include <utility>
 
 #include "protocols/api/settings.hpp"
 #include "protocols/api/variant.hpp"
@@ -16,11 +17,16 @@ namespace {
 const std::vector<Variant<Rules>>& variants() {
   static const std::vector<Variant<Rules>> rows = {
       {{"order_without_sync",
-        "the sequencer sends an entry before syncing it: after a crash its log position is reused"},
-       &Rules::log_is_synced},
+        "the leader sends an epoch to the schedulers before a majority has synced it: the next "
+        "leader reuses its log positions"},
+       &Rules::publish_after_commit},
       {{"sequence_duplicates",
         "a retried transaction gets a second log position: it is executed twice"},
        &Rules::deduplicate_submissions},
+      {{"forget_submissions",
+        "a new leader does not look up earlier submissions in the log: a transaction that is "
+        "retried across a failover is executed twice"},
+       &Rules::recover_submissions},
       {{"lock_in_arrival_order",
         "locks are granted in arrival order, not log order: two nodes execute in different orders"},
        &Rules::lock_in_log_order},
@@ -28,6 +34,13 @@ const std::vector<Variant<Rules>>& variants() {
         "a node executes its part without checking that the other nodes can execute theirs: money "
         "is created"},
        &Rules::abort_everywhere},
+      {{"skip_validation",
+        "reconnaissance reads are not repeated under locks: a transaction acts on outdated values, "
+        "or on a record that has moved"},
+       &Rules::validate_reconnaissance},
+      {{"fuzzy_checkpoint",
+        "a checkpoint includes writes from beyond its log position: the replay applies them again"},
+       &Rules::checkpoint_is_prefix},
       {{"ignore_client_position",
         "a read that bypasses the log omits the client's last log position: it may miss the "
         "client's own write"},
@@ -37,25 +50,66 @@ const std::vector<Variant<Rules>>& variants() {
 }
 
 std::vector<Setting> settings(Options& options) {
-  return {
+  std::vector<Setting> own = {
+      Setting::count("replicas", options.replicas, "the number of schedulers for each partition"),
+      Setting::choice("transactions", options.transactions,
+                      {{"declared", Transactions::declared},
+                       {"dependent", Transactions::dependent},
+                       {"interactive", Transactions::interactive}},
+                      "a transaction names its records, finds them with a reconnaissance read of "
+                      "an index (OLLP), or reads a snapshot and then submits conditional writes"),
       Setting::choice("reads", options.reads_bypass_log, {{"log", false}, {"snapshot", true}},
                       "read-only transactions are also ordered in the log, or bypass it and "
                       "read at a position that has been executed"),
+      Setting::duration("epoch", options.epoch,
+                        "the leading sequencer collects transactions for this long, and then "
+                        "commits them together"),
+      Setting::count("checkpoint_every", options.checkpoint_every,
+                     "a scheduler writes a checkpoint after this many log positions"),
       Setting::timeout("rpc_timeout", options.rpc_timeout,
-                       "a request is retried after this timeout; must exceed a round trip and a "
-                       "sync"),
+                       "a scheduler's requests, and requests to a scheduler, are retried after two "
+                       "to three times this timeout; must exceed a round trip"),
   };
+  return consensus::with_settings(std::move(own), options.consensus);
+}
+
+std::string validate_settings(const Settings& values, std::size_t schedulers) {
+  const std::uint64_t replicas = parse_settings(settings, values).replicas;
+  if (replicas > 0 && schedulers % replicas == 0) return "";
+  return std::to_string(schedulers) + " schedulers cannot form partitions of " +
+         std::to_string(replicas) + " replicas each: make the count a multiple of replicas";
+}
+
+// In the worst case, all unhealthy schedulers belong to the same partition.
+std::size_t min_healthy_schedulers(const Settings& values, std::size_t schedulers) {
+  return schedulers + 1 - parse_settings(settings, values).replicas;
+}
+
+consensus::Group sequencers_of(const Cluster& cluster) {
+  return {"", cluster.group("sequencer"), parse_settings(settings, cluster.settings).consensus};
+}
+
+std::shared_ptr<const sim::ProgramFactory> boot(const Cluster& cluster, sim::NodeId node) {
+  const consensus::Group sequencers = sequencers_of(cluster);
+  if (sequencers.has(node)) return sim::runs<Sequencer>(options_of(cluster), sequencers);
+  return sim::runs<Scheduler>(options_of(cluster), sequencers);
+}
+
+std::unique_ptr<Properties> properties(const Cluster& cluster) {
+  auto all = std::make_unique<CombinedProperties>();
+  all->add(std::make_unique<CalvinProperties>(cluster.world, options_of(cluster)));
+  sequencers_of(cluster).add_properties(*all, cluster.world);
+  return all;
 }
 
 std::vector<StateRow> state_of(const Scheduler& scheduler) {
   StateRow row{"executed through " + std::to_string(scheduler.finished()), {}, 0};
-  for (const auto& [key, versions] : scheduler.store()) {
-    row.cells.push_back(state_cell(key, versions.back().second));
-  }
+  for (const auto& [key, value] : scheduler.storage().current())
+    row.cells.push_back(state_cell(key, value));
   return {row};
 }
 
-void watch_states(sim::World& world, const StateCallback& report_state) {
+void watch_schedulers(sim::World& world, const StateCallback& report_state) {
   world.watch<Finished>([report_state](const Finished&, sim::Node& node) {
     if (const auto* scheduler = node.program<Scheduler>()) report_state(node, state_of(*scheduler));
   });
@@ -65,7 +119,7 @@ void watch_states(sim::World& world, const StateCallback& report_state) {
 void watch_cuts(sim::World& world, const CutCallback& report_state) {
   world.watch<Finished>([report_state](const Finished& event, const sim::Node&) {
     report_state("position " + std::to_string(event.index),
-                 event.is_committed ? "commits" : "aborts");
+                 event.result.decision == Decision::committed ? "commits" : "aborts");
   });
 }
 
@@ -73,8 +127,7 @@ void watch_cuts(sim::World& world, const CutCallback& report_state) {
 
 Options options_of(const Cluster& cluster) {
   Options options = parse_settings(settings, cluster.settings);
-  options.sequencer = cluster.nodes.front();
-  options.schedulers.assign(cluster.nodes.begin() + 1, cluster.nodes.end());
+  options.schedulers = cluster.nodes;
   options.rules = rules_of(variants(), cluster.variant);
   return options;
 }
@@ -87,34 +140,40 @@ ProtocolSpec spec() {
   spec.paper =
       "A. Thomson and others: Calvin: Fast Distributed Transactions for Partitioned Database "
       "Systems, 2012";
+  spec.groups = {
+      {.name = "scheduler", .about = "stores a partition and executes its transactions"},
+      {.name = "sequencer",
+       .about = "orders the transactions by consensus",
+       .min_healthy_nodes = majority_of},
+  };
   spec.variants = variant_specs(variants());
   spec.prerequisites = {
       {{"ignore_client_position"}, "reads", "snapshot"},
       {{"ignore_remote_abort"}, kNeedsWorkload, "bank"},
+      {{"skip_validation"}, "transactions", "!declared"},
   };
   spec.settings = setting_specs(settings);
   spec.workloads = {"list-append", "rw-register", "bank"};
-  spec.messages = {"Submit",  "Ordered", "Fetch",    "Batch",  "AskConsent",
-                   "Consent", "Collect", "Executed", "ReadAt", "Seen"};
-  spec.roles = {{"sequencer", "scheduler"}};
-  spec.validate_settings = [](const Settings&, std::size_t nodes) -> std::string {
-    return nodes < 2 ? "at least two nodes are needed: a sequencer and a scheduler" : "";
-  };
+  spec.messages = {"Submit",       "Ordered", "Fetch",    "Batch",  "RemoteRead",
+                   "RemoteValues", "Collect", "Executed", "ReadAt", "Seen"};
+  spec.failpoints = {"epoch_closed", "epoch_committed", "checkpoint_synced"};
+  spec.roles = std::vector<std::string>{"scheduler"};
+  spec.validate_settings = validate_settings;
+  spec.min_healthy_nodes = min_healthy_schedulers;
   spec.fuzz = fuzz_spec;
-  spec.boot = [](const Cluster& cluster,
-                 sim::NodeId node) -> std::shared_ptr<const sim::ProgramFactory> {
-    const Options options = options_of(cluster);
-    if (node == options.sequencer) return sim::runs<Sequencer>(options);
-    return sim::runs<Scheduler>(options);
-  };
+  spec.boot = boot;
   spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
                    const ClientOptions& client) -> std::unique_ptr<Client> {
-    return std::make_unique<CalvinClient>(machine, process, client, options_of(cluster));
+    return std::make_unique<CalvinClient>(machine, process, client, options_of(cluster),
+                                          sequencers_of(cluster));
   };
-  spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
-    return std::make_unique<CalvinProperties>(cluster.world, options_of(cluster));
+  spec.properties = properties;
+  consensus::add_to_spec(spec);
+  spec.watch_states = [watch_logs = spec.watch_states](sim::World& world,
+                                                       const StateCallback& report_state) {
+    watch_logs(world, report_state);
+    watch_schedulers(world, report_state);
   };
-  spec.watch_states = watch_states;
   spec.watch_cuts = watch_cuts;
   return spec;
 }
