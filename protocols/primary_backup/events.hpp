@@ -6,12 +6,17 @@
 
 namespace ordeal::protocols::primary_backup {
 
-/// The view service has installed a new view.
+/// A replica of the view service has applied a new view. It may do so again after a restart.
 struct ViewInstalled {
   View view;
-  std::uint64_t responders = 0;  ///< backups that responded during failover; 0 if not a failover
 };
-BOOST_DESCRIBE_STRUCT(ViewInstalled, (), (view, responders))
+BOOST_DESCRIBE_STRUCT(ViewInstalled, (), (view))
+
+/// A server has learned of a later view.
+struct ViewAdopted {
+  View view;
+};
+BOOST_DESCRIBE_STRUCT(ViewAdopted, (), (view))
 
 /// A server has become the primary, starting from this state.
 struct BecameLeader {

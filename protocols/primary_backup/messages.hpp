@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "protocols/api/operation.hpp"
+#include "protocols/lib/key_value.hpp"
 #include "sim/core/described.hpp"
 
 namespace ordeal::protocols::primary_backup {
@@ -31,47 +31,26 @@ struct Standing {
 };
 BOOST_DESCRIBE_STRUCT(Standing, (), (view, position))
 
-// Client requests
-
-enum class Status : std::uint8_t {
-  ok,
-  mismatch,    ///< a compare-and-set found a different value; it definitely had no effect
-  redirect,    ///< not executed; retry at the server in `server`
-  view_ended,  ///< the view changed during the request; it may have taken effect
-};
-BOOST_DESCRIBE_ENUM(Status, ok, mismatch, redirect, view_ended)
-
-struct ClientReply {
-  Status status = Status::ok;
-  std::optional<std::int64_t> value;  ///< the value read
-  std::uint64_t view = 0;             ///< view in which the request was handled
-  std::optional<sim::NodeId> server;  ///< the server that handled it, or the redirect target
-};
-BOOST_DESCRIBE_STRUCT(ClientReply, (), (status, value, view, server))
-
-/// A client operation on the key-value store. A retry carries the same `session` and `serial`.
-struct Command {
-  using Reply = ClientReply;
-  std::uint64_t session = 0;           ///< unique per client
-  std::uint64_t serial = 0;            ///< command number within the session
-  Function function = Function::read;  ///< read, write, cas or remove
-  std::string key;
-  std::int64_t value = 0;
-  std::int64_t expected = 0;
-};
-BOOST_DESCRIBE_STRUCT(Command, (), (session, serial, function, key, value, expected))
-
 // Replication to downstream servers
+
+using key_value::ClientReply;
+
+/// A client's request, as the primary orders it. A retry has the same `id`. Reads have no session,
+/// because executing one again does no harm.
+struct Command {
+  rsm::RequestId id;
+  key_value::Command operation;  ///< read, write, cas or remove
+};
+BOOST_DESCRIBE_STRUCT(Command, (), (id, operation))
 
 /// A client's latest command and its result, kept to detect retries.
 struct Session {
   std::uint64_t serial = 0;
   std::uint64_t position = 0;
   std::uint64_t fingerprint = 0;  ///< hash of all updates up to `position`
-  Status status = Status::ok;
-  std::optional<std::int64_t> value;
+  ClientReply reply;
 };
-BOOST_DESCRIBE_STRUCT(Session, (), (serial, position, fingerprint, status, value))
+BOOST_DESCRIBE_STRUCT(Session, (), (serial, position, fingerprint, reply))
 
 /// A server's complete replicated state.
 struct Snapshot {
@@ -110,11 +89,17 @@ BOOST_DESCRIBE_STRUCT(Update, (), (view, first, commands))
 
 // View service
 
-/// A server's heartbeat. The response is the current view.
+/// A server's heartbeat. The response is the latest view that the responder knows.
 struct Alive {
   using Reply = View;
 };
 BOOST_DESCRIBE_STRUCT(Alive, (), ())
+
+/// A linearizable read of the current view.
+struct GetView {
+  using Reply = View;
+};
+BOOST_DESCRIBE_STRUCT(GetView, (), ())
 
 /// Proposes the next view. The response is the current view, whether or not the proposal was
 /// accepted.
@@ -137,11 +122,12 @@ struct Promoted {
 };
 BOOST_DESCRIBE_STRUCT(Promoted, (), (is_done))
 
-/// An operator's request to make `server` the primary.
+/// An operator's request to make `server` the primary of a view after `view`.
 struct Promote {
   using Reply = Promoted;
   sim::NodeId server;
+  std::uint64_t view = 0;
 };
-BOOST_DESCRIBE_STRUCT(Promote, (), (server))
+BOOST_DESCRIBE_STRUCT(Promote, (), (server, view))
 
 }  // namespace ordeal::protocols::primary_backup

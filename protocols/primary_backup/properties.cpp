@@ -5,21 +5,27 @@
 
 namespace ordeal::protocols::primary_backup {
 
-PrimaryBackupProperties::PrimaryBackupProperties(sim::World& world, std::size_t servers)
+PrimaryBackupProperties::PrimaryBackupProperties(sim::World& world,
+                                                 const std::vector<sim::NodeId>& servers)
     : WorldProperties(world),
-      servers_(servers),
+      servers_(servers.size()),
       one_command_per_position_(declare("one-command-per-position", PropertyKind::always)),
       acknowledged_writes_survive_(declare("acknowledged-writes-survive", PropertyKind::always)),
       backups_match_primary_(declare("backups-match-primary", PropertyKind::always)),
+      one_view_per_number_(declare("one-view-per-number", PropertyKind::always)),
       all_servers_rejoin_(declare("all-servers-rejoin", PropertyKind::eventually)),
       leader_replaced_(declare("leader-replaced", PropertyKind::sometimes)),
       server_rejoined_(declare("server-rejoined", PropertyKind::sometimes)),
       retry_detected_(declare("retry-detected", PropertyKind::sometimes)),
       written_{{0, {}}},
       acknowledged_(1),
-      members_(servers) {
-  world.watch<ViewInstalled>(
-      [this](const ViewInstalled& event, sim::Node&) { on_view_installed(event); });
+      installed_{1, servers} {
+  world.watch<ViewInstalled>([this](const ViewInstalled& event, sim::Node& node) {
+    check_view(event.view, node);
+    if (event.view.number > installed_.number) on_view_installed(event.view);
+  });
+  world.watch<ViewAdopted>(
+      [this](const ViewAdopted& event, sim::Node& node) { check_view(event.view, node); });
   world.watch<CommandApplied>([this](const CommandApplied& event, sim::Node&) {
     written_[event.after] = {event.position, event.before};
   });
@@ -33,11 +39,25 @@ PrimaryBackupProperties::PrimaryBackupProperties(sim::World& world, std::size_t 
   world.watch<RetryDetected>([this](const RetryDetected&, sim::Node&) { held(retry_detected_); });
 }
 
-void PrimaryBackupProperties::on_view_installed(const ViewInstalled& event) {
-  if (event.responders > 0) held(leader_replaced_);
-  if (event.view.members.size() > members_) held(server_rejoined_);
-  members_ = event.view.members.size();
-  if (members_ == servers_) was_healthy_ = true;
+void PrimaryBackupProperties::on_view_installed(const View& view) {
+  if (view.members.front() != installed_.members.front()) held(leader_replaced_);
+  if (view.members.size() > installed_.members.size()) held(server_rejoined_);
+  installed_ = view;
+  if (view.members.size() == servers_) was_healthy_ = true;
+}
+
+void PrimaryBackupProperties::check_view(const View& view, const sim::Node& node) {
+  const auto text = [&](const std::vector<sim::NodeId>& members) {
+    std::string names;
+    for (const sim::NodeId id : members)
+      names += (names.empty() ? "" : ", ") + world_.node(id).name();
+    return '[' + names + ']';
+  };
+  const auto& known = views_.try_emplace(view.number, view.members).first->second;
+  expect(one_view_per_number_, known == view.members, [&] {
+    return node.name() + " has " + text(view.members) + " as view " + std::to_string(view.number) +
+           ", but another node had " + text(known);
+  });
 }
 
 // Checks that a new primary has every acknowledged update. Walks back from its position to the last
@@ -80,7 +100,7 @@ void PrimaryBackupProperties::on_backup_updated(const BackupUpdated& event, cons
 
 void PrimaryBackupProperties::before_healing() {
   healed_at_ = world_.now();
-  was_healthy_ = members_ == servers_;
+  was_healthy_ = installed_.members.size() == servers_;
 }
 
 // Checks liveness, but only if the run continued for at least `kCatchUpTimeout` after faults were
@@ -89,7 +109,7 @@ void PrimaryBackupProperties::finish() {
   if (world_.now() - healed_at_ < kCatchUpTimeout) return;
   expect(all_servers_rejoin_, was_healthy_, [&] {
     return "since the faults were healed no view had all " + std::to_string(servers_) +
-           " servers; now there are " + std::to_string(members_);
+           " servers; now there are " + std::to_string(installed_.members.size());
   });
 }
 

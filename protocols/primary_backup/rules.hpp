@@ -19,6 +19,10 @@ struct Rules {
   // Failover
   bool primary_from_last_view = true;   ///< the new primary must be in the previous view
   bool promote_most_up_to_date = true;  ///< the most up-to-date member becomes primary
+
+  // Replication of the view service
+  bool view_is_committed_first = true;    ///< servers learn of a view only once it is committed
+  bool restart_reads_latest_view = true;  ///< a restarted server's first read is linearizable
 };
 
 }  // namespace ordeal::protocols::primary_backup

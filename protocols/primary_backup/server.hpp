@@ -11,27 +11,30 @@
 // When all backups must acknowledge, the protocol tolerates crashes that lose unsynced writes, as
 // long as one member of the last view recovers; lost, delayed, duplicated and reordered messages;
 // false failure suspicions; and arbitrary clocks and pauses. With one or none, a failover may lose
-// acknowledged writes; those modes exist to demonstrate this.
+// acknowledged writes; those modes exist to demonstrate this. The view service tolerates the same
+// faults. Without a majority of it, the current view keeps serving, but cannot be changed.
 //
 //   views.cpp          view changes and restarts
 //   replication.cpp    update propagation and acknowledgments
 //   service.cpp        client request processing
 //   store.cpp          the persistent key-value store
-//   view_service.cpp   failover
+//   view_service.cpp   failover, on Raft or Paxos
+//
+// The client is key_value::StoreClient.
 //
 // Simplifications compared with the papers:
 // - In a chain, the head rather than the tail responds to the client, once the tail has the
 //   command.
 // - A new tail receives a full state transfer rather than only the missing updates.
 //
-// Not implemented: a view service that can fail (it could be replicated with a protocol such as
-// Paxos), and pipelining of updates to a server.
+// Not implemented: pipelining of updates to a server.
 
 #include <cstdint>
 #include <map>
 #include <optional>
 #include <vector>
 
+#include "protocols/consensus/group.hpp"
 #include "protocols/primary_backup/messages.hpp"
 #include "protocols/primary_backup/rules.hpp"
 #include "protocols/primary_backup/store.hpp"
@@ -50,7 +53,6 @@ enum class Reads : std::uint8_t { in_order, tail, any };
 
 struct Options {
   std::vector<sim::NodeId> servers;
-  sim::NodeId view_service;
   bool is_chain = false;
   AcknowledgedBy acknowledged_by = AcknowledgedBy::all;
   Reads reads = Reads::in_order;
@@ -59,23 +61,28 @@ struct Options {
   sim::Duration round_timeout = std::chrono::milliseconds(100);  ///< retry interval
   /// A server that does not respond for longer than this is removed from the view.
   sim::Duration failure_timeout = std::chrono::milliseconds(400);
+  consensus::Options consensus;  ///< of the view service
   Rules rules;
 };
 
 class Server {
  public:
-  using Handles = sim::Handles<Copy, Update, Stop, Command>;
+  using Handles = sim::Handles<Copy, Update, Stop, rsm::Request>;
 
-  Server(sim::Node& node, const Options& options)
-      : node_(node), options_(options), store_(node, options.rules), changed_(node) {}
+  Server(sim::Node& node, const Options& options, const consensus::Group& view_service)
+      : node_(node),
+        options_(options),
+        view_service_(view_service.client(node)),
+        store_(node, options.rules),
+        changed_(node) {}
   void start();
 
   Held on(const Copy& copy, sim::NodeId from);
   Held on(const Update& update, sim::NodeId from);
   std::optional<Standing> on(const Stop& stop, sim::NodeId from);
-  /// Serves a client command, or redirects it. On the primary, blocks until enough backups have
-  /// acknowledged the command or the view ends.
-  ClientReply on(const Command& command, sim::NodeId from);
+  /// Serves a key_value::Command or key_value::Read, or redirects it. On the primary, blocks until
+  /// enough backups have acknowledged the request or the view ends.
+  sim::Payload on(const rsm::Request& request, sim::NodeId from);
 
   // Accessors for properties and diagrams
   const Store& store() const { return store_; }
@@ -110,10 +117,12 @@ class Server {
 
   // Client requests (service.cpp)
   bool leads() const;
-  ClientReply read(const std::string& key) const;
+  rsm::Result<ClientReply> order(const Command& command);
+  rsm::Result<ClientReply> read(const std::string& key) const;
 
   sim::Node& node_;
   const Options options_;
+  rsm::ServiceClient view_service_;
   Store store_;  // the only persistent state
 
   // False until this incarnation has heard from the view service. Until then it accepts no view

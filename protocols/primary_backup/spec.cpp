@@ -1,15 +1,19 @@
 #include "protocols/primary_backup/spec.hpp"
 
 #include <memory>
+#include <utility>
 
 #include "protocols/api/settings.hpp"
 #include "protocols/api/variant.hpp"
-#include "protocols/primary_backup/client.hpp"
 #include "protocols/primary_backup/properties.hpp"
 #include "protocols/primary_backup/view_service.hpp"
 
 namespace ordeal::protocols::primary_backup {
 namespace {
+
+// The name of a node group, and of the component that its nodes run. The component keeps the role
+// `leader` of the consensus algorithm apart from that of the primary.
+constexpr const char* kViewService = "view_service";
 
 const std::vector<Variant<Rules>>& variants() {
   static const std::vector<Variant<Rules>> rows = {
@@ -43,12 +47,20 @@ const std::vector<Variant<Rules>>& variants() {
         "the first backup becomes leader instead of the most up-to-date one: with one "
         "acknowledgment it may lack the update"},
        &Rules::promote_most_up_to_date},
+      {{"announce_uncommitted_view",
+        "the view service's leader announces a failover before it is committed: its successor may "
+        "give the same number to another view"},
+       &Rules::view_is_committed_first},
+      {{"restart_with_stale_view",
+        "a restarted server reads the view without a read barrier: a deposed leader of the view "
+        "service makes it resume its old view"},
+       &Rules::restart_reads_latest_view},
   };
   return rows;
 }
 
 std::vector<Setting> settings(Options& options) {
-  return {
+  std::vector<Setting> own = {
       Setting::choice("shape", options.is_chain, {{"star", false}, {"chain", true}},
                       "the leader sends updates to all backups (primary-backup), or each server "
                       "forwards them to the next (chain replication)"),
@@ -71,6 +83,7 @@ std::vector<Setting> settings(Options& options) {
       Setting::timeout("failure_timeout", options.failure_timeout,
                        "a server that is silent for this long is replaced"),
   };
+  return consensus::with_settings(std::move(own), options.consensus);
 }
 
 std::string validate_settings(const Settings& values, std::size_t) {
@@ -88,17 +101,53 @@ std::string validate_settings(const Settings& values, std::size_t) {
                "a failover";
 }
 
+consensus::Group view_service_of(const Cluster& cluster) {
+  return {kViewService, cluster.group(kViewService),
+          parse_settings(settings, cluster.settings).consensus};
+}
+
+std::shared_ptr<const sim::ProgramFactory> boot(const Cluster& cluster, sim::NodeId node) {
+  const consensus::Group view_service = view_service_of(cluster);
+  if (view_service.has(node)) return sim::runs<ViewService>(options_of(cluster), view_service);
+  return sim::runs<Server>(options_of(cluster), view_service);
+}
+
+std::unique_ptr<Client> client(const Cluster& cluster, sim::Node& machine, int process,
+                               const ClientOptions& client_options) {
+  const Options options = options_of(cluster);
+  const rsm::RetryPolicy policy{.timeout = client_options.timeout,
+                                .attempt_timeout = 2 * options.round_timeout,
+                                .backoff = std::chrono::milliseconds(10),
+                                .retries = client_options.retries};
+  return std::make_unique<key_value::StoreClient>(
+      rsm::ServiceClient(machine, options.servers, policy, process), "view",
+      options.reads != Reads::in_order);
+}
+
+std::unique_ptr<Properties> properties(const Cluster& cluster) {
+  auto all = std::make_unique<CombinedProperties>();
+  all->add(std::make_unique<PrimaryBackupProperties>(cluster.world, cluster.nodes));
+  view_service_of(cluster).add_properties(*all, cluster.world);
+  return all;
+}
+
 std::string run_command(const Cluster& cluster, sim::Node& admin,
                         const protocols::Command& command) {
   const std::string& name = command.args.at("server");
-  const sim::NodeId service = options_of(cluster).view_service;
-  const Promote order{cluster.world.find(name)->id()};
-  const auto promoted = admin.call(service, order, std::chrono::seconds(1));
-  return promoted && promoted->is_done ? "" : name + " cannot lead";
+  const consensus::Group group = view_service_of(cluster);
+  rsm::RetryPolicy policy = group.retry_policy();
+  policy.attempt_timeout += options_of(cluster).round_timeout;  // for stopping the backups
+  policy.timeout = 10 * policy.attempt_timeout;
+  rsm::ServiceClient service(admin.component(kViewService), group.servers, policy);
+  const auto view = service.call(GetView{});
+  const auto promoted =
+      view ? service.call(Promote{cluster.world.find(name)->id(), view->number}) : std::nullopt;
+  if (!promoted) return "the view service did not respond";
+  return promoted->is_done ? "" : name + " cannot lead";
 }
 
 // Reports each server's update count, view number and stored values, for diagrams.
-void watch_states(sim::World& world, const StateCallback& report_state) {
+void watch_servers(sim::World& world, const StateCallback& report_state) {
   const auto report = [report_state](const auto&, sim::Node& node) {
     const Server* server = node.program<Server>();
     if (server == nullptr) return;
@@ -121,9 +170,6 @@ Options options_of(const Cluster& cluster) {
   Options options = parse_settings(settings, cluster.settings);
   options.rules = rules_of(variants(), cluster.variant);
   options.servers = cluster.nodes;
-  // The view service is the first node after the servers; `ProtocolSpec::add_auxiliary_nodes` adds
-  // it.
-  options.view_service = sim::NodeId{static_cast<std::uint32_t>(cluster.nodes.size())};
   return options;
 }
 
@@ -134,6 +180,13 @@ ProtocolSpec spec() {
   spec.paper =
       "N. Budhiraja, K. Marzullo, F. Schneider, S. Toueg: The Primary-Backup Approach, 1993; R. "
       "van Renesse, F. Schneider: Chain Replication, 2004";
+  spec.groups = {
+      {.name = "server", .about = "stores the data, as the primary or as a backup"},
+      {.name = kViewService,
+       .about = "decides the views by consensus",
+       .min_healthy_nodes = majority_of},
+  };
+  spec.components = [](const Settings&) { return std::vector<std::string>{kViewService}; };
   spec.variants = variant_specs(variants());
   spec.settings = setting_specs(settings);
   spec.workloads = {"register"};
@@ -141,30 +194,23 @@ ProtocolSpec spec() {
                     "makes the given server the leader in place of the current one",
                     "{operator: promote, server: n2}",
                     {{"server", "node"}}}};
-  spec.messages = {"Command", "ClientReply", "Copy",    "Update",   "Held", "Alive",
-                   "View",    "Propose",     "Promote", "Promoted", "Stop", "Standing"};
+  spec.messages = {"Command", "Read", "ClientReply", "Copy",    "Update",   "Held", "Alive",
+                   "GetView", "View", "Propose",     "Promote", "Promoted", "Stop", "Standing"};
   spec.roles = {{"leader", "backup", "outsider"}};
-  spec.failpoints = {"update_synced", "awaiting_acks"};
+  spec.failpoints = {"update_synced", "awaiting_acks", "backups_stopped"};
   spec.role_number = "view";
   spec.validate_settings = validate_settings;
   spec.fuzz = fuzz_spec;
-  spec.boot = [](const Cluster& cluster, sim::NodeId) {
-    return sim::runs<Server>(options_of(cluster));
-  };
-  spec.add_auxiliary_nodes = [](const Cluster& cluster) {
-    const auto boot = sim::runs<ViewService>(options_of(cluster));
-    cluster.world.start(cluster.world.add_node("views", boot).id());
-  };
-  spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
-                   const ClientOptions& client) -> std::unique_ptr<Client> {
-    return std::make_unique<PrimaryBackupClient>(cluster, machine, process, options_of(cluster),
-                                                 client);
-  };
+  spec.boot = boot;
+  spec.client = client;
   spec.run_command = run_command;
-  spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
-    return std::make_unique<PrimaryBackupProperties>(cluster.world, cluster.nodes.size());
+  spec.properties = properties;
+  consensus::add_to_spec(spec);
+  spec.watch_states = [watch_logs = spec.watch_states](sim::World& world,
+                                                       const StateCallback& report_state) {
+    watch_logs(world, report_state);
+    watch_servers(world, report_state);
   };
-  spec.watch_states = watch_states;
   return spec;
 }
 

@@ -53,18 +53,19 @@ std::vector<Command> Store::after(std::uint64_t position) const {
 }
 
 void Store::apply_command(const Command& command) {
-  const std::optional<std::int64_t> current = read(command.key);
+  const key_value::Command& operation = command.operation;
+  const std::optional<std::int64_t> current = read(operation.key);
   state_.fingerprint = sim::fold(state_.fingerprint, sim::hash_of(command));
-  Session& session = state_.sessions[command.session];
-  session = {command.serial, ++state_.standing.position, state_.fingerprint, Status::ok, {}};
-  if (command.function == Function::read) {
-    session.value = current;
-  } else if (command.function == Function::remove) {
-    state_.values.erase(command.key);
-  } else if (command.function == Function::cas && current != command.expected) {
-    session.status = Status::mismatch;
+  Session& session = state_.sessions[command.id.session];
+  session = {command.id.serial, ++state_.standing.position, state_.fingerprint, {}};
+  if (operation.function == Function::read) {
+    session.reply.value = current;
+  } else if (operation.function == Function::remove) {
+    state_.values.erase(operation.key);
+  } else if (operation.function == Function::cas && current != operation.expected) {
+    session.reply.mismatch = true;
   } else {
-    state_.values[command.key] = command.value;
+    state_.values[operation.key] = operation.value;
   }
 }
 

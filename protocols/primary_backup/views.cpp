@@ -20,18 +20,24 @@ void Server::start() {
 // forces a new view, even if the restart went unnoticed. It cannot safely resume the old view
 // because it has forgotten what it sent: as primary, it could assign one position to two commands.
 // It has also forgotten which joining servers it proposed, whose acknowledgments are required.
+//
+// That takes a linearizable read. Suppose that the server was primary in view 5, and a deposed
+// leader of the view service reports view 4. The server would take view 5 for the new one.
 void Server::heartbeat_loop() {
-  while (!knows_view_) {
-    const auto current = node_.call(options_.view_service, Alive{}, options_.round_timeout);
-    if (!current) continue;
-    knows_view_ = true;
-    if (!is_member(*current, node_.id()) || !options_.rules.new_incarnation_needs_view) break;
-    view_.number = current->number;
-    propose({current->number + 1, current->members});
+  std::optional<View> first;
+  while (!first) {
+    first = options_.rules.restart_reads_latest_view ? view_service_.call(GetView{})
+                                                     : view_service_.call(Alive{});
+  }
+  knows_view_ = true;
+  if (is_member(*first, node_.id()) && options_.rules.new_incarnation_needs_view) {
+    view_.number = first->number;
+    propose({first->number + 1, first->members});
+  } else {
+    adopt_view(*first);
   }
   while (true) {
-    const auto current = node_.call(options_.view_service, Alive{}, options_.round_timeout);
-    if (current) adopt_view(*current);
+    if (const auto current = view_service_.call(Alive{})) adopt_view(*current);
     node_.sleep(options_.heartbeat);
   }
 }
@@ -39,6 +45,7 @@ void Server::heartbeat_loop() {
 void Server::adopt_view(const View& view) {
   if (!knows_view_ || view.number <= view_.number) return;
   view_ = view;
+  node_.emit(ViewAdopted{view});
   followers_.clear();
   const bool is_leader = view.members.front() == node_.id();
   const bool is_backup = !is_leader && is_member(view, node_.id());
@@ -54,8 +61,7 @@ void Server::adopt_view(const View& view) {
 // Proposes `next`, and blocks until it or a competing view is installed.
 void Server::propose(const View& next) {
   while (view_.number < next.number) {
-    const auto current = node_.call(options_.view_service, Propose{next}, options_.round_timeout);
-    if (current) adopt_view(*current);
+    if (const auto current = view_service_.call(Propose{next})) adopt_view(*current);
   }
 }
 

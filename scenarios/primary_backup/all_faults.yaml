@@ -5,7 +5,7 @@ about: >-
   The seed selects the faults: crashes that lose unsynced writes, partitions of every shape, pauses,
   clock faults, and message delay, loss, duplication and reordering. The network also loses,
   duplicates and reorders a few messages throughout the run.
-nodes: {count: 5, run: primary_backup}
+nodes: {count: 5, run: primary_backup, settings: {consensus: [raft, paxos]}}
 clients: {count: 4, timeout: 1s}
 network: {latency: 1ms..5ms, loss: 1%, duplicate: 1%, reorder: 2%}
 workload: {kind: register, rate: 10/s, keys: 2, mix: {read: 40%, write: 40%, cas: 20%}}

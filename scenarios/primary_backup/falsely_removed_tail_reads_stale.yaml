@@ -10,7 +10,6 @@ clients: {count: 2, timeout: 3s}
 time: {run: 20s, recover: 3s}
 steps:
   - {perform: write x = 1, client: c1, through: n1}
-  - {drop: Alive, from: n3, nth: all}
   - {isolate: n3}
   - {perform: write x = 2, client: c1, through: n1}
   - {perform: read x, client: c2, through: n3, result: 1}

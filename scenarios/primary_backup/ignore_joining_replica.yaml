@@ -15,7 +15,8 @@ steps:
   - {hold: View, to: n1}
   - {hold: View, to: n2}
   - {end: cut}
-  - {until: {delivered: Propose, from: n1}}
+  - {until: {sent: Propose, from: n1}}
+  - {wait: 350ms}
   - {drop: Update, to: n3, nth: all}
   - {perform: write x = 3, client: c1, through: n1}
   - {crash: n1}

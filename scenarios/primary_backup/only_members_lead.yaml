@@ -13,6 +13,7 @@ steps:
   - {perform: write x = 2, client: c1, through: n1}
   - {crash: n1}
   - {crash: n2, id: down2}
+  - {end: cut}
   - {perform: read x, client: c2, result: fail}
   - {end: down2}
   - {perform: read x, client: c2, result: 2}

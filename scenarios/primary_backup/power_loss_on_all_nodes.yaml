@@ -2,7 +2,8 @@
 sim: 1
 scenario: power_loss_on_all_nodes
 about: >-
-  Every acknowledged write is on every disk. The view service does not fail and retains the view.
+  Every acknowledged write is on every disk. The view service loses power too, and recovers the view
+  from its log.
 nodes: {count: 3, run: primary_backup}
 clients: {count: 2, timeout: 3s}
 time: {run: 10s, recover: 2s}
@@ -11,6 +12,7 @@ steps:
   - {crash: n1, disk: lose-unsynced, id: down1}
   - {crash: n2, disk: lose-unsynced, id: down2}
   - {crash: n3, disk: lose-unsynced, id: down3}
+  - {crash: view_service.all, disk: lose-unsynced, restart_after: 100ms}
   - {end: down3}
   - {end: down2}
   - {end: down1}

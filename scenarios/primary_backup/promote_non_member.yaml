@@ -13,6 +13,7 @@ steps:
   - {perform: write x = 2, client: c1, through: n1}
   - {crash: n1}
   - {crash: n2}
+  - {end: cut}
   - {perform: read x, client: c2, through: n3, result: 1}
 check:
   - linearizable
