@@ -47,6 +47,7 @@ nav:
       - guide/03_two_phase_commit.md
       - guide/19_atomic_commit.md
       - guide/17_isolation.md
+      - guide/32_calvin.md
       - guide/04_snapshots.md
       - guide/11_leases.md
   - Reference:

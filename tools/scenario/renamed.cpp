@@ -124,6 +124,8 @@ constexpr Rename kRenames[] = {
     {NameKind::setting, "zookeeper", "silence", "election_timeout"},
 
     {NameKind::setting_value, "calvin", "beside", "snapshot"},
+    {NameKind::message, "calvin", "AskConsent", "RemoteRead"},
+    {NameKind::message, "calvin", "Consent", "RemoteValues"},
     {NameKind::setting_value, "paxos", "anybody", "any"},
     {NameKind::setting_value, "primary_backup", "anybody", "any"},
     {NameKind::setting_value, "two_phase_commit", "apart", "separate"},

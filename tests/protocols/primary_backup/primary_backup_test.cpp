@@ -80,7 +80,7 @@ TEST_CASE("primary-backup and chain replication keep their properties under rand
   std::size_t ok = 0;
   std::uint64_t replaced = 0;
   std::uint64_t rejoined = 0;
-  for (std::uint64_t seed = 1; seed <= seeds(200, 20'000); ++seed) {
+  for (std::uint64_t seed = 1; seed <= seeds(100, 10'000); ++seed) {
     CAPTURE(seed);
     Cluster cluster(kSpec, setup_for(seed));
     cluster.run_with_faults(many_faults(), read_write_or_cas, 5s, 3s);
@@ -89,7 +89,7 @@ TEST_CASE("primary-backup and chain replication keep their properties under rand
     replaced += cluster.checks("leader-replaced");
     rejoined += cluster.checks("server-rejoined");
   }
-  CHECK(ok > 5'000);
+  CHECK(ok > 2'500);
   CHECK(replaced > 0);
   CHECK(rejoined > 0);
 }

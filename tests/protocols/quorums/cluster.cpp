@@ -119,7 +119,7 @@ void Cluster::work(int process, const Next& next) {
 
 void Cluster::run_with_faults(const sim::RandomFaults& faults, const Next& next, sim::Duration span,
                               sim::Duration recovery) {
-  sim::FaultDriver driver(world, cluster_.nodes,
+  sim::FaultDriver driver(world, cluster_.all_nodes(),
                           sim::draw_faults(world.decisions(), names_, {faults}, span));
   driver.arm();
   start();
@@ -129,7 +129,7 @@ void Cluster::run_with_faults(const sim::RandomFaults& faults, const Next& next,
   world.run_for(span);
   working_ = false;
   driver.end_all();
-  for (const sim::NodeId node : cluster_.nodes) {
+  for (const sim::NodeId node : cluster_.all_nodes()) {
     world.resume(node);
     world.start(node);
   }
