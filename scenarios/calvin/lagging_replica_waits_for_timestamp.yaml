@@ -15,6 +15,7 @@ steps:
   - {perform: [append x 2], client: c1, through: n1}
   - {perform: [read x], client: c2, through: n1, result: [[1, 2]]}
   - {perform: [read x], client: c3, through: n2, result: [[1]]}
+  - {perform: [read x], client: c3, through: n1, result: [[1, 2]]}
   - {begin: [read x], client: c2, through: n2}
   - {wait: 200ms}
   - {end: lags}

@@ -4,7 +4,7 @@ scenario: operator_promotes
 about: >-
   n1 crashes and stays down. After two seconds the operator promotes n3. See Raptis, Distributed
   Systems for Practitioners, section on single-master replication.
-nodes: {count: 3, run: primary_backup, settings: {failover: manual}}
+nodes: {count: 3, run: primary_backup, settings: {failover: manual, consensus: [raft, paxos]}}
 clients: {count: 3, timeout: 1s}
 time: {run: 30s, recover: 2s}
 steps:
