@@ -32,6 +32,7 @@ nav:
       - guide/24_results_from_real_systems.md
       - guide/14_search_strategies.md
       - guide/27_fuzzing.md
+      - guide/35_web_interface.md
       - guide/23_gray_failures.md
       - reference/ci.md
       - guide/13_teach_a_course.md
@@ -63,6 +64,7 @@ nav:
       - design/architecture.md
       - design/determinism.md
       - design/crashes.md
+      - design/composition.md
       - design/unmodified_programs.md
       - design/scripts.md
       - design/triggered_faults.md

@@ -20,6 +20,8 @@ using protocols::raft::Position;
 using protocols::raft::Prefix;
 using protocols::raft::Term;
 using protocols::raft::VoteFile;
+using tests::raft::store_codec;
+using tests::raft::write_command;
 
 Entry entry(Term term, std::int64_t value = 0) { return {term, write_command(value, {1, 0})}; }
 
@@ -258,7 +260,7 @@ TEST_CASE("the vote file remembers the term and the vote, once synced") {
 TEST_CASE("a sync covers what another fiber wrote before it, and waits for it") {
   Machine machine;
   machine.run([&] {
-    auto log = std::make_shared<Log>(machine.node);
+    auto log = std::make_shared<Log>(machine.node, store_codec());
     log->append(entry(1));
     machine.node.spawn("first", [log] { log->sync(); });
     machine.node.spawn("second", [log, &machine] {
