@@ -51,6 +51,7 @@ nav:
       - guide/17_isolation.md
       - guide/30_sharded_store.md
       - guide/31_spanner.md
+      - guide/32_calvin.md
       - guide/04_snapshots.md
       - guide/11_leases.md
   - Reference:
