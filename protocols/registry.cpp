@@ -14,6 +14,7 @@
 #include "protocols/primary_backup/spec.hpp"
 #include "protocols/raft/spec.hpp"
 #include "protocols/systems/calvin/spec.hpp"
+#include "protocols/systems/chubby/spec.hpp"
 #include "protocols/systems/kafka/spec.hpp"
 #include "protocols/systems/spanner/spec.hpp"
 #include "protocols/two_phase_commit/spec.hpp"
@@ -29,6 +30,7 @@ const std::vector<ProtocolSpec>& registry() {
       two_phase_commit::spec(),
       chandy_lamport::spec(),
       lease_lock::spec(),
+      chubby::spec(),
       paxos::spec(),
       isolation::spec(),
       spanner::spec(),

@@ -5,7 +5,6 @@
 
 #include <map>
 #include <string>
-#include <vector>
 
 #include "protocols/api/client.hpp"
 #include "protocols/api/protocol_spec.hpp"
@@ -16,10 +15,8 @@ namespace ordeal::protocols::lease_lock {
 
 class LockClient final : public Client {
  public:
-  /// `number` identifies the client and must be unique within the run. The cluster's first node is
-  /// the lock server; the others are file servers.
-  LockClient(const Cluster& cluster, sim::Node& machine, int number, const Options& options,
-             const ClientOptions& client);
+  /// `number` identifies the client and must be unique within the run.
+  LockClient(sim::Node& machine, int number, const Options& options, const ClientOptions& client);
 
   /// Performs an acquire, a release or a write. A write first reads, then writes, the file that has
   /// the same name as the lock.
@@ -35,13 +32,12 @@ class LockClient final : public Client {
   Outcome release(const std::string& lock);
   Outcome write(const Operation& operation);
   bool holds(const std::string& lock) const;
-  sim::NodeId file_server_of(const std::string& file) const;
 
   sim::Node& machine_;
   const std::uint64_t number_;
   const Options options_;
   const ClientOptions client_;
-  const std::vector<sim::NodeId> servers_;
+  rsm::ServiceClient service_;
   std::uint64_t acquire_count_ = 0;  // serial number of the last Acquire
   std::map<std::string, HeldLease> held_;
 };

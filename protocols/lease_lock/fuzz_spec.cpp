@@ -5,9 +5,14 @@ namespace ordeal::protocols::lease_lock {
 
 FuzzSpec fuzz_spec() {
   FuzzSpec fuzz;
-  fuzz.nodes = {2, 2, 3};
-  fuzz.settings = {{"lease", {"100ms", "300ms", "1s"}}};
-  fuzz.recovery_time = std::chrono::seconds(2);
+  fuzz.nodes = {2, 3, 4, 4, 4, 5};
+  fuzz.settings = {
+      {"lease", {"100ms", "300ms", "1s", "1s"}},
+      {"lock_servers", {"1", "3", "3"}},
+      {"consensus", {"raft", "paxos"}},
+      {"snapshot_every", {"1000", "10"}},
+  };
+  fuzz.recovery_time = std::chrono::seconds(3);
   // A lock holder is part of the protocol, so its failures matter as much as those of a server.
   fuzz.favor_faults({"client_pause", "client_frozen_pause"}, 6);
   return fuzz;

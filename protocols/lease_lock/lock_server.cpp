@@ -4,58 +4,87 @@
 
 namespace ordeal::protocols::lease_lock {
 
-LockServer::LockServer(sim::Node& node, const Options& options)
-    : node_(node), options_(options), file_(node, "tokens") {
-  file_.recover([this](Grant grant) { last_token_ = grant.token; });
-  // Leases are not persisted, so wait until any lease granted before the crash has expired.
-  const bool may_have_granted = last_token_ != 0;
-  if (may_have_granted && options_.rules.restart_waits) {
-    no_grants_until_ = node_.clock().monotonic() + options_.lease;
-  }
+Grant LeaseTable::apply(const RecordLease& lease) {
+  state.leases[lease.request.lock] = lease;
+  state.last_token = lease.token;
+  return {lease.token};
 }
 
-Grant LockServer::on(const Acquire& request, sim::NodeId /*from*/) {
+Released LeaseTable::apply(const Release& release) {
+  const auto lease = state.leases.find(release.lock);
+  if (lease == state.leases.end() || lease->second.token != release.token) return {false};
+  state.leases.erase(lease);
+  return {true};
+}
+
+LockServer::LockServer(sim::Node& node, const Options& options)
+    : node_(node), options_(options), replica_(node, options.group.replica_options()) {
+  replica_.on_leadership([this](rsm::Epoch) { take_over(); });
+  replica_.serve<Acquire>(
+      [this](const Acquire& request, const rsm::Caller&) { return acquire(request); });
+  replica_.serve<Release>([this](const Release& request, const rsm::Caller& caller) {
+    return release(request, caller.id);
+  });
+}
+
+// A new leader cannot know when a recorded lease began, only that it began in the past.
+void LockServer::take_over() {
+  const LeaseTableState& table = replica_.machine().state;
+  last_token_ = table.last_token;
+  if (options_.rules.old_timers_are_discarded) leases_.clear();
+  if (!options_.rules.restart_waits) return;
+  const sim::Duration until = node_.clock().monotonic() + options_.lease;
+  for (const auto& [lock, record] : table.leases) leases_.try_emplace(lock, Lease{record, until});
+}
+
+rsm::Result<Grant> LockServer::acquire(const Acquire& request) {
+  const rsm::Epoch epoch = replica_.epoch();
+  if (epoch == 0) return rsm::Status::not_leader;
   const sim::Duration now = node_.clock().monotonic();
-  if (now < no_grants_until_) return {};
   Lease& lease = leases_[request.lock];
   if (now < lease.until) {
-    const bool is_holder = lease.acquire_request.holder == request.holder;
-    if (is_holder && lease.acquire_request.serial == request.serial)
-      return make_grant(request.lock, lease.token);
+    const Acquire& first = lease.record.request;
+    const bool is_holder = first.holder == request.holder;
+    if (is_holder && first.serial == request.serial)
+      return make_grant(request.lock, lease.record.token);
     // The holder may have abandoned a lease that is still valid here, so its next request gets a
     // new token.
-    if (!is_holder || request.serial < lease.acquire_request.serial) return {};
+    if (!is_holder || request.serial < first.serial) return Grant{};
   }
-  // Pitfall: record the lease before the sync, or two concurrent requests could both get the lock.
-  const Token token = ++last_token_;
-  lease = {request, token, now, now + options_.lease};
-  file_.append({token});
-  return make_grant(request.lock, token);
+  // Pitfall: start the timer before the proposal, or two concurrent requests could both get the
+  // lock.
+  const RecordLease record{request, ++last_token_};
+  lease = {record, now + options_.lease, true};
+  node_.emit(LeaseStarted{request.lock, options_.lease});
+  node_.spawn("record", [this, epoch, record] { replica_.propose(epoch, record); });
+  return make_grant(request.lock, record.token);
 }
 
-// Pitfall: a duplicate request may arrive while the token is being written. An immediate reply
-// would reveal a token that a crash could lose and the next incarnation could issue to another
-// client. Also, if the server pauses during the sync, the lease may expire and pass to another
-// client.
-Grant LockServer::make_grant(const std::string& lock, Token token) {
-  if (options_.rules.token_is_synced) file_.sync();
+// Pitfall: a duplicate request may arrive while the token is being committed. An immediate reply
+// would reveal a token that a crash could lose and the next leader could issue to another client.
+// Also, if the commit is slow, the lease may expire and pass to another client.
+rsm::Result<Grant> LockServer::make_grant(const std::string& lock, Token token) {
+  const rsm::Epoch epoch = replica_.epoch();
+  if (options_.rules.token_is_synced) {
+    replica_.changed().wait(
+        [&] { return !replica_.leads(epoch) || replica_.machine().state.last_token >= token; });
+  }
+  if (!replica_.leads(epoch)) return rsm::Status::unknown;
   Lease& lease = leases_[lock];
-  if (lease.token != token) return {};
-  // The sync for a duplicate request can finish before that for the original. The first reply is
-  // the grant: the client may release the lock before the other handler resumes.
-  if (!std::exchange(lease.is_granted, true)) {
-    node_.emit(Granted{lock, lease.acquire_request.holder, token, lease.from.count(),
-                       lease.until.count()});
-  }
-  return {token};
+  if (lease.record.token != token) return Grant{};
+  if (std::exchange(lease.is_new, false))
+    node_.emit(Granted{lock, lease.record.request.holder, token, epoch});
+  return Grant{token};
 }
 
-Released LockServer::on(const Release& request, sim::NodeId /*from*/) {
-  Lease& lease = leases_[request.lock];
-  if (lease.token != request.token) return {false};
-  lease.until = {};
+rsm::Result<Released> LockServer::release(const Release& request, rsm::RequestId id) {
+  const rsm::Epoch epoch = replica_.epoch();
+  if (epoch == 0) return rsm::Status::not_leader;
   node_.emit(LockReleased{request.lock, request.token});
-  return {true};
+  const rsm::Result<Released> released = replica_.propose(epoch, request, id);
+  Lease& lease = leases_[request.lock];
+  if (released && lease.record.token == request.token) lease.until = {};
+  return released;
 }
 
 }  // namespace ordeal::protocols::lease_lock

@@ -7,69 +7,91 @@
 // below the greatest it has seen. Chubby calls this a sequencer (M. Burrows, "The Chubby lock
 // service for loosely-coupled distributed systems", 2006, section 2.4).
 //
-// Fault model: the lock server and the file servers may crash and restart, losing unsynced writes.
-// Clients may pause and have arbitrary clock errors. Messages may be lost, duplicated, delayed or
-// reordered.
+// The lock servers form a consensus group, by default of one server. Holders and tokens are
+// replicated. Lease timers exist only on the leader, and each new leader starts them again.
 //
-// Not implemented: lease renewal, and replication of the lock server (Chubby uses Paxos).
+// Fault model: all servers may crash and restart, losing unsynced writes. Locks are granted while a
+// majority of the lock servers is up. Servers and clients may pause and have arbitrary clock
+// errors. Messages may be lost, duplicated, delayed or reordered.
+//
+// Not implemented: lease renewal (see protocols/systems/chubby).
+//
+//   lock_server.cpp          leases and tokens
+//   client.cpp               the client of the lock workload
+//   ../lib/fenced_files.hpp  the file servers
 
 #include <map>
 #include <string>
+#include <vector>
 
+#include "protocols/consensus/group.hpp"
 #include "protocols/lease_lock/messages.hpp"
-#include "protocols/lib/record_file.hpp"
-#include "sim/node.hpp"
 
 namespace ordeal::protocols::lease_lock {
 
 /// Each broken variant sets one rule to false. With all true, the protocol is correct.
-struct Rules {
-  bool restart_waits = true;    ///< A restarted lock server grants nothing for one lease duration.
-  bool token_is_synced = true;  ///< A token is durable before it is sent.
-  bool writes_are_fenced = true;  ///< A file server rejects a token below the greatest it has seen.
-  /// A file's greatest token is durable before the write is acknowledged.
-  bool fence_is_synced = true;
+struct Rules : fenced_files::Rules {
+  /// A server that becomes the leader, after a restart or a failover, gives each recorded lease its
+  /// full duration.
+  bool restart_waits = true;
+  bool token_is_synced = true;  ///< A token is committed before it is sent.
+  /// A server that becomes the leader again discards the timers of its earlier leadership.
+  bool old_timers_are_discarded = true;
 };
 
 struct Options {
   sim::Duration lease = std::chrono::seconds(1);
+  std::uint64_t lock_servers = 1;
+  consensus::Group group;  ///< The first `lock_servers` nodes.
+  std::vector<sim::NodeId> file_servers;
   Rules rules;
+};
+
+struct LeaseTableState {
+  std::map<std::string, RecordLease> leases;  ///< The last lease of each lock, until its release.
+  Token last_token = 0;                       ///< At least the token of every lease.
+};
+BOOST_DESCRIBE_STRUCT(LeaseTableState, (), (leases, last_token))
+
+/// The replicated state machine. The leader decides when a lease has expired.
+struct LeaseTable {
+  using Commands = sim::Handles<RecordLease, Release>;
+
+  Grant apply(const RecordLease& lease);
+  Released apply(const Release& release);
+
+  LeaseTableState state;
 };
 
 class LockServer {
  public:
-  using Handles = sim::Handles<Acquire, Release>;
-
   LockServer(sim::Node& node, const Options& options);
-
-  /// Grants the lock, blocking until its token is durable. Returns token 0 if the lock is
-  /// unavailable.
-  Grant on(const Acquire& request, sim::NodeId from);
-  Released on(const Release& request, sim::NodeId from);
+  void start() { replica_.start(); }
 
  private:
-  /// Blocks until `token` is durable and returns it as a grant. Returns token 0 if the lock has
+  /// Grants the lock, blocking until its token is committed. Returns token 0 if the lock is
+  /// unavailable.
+  rsm::Result<Grant> acquire(const Acquire& request);
+  rsm::Result<Released> release(const Release& request, rsm::RequestId id);
+  /// Blocks until `token` is committed and returns it as a grant. Returns token 0 if the lock has
   /// been granted again in the meantime.
-  Grant make_grant(const std::string& lock, Token token);
+  rsm::Result<Grant> make_grant(const std::string& lock, Token token);
+  void take_over();
 
   /// The latest lease of one lock.
   struct Lease {
-    // The request that obtained the lease; used to recognize retries.
-    Acquire acquire_request;
-    Token token = 0;
-    // The lease starts at `from` and expires at `until`, both on the server's monotonic clock.
-    // Releasing the lock resets `until` to zero.
-    sim::Duration from{};
-    sim::Duration until{};
-    bool is_granted = false;  // a reply has carried the token
+    RecordLease record;
+    sim::Duration until{};  // on this server's monotonic clock; zero after a release
+    bool is_new = false;    // this leader started it, and no reply has carried the token yet
   };
 
   sim::Node& node_;
   const Options options_;
-  RecordFile<Grant> file_;
-  std::map<std::string, Lease> leases_;  // in memory only
-  Token last_token_ = 0;                 // recovered from disk
-  sim::Duration no_grants_until_{};
+  rsm::Replica<LeaseTable> replica_;
+
+  // Leader state, which is ahead of the replicated state by the proposals in progress
+  std::map<std::string, Lease> leases_;
+  Token last_token_ = 0;
 };
 
 }  // namespace ordeal::protocols::lease_lock

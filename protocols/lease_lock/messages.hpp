@@ -1,16 +1,17 @@
 #pragma once
-// Defines the messages between clients, the lock server and the file servers, and the trace events
-// that the servers emit.
+// Defines the messages between clients and lock servers, the commands in the log, and the trace
+// events that the lock servers emit.
 
 #include <cstdint>
 #include <string>
 
-#include "sim/core/described.hpp"
+#include "protocols/lib/fenced_files.hpp"
+#include "protocols/lib/service_messages.hpp"
 
 namespace ordeal::protocols::lease_lock {
 
-/// A fencing token. The lock server numbers its grants from 1.
-using Token = std::int64_t;
+/// A fencing token. The lock service numbers its grants from 1.
+using fenced_files::Token;
 
 /// The reply to Acquire: the fencing token, or 0 if the lock is unavailable.
 struct Grant {
@@ -29,7 +30,7 @@ struct Acquire {
 BOOST_DESCRIBE_STRUCT(Acquire, (), (lock, holder, serial))
 
 struct Released {
-  bool was_held = false;  ///< false if the lock's latest grant has another token
+  bool was_held = false;  ///< false if the lock is free or has been granted again
 };
 BOOST_DESCRIBE_STRUCT(Released, (), (was_held))
 
@@ -40,68 +41,35 @@ struct Release {
 };
 BOOST_DESCRIBE_STRUCT(Release, (), (lock, token))
 
-struct Content {
-  std::int64_t value = 0;
-};
-BOOST_DESCRIBE_STRUCT(Content, (), (value))
-
-struct ReadFile {
-  using Reply = Content;
-  std::string file;
-};
-BOOST_DESCRIBE_STRUCT(ReadFile, (), (file))
-
-struct Written {
-  bool is_accepted = false;  ///< false if fenced off by a greater token
-};
-BOOST_DESCRIBE_STRUCT(Written, (), (is_accepted))
-
-struct WriteFile {
-  using Reply = Written;
-  std::string file;
+/// A lease as the log records it. It has no deadline, because the servers' clocks differ.
+struct RecordLease {
+  using Reply = Grant;
+  Acquire request;  ///< The request that obtained the lease; used to recognize retries.
   Token token = 0;
-  std::int64_t value = 0;
 };
-BOOST_DESCRIBE_STRUCT(WriteFile, (), (file, token, value))
+BOOST_DESCRIBE_STRUCT(RecordLease, (), (request, token))
 
-/// The lock server is about to grant `lock` to `holder`. The lease runs from `from_ns` to
-/// `until_ns` on the server's monotonic clock.
+/// The leader started the timer of a new lease, which is not committed yet.
+struct LeaseStarted {
+  std::string lock;
+  sim::Duration duration{};
+};
+BOOST_DESCRIBE_STRUCT(LeaseStarted, (), (lock, duration))
+
+/// The leader of `epoch` is about to grant `holder` the lease on `lock` that it started last.
 struct Granted {
   std::string lock;
   std::uint64_t holder = 0;
   Token token = 0;
-  std::int64_t from_ns = 0;
-  std::int64_t until_ns = 0;
+  rsm::Epoch epoch = 0;
 };
-BOOST_DESCRIBE_STRUCT(Granted, (), (lock, holder, token, from_ns, until_ns))
+BOOST_DESCRIBE_STRUCT(Granted, (), (lock, holder, token, epoch))
 
-/// The holder of `token` released the lock.
+/// The holder of `token` asked to release the lock.
 struct LockReleased {
   std::string lock;
   Token token = 0;
 };
 BOOST_DESCRIBE_STRUCT(LockReleased, (), (lock, token))
-
-/// A file server accepted a write. The write is not durable yet.
-struct WriteAccepted {
-  std::string file;
-  Token token = 0;
-};
-BOOST_DESCRIBE_STRUCT(WriteAccepted, (), (file, token))
-
-/// A file server made a write durable and is about to acknowledge it.
-struct WriteSynced {
-  std::string file;
-  Token token = 0;
-};
-BOOST_DESCRIBE_STRUCT(WriteSynced, (), (file, token))
-
-/// A file server rejected a write because it had already seen the token `greatest`.
-struct FencedOff {
-  std::string file;
-  Token token = 0;
-  Token greatest = 0;
-};
-BOOST_DESCRIBE_STRUCT(FencedOff, (), (file, token, greatest))
 
 }  // namespace ordeal::protocols::lease_lock

@@ -1,12 +1,12 @@
 #pragma once
 // Checks the guarantees of leased locks from outside the nodes: leases of different holders do not
-// overlap on the lock server's clock, tokens increase, and no file accepts a write with a stale
-// token.
+// overlap on the clock of the server that grants the later one, and tokens increase.
 
 #include <map>
 #include <string>
+#include <utility>
+#include <vector>
 
-#include "protocols/api/protocol_spec.hpp"
 #include "protocols/api/world_properties.hpp"
 #include "protocols/lease_lock/messages.hpp"
 
@@ -14,19 +14,25 @@ namespace ordeal::protocols::lease_lock {
 
 class LockProperties final : public WorldProperties {
  public:
-  /// Watches the lock server and the file servers. REQUIRES: they have not started yet.
-  explicit LockProperties(const Cluster& cluster);
+  /// Watches the lock servers. REQUIRES: they have not started yet.
+  LockProperties(sim::World& world, std::vector<sim::NodeId> servers);
 
  private:
-  void on_granted(const Granted& event);
+  struct Lease {
+    std::map<sim::NodeId, sim::Duration> began;  // on the monotonic clock of each lock server
+    sim::Duration duration{};                    // zero after a release
+    Granted grant;
+  };
 
-  std::size_t one_lease_at_a_time_;
-  std::size_t tokens_increase_;
-  std::size_t files_are_fenced_;
-  std::size_t lock_changed_hands_;
+  void on_granted(const Granted& event, sim::NodeId server);
 
-  std::map<std::string, Granted> last_granted_;         // by lock
-  std::map<std::string, Token> greatest_synced_token_;  // by file
+  const std::size_t one_lease_at_a_time_ = declare("one-lease-at-a-time", PropertyKind::always);
+  const std::size_t tokens_increase_ = declare("tokens-increase", PropertyKind::always);
+  const std::size_t lock_changed_hands_ = declare("lock-changed-hands", PropertyKind::sometimes);
+
+  const std::vector<sim::NodeId> servers_;
+  std::map<std::pair<sim::NodeId, std::string>, Lease> last_started_;  // by server and lock
+  std::map<std::string, Lease> last_granted_;                          // by lock
 };
 
 }  // namespace ordeal::protocols::lease_lock

@@ -5,7 +5,6 @@
 #include "protocols/api/settings.hpp"
 #include "protocols/api/variant.hpp"
 #include "protocols/lease_lock/client.hpp"
-#include "protocols/lease_lock/file_server.hpp"
 #include "protocols/lease_lock/properties.hpp"
 
 namespace ordeal::protocols::lease_lock {
@@ -14,8 +13,8 @@ namespace {
 const std::vector<Variant<Rules>>& variants() {
   static const std::vector<Variant<Rules>> rows = {
       {{"restart_forgets_leases",
-        "a restarted lock server grants locks immediately, while earlier holders are still "
-        "writing"},
+        "a restarted or newly elected lock server grants locks immediately, while earlier holders "
+        "are still writing"},
        &Rules::restart_waits},
       {{"token_without_sync",
         "a fencing token is issued before it is synced: after a crash it is issued again to "
@@ -28,21 +27,50 @@ const std::vector<Variant<Rules>>& variants() {
         "a file's highest fencing token is kept only in memory: after a crash a stale holder can "
         "write"},
        &Rules::fence_is_synced},
+      {{"failover_keeps_old_timers",
+        "a lock server that becomes the leader again trusts its old lease timers: it grants a "
+        "lock that another leader has just granted"},
+       &Rules::old_timers_are_discarded},
   };
   return rows;
 }
 
 std::vector<Setting> settings(Options& options) {
-  return {
-      Setting::duration("lease", options.lease,
-                        "lease duration: a lock is released automatically after this long"),
-  };
+  return consensus::with_settings(
+      {Setting::duration("lease", options.lease,
+                         "lease duration: a lock is released automatically after this long"),
+       Setting::count(
+           "lock_servers", options.lock_servers,
+           "this many nodes, from n1 on, replicate the locks; the others store the files")},
+      options.group.options);
+}
+
+std::string validate_settings(const Settings& values, std::size_t nodes) {
+  const std::uint64_t lock_servers = parse_settings(settings, values).lock_servers;
+  if (lock_servers == 0) return "lock_servers must be at least 1";
+  if (nodes > lock_servers) return "";
+  return "at least " + std::to_string(lock_servers + 1) +
+         " nodes are needed: " + std::to_string(lock_servers) +
+         " for the locks (lock_servers), and 1 for the files";
 }
 
 Options options_of(const Cluster& cluster) {
   Options options = parse_settings(settings, cluster.settings);
   options.rules = rules_of(variants(), cluster.variant);
+  for (const sim::NodeId node : cluster.nodes) {
+    const bool is_lock_server = options.group.servers.size() < options.lock_servers;
+    (is_lock_server ? options.group.servers : options.file_servers).push_back(node);
+  }
   return options;
+}
+
+std::unique_ptr<Properties> properties_of(const Cluster& cluster) {
+  const consensus::Group group = options_of(cluster).group;
+  auto properties = std::make_unique<CombinedProperties>();
+  properties->add(std::make_unique<LockProperties>(cluster.world, group.servers));
+  properties->add(std::make_unique<fenced_files::FileProperties>(cluster.world));
+  group.add_properties(*properties, cluster.world);
+  return properties;
 }
 
 // Reports each lock's holder and token, and each file's value and token, for display.
@@ -66,16 +94,7 @@ void watch_states(sim::World& world, const StateCallback& report_state) {
     if (held != holders->end() && held->second.token == event.token) holders->erase(held);
     report_holders(server);
   });
-  world.watch<WriteAccepted>([report_state](const WriteAccepted&, sim::Node& node) {
-    const FileServer* file_server = node.program<FileServer>();
-    if (file_server == nullptr) return;
-    std::vector<StateRow> rows;
-    for (const auto& [file, last] : file_server->files()) {
-      rows.push_back({file, {std::to_string(last.value)}});
-      rows.push_back({file + " token", {std::to_string(last.token)}});
-    }
-    report_state(node, rows);
-  });
+  fenced_files::watch_states(world, report_state);
 }
 
 }  // namespace
@@ -90,26 +109,23 @@ ProtocolSpec spec() {
   spec.variants = variant_specs(variants());
   spec.settings = setting_specs(settings);
   spec.workloads = {"lock"};
-  spec.roles.emplace();  // the protocol has no roles
+  spec.prerequisites = {{{"failover_keeps_old_timers"}, "lock_servers", "!1"}};
   spec.messages = {"Acquire",  "Grant",   "Release",   "Released",
                    "ReadFile", "Content", "WriteFile", "Written"};
-  spec.validate_settings = [](const Settings&, std::size_t nodes) {
-    return nodes >= 2 ? "" : "two nodes are needed: n1 grants the locks, the others keep the files";
-  };
+  spec.validate_settings = validate_settings;
   spec.fuzz = fuzz_spec;
   spec.boot = [](const Cluster& cluster, sim::NodeId node) {
     const Options options = options_of(cluster);
-    return node == cluster.nodes.front() ? sim::runs<LockServer>(options)
-                                         : sim::runs<FileServer>(options);
+    return options.group.has(node) ? sim::runs<LockServer>(options)
+                                   : sim::runs<fenced_files::FileServer>(options.rules);
   };
   spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
                    const ClientOptions& client) -> std::unique_ptr<Client> {
-    return std::make_unique<LockClient>(cluster, machine, process, options_of(cluster), client);
+    return std::make_unique<LockClient>(machine, process, options_of(cluster), client);
   };
-  spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
-    return std::make_unique<LockProperties>(cluster);
-  };
+  spec.properties = properties_of;
   spec.watch_states = watch_states;
+  consensus::add_to_spec(spec);
   return spec;
 }
 
