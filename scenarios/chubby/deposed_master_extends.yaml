@@ -8,7 +8,7 @@ steps:
   - {perform: write x = 1, client: c2}
   - {perform: read x, client: c1, result: 1}
   - {isolate: leader}
-  - {wait: 500ms}
+  - {perform: read y, client: c2, result: nil}
   - {perform: write x = 2, client: c2}
   - {perform: read x, client: c1, result: 1}
 check:

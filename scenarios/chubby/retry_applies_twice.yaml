@@ -7,7 +7,6 @@ time: {run: 2s, recover: 0s}
 steps:
   - {perform: read y, client: c1, result: nil}
   - {perform: read y, client: c2, result: nil}
-  - {perform: write y = 1, client: c1}
   - {drop: Done, to: c1, nth: 1}
   - {begin: write x = 1, client: c1}
   - {wait: 50ms}
@@ -17,5 +16,5 @@ steps:
   - {perform: read x, client: c2, result: 1}
 check:
   - linearizable
-expect: {violation: LIN001}
+expect: {violation: LIN003}
 seeds: 1..5

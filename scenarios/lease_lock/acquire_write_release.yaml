@@ -7,6 +7,7 @@ nodes: {count: 2, run: lease_lock, settings: {lease: 2s}}
 clients: {count: 2, timeout: 300ms}
 time: {run: 3s, recover: 0s}
 steps:
+  - {wait: 400ms}  # for the election
   - {drop: Grant, nth: 1}
   - {perform: acquire x, client: c1, result: 1}
   - {perform: acquire x, client: c2, result: {fail: somebody else has it}}

@@ -7,7 +7,10 @@ about: >-
 nodes: {count: 4, run: lease_lock, variant: failover_keeps_old_timers, settings: {lock_servers: 3}}
 clients: {count: 2, timeout: 3s}
 time: {run: 6s, recover: 0s}
-override: {n1/random/election_timeout/1: 50ms}
+override:
+  n1/random/election_timeout/1: 160ms
+  n2/random/election_timeout/1: 300ms
+  n3/random/election_timeout/1: 300ms
 steps:
   - {perform: acquire x, client: c1, result: 1}
   - {isolate: n1, id: cut_off}

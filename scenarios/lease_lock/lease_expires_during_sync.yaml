@@ -4,8 +4,9 @@ scenario: lease_expires_during_sync
 nodes: {count: 2, run: lease_lock, settings: {lease: 20ms}}
 clients: {count: 2, timeout: 1s, retries: false}
 time: {run: 1s, recover: 0s}
-override: {n1/disk/sync/1/delay: 60ms}
 steps:
+  - {wait: 400ms}  # for the election
+  - {stall: n1, for: 60ms}
   - {begin: acquire x, client: c1}
   - {wait: 30ms}
   - {perform: acquire x, client: c2, result: 2}

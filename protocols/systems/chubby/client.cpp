@@ -61,7 +61,8 @@ Outcome ChubbyClient::perform(const Operation& operation) {
 Outcome ChubbyClient::read(const std::string& name) {
   const bool is_cached = session_->is_cached(name);
   const std::optional<FileData> file = session_->get_contents(name, time_left());
-  if (!file) return Outcome::failed("timeout");
+  const bool has_expired = session_->state() == SessionState::expired;
+  if (!file) return Outcome::failed(has_expired ? "the session has expired" : "timeout");
   Outcome outcome = file->generation == 0 ? Outcome::ok() : Outcome::ok(number_in(file->contents));
   for (const std::string& child : file->children) outcome.values.push_back(number_in(child));
   outcome.served_by = is_cached ? "its cache" : "the master";
