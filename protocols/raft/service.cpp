@@ -11,9 +11,10 @@ rsm::Result<sim::Payload> Raft::propose(sim::Payload command) {
 // Appends `command` and blocks until it is applied. Returns `unknown` if this server loses
 // leadership first.
 rsm::Result<sim::Payload> Raft::append_and_wait(sim::Payload command) {
-  append({current_term(), std::move(command)});
+  // Pitfall: register first. If the server pauses in append(), other fibers may run before we do.
   sim::Future<rsm::Result<sim::Payload>> result(node_);
-  proposals_.push_back({log_.last_index(), &result});
+  proposals_.push_back({log_.last_index() + 1, &result});
+  append({current_term(), std::move(command)});
   return result.get();
 }
 
