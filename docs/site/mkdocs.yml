@@ -40,6 +40,7 @@ nav:
       - guide/16_raft_extensions.md
       - guide/15_paxos.md
       - guide/20_zookeeper.md
+      - guide/34_chubby.md
       - guide/18_primary_backup.md
       - guide/22_consumer_groups.md
       - guide/05_quorums.md

@@ -10,15 +10,13 @@ time: {run: 6s, recover: 0s}
 override:
   n1/random/election_timeout/1: 160ms
   n2/random/election_timeout/1: 300ms
-  n3/random/election_timeout/1: 300ms
+  n3/random/election_timeout/1: 60s
 steps:
   - {perform: acquire x, client: c1, result: 1}
   - {isolate: n1, id: cut_off}
   - {perform: acquire x, client: c2, result: 2}
   - {end: cut_off}
   - {wait: 150ms}
-  - {drop: RequestPreVote, from: n2, nth: all}
-  - {drop: RequestPreVote, from: n3, nth: all}
   - {crash: leader}
   - {perform: acquire x, client: c1, result: 3}
 check:

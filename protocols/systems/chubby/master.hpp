@@ -19,10 +19,10 @@
 // - The lock-delay is the same for all locks.
 // Not implemented: events for applications, CheckSequencer, cached locks, access control, proxies.
 //
-//   database.cpp  the replicated files, locks and sessions
-//   master.cpp    leases, invalidation and fail-over, which only the master knows about
-//   session.cpp   the client library (api.hpp): KeepAlives, jeopardy and the cache
-//   client.cpp    the client for the workloads
+//   state_machine.cpp  the replicated files, locks and sessions
+//   master.cpp         leases, invalidation and fail-over, which only the master knows about
+//   session.cpp        the client library (api.hpp): KeepAlives, jeopardy and the cache
+//   client.cpp         the client for the workloads
 
 #include <map>
 #include <memory>
@@ -30,7 +30,7 @@
 #include <string>
 #include <vector>
 
-#include "protocols/systems/chubby/database.hpp"
+#include "protocols/systems/chubby/state_machine.hpp"
 
 namespace ordeal::protocols::chubby {
 

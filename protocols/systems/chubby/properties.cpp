@@ -4,7 +4,7 @@
 #include <cstdlib>
 #include <utility>
 
-#include "protocols/systems/chubby/database.hpp"
+#include "protocols/systems/chubby/state_machine.hpp"
 
 namespace ordeal::protocols::chubby {
 namespace {

@@ -1,4 +1,4 @@
-#include "protocols/systems/chubby/database.hpp"
+#include "protocols/systems/chubby/state_machine.hpp"
 
 #include <algorithm>
 
