@@ -14,6 +14,7 @@
 #include "protocols/primary_backup/spec.hpp"
 #include "protocols/raft/spec.hpp"
 #include "protocols/systems/calvin/spec.hpp"
+#include "protocols/systems/etcd/spec.hpp"
 #include "protocols/systems/kafka/spec.hpp"
 #include "protocols/systems/spanner/spec.hpp"
 #include "protocols/two_phase_commit/spec.hpp"
@@ -37,6 +38,7 @@ const std::vector<ProtocolSpec>& registry() {
       kafka::spec(),
       atomic_commit::spec(),
       zookeeper::spec(),
+      etcd::spec(),
       gossip::spec(),
       consumer_group::spec(),
   };

@@ -128,6 +128,17 @@ namespace ordeal::checkers {
        "a transaction polled its own uncommitted send")                                            \
   CODE(kKafkaCycle, "KFK014", "circular information flow",                                         \
        "operations polled from each other in a cycle")                                             \
+  CODE(kWatchGap, "WCH001", "missed event", "a watch skipped a change of a watched key")           \
+  CODE(kWatchDuplicate, "WCH002", "duplicate event",                                               \
+       "a watch delivered an event twice, or one from before its start revision")                  \
+  CODE(kWatchOutOfOrder, "WCH003", "event out of order",                                           \
+       "a watch delivered an event after it had passed that revision")                             \
+  CODE(kWatchUnexpectedEvent, "WCH004", "unexpected event",                                        \
+       "a watch delivered a change that was not made, or not watched")                             \
+  CODE(kWatchConflict, "WCH005", "conflicting revision", "one key had two values at one revision") \
+  CODE(kWatchAppliedTwice, "WCH006", "applied twice", "one change appears at two revisions")       \
+  CODE(kWatchRevisionWentBack, "WCH007", "revision went back",                                     \
+       "a change got a revision that had been reached before it began")                            \
   CODE(kTooLittleEvidence, "EVD001", "too little evidence",                                        \
        "the history says nothing about an operation")
 

@@ -136,6 +136,8 @@ constexpr std::array kCheckers = {
                 &fits_atomic_commit, &check_atomic_commit},
     CheckerSpec{"kafka", "no message is lost, duplicated, reordered or skipped", &no_models,
                 &fits_kafka, &check_kafka, " fail unseen-messages "},
+    CheckerSpec{"watch", "watches deliver every change once, in revision order", &no_models,
+                &fits_watch, &check_watch, " fail "},
     CheckerSpec{"causal-reverse", "writes become visible in real-time order", &no_models,
                 &fits_causal_reverse, &check_causal_reverse},
     CheckerSpec{"sequential-inserts", "a process's rows become visible in insertion order",

@@ -28,6 +28,7 @@ constexpr ReferenceWorkload kWorkloads[] = {
     {"queue", &reference_check_queue},
     {"total-queue", &reference_check_queue},
     {"kafka", nullptr, &has_kafka_violation},
+    {"watch", nullptr, &has_watch_violation},
     {"mutex", nullptr, &has_lock_violation},
     {"convergence", nullptr, &has_diverged}};
 

@@ -40,6 +40,7 @@ nav:
       - guide/16_raft_extensions.md
       - guide/15_paxos.md
       - guide/20_zookeeper.md
+      - guide/29_etcd.md
       - guide/18_primary_backup.md
       - guide/22_consumer_groups.md
       - guide/05_quorums.md
@@ -53,6 +54,7 @@ nav:
       - reference/scenario.md
       - Command line: reference/sim.md
       - reference/operations.md
+      - reference/watches.md
       - reference/atlas.md
       - reference/exports.md
       - reference/library.md

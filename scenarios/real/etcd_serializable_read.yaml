@@ -1,5 +1,6 @@
 # An etcd member that is cut off from the others serves stale "serializable" reads.
 # Control: --set clients.command.5=quorum --set expect=pass
+# Model: ../etcd/serializable_read.yaml
 sim: 1
 scenario: etcd_serializable_read
 about: >-
@@ -21,7 +22,9 @@ nodes:
     roles:
       leader: {log: "became leader at term ([0-9]+)"}
       follower: {log: "became follower at term ([0-9]+)"}
-clients: {count: 3, command: [python3, -S, clients/etcd.py, "{etcd.address}", local]}
+clients:
+  count: 3
+  command: [python3, -S, clients/etcd.py, "{etcd.address}", local]
 workload: {kind: register, rate: 10/s, mix: {read: 80%, write: 20%, cas: 0%}}
 time: {run: 8s, recover: 4s}
 faults:

@@ -96,6 +96,14 @@ const Canonical kWorkloads[] = {
     {"mutex", "", "MTX004",
      "0 acquire nil nil 2 ok\n0 release nil nil nil ok\n1 acquire nil nil 2 ok\n"},
     {"mutex", "", "MTX005", "0 release nil nil nil ok\n1 acquire nil nil nil ok\n"},
+    {"watch", "", "WCH001", "0 write 1 7 2 ok\n0 write 1 8 3 ok\n1 watch 1 2 [[3_1_8]] ok\n"},
+    {"watch", "", "WCH002", "0 write 1 7 2 ok\n1 watch 1 3 [[2_1_7]] ok\n"},
+    {"watch", "", "WCH003",
+     "0 write 1 7 2 ok\n0 write 1 8 3 ok\n1 watch 1 2 [[3_1_8]_[2_1_7]] ok\n"},
+    {"watch", "", "WCH004", "0 write 1 7 nil fail\n1 watch 1 2 [[2_1_7]] ok\n"},
+    {"watch", "", "WCH005", "0 write 1 7 2 ok\n1 write 1 8 nil info\n2 watch 1 2 [[2_1_8]] ok\n"},
+    {"watch", "", "WCH006", "0 write 1 7 nil info\n1 watch 1 2 [[2_1_7]_[3_1_7]] ok\n"},
+    {"watch", "", "WCH007", "0 write 1 7 3 ok\n1 watch 1 3 [[3_1_7]] ok\n0 write 2 8 2 ok\n"},
     {"long-fork", "", "FRK001",
      "0 txn nil [[:w_1_1]] [[:w_1_1]] ok\n1 txn nil [[:w_2_1]] [[:w_2_1]] ok\n"
      "2 txn nil [[:r_1_nil]_[:r_2_nil]] [[:r_1_1]_[:r_2_nil]] ok\n"

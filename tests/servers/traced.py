@@ -5,12 +5,16 @@ Runs the first seed twice. Both runs must have the same digest, the expected ver
 about a feature that is not simulated. A seed's outcome depends on the installed binaries, so an
 expected violation may also come from a later seed. With --all, every seed runs, and so does the
 control: the options after "# Control:" in the scenario's header, with which it must pass.
+
+"# Model: FILE" in the header names a scenario that runs Ordeal's model of the same system. Apart from
+the nodes and the client program, its text must be the same, and so must its verdict and violation.
 """
 import json
 import re
 import shlex
 import subprocess
 import sys
+from pathlib import Path
 
 NO_TRACING = "this machine cannot run traced programs"
 SEEDS_MAX = 10
@@ -50,6 +54,21 @@ def run_once(scenario, seed):
     return record
 
 
+def shared_lines(text):
+    """Returns a scenario's lines without comments, name, description, nodes and client program."""
+    text = re.sub(r"^(scenario|about|nodes):.*\n( .*\n)*", "", text, flags=re.MULTILINE)
+    return [line for line in text.splitlines() if not line.startswith(("#", "  command:"))]
+
+
+def compare_with_model(model, text, real):
+    """Ends the test unless the scenario `model` agrees with `text` and with its record `real`."""
+    if shared_lines(model.read_text(encoding="utf-8")) != shared_lines(text):
+        sys.exit(f"{model} may differ from the real scenario only in nodes and clients.command")
+    ours = run_once(str(model), real["seed"])
+    if any(ours.get(field) != real.get(field) for field in ("verdict", "check", "code")):
+        sys.exit(f"the model and the real system disagree:\n{ours}\n{real}")
+
+
 def main(scenario, *flags):
     with open(scenario, encoding="utf-8") as file:
         text = file.read()
@@ -64,6 +83,8 @@ def main(scenario, *flags):
     second = run_once(scenario, seed)
     if first["digest"] != second["digest"]:
         sys.exit(f"seed {seed} gave the digests {first['digest']} and {second['digest']}")
+    for model in re.findall(r"^# Model: (.*)", text, re.MULTILINE):
+        compare_with_model(Path(scenario).parent / model, text, first)
     if "--all" in flags:
         for options in ["", *re.findall(r"^# Control: (.*)", text, re.MULTILINE)]:
             run(scenario, *shlex.split(options))

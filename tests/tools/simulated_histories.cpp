@@ -49,6 +49,7 @@ const std::vector<Source>& sources() {
              kBadTimes),
       source("two-phase commit of registers", "two_phase_commit", "rw-register", ", rate: 15/s",
              kBadTimes),
+      source("etcd", "etcd", "watch", ", rate: 15/s", kBadTimes),
       source("one store of sets", "store, variant: sets", "set", ", rate: 20/s", kQuietTimes),
       source("one store of sums", "store", "counter", ", rate: 20/s", kQuietTimes),
       source("one store of lists", "store", "list-append", ", rate: 20/s", kQuietTimes),

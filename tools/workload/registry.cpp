@@ -22,6 +22,7 @@ constexpr std::array kIdFunctions = {Functions::generate};
 constexpr std::array kRecipeFunctions = {Functions::acquire, Functions::release, Functions::read,
                                          Functions::write,   Functions::remove,  Functions::other};
 constexpr std::array kEchoFunctions = {Functions::other};
+constexpr std::array kWatchFunctions = {Functions::other};
 constexpr std::array kLockFunctions = {Functions::acquire, Functions::write, Functions::release};
 constexpr std::array kBankParts = {Parts::read, Parts::write, Parts::add};
 constexpr std::array kAppendParts = {Parts::read, Parts::append};
@@ -34,6 +35,7 @@ constexpr std::array<Names, 3> kQueueCheckers = {"total-queue", "queue", "linear
 constexpr std::array<Names, 1> kLogCheckers = {"kafka"};
 constexpr std::array<Names, 1> kIdCheckers = {"unique-ids"};
 constexpr std::array<Names, 1> kLockCheckers = {"mutex"};
+constexpr std::array<Names, 1> kWatchCheckers = {"watch"};
 constexpr std::array<Names, 1> kBankCheckers = {"bank"};
 constexpr std::array<Names, 2> kTransactionCheckers = {"strict-serializable", "serializable"};
 
@@ -67,6 +69,7 @@ constexpr std::array kHolderMix = {MixSpec{"release", 50}, MixSpec{"write", 50}}
 constexpr std::array kRecipeMix = {
     MixSpec{"acquire", 20}, MixSpec{"share", 25}, MixSpec{"join", 5}, MixSpec{"members", 10},
     MixSpec{"enter", 20},   MixSpec{"write", 15}, MixSpec{"watch", 5}};
+constexpr std::array kWatchMix = {MixSpec{"watch", 40}, MixSpec{"put", 45}, MixSpec{"del", 15}};
 constexpr std::array kBankMix = {MixSpec{"read", 40}, MixSpec{"transfer", 60}};
 constexpr std::array kAppendMix = {MixSpec{"read", 50}, MixSpec{"append", 50}};
 constexpr std::array kWriteMix = {MixSpec{"read", 50}, MixSpec{"write", 50}};
@@ -162,6 +165,15 @@ constexpr std::array kWorkloads = {
                  {},
                  kRecipeMix,
                  &make_recipes},
+    WorkloadSpec{"watch",
+                 "changes keys, and watches the changes from a revision",
+                 "write, delete, watch",
+                 kWatchFunctions,
+                 {},
+                 kWatchCheckers,
+                 kKeyNumbers,
+                 kWatchMix,
+                 &make_watch},
     WorkloadSpec{"bank", "moves money between accounts, and reads all of them at once",
                  "transfer, read", kTransactions, kBankParts, kBankCheckers, kBankNumbers, kBankMix,
                  &make_bank},

@@ -17,6 +17,7 @@ std::unique_ptr<Generator> make_unique_ids(const Workload& workload, std::size_t
 std::unique_ptr<Generator> make_echo(const Workload& workload, std::size_t clients);
 std::unique_ptr<Generator> make_recipes(const Workload& workload, std::size_t clients);
 std::unique_ptr<Generator> make_lock(const Workload& workload, std::size_t clients);
+std::unique_ptr<Generator> make_watch(const Workload& workload, std::size_t clients);
 std::unique_ptr<Generator> make_bank(const Workload& workload, std::size_t clients);
 std::unique_ptr<Generator> make_list_append(const Workload& workload, std::size_t clients);
 std::unique_ptr<Generator> make_rw_register(const Workload& workload, std::size_t clients);

@@ -1,0 +1,35 @@
+// Declares the configurations and faults under which `sim fuzz` expects the protocol to be correct.
+#include "protocols/api/fuzz_spec.hpp"
+
+namespace ordeal::protocols::etcd {
+
+FuzzSpec fuzz_spec() {
+  FuzzSpec fuzz;
+  fuzz.settings = {
+      {"consensus", {"raft", "raft", "paxos"}},
+      {"snapshot_every", {"1000", "20", "5"}},
+      {"reads", {"linearizable", "linearizable", "linearizable", "serializable"}},
+      {"endpoints", {"all", "all", "one"}},
+      {"lease_ttl", {"1s", "300ms", "300ms"}},
+      {"request_timeout", {"2s", "500ms"}},
+      {"retention", {"1000", "5", "1"}},
+      {"watch_batch_max", {"1000", "2", "1"}},
+  };
+  const FuzzConditions linearizable = {{"reads", "linearizable"}};
+  const FuzzConditions serializable = {{"reads", "serializable"}};
+  fuzz.workloads = {{"register", "linearizable", linearizable},
+                    {"watch", "watch", linearizable},
+                    {"lock", "mutex", linearizable},
+                    {"list-append", "strict-serializable", linearizable},
+                    {"list-append", "serializable", serializable},
+                    {"rw-register", "serializable", serializable},
+                    {"bank", "bank"}};
+  fuzz.commands = {{"compact"}};
+  // A lock holder is part of the protocol, so its failures matter as much as those of a server.
+  fuzz.favor_faults({"client_pause", "client_frozen_pause"}, 3);
+  fuzz.recovery_time = std::chrono::seconds(4);
+  fuzz.served_within = std::chrono::seconds(4);
+  return fuzz;
+}
+
+}  // namespace ordeal::protocols::etcd

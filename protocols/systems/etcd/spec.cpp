@@ -1,0 +1,187 @@
+#include "protocols/systems/etcd/spec.hpp"
+
+#include <charconv>
+#include <memory>
+
+#include "protocols/api/variant.hpp"
+#include "protocols/systems/etcd/client.hpp"
+#include "protocols/systems/etcd/events.hpp"
+#include "protocols/systems/etcd/store.hpp"
+
+namespace ordeal::protocols::etcd {
+namespace {
+
+const std::vector<Variant<Rules>>& variants() {
+  static const std::vector<Variant<Rules>> rows = {
+      {{"read_before_apply",
+        "a follower gets the read index but does not wait until it has applied it: stale reads"},
+       &Rules::read_waits_for_apply},
+      {{"read_ignores_compaction",
+        "a read at a compacted revision returns the versions that remain, instead of an error"},
+       &Rules::compacted_read_fails},
+      {{"watch_ignores_compaction",
+        "a watch from a compacted revision silently starts at the oldest remaining event"},
+       &Rules::compacted_watch_fails},
+      {{"compaction_drops_deletion",
+        "a watch from the compaction revision misses a deletion at that revision (etcd issue "
+        "18089)"},
+       &Rules::compaction_keeps_deletion},
+      {{"future_watch_returns_old_events",
+        "a lagging member sends a watcher events from before its start revision (etcd issue "
+        "20221)"},
+       &Rules::future_watch_waits},
+      {{"progress_overtakes_events",
+        "a progress notification covers events that are not yet sent, and a resumed watch skips "
+        "them (etcd issue 15220)"},
+       &Rules::progress_follows_events},
+      {{"deposed_leader_revokes_leases",
+        "a deposed leader forwards its revocations of leases that its successor has renewed (etcd "
+        "issue 15247)"},
+       &Rules::expiry_is_fenced},
+      {{"keep_alive_without_quorum",
+        "a deposed leader acknowledges keep-alives while its successor lets the lease expire (etcd "
+        "issue 15247)"},
+       &Rules::keep_alive_needs_quorum},
+      {{"lock_without_recheck",
+        "a waiter takes the lock although its lease expired during the wait (etcd issue 11456)"},
+       &Rules::lock_rechecks_key},
+      {{"writes_without_fence",
+        "a lock holder writes without comparing its lock's key, even after losing the lock"},
+       &Rules::writes_are_fenced},
+  };
+  return rows;
+}
+
+struct AllOptions {
+  Options cluster;
+  WorkloadOptions workload;
+  consensus::Options consensus;
+};
+
+std::vector<Setting> settings(AllOptions& options) {
+  return consensus::with_settings(
+      {Setting::choice("reads", options.workload.serializable_reads,
+                       {{"linearizable", false}, {"serializable", true}},
+                       "a member confirms a read with the leader, or answers from its own state"),
+       Setting::choice("endpoints", options.workload.uses_one_endpoint,
+                       {{"all", false}, {"one", true}},
+                       "a client fails over between members, or the k-th client uses only the "
+                       "k-th member"),
+       Setting::timeout("lease_ttl", options.workload.lease_ttl,
+                        "time to live of a lock holder's lease"),
+       Setting::timeout("request_timeout", options.cluster.request_timeout,
+                        "how long a member waits for a leader, and for the response to a forwarded "
+                        "request"),
+       Setting::count("retention", options.cluster.retention,
+                      "automatic compaction keeps at least this many revisions"),
+       Setting::count("watch_batch_max", options.cluster.watch_batch_max,
+                      "maximum revisions in one response to a watcher")},
+      options.consensus);
+}
+
+Config config_of(const Cluster& cluster) {
+  AllOptions options = parse_settings(settings, cluster.settings);
+  options.cluster.rules = rules_of(variants(), cluster.variant);
+  return {{"", cluster.nodes, options.consensus}, options.cluster};
+}
+
+// Runs the only command, `compact`.
+std::string run_command(const Cluster& cluster, sim::Node& admin, const Command& command) {
+  Client client(admin, config_of(cluster), {.timeout = std::chrono::seconds(5)});
+  Revision revision = 0;
+  if (const auto given = command.args.find("revision"); given != command.args.end()) {
+    const std::string& text = given->second;
+    std::from_chars(text.data(), text.data() + text.size(), revision);
+    if (std::to_string(revision) != text) return "the revision must be an integer, not " + text;
+  } else if (const auto current = client.get({})) {
+    revision = current->revision;
+  } else {
+    return "no member reported the current revision";
+  }
+  const auto response = client.compact(revision);
+  if (!response) return "no leader completed the compaction";
+  return response->error == Error::none ? "" : boost::describe::enum_to_string(response->error, "");
+}
+
+// Reports a member's readable revisions, its leases and the values of its first keys.
+void watch_states(sim::World& world, const StateCallback& report_state) {
+  constexpr std::uint64_t kKeysShown = 6;
+  const auto report = [report_state](const auto&, sim::Node& node) {
+    const rsm::Replica<Store>* replica = rsm::replica_on<Store>(node);
+    if (replica == nullptr) return;
+    const Store& store = replica->machine();
+    std::vector<StateRow> rows = {{"revision", {std::to_string(store.state.revision)}}};
+    if (store.state.compacted > 0)
+      rows.push_back({"compacted", {std::to_string(store.state.compacted)}});
+    if (!store.state.leases.empty()) rows.push_back({"leases", {}});
+    for (const auto& lease : store.state.leases)
+      rows.back().cells.push_back(std::to_string(lease.first));
+    for (const KeyValue& kv :
+         store.range({.keys = KeyRange::with_prefix(""), .limit = kKeysShown}).kvs)
+      rows.push_back({kv.key, {kv.value + '@' + std::to_string(kv.mod_revision)}});
+    report_state(node, rows);
+  };
+  world.watch<RevisionApplied>(report);
+  world.watch<HistoryCompacted>(report);
+  world.watch<LeaseGranted>(report);
+  world.watch<LeaseEnded>(report);
+}
+
+std::vector<Prerequisite> prerequisites() {
+  return {
+      {{"lease_ttl", "deposed_leader_revokes_leases", "keep_alive_without_quorum",
+        "lock_without_recheck", "writes_without_fence"},
+       kNeedsWorkload,
+       "lock"},
+      {{"watch_batch_max", "watch_ignores_compaction", "compaction_drops_deletion",
+        "future_watch_returns_old_events", "progress_overtakes_events"},
+       kNeedsWorkload,
+       "watch"},
+      {{"reads"}, kNeedsWorkload, "register|list-append|rw-register|bank"},
+      {{"read_before_apply"}, "reads", "linearizable"},
+      {{"read_before_apply"}, kNeedsWorkload, "!watch"},
+      {{"read_ignores_compaction"}, kNeedsWorkload, "list-append|rw-register|bank"},
+  };
+}
+
+}  // namespace
+
+ProtocolSpec spec() {
+  ProtocolSpec spec;
+  spec.name = "etcd";
+  spec.about = "etcd: a multi-version key-value store with transactions, leases, locks and watches";
+  spec.paper = "The etcd Authors: etcd3 API; etcd API guarantees";
+  spec.variants = variant_specs(variants());
+  spec.settings = setting_specs(settings);
+  spec.prerequisites = prerequisites();
+  spec.workloads = {"register", "watch", "lock", "list-append", "rw-register", "bank"};
+  spec.messages = message_names();
+  spec.commands = {{"compact",
+                    "discards the history before a revision; by default, before the current one",
+                    "{operator: compact, revision: 5}",
+                    {{"revision", "text", false}}}};
+  spec.min_healthy_nodes = [](const Settings& values, std::size_t nodes) {
+    const bool fails_over = !parse_settings(settings, values).workload.uses_one_endpoint;
+    return fails_over ? majority_of(values, nodes) : nodes;
+  };
+  spec.fuzz = fuzz_spec;
+  spec.boot = [](const Cluster& cluster, sim::NodeId) {
+    return member_program(config_of(cluster));
+  };
+  spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
+                   const ClientOptions& client) {
+    const WorkloadOptions options = parse_settings(settings, cluster.settings).workload;
+    return std::make_unique<WorkloadClient>(machine, process, config_of(cluster), options, client);
+  };
+  spec.run_command = run_command;
+  spec.properties = [](const Cluster& cluster) {
+    auto properties = std::make_unique<CombinedProperties>();
+    add_properties(*properties, cluster.world, config_of(cluster));
+    return properties;
+  };
+  spec.watch_states = watch_states;
+  consensus::add_to_spec(spec);
+  return spec;
+}
+
+}  // namespace ordeal::protocols::etcd

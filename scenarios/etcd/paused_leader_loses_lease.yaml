@@ -1,0 +1,25 @@
+# A lease expires when the leader is paused, although its client and its member are healthy.
+sim: 1
+scenario: paused_leader_loses_lease
+about: >-
+  c1 renews its lease through the follower n2. The paused leader neither answers nor refuses the
+  forwarded keep-alive, and n2 waits for 7 s. By then the new leader has revoked the lease. Observed
+  in etcd 3.4.23, with the same timeouts.
+nodes:
+  count: 3
+  run: etcd
+  settings: {election_timeout: 1s..2s, consensus_heartbeat: 100ms, request_timeout: 7s, lease_ttl: 3s}
+clients: {count: 1, timeout: 3s}
+workload: {kind: lock}
+override: {n1/random/election_timeout/1: 100ms}  # n1 is the first leader
+time: {run: 20s, recover: 1s}
+steps:
+  - {wait: 1s}
+  - {perform: acquire x, client: c1, through: n2}
+  - {wait: 500ms}
+  - {pause: n1}
+  - {wait: 10s}
+  - {perform: write x = 1, client: c1, through: n2, result: {fail: fenced off}}
+check: [mutex, invariants]
+expect: pass
+seeds: 1..10
