@@ -7,7 +7,10 @@ about: >-
 nodes: {count: 3, run: etcd, variant: deposed_leader_revokes_leases}
 clients: {count: 1, timeout: 2s}
 workload: {kind: lock}
-override: {n1/random/election_timeout/1: 100ms}  # n1 is the first leader
+override:  # n1 is the first leader
+  n1/random/election_timeout/1: 150ms
+  n2/random/election_timeout/1: 250ms
+  n3/random/election_timeout/1: 300ms
 time: {run: 10s, recover: 1s}
 steps:
   - {wait: 1s}
@@ -15,7 +18,6 @@ steps:
   - {wait: 200ms}
   - {pause: n1, id: stalled}
   - {wait: 3s}
-  - {isolate: n1, heal_after: 100ms}
   - {end: stalled}
   - {wait: 1s}
 check: [invariants]

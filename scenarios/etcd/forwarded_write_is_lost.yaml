@@ -10,10 +10,13 @@ nodes:
   settings: {election_timeout: 1s..2s, consensus_heartbeat: 100ms, request_timeout: 7s}
 clients: {count: 2, timeout: 10s, retries: false}
 workload: {kind: register}
-override: {n1/random/election_timeout/1: 100ms}  # n1 is the first leader
+override:  # n1 is the first leader
+  n1/random/election_timeout/1: 1s
+  n2/random/election_timeout/1: 1500ms
+  n3/random/election_timeout/1: 1800ms
 time: {run: 20s, recover: 1s}
 steps:
-  - {wait: 1s}
+  - {wait: 2s}
   - {perform: write x = 1, client: c1, through: n2}
   - {crash: n1}
   - {wait: 300ms}

@@ -7,7 +7,10 @@ about: >-
 nodes: {count: 3, run: etcd, variant: future_watch_returns_old_events}
 clients: {count: 2, timeout: 2s}
 workload: {kind: watch}
-override: {n1/random/election_timeout/1: 100ms}  # n1 is the first leader
+override:  # n1 is the first leader
+  n1/random/election_timeout/1: 150ms
+  n2/random/election_timeout/1: 250ms
+  n3/random/election_timeout/1: 300ms
 time: {run: 10s, recover: 1s}
 steps:
   - {wait: 1s}

@@ -8,7 +8,10 @@ about: >-
 nodes: {count: 3, run: etcd, variant: keep_alive_without_quorum, settings: {lease_ttl: 300ms}}
 clients: {count: 1, timeout: 2s}
 workload: {kind: lock}
-override: {n1/random/election_timeout/1: 100ms}  # n1 is the first leader
+override:  # n1 is the first leader
+  n1/random/election_timeout/1: 150ms
+  n2/random/election_timeout/1: 250ms
+  n3/random/election_timeout/1: 300ms
 time: {run: 10s, recover: 1s}
 steps:
   - {wait: 1s}

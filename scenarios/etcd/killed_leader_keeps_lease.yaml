@@ -10,15 +10,19 @@ nodes:
   settings: {election_timeout: 1s..2s, consensus_heartbeat: 100ms, request_timeout: 7s, lease_ttl: 3s}
 clients: {count: 1, timeout: 3s}
 workload: {kind: lock}
-override: {n1/random/election_timeout/1: 100ms}  # n1 is the first leader
+override:  # n1 is the first leader
+  n1/random/election_timeout/1: 1s
+  n2/random/election_timeout/1: 1500ms
+  n3/random/election_timeout/1: 1800ms
 time: {run: 20s, recover: 1s}
 steps:
-  - {wait: 1s}
+  - {wait: 2s}
   - {perform: acquire x, client: c1, through: n2}
-  - {wait: 500ms}
+  - {perform: write x = 1, client: c1, through: n2}
+  - {wait: 400ms}
   - {kill: n1}
   - {wait: 10s}
-  - {perform: write x = 1, client: c1, through: n2, result: ok}
+  - {perform: write x = 2, client: c1, through: n2, result: ok}
 check: [mutex, invariants]
 expect: pass
 seeds: 1..10

@@ -16,6 +16,7 @@ steps:
   - {end: stalled}
   - {perform: write x = 1, client: c1, result: {fail: fenced off}}
   - {perform: release x, client: c1, result: {fail: not the holder}}
+  - {perform: release x, client: c2}
 check: [mutex, invariants]
 expect: pass
 seeds: 1..10

@@ -31,7 +31,9 @@ std::string random_watch_history(Splitmix& rng) {
     const std::string value = rng.chance(25) ? "nil" : std::to_string(10 + rng.below(6));
     const std::string revision = std::to_string(rng.chance(4) ? 1 + rng.below(5) : i + 1);
     text += process + (value == "nil" ? " delete " : " write ") + key + ' ' + value + ' ' +
-            (rng.chance(70) ? revision + " ok\n" : rng.chance(90) ? "nil info\n" : "nil fail\n");
+            (rng.chance(70)   ? revision + " ok\n"
+             : rng.chance(90) ? "nil info\n"
+                              : "nil fail\n");
     events.push_back('[' + std::to_string(i + 1) + '_' + key + '_' + value + ']');
   }
   for (int watch = 0; watch < 2; ++watch) {

@@ -20,6 +20,7 @@
 #include "protocols/raft/spec.hpp"
 #include "protocols/registry.hpp"
 #include "protocols/systems/calvin/spec.hpp"
+#include "protocols/systems/etcd/spec.hpp"
 #include "protocols/systems/kafka/spec.hpp"
 #include "protocols/systems/spanner/spec.hpp"
 #include "protocols/zookeeper/spec.hpp"
@@ -186,6 +187,7 @@ TEST_CASE("each variant omits one rule, and each rule has a variant and a scenar
   check_rules(calvin::spec(), &calvin::options_of);
   check_rules(atomic_commit::spec(), &atomic_commit::options_of);
   check_rules(zookeeper::spec(), &zookeeper::options_of);
+  check_rules(etcd::spec(), &etcd::options_of);
   check_rules(consumer_group::spec(), &consumer_group::options_of);
   check_rules(gossip::spec(), &gossip::options_of);
 }

@@ -8,7 +8,8 @@ FuzzSpec fuzz_spec() {
   fuzz.settings = {
       {"consensus", {"raft", "raft", "paxos"}},
       {"snapshot_every", {"1000", "20", "5"}},
-      {"reads", {"linearizable", "linearizable", "linearizable", "serializable"}},
+      {"reads", {"linearizable", "linearizable", "linearizable", "linearizable", "serializable"}},
+      {"endpoints", {"one"}, {{"reads", "serializable"}}},
       {"endpoints", {"all", "all", "one"}},
       {"lease_ttl", {"1s", "300ms", "300ms"}},
       {"request_timeout", {"2s", "500ms"}},
@@ -16,14 +17,16 @@ FuzzSpec fuzz_spec() {
       {"watch_batch_max", {"1000", "2", "1"}},
   };
   const FuzzConditions linearizable = {{"reads", "linearizable"}};
-  const FuzzConditions serializable = {{"reads", "serializable"}};
+  // After a failover to a lagging member, a client may not even read its own writes.
+  const FuzzConditions serializable = {{"reads", "serializable"}, {"endpoints", "one"}};
   fuzz.workloads = {{"register", "linearizable", linearizable},
                     {"watch", "watch", linearizable},
                     {"lock", "mutex", linearizable},
                     {"list-append", "strict-serializable", linearizable},
                     {"list-append", "serializable", serializable},
                     {"rw-register", "serializable", serializable},
-                    {"bank", "bank"}};
+                    {"bank", "bank", linearizable},
+                    {"bank", "bank", serializable}};
   fuzz.commands = {{"compact"}};
   // A lock holder is part of the protocol, so its failures matter as much as those of a server.
   fuzz.favor_faults({"client_pause", "client_frozen_pause"}, 3);

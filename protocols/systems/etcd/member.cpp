@@ -26,6 +26,19 @@ Member::Member(sim::Node& machine, const Config& config)
   replica_.on_leadership([this](rsm::Epoch epoch) { lead(epoch); });
 }
 
+// Like etcd, a member serves nothing from its own state until it has rejoined the cluster. Its
+// store would otherwise go back in time while it replays the log.
+void Member::start() {
+  replica_.start();
+  while (!catch_up()) node_.sleep(config_.group.options.heartbeat);
+  has_joined_ = true;
+  replica_.changed().notify_all();
+}
+
+bool Member::await_joining() {
+  return replica_.changed().wait(config_.options.request_timeout, [&] { return has_joined_; });
+}
+
 // Writes
 
 template <class... M>
@@ -80,7 +93,7 @@ rsm::Result<typename M::Reply> Member::submit(const M& command, const rsm::Calle
 // Reads and watches
 
 rsm::Result<RangeResponse> Member::read(const Range& request) {
-  if (!request.serializable && !catch_up()) return rsm::Status::unknown;
+  if (!(request.serializable ? await_joining() : catch_up())) return rsm::Status::unknown;
   return replica_.machine().range(request);
 }
 
@@ -106,7 +119,8 @@ rsm::Result<ReadIndexResponse> Member::read_index() {
 
 // A watcher that comes from another member may be ahead of this one. It must wait for its start
 // revision, and not receive the events with which this member catches up.
-WatchResponse Member::watch(const Watch& request) {
+rsm::Result<WatchResponse> Member::watch(const Watch& request) {
+  if (!await_joining()) return rsm::Status::unknown;
   const Revision next = stored().revision + 1;
   Revision start = request.start_revision > 0 ? request.start_revision : next;
   if (!config_.options.rules.future_watch_waits) start = std::min(start, next);
@@ -162,9 +176,8 @@ void Member::lead(rsm::Epoch epoch) {
   timers_.clear();
   for (const auto& [lease, ttl] : stored().leases)
     timers_[lease] = {now() + ttl + config_.group.options.election_timeout.low};
-  while (true) {
+  while (replica_.leads(epoch)) {
     node_.sleep(kLeaderTick);
-    if (!replica_.leads(epoch)) return;
     expire_leases(epoch);
     const auto history = static_cast<std::uint64_t>(stored().revision - stored().compacted);
     if (history / 2 < config_.options.retention) continue;

@@ -16,7 +16,7 @@ class Member {
  public:
   /// Recovers the member from the disk of `machine`. It runs in the component of `config.group`.
   Member(sim::Node& machine, const Config& config);
-  void start() { replica_.start(); }
+  void start();
 
  private:
   struct LeaseTimer {
@@ -34,9 +34,10 @@ class Member {
   std::optional<sim::NodeId> await_leader(sim::NodeId caller, sim::Duration deadline);
 
   rsm::Result<RangeResponse> read(const Range& request);
+  bool await_joining();
   bool catch_up();
   rsm::Result<ReadIndexResponse> read_index();
-  WatchResponse watch(const Watch& request);
+  rsm::Result<WatchResponse> watch(const Watch& request);
 
   rsm::Result<LeaseResponse> keep_alive(const LeaseKeepAlive& request, sim::NodeId caller);
   rsm::Result<LeaseResponse> renew(LeaseId lease);
@@ -51,6 +52,7 @@ class Member {
   rsm::Replica<Store> replica_;  // All durable state
 
   // Volatile state
+  bool has_joined_ = false;               // True once this incarnation has caught up with a leader.
   std::map<LeaseId, LeaseTimer> timers_;  // Valid only in the epoch that this member leads.
   std::set<LeaseId> renewing_;            // Leases with a keep-alive in progress
 };

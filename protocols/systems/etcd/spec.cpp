@@ -146,6 +146,8 @@ std::vector<Prerequisite> prerequisites() {
 
 }  // namespace
 
+Options options_of(const Cluster& cluster) { return config_of(cluster).options; }
+
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "etcd";

@@ -25,8 +25,12 @@
 // from a snapshot and the log, so the bugs of etcd's own database file cannot be expressed.
 
 #include "protocols/api/protocol_spec.hpp"
+#include "protocols/systems/etcd/options.hpp"
 
 namespace ordeal::protocols::etcd {
+
+/// Returns the options selected by the cluster's settings and variant.
+Options options_of(const Cluster& cluster);
 
 /// Returns the protocol descriptor: settings, variants, and factories for nodes, clients and
 /// properties.
