@@ -65,7 +65,7 @@ def compare_with_model(model, text, real):
     if shared_lines(model.read_text(encoding="utf-8")) != shared_lines(text):
         sys.exit(f"{model} may differ from the real scenario only in nodes and clients.command")
     ours = run_once(str(model), real["seed"])
-    if any(ours.get(field) != real.get(field) for field in ("verdict", "check", "code")):
+    if any(ours.get(field) != real.get(field) for field in ("verdict", "violated", "code")):
         sys.exit(f"the model and the real system disagree:\n{ours}\n{real}")
 
 

@@ -7,6 +7,7 @@ FuzzSpec fuzz_spec() {
   FuzzSpec fuzz;
   fuzz.settings = {
       {"consensus", {"raft", "raft", "paxos"}},
+      {"election_timeout", {"150ms..300ms", "150ms..300ms", "100ms..200ms"}},
       {"snapshot_every", {"1000", "20", "5"}},
       {"reads", {"linearizable", "linearizable", "linearizable", "linearizable", "serializable"}},
       {"endpoints", {"one"}, {{"reads", "serializable"}}},

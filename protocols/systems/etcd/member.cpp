@@ -139,8 +139,7 @@ rsm::Result<WatchResponse> Member::watch(const Watch& request) {
 // paused leader therefore blocks the later ones until it times out, and the lease may expire under
 // the next leader. A leader whose process has died refuses the connection, which causes no delay.
 rsm::Result<LeaseResponse> Member::keep_alive(const LeaseKeepAlive& request, sim::NodeId caller) {
-  if (replica_.epoch() != 0) return renew(request.lease);
-  if (!renewing_.insert(request.lease).second) return rsm::Status::not_leader;
+  if (!renewing_.emplace(caller, request.lease).second) return rsm::Status::not_leader;
   const sim::Duration deadline = now() + config_.options.request_timeout;
   rsm::Result<LeaseResponse> result = rsm::Status::not_leader;
   while (const std::optional<sim::NodeId> leader = await_leader(caller, deadline)) {
@@ -148,7 +147,7 @@ rsm::Result<LeaseResponse> Member::keep_alive(const LeaseKeepAlive& request, sim
         leader == node_.id() ? renew(request.lease) : forward(*leader, request, deadline - now());
     if (result || leader == node_.id()) break;
   }
-  renewing_.erase(request.lease);
+  renewing_.erase({caller, request.lease});
   return result;
 }
 

@@ -6,6 +6,7 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <utility>
 
 #include "protocols/lib/replica.hpp"
 #include "protocols/systems/etcd/store.hpp"
@@ -54,7 +55,7 @@ class Member {
   // Volatile state
   bool has_joined_ = false;               // True once this incarnation has caught up with a leader.
   std::map<LeaseId, LeaseTimer> timers_;  // Valid only in the epoch that this member leads.
-  std::set<LeaseId> renewing_;            // Leases with a keep-alive in progress
+  std::set<std::pair<sim::NodeId, LeaseId>> renewing_;  // Keep-alives in progress, by caller
 };
 
 }  // namespace ordeal::protocols::etcd
