@@ -15,6 +15,7 @@
 #include "protocols/raft/spec.hpp"
 #include "protocols/systems/calvin/spec.hpp"
 #include "protocols/systems/chubby/spec.hpp"
+#include "protocols/systems/etcd/spec.hpp"
 #include "protocols/systems/kafka/spec.hpp"
 #include "protocols/systems/sharded_store/spec.hpp"
 #include "protocols/systems/spanner/spec.hpp"
@@ -40,6 +41,7 @@ const std::vector<ProtocolSpec>& registry() {
       kafka::spec(),
       atomic_commit::spec(),
       zookeeper::spec(),
+      etcd::spec(),
       gossip::spec(),
       consumer_group::spec(),
       sharded_store::spec(),

@@ -43,6 +43,7 @@ nav:
       - guide/15_paxos.md
       - guide/20_zookeeper.md
       - guide/34_chubby.md
+      - guide/29_etcd.md
       - guide/18_primary_backup.md
       - guide/22_consumer_groups.md
       - guide/05_quorums.md
@@ -59,6 +60,7 @@ nav:
       - reference/scenario.md
       - Command line: reference/sim.md
       - reference/operations.md
+      - reference/watches.md
       - reference/atlas.md
       - reference/exports.md
       - reference/library.md
