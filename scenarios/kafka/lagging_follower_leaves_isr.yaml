@@ -7,7 +7,7 @@ about: >-
 nodes: {count: 3, run: kafka, settings: {partitions: 1}}
 clients: {count: 1, timeout: 2s}
 time: {run: 6s, recover: 0s}
-limits: {events: 1500}
+limits: {events: 2400}
 steps:
   - {perform: send x 1, client: c1, through: n1}
   - {drop: Fetch, from: n3, nth: all}

@@ -6,7 +6,7 @@ about: >-
 nodes: {count: 3, run: kafka, settings: {partitions: 1}}
 clients: {count: 1, timeout: 1s}
 time: {run: 15s, recover: 0s}
-limits: {events: 5000}
+limits: {events: 6500}
 steps:
   - {perform: send x 1, client: c1, through: n1}
   - {drop: Fetch, from: n3, nth: all}

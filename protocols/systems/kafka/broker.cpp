@@ -14,11 +14,14 @@ std::vector<sim::NodeId> replicas_of(const Options& options, std::uint64_t parti
 }
 
 Broker::Broker(sim::Node& node, const Options& options)
-    : node_(node), options_(options), replicas_(options.partitions) {
-  for (std::uint64_t i = 0; i < options_.partitions; ++i) {
+    : node_(node),
+      options_(options),
+      controller_(options.controllers.client(node)),
+      replicas_(options.all_partitions()) {
+  for (std::uint64_t i = 0; i < replicas_.size(); ++i) {
     const std::vector<sim::NodeId> replicas = replicas_of(options_, i);
     const bool is_ours = std::ranges::find(replicas, node_.id()) != replicas.end();
-    if (is_ours) replicas_[i] = std::make_unique<Replica>(node_, options_, i);
+    if (is_ours) replicas_[i] = std::make_unique<Replica>(node_, options_, i, controller_);
   }
 }
 
@@ -30,7 +33,7 @@ void Broker::heartbeat_loop() {
   const auto began = node_.clock().wall().time_since_epoch().count();
   const Heartbeat request{static_cast<std::uint64_t>(began) + 1};  // 0 means not registered yet
   while (true) {
-    const auto metadata = node_.call(options_.controller, request, 2 * options_.heartbeat);
+    const auto metadata = controller_.call(request);
     if (!metadata) continue;
     sim::require(metadata->partitions.size() == replicas_.size(),
                  "brokers and the controller know the same number of partitions");

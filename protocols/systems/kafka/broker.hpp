@@ -49,6 +49,7 @@ class Broker {
 
   sim::Node& node_;
   const Options options_;
+  rsm::ServiceClient controller_;
   std::vector<std::unique_ptr<Replica>> replicas_;  // indexed by partition
 };
 

@@ -19,18 +19,18 @@ KafkaClient::KafkaClient(const Cluster& cluster, sim::Node& machine, int process
 }
 
 Outcome KafkaClient::perform(const Operation& operation) {
-  Partition& partition = partition_of(operation.key);
+  Route& partition = partition_of(operation.key);
   return operation.function == Function::send ? send(operation, partition)
                                               : poll(operation, partition);
 }
 
 // Maps all records of one log to the same partition, which preserves their order.
-KafkaClient::Partition& KafkaClient::partition_of(const std::string& log) {
+KafkaClient::Route& KafkaClient::partition_of(const std::string& log) {
   const std::uint64_t sum = std::accumulate(log.begin(), log.end(), std::uint64_t{0});
   return partitions_[sum % partitions_.size()];
 }
 
-Outcome KafkaClient::send(const Operation& operation, Partition& partition) {
+Outcome KafkaClient::send(const Operation& operation, Route& partition) {
   static constexpr std::uint64_t kProducerIdStride = 1'000'000;
   const Record record{0, process_ * kProducerIdStride + producer_generation_, ++partition.sequence,
                       operation.key, operation.value};
@@ -49,7 +49,7 @@ Outcome KafkaClient::send(const Operation& operation, Partition& partition) {
   return outcome;
 }
 
-Outcome KafkaClient::poll(const Operation& operation, Partition& partition) {
+Outcome KafkaClient::poll(const Operation& operation, Route& partition) {
   Offset& position = positions_[operation.key];
   const auto fetched = call_leader(Fetch{partition.number, position, {}}, operation, partition);
   if (!fetched) return Outcome::failed("timeout");
@@ -67,7 +67,7 @@ Outcome KafkaClient::poll(const Operation& operation, Partition& partition) {
 template <class Request>
 std::optional<typename Request::Reply> KafkaClient::call_leader(const Request& request,
                                                                 const Operation& operation,
-                                                                Partition& partition) {
+                                                                Route& partition) {
   static constexpr sim::Duration kRetryDelay = std::chrono::milliseconds(20);
   const sim::Node* through = machine_.world().find(operation.through);
   const sim::Duration deadline = machine_.clock().monotonic() + client_.timeout;

@@ -28,19 +28,18 @@ class KafkaClient final : public Client {
 
  private:
   /// The client's state for one partition.
-  struct Partition {
+  struct Route {
     std::uint64_t number = 0;
     std::size_t broker = 0;      ///< index in `Options::brokers` of the presumed leader
     std::uint64_t sequence = 0;  ///< sequence number of the last record sent
   };
 
-  Partition& partition_of(const std::string& log);
-  Outcome send(const Operation& operation, Partition& partition);
-  Outcome poll(const Operation& operation, Partition& partition);
+  Route& partition_of(const std::string& log);
+  Outcome send(const Operation& operation, Route& partition);
+  Outcome poll(const Operation& operation, Route& partition);
   template <class Request>
   std::optional<typename Request::Reply> call_leader(const Request& request,
-                                                     const Operation& operation,
-                                                     Partition& partition);
+                                                     const Operation& operation, Route& partition);
 
   sim::Node& machine_;
   const Options options_;
@@ -48,7 +47,7 @@ class KafkaClient final : public Client {
   const std::uint64_t process_;
   // Incremented after a failed send, giving a new producer id.
   std::uint64_t producer_generation_ = 1;
-  std::vector<Partition> partitions_;
+  std::vector<Route> partitions_;
   std::map<std::string, Offset> positions_;  // consumer position per log
 };
 

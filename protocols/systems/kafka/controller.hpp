@@ -1,65 +1,31 @@
 #pragma once
-// Implements Kafka's controller, which elects leaders and holds the authoritative record of each
-// partition's leader and in-sync replicas (ISR). In Kafka this metadata is a replicated log (KRaft)
-// with one active controller. Here the controller is a single node that never fails.
+// Implements one of Kafka's controllers (KRaft; KIP-500 and KIP-631). The controllers replicate the
+// cluster's metadata (metadata.hpp) by consensus, and their leader is the active controller.
 //
-// Leaders are chosen in this order of preference (Kafka 4.2, PartitionChangeBuilder):
-// - a member of the ISR;
-// - an eligible leader replica (ELR, KIP-966), which left the ISR when the high watermark could no
-//   longer advance;
-// - the last known leader, although it may have lost records.
-//
-// If none of these is available, the partition has no leader.
+// Broker sessions exist only in the memory of the active controller, so an ordinary heartbeat
+// writes nothing to the log. After a failover, every broker starts with a full session.
 
-#include <cstdint>
 #include <map>
-#include <optional>
-#include <vector>
 
-#include "protocols/systems/kafka/events.hpp"
-#include "protocols/systems/kafka/messages.hpp"
-#include "protocols/systems/kafka/options.hpp"
-#include "sim/node.hpp"
+#include "protocols/lib/replica.hpp"
+#include "protocols/systems/kafka/metadata.hpp"
 
 namespace ordeal::protocols::kafka {
 
 class Controller {
  public:
-  using Handles = sim::Handles<Heartbeat, AlterPartition>;
-
   Controller(sim::Node& node, const Options& options);
-  void start();
-
-  /// Registers or unfences the broker if necessary, and returns the current metadata.
-  Metadata on(const Heartbeat& request, sim::NodeId from);
-  PartitionState on(const AlterPartition& change, sim::NodeId from);
+  void start() { replica_.start(); }
 
  private:
-  struct Broker {
-    std::uint64_t incarnation = 0;
-    Epoch epoch = 0;  ///< broker epoch: incremented by each restart
-    bool is_fenced = false;
-    sim::Duration last_heartbeat{};
-  };
-  struct Partition {
-    PartitionState state;
-    std::vector<sim::NodeId> replicas;
-    std::optional<sim::NodeId> last_leader;
-  };
-
-  void watch_sessions();
-  void remove_from_isr(sim::NodeId broker, bool is_clean);
-  void set_in_sync(Partition& partition, const std::vector<sim::NodeId>& in_sync);
-  void elect(std::uint64_t number);
-  void record(std::uint64_t number, Change change);
-  /// Returns the first replica of the partition that is in `among` and not fenced, or nullopt.
-  std::optional<sim::NodeId> first_live(const Partition& partition,
-                                        const std::vector<sim::NodeId>& among) const;
+  rsm::Result<Metadata> heartbeat(const Heartbeat& request, sim::NodeId from);
+  rsm::Result<PartitionState> alter_partition(const AlterPartition& change);
+  void watch_sessions(rsm::Epoch epoch);
 
   sim::Node& node_;
   const Options options_;
-  std::map<sim::NodeId, Broker> brokers_;
-  std::vector<Partition> partitions_;
+  rsm::Replica<MetadataMachine> replica_;
+  std::map<sim::NodeId, sim::Duration> last_heartbeat_;  // valid only in the active controller
 };
 
 }  // namespace ordeal::protocols::kafka

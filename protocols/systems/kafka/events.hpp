@@ -15,7 +15,14 @@ enum class Change : std::uint8_t {
 };
 BOOST_DESCRIBE_ENUM(Change, elected, elected_eligible, elected_uncleanly, shrunk, grown)
 
-/// The controller has recorded a change to a partition's state.
+/// A controller has become the active one.
+struct ControllerActivated {
+  Epoch epoch = 0;
+};
+BOOST_DESCRIBE_STRUCT(ControllerActivated, (), (epoch))
+
+/// A controller has applied a change to a partition's state. Every controller emits this event, and
+/// does so again when it replays its log.
 struct PartitionChanged {
   std::uint64_t partition = 0;
   Change change = Change::elected;

@@ -7,15 +7,17 @@
 
 namespace ordeal::protocols::kafka {
 
-Replica::Replica(sim::Node& node, const Options& options, std::uint64_t partition)
+Replica::Replica(sim::Node& node, const Options& options, Partition partition,
+                 rsm::ServiceClient& controller)
     : node_(node),
       options_(options),
       partition_(partition),
+      controller_(controller),
       log_(node, "log-" + std::to_string(partition), options.is_flushed),
       changed_(node) {}
 
 void Replica::apply_metadata(const PartitionState& state, Epoch broker_epoch) {
-  broker_epoch_ = broker_epoch;
+  broker_epoch_ = std::max(broker_epoch_, broker_epoch);
   if (state.partition_epoch <= state_.partition_epoch) return;
   const bool is_new_leader = state.leader_epoch > state_.leader_epoch;
   state_ = state;

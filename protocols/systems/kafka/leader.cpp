@@ -167,7 +167,7 @@ void Replica::alter(const std::vector<sim::NodeId>& in_sync, Epoch joiner_epoch)
   const AlterPartition change{partition_, state_.partition_epoch, in_sync, joiner_epoch};
   node_.spawn("alter", [this, change] {
     while (state_.partition_epoch == change.partition_epoch) {
-      const auto state = node_.call(options_.controller, change, options_.request_timeout);
+      const auto state = controller_.call(change);
       if (state) apply_metadata(*state, broker_epoch_);
     }
   });

@@ -16,6 +16,8 @@ namespace ordeal::protocols::kafka {
 /// appended.
 using Offset = std::uint64_t;
 using Epoch = std::uint64_t;
+/// The number of a partition, starting at 0.
+using Partition = std::uint64_t;
 
 struct Record {
   Epoch epoch = 0;  ///< leader epoch in which it was appended

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "protocols/consensus/group.hpp"
 #include "protocols/systems/kafka/rules.hpp"
 #include "sim/core/node_id.hpp"
 #include "sim/core/time.hpp"
@@ -18,7 +19,7 @@ enum class Acks : std::uint8_t { all, leader, none };
 
 struct Options {
   std::vector<sim::NodeId> brokers;
-  sim::NodeId controller;
+  consensus::Group controllers = {"kraft", {}};
   std::uint64_t partitions = 3;
   std::uint64_t replicas = 3;    ///< replication factor
   std::uint64_t min_insync = 1;  ///< min.insync.replicas
@@ -33,6 +34,8 @@ struct Options {
   sim::Duration fetch_wait = std::chrono::milliseconds(100);
   sim::Duration request_timeout = std::chrono::milliseconds(200);  ///< retry interval
   Rules rules;
+
+  std::uint64_t all_partitions() const { return partitions; }
 };
 
 /// Returns the brokers that replicate `partition`. The first is its initial leader.

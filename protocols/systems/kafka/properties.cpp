@@ -30,8 +30,9 @@ KafkaProperties::KafkaProperties(sim::World& world, const Options& options)
       eligible_elected_(declare("eligible-elected", PropertyKind::sometimes)),
       log_truncated_(declare("log-truncated", PropertyKind::sometimes)),
       retry_detected_(declare("retry-detected", PropertyKind::sometimes)),
-      partitions_(options.partitions) {
-  for (std::uint64_t i = 0; i < options.partitions; ++i) {
+      controller_changed_(declare("controller-changed", PropertyKind::sometimes)),
+      partitions_(options.all_partitions()) {
+  for (std::uint64_t i = 0; i < options.all_partitions(); ++i) {
     partitions_[i].in_sync = replicas_of(options, i).size();
   }
   world.watch<PartitionChanged>(
@@ -42,12 +43,18 @@ KafkaProperties::KafkaProperties(sim::World& world, const Options& options)
       [this](const Committed& event, sim::Node& node) { on_committed(event, node); });
   world.watch<Acknowledged>(
       [this](const Acknowledged& event, sim::Node& node) { on_acknowledged(event, node); });
+  world.watch<ControllerActivated>([this](const ControllerActivated&, sim::Node& node) {
+    if (active_controller_ && active_controller_ != node.id()) held(controller_changed_);
+    active_controller_ = node.id();
+  });
   world.watch<Truncated>([this](const Truncated&, sim::Node&) { held(log_truncated_); });
   world.watch<RetryDetected>([this](const RetryDetected&, sim::Node&) { held(retry_detected_); });
 }
 
 void KafkaProperties::on_partition_changed(const PartitionChanged& event) {
-  Partition& partition = partitions_[event.partition];
+  Observed& partition = partitions_[event.partition];
+  if (event.state.partition_epoch <= partition.partition_epoch) return;  // seen before
+  partition.partition_epoch = event.state.partition_epoch;
   partition.in_sync = event.state.in_sync.size();
   if (partition.in_sync == replicas_of(options_, event.partition).size())
     partition.was_healthy = true;
@@ -64,7 +71,7 @@ void KafkaProperties::on_became_leader(const BecameLeader& event, const sim::Nod
            std::to_string(event.epoch) + ", in which " + world_.node(first).name() +
            (first == node.id() ? " led it in an earlier incarnation" : " led it");
   });
-  const Partition& partition = partitions_[event.partition];
+  const Observed& partition = partitions_[event.partition];
   if (event.epoch < partition.acknowledged_in) return;  // a stale leader that is already superseded
   const Offset end = partition.acknowledged_end;
   const bool has_record =
@@ -90,7 +97,7 @@ void KafkaProperties::on_committed(const Committed& event, const sim::Node& node
 }
 
 void KafkaProperties::on_acknowledged(const Acknowledged& event, const sim::Node& node) {
-  Partition& partition = partitions_[event.partition];
+  Observed& partition = partitions_[event.partition];
   partition.acknowledged_in = std::max(partition.acknowledged_in, event.epoch);
   if (event.offset >= partition.acknowledged_end) {
     partition.acknowledged_end = event.offset + 1;

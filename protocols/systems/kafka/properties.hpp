@@ -10,7 +10,8 @@
 // - `all-replicas-in-sync` (eventually): all replicas are in sync at some point after the faults
 //   end.
 // - `leader-changed`, `in-sync-shrank`, `in-sync-grew`, `eligible-elected`, `log-truncated`,
-//   `retry-detected` (sometimes): record whether a run reached these situations.
+//   `retry-detected`, `controller-changed` (sometimes): record whether a run reached these
+//   situations.
 
 #include <cstdint>
 #include <map>
@@ -32,11 +33,12 @@ class KafkaProperties final : public WorldProperties {
 
  private:
   /// The observed state of a partition. Records are represented by their hashes.
-  struct Partition {
+  struct Observed {
     std::vector<std::uint64_t> committed;  ///< indexed by offset
     Offset acknowledged_end = 0;           ///< offset just past the last acknowledged record
     std::uint64_t acknowledged = 0;        ///< hash of that record
     Epoch acknowledged_in = 0;             ///< latest leader epoch with an acknowledgment
+    Epoch partition_epoch = 0;
     std::size_t in_sync = 0;
     bool was_healthy = true;  ///< all replicas were in sync at some point after the faults
   };
@@ -60,9 +62,11 @@ class KafkaProperties final : public WorldProperties {
   std::size_t eligible_elected_;
   std::size_t log_truncated_;
   std::size_t retry_detected_;
+  std::size_t controller_changed_;
 
-  std::vector<Partition> partitions_;
+  std::vector<Observed> partitions_;
   std::map<std::pair<std::uint64_t, Epoch>, sim::NodeId> leaders_;  // by (partition, leader epoch)
+  std::optional<sim::NodeId> active_controller_;
   sim::Time healed_at_{};
 };
 

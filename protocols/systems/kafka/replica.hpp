@@ -25,7 +25,9 @@ namespace ordeal::protocols::kafka {
 
 class Replica {
  public:
-  Replica(sim::Node& node, const Options& options, std::uint64_t partition);
+  /// REQUIRES: `options` and `controller` outlive this object.
+  Replica(sim::Node& node, const Options& options, Partition partition,
+          rsm::ServiceClient& controller);
 
   /// Applies partition metadata from the controller, changing role if there is a new leader.
   /// Ignores stale metadata. `broker_epoch` identifies this broker's current incarnation.
@@ -70,8 +72,9 @@ class Replica {
   void report_role(std::string_view role);
 
   sim::Node& node_;
-  const Options options_;
-  const std::uint64_t partition_;
+  const Options& options_;
+  const Partition partition_;
+  rsm::ServiceClient& controller_;
   Log log_;  // the only persistent state
 
   PartitionState state_;

@@ -26,6 +26,10 @@ struct Rules {
   /// If the ISR is empty, an eligible leader replica may be elected (KIP-966).
   bool elect_eligible_replicas = true;
 
+  // Controller
+  /// The active controller confirms an ISR change only after consensus has committed it.
+  bool reply_after_commit = true;
+
   // Log
   bool truncate_by_leader_epoch = true;  ///< followers truncate by leader epoch (KIP-101)
   bool poll_ends_at_watermark = true;    ///< consumers read only below the high watermark

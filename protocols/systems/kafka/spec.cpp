@@ -45,6 +45,10 @@ const std::vector<Variant<Rules>>& variants() {
         "with an empty ISR only the last leader may lead, even if it lost unsynced records that "
         "other replicas have (before KIP-966)"},
        &Rules::elect_eligible_replicas},
+      {{"reply_before_commit",
+        "the active controller confirms an ISR change before it is committed: after a failover, a "
+        "follower that lacks acknowledged records may be elected"},
+       &Rules::reply_after_commit},
       {{"truncate_to_watermark",
         "a follower truncates to its high watermark on every leader change: it may drop "
         "acknowledged records (before KIP-101)"},
@@ -61,36 +65,39 @@ const std::vector<Variant<Rules>>& variants() {
 }
 
 std::vector<Setting> settings(Options& options) {
-  return {
-      Setting::count("partitions", options.partitions,
-                     "number of partitions, each with its own log and leader"),
-      Setting::count("replicas", options.replicas,
-                     "brokers that store each partition (replication factor)"),
-      Setting::count("min_insync", options.min_insync,
-                     "minimum number of in-sync replicas (ISR) needed to acknowledge a record "
-                     "(min.insync.replicas)"),
-      Setting::choice("acks", options.acks,
-                      {{"all", Acks::all}, {"leader", Acks::leader}, {"none", Acks::none}},
-                      "a record is acknowledged when all in-sync replicas have it, when the "
-                      "leader has it, or never"),
-      Setting::choice("flush", options.is_flushed, {{"always", true}, {"never", false}},
-                      "brokers sync records before reporting them "
-                      "(log.flush.interval.messages=1), or leave flushing to the operating "
-                      "system, as Kafka does"),
-      Setting::timeout("heartbeat", options.heartbeat,
-                       "interval between a broker's heartbeats to the controller"),
-      Setting::timeout("session", options.session,
-                       "a broker that is silent for longer is fenced (broker.session.timeout.ms; "
-                       "Kafka: 9s)"),
-      Setting::timeout("lag_max", options.lag_max,
-                       "a follower that lags for longer is removed from the ISR "
-                       "(replica.lag.time.max.ms; Kafka: 30s)"),
-      Setting::timeout("fetch_wait", options.fetch_wait,
-                       "a leader with no new records answers a fetch after this long "
-                       "(replica.fetch.wait.max.ms; Kafka: 500ms)"),
-      Setting::timeout("request_timeout", options.request_timeout,
-                       "a request is retried after this timeout"),
-  };
+  return consensus::with_settings(
+      {
+          Setting::count("partitions", options.partitions,
+                         "number of partitions, each with its own log and leader"),
+          Setting::count("replicas", options.replicas,
+                         "brokers that store each partition (replication factor)"),
+          Setting::count("min_insync", options.min_insync,
+                         "minimum number of in-sync replicas (ISR) needed to acknowledge a record "
+                         "(min.insync.replicas)"),
+          Setting::choice("acks", options.acks,
+                          {{"all", Acks::all}, {"leader", Acks::leader}, {"none", Acks::none}},
+                          "a record is acknowledged when all in-sync replicas have it, when the "
+                          "leader has it, or never"),
+          Setting::choice("flush", options.is_flushed, {{"always", true}, {"never", false}},
+                          "brokers sync records before reporting them "
+                          "(log.flush.interval.messages=1), or leave flushing to the operating "
+                          "system, as Kafka does"),
+          Setting::timeout("heartbeat", options.heartbeat,
+                           "interval between a broker's heartbeats to the controller"),
+          Setting::timeout(
+              "session", options.session,
+              "a broker that is silent for longer is fenced (broker.session.timeout.ms; "
+              "Kafka: 9s)"),
+          Setting::timeout("lag_max", options.lag_max,
+                           "a follower that lags for longer is removed from the ISR "
+                           "(replica.lag.time.max.ms; Kafka: 30s)"),
+          Setting::timeout("fetch_wait", options.fetch_wait,
+                           "a leader with no new records answers a fetch after this long "
+                           "(replica.fetch.wait.max.ms; Kafka: 500ms)"),
+          Setting::timeout("request_timeout", options.request_timeout,
+                           "a request is retried after this timeout"),
+      },
+      options.controllers.options);
 }
 
 std::string validate_settings(const Settings& values, std::size_t nodes) {
@@ -144,9 +151,7 @@ Options options_of(const Cluster& cluster) {
   Options options = parse_settings(settings, cluster.settings);
   options.rules = rules_of(variants(), cluster.variant);
   options.brokers = cluster.nodes;
-  // The controller is the first node after the brokers; `ProtocolSpec::add_auxiliary_nodes` adds
-  // it.
-  options.controller = sim::NodeId{static_cast<std::uint32_t>(cluster.nodes.size())};
+  options.controllers.servers = cluster.group("controller");
   return options;
 }
 
@@ -170,21 +175,28 @@ ProtocolSpec spec() {
   spec.role_number = "epoch";
   spec.validate_settings = validate_settings;
   spec.fuzz = fuzz_spec;
-  spec.boot = [](const Cluster& cluster, sim::NodeId) {
-    return sim::runs<Broker>(options_of(cluster));
-  };
-  spec.add_auxiliary_nodes = [](const Cluster& cluster) {
-    const auto boot = sim::runs<Controller>(options_of(cluster));
-    cluster.world.start(cluster.world.add_node("controller", boot).id());
+  spec.boot = [](const Cluster& cluster, sim::NodeId node) {
+    const Options options = options_of(cluster);
+    return options.controllers.has(node) ? sim::runs<Controller>(options)
+                                         : sim::runs<Broker>(options);
   };
   spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
                    const ClientOptions& client) -> std::unique_ptr<Client> {
     return std::make_unique<KafkaClient>(cluster, machine, process, options_of(cluster), client);
   };
   spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
-    return std::make_unique<KafkaProperties>(cluster.world, options_of(cluster));
+    const Options options = options_of(cluster);
+    auto properties = std::make_unique<CombinedProperties>();
+    properties->add(std::make_unique<KafkaProperties>(cluster.world, options));
+    options.controllers.add_properties(*properties, cluster.world);
+    return properties;
   };
   spec.watch_states = watch_states;
+  spec.groups = {
+      {"broker", "stores partitions"},
+      {.name = "controller", .about = "replicates the metadata", .min_healthy_nodes = majority_of}};
+  spec.components = [](const Settings&) { return std::vector<std::string>{"kraft"}; };
+  consensus::add_to_spec(spec);
   return spec;
 }
 
