@@ -5,7 +5,6 @@
 #include "protocols/abd/spec.hpp"
 #include "protocols/atomic_commit/spec.hpp"
 #include "protocols/chandy_lamport/spec.hpp"
-#include "protocols/consumer_group/spec.hpp"
 #include "protocols/gossip/spec.hpp"
 #include "protocols/isolation/spec.hpp"
 #include "protocols/lease_lock/spec.hpp"
@@ -38,7 +37,7 @@ const std::vector<ProtocolSpec>& registry() {
       atomic_commit::spec(),
       zookeeper::spec(),
       gossip::spec(),
-      consumer_group::spec(),
+      kafka::consumer_group_spec(),
   };
   return specs;
 }

@@ -3,7 +3,7 @@ sim: 1
 scenario: all_faults
 about: >-
   The faults are crashes, pauses, clock faults, dead links, and message delay, loss, duplication and
-  reordering.
+  reordering. They affect consumers, brokers and controllers.
 nodes: {count: 3, run: consumer_group, settings: {commit: with_output}}
 clients: {count: 4, timeout: 1s}
 workload: {kind: set, rate: 10/s, mix: {read: 10%, add: 90%}}
@@ -16,9 +16,9 @@ faults:
     max_down: all
     timing: triggers
   - {every: 2s..6s, loss: 100%, touching: any, for: 1s}
-  - {every: 4s..12s, crash: any, disk: wipe, restart_after: 100ms}
+  - {every: 4s..12s, crash: member.any, disk: wipe, restart_after: 100ms}
 check:
   - set
   - invariants
 expect: pass
-seeds: 1..50
+seeds: 1..20

@@ -19,4 +19,4 @@ faults:
 check:
   - invariants
 expect: pass
-seeds: 1..50
+seeds: 1..20

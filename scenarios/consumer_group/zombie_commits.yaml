@@ -2,7 +2,7 @@
 sim: 1
 scenario: zombie_commits
 about: >-
-  Same steps as zombie_is_fenced, but the broker does not check generations.
+  Same steps as zombie_is_fenced, but the coordinator does not check generations.
 nodes: {count: 2, run: consumer_group, variant: zombie_commits, settings: {commit: with_output}}
 clients: {count: 1, timeout: 1s}
 time: {run: 8s, recover: 4s}

@@ -1,4 +1,4 @@
-# The broker rejects the transaction of a consumer that was replaced during a pause.
+# The coordinator rejects the transaction of a consumer that was replaced during a pause.
 sim: 1
 scenario: zombie_is_fenced
 about: >-

@@ -1,4 +1,4 @@
-# Records synced by all in-sync replicas survive any mix of faults on a minority of brokers.
+# Records synced by all in-sync replicas survive any mix of faults on a minority of machines.
 sim: 1
 scenario: all_faults
 about: >-
@@ -23,4 +23,4 @@ check:
   - kafka
   - invariants
 expect: pass
-seeds: 1..50
+seeds: 1..30

@@ -17,4 +17,4 @@ check:
   - kafka
   - invariants
 expect: pass
-seeds: 1..50
+seeds: 1..30

@@ -12,7 +12,6 @@
 #include <sstream>
 
 #include "protocols/atomic_commit/spec.hpp"
-#include "protocols/consumer_group/spec.hpp"
 #include "protocols/gossip/spec.hpp"
 #include "protocols/isolation/spec.hpp"
 #include "protocols/paxos/spec.hpp"
@@ -186,7 +185,7 @@ TEST_CASE("each variant omits one rule, and each rule has a variant and a scenar
   check_rules(calvin::spec(), &calvin::options_of);
   check_rules(atomic_commit::spec(), &atomic_commit::options_of);
   check_rules(zookeeper::spec(), &zookeeper::options_of);
-  check_rules(consumer_group::spec(), &consumer_group::options_of);
+  check_rules(kafka::consumer_group_spec(), &kafka::processor_options_of);
   check_rules(gossip::spec(), &gossip::options_of);
 }
 

@@ -61,11 +61,10 @@ class ProducerConsumer : public Generator {
 
 // Records operations in Jepsen's format. Invocations are ["send" log value] and ["poll"];
 // successful completions are ["send" log [offset value]] and ["poll" [[log [[offset value] ...]]]].
-class Log final : public ProducerConsumer {
+class Log : public ProducerConsumer {
  public:
-  Log(const Workload& workload, std::size_t clients)
-      : ProducerConsumer(Function::send, Function::poll, workload, workload.percent("send"),
-                         clients) {}
+  Log(const Workload& workload, int send_percent, std::size_t clients)
+      : ProducerConsumer(Function::send, Function::poll, workload, send_percent, clients) {}
 
   checkers::Invocation invocation(checkers::HistoryBuilder& history,
                                   const Operation& operation) const override {
@@ -99,10 +98,63 @@ class Log final : public ProducerConsumer {
     return list(history, {list(history, {word, list(history, {polled})})});
   }
 
- private:
+ protected:
   static Value list(checkers::HistoryBuilder& history, std::initializer_list<Value> elements) {
     return history.values().list({elements.begin(), elements.size()});
   }
+};
+
+// Like Log, with transactions of one to three sends in place of single sends. Their parts are
+// appends, and Outcome::parts holds the offset of each.
+class LogTransactions final : public Log {
+ public:
+  LogTransactions(const Workload& workload, std::size_t clients)
+      : Log(workload, workload.percent("txn"), clients),
+        keys_(static_cast<std::uint64_t>(workload.number("keys"))),
+        sent_(clients) {}
+
+  Operation next(const RequestContext& context) override {
+    Operation single = Log::next(context);
+    if (single.function == Function::poll) return single;
+    Operation transaction{Function::transaction, "", 0, 0};
+    const std::uint64_t parts = context.machine.draw_below("parts", 3) + 1;
+    for (std::uint64_t i = 0; i < parts; ++i) {
+      const std::string key =
+          i == 0 ? single.key : key_name(context.machine.draw_below("key", keys_));
+      const std::int64_t value = unique_value(++sent_[context.index], context.index, sent_.size());
+      transaction.parts.push_back({protocols::MicroFunction::append, key, value});
+    }
+    return transaction;
+  }
+
+  checkers::Invocation invocation(checkers::HistoryBuilder& history,
+                                  const Operation& operation) const override {
+    if (operation.function != Function::transaction) return Log::invocation(history, operation);
+    checkers::Invocation invocation;
+    invocation.function = history.function("txn");
+    invocation.input = output(history, operation, {});
+    return invocation;
+  }
+
+  Value output(checkers::HistoryBuilder& history, const Operation& operation,
+               const Outcome& outcome) const override {
+    if (operation.function != Function::transaction)
+      return Log::output(history, operation, outcome);
+    std::vector<Value> sends;
+    for (const protocols::MicroOperation& part : operation.parts) {
+      Value sent = Value::integer(part.value);
+      const std::size_t i = sends.size();
+      if (i < outcome.parts.size() && !outcome.parts[i].empty())
+        sent = list(history, {Value::integer(outcome.parts[i].front()), sent});
+      sends.push_back(list(
+          history, {history.values().string("send"), history.values().string(part.key), sent}));
+    }
+    return history.values().list(sends);
+  }
+
+ private:
+  std::uint64_t keys_;
+  std::vector<std::uint64_t> sent_;  // messages so far, by client
 };
 
 }  // namespace
@@ -113,7 +165,11 @@ std::unique_ptr<Generator> make_queue(const Workload& workload, std::size_t clie
 }
 
 std::unique_ptr<Generator> make_log(const Workload& workload, std::size_t clients) {
-  return std::make_unique<Log>(workload, clients);
+  return std::make_unique<Log>(workload, workload.percent("send"), clients);
+}
+
+std::unique_ptr<Generator> make_log_transactions(const Workload& workload, std::size_t clients) {
+  return std::make_unique<LogTransactions>(workload, clients);
 }
 
 }  // namespace ordeal::tools

@@ -18,6 +18,7 @@ constexpr std::array kAddFunctions = {Functions::add, Functions::read};
 constexpr std::array kTransactions = {Functions::transaction};
 constexpr std::array kQueueFunctions = {Functions::enqueue, Functions::dequeue};
 constexpr std::array kLogFunctions = {Functions::send, Functions::poll};
+constexpr std::array kLogTransactionFunctions = {Functions::transaction, Functions::poll};
 constexpr std::array kIdFunctions = {Functions::generate};
 constexpr std::array kRecipeFunctions = {Functions::acquire, Functions::release, Functions::read,
                                          Functions::write,   Functions::remove,  Functions::other};
@@ -25,6 +26,7 @@ constexpr std::array kEchoFunctions = {Functions::other};
 constexpr std::array kLockFunctions = {Functions::acquire, Functions::write, Functions::release};
 constexpr std::array kBankParts = {Parts::read, Parts::write, Parts::add};
 constexpr std::array kAppendParts = {Parts::read, Parts::append};
+constexpr std::array kLogParts = {Parts::append};
 constexpr std::array kWriteParts = {Parts::read, Parts::write};
 
 constexpr std::array<Names, 1> kRegisterCheckers = {"linearizable"};
@@ -60,6 +62,7 @@ constexpr std::array kRegisterMix = {MixSpec{"read", 50}, MixSpec{"write", 25}, 
 constexpr std::array kAddMix = {MixSpec{"read", 50}, MixSpec{"add", 50}};
 constexpr std::array kQueueMix = {MixSpec{"enqueue", 50}, MixSpec{"dequeue", 50}};
 constexpr std::array kLogMix = {MixSpec{"send", 50}, MixSpec{"poll", 50}};
+constexpr std::array kLogTransactionMix = {MixSpec{"txn", 50}, MixSpec{"poll", 50}};
 constexpr std::array kIdMix = {MixSpec{"generate", 100}};
 constexpr std::array kEchoMix = {MixSpec{"echo", 100}};
 constexpr std::array kCommandMix = {MixSpec{"command", 100}};
@@ -126,6 +129,9 @@ constexpr std::array kWorkloads = {
                  kKeyNumbers,
                  kLogMix,
                  &make_log},
+    WorkloadSpec{"log-transactions", "sends messages to several logs atomically, and polls them",
+                 "txn, poll", kLogTransactionFunctions, kLogParts, kLogCheckers, kKeyNumbers,
+                 kLogTransactionMix, &make_log_transactions},
     WorkloadSpec{"unique-ids",
                  "requests unique ids",
                  "generate",

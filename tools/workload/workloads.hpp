@@ -13,6 +13,7 @@ std::unique_ptr<Generator> make_set(const Workload& workload, std::size_t client
 std::unique_ptr<Generator> make_counter(const Workload& workload, std::size_t clients);
 std::unique_ptr<Generator> make_queue(const Workload& workload, std::size_t clients);
 std::unique_ptr<Generator> make_log(const Workload& workload, std::size_t clients);
+std::unique_ptr<Generator> make_log_transactions(const Workload& workload, std::size_t clients);
 std::unique_ptr<Generator> make_unique_ids(const Workload& workload, std::size_t clients);
 std::unique_ptr<Generator> make_echo(const Workload& workload, std::size_t clients);
 std::unique_ptr<Generator> make_recipes(const Workload& workload, std::size_t clients);

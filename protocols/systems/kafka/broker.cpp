@@ -4,7 +4,7 @@
 
 namespace ordeal::protocols::kafka {
 
-std::vector<sim::NodeId> replicas_of(const Options& options, std::uint64_t partition) {
+std::vector<sim::NodeId> replicas_of(const Options& options, Partition partition) {
   std::vector<sim::NodeId> replicas;
   const std::uint64_t count = std::min<std::uint64_t>(options.replicas, options.brokers.size());
   for (std::uint64_t i = 0; i < count; ++i) {
@@ -23,6 +23,10 @@ Broker::Broker(sim::Node& node, const Options& options)
     const bool is_ours = std::ranges::find(replicas, node_.id()) != replicas.end();
     if (is_ours) replicas_[i] = std::make_unique<Replica>(node_, options_, i, controller_);
   }
+  if (options_.has_groups && replicas_[options_.offsets_partition()])
+    groups_.emplace(node_, options_, *replicas_[options_.offsets_partition()]);
+  if (options_.has_transactions && replicas_[options_.transaction_partition()])
+    transactions_.emplace(node_, options_, *replicas_[options_.transaction_partition()]);
 }
 
 void Broker::start() {
@@ -48,6 +52,11 @@ void Broker::heartbeat_loop() {
 Produced Broker::on(const Produce& request, sim::NodeId) {
   if (!replicas_.at(request.partition)) return {Error::not_leader, 0, {}};
   return replicas_[request.partition]->on(request);
+}
+
+Produced Broker::on(const WriteMarker& request, sim::NodeId from) {
+  const Record marker{.kind = request.marker, .producer = request.producer};
+  return on(Produce{request.partition, {marker}}, from);
 }
 
 Fetched Broker::on(const Fetch& request, sim::NodeId from) {

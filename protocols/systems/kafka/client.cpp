@@ -1,91 +1,84 @@
 #include "protocols/systems/kafka/client.hpp"
 
-#include <algorithm>
 #include <numeric>
-
-#include "sim/world.hpp"
 
 namespace ordeal::protocols::kafka {
 
-KafkaClient::KafkaClient(const Cluster& cluster, sim::Node& machine, int process,
-                         const Options& options, const ClientOptions& client)
-    : machine_(machine),
-      options_(options),
-      client_(client),
-      process_(static_cast<std::uint64_t>(process)) {
-  for (std::uint64_t i = 0; i < options.partitions; ++i) {
-    partitions_.push_back({i, i % cluster.nodes.size(), 0});
-  }
+KafkaClient::KafkaClient(sim::Node& machine, int process, const Options& options,
+                         const ClientOptions& client, const WorkloadOptions& workload)
+    : connection_(machine, options, client.retries),
+      timeout_(client.timeout),
+      workload_(workload),
+      producer_(connection_, static_cast<std::uint64_t>(process) + 1) {
+  if (options.has_transactions) transactional_.emplace(connection_, machine.name());
 }
 
 Outcome KafkaClient::perform(const Operation& operation) {
-  Route& partition = partition_of(operation.key);
-  return operation.function == Function::send ? send(operation, partition)
-                                              : poll(operation, partition);
+  const sim::Node* through = connection_.machine().world().find(operation.through);
+  connection_.pin(through != nullptr ? std::optional(through->id()) : std::nullopt);
+  const Deadline deadline = connection_.after(timeout_);
+  if (operation.function == Function::transaction) return transact(operation.parts, deadline);
+  return operation.function == Function::send ? send(operation, deadline)
+                                              : poll(operation.key, deadline);
 }
 
 // Maps all records of one log to the same partition, which preserves their order.
-KafkaClient::Route& KafkaClient::partition_of(const std::string& log) {
-  const std::uint64_t sum = std::accumulate(log.begin(), log.end(), std::uint64_t{0});
-  return partitions_[sum % partitions_.size()];
+Partition KafkaClient::partition_of(const std::string& log) const {
+  return std::accumulate(log.begin(), log.end(), Partition{0}) % connection_.options().partitions;
 }
 
-Outcome KafkaClient::send(const Operation& operation, Route& partition) {
-  static constexpr std::uint64_t kProducerIdStride = 1'000'000;
-  const Record record{0, process_ * kProducerIdStride + producer_generation_, ++partition.sequence,
-                      operation.key, operation.value};
-  const Produce request{partition.number, record};
-  if (options_.acks == Acks::none) {
-    machine_.send(options_.brokers[partition.broker], request);
-    return Outcome::ok();
-  }
-  const auto produced = call_leader(request, operation, partition);
-  if (!produced) {
-    ++producer_generation_;
-    return Outcome::in_doubt("timeout");
-  }
-  Outcome outcome = Outcome::ok(static_cast<std::int64_t>(produced->offset));
-  outcome.served_by = machine_.world().node(*produced->leader).name();
+std::string KafkaClient::leader_name(Partition partition) const {
+  return connection_.machine().world().node(connection_.leader_of(partition)).name();
+}
+
+Outcome KafkaClient::send(const Operation& operation, Deadline deadline) {
+  const Partition partition = partition_of(operation.key);
+  const auto offset = producer_.send(partition, {{operation.key, operation.value}}, deadline);
+  if (connection_.options().acks == Acks::none) return Outcome::ok();
+  if (!offset) return Outcome::in_doubt("timeout");
+  Outcome outcome = Outcome::ok(static_cast<std::int64_t>(*offset));
+  outcome.served_by = leader_name(partition);
   return outcome;
 }
 
-Outcome KafkaClient::poll(const Operation& operation, Route& partition) {
-  Offset& position = positions_[operation.key];
-  const auto fetched = call_leader(Fetch{partition.number, position, {}}, operation, partition);
-  if (!fetched) return Outcome::failed("timeout");
+// A checker takes an empty poll for the end of the log, so a poll that an open transaction keeps
+// from the end is refused instead.
+Outcome KafkaClient::poll(const std::string& log, Deadline deadline) {
+  const Partition partition = partition_of(log);
+  const auto batch =
+      fetch(connection_, partition, positions_[log], {workload_.isolation}, deadline);
+  if (!batch) return Outcome::failed("timeout");
+  positions_[log] = batch->end;
   Outcome outcome = Outcome::ok();
-  for (const Record& record : fetched->records) {
-    const auto offset = static_cast<std::int64_t>(position++);
-    if (record.key == operation.key) outcome.parts.push_back({offset, record.value});
+  for (const auto& [offset, record] : batch->records) {
+    if (record.key == log)
+      outcome.parts.push_back({static_cast<std::int64_t>(offset), record.value});
   }
-  outcome.served_by = machine_.world().node(*fetched->leader).name();
+  if (outcome.parts.empty() && batch->end < batch->high_watermark)
+    outcome = Outcome::refused("behind an open transaction");
+  outcome.served_by = leader_name(partition);
   return outcome;
 }
 
-// Sends `request` to the partition's leader, following redirects. Returns nullopt if no attempt
-// succeeds before the operation's timeout.
-template <class Request>
-std::optional<typename Request::Reply> KafkaClient::call_leader(const Request& request,
-                                                                const Operation& operation,
-                                                                Route& partition) {
-  static constexpr sim::Duration kRetryDelay = std::chrono::milliseconds(20);
-  const sim::Node* through = machine_.world().find(operation.through);
-  const sim::Duration deadline = machine_.clock().monotonic() + client_.timeout;
-  while (true) {
-    const sim::Duration left = deadline - machine_.clock().monotonic();
-    if (left <= sim::Duration::zero()) return std::nullopt;
-    const sim::NodeId broker =
-        through != nullptr ? through->id() : options_.brokers[partition.broker];
-    const auto reply = machine_.call(broker, request, std::min(left, 2 * options_.request_timeout));
-    if (reply && reply->error == Error::none) return reply;
-    if (!reply && !client_.retries) return std::nullopt;  // the request may have taken effect
-    const auto leader = reply && reply->leader ? std::ranges::find(options_.brokers, *reply->leader)
-                                               : options_.brokers.end();
-    partition.broker = leader == options_.brokers.end()
-                           ? (partition.broker + 1) % options_.brokers.size()
-                           : static_cast<std::size_t>(leader - options_.brokers.begin());
-    if (reply) machine_.sleep(kRetryDelay);
+// Returns the offset of each send in Outcome::parts.
+Outcome KafkaClient::transact(const std::vector<MicroOperation>& sends, Deadline deadline) {
+  if (!transactional_) return Outcome::failed("transactions are off");
+  TransactionalProducer& producer = *transactional_;
+  if (!producer.is_ready() && !producer.init(deadline)) return Outcome::failed("timeout");
+  std::vector<Partition> partitions;
+  for (const MicroOperation& part : sends) partitions.push_back(partition_of(part.key));
+  producer.add_partitions(partitions, deadline);
+  Outcome outcome = Outcome::ok();
+  for (const MicroOperation& part : sends) {
+    const auto offset = producer.send(partition_of(part.key), {{part.key, part.value}}, deadline);
+    if (offset) outcome.parts.push_back({static_cast<std::int64_t>(*offset)});
   }
+  connection_.machine().reached("before_end");
+  const bool is_abandoned = ++transactions_ % workload_.abort_every == 0 && producer.is_ready();
+  const TransactionOutcome end = producer.end(!is_abandoned, deadline);
+  if (end == TransactionOutcome::committed) return outcome;
+  if (end == TransactionOutcome::unknown) return Outcome::in_doubt("the commit was not confirmed");
+  return is_abandoned ? Outcome::refused("aborted on purpose") : Outcome::failed("aborted");
 }
 
 }  // namespace ordeal::protocols::kafka

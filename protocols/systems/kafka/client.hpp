@@ -1,53 +1,47 @@
 #pragma once
-// The client is both a producer and a consumer. The producer is idempotent: a retry carries the
-// same sequence number. The consumer reads each log from the beginning and tracks its own position.
+// Performs the operations of the workloads with the producer and consumer libraries.
 
-#include <cstdint>
 #include <map>
 #include <string>
-#include <vector>
 
-#include "protocols/api/client.hpp"
 #include "protocols/api/protocol_spec.hpp"
-#include "protocols/systems/kafka/messages.hpp"
-#include "protocols/systems/kafka/options.hpp"
-#include "sim/node.hpp"
+#include "protocols/systems/kafka/consumer.hpp"
+#include "protocols/systems/kafka/producer.hpp"
 
 namespace ordeal::protocols::kafka {
 
+/// The settings of the `kafka` protocol that concern only its clients.
+struct WorkloadOptions {
+  Isolation isolation = Isolation::read_committed;
+  std::uint64_t abort_every = 5;  ///< a process aborts every such transaction on purpose
+};
+
+/// Is both a producer and a consumer, which reads each log from the beginning. Its transactional id
+/// is the name of its machine, so each process fences its predecessor.
 class KafkaClient final : public Client {
  public:
   /// `process` must be unique within the run.
-  KafkaClient(const Cluster& cluster, sim::Node& machine, int process, const Options& options,
-              const ClientOptions& client);
+  KafkaClient(sim::Node& machine, int process, const Options& options, const ClientOptions& client,
+              const WorkloadOptions& workload);
 
-  /// Runs a send or a poll. On timeout, a send returns `info` because the record may have been
-  /// appended, and a poll returns `fail`. An operation that names a broker in `through` is sent
-  /// only to that broker.
+  /// Runs a send, a poll or a transaction of sends. On timeout, a send or a commit returns `info`
+  /// because it may have taken effect. If the operation names a broker in `through`, records are
+  /// sent to and fetched from only that broker.
   Outcome perform(const Operation& operation) override;
 
  private:
-  /// The client's state for one partition.
-  struct Route {
-    std::uint64_t number = 0;
-    std::size_t broker = 0;      ///< index in `Options::brokers` of the presumed leader
-    std::uint64_t sequence = 0;  ///< sequence number of the last record sent
-  };
+  Partition partition_of(const std::string& log) const;
+  Outcome send(const Operation& operation, Deadline deadline);
+  Outcome poll(const std::string& log, Deadline deadline);
+  Outcome transact(const std::vector<MicroOperation>& sends, Deadline deadline);
+  std::string leader_name(Partition partition) const;
 
-  Route& partition_of(const std::string& log);
-  Outcome send(const Operation& operation, Route& partition);
-  Outcome poll(const Operation& operation, Route& partition);
-  template <class Request>
-  std::optional<typename Request::Reply> call_leader(const Request& request,
-                                                     const Operation& operation, Route& partition);
-
-  sim::Node& machine_;
-  const Options options_;
-  const ClientOptions client_;
-  const std::uint64_t process_;
-  // Incremented after a failed send, giving a new producer id.
-  std::uint64_t producer_generation_ = 1;
-  std::vector<Route> partitions_;
+  Connection connection_;
+  const sim::Duration timeout_;
+  const WorkloadOptions workload_;
+  Producer producer_;
+  std::optional<TransactionalProducer> transactional_;
+  std::uint64_t transactions_ = 0;
   std::map<std::string, Offset> positions_;  // consumer position per log
 };
 

@@ -26,6 +26,7 @@ void Replica::apply_metadata(const PartitionState& state, Epoch broker_epoch) {
   if (is_new_leader && state.leader == node_.id()) become_leader();
   if (is_new_leader && state.leader && state.leader != node_.id()) become_follower();
   if (leads(state.leader_epoch)) advance_watermark();
+  if (on_metadata_) on_metadata_();
   changed_.notify_all();
 }
 

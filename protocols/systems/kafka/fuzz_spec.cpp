@@ -1,4 +1,5 @@
-// Declares the configurations and faults under which `sim fuzz` expects the protocol to be correct.
+// Declares the configurations and faults under which `sim fuzz` expects the protocols to be
+// correct.
 #include "protocols/api/fuzz_spec.hpp"
 
 namespace ordeal::protocols::kafka {
@@ -7,10 +8,20 @@ FuzzSpec fuzz_spec() {
   FuzzSpec fuzz;
   // With acks other than `all`, Kafka does not promise to keep acknowledged records.
   fuzz.settings = {
-      {"partitions", {"1", "1", "2"}},       {"replicas", {"3", "3", "2", "4"}},
-      {"min_insync", {"1", "2", "2", "3"}},  {"flush", {"always", "never"}},
-      {"session", {"400ms", "150ms", "1s"}}, {"lag_max", {"500ms", "150ms"}},
+      {"transactions", {"off", "on"}},
+      {"partitions", {"2", "2", "3"}, {{"transactions", "on"}}},
+      {"partitions", {"1", "1", "2"}},
+      {"replicas", {"3", "3", "2", "4"}},
+      {"min_insync", {"1", "2", "2", "3"}},
+      {"flush", {"always", "never"}},
+      {"session", {"400ms", "150ms", "1s"}},
+      {"lag_max", {"500ms", "150ms"}},
+      {"consensus", {"raft", "raft", "paxos"}},
+      {"snapshot_every", {"1000", "5"}},
+      {"transaction_timeout", {"1s", "300ms"}},
   };
+  fuzz.workloads = {{"log", "kafka", {{"transactions", "off"}}}, {"log-transactions", "kafka"}};
+  fuzz.recovery_time = std::chrono::seconds(5);
   // Without flushing, Kafka tolerates min_insync - 1 unclean shutdowns (KIP-966).
   fuzz.restrict_faults({"crash", "lossy_crash", "kill", "write_error"}, {"flush", "always"});
   fuzz.faults.push_back({.name = "unclean_shutdown",
@@ -19,6 +30,23 @@ FuzzSpec fuzz_spec() {
                          .choices = {{"disk", "lose-unsynced"}},
                          .count_max = 1,
                          .when = {{"flush", "never"}, {"min_insync", "!1"}}});
+  return fuzz;
+}
+
+FuzzSpec consumer_group_fuzz_spec() {
+  FuzzSpec fuzz;
+  fuzz.nodes = {1, 2, 3, 3, 4};
+  fuzz.settings = {
+      {"commit", {"before", "after", "with_output", "with_output"}},
+      {"partitions", {"1", "2", "3"}},
+      {"batch_max", {"3", "10", "50"}},
+      {"session", {"600ms", "400ms"}},
+      {"min_insync", {"1", "2"}},
+      {"consensus", {"raft", "raft", "paxos"}},
+  };
+  fuzz.workloads = {{"set", "set", {{"commit", "with_output"}}},
+                    {"set", "", {{"commit", "!with_output"}}}};
+  fuzz.recovery_time = std::chrono::seconds(8);
   return fuzz;
 }
 

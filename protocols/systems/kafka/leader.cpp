@@ -28,49 +28,84 @@ Produced Replica::on(const Produce& request) {
   if (options_.acks == Acks::all && is_below_min_isr()) {
     return {Error::not_enough_replicas, 0, state_.leader};
   }
-  const Produced appended = append(request.record, epoch);
-  if (appended.error != Error::none || options_.acks != Acks::all) return appended;
-  changed_.wait([&] { return !leads(epoch) || high_watermark_ > appended.offset; });
+  const Offset end = log_.end();
+  const Produced appended = append(request.records);
+  if (appended.error != Error::none) return appended;
+  if (log_.end() > end) {
+    node_.reached("appended");
+    flush(epoch);
+  }
+  const auto is_done = [&] {
+    return options_.acks != Acks::all || high_watermark_ > appended.offset;
+  };
+  changed_.wait([&] { return !leads(epoch) || is_done(); });
   if (!leads(epoch)) return {Error::not_leader, 0, state_.leader};
+  if (options_.acks != Acks::all) return appended;
   // The ISR has shrunk since the record was replicated (NOT_ENOUGH_REPLICAS_AFTER_APPEND).
   if (is_below_min_isr()) return {Error::not_enough_replicas, 0, state_.leader};
   node_.emit(Acknowledged{partition_, epoch, appended.offset, state_.in_sync.size()});
   return appended;
 }
 
-// Appends a record unless it is a duplicate or out of sequence. A producer has at most one record
-// in flight per partition, so remembering its last record is enough. (Kafka allows five in flight
-// and remembers five.) Any sequence number is accepted from an unknown producer.
-Produced Replica::append(const Record& record, Epoch epoch) {
-  const Log::ProducerState* last = log_.last_of(record.producer);
-  const bool is_checked = last != nullptr && options_.rules.sequence_is_checked;
-  if (is_checked && last->sequence == record.sequence) {
-    node_.emit(RetryDetected{partition_, last->offset});
-    return {Error::none, last->offset, state_.leader};
-  }
-  if (is_checked && last->sequence + 1 != record.sequence) {
-    return {Error::out_of_order_sequence, 0, state_.leader};
-  }
-  const Offset offset = log_.end();
-  Record appended = record;
-  appended.epoch = epoch;
-  log_.append({appended});
+Produced Replica::append(std::vector<Record> records) {
+  if (const auto response = check_producer(records.front())) return *response;
+  for (Record& record : records) record.epoch = state_.leader_epoch;
+  log_.append(records);
   node_.emit(Appended{partition_, log_.end()});
   changed_.notify_all();
-  node_.reached("appended");
+  return {Error::none, log_.end() - 1, state_.leader};
+}
+
+// Returns the response to a batch that must not be appended, or nullopt. A producer has at most one
+// batch in flight per partition, so remembering its last batch is enough. (Kafka allows five in
+// flight and remembers five.) Any sequence number is accepted at the start of an epoch.
+std::optional<Produced> Replica::check_producer(const Record& record) {
+  const Log::ProducerState* last = log_.last_of(record.producer.id);
+  if (last == nullptr || record.producer.epoch > last->epoch) return std::nullopt;
+  // A repeated marker must not end the producer's next transaction.
+  if (record.is_marker()) return Produced{Error::none, last->offset, state_.leader};
+  if (record.producer.epoch < last->epoch) {
+    if (!options_.rules.producer_epoch_is_checked) return std::nullopt;
+    node_.emit(ProducerFenced{partition_, record.producer});
+    return Produced{Error::fenced_producer, 0, state_.leader};
+  }
+  if (!options_.rules.sequence_is_checked || last->sequence + 1 == record.sequence)
+    return std::nullopt;
+  if (last->sequence != record.sequence)
+    return Produced{Error::out_of_order_sequence, 0, state_.leader};
+  node_.emit(RetryDetected{partition_, last->offset});
+  return Produced{Error::none, last->offset, state_.leader};
+}
+
+void Replica::flush(Epoch epoch) {
   log_.flush();
-  if (!leads(epoch)) return {Error::not_leader, 0, state_.leader};
-  advance_watermark();
-  return {Error::none, offset, state_.leader};
+  if (leads(epoch)) advance_watermark();
+}
+
+bool Replica::await_commit(Offset end, Epoch epoch) {
+  if (high_watermark_ < end) flush(epoch);
+  changed_.wait([&] { return !leads(epoch) || high_watermark_ >= end; });
+  return leads(epoch);
+}
+
+Fetched Replica::on(const Fetch& request, sim::NodeId from) {
+  if (!leads(state_.leader_epoch)) return {Error::not_leader, {}, 0, {}, state_.leader};
+  return request.follower ? serve_follower(request, from)
+                          : serve_consumer(request.offset, request.consumer.value());
 }
 
 // Consumers read from the leader, but only below the high watermark: a record above it may be lost
-// if the leader fails.
-Fetched Replica::on(const Fetch& request, sim::NodeId from) {
-  if (!leads(state_.leader_epoch)) return {Error::not_leader, {}, 0, {}, state_.leader};
-  if (request.follower) return serve_follower(request, from);
-  const Offset end = options_.rules.poll_ends_at_watermark ? high_watermark_ : log_.end();
-  return {Error::none, log_.read(request.offset, end), high_watermark_, {}, state_.leader};
+// if the leader fails. Likewise, a record above the last stable offset may still be aborted.
+Fetched Replica::serve_consumer(Offset from, const ReadOptions& read) {
+  const bool is_isolated = read.isolation == Isolation::read_committed;
+  Offset end = options_.rules.poll_ends_at_watermark ? high_watermark_ : log_.end();
+  if (is_isolated && options_.rules.poll_ends_at_stable_offset) end = log_.stable_end(end);
+  if (read.records_max) end = std::min(end, from + *read.records_max);
+  Fetched fetched{Error::none, log_.read(from, end), high_watermark_, {}, state_.leader};
+  for (Offset offset = from; is_isolated && offset < end; ++offset) {
+    if (log_.is_aborted(offset)) fetched.aborted.push_back(offset);
+  }
+  return fetched;
 }
 
 Fetched Replica::serve_follower(const Fetch& request, sim::NodeId from) {

@@ -58,12 +58,43 @@ void Log::apply(const LogChange& change) {
     records_.resize(change.end);
     flushed_end_ = std::min(flushed_end_, change.end);
     producers_.clear();
-    for (Offset i = 0; i < end(); ++i) producers_[records_[i].producer] = {records_[i].sequence, i};
+    unstable_.clear();
+    aborted_.clear();
+    for (Offset i = 0; i < end(); ++i) index(i);
   }
   for (const Record& record : change.records) {
-    producers_[record.producer] = {record.sequence, end()};
     records_.push_back(record);
+    index(end() - 1);
   }
+}
+
+void Log::index(Offset offset) {
+  const Record& record = records_[offset];
+  if (record.producer.id == 0) return;
+  ProducerState& producer = producers_[record.producer.id];
+  if (record.producer.epoch >= producer.epoch) {
+    producer.epoch = record.producer.epoch;
+    producer.sequence = record.sequence;
+    producer.offset = offset;
+  }
+  if (record.kind == RecordKind::transactional) {
+    if (producer.open.empty()) unstable_[offset] = std::nullopt;
+    producer.open.push_back(offset);
+  } else if (record.is_marker() && !producer.open.empty()) {
+    unstable_[producer.open.front()] = offset;
+    if (record.kind == RecordKind::abort)
+      aborted_.insert(producer.open.begin(), producer.open.end());
+    producer.open.clear();
+  }
+}
+
+Offset Log::stable_end(Offset high_watermark) {
+  while (!unstable_.empty()) {
+    const auto [first, marker] = *unstable_.begin();
+    if (!marker || *marker >= high_watermark) return std::min(first, high_watermark);
+    unstable_.erase(first);
+  }
+  return high_watermark;
 }
 
 }  // namespace ordeal::protocols::kafka

@@ -1,10 +1,12 @@
 #pragma once
-// Implements one broker's copy of a partition: the records in offset order, and each producer's
-// last sequence number. Leader epochs never decrease along a log, so two logs with the same epoch
-// at the same offset are identical up to that offset.
+// Implements one broker's copy of a partition: the records in offset order, each producer's
+// last batch, and an index of the transactions. Leader epochs never decrease along a log, so two
+// logs with the same epoch at the same offset are identical up to that offset.
 
 #include <cstdint>
 #include <map>
+#include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -23,10 +25,12 @@ BOOST_DESCRIBE_STRUCT(LogChange, (), (end, records))
 
 class Log {
  public:
-  /// The sequence number and offset of a producer's last record.
+  /// The last record of a producer's latest epoch.
   struct ProducerState {
+    Epoch epoch = 0;
     std::uint64_t sequence = 0;
     Offset offset = 0;
+    std::vector<Offset> open = {};  ///< the records of its open transaction
   };
 
   /// Recovers the log from the file `name`. If `is_flushed`, `flush()` syncs the file. Otherwise
@@ -47,6 +51,12 @@ class Log {
   EpochEnd end_of(Epoch epoch) const;
   /// Returns the last record of `producer`, or null if the log has none.
   const ProducerState* last_of(std::uint64_t producer) const;
+  /// Returns true if the record at `offset` is followed by an abort marker of its transaction.
+  bool is_aborted(Offset offset) const { return aborted_.contains(offset); }
+  /// Returns the last stable offset: the first record of a transaction that has no marker below
+  /// `high_watermark`, or else `high_watermark`.
+  /// REQUIRES: `high_watermark` decreases between calls only if the log was truncated.
+  Offset stable_end(Offset high_watermark);
 
   void append(const std::vector<Record>& records);
   /// Discards the records from offset `end` onward.
@@ -57,12 +67,16 @@ class Log {
 
  private:
   void apply(const LogChange& change);
+  void index(Offset offset);
 
   const bool is_flushed_;
   RecordFile<LogChange> file_;
   std::vector<Record> records_;
   std::map<std::uint64_t, ProducerState> producers_;  // by producer id
   Offset flushed_end_ = 0;                            // <= end()
+  // The first offset of each transaction that may be unstable, and the offset of its marker.
+  std::map<Offset, std::optional<Offset>> unstable_;
+  std::set<Offset> aborted_;
   std::uint64_t truncations_ = 0;
 };
 

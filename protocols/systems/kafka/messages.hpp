@@ -3,12 +3,14 @@
 // names. Any single message may be lost, duplicated or delayed, whereas Kafka's connections either
 // deliver everything or fail as a whole.
 
+#include <compare>
 #include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>
 
-#include "sim/core/described.hpp"
+#include "sim/core/bytes.hpp"
+#include "sim/core/failure.hpp"
 
 namespace ordeal::protocols::kafka {
 
@@ -19,14 +21,52 @@ using Epoch = std::uint64_t;
 /// The number of a partition, starting at 0.
 using Partition = std::uint64_t;
 
-struct Record {
-  Epoch epoch = 0;  ///< leader epoch in which it was appended
-  std::uint64_t producer = 0;
-  std::uint64_t sequence = 0;  ///< per producer and partition
-  std::string key;
-  std::int64_t value = 0;
+/// Identifies a producer. A partition rejects records with an earlier epoch than the latest that it
+/// has seen. Each transaction has an epoch of its own, so this also identifies a transaction.
+struct ProducerId {
+  std::uint64_t id = 0;  ///< 0 for the records that a coordinator writes for itself
+  Epoch epoch = 0;
+  auto operator<=>(const ProducerId&) const = default;
 };
-BOOST_DESCRIBE_STRUCT(Record, (), (epoch, producer, sequence, key, value))
+BOOST_DESCRIBE_STRUCT(ProducerId, (), (id, epoch))
+
+/// The coordinator assigns the ids from this one upward. Other producers choose their own.
+inline constexpr std::uint64_t kFirstTransactionalId = 1'000'000'000;
+
+/// A `commit` or `abort` marker ends its producer's transaction in one partition. It carries the
+/// epoch after that of the transaction, and so fences delayed records (KIP-890).
+enum class RecordKind : std::uint8_t { plain, transactional, commit, abort };
+BOOST_DESCRIBE_ENUM(RecordKind, plain, transactional, commit, abort)
+
+struct Record {
+  std::string key = {};
+  std::int64_t value = 0;
+  std::string data = {};  ///< any further content, opaque to the log
+  // Set by the producer
+  RecordKind kind = RecordKind::plain;
+  ProducerId producer = {};
+  std::uint64_t sequence = 0;  ///< numbers the batches of one producer epoch in one partition
+  // Set by the leader
+  Epoch epoch = 0;  ///< leader epoch in which it was appended
+
+  bool is_marker() const { return kind == RecordKind::commit || kind == RecordKind::abort; }
+};
+BOOST_DESCRIBE_STRUCT(Record, (), (key, value, data, kind, producer, sequence, epoch))
+
+/// Returns `value` encoded for Record::data.
+template <class T>
+std::string to_data(const T& value) {
+  std::string data;
+  sim::encode(data, value);
+  return data;
+}
+/// The inverse of to_data(). REQUIRES: `data` encodes a T.
+template <class T>
+T from_data(std::string_view data) {
+  T value;
+  sim::require(sim::decode(data, value), "a record must hold the type that its reader expects");
+  return value;
+}
 
 /// The latest leader epoch that is at most a requested epoch, and the offset just past its last
 /// record.
@@ -41,36 +81,56 @@ enum class Error : std::uint8_t {
   not_leader,             ///< retry at `leader`
   fenced_epoch,           ///< the leader epochs differ, or the broker epoch is stale
   not_enough_replicas,    ///< the ISR is too small; the record may have been appended
-  out_of_order_sequence,  ///< the producer's previous record is missing
+  out_of_order_sequence,  ///< the producer's previous batch is missing
+  busy,                   ///< retry once a rebalance or a transaction has completed
+  // A retry cannot cure the errors below.
+  fenced_producer,  ///< the producer epoch has ended
+  fenced_member,    ///< the consumer must rejoin its group
+  aborted,          ///< the coordinator has aborted the transaction
 };
 BOOST_DESCRIBE_ENUM(Error, none, not_leader, fenced_epoch, not_enough_replicas,
-                    out_of_order_sequence)
+                    out_of_order_sequence, busy, fenced_producer, fenced_member, aborted)
 
 // Producers and consumers
 
 struct Produced {
   Error error = Error::none;
-  Offset offset = 0;
-  std::optional<sim::NodeId> leader;
+  Offset offset = 0;  ///< of the batch's last record
+  std::optional<sim::NodeId> leader = {};
 };
 BOOST_DESCRIBE_STRUCT(Produced, (), (error, offset, leader))
 
-/// Asks the leader to append a record. A retry carries the same sequence number.
+/// Asks the leader to append a batch atomically. Its records have the same kind, producer and
+/// sequence number, which a retry repeats.
 struct Produce {
   using Reply = Produced;
-  std::uint64_t partition = 0;
-  Record record;
+  Partition partition = 0;
+  std::vector<Record> records;  ///< not empty
 };
-BOOST_DESCRIBE_STRUCT(Produce, (), (partition, record))
+BOOST_DESCRIBE_STRUCT(Produce, (), (partition, records))
 
 struct Fetched {
   Error error = Error::none;
-  std::vector<Record> records;        ///< starting at the requested offset
-  Offset high_watermark = 0;          ///< all in-sync replicas have the records below it
-  std::optional<EpochEnd> diverging;  ///< set if the follower's log diverges and must be truncated
-  std::optional<sim::NodeId> leader;
+  std::vector<Record> records = {};  ///< starting at the requested offset
+  Offset high_watermark = 0;         ///< all in-sync replicas have the records below it
+  /// Set if the follower's log diverges and must be truncated.
+  std::optional<EpochEnd> diverging = {};
+  std::optional<sim::NodeId> leader = {};
+  std::vector<Offset> aborted = {};  ///< with read_committed: the records to skip, in order
 };
-BOOST_DESCRIBE_STRUCT(Fetched, (), (error, records, high_watermark, diverging, leader))
+BOOST_DESCRIBE_STRUCT(Fetched, (), (error, records, high_watermark, diverging, leader, aborted))
+
+/// Kafka's `isolation.level`: a consumer reads up to the high watermark, or only up to the first
+/// record of an open transaction and without the records of aborted transactions.
+enum class Isolation : std::uint8_t { read_uncommitted, read_committed };
+BOOST_DESCRIBE_ENUM(Isolation, read_uncommitted, read_committed)
+
+/// The fields that a consumer adds to a fetch request.
+struct ReadOptions {
+  Isolation isolation = Isolation::read_committed;
+  std::optional<std::uint64_t> records_max = {};
+};
+BOOST_DESCRIBE_STRUCT(ReadOptions, (), (isolation, records_max))
 
 /// The fields that a follower adds to a fetch request: the epoch of its last record, the current
 /// leader epoch, and its own broker epoch.
@@ -85,11 +145,12 @@ BOOST_DESCRIBE_STRUCT(ReplicaState, (), (last_epoch, leader_epoch, broker_epoch)
 /// below `offset`.
 struct Fetch {
   using Reply = Fetched;
-  std::uint64_t partition = 0;
+  Partition partition = 0;
   Offset offset = 0;
-  std::optional<ReplicaState> follower;  ///< empty for a consumer
+  std::optional<ReplicaState> follower = {};  ///< Exactly one of these two is set.
+  std::optional<ReadOptions> consumer = {};
 };
-BOOST_DESCRIBE_STRUCT(Fetch, (), (partition, offset, follower))
+BOOST_DESCRIBE_STRUCT(Fetch, (), (partition, offset, follower, consumer))
 
 // Controller
 
@@ -125,7 +186,7 @@ BOOST_DESCRIBE_STRUCT(Heartbeat, (), (incarnation))
 /// change, such as an election, has already superseded that epoch.
 struct AlterPartition {
   using Reply = PartitionState;
-  std::uint64_t partition = 0;
+  Partition partition = 0;
   Epoch partition_epoch = 0;
   std::vector<sim::NodeId> in_sync;
   /// For an expansion, the broker epoch in which the joining replica (the last in `in_sync`) caught

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "protocols/consensus/group.hpp"
+#include "protocols/systems/kafka/messages.hpp"
 #include "protocols/systems/kafka/rules.hpp"
 #include "sim/core/node_id.hpp"
 #include "sim/core/time.hpp"
@@ -17,12 +18,29 @@ namespace ordeal::protocols::kafka {
 /// leader has it, or never.
 enum class Acks : std::uint8_t { all, leader, none };
 
+/// The names of the components in which the controllers and the coordinators run.
+inline constexpr const char* kControllerComponent = "kraft";
+inline constexpr const char* kGroupComponent = "group";
+inline constexpr const char* kTransactionComponent = "transaction";
+
+struct GroupOptions {
+  sim::Duration heartbeat = std::chrono::milliseconds(100);
+  /// A member is expelled after this long without a heartbeat, or without rejoining in a rebalance.
+  sim::Duration session = std::chrono::milliseconds(600);
+  /// A member stops its heartbeats if the application has not polled for this long.
+  sim::Duration poll_interval_max = std::chrono::seconds(2);
+  GroupRules rules;
+};
+
+/// The configuration of a cluster, which its servers and clients share.
 struct Options {
-  std::vector<sim::NodeId> brokers;
-  consensus::Group controllers = {"kraft", {}};
-  std::uint64_t partitions = 3;
-  std::uint64_t replicas = 3;    ///< replication factor
-  std::uint64_t min_insync = 1;  ///< min.insync.replicas
+  std::vector<sim::NodeId> brokers = {};
+  consensus::Group controllers = {kControllerComponent, {}};
+  std::uint64_t partitions = 3;   ///< data partitions; the internal ones are numbered after them
+  bool has_groups = false;        ///< the offsets partition and its coordinator exist
+  bool has_transactions = false;  ///< likewise for transactions; REQUIRES: acks is `all`
+  std::uint64_t replicas = 3;     ///< replication factor
+  std::uint64_t min_insync = 1;   ///< min.insync.replicas
   Acks acks = Acks::all;
   bool is_flushed = false;  ///< brokers sync records before acknowledging them
   sim::Duration heartbeat = std::chrono::milliseconds(50);
@@ -33,12 +51,21 @@ struct Options {
   /// The longest time that a leader holds a follower's fetch request while waiting for new records.
   sim::Duration fetch_wait = std::chrono::milliseconds(100);
   sim::Duration request_timeout = std::chrono::milliseconds(200);  ///< retry interval
-  Rules rules;
+  /// The coordinator aborts a transaction that has been open for longer.
+  sim::Duration transaction_timeout = std::chrono::seconds(1);
+  Rules rules = {};
+  GroupOptions group = {};
 
-  std::uint64_t all_partitions() const { return partitions; }
+  /// Returns the number of the partition that Kafka calls `__consumer_offsets`.
+  Partition offsets_partition() const { return partitions; }
+  /// Returns the number of the partition that Kafka calls `__transaction_state`.
+  Partition transaction_partition() const { return partitions + (has_groups ? 1 : 0); }
+  std::uint64_t all_partitions() const {
+    return transaction_partition() + (has_transactions ? 1 : 0);
+  }
 };
 
 /// Returns the brokers that replicate `partition`. The first is its initial leader.
-std::vector<sim::NodeId> replicas_of(const Options& options, std::uint64_t partition);
+std::vector<sim::NodeId> replicas_of(const Options& options, Partition partition);
 
 }  // namespace ordeal::protocols::kafka

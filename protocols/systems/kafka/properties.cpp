@@ -31,6 +31,7 @@ KafkaProperties::KafkaProperties(sim::World& world, const Options& options)
       log_truncated_(declare("log-truncated", PropertyKind::sometimes)),
       retry_detected_(declare("retry-detected", PropertyKind::sometimes)),
       controller_changed_(declare("controller-changed", PropertyKind::sometimes)),
+      coordinator_changed_(declare("coordinator-changed", PropertyKind::sometimes)),
       partitions_(options.all_partitions()) {
   for (std::uint64_t i = 0; i < options.all_partitions(); ++i) {
     partitions_[i].in_sync = replicas_of(options, i).size();
@@ -46,6 +47,9 @@ KafkaProperties::KafkaProperties(sim::World& world, const Options& options)
   world.watch<ControllerActivated>([this](const ControllerActivated&, sim::Node& node) {
     if (active_controller_ && active_controller_ != node.id()) held(controller_changed_);
     active_controller_ = node.id();
+  });
+  world.watch<CoordinatorLoaded>([this](const CoordinatorLoaded& event, sim::Node&) {
+    if (event.epoch > 1) held(coordinator_changed_);
   });
   world.watch<Truncated>([this](const Truncated&, sim::Node&) { held(log_truncated_); });
   world.watch<RetryDetected>([this](const RetryDetected&, sim::Node&) { held(retry_detected_); });

@@ -10,8 +10,8 @@
 // - `all-replicas-in-sync` (eventually): all replicas are in sync at some point after the faults
 //   end.
 // - `leader-changed`, `in-sync-shrank`, `in-sync-grew`, `eligible-elected`, `log-truncated`,
-//   `retry-detected`, `controller-changed` (sometimes): record whether a run reached these
-//   situations.
+//   `retry-detected`, `controller-changed`, `coordinator-changed` (sometimes): record whether a run
+//   reached these situations.
 
 #include <cstdint>
 #include <map>
@@ -63,6 +63,7 @@ class KafkaProperties final : public WorldProperties {
   std::size_t log_truncated_;
   std::size_t retry_detected_;
   std::size_t controller_changed_;
+  std::size_t coordinator_changed_;
 
   std::vector<Observed> partitions_;
   std::map<std::pair<std::uint64_t, Epoch>, sim::NodeId> leaders_;  // by (partition, leader epoch)

@@ -10,6 +10,7 @@
 // ISR.
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <string_view>
@@ -32,11 +33,23 @@ class Replica {
   /// Applies partition metadata from the controller, changing role if there is a new leader.
   /// Ignores stale metadata. `broker_epoch` identifies this broker's current incarnation.
   void apply_metadata(const PartitionState& state, Epoch broker_epoch);
-  /// Appends a record and, with acks=all, blocks until it is committed or leadership is lost.
+  /// Appends a batch and, with acks=all, blocks until it is committed or leadership is lost.
   Produced on(const Produce& request);
   Fetched on(const Fetch& request, sim::NodeId from);
 
-  // Accessors for properties and diagrams
+  // For the coordinators
+  /// Returns true if this broker believes that it leads the partition in the leader epoch `epoch`.
+  bool leads(Epoch epoch) const;
+  /// Appends a batch without blocking, unless it is a retry, out of sequence or fenced.
+  /// REQUIRES: this broker leads; `records` is as in Produce.
+  Produced append(std::vector<Record> records);
+  /// Blocks until the records below `end` are committed. Returns false if `epoch` ends first.
+  bool await_commit(Offset end, Epoch epoch);
+  /// Sets a function that is called after each change of the metadata. It must not block.
+  void on_metadata(std::function<void()> callback) { on_metadata_ = std::move(callback); }
+
+  // Accessors
+  Partition partition() const { return partition_; }
   const Log& log() const { return log_; }
   Offset high_watermark() const { return high_watermark_; }
   const PartitionState& state() const { return state_; }
@@ -52,9 +65,10 @@ class Replica {
   };
 
   // Leader role (leader.cpp)
-  bool leads(Epoch epoch) const;
   void become_leader();
-  Produced append(const Record& record, Epoch epoch);
+  std::optional<Produced> check_producer(const Record& record);
+  void flush(Epoch epoch);
+  Fetched serve_consumer(Offset from, const ReadOptions& read);
   Fetched serve_follower(const Fetch& request, sim::NodeId from);
   void advance_watermark();
   bool is_below_min_isr() const;
@@ -87,6 +101,7 @@ class Replica {
   std::optional<sim::NodeId> joiner_;  // replica whose addition to the ISR is pending
   bool is_altering_ = false;           // an `AlterPartition` request is pending
 
+  std::function<void()> on_metadata_;
   sim::Condition changed_;  // signaled when the log, high watermark or partition state changes
 };
 

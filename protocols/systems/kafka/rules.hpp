@@ -1,5 +1,5 @@
 #pragma once
-// Lists the rules of Kafka's replication that the broken variants disable, one rule per variant.
+// Lists the rules of Kafka that the broken variants disable, one rule per variant.
 // With every rule enabled, the protocol behaves like Kafka.
 
 namespace ordeal::protocols::kafka {
@@ -34,6 +34,33 @@ struct Rules {
   bool truncate_by_leader_epoch = true;  ///< followers truncate by leader epoch (KIP-101)
   bool poll_ends_at_watermark = true;    ///< consumers read only below the high watermark
   bool sequence_is_checked = true;       ///< producer retries are not appended twice
+
+  // Transactions
+  /// Markers are written only after the decision is committed to the transaction log.
+  bool decision_precedes_markers = true;
+  /// A new coordinator writes the markers of the decisions that it finds in its log.
+  bool resume_prepared_transactions = true;
+  /// The coordinator aborts a transaction that stays open for too long.
+  bool abort_on_timeout = true;
+  /// A partition rejects records from a producer epoch that has ended.
+  bool producer_epoch_is_checked = true;
+  /// read_committed consumers read only below the last stable offset.
+  bool poll_ends_at_stable_offset = true;
+};
+
+/// The rules that the variants of `consumer_group` disable.
+struct GroupRules {
+  // Coordinator
+  bool rebalance_waits = true;           ///< partitions are reassigned only after all are revoked
+  bool expel_on_session_timeout = true;  ///< a member is removed when its session times out
+  bool commit_is_fenced = true;          ///< only members of the current generation can commit
+  bool load_to_log_end = true;           ///< a new coordinator loads beyond its high watermark
+  bool await_pending_offsets = true;     ///< offsets in open transactions delay their readers
+
+  // Consumer
+  bool commit_next_offset = true;   ///< the committed offset is the next record to process
+  bool resumes_at_commit = true;    ///< a partition's new owner starts at the committed offset
+  bool deduplicate_retries = true;  ///< the output's producer is idempotent
 };
 
 }  // namespace ordeal::protocols::kafka

@@ -4,10 +4,8 @@
 
 #include "protocols/api/settings.hpp"
 #include "protocols/api/variant.hpp"
-#include "protocols/systems/kafka/broker.hpp"
+#include "protocols/systems/kafka/api.hpp"
 #include "protocols/systems/kafka/client.hpp"
-#include "protocols/systems/kafka/controller.hpp"
-#include "protocols/systems/kafka/properties.hpp"
 
 namespace ordeal::protocols::kafka {
 namespace {
@@ -60,143 +58,122 @@ const std::vector<Variant<Rules>>& variants() {
       {{"retry_appends_twice",
         "a record that a producer resends is appended again (enable.idempotence=false)"},
        &Rules::sequence_is_checked},
+      {{"markers_before_decision",
+        "markers are written before the decision is committed: after a failover, the other "
+        "partitions may get the opposite marker"},
+       &Rules::decision_precedes_markers},
+      {{"forget_prepared_transactions",
+        "a new coordinator does not finish the transactions that its predecessor decided: they "
+        "block consumers forever"},
+       &Rules::resume_prepared_transactions},
+      {{"no_transaction_timeout",
+        "the transaction of a crashed producer is never aborted: it blocks consumers forever"},
+       &Rules::abort_on_timeout},
+      {{"ignore_producer_epoch",
+        "a delayed record of an aborted transaction is appended: the producer's next transaction "
+        "commits it (before KIP-890)"},
+       &Rules::producer_epoch_is_checked},
+      {{"poll_beyond_stable_offset",
+        "read_committed consumers read up to the high watermark: they see records that are aborted "
+        "later"},
+       &Rules::poll_ends_at_stable_offset},
   };
   return rows;
 }
 
-std::vector<Setting> settings(Options& options) {
-  return consensus::with_settings(
+struct KafkaSettings {
+  Options cluster;
+  WorkloadOptions workload;
+};
+
+std::vector<Setting> settings(KafkaSettings& all) {
+  Options& options = all.cluster;
+  return with_settings(
       {
           Setting::count("partitions", options.partitions,
                          "number of partitions, each with its own log and leader"),
-          Setting::count("replicas", options.replicas,
-                         "brokers that store each partition (replication factor)"),
-          Setting::count("min_insync", options.min_insync,
-                         "minimum number of in-sync replicas (ISR) needed to acknowledge a record "
-                         "(min.insync.replicas)"),
           Setting::choice("acks", options.acks,
                           {{"all", Acks::all}, {"leader", Acks::leader}, {"none", Acks::none}},
                           "a record is acknowledged when all in-sync replicas have it, when the "
                           "leader has it, or never"),
-          Setting::choice("flush", options.is_flushed, {{"always", true}, {"never", false}},
-                          "brokers sync records before reporting them "
-                          "(log.flush.interval.messages=1), or leave flushing to the operating "
-                          "system, as Kafka does"),
-          Setting::timeout("heartbeat", options.heartbeat,
-                           "interval between a broker's heartbeats to the controller"),
           Setting::timeout(
               "session", options.session,
               "a broker that is silent for longer is fenced (broker.session.timeout.ms; "
               "Kafka: 9s)"),
-          Setting::timeout("lag_max", options.lag_max,
-                           "a follower that lags for longer is removed from the ISR "
-                           "(replica.lag.time.max.ms; Kafka: 30s)"),
-          Setting::timeout("fetch_wait", options.fetch_wait,
-                           "a leader with no new records answers a fetch after this long "
-                           "(replica.fetch.wait.max.ms; Kafka: 500ms)"),
-          Setting::timeout("request_timeout", options.request_timeout,
-                           "a request is retried after this timeout"),
+          Setting::on_off("transactions", options.has_transactions,
+                          "the cluster has a transaction coordinator, with an internal partition"),
+          Setting::choice("isolation", all.workload.isolation,
+                          {{"read_committed", Isolation::read_committed},
+                           {"read_uncommitted", Isolation::read_uncommitted}},
+                          "whether consumers see only committed transactions (isolation.level)"),
+          Setting::count("abort_every", all.workload.abort_every,
+                         "a client aborts one in this many of its transactions on purpose"),
       },
-      options.controllers.options);
+      options);
 }
 
 std::string validate_settings(const Settings& values, std::size_t nodes) {
-  const Options options = parse_settings(settings, values);
+  const Options options = parse_settings(settings, values).cluster;
   const std::uint64_t replicas = options.replicas;
-  const std::uint64_t least = options.min_insync;
   if (values.contains("replicas") && replicas > nodes) {
     return "replicas is " + std::to_string(replicas) + ", and there are " + std::to_string(nodes) +
            " brokers";
   }
-  if (least > replicas) {
-    return "min_insync is " + std::to_string(least) + ", and a partition has " +
-           std::to_string(replicas) + " replicas: nothing could ever be acknowledged";
-  }
-  return "";
-}
-
-// Returns one diagram row per partition: the leader epochs of its most recent records, with those
-// below the high watermark marked as `settled`.
-std::vector<StateRow> state_of(const Broker& broker, std::uint64_t partitions) {
-  constexpr Offset kMaxDisplayed = 16;
-  std::vector<StateRow> rows;
-  for (std::uint64_t i = 0; i < partitions; ++i) {
-    const Replica* replica = broker.replica(i);
-    if (replica == nullptr) continue;
-    const Offset end = replica->log().end();
-    const Offset first = end < kMaxDisplayed ? 0 : end - kMaxDisplayed;
-    StateRow row{"log " + std::to_string(i) + " from " + std::to_string(first), {}, 0};
-    for (Offset offset = first; offset < end; ++offset) {
-      row.cells.push_back(std::to_string(replica->log().at(offset).epoch));
-      if (offset < replica->high_watermark()) row.settled = row.cells.size();
-    }
-    rows.push_back(row);
-  }
-  return rows;
-}
-
-void watch_states(sim::World& world, const StateCallback& report_state) {
-  const auto report = [report_state](const auto& event, sim::Node& node) {
-    const Broker* broker = node.program<Broker>();
-    if (broker != nullptr) report_state(node, state_of(*broker, event.partition + 1));
-  };
-  world.watch<Appended>(report);
-  world.watch<Committed>(report);
-  world.watch<BecameLeader>(report);
+  if (options.has_transactions && options.acks != Acks::all)
+    return "transactions need `acks: all`, because a lost record would tear its transaction";
+  return validate_min_insync(options);
 }
 
 }  // namespace
 
 Options options_of(const Cluster& cluster) {
-  Options options = parse_settings(settings, cluster.settings);
+  Options options = parse_settings(settings, cluster.settings).cluster;
   options.rules = rules_of(variants(), cluster.variant);
-  options.brokers = cluster.nodes;
-  options.controllers.servers = cluster.group("controller");
   return options;
 }
 
 ProtocolSpec spec() {
+  const auto located = [](const Cluster& cluster) {
+    Options options = options_of(cluster);
+    locate_servers(cluster, options);
+    return options;
+  };
   ProtocolSpec spec;
   spec.name = "kafka";
-  spec.about = "Kafka's replicated log: in-sync replicas, a high watermark, idempotent producers";
+  spec.about = "Kafka: a replicated log with in-sync replicas, controllers and transactions";
   spec.paper =
       "J. Kreps, N. Narkhede, J. Rao: Kafka: a Distributed Messaging System for Log Processing, "
       "2011";
   spec.variants = variant_specs(variants());
   spec.prerequisites = {
       {{"ignore_min_insync"}, "min_insync", "!1"},
+      {{"workload log-transactions"}, "transactions", "on"},
+      {{"isolation", "abort_every", "markers_before_decision", "forget_prepared_transactions",
+        "no_transaction_timeout", "ignore_producer_epoch", "poll_beyond_stable_offset"},
+       kNeedsWorkload,
+       "log-transactions"},
+      {{"poll_beyond_stable_offset"}, "isolation", "read_committed"},
   };
   spec.settings = setting_specs(settings);
-  spec.workloads = {"log"};
-  spec.messages = {"Produce",   "Produced", "Fetch",          "Fetched",
-                   "Heartbeat", "Metadata", "AlterPartition", "PartitionState"};
-  spec.roles = {{"leader", "follower"}};
-  spec.failpoints.emplace_back("appended");
+  spec.workloads = {"log", "log-transactions"};
+  spec.failpoints.emplace_back("before_end");
   spec.role_number = "epoch";
   spec.validate_settings = validate_settings;
   spec.fuzz = fuzz_spec;
-  spec.boot = [](const Cluster& cluster, sim::NodeId node) {
-    const Options options = options_of(cluster);
-    return options.controllers.has(node) ? sim::runs<Controller>(options)
-                                         : sim::runs<Broker>(options);
+  spec.boot = [=](const Cluster& cluster, sim::NodeId node) {
+    return server_program(located(cluster), node);
   };
-  spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
-                   const ClientOptions& client) -> std::unique_ptr<Client> {
-    return std::make_unique<KafkaClient>(cluster, machine, process, options_of(cluster), client);
+  spec.client = [=](const Cluster& cluster, sim::Node& machine, int process,
+                    const ClientOptions& client) {
+    return std::make_unique<KafkaClient>(machine, process, located(cluster), client,
+                                         parse_settings(settings, cluster.settings).workload);
   };
-  spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
-    const Options options = options_of(cluster);
+  spec.properties = [=](const Cluster& cluster) {
     auto properties = std::make_unique<CombinedProperties>();
-    properties->add(std::make_unique<KafkaProperties>(cluster.world, options));
-    options.controllers.add_properties(*properties, cluster.world);
+    add_properties(*properties, cluster.world, located(cluster));
     return properties;
   };
-  spec.watch_states = watch_states;
-  spec.groups = {
-      {"broker", "stores partitions"},
-      {.name = "controller", .about = "replicates the metadata", .min_healthy_nodes = majority_of}};
-  spec.components = [](const Settings&) { return std::vector<std::string>{"kraft"}; };
-  consensus::add_to_spec(spec);
+  add_to_spec(spec, false, {{"before_end"}, "transactions", "on"});
   return spec;
 }
 

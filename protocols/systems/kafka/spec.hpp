@@ -1,19 +1,25 @@
 #pragma once
-// Describes the Kafka protocol (`kafka`) to the test harness.
+// Describes two protocols to the test harness: `kafka`, whose main node group is the brokers, and
+// `consumer_group`, whose main node group is the members of a consumer group. See api.hpp for an
+// overview of the system.
 
 #include "protocols/api/protocol_spec.hpp"
-#include "protocols/systems/kafka/options.hpp"
+#include "protocols/systems/kafka/processor.hpp"
 
 namespace ordeal::protocols::kafka {
 
-/// Returns the options selected by the cluster's settings and variant.
+/// Both functions return the options that the cluster's settings and variant select. The servers
+/// are left to locate_servers().
 Options options_of(const Cluster& cluster);
+ProcessorOptions processor_options_of(const Cluster& cluster);
 
-/// Returns the protocol descriptor: settings, variants, and factories for nodes, clients and
-/// properties.
+/// Both functions return a protocol descriptor: settings, variants, and factories for nodes,
+/// clients and properties.
 ProtocolSpec spec();
+ProtocolSpec consumer_group_spec();
 
-/// Returns the configurations and faults under which the protocol must be correct.
+/// Both functions return the configurations and faults under which a protocol must be correct.
 FuzzSpec fuzz_spec();
+FuzzSpec consumer_group_fuzz_spec();
 
 }  // namespace ordeal::protocols::kafka

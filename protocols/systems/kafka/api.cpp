@@ -1,0 +1,144 @@
+#include "protocols/systems/kafka/api.hpp"
+
+#include "protocols/systems/kafka/controller.hpp"
+#include "protocols/systems/kafka/properties.hpp"
+#include "protocols/systems/kafka/transaction_properties.hpp"
+
+namespace ordeal::protocols::kafka {
+namespace {
+
+void extend(std::vector<std::string>& names, const std::vector<std::string>& more) {
+  names.insert(names.end(), more.begin(), more.end());
+}
+
+// Returns one diagram row per partition: the leader epochs of its most recent records, or C and A
+// for markers. The records below the high watermark are `settled`.
+std::vector<StateRow> state_of(const Broker& broker) {
+  constexpr Offset kMaxDisplayed = 16;
+  std::vector<StateRow> rows;
+  for (Partition i = 0; i < broker.partitions(); ++i) {
+    const Replica* replica = broker.replica(i);
+    if (replica == nullptr) continue;
+    const Offset end = replica->log().end();
+    const Offset first = end < kMaxDisplayed ? 0 : end - kMaxDisplayed;
+    StateRow row{"log " + std::to_string(i) + " from " + std::to_string(first), {}, 0};
+    for (Offset offset = first; offset < end; ++offset) {
+      const Record& record = replica->log().at(offset);
+      const char* marker = record.kind == RecordKind::commit ? "C" : "A";
+      row.cells.push_back(record.is_marker() ? marker : std::to_string(record.epoch));
+      if (offset < replica->high_watermark()) row.settled = row.cells.size();
+    }
+    rows.push_back(row);
+  }
+  return rows;
+}
+
+void watch_logs(sim::World& world, const StateCallback& report_state) {
+  const auto report = [report_state](const auto&, sim::Node& node) {
+    if (const Broker* broker = node.program<Broker>()) report_state(node, state_of(*broker));
+  };
+  world.watch<Appended>(report);
+  world.watch<Committed>(report);
+  world.watch<BecameLeader>(report);
+}
+
+void add_names(ProtocolSpec& spec, bool has_groups, ConditionalNames transactions) {
+  extend(spec.messages, {"Produce", "Produced", "Fetch", "Fetched", "Heartbeat", "Metadata",
+                         "AlterPartition", "PartitionState"});
+  if (has_groups) {
+    extend(spec.messages, {"JoinGroup", "Assignment", "GroupHeartbeat", "GroupStatus",
+                           "CommitOffsets", "FetchOffsets", "Offsets"});
+  }
+  const std::vector<std::string> messages = {"InitProducer", "AddPartitions", "EndTransaction",
+                                             "TransactionStatus", "WriteMarker"};
+  extend(spec.messages, messages);
+  extend(spec.failpoints, {"appended", "decided", "marker_written"});
+  extend(transactions.names, messages);
+  extend(transactions.names, {"decided", "marker_written"});
+  if (!transactions.setting.empty()) spec.conditional_names.push_back(transactions);
+  if (!spec.roles) spec.roles.emplace();
+  extend(*spec.roles, {"leader", "follower", "coordinator", "standby"});
+}
+
+}  // namespace
+
+std::vector<Setting> with_settings(std::vector<Setting> own, Options& options) {
+  own.insert(
+      own.end(),
+      {
+          Setting::count("replicas", options.replicas,
+                         "brokers that store each partition (replication factor)"),
+          Setting::count("min_insync", options.min_insync,
+                         "minimum number of in-sync replicas (ISR) needed to acknowledge a record "
+                         "(min.insync.replicas)"),
+          Setting::choice("flush", options.is_flushed, {{"always", true}, {"never", false}},
+                          "brokers sync records before reporting them "
+                          "(log.flush.interval.messages=1), or leave flushing to the operating "
+                          "system, as Kafka does"),
+          Setting::timeout("heartbeat", options.heartbeat,
+                           "interval between a broker's heartbeats to the controller"),
+          Setting::timeout("lag_max", options.lag_max,
+                           "a follower that lags for longer is removed from the ISR "
+                           "(replica.lag.time.max.ms; Kafka: 30s)"),
+          Setting::timeout("fetch_wait", options.fetch_wait,
+                           "a leader with no new records answers a fetch after this long "
+                           "(replica.fetch.wait.max.ms; Kafka: 500ms)"),
+          Setting::timeout("request_timeout", options.request_timeout,
+                           "a request is retried after this timeout"),
+          Setting::timeout("transaction_timeout", options.transaction_timeout,
+                           "a transaction that is open for longer is aborted "
+                           "(transaction.timeout.ms; Kafka: 60s)"),
+      });
+  return consensus::with_settings(std::move(own), options.controllers.options);
+}
+
+std::string validate_min_insync(const Options& options) {
+  if (options.min_insync <= options.replicas) return "";
+  return "min_insync is " + std::to_string(options.min_insync) + ", and a partition has " +
+         std::to_string(options.replicas) + " replicas: nothing could ever be acknowledged";
+}
+
+void add_to_spec(ProtocolSpec& spec, bool has_groups, ConditionalNames transactions) {
+  spec.groups.push_back({"broker", "stores partitions and coordinates groups and transactions"});
+  spec.groups.push_back({.name = "controller",
+                         .about = "replicates the metadata and elects the partitions' leaders",
+                         .min_healthy_nodes = majority_of});
+  spec.components = [own = spec.components, has_groups](const Settings& settings) {
+    std::vector<std::string> names = own ? own(settings) : std::vector<std::string>();
+    extend(names, {kControllerComponent, kTransactionComponent});
+    if (has_groups) names.emplace_back(kGroupComponent);
+    return names;
+  };
+  if (!transactions.setting.empty())
+    spec.prerequisites.push_back(
+        {{"transaction_timeout"}, transactions.setting, transactions.value});
+  add_names(spec, has_groups, std::move(transactions));
+  const auto watch_own = std::exchange(spec.watch_states, nullptr);
+  consensus::add_to_spec(spec);
+  spec.watch_states = [watch_own, watch_consensus = spec.watch_states](
+                          sim::World& world, const StateCallback& report_state) {
+    if (watch_own) watch_own(world, report_state);
+    watch_consensus(world, report_state);
+    watch_logs(world, report_state);
+  };
+}
+
+void locate_servers(const Cluster& cluster, Options& options) {
+  options.brokers = cluster.group("broker");
+  options.controllers.servers = cluster.group("controller");
+}
+
+std::shared_ptr<const sim::ProgramFactory> server_program(const Options& options,
+                                                          sim::NodeId node) {
+  return options.controllers.has(node) ? sim::runs<Controller>(options)
+                                       : sim::runs<Broker>(options);
+}
+
+void add_properties(CombinedProperties& properties, sim::World& world, const Options& options) {
+  properties.add(std::make_unique<KafkaProperties>(world, options));
+  if (options.has_transactions)
+    properties.add(std::make_unique<TransactionProperties>(world, options));
+  options.controllers.add_properties(properties, world);
+}
+
+}  // namespace ordeal::protocols::kafka

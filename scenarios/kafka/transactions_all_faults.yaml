@@ -1,0 +1,26 @@
+# Transactions stay atomic, and aborted records invisible, under any mix of faults.
+sim: 1
+scenario: transactions_all_faults
+about: >-
+  The seed selects the faults: crashes that lose unsynced writes, partitions of every shape, pauses,
+  clock faults, and message delay, loss, duplication and reordering. The network also loses,
+  duplicates and reorders a few messages throughout the run.
+nodes:
+  count: 3
+  run: kafka
+  settings: {partitions: 2, flush: always, transactions: on, consensus: [raft, paxos]}
+clients: {count: 4, timeout: 1s}
+network: {latency: 1ms..5ms, loss: 1%, duplicate: 1%, reorder: 2%}
+workload: {kind: log-transactions, rate: 10/s, keys: 2}
+time: {run: 10s, recover: 5s}
+faults:
+  - every: 500ms..2s
+    random: [partition, isolate, one_way, crash, pause, clock, slow, loss, duplicate, reorder]
+    lasts: 300ms..3s
+    max_down: minority
+    timing: triggers
+check:
+  - kafka
+  - invariants
+expect: pass
+seeds: 1..20
