@@ -41,6 +41,7 @@ nav:
       - guide/15_paxos.md
       - guide/20_zookeeper.md
       - guide/18_primary_backup.md
+      - guide/33_kafka.md
       - guide/22_consumer_groups.md
       - guide/05_quorums.md
       - guide/21_gossip.md

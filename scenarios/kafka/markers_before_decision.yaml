@@ -2,8 +2,8 @@
 sim: 1
 scenario: markers_before_decision
 about: >-
-  Same crashes as in coordinator_crashes_before_decision. The first coordinator commits the transaction
-  in x, and the next one aborts it in y.
+  Same crashes as in coordinator_crashes_before_decision. The first coordinator commits the
+  transaction in x, and the next one aborts it in y.
 nodes:
   count: 3
   run: kafka

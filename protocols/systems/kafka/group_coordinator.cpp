@@ -16,7 +16,7 @@ void GroupCoordinator::replay(const Record& record) {
     return;
   }
   Group& group = groups_[record.key];
-  const auto change = from_data<GroupRecord>(record.data);
+  const auto change = from_content<GroupRecord>(record.content);
   Positions& offsets =
       record.kind == RecordKind::plain ? group.committed : group.pending[record.producer.id];
   for (const auto& [partition, offset] : change.offsets) offsets[partition] = offset;
@@ -99,7 +99,7 @@ void GroupCoordinator::rebalance(const std::string& name) {
     for (std::size_t i = turn; i < group.subscription.size(); i += group.members.size())
       partitions.push_back(group.subscription[i]);
   }
-  write({.key = name, .data = to_data(next)});
+  write({.key = name, .content = to_content(next)});
 }
 
 // Offsets
@@ -113,9 +113,9 @@ GroupStatus GroupCoordinator::on(const CommitOffsets& request, sim::NodeId) {
     node_.emit(Fenced{request.sender});
     return respond<GroupStatus>(Error::fenced_member);
   }
-  const std::string data = to_data(GroupRecord{.offsets = request.offsets});
+  const std::string content = to_content(GroupRecord{.offsets = request.offsets});
   return settle(GroupStatus{
-      write({request.sender.group, 0, data, request.kind, request.producer, request.sequence})});
+      write({request.sender.group, 0, content, request.kind, request.producer, request.sequence})});
 }
 
 // A previous owner may have added offsets to a transaction that is still open. If it commits, the

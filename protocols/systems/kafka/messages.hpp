@@ -41,7 +41,7 @@ BOOST_DESCRIBE_ENUM(RecordKind, plain, transactional, commit, abort)
 struct Record {
   std::string key = {};
   std::int64_t value = 0;
-  std::string data = {};  ///< any further content, opaque to the log
+  std::string content = {};  ///< any further bytes, opaque to the log
   // Set by the producer
   RecordKind kind = RecordKind::plain;
   ProducerId producer = {};
@@ -51,20 +51,20 @@ struct Record {
 
   bool is_marker() const { return kind == RecordKind::commit || kind == RecordKind::abort; }
 };
-BOOST_DESCRIBE_STRUCT(Record, (), (key, value, data, kind, producer, sequence, epoch))
+BOOST_DESCRIBE_STRUCT(Record, (), (key, value, content, kind, producer, sequence, epoch))
 
-/// Returns `value` encoded for Record::data.
+/// Returns `value` encoded for Record::content.
 template <class T>
-std::string to_data(const T& value) {
-  std::string data;
-  sim::encode(data, value);
-  return data;
+std::string to_content(const T& value) {
+  std::string content;
+  sim::encode(content, value);
+  return content;
 }
-/// The inverse of to_data(). REQUIRES: `data` encodes a T.
+/// The inverse of to_content(). REQUIRES: `content` encodes a T.
 template <class T>
-T from_data(std::string_view data) {
+T from_content(std::string_view content) {
   T value;
-  sim::require(sim::decode(data, value), "a record must hold the type that its reader expects");
+  sim::require(sim::decode(content, value), "a record must hold the type that its reader expects");
   return value;
 }
 

@@ -13,7 +13,7 @@ std::vector<Partition> first_partitions(std::uint64_t count) {
 
 }  // namespace
 
-Processor::Processor(sim::Node& node, const ProcessorOptions& options)
+StreamTask::StreamTask(sim::Node& node, const ProcessorOptions& options)
     : node_(node),
       options_(options),
       connection_(node, options.kafka),
@@ -23,7 +23,7 @@ Processor::Processor(sim::Node& node, const ProcessorOptions& options)
   if (options.commit == CommitPoint::with_output) transactional_.emplace(connection_, node.name());
 }
 
-void Processor::start() {
+void StreamTask::start() {
   while (true) {
     node_.take_role("joining", consumer_.membership().generation);
     while (transactional_ && !transactional_->is_ready()) transactional_->init(deadline());
@@ -35,7 +35,7 @@ void Processor::start() {
 
 // Returns when the consumer must rejoin the group. After a failure, that also moves it back to the
 // committed offsets.
-void Processor::consume() {
+void StreamTask::consume() {
   while (!consumer_.must_join()) {
     const std::optional<Batch> batch = consumer_.poll();
     if (batch && !batch->records.empty() && !process(*batch)) return;
@@ -45,7 +45,7 @@ void Processor::consume() {
 
 // Writes the batch's output and commits its offset, in the order that the options select. Unless
 // both happen in one transaction, a crash can occur between them. Returns false on failure.
-bool Processor::process(const Batch& batch) {
+bool StreamTask::process(const Batch& batch) {
   const Positions offsets = {
       {batch.partition, batch.end - (options_.rules.commit_next_offset ? 0 : 1)}};
   if (options_.commit == CommitPoint::before && !consumer_.commit(offsets, deadline()))
@@ -53,7 +53,7 @@ bool Processor::process(const Batch& batch) {
   std::vector<Record> output;
   for (const auto& [offset, record] : batch.records)
     output.push_back(
-        {record.key, record.value, to_data(Origin{batch.partition, offset, node_.id()})});
+        {record.key, record.value, to_content(Origin{batch.partition, offset, node_.id()})});
   node_.sleep(options_.work * std::ssize(output));
   node_.reached("output_unwritten");
   if (transactional_) return write_in_transaction(output, offsets);
@@ -63,7 +63,7 @@ bool Processor::process(const Batch& batch) {
 }
 
 // After a failed call, the later ones do nothing, and end() aborts.
-bool Processor::write_in_transaction(const std::vector<Record>& output, const Positions& offsets) {
+bool StreamTask::write_in_transaction(const std::vector<Record>& output, const Positions& offsets) {
   TransactionalProducer& producer = *transactional_;
   producer.add_partitions({options_.output(), options_.kafka.offsets_partition()}, deadline());
   if (producer.send(options_.output(), output, deadline())) node_.reached("output_written");

@@ -29,7 +29,7 @@ struct ProcessorOptions {
   Partition output() const { return inputs; }
 };
 
-/// The `data` of an output record: the input record and the consumer that processed it.
+/// The `content` of an output record: the input record and the consumer that processed it.
 struct Origin {
   Partition partition = 0;
   Offset offset = 0;
@@ -37,9 +37,16 @@ struct Origin {
 };
 BOOST_DESCRIBE_STRUCT(Origin, (), (partition, offset, processor))
 
-class Processor {
+/// A client has read the output of `key` up to the offset `end`.
+struct OutputRead {
+  std::string key;
+  Offset end = 0;
+};
+BOOST_DESCRIBE_STRUCT(OutputRead, (), (key, end))
+
+class StreamTask {
  public:
-  Processor(sim::Node& node, const ProcessorOptions& options);
+  StreamTask(sim::Node& node, const ProcessorOptions& options);
   /// Joins the group and processes records, rejoining after each rebalance or failure. Never
   /// returns.
   void start();

@@ -17,8 +17,9 @@ ProcessorProperties::ProcessorProperties(sim::World& world, const ProcessorOptio
   });
   world.watch<OwnershipChanged>(
       [this](const OwnershipChanged& event, sim::Node&) { on_ownership_changed(event); });
-  world.watch<Consumed>([this](const Consumed& event, sim::Node&) {
-    if (event.partition == options_.output()) output_read_ = std::max(output_read_, event.end);
+  world.watch<OutputRead>([this](const OutputRead& event, sim::Node&) {
+    const auto end = unread_.find(event.key);
+    if (end != unread_.end() && end->second <= event.end) unread_.erase(end);
   });
   world.watch<Fenced>([this](const Fenced&, sim::Node&) { held(fenced_); });
   world.watch<Expelled>([this](const Expelled& event, sim::Node&) {
@@ -62,14 +63,15 @@ void ProcessorProperties::on_record(Partition partition, Offset offset, const Re
 
 void ProcessorProperties::take_effect(Partition partition, const Record& record) {
   if (partition != options_.output()) {
-    for (const auto& [input, offset] : from_data<GroupRecord>(record.data).offsets) {
+    for (const auto& [input, offset] : from_content<GroupRecord>(record.content).offsets) {
       if (offset <= inputs_[input].committed) continue;
       inputs_[input].committed = offset;
       progress_at_ = world_.now();
     }
     return;
   }
-  const auto origin = from_data<Origin>(record.data);
+  unread_[record.key] = output_end_;
+  const auto origin = from_content<Origin>(record.content);
   const RecordId id{origin.partition, origin.offset};
   const bool is_first = processed_by_.emplace(id, origin.processor).second;
   if (!is_first) held(repeated_);
@@ -102,7 +104,7 @@ bool ProcessorProperties::is_output_open() const {
 bool ProcessorProperties::had_time_to_converge() const {
   const auto is_done = [](const Input& input) { return input.committed == input.values.size(); };
   const bool is_idle = std::ranges::all_of(inputs_, is_done) && !is_output_open();
-  return is_idle ? output_read_ == output_end_ : has_stalled();
+  return is_idle ? unread_.empty() : has_stalled();
 }
 
 void ProcessorProperties::finish() {

@@ -65,7 +65,7 @@ class ProcessorProperties final : public WorldProperties {
   std::map<std::pair<Partition, std::uint64_t>, std::vector<Record>> open_;
   std::map<RecordId, sim::NodeId> processed_by_;  // first consumer to process each record
   Offset output_end_ = 0;
-  Offset output_read_ = 0;   // the furthest that a client has read
+  std::map<std::string, Offset> unread_;  // by key: the end of output that no client has read
   sim::Time progress_at_{};  // when the faults ended, or a committed offset last advanced
 };
 

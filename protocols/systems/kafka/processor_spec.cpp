@@ -1,4 +1,5 @@
-// Describes the `consumer_group` protocol, whose main node group runs Processor on a Kafka cluster.
+// Describes the `consumer_group` protocol, whose main node group runs StreamTask on a Kafka
+// cluster.
 #include "protocols/api/variant.hpp"
 #include "protocols/systems/kafka/api.hpp"
 #include "protocols/systems/kafka/processor_properties.hpp"
@@ -101,6 +102,7 @@ class SetClient final : public Client {
     if (!batch) return Outcome::failed("timeout");
     position_ = batch->end;
     for (const auto& [offset, record] : batch->records) read_[record.key].push_back(record.value);
+    connection_.machine().emit(OutputRead{operation.key, position_});
     Outcome outcome = Outcome::ok();
     outcome.values = read_[operation.key];
     return outcome;
@@ -162,7 +164,7 @@ ProtocolSpec consumer_group_spec() {
   spec.fuzz = consumer_group_fuzz_spec;
   spec.boot = [](const Cluster& cluster, sim::NodeId node) {
     const ProcessorOptions options = located_options(cluster);
-    return cluster.is_in("member", node) ? sim::runs<Processor>(options)
+    return cluster.is_in("member", node) ? sim::runs<StreamTask>(options)
                                          : server_program(options.kafka, node);
   };
   spec.client = [](const Cluster& cluster, sim::Node& machine, int process,

@@ -55,6 +55,13 @@ class TransactionalProducer {
   /// `unknown` only if a commit was requested; then init() must follow.
   TransactionOutcome end(bool commits, Deadline deadline);
 
+  /// Returns the identity of the current transaction, which a checkpoint can store.
+  ProducerId transaction() const { return self_; }
+  /// Takes over a transaction whose writes have all succeeded, in place of init(). This lets a sink
+  /// commit after a restart (Flink's two-phase commit), even if its predecessor has done so
+  /// already. REQUIRES: the next call is end().
+  void resume(ProducerId transaction) { adopt(TransactionStatus{Error::none, transaction}); }
+
  private:
   template <class Request>
   std::optional<TransactionStatus> call_coordinator(const Request& request, Deadline deadline);

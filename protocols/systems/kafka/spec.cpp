@@ -148,8 +148,9 @@ ProtocolSpec spec() {
   spec.prerequisites = {
       {{"ignore_min_insync"}, "min_insync", "!1"},
       {{"workload log-transactions"}, "transactions", "on"},
-      {{"isolation", "abort_every", "markers_before_decision", "forget_prepared_transactions",
-        "no_transaction_timeout", "ignore_producer_epoch", "poll_beyond_stable_offset"},
+      {{"transactions", "isolation", "abort_every", "markers_before_decision",
+        "forget_prepared_transactions", "no_transaction_timeout", "ignore_producer_epoch",
+        "poll_beyond_stable_offset"},
        kNeedsWorkload,
        "log-transactions"},
       {{"poll_beyond_stable_offset"}, "isolation", "read_committed"},

@@ -12,7 +12,8 @@ void TransactionCoordinator::reset() {
 }
 
 void TransactionCoordinator::replay(const Record& record) {
-  const TransactionState& state = states_[record.key] = from_data<TransactionState>(record.data);
+  const TransactionState& state = states_[record.key] =
+      from_content<TransactionState>(record.content);
   if (state.phase == Phase::ongoing) {
     ongoing_since_.try_emplace(record.key, node_.clock().monotonic());
   } else {
@@ -22,7 +23,7 @@ void TransactionCoordinator::replay(const Record& record) {
 
 void TransactionCoordinator::store(const std::string& name, const TransactionState& state) {
   node_.emit(TransactionChanged{name, state});
-  write({.key = name, .data = to_data(state)});
+  write({.key = name, .content = to_content(state)});
 }
 
 // Waits until the previous transaction of `name` has all its markers. Otherwise one of them could

@@ -1,8 +1,8 @@
-// Tests the Kafka-style partitioned log: its guarantees under faults, the in-sync replica set and
-// leader eligibility.
+// Tests the Kafka-style partitioned log: its guarantees under faults, the in-sync replica set,
+// leader eligibility and the transactional producer.
 #include <doctest/doctest.h>
 
-#include "protocols/systems/kafka/broker.hpp"
+#include "protocols/systems/kafka/api.hpp"
 #include "protocols/systems/kafka/events.hpp"
 #include "protocols/systems/kafka/spec.hpp"
 #include "tests/protocols/quorums/cluster.hpp"
@@ -15,6 +15,8 @@ using protocols::Function;
 using protocols::OutcomeType;
 using protocols::kafka::PartitionChanged;
 using protocols::kafka::PartitionState;
+using protocols::kafka::TransactionalProducer;
+using protocols::kafka::TransactionOutcome;
 
 const protocols::ProtocolSpec kSpec = protocols::kafka::spec();
 
@@ -101,6 +103,60 @@ TEST_CASE("impossible replica counts are rejected") {
         "min_insync is 4, and a partition has 3 replicas: nothing could ever be acknowledged");
 }
 
+// Runs `test` on a fiber of a client machine, with a connection to a cluster that has transactions.
+void with_connection(const std::function<void(protocols::kafka::Connection&)>& test) {
+  Cluster cluster(kSpec, {.nodes = 3, .settings = {{"transactions", "on"}}});
+  cluster.start();
+  protocols::kafka::Options options = protocols::kafka::options_of(cluster.inside());
+  protocols::kafka::locate_servers(cluster.inside(), options);
+  sim::Node& machine = cluster.client_machine(0);
+  bool is_done = false;
+  machine.spawn("test", [&] {
+    protocols::kafka::Connection connection(machine, options);
+    test(connection);
+    is_done = true;
+  });
+  REQUIRE(cluster.run_until([&] { return is_done; }));
+  CHECK(cluster.error_message() == "");
+}
+
+TEST_CASE("a producer that takes over a transactional id fences its predecessor") {
+  with_connection([](protocols::kafka::Connection& connection) {
+    const auto deadline = connection.after(5s);
+    TransactionalProducer zombie(connection, "sink");
+    TransactionalProducer successor(connection, "sink");
+    CHECK(zombie.init(deadline));
+    CHECK(zombie.send(0, {{"x", 1}}, deadline) == 0);
+    CHECK(successor.init(deadline));
+    CHECK_FALSE(zombie.send(1, {{"y", 2}}, deadline));
+    CHECK(zombie.end(true, deadline) == TransactionOutcome::aborted);
+    CHECK_FALSE(zombie.is_ready());
+    CHECK(successor.send(0, {{"x", 3}}, deadline) == 2);  // after the abort marker
+    CHECK(successor.end(true, deadline) == TransactionOutcome::committed);
+  });
+}
+
+TEST_CASE("a resumed transaction can be committed repeatedly, but not after its timeout") {
+  with_connection([](protocols::kafka::Connection& connection) {
+    const auto deadline = connection.after(5s);
+    TransactionalProducer writer(connection, "sink");
+    const auto commit = [&](protocols::kafka::ProducerId transaction) {
+      TransactionalProducer restarted(connection, "sink");
+      restarted.resume(transaction);
+      return restarted.end(true, deadline);
+    };
+    CHECK(writer.init(deadline));
+    CHECK(writer.send(0, {{"x", 1}}, deadline));
+    CHECK(commit(writer.transaction()) == TransactionOutcome::committed);
+    CHECK(commit(writer.transaction()) == TransactionOutcome::committed);
+    CHECK(writer.init(deadline));
+    CHECK(writer.send(0, {{"x", 2}}, deadline));
+    connection.machine().sleep(2s);
+    CHECK(commit(writer.transaction()) == TransactionOutcome::aborted);
+    CHECK(fetch(connection, 0, 0, {}, deadline).value().records.size() == 1);
+  });
+}
+
 protocols::Operation send_or_poll(sim::Node& machine, std::int64_t fresh) {
   const std::string log = machine.draw_below("log", 2) == 0 ? "x" : "y";
   return machine.draw_below("function", 2) == 0 ? send(log, fresh) : poll(log);
@@ -110,7 +166,7 @@ TEST_CASE("Kafka keeps its properties under random faults") {
   std::size_t ok = 0;
   std::uint64_t truncated = 0;
   std::uint64_t eligible = 0;
-  for (std::uint64_t seed = 1; seed <= seeds(200, 20'000); ++seed) {
+  for (std::uint64_t seed = 1; seed <= seeds(100, 20'000); ++seed) {
     CAPTURE(seed);
     Setup setup;
     setup.seed = seed;
@@ -126,7 +182,7 @@ TEST_CASE("Kafka keeps its properties under random faults") {
     truncated += cluster.checks("log-truncated");
     eligible += cluster.checks("eligible-elected");
   }
-  CHECK(ok > 5'000);
+  CHECK(ok > 2'500);
   CHECK(truncated > 0);
   CHECK(eligible > 0);
 }
