@@ -45,6 +45,7 @@ nav:
       - guide/34_chubby.md
       - guide/29_etcd.md
       - guide/18_primary_backup.md
+      - guide/33_kafka.md
       - guide/22_consumer_groups.md
       - guide/05_quorums.md
       - guide/21_gossip.md
