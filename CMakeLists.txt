@@ -147,7 +147,7 @@ precompile(ordeal_protocols protocols/api/fuzz_spec.hpp protocols/api/settings.h
   protocols/api/world_properties.hpp sim/core/bytes.hpp sim/sync.hpp)
 precompile(ordeal_tools_run <nlohmann/json.hpp> tools/scenario/scenario.hpp)
 if(ORDEAL_PRECOMPILE)
-  foreach(layer IN ITEMS workload exec deploy scenario crash fuzz search report store record app learn embed cli)
+  foreach(layer IN ITEMS workload exec deploy scenario crash fuzz search report store app learn embed cli)
     target_precompile_headers(ordeal_tools_${layer} REUSE_FROM ordeal_tools_run)
   endforeach()
 endif()

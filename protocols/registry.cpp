@@ -42,7 +42,6 @@ const std::vector<ProtocolSpec>& registry() {
       zookeeper::spec(),
       etcd::spec(),
       gossip::spec(),
-      consumer_group::spec(),
       sharded_store::spec(),
       kafka::consumer_group_spec(),
   };
