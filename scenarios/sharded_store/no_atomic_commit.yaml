@@ -11,6 +11,8 @@ workload: {kind: bank, accounts: 3}
 time: {run: 5s, recover: 1s}
 steps:
   - {wait: 1s}
+  - {perform: [add a1 -5, add a3 5], client: c1}
+  - {wait: 100ms}
   - {begin: [add a1 -10, add a3 10], client: c1}
   - {wait: 1ms}
   - {crash: c1}
