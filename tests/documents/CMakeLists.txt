@@ -17,6 +17,8 @@ foreach(document IN LISTS documents)
   elseif(document STREQUAL docs/guide/26_test_an_existing_library.md)
     ordeal_optional_test(libraries ${document} document ${CMAKE_CURRENT_SOURCE_DIR}/with_libraft
       ${CMAKE_CURRENT_SOURCE_DIR}/run_document ${document})
+  elseif(document STREQUAL docs/guide/28_build_a_service_on_raft.md)  # compiles four programs
+    ordeal_test(${document} nightly ${CMAKE_CURRENT_SOURCE_DIR}/run_document ${document})
   elseif(commands)
     ordeal_test(${document} document ${CMAKE_CURRENT_SOURCE_DIR}/run_document ${document})
   endif()
