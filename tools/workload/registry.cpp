@@ -18,13 +18,16 @@ constexpr std::array kAddFunctions = {Functions::add, Functions::read};
 constexpr std::array kTransactions = {Functions::transaction};
 constexpr std::array kQueueFunctions = {Functions::enqueue, Functions::dequeue};
 constexpr std::array kLogFunctions = {Functions::send, Functions::poll};
+constexpr std::array kLogTransactionFunctions = {Functions::transaction, Functions::poll};
 constexpr std::array kIdFunctions = {Functions::generate};
 constexpr std::array kRecipeFunctions = {Functions::acquire, Functions::release, Functions::read,
                                          Functions::write,   Functions::remove,  Functions::other};
 constexpr std::array kEchoFunctions = {Functions::other};
+constexpr std::array kWatchFunctions = {Functions::other};
 constexpr std::array kLockFunctions = {Functions::acquire, Functions::write, Functions::release};
 constexpr std::array kBankParts = {Parts::read, Parts::write, Parts::add};
 constexpr std::array kAppendParts = {Parts::read, Parts::append};
+constexpr std::array kLogParts = {Parts::append};
 constexpr std::array kWriteParts = {Parts::read, Parts::write};
 
 constexpr std::array<Names, 1> kRegisterCheckers = {"linearizable"};
@@ -34,6 +37,7 @@ constexpr std::array<Names, 3> kQueueCheckers = {"total-queue", "queue", "linear
 constexpr std::array<Names, 1> kLogCheckers = {"kafka"};
 constexpr std::array<Names, 1> kIdCheckers = {"unique-ids"};
 constexpr std::array<Names, 1> kLockCheckers = {"mutex"};
+constexpr std::array<Names, 1> kWatchCheckers = {"watch"};
 constexpr std::array<Names, 1> kBankCheckers = {"bank"};
 constexpr std::array<Names, 2> kTransactionCheckers = {"strict-serializable", "serializable"};
 
@@ -60,6 +64,7 @@ constexpr std::array kRegisterMix = {MixSpec{"read", 50}, MixSpec{"write", 25}, 
 constexpr std::array kAddMix = {MixSpec{"read", 50}, MixSpec{"add", 50}};
 constexpr std::array kQueueMix = {MixSpec{"enqueue", 50}, MixSpec{"dequeue", 50}};
 constexpr std::array kLogMix = {MixSpec{"send", 50}, MixSpec{"poll", 50}};
+constexpr std::array kLogTransactionMix = {MixSpec{"txn", 50}, MixSpec{"poll", 50}};
 constexpr std::array kIdMix = {MixSpec{"generate", 100}};
 constexpr std::array kEchoMix = {MixSpec{"echo", 100}};
 constexpr std::array kCommandMix = {MixSpec{"command", 100}};
@@ -67,6 +72,7 @@ constexpr std::array kHolderMix = {MixSpec{"release", 50}, MixSpec{"write", 50}}
 constexpr std::array kRecipeMix = {
     MixSpec{"acquire", 20}, MixSpec{"share", 25}, MixSpec{"join", 5}, MixSpec{"members", 10},
     MixSpec{"enter", 20},   MixSpec{"write", 15}, MixSpec{"watch", 5}};
+constexpr std::array kWatchMix = {MixSpec{"watch", 40}, MixSpec{"put", 45}, MixSpec{"del", 15}};
 constexpr std::array kBankMix = {MixSpec{"read", 40}, MixSpec{"transfer", 60}};
 constexpr std::array kAppendMix = {MixSpec{"read", 50}, MixSpec{"append", 50}};
 constexpr std::array kWriteMix = {MixSpec{"read", 50}, MixSpec{"write", 50}};
@@ -127,6 +133,9 @@ constexpr std::array kWorkloads = {
                  kKeyNumbers,
                  kLogMix,
                  &make_log},
+    WorkloadSpec{"log-transactions", "sends messages to several logs atomically, and polls them",
+                 "txn, poll", kLogTransactionFunctions, kLogParts, kLogCheckers, kKeyNumbers,
+                 kLogTransactionMix, &make_log_transactions},
     WorkloadSpec{"unique-ids",
                  "requests unique ids",
                  "generate",
@@ -163,6 +172,15 @@ constexpr std::array kWorkloads = {
                  {},
                  kRecipeMix,
                  &make_recipes},
+    WorkloadSpec{"watch",
+                 "changes keys, and watches the changes from a revision",
+                 "write, delete, watch",
+                 kWatchFunctions,
+                 {},
+                 kWatchCheckers,
+                 kKeyNumbers,
+                 kWatchMix,
+                 &make_watch},
     WorkloadSpec{"bank", "moves money between accounts, and reads all of them at once",
                  "transfer, read", kTransactions, kBankParts, kBankCheckers, kBankNumbers, kBankMix,
                  &make_bank},
