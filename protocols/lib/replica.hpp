@@ -17,6 +17,7 @@
 // a program that has several replicas in different components. See
 // docs/guide/28_build_a_service_on_raft.md.
 
+#include <concepts>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -46,7 +47,7 @@ struct Caller {
 };
 
 /// The part of Replica that does not depend on the type of the state machine.
-class ReplicaBase : private StateMachine {
+class AnyReplica : private StateMachine {
  public:
   using Handles = sim::Handles<Request>;
 
@@ -100,11 +101,11 @@ class ReplicaBase : private StateMachine {
     const sim::PayloadType* response;
     Serializer command;
     Serializer reply;
-    sim::Payload (*apply)(ReplicaBase& replica, const sim::Payload& body);
+    sim::Payload (*apply)(AnyReplica& replica, const sim::Payload& body);
   };
   using Handler = std::function<Result<sim::Payload>(const sim::Payload& body, const Caller&)>;
 
-  ReplicaBase(sim::Node& node, const ReplicaOptions& options, std::vector<CommandType> commands);
+  AnyReplica(sim::Node& node, const ReplicaOptions& options, std::vector<CommandType> commands);
   /// Recovers the log. REQUIRES: the state machine has been constructed.
   void open_log(const LogFactory& factory) { log_ = factory(node_, *this); }
   void add_route(const sim::PayloadType& body, const sim::PayloadType& response, Handler handler);
@@ -149,16 +150,78 @@ class ReplicaBase : private StateMachine {
   sim::Attachment attachment_{node_, *this};
 };
 
+namespace replica_detail {
+
+template <class Machine, class M>
+constexpr bool require_command() {
+  if constexpr (require_request<M>()) {
+    constexpr bool kHasApply = requires(Machine & machine, const M& command) {
+      { machine.apply(command) } -> std::convertible_to<typename M::Reply>;
+    };
+    static_assert(kHasApply,
+                  "each of Commands needs an overload that returns its Reply: write `Answer "
+                  "apply(const Command&)` in the state machine");
+    return kHasApply;
+  }
+  return false;
+}
+
+template <class Machine, class M>
+constexpr bool require_query() {
+  if constexpr (require_request<M>()) {
+    constexpr bool kHasQuery = requires(const Machine& machine, const M& query) {
+      { machine.query(query) } -> std::convertible_to<typename M::Reply>;
+    };
+    static_assert(kHasQuery,
+                  "each of Queries needs a const overload that returns its Reply: write `Answer "
+                  "query(const Query&) const` in the state machine");
+    return kHasQuery;
+  }
+  return false;
+}
+
+template <class Machine, class... Commands, class... Queries>
+constexpr bool require_handlers(sim::Handles<Commands...>, sim::Handles<Queries...>) {
+  return (require_command<Machine, Commands>() && ...) &&
+         (require_query<Machine, Queries>() && ...);
+}
+
+template <class Machine>
+using DeclaredQueries = typename Machine::Queries;
+
+}  // namespace replica_detail
+
+/// Machine::Queries, or an empty list if it has none.
+template <class Machine>
+using QueriesOf = boost::mp11::mp_eval_or<sim::Handles<>, replica_detail::DeclaredQueries, Machine>;
+
+/// Fails compilation with a one-line explanation unless `Machine` is a valid state machine.
+template <class Machine>
+constexpr bool require_machine() {
+  if constexpr (!requires { typename Machine::Commands; }) {
+    static_assert(sizeof(Machine) == 0,
+                  "a state machine must list its commands: write `using Commands = "
+                  "sim::Handles<Put, Remove>;` in it");
+  } else if constexpr (!requires(Machine & machine) { machine.state; }) {
+    static_assert(sizeof(Machine) == 0,
+                  "a state machine must keep its replicated data in a public member named `state`");
+  } else {
+    return replica_detail::require_handlers<Machine>(typename Machine::Commands{},
+                                                     QueriesOf<Machine>{});
+  }
+  return false;
+}
+
 /// One server of the service that `Machine` implements.
 template <class Machine>
-class Replica final : public ReplicaBase {
+class Replica final : public AnyReplica {
  public:
   /// Constructs Machine(arguments...) and recovers the log from the disk of `node`.
   template <class... Arguments>
   Replica(sim::Node& node, const ReplicaOptions& options, Arguments&&... arguments)
-      : ReplicaBase(node, options, command_types(typename Machine::Commands{})),
+      : AnyReplica(node, options, command_types()),
         machine_(std::forward<Arguments>(arguments)...) {
-    if constexpr (requires { typename Machine::Queries; }) add_queries(typename Machine::Queries{});
+    if constexpr (require_machine<Machine>()) add_queries(QueriesOf<Machine>{});
     open_log(options.open_log);
   }
 
@@ -196,11 +259,15 @@ class Replica final : public ReplicaBase {
 
   std::string encoded_state() const override {
     std::string bytes;
-    sim::encode(bytes, machine_.state);
+    if constexpr (require_machine<Machine>()) sim::encode(bytes, machine_.state);
     return bytes;
   }
 
  private:
+  static std::vector<CommandType> command_types() {
+    if constexpr (require_machine<Machine>()) return command_types(typename Machine::Commands{});
+    return {};
+  }
   template <class... M>
   static std::vector<CommandType> command_types(sim::Handles<M...>) {
     return {{&sim::payload_type<M>, &envelope_type<Request, M>,
@@ -208,7 +275,7 @@ class Replica final : public ReplicaBase {
              kSerializer<typename M::Reply>, &apply_command<M>}...};
   }
   template <class M>
-  static sim::Payload apply_command(ReplicaBase& replica, const sim::Payload& body) {
+  static sim::Payload apply_command(AnyReplica& replica, const sim::Payload& body) {
     Machine& machine = static_cast<Replica&>(replica).machine_;
     return sim::Payload::of<typename M::Reply>(machine.apply(body.get<M>()));
   }
@@ -220,7 +287,10 @@ class Replica final : public ReplicaBase {
      }),
      ...);
   }
-  bool decode_state(std::string_view bytes) override { return sim::decode(bytes, machine_.state); }
+  bool decode_state(std::string_view bytes) override {
+    if constexpr (require_machine<Machine>()) return sim::decode(bytes, machine_.state);
+    return false;
+  }
 
   Machine machine_;
 };
@@ -229,7 +299,7 @@ class Replica final : public ReplicaBase {
 /// for properties and diagrams.
 template <class Machine>
 const Replica<Machine>* replica_on(const sim::Node& node) {
-  return dynamic_cast<const Replica<Machine>*>(node.program<ReplicaBase>());
+  return dynamic_cast<const Replica<Machine>*>(node.program<AnyReplica>());
 }
 
 }  // namespace ordeal::protocols::rsm
