@@ -5,6 +5,7 @@
 // writers. Leader election uses the same recipe, with a winner that never releases the lock.
 #include <algorithm>
 
+#include "protocols/lib/fenced_files.hpp"
 #include "protocols/zookeeper/client.hpp"
 #include "protocols/zookeeper/events.hpp"
 
@@ -61,10 +62,9 @@ std::int64_t ZooKeeperClient::blocking_predecessor(const Answer& lock, std::int6
 // Writes to the protected storage with a fencing token. A paused client cannot know that its
 // session has expired and that another client holds the lock, so the storage must check the token.
 Outcome ZooKeeperClient::write_fenced(const Operation& operation) {
-  const WriteFile write{operation.key, operation.expected, operation.value};
-  const auto written = machine_.call(settings_.files, write, options_.timeout);
-  if (!written) return Outcome::in_doubt("timeout");
-  return written->is_accepted ? Outcome::ok() : Outcome::refused("fenced off");
+  return fenced_files::write(machine_, {settings_.files},
+                             {operation.key, operation.expected, operation.value},
+                             options_.timeout);
 }
 
 // Deletes the lock znode. If the outcome is unknown, the client falls back on session expiry to

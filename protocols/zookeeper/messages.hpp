@@ -174,22 +174,6 @@ struct Forward {
 };
 BOOST_DESCRIBE_STRUCT(Forward, (), (request))
 
-/// The response to `WriteFile`.
-struct Written {
-  bool is_accepted = false;  ///< false if fenced: the file has seen a higher token
-};
-BOOST_DESCRIBE_STRUCT(Written, (), (is_accepted))
-
-/// A lock holder's write to the protected storage, which is outside ZooKeeper. `token` is the
-/// fencing token.
-struct WriteFile {
-  using Reply = Written;
-  std::string file;
-  std::int64_t token = 0;
-  std::int64_t value = 0;
-};
-BOOST_DESCRIBE_STRUCT(WriteFile, (), (file, token, value))
-
 /// A client's session heartbeat. This is a one-way message.
 struct Ping {
   std::uint64_t session = 0;

@@ -4,8 +4,8 @@
 
 #include "protocols/api/settings.hpp"
 #include "protocols/api/variant.hpp"
+#include "protocols/lib/fenced_files.hpp"
 #include "protocols/zookeeper/client.hpp"
-#include "protocols/zookeeper/fenced_storage.hpp"
 #include "protocols/zookeeper/properties.hpp"
 
 namespace ordeal::protocols::zookeeper {
@@ -164,8 +164,10 @@ ProtocolSpec spec() {
   spec.fuzz = fuzz_spec;
   spec.boot = [](const Cluster& cluster,
                  sim::NodeId node) -> std::shared_ptr<const sim::ProgramFactory> {
-    if (cluster.is_in("files", node)) return sim::runs<FencedStorage>(options_of(cluster));
-    return sim::runs<Server>(options_of(cluster));
+    const Options options = options_of(cluster);
+    if (!cluster.is_in("files", node)) return sim::runs<Server>(options);
+    return sim::runs<fenced_files::FileServer>(
+        fenced_files::Rules{.writes_are_fenced = options.rules.writes_are_fenced});
   };
   spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
                    const ClientOptions& client) -> std::unique_ptr<Client> {
