@@ -10,7 +10,7 @@
 namespace ordeal::checkers {
 namespace {
 
-// Checks watches against the definitions, one pair at a time. Only members report changes, but any
+// Checks watches directly against the definitions. Only members report changes, but any
 // operation of the history may have made them.
 class ReferenceWatches {
  public:
@@ -19,9 +19,8 @@ class ReferenceWatches {
     for (OperationId id = 0; id < history.operations().size(); ++id) {
       const Operation& one = history.operation(id);
       const bool watches = is_called(history, one, "watch");
-      const Update update{history.key_value(one.key),
-                          one.function == Function::kWrite ? one.input : Value()};
-      const bool changes = !watches && one.output != Value::integer(0);
+      const Update update{history.key_value(one.key), one.input};
+      const bool changes = !watches && !(one.is_ok() && one.output == Value::integer(0));
       if (changes && may_have_happened(one, claim)) writers_[update].push_back(&one);
       if (!members[id] || !one.is_ok()) continue;
       std::vector<Item> items;

@@ -22,14 +22,13 @@ bool is_watch_item(const History& history, Value item) {
 
 bool is_of_watch_workload(const History& history, const Operation& operation) {
   const auto is_revision = [](Value value) { return value.is_nil() || value.is_integer(); };
+  const Value output = operation.is_ok() ? operation.output : Value();
   if (!is_watch(history, operation)) {
-    const bool changes =
-        operation.function == Function::kWrite || has_function(history, operation, "delete");
-    return changes && !history.key_value(operation.key).is_nil() && is_revision(operation.output);
+    return has_function(history, operation, "update") &&
+           !history.key_value(operation.key).is_nil() && is_revision(output);
   }
-  return is_revision(operation.input) &&
-         (operation.output.is_nil() || operation.output.is_list()) &&
-         std::ranges::all_of(list_items(history, operation.output),
+  return is_revision(operation.input) && (output.is_nil() || output.is_list()) &&
+         std::ranges::all_of(list_items(history, output),
                              [&](Value item) { return is_watch_item(history, item); });
 }
 
@@ -40,7 +39,7 @@ class WatchCheck : WorkloadCheck {
                       {"watch",
                        "revisions",
                        &is_of_watch_workload,
-                       "a watched store has write and delete, which return a revision, and watch, "
+                       "a watched store has update KEY VALUE, which returns a revision, and watch, "
                        "which returns a list of [revision key value] and [revision]",
                        {kWatchUnexpectedEvent, kWatchConflict, kWatchAppliedTwice, kWatchDuplicate,
                         kWatchOutOfOrder, kWatchGap, kWatchRevisionWentBack}}) {}
@@ -94,8 +93,9 @@ class WatchCheck : WorkloadCheck {
 
   void add_change(OperationId id) {
     const Operation& change = operation(id);
-    if (!may_have_happened(change) || change.output == Value::integer(0)) return;
-    const Update update{key_of(id), change.function == Function::kWrite ? change.input : Value()};
+    if (!may_have_happened(change) || (change.is_ok() && change.output == Value::integer(0)))
+      return;
+    const Update update{key_of(id), change.input};
     updates_[update].writers.push_back(id);
     if (change.is_ok() && change.output.is_integer()) learn(id, change.output.as_integer(), update);
   }

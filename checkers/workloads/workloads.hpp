@@ -110,7 +110,7 @@ bool fits_convergence(const History& history);
 Report check_kafka(const History& history, const CheckOptions& options);
 bool fits_kafka(const History& history);
 
-// Checks the watches of a store with revisions, such as etcd. A `write` or `delete` returns the
+// Checks the watches of a store with revisions, such as etcd. An `update` of a key returns the
 // revision of its change. A `watch` takes a start revision and returns events [revision key value]
 // and progress notifications [revision]. It must deliver each change of its keys once and in order,
 // up to the last revision that it reports. docs/reference/watches.md has the details.

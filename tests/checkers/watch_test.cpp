@@ -30,7 +30,7 @@ std::string random_watch_history(Splitmix& rng) {
     const std::string key = std::to_string(rng.below(2)), process = std::to_string(i);
     const std::string value = rng.chance(25) ? "nil" : std::to_string(10 + rng.below(6));
     const std::string revision = std::to_string(rng.chance(4) ? 1 + rng.below(5) : i + 1);
-    text += process + (value == "nil" ? " delete " : " write ") + key + ' ' + value + ' ' +
+    text += process + " update " + key + ' ' + value + ' ' +
             (rng.chance(70)   ? revision + " ok\n"
              : rng.chance(90) ? "nil info\n"
                               : "nil fail\n");
@@ -53,8 +53,8 @@ std::string random_watch_history(Splitmix& rng) {
 
 TEST_CASE("watch: a watch is checked on exactly its keys and the revisions that it covers") {
   const std::string changes =
-      "0 write \"a/1\" 7 2 ok\n0 write \"b\" 8 3 ok\n0 delete \"b\" nil 4 ok\n"
-      "0 delete \"b\" nil 0 ok\n1 watch nil 3 [[3_\"b\"_8]] ok\n";
+      "0 update \"a/1\" 7 2 ok\n0 update \"b\" 8 3 ok\n0 update \"b\" nil 4 ok\n"
+      "0 update \"b\" nil 0 ok\n1 watch nil 3 [[3_\"b\"_8]] ok\n";
   const auto with = [&](const std::string& watch) {
     return watch_result(changes + "1 watch " + watch + " ok\n");
   };
@@ -76,14 +76,15 @@ TEST_CASE("watch: a watch is checked on exactly its keys and the revisions that 
 }
 
 TEST_CASE("watch: an indeterminate write may be missing, unless another watch delivered it") {
-  const std::string changes = "0 write 1 7 nil info\n1 write 1 8 3 ok\n2 watch 1 1 [[3_1_8]] ok\n";
+  const std::string changes =
+      "0 update 1 7 nil info\n1 update 1 8 3 ok\n2 watch 1 1 [[3_1_8]] ok\n";
   CHECK(watch_result(changes) == "valid");
   CHECK(watch_result(changes + "3 watch 1 1 [[2_1_7]] ok\n") == "WCH001");
-  CHECK(watch_result("1 watch 1 1 [[2_1_7]] ok\n0 write 1 7 nil info\n") == "WCH004");
+  CHECK(watch_result("1 watch 1 1 [[2_1_7]] ok\n0 update 1 7 nil info\n") == "WCH004");
 }
 
 TEST_CASE("watch: a history without events has no verdict") {
-  CHECK(watch_result("0 write 1 7 2 ok\n1 watch 1 1 [] ok\n") == "unknown");
+  CHECK(watch_result("0 update 1 7 2 ok\n1 watch 1 1 [] ok\n") == "unknown");
 }
 
 TEST_CASE("watch: the checker agrees with the reference implementation") {

@@ -167,7 +167,7 @@ constexpr std::array kWorkloads = {
                  &make_recipes},
     WorkloadSpec{"watch",
                  "changes keys, and watches the changes from a revision",
-                 "write, delete, watch",
+                 "update, watch",
                  kWatchFunctions,
                  {},
                  kWatchCheckers,

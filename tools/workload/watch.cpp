@@ -89,11 +89,10 @@ class Watches final : public Generator {
   checkers::Invocation invocation(checkers::HistoryBuilder& history,
                                   const Operation& operation) const override {
     checkers::Invocation invocation = recorded_invocation(history, operation);
-    if (operation.name == "put") {
-      invocation.function = checkers::Function::kWrite;
-      if (invocation.input.is_nil()) invocation.input = checkers::Value::integer(0);
-    }
-    if (operation.name == "del") invocation.function = history.function("delete");
+    if (operation.name != "watch") invocation.function = history.function("update");
+    if (operation.name == "del") invocation.input = {};
+    if (operation.name == "put" && invocation.input.is_nil())
+      invocation.input = checkers::Value::integer(0);
     if (operation.name == "watch" && operation.key == kAllKeys) invocation.key = {};
     return invocation;
   }
