@@ -21,6 +21,7 @@ nav:
       - guide/02_scripts.md
       - guide/08_shrinking_and_regressions.md
       - guide/09_your_own_protocol.md
+      - guide/28_build_a_service_on_raft.md
       - gallery.md
   - How-to guides:
       - guide/25_test_your_own_server.md
@@ -32,6 +33,7 @@ nav:
       - guide/24_results_from_real_systems.md
       - guide/14_search_strategies.md
       - guide/27_fuzzing.md
+      - guide/35_web_interface.md
       - guide/23_gray_failures.md
       - reference/ci.md
       - guide/13_teach_a_course.md
@@ -40,14 +42,19 @@ nav:
       - guide/16_raft_extensions.md
       - guide/15_paxos.md
       - guide/20_zookeeper.md
+      - guide/34_chubby.md
       - guide/29_etcd.md
       - guide/18_primary_backup.md
+      - guide/33_kafka.md
       - guide/22_consumer_groups.md
       - guide/05_quorums.md
       - guide/21_gossip.md
       - guide/03_two_phase_commit.md
       - guide/19_atomic_commit.md
       - guide/17_isolation.md
+      - guide/30_sharded_store.md
+      - guide/31_spanner.md
+      - guide/32_calvin.md
       - guide/04_snapshots.md
       - guide/11_leases.md
   - Reference:
@@ -64,6 +71,7 @@ nav:
       - design/architecture.md
       - design/determinism.md
       - design/crashes.md
+      - design/composition.md
       - design/unmodified_programs.md
       - design/scripts.md
       - design/triggered_faults.md

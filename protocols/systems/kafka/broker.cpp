@@ -4,7 +4,7 @@
 
 namespace ordeal::protocols::kafka {
 
-std::vector<sim::NodeId> replicas_of(const Options& options, std::uint64_t partition) {
+std::vector<sim::NodeId> replicas_of(const Options& options, Partition partition) {
   std::vector<sim::NodeId> replicas;
   const std::uint64_t count = std::min<std::uint64_t>(options.replicas, options.brokers.size());
   for (std::uint64_t i = 0; i < count; ++i) {
@@ -14,12 +14,19 @@ std::vector<sim::NodeId> replicas_of(const Options& options, std::uint64_t parti
 }
 
 Broker::Broker(sim::Node& node, const Options& options)
-    : node_(node), options_(options), replicas_(options.partitions) {
-  for (std::uint64_t i = 0; i < options_.partitions; ++i) {
+    : node_(node),
+      options_(options),
+      controller_(options.controllers.client(node)),
+      replicas_(options.all_partitions()) {
+  for (std::uint64_t i = 0; i < replicas_.size(); ++i) {
     const std::vector<sim::NodeId> replicas = replicas_of(options_, i);
     const bool is_ours = std::ranges::find(replicas, node_.id()) != replicas.end();
-    if (is_ours) replicas_[i] = std::make_unique<Replica>(node_, options_, i);
+    if (is_ours) replicas_[i] = std::make_unique<Replica>(node_, options_, i, controller_);
   }
+  if (options_.has_groups && replicas_[options_.offsets_partition()])
+    groups_.emplace(node_, options_, *replicas_[options_.offsets_partition()]);
+  if (options_.has_transactions && replicas_[options_.transaction_partition()])
+    transactions_.emplace(node_, options_, *replicas_[options_.transaction_partition()]);
 }
 
 void Broker::start() {
@@ -30,7 +37,7 @@ void Broker::heartbeat_loop() {
   const auto began = node_.clock().wall().time_since_epoch().count();
   const Heartbeat request{static_cast<std::uint64_t>(began) + 1};  // 0 means not registered yet
   while (true) {
-    const auto metadata = node_.call(options_.controller, request, 2 * options_.heartbeat);
+    const auto metadata = controller_.call(request);
     if (!metadata) continue;
     sim::require(metadata->partitions.size() == replicas_.size(),
                  "brokers and the controller know the same number of partitions");
@@ -45,6 +52,11 @@ void Broker::heartbeat_loop() {
 Produced Broker::on(const Produce& request, sim::NodeId) {
   if (!replicas_.at(request.partition)) return {Error::not_leader, 0, {}};
   return replicas_[request.partition]->on(request);
+}
+
+Produced Broker::on(const WriteMarker& request, sim::NodeId from) {
+  const Record marker{.kind = request.marker, .producer = request.producer};
+  return on(Produce{request.partition, {marker}}, from);
 }
 
 Fetched Broker::on(const Fetch& request, sim::NodeId from) {
