@@ -6,7 +6,11 @@ about: >-
   index before it serves a read from its own store.
 nodes: {count: 3, run: etcd, settings: {endpoints: one}}
 clients: {count: 3}
-workload: {kind: register, rate: 10/s, mix: {read: 50%, write: 20%, cas: 20%, delete: 10%}}
+workload:
+  kind: register
+  values: text
+  rate: 10/s
+  mix: {read: 50%, write: 20%, cas: 20%, delete: 10%}
 time: {run: 5s, recover: 1s}
 check: [linearizable, invariants]
 expect: pass

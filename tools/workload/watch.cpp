@@ -10,6 +10,7 @@
 #include <algorithm>
 #include <map>
 
+#include "tools/workload/key_chooser.hpp"
 #include "tools/workload/recording.hpp"
 #include "tools/workload/workloads.hpp"
 
@@ -21,16 +22,6 @@ using protocols::Operation;
 using protocols::Outcome;
 
 constexpr const char* kAllKeys = "all";
-
-checkers::Value stream_value(checkers::HistoryBuilder& history, const protocols::Value& value) {
-  if (const auto* number = value.get_if<std::int64_t>()) return checkers::Value::integer(*number);
-  if (const auto* text = value.get_if<std::string>()) return history.values().string(*text);
-  const auto* list = value.get_if<protocols::Value::List>();
-  if (list == nullptr) return checkers::Value::nil();
-  std::vector<checkers::Value> elements;
-  for (const protocols::Value& element : *list) elements.push_back(stream_value(history, element));
-  return history.values().list(elements);
-}
 
 // Returns the items that a watch delivered.
 std::span<const protocols::Value> stream_of(const Outcome& outcome) {
@@ -48,14 +39,14 @@ std::span<const protocols::Value> fields_of(const protocols::Value& item) {
 class Watches final : public Generator {
  public:
   Watches(const Workload& workload, std::size_t clients)
-      : keys_(static_cast<std::size_t>(workload.number("keys"))),
+      : key_chooser_(workload),
         put_percent_(workload.percent("put")),
         delete_percent_(workload.percent("del")),
         next_revision_(clients) {}
 
   Operation next(const RequestContext& context) override {
     const auto percent = static_cast<int>(context.machine.draw_below("function", 100));
-    const std::string key = key_name(context.machine.draw_below("key", keys_));
+    const std::string key = key_name(key_chooser_.draw(context.machine));
     if (percent < put_percent_) {
       return named("put", key,
                    unique_value(context.issued + 1, context.index, next_revision_.size()));
@@ -97,18 +88,12 @@ class Watches final : public Generator {
     return invocation;
   }
 
-  checkers::Value output(checkers::HistoryBuilder& history, const Operation& operation,
-                         const Outcome& outcome) const override {
-    return outcome.result.is_nil() ? recorded_output(history, operation, outcome)
-                                   : stream_value(history, outcome.result);
-  }
-
  private:
   static Operation named(const char* name, const std::string& key, std::int64_t value = 0) {
     return {.function = Function::other, .key = key, .value = value, .name = name};
   }
 
-  std::size_t keys_;
+  KeyChooser key_chooser_;
   int put_percent_;
   int delete_percent_;
   std::vector<std::map<std::string, std::int64_t>> next_revision_;  // by client and watched key

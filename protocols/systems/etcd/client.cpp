@@ -11,19 +11,17 @@
 namespace ordeal::protocols::etcd {
 namespace {
 
-// Returns the text that represents `argument`, or `number` if it is nil. Returns nullopt for a type
-// that a read could not restore.
-std::optional<std::string> stored_text(const Value& argument, std::int64_t number) {
-  if (const auto* text = argument.get_if<std::string>()) return *text;
-  if (const auto* integer = argument.get_if<std::int64_t>()) return std::to_string(*integer);
-  return argument.is_nil() ? std::optional(std::to_string(number)) : std::nullopt;
+Value value_of(const std::string& text) {
+  std::int64_t number = 0;
+  std::from_chars(text.data(), text.data() + text.size(), number);
+  return std::to_string(number) == text ? Value(number) : Value(text);
 }
 
-Value value_of(const KeyValue& kv) {
-  if (kv.is_deletion()) return {};
-  std::int64_t number = 0;
-  std::from_chars(kv.value.data(), kv.value.data() + kv.value.size(), number);
-  return std::to_string(number) == kv.value ? Value(number) : Value(kv.value);
+// Returns the text that represents `value`, or nullopt if value_of() could not restore it.
+std::optional<std::string> stored_text(const Value& value) {
+  if (const auto* number = value.get_if<std::int64_t>()) return std::to_string(*number);
+  const auto* text = value.get_if<std::string>();
+  return text != nullptr && value_of(*text) == value ? std::optional(*text) : std::nullopt;
 }
 
 std::string join_numbers(const std::vector<std::int64_t>& numbers) {
@@ -113,18 +111,14 @@ Outcome WorkloadClient::dispatch(const Operation& operation) {
 Outcome WorkloadClient::read(const std::string& key) {
   const auto response = etcd_->get({.keys = {key}, .serializable = options_.serializable_reads});
   if (!response) return Outcome::failed("timeout");
-  if (response->kvs.empty()) return Outcome::ok();
-  const Value value = value_of(response->kvs.front());
-  if (const auto* number = value.get_if<std::int64_t>()) return Outcome::ok(*number);
-  Outcome outcome = Outcome::ok();
-  outcome.result = value;
-  return outcome;
+  return response->kvs.empty() ? Outcome::ok() : Outcome::ok_with(value_of(response->kvs[0].value));
 }
 
 Outcome WorkloadClient::write(const Operation& operation) {
-  const auto value = stored_text(operation.argument, operation.value);
-  const auto expected = stored_text(operation.expected_argument, operation.expected);
-  if (!value || !expected) return Outcome::failed("etcd stores only strings and integers");
+  const auto value = stored_text(operation.any_value());
+  const auto expected = stored_text(operation.any_expected());
+  if (!value || !expected)
+    return Outcome::failed("the value must be an integer, or a string that does not look like one");
   const Put put{operation.key, *value};
   if (operation.function == Function::cas) {
     const Compare is_expected{.key = operation.key, .value = *expected};
@@ -164,10 +158,8 @@ Outcome WorkloadClient::release(const std::string& name) {
 
 Outcome WorkloadClient::change(const Operation& operation) {
   const bool deletes = operation.name == "del";
-  const auto value = stored_text(operation.argument, operation.value);
-  if (!value) return Outcome::failed("etcd stores only strings and integers");
-  const auto response =
-      deletes ? etcd_->remove({operation.key}) : etcd_->put({operation.key, *value});
+  const auto response = deletes ? etcd_->remove({operation.key})
+                                : etcd_->put({operation.key, std::to_string(operation.value)});
   Outcome outcome = outcome_of(response);
   if (outcome.type == OutcomeType::ok)
     outcome.value = deletes && response->deleted == 0 ? 0 : response->revision;
@@ -190,11 +182,10 @@ Outcome WorkloadClient::watch(const Operation& operation) {
     if (response->events.empty() && deadline - now() > client_.timeout / 2) continue;
     Value::List stream;
     for (const KeyValue& event : response->events)
-      stream.push_back(Value::List{event.mod_revision, event.key, value_of(event)});
+      stream.push_back(Value::List{event.mod_revision, event.key,
+                                   event.is_deletion() ? Value() : value_of(event.value)});
     stream.push_back(Value::List{Value(response->revision)});
-    Outcome outcome = Outcome::ok();
-    outcome.result = std::move(stream);
-    return outcome;
+    return Outcome::ok_with(std::move(stream));
   }
   return Outcome::failed("timeout");
 }

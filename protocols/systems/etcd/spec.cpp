@@ -157,6 +157,7 @@ ProtocolSpec spec() {
   spec.settings = setting_specs(settings);
   spec.prerequisites = prerequisites();
   spec.workloads = {"register", "watch", "lock", "list-append", "rw-register", "bank"};
+  spec.accepts_text_values = true;
   spec.messages = message_names();
   spec.commands = {{"compact",
                     "discards the history before a revision; by default, before the current one",
