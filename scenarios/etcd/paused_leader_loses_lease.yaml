@@ -8,7 +8,11 @@ about: >-
 nodes:
   count: 3
   run: etcd
-  settings: {election_timeout: 1s..2s, consensus_heartbeat: 100ms, request_timeout: 7s, lease_ttl: 3s}
+  settings:
+    election_timeout: 1s..2s
+    consensus_heartbeat: 100ms
+    request_timeout: 7s
+    lease_ttl: 3s
 clients: {count: 1, timeout: 3s}
 workload: {kind: lock}
 override:  # n1 is the first leader

@@ -1,6 +1,6 @@
 #pragma once
 // Describes etcd (`etcd`) to the test harness: a multi-version key-value store with transactions,
-// leases and watches, replicated by Raft or Paxos. Sources: etcd's documentation, "etcd3 API" and
+// leases and watches, replicated by Raft or Paxos. Sources: the etcd authors 2022, "etcd3 API" and
 // "etcd API guarantees", and experiments with etcd 3.4.23.
 //
 // It is safe under any crashes, pauses, partitions, message faults and clock faults, and available
