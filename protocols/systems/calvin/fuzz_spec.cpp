@@ -21,6 +21,7 @@ FuzzSpec fuzz_spec() {
     fuzz.workloads.push_back({kind, "strong-session-serializable", {{"reads", "snapshot"}}});
   }
   fuzz.workloads.push_back({"bank", "bank"});
+  fuzz.served_within = std::chrono::seconds(5);
   return fuzz;
 }
 
