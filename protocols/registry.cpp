@@ -5,7 +5,6 @@
 #include "protocols/abd/spec.hpp"
 #include "protocols/atomic_commit/spec.hpp"
 #include "protocols/chandy_lamport/spec.hpp"
-#include "protocols/consumer_group/spec.hpp"
 #include "protocols/gossip/spec.hpp"
 #include "protocols/isolation/spec.hpp"
 #include "protocols/lease_lock/spec.hpp"
@@ -14,7 +13,10 @@
 #include "protocols/primary_backup/spec.hpp"
 #include "protocols/raft/spec.hpp"
 #include "protocols/systems/calvin/spec.hpp"
+#include "protocols/systems/chubby/spec.hpp"
+#include "protocols/systems/etcd/spec.hpp"
 #include "protocols/systems/kafka/spec.hpp"
+#include "protocols/systems/sharded_store/spec.hpp"
 #include "protocols/systems/spanner/spec.hpp"
 #include "protocols/two_phase_commit/spec.hpp"
 #include "protocols/zookeeper/spec.hpp"
@@ -29,6 +31,7 @@ const std::vector<ProtocolSpec>& registry() {
       two_phase_commit::spec(),
       chandy_lamport::spec(),
       lease_lock::spec(),
+      chubby::spec(),
       paxos::spec(),
       isolation::spec(),
       spanner::spec(),
@@ -37,8 +40,10 @@ const std::vector<ProtocolSpec>& registry() {
       kafka::spec(),
       atomic_commit::spec(),
       zookeeper::spec(),
+      etcd::spec(),
       gossip::spec(),
-      consumer_group::spec(),
+      sharded_store::spec(),
+      kafka::consumer_group_spec(),
   };
   return specs;
 }
