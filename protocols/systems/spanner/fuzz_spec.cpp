@@ -24,6 +24,9 @@ FuzzSpec fuzz_spec() {
   fuzz.workloads.push_back({"bank", "bank"});
   fuzz.run_time = std::chrono::seconds(6);
   fuzz.served_within = std::chrono::seconds(4);
+  // A transaction takes some ten message delays and syncs, and must fit the shortest client
+  // timeout.
+  fuzz.latency_max = std::chrono::milliseconds(5);
 
   // TrueTime assumes that the drift of servers is bounded and that most masters are right (Corbett
   // et al. 2012, section 3). A clock fault may hit a master, so a run has only one.

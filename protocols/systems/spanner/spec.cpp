@@ -148,8 +148,10 @@ void watch_states(sim::World& world, const StateCallback& report_state) {
 }
 
 void add_vocabulary(ProtocolSpec& spec) {
+  // The masters declare no quorum. `sim fuzz` would otherwise also draw a group of one, which a
+  // single clock fault corrupts.
   spec.groups = {{"spanserver", "stores replicas of the shards"},
-                 {kTimeMasters, "tells the servers the time", 3, 1000, majority_of}};
+                 {kTimeMasters, "tells the servers the time"}};
   spec.components = shard_names;
   spec.variants = variant_specs(kVariants);
   spec.settings = setting_specs(settings);
