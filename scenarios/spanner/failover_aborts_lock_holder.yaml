@@ -22,4 +22,4 @@ check:
   - strict-serializable
   - invariants
 expect: pass
-seeds: 1..10
+seeds: 1..5

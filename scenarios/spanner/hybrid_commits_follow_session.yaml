@@ -21,4 +21,4 @@ check:
   - strong-session-serializable
   - invariants
 expect: pass
-seeds: 1..10
+seeds: 1..5

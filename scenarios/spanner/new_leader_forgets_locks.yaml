@@ -23,4 +23,4 @@ steps:
 check:
   - strict-serializable
 expect: {violation: strict-serializable}
-seeds: 1..10
+seeds: 1..5

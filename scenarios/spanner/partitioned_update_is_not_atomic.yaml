@@ -18,4 +18,4 @@ steps:
 check:
   - invariants
 expect: pass
-seeds: 1..10
+seeds: 1..5

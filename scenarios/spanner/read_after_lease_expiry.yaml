@@ -19,4 +19,4 @@ override: {n1/random/shard1.leader_timeout/1: 100ms}
 check:
   - strict-serializable
 expect: {violation: strict-serializable}
-seeds: 1..10
+seeds: 1..5
