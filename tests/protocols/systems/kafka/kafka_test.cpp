@@ -127,12 +127,14 @@ TEST_CASE("a producer that takes over a transactional id fences its predecessor"
     TransactionalProducer successor(connection, "sink");
     CHECK(zombie.init(deadline));
     CHECK(zombie.send(0, {{"x", 1}}, deadline) == 0);
-    CHECK(successor.init(deadline));
+    CHECK(successor.init(connection.after(500ms)));  // without waiting for the timeout
     CHECK_FALSE(zombie.send(1, {{"y", 2}}, deadline));
     CHECK(zombie.end(true, deadline) == TransactionOutcome::aborted);
     CHECK_FALSE(zombie.is_ready());
     CHECK(successor.send(0, {{"x", 3}}, deadline) == 2);  // after the abort marker
     CHECK(successor.end(true, deadline) == TransactionOutcome::committed);
+    CHECK(zombie.init(deadline));
+    CHECK_FALSE(successor.send(0, {{"x", 4}}, deadline));
   });
 }
 
