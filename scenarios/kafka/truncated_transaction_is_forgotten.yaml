@@ -2,7 +2,7 @@
 sim: 1
 scenario: truncated_transaction_is_forgotten
 about: >-
-  Only n1 has the record when it is paused. It truncates the record as a follower of n2, and then
+  Only n1 has the record when it is isolated. It truncates the record as a follower of n2, and then
   leads again.
 nodes: {count: 3, run: kafka, settings: {partitions: 2, transactions: on}}
 clients: {count: 2, timeout: 3s}
@@ -14,7 +14,7 @@ steps:
   - {drop: Fetched, from: n1, nth: all, id: unreplicated}
   - {until: {failpoint: appended, node: n1}}
   - {crash: c1}
-  - {pause: n1, id: away}
+  - {isolate: n1, id: away}
   - {wait: 2s}
   - {end: away}
   - {wait: 1s}
