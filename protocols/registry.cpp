@@ -13,7 +13,10 @@
 #include "protocols/primary_backup/spec.hpp"
 #include "protocols/raft/spec.hpp"
 #include "protocols/systems/calvin/spec.hpp"
+#include "protocols/systems/chubby/spec.hpp"
+#include "protocols/systems/etcd/spec.hpp"
 #include "protocols/systems/kafka/spec.hpp"
+#include "protocols/systems/sharded_store/spec.hpp"
 #include "protocols/systems/spanner/spec.hpp"
 #include "protocols/two_phase_commit/spec.hpp"
 #include "protocols/zookeeper/spec.hpp"
@@ -28,6 +31,7 @@ const std::vector<ProtocolSpec>& registry() {
       two_phase_commit::spec(),
       chandy_lamport::spec(),
       lease_lock::spec(),
+      chubby::spec(),
       paxos::spec(),
       isolation::spec(),
       spanner::spec(),
@@ -36,7 +40,10 @@ const std::vector<ProtocolSpec>& registry() {
       kafka::spec(),
       atomic_commit::spec(),
       zookeeper::spec(),
+      etcd::spec(),
       gossip::spec(),
+      consumer_group::spec(),
+      sharded_store::spec(),
       kafka::consumer_group_spec(),
   };
   return specs;
