@@ -11,14 +11,12 @@ time: {run: 8s, recover: 1s}
 steps:
   - {begin: [append x 1], client: c1}
   - {until: {sent: Produce, from: c1}}
-  - {drop: Fetched, from: n1, nth: all, id: unreplicated}
   - {until: {failpoint: appended, node: n1}}
   - {crash: c1}
   - {isolate: n1, id: away}
   - {wait: 2s}
   - {end: away}
   - {wait: 1s}
-  - {end: unreplicated}
   - {crash: n2}
   - {perform: [append x 2], client: c2}
   - {wait: 1s}
