@@ -179,9 +179,8 @@ std::string observed_value_text(const Operation& operation, const Outcome& outco
   }
   if (!protocols::function_spec(operation).returns) return "ok";
   if (operation.function == Function::poll) {
-    // The parser normalizes `[]` to nil and `[[0, 1]]` to `[0, 1]`, so do the same here.
+    // The parser normalizes `[]` to nil, so do the same here.
     if (outcome.parts.empty()) return "nil";
-    if (outcome.parts.size() == 1) return list_text(outcome.parts.front());
     std::string text = "[";
     for (const std::vector<std::int64_t>& message : outcome.parts) {
       text += (text.size() > 1 ? ", " : "") + list_text(message);
