@@ -273,13 +273,16 @@ std::optional<UsageError> pick(const std::string& what, const std::string& name,
                     "there is no \"" + name + "\" among the " + what + did_you_mean(meant)};
 }
 
-// Returns an error if the requested list does not exist or was given too many names.
-std::optional<UsageError> problem_with(const Args& selection) {
+// Returns an error if the requested list does not exist or has no use for an argument.
+std::optional<UsageError> problem_with(const ListArgs& args) {
+  const Args& selection = args.what;
   const std::string& what = selection.front();
   if (std::find(list_names().begin(), list_names().end(), what) == list_names().end()) {
     const std::string meant = nearest_or_completion(what, list_names());
     return UsageError{"CLI006", "there is no list of \"" + what + '"' + did_you_mean(meant)};
   }
+  if (args.runs_dir && what != "runs")
+    return UsageError{"CLI007", "--runs-dir has an effect only on `list runs`"};
   if (selection.size() < 3 || what == "lattice") return std::nullopt;
   return UsageError{"CLI005", "unexpected argument \"" + selection[2] + '"'};
 }
@@ -328,9 +331,8 @@ ExitCode cmd_list(const Args& arguments, const ProtocolSpecs& specs, Environment
   ExitCode exit = ExitCode::ok;
   if (!read_arguments(line, arguments, env, exit)) return exit;
   const Style style = style_for(env, "auto", env.err_is_terminal);
-  std::optional<UsageError> error = problem_with(args.what);
+  std::optional<UsageError> error = problem_with(args);
   if (!error && args.what.front() == "runs") return list_runs(args, env);
-  if (!error && args.runs_dir) error = {"CLI007", "--runs-dir has an effect only on `list runs`"};
   const bool are_two = !error && args.what.size() == 3;
   if (are_two) error = report_difference(args, env);
   if (error) return report_usage_error(*error, line.usage(), style, env);
