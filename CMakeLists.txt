@@ -186,10 +186,11 @@ function(read_assets variable)
 endfunction()
 
 set(html tools/report/html)
-set(scripts events layout canvas faults arrows lanes frame legend details input start)
+set(scripts events layout canvas faults arrows lanes frame legend details input save start)
 list(TRANSFORM scripts REPLACE ".+" "${html}/script/\\0.js")
 read_assets(space_time_script ${scripts})
 read_assets(space_time_style ${html}/space_time.css)
+read_assets(sequence_style ${html}/sequence.css)
 configure_file(${html}/space_time_text.hpp.in embedded/${html}/space_time_text.hpp @ONLY)
 target_include_directories(ordeal_tools_report PRIVATE ${PROJECT_BINARY_DIR}/embedded)
 

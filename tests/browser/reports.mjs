@@ -1,6 +1,6 @@
 // reports.mjs FOLDER: opens each HTML report below FOLDER in a browser and operates it as a user would.
 // Prints any errors and the time taken.
-import { readdirSync, statSync } from "node:fs";
+import { readdirSync, readFileSync, statSync } from "node:fs";
 import { createRequire } from "node:module";
 import { resolve } from "node:path";
 
@@ -37,10 +37,11 @@ async function read(browser, name, width, scheme) {
   }));
   await page.screenshot({ path: `${folder}/${name.replace(".html", "")}_${width}_${scheme}.png` });
 
+  if (await page.locator("#explanation").count()) await readExplanation(page, name, width, height);
   const box = await page.locator("#space-time .view").boundingBox();
   const selectedText = () => page.locator("#space-time .event").allTextContents();
   const first = (await selectedText())[0];
-  check(name, "the diagram starts on the first screen", box.y < height * 0.75);
+  check(name, "the diagram of the whole run is on the screen", box.y < height * 0.75);
   check(name, "the event at the focus point is described", Boolean(first));
   check(name, "no line is wider than the screen",
     await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
@@ -113,6 +114,31 @@ async function read(browser, name, width, scheme) {
   return { paint, frame, work, drawn };
 }
 
+// Checks the first screen of a failed run, then follows the link to the original run.
+async function readExplanation(page, name, width, height) {
+  const diagram = page.locator("#explanation figure svg:visible");
+  const box = await diagram.boundingBox();
+  if (width > 1000) check(name, "the counterexample fits on the first screen", box.y + box.height <= height);
+  const steps = page.locator("#explanation .why a:visible");
+  const count = await steps.count();
+  check(name, `there are three to six steps, but ${count}`, count >= 3 && count <= 6);
+  check(name, "the steps start on the first screen", (await steps.first().boundingBox()).y < height * 0.6);
+  const misplaced = await diagram.evaluate((svg) => {
+    const labels = [...svg.querySelectorAll("text")].map((text) => [text.textContent, text.getBBox()]);
+    const overlap = (a, b) => a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
+    return labels.find(([, a], i) => a.x < 0 || a.x + a.width > svg.viewBox.baseVal.width ||
+      labels.slice(0, i).some(([, b]) => overlap(a, b)))?.[0];
+  });
+  check(name, `no label overlaps another or the edge, but "${misplaced}"`, misplaced === undefined);
+  await steps.last().click();
+  check(name, "a step links to its row", await diagram.locator(":target .step-number").textContent() === `${count}`);
+  if (width > 1000) {
+    const [download] = await Promise.all([page.waitForEvent("download"), page.click("a[download]")]);
+    check(name, "the diagram can be saved", readFileSync(await download.path(), "utf8").startsWith("<svg xmlns"));
+  }
+  await page.click("a[href='#original']");
+}
+
 // The most elements drawn in one step, and the longest time that a step keeps the page's thread busy, in
 // task time. The element count is the same on every machine.
 async function longestWork(devtools, page) {
@@ -157,7 +183,7 @@ async function readWithoutScripts(browser, name) {
   check(name, "without scripts the last messages are drawn", await still.isVisible());
   check(name, "elements that need scripts are hidden", !await page.locator("#space-time canvas").first().isVisible());
   check(name, "the replay command is on the first screen",
-    (await page.locator(".command").boundingBox()).y < 500);
+    (await page.locator(".command").first().boundingBox()).y < 500);
   await context.close();
 }
 

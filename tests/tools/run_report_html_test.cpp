@@ -48,13 +48,14 @@ TEST_CASE("a report begins with the failure, its cause, its faults and how to re
   std::size_t last = 0;
   for (const char* part :
        {"<body>", "class=\"lead\">stale read", "had to return", "Minimal counterexample with",
-        "class=\"command\">sim run ", "<svg", "<canvas>"}) {
+        "class=\"command\">sim run ", "Save as SVG", "id=\"explanation\""}) {
     const std::size_t found = page.find(part);
     CHECK_MESSAGE(found != std::string::npos, std::string(part));
     CHECK_MESSAGE(found > last, std::string(part));
     last = found;
   }
-  CHECK(last < 30'000);
+  CHECK(last < 50'000);
+  CHECK(page.find("<canvas>") > page.find("id=\"original\""));
 }
 
 TEST_CASE("the diagram of any run is generated on demand, deterministically") {

@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "tools/app/counterexample_file.hpp"
+#include "tools/app/minimal_run.hpp"
 #include "tools/crash/watchdog.hpp"
 #include "tools/deploy/deployment_protocol.hpp"
 #include "tools/deploy/program_files.hpp"
@@ -245,10 +246,11 @@ void DetailedRun::draw(const std::string& report_text, bool is_shown) {
   const bool is_wanted = is_shown && session_.flags().diagram;
   if (!traced_ && is_wanted) traced_ = traced(validated_, requested_, run_.result, stacks_);
   if (!traced_ || Watchdog::interrupted()) return;
+  const MinimalRun minimal(validated_, counterexample_, stacks_);
   const std::string diagram = run_report_html(
       {validated_.scenario, *validated_.spec, run_.result, run_.record, traced_->space_time,
        session_.rerun_command(validated_, {requested_.seed, requested_.seed}), report_text,
-       counterexample_ ? &*counterexample_ : nullptr, traced_->counts});
+       counterexample_ ? &*counterexample_ : nullptr, traced_->counts, minimal.get()});
   if (folder_) folder_->add_file(kHtmlReportFile, diagram);
   if (!is_wanted) return;
   const std::string problem = write_file_atomically(*session_.flags().diagram, diagram);

@@ -2,6 +2,7 @@
 
 #include "tools/app/counterexample_file.hpp"
 #include "tools/app/execute_run.hpp"
+#include "tools/app/minimal_run.hpp"
 #include "tools/crash/watchdog.hpp"
 #include "tools/deploy/deployment_protocol.hpp"
 #include "tools/report/html/run_report_html.hpp"
@@ -37,9 +38,9 @@ std::optional<ShrinkResult> find_need(const ValidatedScenario& validated, Finish
   return {};
 }
 
-}  // namespace
-
-std::string html_report_of(const ValidatedScenario& validated, std::uint64_t seed) {
+// Runs the scenario and returns the result of `render` for the inputs of its report.
+template <typename Render>
+auto render_report(const ValidatedScenario& validated, std::uint64_t seed, Render render) {
   sim::StackPool stacks(validated.scenario.stack_size);
   const ExecuteOptions requested{seed, {}, false, false, true};
   FinishedRun run = execute_run(validated, requested, stacks);
@@ -50,10 +51,20 @@ std::string html_report_of(const ValidatedScenario& validated, std::uint64_t see
   const Style plain{.color = false, .unicode = true};
   const std::string again =
       sim_command("run " + shell_quote(validated.file) + " --seed " + std::to_string(seed));
-  return run_report_html(
-      {validated.scenario, *validated.spec, run.result, run.record, traced_run.space_time, again,
-       run_report({plain, validated.scenario, run.result, run.record, {}, {}, ""}),
-       counterexample ? &*counterexample : nullptr, traced_run.counts});
+  const MinimalRun minimal(validated, counterexample, stacks);
+  return render({validated.scenario, *validated.spec, run.result, run.record, traced_run.space_time,
+                 again, run_report({plain, validated.scenario, run.result, run.record, {}, {}, ""}),
+                 counterexample ? &*counterexample : nullptr, traced_run.counts, minimal.get()});
+}
+
+}  // namespace
+
+std::string html_report_of(const ValidatedScenario& validated, std::uint64_t seed) {
+  return render_report(validated, seed, &run_report_html);
+}
+
+std::optional<std::string> svg_report_of(const ValidatedScenario& validated, std::uint64_t seed) {
+  return render_report(validated, seed, &run_report_svg);
 }
 
 }  // namespace ordeal::tools

@@ -20,8 +20,9 @@ CommandLine open_command_line(OpenArgs& args) {
       "open", "open REF [flags]",
       "writes an HTML report with a diagram of the run, and opens it if a browser is available.",
       {{"open @last", "the most recent run"},
-       {"open FILE@17 --output run.html", "a scenario and a seed, into a file"}});
-  line.add({"--output", "OUT.html", "output file; default: report.html in the run's folder"},
+       {"open FILE@17 --output run.html", "a scenario and a seed, into a file"},
+       {"open @last --output cause.svg", "only the diagram that explains the failure"}});
+  line.add({"--output", "FILE", "an .html or .svg file; default: report.html in the run's folder"},
            args.output);
   add_reference(line, args);
   return line;
@@ -51,10 +52,19 @@ ExitCode cmd_open(const Args& arguments, const ProtocolSpecs& specs, Environment
   if (!run) return exit;
   Watchdog::clear_interrupt();
   const Watchdog watch(&exit_on_stall);
-  const std::string diagram = html_report_of(run->scenario, run->seed);
-  if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
   const std::string file = output_path(args, *run);
-  if (const std::string problem = write_file_atomically(file, diagram); !problem.empty()) {
+  const std::optional<std::string> diagram = file.ends_with(".svg")
+                                                 ? svg_report_of(run->scenario, run->seed)
+                                                 : html_report_of(run->scenario, run->seed);
+  if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
+  if (!diagram) {
+    env.err << list_item_line(
+        "error: ", "an SVG diagram explains a violation or a crash, and seed " +
+                       std::to_string(run->seed) +
+                       " has neither; choose a failing seed, or an --output that ends in .html");
+    return ExitCode::usage;
+  }
+  if (const std::string problem = write_file_atomically(file, *diagram); !problem.empty()) {
     env.err << list_item_line("error: ", problem);
     return ExitCode::output_lost;
   }

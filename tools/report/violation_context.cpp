@@ -31,16 +31,6 @@ std::string heal_verb_of(const std::string& kind) {
   return row == nullptr || row->heal_verb.empty() ? "ended" : std::string(row->heal_verb);
 }
 
-// Truncates randomly drawn durations for readability: "0s..295612121ns" becomes "0s..295ms".
-std::string in_milliseconds(std::string text) {
-  constexpr std::size_t kDigits = 6;
-  for (std::size_t unit = 0; (unit = text.find("ns", unit + 1)) != std::string::npos;) {
-    const std::size_t digits = unit - 1 - text.find_last_not_of("0123456789", unit - 1);
-    if (digits > kDigits) text.replace(unit -= kDigits, kDigits + 1, "m");
-  }
-  return text;
-}
-
 std::string fault_description(const sim::FaultRecord& fault) {
   const std::string text = in_milliseconds(fault.text);
   if (!fault.ended) return text;
@@ -133,6 +123,15 @@ std::vector<const sim::FaultRecord*> faults_until(const RunResult& result, sim::
 }
 
 }  // namespace
+
+std::string in_milliseconds(std::string text) {
+  constexpr std::size_t kDigits = 6;
+  for (std::size_t unit = 0; (unit = text.find("ns", unit + 1)) != std::string::npos;) {
+    const std::size_t digits = unit - 1 - text.find_last_not_of("0123456789", unit - 1);
+    if (digits > kDigits) text.replace(unit -= kDigits, kDigits + 1, "m");
+  }
+  return text;
+}
 
 std::size_t attributed_faults_max(const Scenario& scenario) {
   return scenario.protocol == kDeployment ? 3 : 8;

@@ -3,9 +3,6 @@
 #include <algorithm>
 #include <vector>
 
-#include "tools/report/counterexample_text.hpp"
-#include "tools/support/numbers.hpp"
-
 namespace ordeal::tools {
 namespace {
 
@@ -28,14 +25,6 @@ std::string why_text(const RunRecord& record) {
   return check->reasons.size() == 1 ? last : sentence(check->reasons.front()) + ' ' + last;
 }
 
-std::string counterexample_summary(const MinimalCounterexample& counterexample) {
-  std::vector<std::string> faults;
-  for (const RunRecord::FaultSummary& fault : counterexample.record.faults)
-    faults.push_back(fault.text);
-  return "Minimal counterexample with " + size_text(counterexample.scenario) +
-         (faults.empty() ? "" : ": " + with_semicolons(faults)) + '.';
-}
-
 std::string needed_text(const RunRecord& record) {
   std::vector<std::string> needed;
   std::size_t tried = 0;
@@ -50,12 +39,10 @@ std::string needed_text(const RunRecord& record) {
 
 }  // namespace
 
-std::string violation_summary(const RunRecord& record,
-                              const MinimalCounterexample* counterexample) {
+std::string violation_summary(const RunRecord& record) {
   if (record.verdict != RunVerdict::violation) return "";
   const std::string why = why_text(record);
-  const std::string takes =
-      counterexample != nullptr ? counterexample_summary(*counterexample) : needed_text(record);
+  const std::string takes = needed_text(record);
   return why + (why.empty() || takes.empty() ? "" : " ") + takes;
 }
 

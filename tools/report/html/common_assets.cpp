@@ -244,6 +244,8 @@ document.querySelectorAll(".figure").forEach(function (figure) {
 
 }  // namespace
 
+std::string_view color_css() { return kColours; }
+
 std::string common_css() {
   std::string style;
   for (const std::string_view part : {kColours, kPage, kDrawing, kWords, kCharts}) style += part;

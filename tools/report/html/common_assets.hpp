@@ -7,7 +7,8 @@
 
 namespace ordeal::tools {
 
-std::string common_css();  ///< Returns the CSS.
+std::string_view color_css();  ///< Returns the CSS variables of the light and dark themes.
+std::string common_css();      ///< Returns the CSS.
 /// Returns the JavaScript, which contains no HTML markup characters.
 std::string_view common_javascript();
 

@@ -6,7 +6,9 @@
 #include "tools/deploy/deployment_protocol.hpp"
 #include "tools/report/counterexample_text.hpp"
 #include "tools/report/html/charts.hpp"
+#include "tools/report/html/explanation_html.hpp"
 #include "tools/report/html/history_report.hpp"
+#include "tools/report/html/sequence_diagram.hpp"
 #include "tools/report/html/space_time_text.hpp"
 #include "tools/report/html/static_diagram.hpp"
 #include "tools/report/violation_context.hpp"
@@ -67,19 +69,37 @@ constexpr std::string_view kSpaceTime = R"html(<div class="live">
 <div class="panel" aria-live="polite"></div></div>
 )html";
 
-// Returns the summary: the failure, its explanation, the conditions that trigger it, and the replay
-// command. An email preview shows only this part.
+FailedRun explained_run(const RunHtmlInput& run) {
+  if (run.minimal_run != nullptr) return *run.minimal_run;
+  return {run.scenario, run.result, run.record, run.space_time};
+}
+
+// Returns the first screen of a failed run. All of it describes `explained_run(run)`, except for
+// the replay command.
+std::string explanation_section(const RunHtmlInput& run) {
+  const FailedRun explained = explained_run(run);
+  const Explanation explanation = explanation_of(explained);
+  std::string out = "<p class=\"lead\">" + escaped(explanation.title) + "</p>\n";
+  const std::string brief = explanation.cycle.empty() ? violation_summary(explained.record) : "";
+  if (!brief.empty()) out += "<p class=\"brief\">" + escaped(brief) + "</p>\n";
+  out += "<div class=\"actions\">";
+  if (run.minimal_run != nullptr) {
+    out += "<span>Minimal counterexample with " + size_text(explained.scenario) + "</span> ";
+  }
+  out += "<a href=\"#original\">" + std::string(run.minimal_run ? "Original" : "Complete") +
+         " run (" + counted(run.space_time.all(), "event") + ")</a> <code class=\"command\">" +
+         escaped(run.replay) + "</code> " +
+         save_diagram_link(explanation, run.scenario.name + ".svg") + "</div>\n";
+  return out + explanation_html(explanation);
+}
+
+// Returns the summary of the original run: its failure, if any, and the replay command.
 std::string summary_section(const RunHtmlInput& run) {
   std::string out;
   if (!run.record.title.empty()) {
     out += "<p class=\"lead\">" + escaped(run.record.title) + "</p>\n";
   }
-  std::optional<MinimalCounterexample> counterexample;
-  if (run.counterexample != nullptr)
-    counterexample.emplace(
-        MinimalCounterexample{run.counterexample->scenario, run.counterexample->record});
-  const std::string brief =
-      violation_summary(run.record, counterexample ? &*counterexample : nullptr);
+  const std::string brief = violation_summary(run.record);
   if (!brief.empty()) out += "<p class=\"brief\">" + escaped(brief) + "</p>\n";
   return out + "<p class=\"command\">" + escaped(run.replay) + "</p>\n" + facts_of(run);
 }
@@ -156,13 +176,25 @@ std::string run_report_html(const RunHtmlInput& run) {
                     ">\n<h1><span class=\"sign\" aria-hidden=\"true\">" + heading.sign +
                     "</span> " + escaped(heading.text) + " <span class=\"file\">seed " +
                     std::to_string(run.record.seed) + "</span></h1>\n";
-  out += summary_section(run) + space_time_of(run) + counterexample_section(run) + "</section>\n";
+  if (is_explainable(explained_run(run))) {
+    out += explanation_section(run) + counterexample_section(run) + "</section>\n<section" +
+           attribute("class", heading.css) + " id=\"original\">\n<h2>" +
+           (run.minimal_run != nullptr ? "Original" : "Complete") + " run</h2>\n";
+  }
+  out += summary_section(run) + space_time_of(run) + "</section>\n";
   out += operations_of(run) + charts_section({{"", run.scenario, run.result, run.counts}});
   if (!run.result.logs.empty()) out += logs_section(run.result);
   out += "<section><h2>Text report</h2>\n<pre class=\"reading\">" + escaped(run.report) +
          "</pre></section>\n<script type=\"application/json\" id=\"run\">" +
          run.space_time.data(run.scenario, run.spec, run.result) + "</script>\n";
-  return html_document(title, out, kSpaceTimeStyle, kSpaceTimeScript);
+  return html_document(title, out, std::string(kSpaceTimeStyle) + std::string(kSequenceStyle),
+                       kSpaceTimeScript);
+}
+
+std::optional<std::string> run_report_svg(const RunHtmlInput& run) {
+  const FailedRun explained = explained_run(run);
+  if (!is_explainable(explained)) return std::nullopt;
+  return sequence_diagram_file(explanation_of(explained));
 }
 
 }  // namespace ordeal::tools

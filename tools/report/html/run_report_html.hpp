@@ -1,11 +1,13 @@
 #pragma once
-// Renders a run as a self-contained HTML page that makes no network requests. The page starts with
-// the failure, its explanation and the conditions that trigger it. Only the interactive space-time
-// diagram needs JavaScript. Without it, and in print, a static diagram shows the last messages
-// before the failure.
+// Renders a run as a self-contained HTML page that makes no network requests. The page of a failed
+// run starts with the explanation of its minimal counterexample, and the original run follows. Only
+// the interactive space-time diagram needs JavaScript. Without it, and in print, a static diagram
+// shows the last messages before the failure.
 
+#include <optional>
 #include <string>
 
+#include "tools/report/html/explanation.hpp"
 #include "tools/report/html/space_time.hpp"
 #include "tools/run/run_metrics.hpp"
 #include "tools/run/run_record.hpp"
@@ -24,10 +26,16 @@ struct RunHtmlInput {
   std::string report;                  ///< The terminal report, without colors.
   const ShrinkResult* counterexample;  ///< Minimal counterexample; null if none is known.
   const EventCounts& counts;           ///< Event counts of the run.
+  /// The run of `counterexample`. If null, the page explains the original run.
+  const FailedRun* minimal_run = nullptr;
 };
 
 /// Returns the HTML page. Identical runs produce identical bytes.
 std::string run_report_html(const RunHtmlInput& run);
+
+/// Returns the page's first diagram as an SVG file, or nullopt if the run has no failure to
+/// explain.
+std::optional<std::string> run_report_svg(const RunHtmlInput& run);
 
 /// Returns the focus point of the diagram: the instant at which the violation was complete or the
 /// run broke. For any other run, returns the start of the run.

@@ -190,7 +190,6 @@ Json faults_of(const RunResult& result, std::int64_t from, std::int64_t to) {
 
 bool SpaceTime::is_full() const { return is_over_ && events_.size() >= kKeptMax; }
 
-// Returns the position in `events_` of the event with this trace index, if it is kept.
 std::optional<std::size_t> SpaceTime::position_of(std::uint64_t index) const {
   const auto found = std::ranges::lower_bound(events_, index, {}, &Kept::index);
   if (found == events_.end() || found->index != index) return std::nullopt;

@@ -58,25 +58,32 @@ class SpaceTime {
   std::uint64_t kept() const { return events_.size(); }
   std::uint64_t all() const { return all_; }
 
+  struct Kept {
+    std::uint64_t index;
+    sim::TraceEvent event;
+  };
+  /// The state of a node from the event `index` on. Each line of `text` has a row's name, settled
+  /// cells and unsettled cells, separated by tabs.
+  struct State {
+    std::uint64_t index;
+    std::string text;
+  };
+  const std::deque<Kept>& events() const { return events_; }
+  /// Returns the successive states of each node, indexed by node.
+  const std::vector<std::deque<State>>& states() const { return states_; }
+  /// Returns the position in `events()` of the event with this trace index, if it is kept.
+  std::optional<std::size_t> position_of(std::uint64_t index) const;
+
   /// Returns the data as JSON with '<' escaped, so that it can be embedded in a script element.
   /// REQUIRES: `result` belongs to the run whose events were added.
   std::string data(const Scenario& scenario, const protocols::ProtocolSpec& spec,
                    const RunResult& result) const;
 
  private:
-  struct Kept {
-    std::uint64_t index;
-    sim::TraceEvent event;
-  };
   /// The role and status of a node just before the first kept event.
   struct Before {
     ByComponent roles;
     std::string up;  ///< "down", "paused", or empty.
-  };
-
-  struct State {
-    std::uint64_t index;
-    std::string text;
   };
 
   struct ClockReading {
@@ -92,7 +99,6 @@ class SpaceTime {
   };
 
   bool is_full() const;
-  std::optional<std::size_t> position_of(std::uint64_t index) const;
   std::size_t focus_event_index() const;
   std::optional<Arrow> arrow_to(std::size_t position) const;
   void drop_oldest();

@@ -54,12 +54,16 @@ function placeArrow(one) {
   return { from, to: one.isLost ? part(0.75, x) : { x, y: lane }, appearance: one };
 }
 
+// Returns the arrows that drawTypes() should label.
 function drawMessages(viewport) {
   const shown = [];
   for (let i = lowerBound(latestEnd, viewport.from); i < messages.length && sentAt[i] <= viewport.to; ++i) {
     if (!isHidden(messages[i])) shown.push(messages[i]);
   }
-  if (shown.length > kDenseThreshold) return drawDense(shown);
+  if (shown.length > kDenseThreshold) {
+    drawDense(shown);
+    return [];
+  }
   const hasLabels = shown.length < 100;
   const labels = [];
   shown.forEach((one) => {
@@ -75,7 +79,7 @@ function drawMessages(viewport) {
     ctx.globalAlpha = 1;
     if (hasLabels && isNear) labels.push({ one, from, to, isCause });
   });
-  drawTypes(labels);
+  return labels;
 }
 
 // Draws many messages as plain lines, skipping lines that would cover an earlier one.
@@ -108,18 +112,11 @@ function drawDense(shown) {
 // Labels the arrows with their message types where there is free space. Causes of the selected
 // event have priority.
 function drawTypes(labels) {
-  const taken = [];
   labels.sort((a, b) => b.isCause - a.isCause || b.one.isLost - a.one.isLost);
   labels.forEach(({ one, from, to, isCause }) => {
-    const wide = one.type.length * kColumn;
-    for (const part of [0.3, 0.5, 0.7]) {
-      const x = from.x + (to.x - from.x) * part + 5, y = from.y + (to.y - from.y) * part;
-      if (taken.some((box) => Math.abs(box.y - y) < 12 && box.x < x + wide + 6 &&
-        x < box.x + box.wide + 6)) continue;
-      taken.push({ x, y, wide });
-      drawOutlinedText(one.type, x, y, colors[one.isLost ? "bad-ink" : isCause ? "look-ink" : "soft"]);
-      return;
-    }
+    const colour = colors[one.isLost ? "bad-ink" : isCause ? "look-ink" : "soft"];
+    [0.3, 0.5, 0.7, 0.4, 0.6].some((part) => drawOutlinedText(one.type,
+      from.x + (to.x - from.x) * part + 5, from.y + (to.y - from.y) * part, colour));
   });
 }
 

@@ -37,19 +37,38 @@ function prepare(target, width, tall) {
   const context = target.getContext("2d");
   context.setTransform(dots, 0, 0, dots, 0, 0);
   context.clearRect(0, 0, width, tall);
+  occupied = [];
   context.font = kFont;
   context.textBaseline = "middle";
   return context;
 }
 
+// The areas of this frame that labels and role strips occupy. A label that would overlap one is
+// not drawn.
+let occupied = [];
+function occupy(left, top, right, bottom) {
+  occupied.push({ left, top, right, bottom });
+}
+// Returns true, and reserves the area, if `text` fits at (x, y).
+function reserveLabel(text, x, y) {
+  const width = text.length * kColumn, left = ctx.textAlign === "center" ? x - width / 2 : x;
+  const isTaken = occupied.some((area) => area.left < left + width && left < area.right &&
+    area.top < y + 5.5 && y - 5.5 < area.bottom);
+  if (!isTaken) occupy(left, y - 5.5, left + width + 3, y + 5.5);
+  return !isTaken;
+}
+
 function drawText(text, x, y, colour, maxWidth) {
   const most = Math.floor(maxWidth / kColumn);
   if (most < 2) return;
+  const shown = text.length > most ? text.slice(0, most - 1) + "\u2026" : text;
   ctx.fillStyle = colour;
-  ctx.fillText(text.length > most ? text.slice(0, most - 1) + "\u2026" : text, x, y);
+  if (reserveLabel(shown, x, y)) ctx.fillText(shown, x, y);
 }
-// Draws text with an outline in the background color, so that it stays legible over lines.
+// Draws text with an outline in the background color, so that it stays legible over lines. Returns
+// false if there is no room for it.
 function drawOutlinedText(text, x, y, colour) {
+  if (!reserveLabel(text, x, y)) return false;
   ctx.strokeStyle = colors.card;
   ctx.lineWidth = 4;
   ctx.lineJoin = "round";
@@ -57,6 +76,7 @@ function drawOutlinedText(text, x, y, colour) {
   ctx.strokeText(text, x, y);
   ctx.fillStyle = colour;
   ctx.fillText(text, x, y);
+  return true;
 }
 function path(points, colour, width, dash) {
   ctx.strokeStyle = colour;

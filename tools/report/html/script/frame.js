@@ -31,10 +31,11 @@ function drawNow() {
   drawAxis(viewport);
   drawFaults(viewport);
   lanes.forEach((lane, i) => drawLane(viewport, lane, i));
-  drawMessages(viewport);
+  const arrows = drawMessages(viewport);
   drawLogs(viewport);
   drawClocks(viewport);
   drawCuts(viewport);
+  drawTypes(arrows);
   drawEvents(viewport);
   if (selected !== kNone) {
     const x = xOf(at[selected]);

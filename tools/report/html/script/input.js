@@ -6,7 +6,7 @@ const search = figure.querySelector("input");
 function show(time, share) {
   view.scrollLeft = xOf(time) - view.clientWidth * (share || 0.5);
 }
-function select(event, moves) {
+function select(event, moves, keepsUrl) {
   selected = event;
   related = null;
   chain = new Set();
@@ -15,7 +15,7 @@ function select(event, moves) {
     for (let i = event; i !== kNone; i = causeOf(i)) chain.add(i);
     const x = xOf(at[event]) - view.scrollLeft;
     if (moves && (x < 40 || x > view.clientWidth - 40)) show(at[event]);
-    history.replaceState(null, "", "#e=" + number[event]);
+    if (!keepsUrl) history.replaceState(null, "", "#e=" + number[event]);
   }
   showDetails();
   draw();

@@ -23,6 +23,7 @@ function drawRoleSpan(viewport, { middle }, roleSpan) {
     if (rank > 0) {
       ctx.fillStyle = colors[kRoleColors[(run.roles.length - 1 - rank) % kRoleColors.length]];
       ctx.fillRect(from, y - height / 2, to - from, height);
+      occupy(from, y - height / 2, to, y + height / 2);
     } else {
       line(from, y, to, y, colors["pale-edge"], Math.min(height, rank === 0 ? 3 : 1.5));
     }

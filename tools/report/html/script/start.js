@@ -18,8 +18,10 @@ drawSymbols();
 chooseScale();
 listen();
 show(at[run.focus], 0.8);
-if (!follow()) {
-  select(run.focus);
+if (follow()) {
+  if (document.querySelector("#explanation")) figure.scrollIntoView();
+} else {
+  select(run.focus, false, true);
   if (!run.hasFocus) related = null;  // The run did not fail, so dim no events.
 }
 drawNow();

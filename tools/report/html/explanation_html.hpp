@@ -1,0 +1,16 @@
+#pragma once
+// Renders an explanation as the first screen of a run's report. It needs no JavaScript.
+
+#include <string>
+
+#include "tools/report/html/explanation.hpp"
+
+namespace ordeal::tools {
+
+/// Returns the sequence diagram, with the steps and either the cycle or the nodes' state beside it.
+std::string explanation_html(const Explanation& explanation);
+
+/// Returns a link that contains the diagram and saves it under the name `file`.
+std::string save_diagram_link(const Explanation& explanation, const std::string& file);
+
+}  // namespace ordeal::tools
