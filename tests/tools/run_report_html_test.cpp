@@ -46,15 +46,14 @@ TEST_CASE("a report begins with the failure, its cause, its faults and how to re
   CHECK(directory.sim({"open", "@last", "--output", "a.html"}).exit == 0);
   const std::string page = directory.read("a.html");
   std::size_t last = 0;
-  for (const char* part :
-       {"<body>", "class=\"lead\">stale read", "had to return", "Minimal counterexample with",
-        "class=\"command\">sim run ", "Save as SVG", "id=\"explanation\""}) {
+  for (const char* part : {"<body>", "class=\"lead\">stale read", "had to return",
+                           "Minimal counterexample with", "class=\"command\">sim run ", "<svg"}) {
     const std::size_t found = page.find(part);
     CHECK_MESSAGE(found != std::string::npos, std::string(part));
     CHECK_MESSAGE(found > last, std::string(part));
     last = found;
   }
-  CHECK(last < 50'000);
+  CHECK(last < 30'000);
   CHECK(page.find("<canvas>") > page.find("id=\"original\""));
 }
 

@@ -54,7 +54,10 @@ void choose_steps(std::vector<RowCandidate>& rows) {
     return row.kind == violation || row.kind == fault || row.kind == operation || row.kind == role;
   });
   choose(1, kStepsMax, [](const SequenceRow& row) { return row.is_lost; });
-  choose(3, kStepsMax - 1, [](const SequenceRow& row) { return row.kind == state; });
+  // The operations of a checker's witness are an explanation by themselves.
+  if (std::ranges::none_of(rows, [](const RowCandidate& each) { return each.row.is_culprit; })) {
+    choose(kStepsMax, kStepsMax, [](const SequenceRow& row) { return row.kind == state; });
+  }
   choose(kStepsMin, kStepsMin, [](const SequenceRow&) { return true; });
   for (RowCandidate& each : rows) {
     if (!steps.contains(&each)) each.sentence.clear();
@@ -99,6 +102,10 @@ Explanation explanation_of(const FailedRun& run) {
   }
   for (NodeSnapshot& snapshot : out.snapshots) {
     const std::size_t most = std::max<std::size_t>(1, kSnapshotLinesMax / out.snapshots.size());
+    const auto is_empty = [](const StateLine& line) {
+      return line.settled.empty() && line.unsettled.empty();
+    };
+    if (!std::ranges::all_of(snapshot.lines, is_empty)) std::erase_if(snapshot.lines, is_empty);
     snapshot.lines.resize(std::min(snapshot.lines.size(), most));
     std::ranges::sort(snapshot.lines, {}, &StateLine::name);
   }

@@ -181,6 +181,7 @@ class CandidateSearch {
     }
     const auto operations = result_.history.operations();
     for (checkers::OperationId id = 0; id < operations.size(); ++id) {
+      if (!witness.empty() && instant(operations[id].invoked_ns) == end_time_) continue;
       const bool is_before = instant(operations[id].invoked_ns) <= end_time_;
       if (is_before && std::ranges::find(witness, id) == witness.end()) others.push_back(id);
     }
@@ -226,7 +227,8 @@ class CandidateSearch {
     const bool has_ended = !operation.is_pending() && ended <= end_time_;
     const bool is_value = outcome.starts_with(Style{}.right_arrow());
     const std::string result = !has_ended ? ", still pending" : (is_value ? " " : ", ") + outcome;
-    const std::string sentence = process + ": " + shortened(what + result, 140) +
+    const std::string sentence = process + (title.empty() ? ": " : " runs ") +
+                                 shortened(what + result, 140) +
                                  (server.empty() || !has_ended ? "" : " (" + server + ')') + '.';
     begin_ = std::min(begin_, began);
 
@@ -270,17 +272,30 @@ class CandidateSearch {
     }
   }
 
-  // Adds the changes to the rarest role, which is the leader's in most protocols.
+  static std::string kind_of(const RoleChange& of) {
+    return of.role.substr(of.role.rfind('.') + 1);
+  }
+  // Returns "leader" if the run has that role, or else the role that is taken least often, apart
+  // from the initial one. In a tie the later role wins.
+  std::string leading_kind() const {
+    std::map<std::string, std::size_t> counts;
+    std::set<std::string> holders;
+    std::vector<std::string> kinds;
+    for (const RoleChange& change : result_.roles) {
+      if (holders.insert(change.holder()).second) continue;
+      const std::string kind = kind_of(change);
+      if (kind != kind_of(result_.roles.front()) && counts[kind]++ == 0) kinds.push_back(kind);
+    }
+    if (counts.contains("leader")) return "leader";
+    std::ranges::reverse(kinds);
+    if (kinds.empty()) return "";
+    return std::ranges::min(kinds, {}, [&](const std::string& kind) { return counts[kind]; });
+  }
+
+  // Adds the changes of leadership, and records each node's last role.
   void add_roles() {
-    std::map<std::string, std::size_t> changes;  // By holder.
-    std::map<std::string, ByComponent> held;     // By node.
-    for (const RoleChange& change : result_.roles) ++changes[change.holder()];
-    const auto kind_of = [](const RoleChange& of) {
-      return of.role.substr(of.role.rfind('.') + 1);
-    };
-    std::vector<RoleChange> roles = result_.roles;
-    for (RoleChange& change : roles) change.role = kind_of(change);
-    const std::string rarest = changes.size() == roles.size() ? "" : rarest_roles_first(roles)[0];
+    const std::string leading = leading_kind();
+    std::map<std::string, ByComponent> held;   // By node.
     std::map<std::string, std::size_t> later;  // The number of later changes, by component.
     for (auto change = result_.roles.rbegin(); change != result_.roles.rend(); ++change) {
       const auto position = run_.space_time.position_of(change->event);
@@ -288,7 +303,7 @@ class CandidateSearch {
       const std::string component = component_of_role(change->role);
       const std::string role = role_text(*change, result_.role_number);
       held[change->node].try_emplace(component, role);
-      if (kind_of(*change) != rarest || !position) continue;
+      if (kind_of(*change) != leading || !position) continue;
       const bool is_initial = change->time < begin_;
       const std::size_t rank =
           (is_initial && !component.empty() ? kDetail : kContext - 1) + later[component]++;
@@ -323,10 +338,10 @@ class CandidateSearch {
     }
     if (!out_.cycle.empty()) {
       sentence = "No serial order exists: ";
-      for (const CycleMember& member : out_.cycle) {
-        sentence += member.name + " \xE2\x86\x92 (" + member.edge + ") ";
+      for (std::size_t i = 0; i < out_.cycle.size(); ++i) {
+        sentence += (i == 0 ? "" : ", ") + out_.cycle[i].name + " must precede " +
+                    out_.cycle[(i + 1) % out_.cycle.size()].name + " (" + out_.cycle[i].edge + ')';
       }
-      sentence += out_.cycle.front().name;
     }
     const std::string label = run_.record.code + ' ' + run_.record.title;
     out_.rows.push_back({{.kind = Kind::violation, .time = end_time_, .label = label},
@@ -427,6 +442,13 @@ class CandidateSearch {
         rank_message(i, kContext + seen.size());
       }
     }
+    // A message that was sent by the time of the failure may be dropped slightly later.
+    for (std::size_t i = end_ + 1; i < events_.size() && event(i).time <= end_time_ + slow_; ++i) {
+      const bool is_lost = is_message(i) && event(i).kind == Event::drop;
+      if (is_lost && seen.empty() && event(i).time - delay_of(i) <= end_time_) {
+        rank_message(i, kMessage);
+      }
+    }
     constexpr std::size_t kRareMax = 3;
     for (const auto& [type, positions] : emitted) {
       for (const std::size_t i : positions) {
@@ -435,7 +457,7 @@ class CandidateSearch {
         out_.rows.push_back(
             {{Kind::event, event(i).time, event(i).node, sim::kNoNode, text(event(i))},
              i,
-             is_trigger ? kContext + 1 : kDetail + positions.size(),
+             is_trigger ? kContext + 1 : kDetail + 2 * positions.size(),
              name(event(i).node) + ": " + shortened(text(event(i)), 100) + '.'});
       }
     }
@@ -446,6 +468,7 @@ class CandidateSearch {
     const auto sent = cause_of(position);
     const std::string what = text(end.payload || !sent ? end : event(*sent));
     SequenceRow row{Kind::message, end.time, end.peer, end.node, what, end.kind == Event::drop};
+    row.time = std::min(row.time, end_time_);
     std::string fate = " arrives.";
     if (row.is_lost) {
       fate = " is lost.";

@@ -61,19 +61,6 @@ std::string cycle_html(const Explanation& explanation) {
          "(ww), read its write (wr) or overwrote a value that it read (rw).</p>\n";
 }
 
-}  // namespace
-
-std::string explanation_html(const Explanation& explanation) {
-  const std::size_t omitted = explanation.messages_omitted;
-  return "<div id=\"explanation\">\n<figure>" + sequence_diagram(explanation, 720, "wide") +
-         sequence_diagram(explanation, 368, "narrow") +
-         "<figcaption>Time runs downward, not to scale." +
-         (omitted == 0 ? "" : " Not drawn: " + counted(omitted, "other message") + '.') +
-         "</figcaption></figure>\n<aside>" + steps_html(explanation) +
-         (explanation.cycle.empty() ? snapshots_html(explanation) : cycle_html(explanation)) +
-         "</aside></div>\n";
-}
-
 std::string save_diagram_link(const Explanation& explanation, const std::string& file) {
   constexpr std::string_view kHex = "0123456789ABCDEF", kReserved = "%#<>\"&'";
   std::string url = "data:image/svg+xml,";
@@ -86,6 +73,20 @@ std::string save_diagram_link(const Explanation& explanation, const std::string&
     }
   }
   return "<a" + attribute("download", file) + attribute("href", url) + ">Save as SVG</a>";
+}
+
+}  // namespace
+
+std::string explanation_html(const Explanation& explanation, const std::string& file) {
+  const std::size_t omitted = explanation.messages_omitted;
+  return "<div id=\"explanation\">\n<figure>" + sequence_diagram(explanation, 720, "wide") +
+         sequence_diagram(explanation, 368, "narrow") +
+         "<figcaption>Time runs downward, not to scale." +
+         (omitted == 0 ? "" : " Not drawn: " + counted(omitted, "other message") + '.') + ' ' +
+         save_diagram_link(explanation, file) + "</figcaption></figure>\n<aside>" +
+         steps_html(explanation) +
+         (explanation.cycle.empty() ? snapshots_html(explanation) : cycle_html(explanation)) +
+         "</aside></div>\n";
 }
 
 }  // namespace ordeal::tools

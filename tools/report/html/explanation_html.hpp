@@ -8,9 +8,7 @@
 namespace ordeal::tools {
 
 /// Returns the sequence diagram, with the steps and either the cycle or the nodes' state beside it.
-std::string explanation_html(const Explanation& explanation);
-
-/// Returns a link that contains the diagram and saves it under the name `file`.
-std::string save_diagram_link(const Explanation& explanation, const std::string& file);
+/// A link below the diagram contains it as an SVG file, and saves it under the name `file`.
+std::string explanation_html(const Explanation& explanation, const std::string& file);
 
 }  // namespace ordeal::tools

@@ -88,9 +88,8 @@ std::string explanation_section(const RunHtmlInput& run) {
   }
   out += "<a href=\"#original\">" + std::string(run.minimal_run ? "Original" : "Complete") +
          " run (" + counted(run.space_time.all(), "event") + ")</a> <code class=\"command\">" +
-         escaped(run.replay) + "</code> " +
-         save_diagram_link(explanation, run.scenario.name + ".svg") + "</div>\n";
-  return out + explanation_html(explanation);
+         escaped(run.replay) + "</code></div>\n";
+  return out + explanation_html(explanation, run.scenario.name + ".svg");
 }
 
 // Returns the summary of the original run: its failure, if any, and the replay command.

@@ -58,7 +58,11 @@ function seconds(time, step) {
 // Lanes
 
 const kAxis = 22;
-const order = run.lanes.map((lane, i) => i)
+// A lane is left out if its machine only starts: it has no other event, and no message or fault.
+const usedLanes = new Set([...run.node.filter((node, i) => kindOf(i) !== "start"), ...run.peer,
+  ...run.operations.map(({ lane }) => lane), ...run.faults.flatMap(({ nodes }) => nodes)]);
+const isIdleRun = run.lanes.every((lane, i) => !usedLanes.has(i));
+const order = run.lanes.map((lane, i) => i).filter((i) => isIdleRun || usedLanes.has(i))
   .sort((a, b) => run.lanes[b].client - run.lanes[a].client || a - b);
 const lanes = [];
 let height = 0;
@@ -80,6 +84,7 @@ function placeLanes(top) {
   const longest = Math.max(...run.lanes.map(({ name }) => name.length));
   names.style.width = Math.min(140, Math.max(62, 7.3 * longest + 18)) + "px";
   height = top;
+  run.lanes.forEach((lane, i) => { lanes[i] = { top, middle: top, bottom: top, isHidden: true }; });
   order.forEach((i) => {
     const tall = run.lanes[i].client ? 36 : 56;
     const middle = height + tall / 2;
