@@ -56,8 +56,8 @@ TEST_CASE("the draw does not depend on the variant") {
     const std::string correct = Fuzzer(fuzz_template_for(spec)).draw(7).scenario.resolved;
     for (const protocols::VariantSpec& variant : spec.variants) {
       std::string text = Fuzzer(fuzz_template_for(spec, variant.name)).draw(7).scenario.resolved;
-      const std::string line = "  variant: " + variant.name + '\n';
-      CHECK(text.erase(text.find(line), line.size()) == correct);
+      const std::size_t begin = text.rfind('\n', text.find("variant: " + variant.name + '\n'));
+      CHECK(text.erase(begin, text.find('\n', begin + 1) - begin) == correct);
     }
   }
 }

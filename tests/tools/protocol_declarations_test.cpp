@@ -8,6 +8,7 @@
 #include <string>
 
 #include "protocols/registry.hpp"
+#include "sim/core/qualified_name.hpp"
 #include "tools/run/run.hpp"
 #include "tools/scenario/load.hpp"
 
@@ -25,9 +26,10 @@ void add_run(const Scenario& scenario, const protocols::ProtocolSpec& spec, std:
   options.seed = seed;
   options.keep_events = true;
   for (const sim::TraceEvent& event : run_scenario(scenario, spec, options).events) {
-    if (event.kind == sim::EventKind::failpoint) seen.failpoints.insert(event.label);
+    if (event.kind == sim::EventKind::failpoint)
+      seen.failpoints.emplace(sim::unqualified(event.label));
     if (event.kind == sim::EventKind::send) {
-      seen.messages.insert(std::string(event.payload.type().name));
+      seen.messages.emplace(sim::unqualified(event.payload.type().name));
     }
   }
 }

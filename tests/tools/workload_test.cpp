@@ -37,6 +37,11 @@ Scenario scenario(const std::string& workload, const std::string& more = "") {
   return *loaded.scenario;
 }
 
+// The test store has neither etcd's revisions nor Kafka's transactions.
+bool is_served(const WorkloadSpec& row) {
+  return row.name != "watch" && row.name != "log-transactions";
+}
+
 RunResult run(const Scenario& scenario, std::uint64_t seed = 1) {
   CAPTURE(seed);
   RunOptions options;
@@ -300,7 +305,7 @@ TEST_CASE("adding a client does not change the other clients' requests") {
     // the lock is held.
     if (row.name == "register" || row.name == "lock" || row.name == "recipes") continue;
     if (row.name == "commands") continue;  // only for unmodified servers
-    if (row.name == "watch") continue;     // the test store has no revisions
+    if (!is_served(row)) continue;
     const std::string kind = std::string(row.name) + ", final_reads: none";
     const RunResult two = run(scenario(kind, "clients: {count: 2}\n"));
     const RunResult three = run(scenario(kind, "clients: {count: 3}\n"));
@@ -319,7 +324,7 @@ TEST_CASE("the checkers that a workload names exist, and find nothing wrong with
   for (const WorkloadSpec& row : workload_table()) {
     CAPTURE(row.name);
     if (row.checkers.empty()) continue;  // the client checks an echo itself
-    if (row.name == "watch") continue;   // the test store has no revisions
+    if (!is_served(row)) continue;
     for (const std::string_view name : row.checkers) {
       CAPTURE(name);
       REQUIRE(checkers::find_checker(name) != nullptr);
@@ -348,7 +353,7 @@ std::string lint(const std::string& workload, const std::string& checker) {
 TEST_CASE("checker and workload incompatibilities are known before the run, for every pair") {
   for (const WorkloadSpec& row : workload_table()) {
     CAPTURE(row.name);
-    if (row.checkers.empty() || row.name == "watch") continue;
+    if (row.checkers.empty() || !is_served(row)) continue;
     const std::string workload(row.name);
     const Scenario plain = scenario(workload);
     const RunResult result = run(plain);

@@ -82,10 +82,17 @@ std::string suggest_scenario(const std::string& name, const std::vector<std::str
   }
   std::sort(neighbours.begin(), neighbours.end());
   for (const fs::path& file : neighbours) offer(file, file.lexically_normal());
-  for (const fs::path& file : list_scenario_files(kHere)) offer(file, file);
+  // Several protocols have scenarios of the same name, so prefer the folder that was named.
+  const auto by_folder = [&](std::vector<fs::path> files) {
+    std::ranges::stable_partition(files, [&](const fs::path& file) {
+      return file.parent_path().filename() == beside.filename();
+    });
+    return files;
+  };
+  for (const fs::path& file : by_folder(list_scenario_files(kHere))) offer(file, file);
   for (const fs::path folder : folders) {
     const fs::path scenarios = folder / kHere;
-    for (const fs::path& file : list_scenario_files(scenarios))
+    for (const fs::path& file : by_folder(list_scenario_files(scenarios)))
       offer(file, scenario_name_of(file, scenarios));
   }
   const fs::path meant(name);
