@@ -47,7 +47,7 @@ fi
 # violation.
 cat >"$work/digest_of" <<END
 #!/usr/bin/env bash
-document=\$(SIM_RUNS_DIR=$work/runs "\$1" run "$root/\$2" --seed "\$3" --json 2>"$work/stderr.\$\$")
+document=\$(SIM_RUNS_DIR=$work/runs "\$1" run "$root/\$2" --seed "\$3" --keep none --json 2>"$work/stderr.\$\$")
 code=\$?
 digest=\$(grep -o '"digest" *: *"[^"]*"' <<<"\$document" | head -n 1)
 if [[ -z \$digest ]]; then

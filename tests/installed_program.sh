@@ -38,7 +38,7 @@ check 'replays the saved run' sim replay @last
 check 'lists scenarios by the names that it accepts' prints '^raft/quiet_cluster ' sim list scenarios raft
 check 'prints the path of the guide' \
   test -f "$(sim | sed -n 's/^Learn *//p')"
-check 'suggests a spelling' prints 'raft/quiet_cluster' sim run quiet_clustr
+check 'suggests a spelling' prints 'raft/quiet_cluster' sim run raft/quiet_clustr
 
 # shellcheck source=/dev/null
 source "$work/usr/share/bash-completion/completions/sim"

@@ -6,10 +6,13 @@ about: >-
   follower's addition to the in-sync set. The controller's response is delayed, and then only n3
   survives.
 nodes:
-  count: 3
-  run: kafka
-  variant: ignore_joining_replica
-  settings: {partitions: 1}
+  - name: broker
+    ids: [n1, n2, n3]
+    run: kafka
+    variant: ignore_joining_replica
+    settings: {partitions: 1}
+  # One controller, so that the script knows where the broker's request arrives.
+  - {name: controller, count: 1, run: kafka.controller}
 clients: {count: 2, timeout: 3s}
 time: {run: 20s, recover: 3s}
 steps:

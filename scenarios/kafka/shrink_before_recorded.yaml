@@ -16,6 +16,7 @@ steps:
   - {perform: send x 1, client: c1, through: n1}
   - {wait: 200ms}
   - {drop: Fetched, to: n3, nth: all}
+  - {drop: AlterPartition, nth: all}
   - {perform: send x 2, client: c1, through: n1}
   - {crash: n1}
   - {crash: n2}

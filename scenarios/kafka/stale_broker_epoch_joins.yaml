@@ -6,10 +6,13 @@ about: >-
   which it fetched the log (KIP-903). The leader's request is delayed, and n3 restarts with an empty
   log before the request arrives.
 nodes:
-  count: 3
-  run: kafka
-  variant: stale_broker_epoch_joins
-  settings: {partitions: 1}
+  - name: broker
+    ids: [n1, n2, n3]
+    run: kafka
+    variant: stale_broker_epoch_joins
+    settings: {partitions: 1}
+  # One controller, so that the script knows where the broker's request arrives.
+  - {name: controller, count: 1, run: kafka.controller}
 clients: {count: 2, timeout: 3s}
 time: {run: 20s, recover: 3s}
 steps:
@@ -23,9 +26,9 @@ steps:
   - {drop: Fetched, to: n3, nth: all}
   - {end: down3}
   - {wait: 100ms}
+  - {crash: n1}
   - {end: late}
   - {wait: 50ms}
-  - {crash: n1}
   - {crash: n2}
   - {until: {role: leader, node: n3}}
 check:

@@ -60,6 +60,10 @@ TEST_CASE_FIXTURE(SavedFailure,
   write(file, with(read(file), "check:\n", "faults: [{at: 1s, crash: n1, id: fall}]\n"));
   write(file,
         with(read(file), "  runs: ", "  reached: [{fault: fall, node: n1, role: visitor}]\n"));
+  // The search for a run that reaches the trigger is proportional to `runs`.
+  std::string text = read(file);
+  const std::size_t count = text.find("  runs: ");
+  write(file, text.replace(count, text.find('\n', count) - count, "  runs: 1"));
   const Result result = sim({"run", "regressions", "--set", "nodes.variant=none"});
   CHECK(result.exit == 2);
   CHECK(contains(result.out, "? shelf_stale_read  seed "));
