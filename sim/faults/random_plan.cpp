@@ -169,7 +169,7 @@ class Draw final : public FaultDraw {
     return is_within_limit(nodes_[node], std::move(victims));
   }
   // Returns true if any one node of another kind than `node` may become unavailable.
-  bool has_room_in_other_kinds(const std::string& node) const {
+  bool other_kinds_tolerate_a_failure(const std::string& node) const {
     return std::ranges::all_of(nodes_, [&](const std::string& other) {
       return kind_of(layout_, other) == kind_of(layout_, node) || is_within_limit(other, {other});
     });
@@ -209,7 +209,7 @@ class Draw final : public FaultDraw {
   // The triggering node is not known in advance, so count it as one more unavailable node.
   std::optional<Target> take_down_trigger_node(bool stops) {
     for (std::size_t node = 0; node < nodes_.size(); ++node) {
-      if (!is_allowed(node, {}, stops) || !has_room_in_other_kinds(nodes_[node])) continue;
+      if (!is_allowed(node, {}, stops) || !other_kinds_tolerate_a_failure(nodes_[node])) continue;
       outages_.push_back({"", begin_, latest_end(), stops, position_});
       return Target{Target::Kind::trigger_node, ""};
     }

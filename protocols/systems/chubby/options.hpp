@@ -11,7 +11,7 @@ struct Rules : fenced_files::Rules {
   /// A write waits until each caching client has acknowledged, or its lease has expired.
   bool write_waits_for_caches = true;
   bool absence_is_invalidated = true;       ///< The master also tracks clients that found no file.
-  bool written_file_is_uncacheable = true;  ///< Nobody may cache a file while a write is pending.
+  bool written_file_is_uncacheable = true;  ///< A file is not cached while a write is pending.
   bool expiry_invalidates = true;  ///< Deleting an ephemeral file invalidates it like a write.
   bool overtaken_reply_is_not_cached = true;  ///< An invalidation also covers reads in flight.
   bool jeopardy_disables_cache = true;

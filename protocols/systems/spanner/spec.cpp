@@ -151,7 +151,7 @@ void add_vocabulary(ProtocolSpec& spec) {
   // The masters declare no quorum. `sim fuzz` would otherwise also draw a group of one, which a
   // single clock fault corrupts.
   spec.groups = {{"spanserver", "stores replicas of the shards"},
-                 {kTimeMasters, "tells the servers the time"}};
+                 {kTimeMasters, "the source of time for the servers"}};
   spec.components = shard_names;
   spec.variants = variant_specs(kVariants);
   spec.settings = setting_specs(settings);
