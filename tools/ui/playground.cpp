@@ -3,7 +3,6 @@
 #include <nlohmann/json.hpp>
 #include <stdexcept>
 
-#include "protocols/api/fuzz_spec.hpp"
 #include "tools/crash/guarded_run.hpp"
 #include "tools/deploy/deployment_protocol.hpp"
 #include "tools/scenario/load.hpp"
@@ -21,7 +20,7 @@ SetOption ending_at(const Json& request, const char* field) {
               "us"};
 }
 
-// Returns the smallest usual cluster size that the protocol accepts.
+// Returns the first usual cluster size that the protocol accepts.
 std::size_t default_node_count(const protocols::ProtocolSpec& spec) {
   for (const std::size_t count : {3U, 4U, 5U, 2U, 1U}) {
     if (!spec.validate_settings || spec.validate_settings({}, count).empty()) return count;
@@ -51,8 +50,7 @@ Json checks_so_far(const RunResult& result) {
 }
 
 // Returns one operation of each kind that the workload has and the protocol supports, in script
-// syntax.
-// "$" stands for a new value.
+// syntax. "$" stands for a new value.
 Json example_operations(const ValidatedScenario& validated) {
   const WorkloadSpec& workload = *find_workload(validated.scenario.workload.kind);
   Json examples = Json::array();

@@ -8,7 +8,7 @@ namespace ordeal::protocols::spanner {
 
 // The epoch fences all earlier leaders out of the log, so `old_end` is final. An earlier leader may
 // still be running, and may serve reads below it that this leader never hears of. Hybrid clocks
-// cannot tell when that time has passed, so they jump over it instead.
+// cannot detect that this time has passed, so they advance past it instead.
 void Lease::hold() {
   const Timestamp old_end = state().lease_end;
   if (options_.rules.waits_for_old_lease) time_.wait_until_after(old_end);

@@ -66,7 +66,7 @@ function drawText(text, x, y, colour, maxWidth) {
   if (reserveLabel(shown, x, y)) ctx.fillText(shown, x, y);
 }
 // Draws text with an outline in the background color, so that it stays legible over lines. Returns
-// false if there is no room for it.
+// false if it does not fit.
 function drawOutlinedText(text, x, y, colour) {
   if (!reserveLabel(text, x, y)) return false;
   ctx.strokeStyle = colors.card;
