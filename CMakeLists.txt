@@ -2,7 +2,7 @@ cmake_minimum_required(VERSION 3.25)
 project(ordeal VERSION 0.2.0 LANGUAGES CXX)
 
 # Each top-level folder is one library. The only dependencies between them are
-# tools -> protocols -> sim and tools -> checkers.
+# tools -> protocols -> sim and tools -> checkers. The library `runtime` is sim/real and protocols/runtime.
 
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
@@ -92,7 +92,7 @@ function(compile_part target)
   target_sources(${target} PRIVATE ${ARGN})
   compile_folders_as_one(${target} ${ARGN})
   # Outside the simulator and the checkers, -O1 compiles faster and sweeps as fast.
-  if(target MATCHES "^ordeal_(protocols|tools)")
+  if(target MATCHES "^ordeal_(protocols|runtime|tools)")
     target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O1>)
   endif()
   if(NOT ORDEAL_SANITIZE)  # for libordeal.so; without interposition this costs no speed
@@ -116,7 +116,10 @@ function(ordeal_library name)
   install(TARGETS ${library} EXPORT ordeal COMPONENT library)
   if(NOT EXISTS ${PROJECT_SOURCE_DIR}/${name}/layers.txt)
     file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${name}/*.cpp)
-    list(FILTER sources EXCLUDE REGEX "sim/library/libc_redirect\\.cpp$")
+    list(FILTER sources EXCLUDE REGEX "/(sim/library/libc_redirect|(sim/real|protocols/runtime)/[a-z_]+)\\.cpp$")
+    if(name STREQUAL runtime)
+      file(GLOB sources CONFIGURE_DEPENDS sim/real/*.cpp protocols/runtime/*.cpp)
+    endif()
     compile_part(${library} ${sources})
     return()
   endif()
@@ -141,13 +144,14 @@ endfunction()
 ordeal_library(sim Boost::context)
 ordeal_library(checkers)
 ordeal_library(protocols ordeal::sim)
-ordeal_library(tools ordeal::protocols ordeal::checkers ${yaml_cpp} SQLite::SQLite3 CLI11::CLI11
+ordeal_library(runtime ordeal::protocols)
+ordeal_library(tools ordeal::runtime ordeal::checkers ${yaml_cpp} SQLite::SQLite3 CLI11::CLI11
   nlohmann_json::nlohmann_json backtrace)
 precompile(ordeal_protocols protocols/api/fuzz_spec.hpp protocols/api/settings.hpp protocols/api/variant.hpp
   protocols/api/world_properties.hpp sim/core/bytes.hpp sim/sync.hpp)
 precompile(ordeal_tools_run <nlohmann/json.hpp> tools/scenario/scenario.hpp)
 if(ORDEAL_PRECOMPILE)
-  foreach(layer IN ITEMS workload exec deploy scenario crash fuzz search report store app learn embed cli)
+  foreach(layer IN ITEMS workload exec deploy scenario crash fuzz search report store cluster app learn embed cli)
     target_precompile_headers(ordeal_tools_${layer} REUSE_FROM ordeal_tools_run)
   endforeach()
 endif()
@@ -170,9 +174,11 @@ add_dependencies(ordeal_tools ordeal_redirect)  # whatever can be installed incl
 install(TARGETS ordeal_redirect EXPORT ordeal COMPONENT library)
 
 # spdlog and fmt are compiled in, because their shared libraries have another name in each release.
-target_link_libraries(ordeal_tools_support PRIVATE spdlog::spdlog_header_only)
-target_compile_definitions(ordeal_tools_support PRIVATE
-  FMT_HEADER_ONLY ORDEAL_VERSION="${PROJECT_VERSION}")
+target_include_directories(ordeal_runtime SYSTEM PRIVATE
+  $<TARGET_PROPERTY:spdlog::spdlog_header_only,INTERFACE_INCLUDE_DIRECTORIES>)
+set_source_files_properties(sim/real/log.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON COMPILE_OPTIONS -O0
+  COMPILE_DEFINITIONS "FMT_HEADER_ONLY;SPDLOG_FMT_EXTERNAL")
+target_compile_definitions(ordeal_tools_support PRIVATE ORDEAL_VERSION="${PROJECT_VERSION}")
 
 # read_assets(VARIABLE FILES...): sets VARIABLE to the concatenated FILES, for embedding in the program.
 function(read_assets variable)

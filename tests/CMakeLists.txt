@@ -106,6 +106,11 @@ if(NOT ORDEAL_SANITIZE)
   ordeal_test(tools/schema/bad_scenarios unit ${schema_check} rejected 74 tests/tools/bad_scenarios)
   ordeal_test(tools/schema/mutants nightly ${schema_check} mutants 20000 ${shipped})
 endif()
+if(NOT ORDEAL_SANITIZE)
+  ordeal_test(tools/runtime/serve unit ${CMAKE_CURRENT_SOURCE_DIR}/tools/runtime/serve.py)
+  ordeal_test(tools/runtime/kill_loop nightly sim cluster tests/tools/runtime/fixtures/kill_loop.yaml
+    --runs-dir ${CMAKE_CURRENT_BINARY_DIR}/runs)
+endif()
 ordeal_test(killed_shrink nightly ${CMAKE_CURRENT_SOURCE_DIR}/killed_shrink.sh 50)
 ordeal_test(fuzz_protocols unit ${CMAKE_CURRENT_SOURCE_DIR}/fuzz_protocols.sh 40)
 ordeal_test(fuzz_protocols/many nightly ${CMAKE_CURRENT_SOURCE_DIR}/fuzz_protocols.sh 6250)
@@ -177,7 +182,7 @@ if(NOT ORDEAL_SANITIZE)
     --build-and-test ${PROJECT_SOURCE_DIR}/tools/templates ${PROJECT_BINARY_DIR}/templates
     --build-generator Ninja
     --build-options -DCMAKE_PREFIX_PATH=${installed} -DCMAKE_CXX_COMPILER=${CMAKE_CXX_COMPILER}
-      -DCMAKE_BUILD_TYPE=Release
+      -DCMAKE_BUILD_TYPE=Release -UCMAKE_MAKE_PROGRAM -UCMAKE_AR -UCMAKE_RANLIB  # PATH differs in each run
     --test-command ${CMAKE_CTEST_COMMAND} --output-on-failure)
   set_tests_properties(templates/install templates/install_shared PROPERTIES FIXTURES_SETUP installed)
   set_tests_properties(templates PROPERTIES FIXTURES_REQUIRED installed FIXTURES_SETUP templates)

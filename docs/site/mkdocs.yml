@@ -22,6 +22,7 @@ nav:
       - guide/08_shrinking_and_regressions.md
       - guide/09_your_own_protocol.md
       - guide/28_build_a_service_on_raft.md
+      - guide/52_run_on_real_machines.md
       - gallery.md
   - How-to guides:
       - guide/25_test_your_own_server.md
@@ -74,6 +75,7 @@ nav:
       - reference/atlas.md
       - reference/exports.md
       - reference/library.md
+      - reference/runtime.md
       - design/glossary.md
       - C++ API: api/index.html
   - Design:
@@ -82,6 +84,7 @@ nav:
       - design/crashes.md
       - design/composition.md
       - design/unmodified_programs.md
+      - design/runtime.md
       - design/scripts.md
       - design/triggered_faults.md
       - design/shrinking.md

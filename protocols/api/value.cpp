@@ -21,6 +21,13 @@ void visit_contents(V& value, const Visit& visit) {
       value.contents);
 }
 
+// Assigns the empty value of the alternative with the index `type`. Returns false if there is none.
+bool assign_blank(Value& value, std::size_t type) {
+  const Value blanks[] = {{}, Value::boolean(false), 0, "", Value(Value::List())};
+  if (type < std::size(blanks)) value = blanks[type];
+  return type < std::size(blanks);
+}
+
 std::string quoted_string(std::string_view text) {
   constexpr std::string_view kDigits = "0123456789abcdef";
   std::string out = "\"";
@@ -125,8 +132,11 @@ void add_to_hash(sim::Hasher& hasher, const Value& value) {
 }
 
 void transmit_field(sim::Wire& wire, std::string_view name, Value& value) {
-  wire.transmit_bytes(1);
+  wire.begin_struct();  // A decoder limits the depth of structs.
+  const std::size_t type = wire.transmit_number(name, value.contents.index(), 0);
+  if (type != value.contents.index() && !assign_blank(value, type)) wire.reject();
   visit_contents(value, [&](auto& contents) { sim::transmit_field(wire, name, contents); });
+  wire.end_struct();
 }
 
 void encode(std::string& out, const Value& value) {
@@ -135,11 +145,8 @@ void encode(std::string& out, const Value& value) {
 }
 
 bool decode(std::string_view& in, Value& value) {
-  // One value of each type, in the order of the variant.
-  const Value blanks[] = {{}, Value::boolean(false), 0, "", Value(Value::List())};
   std::size_t type = 0;
-  if (!sim::decode(in, type) || type >= std::size(blanks)) return false;
-  value = blanks[type];
+  if (!sim::decode(in, type) || !assign_blank(value, type)) return false;
   bool is_valid = true;
   visit_contents(value, [&](auto& contents) { is_valid = sim::decode(in, contents); });
   return is_valid;

@@ -146,6 +146,18 @@ bool EventQueue::pop(Time& when, Event& taken) {
   }
 }
 
+Time EventQueue::earliest() const {
+  if (!instant_.empty()) return Time{Duration{last_}};
+  if (!near_.empty()) return Time{Duration{near_.back().when}};
+  for (std::size_t level = 0; level < kLevels; ++level) {
+    for (std::uint64_t left = used_[level]; left != 0; left &= left - 1) {
+      const auto& bucket = buckets_[level][static_cast<std::size_t>(std::countr_zero(left))];
+      if (!bucket.empty()) return Time{Duration{std::ranges::min(bucket, {}, &Entry::when).when}};
+    }
+  }
+  return kEndOfTime;
+}
+
 // Moves the events that share the earliest time into instant_, where they are ordered by rank.
 void EventQueue::rank_nearest_instant() {
   last_ = near_.back().when;

@@ -112,6 +112,10 @@ class EventQueue {
   /// empty.
   bool pop(Time& when, Event& taken);
 
+  /// Returns a time before which no event is due, or kEndOfTime if the queue is empty. It is the
+  /// due time of the next event, or of an earlier one that has been cancelled.
+  Time earliest() const;
+
   /// Retains the event just returned by pop() without scheduling it, e.g. because its node is
   /// paused. The event's original handle becomes valid again, so it can still be cancelled.
   /// REQUIRES: no push() since that pop().

@@ -21,6 +21,11 @@ const PayloadType& qualified_type(const PayloadType& type, std::string_view comp
   return qualified;
 }
 
+constinit const PayloadListing* PayloadListing::first = nullptr;
+
+PayloadListing::PayloadListing(const PayloadType& listed, const std::type_info& listed_cpp_type)
+    : type(listed), cpp_type(listed_cpp_type), next(std::exchange(first, this)) {}
+
 std::string Payload::text(NodeNames names) const {
   if (box_ == nullptr) return {};
   const std::string_view component = type().component;

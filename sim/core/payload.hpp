@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <typeinfo>
 #include <utility>
 
 #include "sim/core/described.hpp"
@@ -25,6 +26,7 @@ struct PayloadType {
   std::uint64_t name_hash;  ///< hash_bytes(name)
   void (*destroy)(void* box);
   void (*add_text)(std::string& out, const void* box, NodeNames names);
+  /// See Payload::transmit(). For a dispatch type, `message` may be null to decode a new value.
   Payload (*transmit)(Wire& wire, const Payload& message);
   /// The type used for dispatch to handlers and inboxes. It is normally this type itself. If a
   /// harness names messages at run time (payload_type_named()), it is the type of the boxed C++
@@ -69,6 +71,20 @@ inline constexpr PayloadType payload_type{
     },
     &payload_detail::transmit<T>,
     &payload_type<T>};
+
+/// An entry in the list of all payload types that the program uses, from which a real connection
+/// finds the decoder of a message. The compiler builds the list, so that protocols need not
+/// declare their replies and nested payloads. Simulations never read it.
+struct PayloadListing {
+  PayloadListing(const PayloadType& listed, const std::type_info& listed_cpp_type);
+  static const PayloadListing* first;
+
+  const PayloadType& type;
+  const std::type_info& cpp_type;
+  const PayloadListing* next;
+};
+template <class T>
+inline const PayloadListing payload_listing{payload_type<T>, typeid(T)};
 
 /// Returns a PayloadType that boxes values of T under a custom name. Decisions, faults and traces
 /// treat it as a distinct message type.
@@ -153,7 +169,8 @@ class Payload {
 
 template <class T>
 Payload payload_detail::transmit(Wire& wire, const Payload& message) {
-  T copy = message.get<T>();
+  static_cast<void>(&payload_listing<T>);
+  T copy = message ? message.get<T>() : T{};
   transmit_field(wire, {}, copy);
   return Payload::of(std::move(copy));
 }

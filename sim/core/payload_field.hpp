@@ -1,8 +1,8 @@
 #pragma once
 // Allows a Payload to be a field of a described struct, so that a message or trace event can carry
-// a value whose type is opaque to the code that forwards it. Such a field can be hashed and printed
-// but not serialized, so it cannot be written to disk. Include this header wherever such a struct
-// is sent or emitted.
+// a value whose type is opaque to the code that forwards it. Such a field can be hashed, printed
+// and sent, but not written to disk with encode(). Include this header wherever such a struct is
+// sent or emitted.
 
 #include <string>
 
@@ -19,7 +19,7 @@ inline void add_to_text(std::string& out, const Payload& value, NodeNames names)
   out += value ? value.text(names) : names.is_json ? "null" : "nil";
 }
 inline void transmit_field(Wire& wire, std::string_view /*name*/, Payload& value) {
-  if (value) value = value.transmit(wire);
+  wire.transmit_payload(value);
 }
 
 }  // namespace ordeal::sim

@@ -42,7 +42,7 @@ std::uint64_t Disk::size(const std::string& file) const {
 }
 
 std::string Disk::read(const std::string& file) const {
-  if (viewed_ != nullptr) return viewed_->read(prefix_ + file);
+  if (viewed_ != nullptr) return viewed_->read(prefix_ + file, 0, size(file));
   const auto found = files_.find(file);
   if (found == files_.end()) return {};
   ++reads_[file];
@@ -77,9 +77,10 @@ std::string Disk::read(const std::string& file, std::uint64_t offset, std::uint6
 
 std::vector<std::string> Disk::list(std::string_view prefix) const {
   std::vector<std::string> names;
-  const std::string full_prefix = prefix_ + std::string(prefix);
-  for (const auto& [name, file] : (viewed_ != nullptr ? viewed_ : this)->files_) {
-    if (name.starts_with(full_prefix)) names.push_back(name.substr(prefix_.size()));
+  if (viewed_ != nullptr) names = viewed_->list(prefix_ + std::string(prefix));
+  for (std::string& name : names) name.erase(0, prefix_.size());
+  for (const auto& [name, file] : files_) {
+    if (name.starts_with(prefix)) names.push_back(name);
   }
   return names;
 }
@@ -93,7 +94,7 @@ const std::shared_ptr<Disk::File>& Disk::open(const std::string& name) {
 }
 
 void Disk::append(const std::string& name, std::string_view bytes) {
-  if (viewed_ != nullptr) return viewed_->append(prefix_ + name, bytes);
+  if (viewed_ != nullptr) return write(name, size(name), bytes);
   if (kernel_.is_ending()) return;
   File& file = *open(name);
   change(name, file, {0, false, file.size, std::string(bytes)});

@@ -62,51 +62,73 @@ class ExternalFiles {
   ~ExternalFiles() = default;
 };
 
+/// The operations that programs use on files. Disk documents each of them.
+class FileSystem {
+ public:
+  virtual ~FileSystem() = default;
+  virtual bool exists(const std::string& file) const = 0;
+  virtual std::uint64_t size(const std::string& file) const = 0;
+  virtual std::string read(const std::string& file, std::uint64_t offset,
+                           std::uint64_t length) const = 0;
+  virtual std::vector<std::string> list(std::string_view prefix) const = 0;
+  virtual void write(const std::string& name, std::uint64_t offset, std::string_view bytes) = 0;
+  virtual void truncate(const std::string& name, std::uint64_t size) = 0;
+  virtual void rename(const std::string& from, const std::string& to) = 0;
+  virtual bool remove(const std::string& name) = 0;
+  virtual void sync(const std::string& name) = 0;
+  virtual bool try_sync(const std::string& name) = 0;
+  virtual void sync_directory() = 0;
+};
+
 /// A set of named files. The disk belongs to the node rather than to an incarnation, so a restarted
 /// node sees the data that survived the crash. Only syncs block; reads and writes go through a page
 /// cache and take no time.
-class Disk {
+class Disk final : public FileSystem {
  public:
   Disk(Kernel& kernel, NodeId node, const DiskOptions& options);
   /// Creates the view of `disk` that a component has: the files whose names begin with `prefix`,
   /// without that prefix. A view supports only the methods up to sync_directory().
   Disk(Disk& disk, std::string prefix);
+  /// Makes this disk a view of `files`, such as a real directory.
+  /// REQUIRES: the disk is empty, and `files` outlives all further calls.
+  void mount(FileSystem& files) { viewed_ = &files; }
 
-  bool exists(const std::string& file) const;
+  bool exists(const std::string& file) const override;
   /// Returns the file's size in bytes, or 0 if it does not exist.
-  std::uint64_t size(const std::string& file) const;
+  std::uint64_t size(const std::string& file) const override;
   /// Returns the file's contents, including unsynced writes. Empty if the file does not exist.
   std::string read(const std::string& file) const;
   /// Returns `length` bytes from `offset` on, or fewer if the file ends before that.
-  std::string read(const std::string& file, std::uint64_t offset, std::uint64_t length) const;
+  std::string read(const std::string& file, std::uint64_t offset,
+                   std::uint64_t length) const override;
   /// Returns the sorted names of the files that begin with `prefix`.
-  std::vector<std::string> list(std::string_view prefix = {}) const;
+  std::vector<std::string> list(std::string_view prefix = {}) const override;
 
   /// append() and write() create the file if it does not exist. The creation survives a crash even
   /// without a sync.
   void append(const std::string& name, std::string_view bytes);
-  void write(const std::string& name, std::uint64_t offset, std::string_view bytes);
+  void write(const std::string& name, std::uint64_t offset, std::string_view bytes) override;
   /// Sets the file's size to `size` bytes, extending it with zeros if necessary.
-  void truncate(const std::string& name, std::uint64_t size);
+  void truncate(const std::string& name, std::uint64_t size) override;
 
   /// Atomically renames `from` to `to`, replacing any existing file. After a crash the disk shows
   /// either the old state or the new one. As in a journaling file system, renames become durable in
   /// order; syncing a file under either of the two names makes the rename durable.
   /// REQUIRES: `from` exists.
-  void rename(const std::string& from, const std::string& to);
+  void rename(const std::string& from, const std::string& to) override;
   /// Deletes the file. Returns false if it does not exist. Deletions and renames become durable in
   /// order, so until sync_directory() the file may reappear after a crash.
-  bool remove(const std::string& name);
+  bool remove(const std::string& name) override;
 
   /// Blocks until all changes made to the file before the call are durable, even if the file is
   /// renamed meanwhile. Creates the file if it does not exist. If the sync fails, the node crashes
   /// and the call does not return, because a file's contents are unknown after a failed write.
-  void sync(const std::string& name);
+  void sync(const std::string& name) override;
   /// Like sync(), but returns false on failure instead of crashing the node. All unsynced changes
   /// to the file are then rolled back.
-  bool try_sync(const std::string& name);
+  bool try_sync(const std::string& name) override;
   /// Blocks until all earlier renames and deletions are durable. Fails like sync().
-  void sync_directory();
+  void sync_directory() override;
 
   /// Simulates a crash: each unsynced change is either made durable or discarded, according to
   /// `rule`. Called by the World.
@@ -184,7 +206,7 @@ class Disk {
   Kernel& kernel_;
   NodeId node_;
   const DiskOptions& options_;
-  Disk* viewed_ = nullptr;  // Null unless this is a view.
+  FileSystem* viewed_ = nullptr;  // Null unless this is a view.
   std::string prefix_;
   ExternalFiles* external_ = nullptr;
   Name root_;  // Decision name prefix, e.g. `n1/disk`.

@@ -55,13 +55,7 @@ inline void add_to_text(std::string& out, const Bytes& value, NodeNames names = 
 }
 
 inline void transmit_field(Wire& wire, std::string_view name, Bytes& value) {
-  wire.transmit_number(name, value.content.size(), 0);
-  const std::uint64_t size_at_end = wire.size() + value.content.size();
-  for (char& byte : value.content) {
-    byte = static_cast<char>(wire.transmit_number(name, static_cast<unsigned char>(byte)));
-  }
-  // Values above 127 were counted as varints of two bytes. This addition wraps around.
-  wire.transmit_bytes(size_at_end - wire.size());
+  wire.transmit_string(name, value.content, 8);
 }
 
 }  // namespace ordeal::sim

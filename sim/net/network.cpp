@@ -116,6 +116,7 @@ void Network::send(NodeId from, NodeId to, Payload&& message, CallTag call) {
     effects = apply_rules(name, from, to, message, k);
     if (effects.lost != nullptr) return drop(from, to, message, cause, effects.lost);
   }
+  if (external_ != nullptr && external_->send(from, to, message, call)) return;
   // Evaluate the decision even at zero probability if there are overrides, because `blame` uses
   // them to drop individual messages.
   if ((!options_.loss.is_never() || decisions.has_overrides()) &&
@@ -140,6 +141,10 @@ void Network::send(NodeId from, NodeId to, Payload&& message, CallTag call) {
   }
   const Time when = fifo_arrival_time(from, to, soonest + delay + effects.held);
   deliver_at(when, from, to, k, std::move(message), call, cause);
+}
+
+void Network::inject(Time when, NodeId from, NodeId to, Payload&& message, CallTag call) {
+  deliver_at(after_latest(latest_, from, to, when), from, to, 0, std::move(message), call, 0);
 }
 
 // Returns the delivery time of a message whose sampled arrival time is `when`. On a FIFO link, it

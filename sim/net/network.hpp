@@ -72,6 +72,16 @@ BOOST_DESCRIBE_STRUCT(ConnectionRefused, (), ())
 /// delivered (before the receiving program sees it).
 enum class MessagePhase : std::uint8_t { sent, held, delivered };
 
+/// Carries the messages for nodes that run outside of the World; see sim/real/gateway.hpp.
+class ExternalNetwork {
+ public:
+  /// Sends `message` and returns true, or returns false if the node `to` runs in this World.
+  virtual bool send(NodeId from, NodeId to, const Payload& message, CallTag call) = 0;
+
+ protected:
+  ~ExternalNetwork() = default;
+};
+
 /// The network of one World. Protocol code uses it through Node::send() and Node::call().
 class Network {
  public:
@@ -80,6 +90,13 @@ class Network {
   /// Sends a message. Messages from a node to itself have no latency and are never lost by the
   /// network.
   void send(NodeId from, NodeId to, Payload&& message, CallTag call);
+
+  /// Passes each message that no rule drops to `external` first.
+  /// REQUIRES: `external` outlives all further calls of send().
+  void use_external(ExternalNetwork& external) { external_ = &external; }
+  /// Makes a message from outside arrive at `when`, or just after the previous one on its link.
+  /// REQUIRES: `when` is not in the past.
+  void inject(Time when, NodeId from, NodeId to, Payload&& message, CallTag call);
 
   /// Installs a rule and returns a handle for remove_rule(). Rules may overlap; each is removed
   /// only by its own handle.
@@ -168,6 +185,7 @@ class Network {
 
   Kernel& kernel_;
   const NetworkOptions& options_;
+  ExternalNetwork* external_ = nullptr;
   std::vector<ActiveRule> rules_;
   std::uint32_t last_handle_ = 0;
   boost::unordered_flat_map<std::uint64_t, Channel, Identity> channels_;  // Never iterated.

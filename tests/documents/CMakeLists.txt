@@ -17,7 +17,7 @@ foreach(document IN LISTS documents)
   elseif(document STREQUAL docs/guide/26_test_an_existing_library.md)
     ordeal_optional_test(libraries ${document} document ${CMAKE_CURRENT_SOURCE_DIR}/with_libraft
       ${CMAKE_CURRENT_SOURCE_DIR}/run_document ${document})
-  elseif(document MATCHES "^(docs/guide/(09|28)_.*|tests/workflows/regressions.md)$")  # minutes of compilation
+  elseif(document MATCHES "^(docs/guide/(09|28|52)_.*|tests/workflows/regressions.md)$")  # minutes of compilation
     ordeal_test(${document} nightly ${CMAKE_CURRENT_SOURCE_DIR}/run_document ${document})
   elseif(commands)
     ordeal_test(${document} document ${CMAKE_CURRENT_SOURCE_DIR}/run_document ${document})

@@ -19,9 +19,13 @@ target_link_libraries(ordeal_fuzz_scenario PRIVATE
 target_link_options(ordeal_fuzz_scenario PRIVATE -fsanitize=fuzzer)
 precompile(ordeal_fuzz_scenario)
 
+add_executable(ordeal_fuzz_wire EXCLUDE_FROM_ALL fuzz_wire.cpp ${PROJECT_SOURCE_DIR}/sim/real/codec.cpp)
+target_link_libraries(ordeal_fuzz_wire PRIVATE ordeal::protocols ordeal_flags)
+target_link_options(ordeal_fuzz_wire PRIVATE -fsanitize=fuzzer)
+
 add_executable(ordeal_fuzz_seeds EXCLUDE_FROM_ALL write_seeds.cpp ${samples})
 target_link_libraries(ordeal_fuzz_seeds PRIVATE ordeal::checkers ordeal_flags doctest::doctest)
 
-set(fuzzers ordeal_fuzz_history ordeal_fuzz_scenario ordeal_fuzz_seeds)
+set(fuzzers ordeal_fuzz_history ordeal_fuzz_scenario ordeal_fuzz_wire ordeal_fuzz_seeds)
 set_target_properties(${fuzzers} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/bin)
 add_custom_target(ordeal_fuzz DEPENDS ${fuzzers})

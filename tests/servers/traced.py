@@ -40,6 +40,8 @@ def skip(reason):
 
 def skip_unless_installed(text):
     packages = ", ".join(re.findall(r"packages: \[(.*)\]", text))
+    if not packages and "{sim}" in text:
+        return
     if not packages:
         skip("the scenario needs a release that Debian does not package")
     for package in packages.split(", "):

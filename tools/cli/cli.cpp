@@ -6,8 +6,10 @@
 #include <filesystem>
 #include <system_error>
 
+#include "protocols/runtime/server.hpp"
 #include "tools/cli/commands.hpp"
 #include "tools/cli/usage.hpp"
+#include "tools/cluster/cluster_run.hpp"
 #include "tools/crash/watchdog.hpp"
 #include "tools/deploy/deployment_protocol.hpp"
 #include "tools/drivers/driver_program.hpp"
@@ -109,6 +111,16 @@ ExitCode help(const std::vector<std::string>& arguments,
   return command->run({"--help"}, specs, env);
 }
 
+// Runs a server for `sim cluster`. `arguments` begins with kServerFlag and the protocol.
+ExitCode run_server(std::vector<std::string> arguments, const ProtocolSpecs& specs) {
+  const protocols::ProtocolSpec* spec = protocols::find_protocol(specs, arguments[1]);
+  if (spec == nullptr) return ExitCode::usage;
+  std::vector<char*> argv;
+  for (std::string& argument : std::span(arguments).subspan(1)) argv.push_back(argument.data());
+  return static_cast<ExitCode>(
+      protocols::runtime::server_main(static_cast<int>(argv.size()), argv.data(), *spec));
+}
+
 ExitCode dispatch(const std::vector<std::string>& arguments,
                   const std::vector<protocols::ProtocolSpec>& specs, Environment& env) {
   const Style plain = style_for(env, "never", false);
@@ -129,6 +141,7 @@ ExitCode dispatch(const std::vector<std::string>& arguments,
         run_driver_program({arguments.begin() + 1, arguments.end()}, env.in, env.out, env.err);
     return is_valid ? ExitCode::ok : ExitCode::usage;
   }
+  if (verb == kServerFlag && !alone) return run_server(arguments, specs);
   if (verb == "--version" && alone) return cmd_version({}, specs, env);
   if ((verb == "-v" || verb == "-vv" || verb == "--verbose") && !alone &&
       find_command(arguments[1]) != nullptr) {  // `sim -v run` means `sim run -v`

@@ -127,8 +127,12 @@ void copy_protocol(const fs::path& shared, const std::string& protocol_name,
   write_into(draft, "src/main.cpp",
              "#include \"ordeal/ordeal.hpp\"\n#include \"spec.hpp\"\n\n"
              "int main(int argc, char** argv) {\n"
-             "  return ordeal::tools::run_cli(argc, argv, {ordeal::protocols::" +
-                 name + "::spec()});\n}\n");
+             "  const auto spec = ordeal::protocols::" +
+                 name +
+                 "::spec();\n"
+                 "#ifdef SERVER_ONLY  // the production program; see CMakeLists.txt\n"
+                 "  return ordeal::protocols::runtime::server_main(argc, argv, spec);\n"
+                 "#else\n  return ordeal::tools::run_cli(argc, argv, {spec});\n#endif\n}\n");
 }
 
 std::optional<UsageError> check(const NewArgs& args, const fs::path& shared) {

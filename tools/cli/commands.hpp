@@ -32,6 +32,13 @@ std::string_view exit_codes_text();
 /// Returns the command reference in Markdown, as stored in docs/reference/sim.md.
 std::string reference_markdown();
 
+struct ValidatedScenario;
+/// Loads one scenario for a command that runs real processes, and returns the result of `run`.
+/// Reports an invalid scenario, and a SetupError that `run` throws.
+ExitCode with_real_scenario(const std::string& name, const Args& sets, const ProtocolSpecs& specs,
+                            Environment& env,
+                            const std::function<ExitCode(const ValidatedScenario&)>& run);
+
 // Entry points and help texts. Each pair is defined in cmd_<verb>.cpp.
 ExitCode cmd_run(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
 ExitCode cmd_fuzz(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
@@ -51,6 +58,9 @@ ExitCode cmd_lint(const Args& arguments, const ProtocolSpecs& specs, Environment
 ExitCode cmd_schema(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
 ExitCode cmd_list(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
 ExitCode cmd_record(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
+ExitCode cmd_serve(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
+ExitCode cmd_client(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
+ExitCode cmd_cluster(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
 ExitCode cmd_check(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
 ExitCode cmd_maelstrom(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
 ExitCode cmd_version(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
@@ -72,6 +82,9 @@ std::string lint_help();
 std::string schema_help();
 std::string list_help();
 std::string record_help();
+std::string serve_help();
+std::string client_help();
+std::string cluster_help();
 std::string check_help();
 std::string maelstrom_help();
 std::string version_help();

@@ -82,6 +82,7 @@ std::optional<std::string> group_field(const std::vector<PlaceholderScope>& memb
 std::optional<std::string> placeholder_value(const std::string& placeholder,
                                              const std::vector<NodeGroup>& groups,
                                              const PlaceholderScope& scope) {
+  if (placeholder == "sim") return std::filesystem::read_symlink("/proc/self/exe");
   const std::size_t dot = placeholder.find('.');
   if (dot == std::string::npos) return field_of(scope, placeholder);
   const std::string owner = placeholder.substr(0, dot), field = placeholder.substr(dot + 1);

@@ -12,9 +12,12 @@ namespace {
 constexpr std::size_t kReportedCellsMax = 40;
 constexpr std::size_t kReportedTextMax = 200;
 
+std::string complete_text(const Json& value) {
+  return value.is_string() ? value.get<std::string>() : compact_json(value);
+}
+
 std::string reported_text(const Json& value) {
-  return shortened(value.is_string() ? value.get<std::string>() : compact_json(value),
-                   kReportedTextMax);
+  return shortened(complete_text(value), kReportedTextMax);
 }
 
 [[noreturn]] void reject_value(const std::string& subject, const Json& value,
@@ -119,7 +122,7 @@ std::string ReportedState::apply(const Json& body) {
     } else if (key == "group") {
       group = reported_text(value);
     } else {
-      others[key] = reported_text(value);
+      others[key] = complete_text(value);
     }
     describe(key + " = " + reported_text(value));
   }
@@ -144,7 +147,7 @@ std::vector<protocols::StateRow> ReportedState::rows() const {
   }
   if (!vote.empty()) rows.push_back({"vote", {vote + " in term " + std::to_string(term)}});
   if (!group.empty()) rows.push_back({"group", {group}});
-  for (const auto& [key, text] : others) rows.push_back({key, {text}});
+  for (const auto& [key, text] : others) rows.push_back({key, {shortened(text, kReportedTextMax)}});
   return rows;
 }
 

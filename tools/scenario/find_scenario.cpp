@@ -84,7 +84,7 @@ std::string suggest_scenario(const std::string& name, const std::vector<std::str
   for (const fs::path& file : neighbours) offer(file, file.lexically_normal());
   // Several protocols have scenarios of the same name, so prefer the folder that was named.
   const auto by_folder = [&](std::vector<fs::path> files) {
-    std::ranges::stable_partition(files, [&](const fs::path& file) {
+    std::stable_partition(files.begin(), files.end(), [&](const fs::path& file) {
       return file.parent_path().filename() == beside.filename();
     });
     return files;

@@ -1,8 +1,6 @@
 #pragma once
 // Diagnostic logging to standard error, enabled by `-v` and `-vv`. The log describes the work of
 // `sim` itself: workers, files, subprocesses and drivers. It never affects a trace or a verdict.
-//
-// spdlog is used only in log.cpp, because its headers take seconds to compile.
 
 #include <sstream>
 #include <string>

@@ -10,6 +10,13 @@ ordeal_add_scenarios(keeper keeper/scenarios)
 set_tests_properties(keeper/scenarios/crashes keeper/scenarios/mixed_faults
   PROPERTIES WILL_FAIL TRUE)  # these scenarios must find the bug
 
+add_executable(keeper_server keeper/src/keeper.cpp)
+target_compile_definitions(keeper_server PRIVATE SERVER_ONLY)
+target_compile_options(keeper_server PRIVATE -O0 -g0)
+target_link_libraries(keeper_server PRIVATE ordeal::runtime)
+add_test(NAME production_server COMMAND keeper cluster ${CMAKE_CURRENT_SOURCE_DIR}/keeper/scenarios/quiet.yaml
+  --server $<TARGET_FILE:keeper_server> --set time.run=2s --set time.recover=1s)
+
 add_executable(service service/src/keeper.cpp)
 target_link_libraries(service PRIVATE ordeal::tools)
 target_compile_options(service PRIVATE -O0 -g0)  # compiles fastest; the simulator is optimized anyway

@@ -14,6 +14,13 @@ target_link_libraries(keeper PRIVATE ordeal::tools)
 # Shortens rebuilds.
 target_precompile_headers(keeper PRIVATE "$<$<COMPILE_LANGUAGE:CXX>:<ordeal/ordeal.hpp$<ANGLE-R>>")
 
+# The production server: the same protocol on real sockets and files, without the test tools.
+# Build it with `cmake --build build --target keeper_server`.
+add_executable(keeper_server EXCLUDE_FROM_ALL ${sources})
+target_include_directories(keeper_server PRIVATE src)
+target_compile_definitions(keeper_server PRIVATE SERVER_ONLY)
+target_link_libraries(keeper_server PRIVATE ordeal::runtime)
+
 # ctest runs each scenario, and replays each failure that `keeper keep` has saved in regressions/.
 # --no-exec rejects scenarios that start external programs, so that a YAML file cannot run a command.
 enable_testing()

@@ -64,5 +64,9 @@ int main(int argc, char** argv) {
       "keeper", "a register that one machine keeps", {"register"}, &perform);
   keeper.unsupported_functions = {"cas", "delete"};
   keeper.messages = protocols::handled_messages<Keeper>();  // Faults are triggered at these.
+#ifdef SERVER_ONLY  // the production program; see CMakeLists.txt
+  return protocols::runtime::server_main(argc, argv, keeper);
+#else
   return tools::run_cli(argc, argv, {keeper});
+#endif
 }

@@ -56,5 +56,9 @@ int main(int argc, char** argv) {
   auto spec = consensus::service<Store>("keeper", "a key-value store", {"register"}, &perform);
   spec.unsupported_functions = {"delete"};
   spec.accepts_text_values = true;
+#ifdef SERVER_ONLY  // the production program; see CMakeLists.txt
+  return protocols::runtime::server_main(argc, argv, spec);
+#else
   return tools::run_cli(argc, argv, {spec});
+#endif
 }

@@ -1,0 +1,131 @@
+#!/usr/bin/env python3
+"""Tests `sim serve` and `sim client` with real processes. Uses `sim` on PATH.
+
+The tests wait for events and never for a fixed time, so the load of the machine does not matter.
+"""
+import os
+import random
+import resource
+import signal
+import socket
+import struct
+import subprocess
+import tempfile
+import time
+import unittest
+import zlib
+from pathlib import Path
+
+SCENARIO = '''sim: 1
+nodes: {count: 3, run: raft, settings: {election_timeout: 300ms..600ms, snapshot_every: 2}}
+clients: {timeout: 60s}
+'''
+
+
+def frame(body):
+    return struct.pack('<II', len(body), zlib.crc32(body)) + body
+
+
+def sized(fields):
+    return bytes([len(fields)]) + fields
+
+
+class ServeTest(unittest.TestCase):
+    def setUp(self):
+        os.chdir(self.enterContext(tempfile.TemporaryDirectory()))
+        self.host = f'127.{random.randint(44, 250)}.{random.randrange(256)}.1'  # no other test has it
+        Path('raft.yaml').write_text(SCENARIO)
+        Path('peers').write_text(''.join(f'n{i} {self.host}:1704{i}\n' for i in (1, 2, 3)))
+
+    def command(self, node, data=None):
+        return ['sim', 'serve', 'raft.yaml', '--node', node, '--peers', 'peers', '--data', data or node]
+
+    def start(self, node):
+        with open(f'{node}.log', 'w') as log:
+            server = subprocess.Popen(self.command(node), stderr=log)
+        self.addCleanup(server.wait)
+        self.addCleanup(server.kill)
+        self.await_log(node, 'is listening')
+        return server
+
+    def await_log(self, node, text):
+        deadline = time.monotonic() + 120
+        while text not in (log := Path(f'{node}.log').read_text()):
+            self.assertLess(time.monotonic(), deadline, f'no "{text}" in:\n{log}')
+            time.sleep(0.01)
+
+    def client(self, *requests, **options):
+        done = subprocess.run(['sim', 'client', 'raft.yaml', '--peers', 'peers', *requests],
+                              stdout=subprocess.PIPE, text=True, **options)
+        return [line.split(' @')[0] for line in done.stdout.splitlines()]
+
+    def fails(self, command, code, text, **options):
+        done = subprocess.run(command, stderr=subprocess.PIPE, text=True, timeout=120, **options)
+        self.assertIn(text, done.stderr)
+        self.assertEqual(done.returncode, code)
+
+    def test_writes_survive_shutdown_and_kill(self):
+        for value, stop in enumerate([signal.SIGTERM, signal.SIGKILL, signal.SIGINT], 1):
+            servers = [self.start(node) for node in ('n1', 'n2', 'n3')]
+            self.assertEqual(self.client('read x', f'write x {value}'), [f'ok {value - 1 or "nil"}', 'ok'])
+            self.assertEqual(self.client(input='write y 1\ncas y 2 3\nwrite y\nread y'),
+                             ['ok', 'fail', 'fail not a request of the register workload that raft supports', 'ok 1'])
+            for server in servers:
+                server.send_signal(stop)
+                self.assertEqual(server.wait(), -stop if stop == signal.SIGKILL else 0)
+
+    def test_malformed_input_closes_only_its_connection(self):
+        servers = [self.start(node) for node in ('n1', 'n2')]  # both are needed for a majority
+
+        def connect():
+            connection = self.enterContext(socket.create_connection((self.host, 17041), timeout=120))
+            length, _ = struct.unpack('<II', connection.recv(8, socket.MSG_WAITALL))
+            return connection, connection.recv(length, socket.MSG_WAITALL)
+
+        hello = connect()[1][:-2] + bytes([9, 1])  # the server's own handshake, as node 9
+        unknown = sized(bytes([9, 0, 0]) + sized(b'Future') + bytes([0, 1, 0]))
+        for sent, reason in [
+                (b'GET / HTTP/1.1\r\n\r\n', 'a frame is longer than 1024 bytes'),
+                (frame(hello)[:-1] + b'x', 'wrong checksum'),
+                (frame(hello.replace(b'ordeal\1', b'ordeal\2')), 'version 2 of the wire format'),
+                (frame(hello.replace(b'raft', b'mail')), 'the peer runs "mail", not raft'),
+                (frame(hello) + frame(unknown) + frame(b'\5\1'), 'truncated')]:
+            connection = connect()[0]
+            connection.sendall(sent)
+            self.assertEqual(connection.recv(1), b'')
+            self.await_log('n1', reason)
+        self.await_log('n1', 'this program has no type Future')
+        self.assertEqual(self.client('write x 1', 'read x'), ['ok', 'ok 1'])
+        self.assertEqual([server.poll() for server in servers], [None, None])
+
+    def test_an_io_error_stops_the_server(self):
+        def limit_file_size():
+            signal.signal(signal.SIGXFSZ, signal.SIG_IGN)
+            resource.setrlimit(resource.RLIMIT_FSIZE, (0, 0))
+
+        server = self.start('n1')
+        server.terminate()
+        server.wait()
+        self.fails(self.command('n1'), 3, 'File too large', preexec_fn=limit_file_size)  # its first vote
+
+    def test_errors_at_the_start(self):
+        server = self.start('n1')
+        self.fails(self.command('n1', 'other'), 3, 'error[SRV002]: cannot listen on')
+        self.fails(self.command('n2', 'n1'), 3, 'another process is using the data directory')
+        server.terminate()
+        server.wait()
+        self.fails(self.command('n2', 'n1'), 3, 'holds the files of raft node n1')
+        self.fails(self.command('n2', '.'), 3, 'holds the files of another program')
+        self.fails(self.command('n4'), 64, 'there is no server n4; the servers are n1, n2, n3')
+        for peers, code, text in [
+                ('n1 7001\nn2 seven\n', 65, 'peers:2: expected a name and an address'),
+                ('n1 7001\n\nn2 7001\n', 65, 'peers:3: n1 at 127.0.0.1:7001 is already listed'),
+                ('n1 7001 region=a\n', 65, 'peers:1: expected group=NAME, zone=NAME or rack=NAME'),
+                ('n1 7001\nn2 7002\n', 65, 'no line gives the address of n3'),
+                ('n1 192.0.2.1:7001\nn2 7002\nn3 7003\n', 3, 'add --listen 192.0.2.1:7001')]:
+            Path('peers').write_text(peers)
+            self.fails(self.command('n1'), code, text)
+
+
+if __name__ == '__main__':
+    unittest.main()

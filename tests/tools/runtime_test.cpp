@@ -1,0 +1,234 @@
+// Tests the parts of the real runtime: the wire format, the directory and the gateway.
+// tests/tools/runtime/ tests complete servers.
+#include <doctest/doctest.h>
+
+#include <filesystem>
+#include <random>
+
+#include "protocols/api/simple_protocol.hpp"
+#include "protocols/runtime/host.hpp"
+#include "sim/real/directory.hpp"
+#include "tests/tools/wire_samples.hpp"
+
+namespace ordeal::runtime_test {
+
+using namespace wire_samples;
+using namespace std::chrono_literals;
+using protocols::runtime::Host;
+using sim::real::MalformedInput;
+using sim::real::TypeTable;
+
+template <class T>
+sim::Payload decode_fields(const std::string& fields) {
+  TypeTable types;
+  return decode_envelope(body_with(sim::payload_type<T>, fields, types), types, kNodes).message;
+}
+
+TEST_CASE("wire: every kind of field arrives as it was sent") {
+  TypeTable types;
+  const sim::Payload received =
+      decode_envelope(body_of(everything(), types), types, kNodes).message;
+  CHECK(received.text({}) == everything().text({}));
+  CHECK(received.content_hash() == everything().content_hash());
+  const sim::Payload& qualified = received.get<Everything>().nested[0];
+  CHECK(qualified.holds<Small>());
+  CHECK(qualified.type().component == "shard.log");
+}
+
+TEST_CASE("wire: the bytes of a frame are those of the specification") {
+  const std::string frame =
+      encode_frame(sim::real::Hello{.protocol = "p", .count = 3}, TypeTable());
+  CHECK(frame.substr(0, 4) == std::string("\x0e\0\0\0", 4));
+  CHECK(frame.substr(8) == std::string("\x0d\x06ordeal\x01\x01p\0\0\x03", 14));
+}
+
+TEST_CASE("wire: fields can be added at the end of a struct") {
+  CHECK(decode_fields<Small>("\5").text({}) == "Small{count: 5, limit: 9}");
+  CHECK(decode_fields<Small>("\5\6\7\10").text({}) == "Small{count: 5, limit: 6}");
+}
+
+TEST_CASE("wire: invalid values are rejected") {
+  CHECK_THROWS_AS(decode_fields<Small>("\x80\2"), MalformedInput);          // 256 in one byte
+  CHECK_THROWS_AS(decode_fields<Small>("\x80"), MalformedInput);            // truncated
+  CHECK_THROWS_AS(decode_fields<Everything>("\2"), MalformedInput);         // not a bool
+  CHECK_THROWS_AS(decode_fields<Everything>("\1\1\3"), MalformedInput);     // not a Phase
+  CHECK_THROWS_AS(decode_fields<Everything>("\1\1\7\10"), MalformedInput);  // no such node
+  const std::string before_table("\1\1\7\1\1\0\0\0", 8);
+  CHECK_NOTHROW(decode_fields<Everything>(before_table + std::string("\2\1a\0\1b\0", 7)));
+  CHECK_THROWS_AS(decode_fields<Everything>(before_table + std::string("\2\1a\0\1a\0", 7)),
+                  MalformedInput);
+}
+
+TEST_CASE("wire: frames are checked for length and checksum") {
+  std::string frame = encode_frame(sim::real::Hello{}, TypeTable());
+  std::string_view in = std::string_view(frame).substr(0, frame.size() - 1);
+  CHECK_FALSE(sim::real::take_frame(in, 100));
+  CHECK_THROWS_AS(sim::real::take_frame(in, 5), MalformedInput);
+  frame.back() ^= 1;
+  in = frame;
+  CHECK_THROWS_AS(sim::real::take_frame(in, 100), MalformedInput);
+}
+
+struct Lists {
+  std::vector<Everything> items;
+};
+BOOST_DESCRIBE_STRUCT(Lists, (), (items))
+
+TEST_CASE("wire: depth and memory are bounded") {
+  TypeTable types;
+  Everything deep;
+  for (int depth = 0; depth < 100; ++depth) deep.value = protocols::Value::List(1, deep.value);
+  CHECK(try_decoding(body_of(sim::Payload::of(deep), types), types) == Decoded::rejected);
+  std::string empty_structs;
+  sim::encode(empty_structs, std::string(4 << 20, '\0'));
+  CHECK_THROWS_AS(decode_fields<Lists>(empty_structs), MalformedInput);
+}
+
+TEST_CASE("wire: random input is rejected or stable, for every type of this program") {
+  TypeTable types;
+  std::minstd_rand random(1);
+  std::map<Decoded, int> counts;
+  for (auto* listing = sim::PayloadListing::first; listing != nullptr; listing = listing->next) {
+    if (std::string_view(listing->cpp_type.name()).find("protocols") == std::string_view::npos)
+      continue;
+    for (int attempt = 0; attempt < 40; ++attempt) {
+      std::string fields(random() % 24, '\0');
+      for (char& byte : fields) byte = static_cast<char>(random() % (random() % 8 == 0 ? 256 : 3));
+      ++counts[try_decoding(body_with(listing->type, fields, types), types)];
+    }
+  }
+  const std::string valid = body_of(everything(), types);
+  for (int attempt = 0; attempt < 5'000; ++attempt) {
+    std::string body = valid;
+    body[random() % body.size()] = static_cast<char>(random());
+    ++counts[try_decoding(body, types)];
+  }
+  CHECK(counts[Decoded::unstable] == 0);
+  CHECK(counts[Decoded::stable] > 1'000);
+  CHECK(counts[Decoded::rejected] > 1'000);
+}
+
+// Applies a random operation to `disk`, and returns everything that a program can observe.
+std::string random_step(sim::Disk& disk, std::minstd_rand random) {
+  const std::string names[] = {"log", "log.2", "../up", ".owner", "a/b c%41", ""};
+  const std::string &name = names[random() % 6], &other = names[random() % 6];
+  const std::string bytes(random() % 5, static_cast<char>('a' + random() % 26));
+  const std::function<void()> operations[] = {
+      [&] { disk.append(name, bytes); },
+      [&] { disk.write(name, random() % 20, bytes); },
+      [&] { disk.truncate(name, random() % 20); },
+      [&] { disk.exists(name) ? disk.rename(name, other) : void(); },
+      [&] { disk.remove(name); },
+      [&] { random() % 2 == 0 ? disk.sync(name) : disk.sync_directory(); }};
+  operations[random() % 6]();
+  std::string seen = disk.read(name, random() % 9, random() % 9);
+  for (const std::string& file : disk.list()) seen += '|' + file + '=' + disk.read(file);
+  return seen + std::to_string(disk.list("log").size()) + std::to_string(disk.size(other));
+}
+
+TEST_CASE("directory: real files behave like the simulated disk, across restarts") {
+  const auto path = std::filesystem::temp_directory_path() /
+                    ("ordeal-directory-" + std::to_string(sim::real::random_bits()));
+  sim::World model({});
+  sim::Node& simulated = model.add_node("n1");
+  model.start(simulated.id());
+  std::mt19937 seeds(1);
+  for (int restart = 0; restart < 4; ++restart) {
+    sim::World world({});
+    sim::real::Reactor reactor(world, sim::real::time_since_boot());
+    sim::real::Directory directory(reactor, path / "data", "n1");
+    sim::Node& real = world.add_node("n1");
+    real.disk().mount(directory);
+    world.start(real.id());
+    for (int step = 0; step < 40; ++step) {
+      const std::minstd_rand random(seeds());
+      const std::string component = step % 4 == 0 ? "part" : "";
+      std::optional<std::string> expected, actual;
+      simulated.spawn(
+          "", [&] { expected = random_step(simulated.component(component).disk(), random); });
+      model.run_for(1s);
+      real.spawn("", [&] { actual = random_step(real.component(component).disk(), random); });
+      while (world.run_until(reactor.now()) && !actual) reactor.wait();
+      REQUIRE(actual.value_or("failed") == *expected);
+    }
+  }
+  CHECK_FALSE(std::filesystem::exists(path / "up"));
+  std::filesystem::remove_all(path);
+}
+
+struct Echo {
+  using Reply = Small;
+  std::uint8_t count = 0;
+};
+BOOST_DESCRIBE_STRUCT(Echo, (), (count))
+
+// Replies to the first request only when the second arrives, and then to the second.
+class LateServer {
+ public:
+  using Handles = sim::Handles<Echo>;
+  explicit LateServer(sim::Node& node) : node_(node) {}
+  Small on(const Echo& echo, sim::NodeId) {
+    for (++arrived; replied_ + 1 != echo.count || arrived < 2;) node_.sleep(1ms);
+    ++replied_;
+    return {echo.count};
+  }
+  int arrived = 0;
+
+ private:
+  sim::Node& node_;
+  int replied_ = 0;
+};
+
+struct TwoHosts {
+  protocols::ProtocolSpec spec = protocols::simple_protocol<LateServer>("late", "", {}, nullptr);
+  // An address of its own, so that no other test has the port.
+  const std::uint64_t bits = sim::real::random_bits();
+  protocols::runtime::ClusterConfig config{
+      {{"n1",
+        {"127.43." + std::to_string(bits % 256) + '.' + std::to_string(bits / 256 % 256),
+         17'043}}}};
+  std::optional<Host> server, client;
+  std::optional<sim::Payload> reply;
+
+  void start_server() {
+    server.emplace(spec, config, Host::Role::server, "n1");
+    server->node().set_factory(sim::runs<LateServer>());
+    server->world().start({0});
+  }
+  void call_from_new_client(std::uint8_t count) {
+    sim::Node& node = client.emplace(spec, config, Host::Role::client, "c1").node();
+    client->world().start(node.id());
+    node.spawn("", [this, &node, count] {
+      reply = node.call_payload({0}, sim::Payload::of(Echo{count}), 5min);
+    });
+  }
+  void turn() {
+    for (std::optional<Host>* host : {&server, &client}) {
+      if (!*host) continue;
+      (*host)->reactor().wait_for(1ms);
+      REQUIRE((*host)->world().run_until((*host)->reactor().now()));
+    }
+  }
+};
+
+TEST_CASE("gateway: a restarted process ignores the reply to its predecessor's call") {
+  TwoHosts hosts;
+  hosts.start_server();
+  hosts.call_from_new_client(1);
+  do {
+    hosts.turn();
+  } while (hosts.server->node().program<LateServer>()->arrived == 0);
+  hosts.call_from_new_client(2);
+  hosts.reply.reset();
+  while (!hosts.reply) hosts.turn();
+  CHECK(hosts.reply->text({}) == "Small{count: 2, limit: 9}");
+}
+
+TEST_CASE("gateway: a call to a server that is down is refused") {
+  TwoHosts hosts;
+  hosts.call_from_new_client(1);
+  while (!hosts.reply) hosts.turn();
+  CHECK(hosts.reply->text({}) == "ConnectionRefused{}");
+}
+
+}  // namespace ordeal::runtime_test

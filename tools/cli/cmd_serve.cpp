@@ -1,0 +1,174 @@
+// Implements `sim serve` and `sim client`, which run one server or client of a real cluster.
+#include <deque>
+
+#include "protocols/runtime/remote_client.hpp"
+#include "protocols/runtime/server.hpp"
+#include "tools/app/referenced_run.hpp"
+#include "tools/app/validated_scenario.hpp"
+#include "tools/cli/commands.hpp"
+#include "tools/cli/usage.hpp"
+#include "tools/cluster/served_scenario.hpp"
+#include "tools/scenario/text_values.hpp"
+#include "tools/workload/line_protocol.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+namespace runtime = protocols::runtime;
+
+struct RealNodeArgs {
+  Args positionals;
+  Args sets;
+  std::optional<std::string> node, peers, directory, listen;
+};
+
+void add_cluster_flags(RealNodeArgs& args, CommandLine& line) {
+  line.add({"--peers", "FILE", "one line for each node, such as \"n1 127.0.0.1:7001\""},
+           args.peers);
+  line.add({"--set", "PATH=VALUE", "set a key of the scenario; repeatable"}, args.sets);
+  line.add_no_exec();
+}
+
+CommandLine serve_command_line(RealNodeArgs& args) {
+  CommandLine line("serve", "serve SCENARIO --node NAME --peers FILE --data DIR [flags]",
+                   "runs one node of a scenario as a real server, on TCP, real files and real "
+                   "clocks, until SIGTERM or Ctrl-C. Only the scenario's `nodes` section is used. "
+                   "Peers are not authenticated.",
+                   {{"serve FILE --node n1 --peers peers.txt --data n1", "in each terminal"}});
+  line.add_positionals("SCENARIO", args.positionals, 1, 1);
+  line.add({"--node", "NAME", "the node to run"}, args.node);
+  line.add({"--data", "DIR", "the directory of its files; created if necessary"}, args.directory);
+  line.add({"--listen", "HOST:PORT", "default: the node's address, if that is on loopback"},
+           args.listen);
+  add_cluster_flags(args, line);
+  return line;
+}
+
+CommandLine client_command_line(RealNodeArgs& args) {
+  CommandLine line("client", "client SCENARIO [REQUEST...] --peers FILE [flags]",
+                   "sends requests to the servers of `sim serve` through the protocol's own "
+                   "client, and prints the responses. Without a REQUEST, it reads one from each "
+                   "line of standard input. Exits with 1 unless every REQUEST is ok.",
+                   {{"client FILE 'write x 1' 'read x' --peers peers.txt", "two requests"},
+                    {"client FILE --peers peers.txt --node c2", "a second, interactive client"}});
+  line.add_positionals("SCENARIO", args.positionals, 1, 0);
+  line.add({"--node", "NAME", "c1 (default) to c1000; concurrent clients need different names"},
+           args.node);
+  add_cluster_flags(args, line);
+  return line;
+}
+
+void require_flag(const std::optional<std::string>& value, const std::string& flag) {
+  if (!value || value->empty())
+    throw runtime::SetupError(sim::real::kBadFlag, flag + " is required; see --help");
+}
+
+runtime::ClusterConfig addressed_config(const ValidatedScenario& validated,
+                                        const RealNodeArgs& args, Environment& env) {
+  require_flag(args.peers, "--peers FILE");
+  runtime::ClusterConfig config = cluster_config_of(validated.scenario, *args.node);
+  read_addresses(*args.peers, *validated.spec, config);
+  for (const auto& [name, values] : validated.scenario.randomized_settings) {
+    env.err << "warning[" << kNotAppliedCode << "]: the setting " << name << " is not drawn; it is "
+            << config.settings.at(name) << '\n';
+  }
+  return config;
+}
+
+// Prints the response to one line, and returns true if it is `ok`.
+bool answer(const std::string& request, const ValidatedScenario& validated,
+            runtime::RemoteClient& client, Environment& env) {
+  const WorkloadSpec& workload = *find_workload(validated.scenario.workload.kind);
+  const auto operation = parse_request(request, workload.name);
+  const protocols::ProtocolSpec& spec = *validated.spec;
+  std::string response = "fail not a request of the " + std::string(workload.name) +
+                         " workload that " + spec.name + " supports";
+  if (operation && issues_operation(workload, *operation) &&
+      (spec.accepts_text_values || !operation->has_text_values()) &&
+      std::ranges::count(spec.unsupported_functions, request.substr(0, request.find(' '))) == 0) {
+    response = response_line(*operation, client.perform(*operation));
+  }
+  env.out << response << std::endl;
+  return response.starts_with("ok");
+}
+
+ExitCode run_client(const ValidatedScenario& validated, const RealNodeArgs& args,
+                    Environment& env) {
+  protocols::ClientOptions options{validated.scenario.clients.timeout,
+                                   validated.scenario.clients.retries};
+  options.has_text_values = has_text_values(validated.scenario);
+  runtime::RemoteClient client(*validated.spec, addressed_config(validated, args, env), *args.node,
+                               options);
+  bool is_ok = true;
+  for (std::size_t i = 1; i < args.positionals.size(); ++i)
+    is_ok &= answer(args.positionals[i], validated, client, env);
+  if (args.positionals.size() > 1) return is_ok ? ExitCode::ok : ExitCode::violation;
+  std::deque<std::optional<std::string>> lines;
+  const sim::real::LineReader reader(client.host().reactor(), STDIN_FILENO,
+                                     [&](auto line) { lines.push_back(std::move(line)); });
+  for (;; lines.pop_front()) {
+    while (lines.empty() && client.host().turn()) {
+    }
+    if (lines.empty()) throw std::runtime_error(client.host().world().failure()->reason());
+    if (!lines.front()) return ExitCode::ok;
+    if (!lines.front()->empty()) answer(*lines.front(), validated, client, env);
+  }
+}
+
+}  // namespace
+
+ExitCode with_real_scenario(const std::string& name, const Args& sets, const ProtocolSpecs& specs,
+                            Environment& env,
+                            const std::function<ExitCode(const ValidatedScenario&)>& run) {
+  const auto named = named_scenarios({name}, runs_folder({}, env), env);
+  if (!named) return ExitCode::not_found;
+  try {
+    if (named->files.size() != 1)
+      throw runtime::SetupError(sim::real::kBadFlag, name + " is a folder; name one scenario");
+    const ProtocolSpecs permitted = permitted_protocols(specs, env);
+    const ValidatedScenarios read =
+        read_scenarios({named->files[0].file}, sets, permitted, env, "auto", "nothing was run");
+    return read.exit == ExitCode::ok ? run(read.scenarios.front()) : read.exit;
+  } catch (const runtime::SetupError& error) {
+    env.err << list_item_line("", error.what());
+    return static_cast<ExitCode>(error.exit_code);
+  }
+}
+
+ExitCode cmd_serve(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
+  RealNodeArgs args;
+  CommandLine line = serve_command_line(args);
+  ExitCode exit = ExitCode::ok;
+  if (!read_arguments(line, arguments, env, exit)) return exit;
+  return with_real_scenario(args.positionals[0], args.sets, specs, env, [&](const auto& validated) {
+    require_flag(args.node, "--node NAME");
+    require_flag(args.directory, "--data DIR");
+    runtime::ServerOptions options{*args.node, *args.directory};
+    if (args.listen) options.listen = runtime::parse_listen_address(*args.listen);
+    return static_cast<ExitCode>(
+        runtime::serve(*validated.spec, addressed_config(validated, args, env), options));
+  });
+}
+
+ExitCode cmd_client(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
+  RealNodeArgs args;
+  CommandLine line = client_command_line(args);
+  ExitCode exit = ExitCode::ok;
+  if (!read_arguments(line, arguments, env, exit)) return exit;
+  args.node = args.node.value_or("c1");
+  return with_real_scenario(args.positionals[0], args.sets, specs, env, [&](const auto& validated) {
+    return run_client(validated, args, env);
+  });
+}
+
+std::string serve_help() {
+  RealNodeArgs args;
+  return serve_command_line(args).help();
+}
+
+std::string client_help() {
+  RealNodeArgs args;
+  return client_command_line(args).help();
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,144 @@
+#include "tools/cluster/cluster_run.hpp"
+
+#include <netinet/in.h>
+#include <sys/socket.h>
+
+#include <algorithm>
+#include <csignal>
+
+#include "sim/real/gateway.hpp"
+#include "tools/cluster/served_scenario.hpp"
+#include "tools/cluster/server_process.hpp"
+#include "tools/support/atomic_file.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+using sim::process::checked;
+
+constexpr sim::Duration kStartTimeout = std::chrono::seconds(60);
+
+// Binds a free port without listening on it. A server can bind it too, but no outgoing connection
+// gets it while that server is down.
+Descriptor reserve_port(sim::real::Address& address) {
+  Descriptor socket(checked(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0), "open a socket"));
+  const int on = 1;
+  ::setsockopt(socket.number(), SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
+  sockaddr_in bound{AF_INET, 0, {htonl(INADDR_LOOPBACK)}, {}};
+  socklen_t size = sizeof bound;
+  checked(::bind(socket.number(), reinterpret_cast<sockaddr*>(&bound), size), "find a free port");
+  ::getsockname(socket.number(), reinterpret_cast<sockaddr*>(&bound), &size);
+  address = {"127.0.0.1", ntohs(bound.sin_port)};
+  return socket;
+}
+
+class LocalCluster {
+ public:
+  LocalCluster(const Scenario& scenario, const protocols::ProtocolSpec& spec,
+               const ClusterRunOptions& options)
+      : scenario_(scenario),
+        options_(options),
+        config_(cluster_config_of(scenario)),
+        proxy_spec_(spec) {
+    if (spec.add_auxiliary_nodes) {
+      throw sim::real::SetupError(sim::real::kOnlySimulated, spec.name + " has auxiliary nodes");
+    }
+    for (auto& peer : config_.peers) ports_.push_back(reserve_port(peer.address));
+    const std::string problem =
+        write_file_atomically(options.folder / "peers", peers_text(config_.peers));
+    if (!problem.empty()) throw sim::real::SetupError(sim::real::kBadDataDirectory, problem);
+    proxy_spec_.properties = nullptr;
+    proxy_spec_.boot = [this](const protocols::Cluster& version, sim::NodeId) {
+      return sim::runs<ServerProcess>(
+          ServerProcess::Options{command_of(version), options_.folder, &reactor_});
+    };
+  }
+
+  ClusterRun run() {
+    RunOptions options;
+    options.seed = options_.seed;
+    options.on_world = [this](sim::World* world) { world != nullptr ? attach(*world) : void(); };
+    OngoingRun run(scenario_, proxy_spec_, options);
+    sim::World& world = reactor_->world();
+    run.advance_to(sim::Time{});
+    await_servers();
+    for (sim::Time now{}; world.now() == now && reactor_->stop_signal() == 0;) {
+      reactor_->wait();
+      now = reactor_->now();
+      run.advance_to(now);  // Stops short at the end of the run.
+      for (const ServerProcess* server : servers()) server->update_cuts();
+    }
+    world.kernel().stop();
+    return {run.finish(), reactor_->stop_signal()};
+  }
+
+ private:
+  std::vector<std::string> command_of(const protocols::Cluster& version) const {
+    std::vector<std::string> command = options_.server_command;
+    command.insert(command.end(), {"--peers", options_.folder / "peers", "--stack",
+                                   std::to_string(config_.stack_size)});
+    if (!version.variant.empty()) command.insert(command.end(), {"--variant", version.variant});
+    for (const auto& [name, value] : version.settings)
+      command.insert(command.end(), {"--setting", name + '=' + value});
+    return command;
+  }
+
+  void attach(sim::World& world) {
+    reactor_.emplace(world, sim::real::time_since_boot());
+    reactor_->catch_stop_signals();
+    const auto first_client = static_cast<std::uint32_t>(config_.peers.size());
+    sim::real::GatewayOptions options{
+        proxy_spec_.name, {}, {first_client}, static_cast<std::uint32_t>(scenario_.clients.count)};
+    options.logs_connections = false;
+    for (const auto& peer : config_.peers) options.servers.push_back(peer.address);
+    gateway_.emplace(*reactor_, std::move(options));
+    world.watch_lifecycle([&world](sim::NodeId id) {
+      if (const auto* server = world.node(id).program<ServerProcess>())
+        server->signal(world.is_paused(id) ? SIGSTOP : SIGCONT);
+    });
+  }
+
+  std::vector<const ServerProcess*> servers() {
+    std::vector<const ServerProcess*> running;
+    for (std::uint32_t id = 0; id < config_.peers.size(); ++id) {
+      if (const auto* server = reactor_->world().node({id}).program<ServerProcess>())
+        running.push_back(server);
+    }
+    return running;
+  }
+
+  // The scenario's time begins when all servers listen. Their clocks and the clients' then agree.
+  void await_servers() {
+    sim::World& world = reactor_->world();
+    while (!world.failure() && reactor_->stop_signal() == 0 &&
+           !std::ranges::all_of(servers(), &ServerProcess::is_ready)) {
+      reactor_->wait_for(std::chrono::milliseconds(100));
+      if (reactor_->now() < sim::Time{kStartTimeout}) continue;
+      world.kernel().fail(sim::FailureKind::program,
+                          kServerExitedCode + std::string(": a server was not ready after 60 s; "
+                                                          "its program must call server_main()"));
+    }
+    reactor_->restart_clock();
+    for (auto id = config_.peers.size(); id < world.node_count(); ++id)
+      reactor_->correct_wall_clock({static_cast<std::uint32_t>(id)});
+  }
+
+  const Scenario& scenario_;
+  const ClusterRunOptions& options_;
+  protocols::runtime::ClusterConfig config_;
+  protocols::ProtocolSpec proxy_spec_;
+  std::vector<Descriptor> ports_;
+  std::optional<sim::real::Reactor> reactor_;
+  std::optional<sim::real::Gateway> gateway_;
+};
+
+}  // namespace
+
+ClusterRun run_cluster(const Scenario& scenario, const protocols::ProtocolSpec& spec,
+                       const ClusterRunOptions& options) {
+  ClusterRun run = LocalCluster(scenario, spec, options).run();
+  run.result.determinism = protocols::Determinism::nondeterministic;
+  return run;
+}
+
+}  // namespace ordeal::tools
