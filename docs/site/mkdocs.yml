@@ -35,6 +35,7 @@ nav:
       - guide/27_fuzzing.md
       - guide/35_web_interface.md
       - guide/23_gray_failures.md
+      - guide/46_open_loop_load.md
       - reference/ci.md
       - guide/13_teach_a_course.md
   - Protocols:
@@ -69,6 +70,7 @@ nav:
   - Reference:
       - reference/scenario.md
       - Command line: reference/sim.md
+      - reference/load.md
       - reference/operations.md
       - reference/watches.md
       - reference/atlas.md

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "protocols/api/shared_client_node.hpp"
+
 namespace ordeal::protocols::rsm {
 namespace {
 
@@ -9,6 +11,7 @@ namespace {
 // processes of a run get a session of their own. Later processes share one session per machine and
 // put their number into the upper half of the serial number, like the epoch of a Kafka producer. A
 // command that an earlier process abandoned can then take effect only until the next command does.
+// Processes that run concurrently on one machine cannot share a session in this way.
 constexpr std::uint64_t kOwnSessionsMax = 256;
 
 }  // namespace
@@ -20,9 +23,13 @@ ServiceClient::ServiceClient(sim::Node& node, std::vector<sim::NodeId> servers, 
   target_ = (process ? static_cast<std::size_t>(*process) : node.id().value) % servers_.size();
   if (!process) return;
   const std::uint64_t number = static_cast<std::uint64_t>(*process) + 1;
-  last_id_ = number <= kOwnSessionsMax
-                 ? RequestId{number, 0}
-                 : RequestId{kOwnSessionsMax + 1 + node.id().value, number << 32};
+  if (number <= kOwnSessionsMax) {
+    last_id_ = {number, 0};
+  } else if (is_shared_client_node(node)) {
+    last_id_ = {number << 32, 0};
+  } else {
+    last_id_ = {kOwnSessionsMax + 1 + node.id().value, number << 32};
+  }
 }
 
 RequestId ServiceClient::next_id() {

@@ -13,6 +13,7 @@
 #include "tools/run/crash_codes.hpp"
 #include "tools/scenario/brief.hpp"
 #include "tools/scenario/load.hpp"
+#include "tools/scenario/load_checks.hpp"
 #include "tools/support/atomic_file.hpp"
 
 namespace ordeal::tools {
@@ -108,7 +109,8 @@ std::optional<CounterexampleFile> shrink_to_file(const ReferencedRun& run,
 }
 
 bool is_quickly_shrinkable(const RunRecord& record) {
-  return is_shrinkable(record) && record.code != kStallCode && record.code != kCostCode;
+  return is_shrinkable(record) && record.code != kStallCode && record.code != kCostCode &&
+         !is_load_code(record.code);
 }
 
 std::optional<ShrinkResult> quick_shrink(const Scenario& run, const protocols::ProtocolSpec& spec,

@@ -18,6 +18,7 @@
 #include "tools/report/server_timeline.hpp"
 #include "tools/report/wait_graph.hpp"
 #include "tools/run/check_run.hpp"
+#include "tools/run/load_metrics.hpp"
 #include "tools/store/events_file.hpp"
 
 namespace ordeal::tools {
@@ -174,6 +175,7 @@ FinishedRun execute_run(const ValidatedScenario& validated, const ExecuteOptions
   const auto wall = std::chrono::steady_clock::now() - begin;
   if (validated.fuzzer) describe_draw(validated, requested, run.result);
   run.record = record_of(validated.scenario, run.result);
+  run.record.metrics = load_metrics(validated.scenario, run.result);
   run.record.wall_ns = std::chrono::duration_cast<std::chrono::nanoseconds>(wall).count();
   return run;
 }

@@ -20,7 +20,8 @@ MeasuredRun measure(const ValidatedScenario& validated, std::uint64_t seed,
 }
 
 std::optional<MeasuredSeeds> measure_seeds(const ValidatedScenario& validated, SeedRange seeds,
-                                           const RunFlags& flags, Environment& env) {
+                                           const RunFlags& flags, Environment& env,
+                                           bool counts_events) {
   MeasuredSeeds measured{SweepSummary(validated.scenario, seeds.first, seeds.last), {}};
   const Style style = style_for(env, flags.color, env.err_is_terminal);
   Progress progress(env, flags.progress, style.color, validated.scenario.name,
@@ -30,7 +31,10 @@ std::optional<MeasuredSeeds> measure_seeds(const ValidatedScenario& validated, S
   many.first = seeds.first;
   many.last = seeds.last;
   many.processes = flags.jobs;
-  many.run = [&](std::uint64_t seed) { return measure(validated, seed, stacks).run.record; };
+  many.run = [&](std::uint64_t seed) {
+    if (counts_events) return measure(validated, seed, stacks).run.record;
+    return execute_run(validated, {seed, {}, false, false}, stacks).record;
+  };
   many.stall_seconds = flags.stall_limit(validated.scenario);
   many.died = [&](std::uint64_t seed, const std::string& message) {
     return record_of_crash(validated.scenario, seed, "the process that ran it",

@@ -28,7 +28,9 @@ struct MeasuredSeeds {
 };
 
 /// Runs every seed in `seeds`. Returns nullopt if interrupted; see `Watchdog::interrupted()`.
+/// Unless `counts_events` is true, the runs are several times faster but have only load_metrics().
 std::optional<MeasuredSeeds> measure_seeds(const ValidatedScenario& validated, SeedRange seeds,
-                                           const RunFlags& flags, Environment& env);
+                                           const RunFlags& flags, Environment& env,
+                                           bool counts_events = true);
 
 }  // namespace ordeal::tools

@@ -1,3 +1,5 @@
+#include <nlohmann/json.hpp>
+
 #include "tools/app/measured_run.hpp"
 #include "tools/app/referenced_run.hpp"
 #include "tools/cli/commands.hpp"
@@ -7,7 +9,10 @@
 #include "tools/report/comparison_text.hpp"
 #include "tools/report/html/charts.hpp"
 #include "tools/report/html/history_report.hpp"
+#include "tools/report/html/sweep_curves.hpp"
 #include "tools/report/run_report.hpp"
+#include "tools/scenario/document.hpp"
+#include "tools/scenario/load_checks.hpp"
 #include "tools/support/atomic_file.hpp"
 #include "tools/support/markup.hpp"
 #include "tools/support/shell_quote.hpp"
@@ -15,13 +20,18 @@
 namespace ordeal::tools {
 namespace {
 
-CommandLine compare_command_line(RunArgs& args) {
+struct CompareArgs : RunArgs {
+  std::optional<std::string> vary;
+};
+
+CommandLine compare_command_line(CompareArgs& args) {
   CommandLine line(
       "compare", "compare A [B] [flags]",
       "compares two runs: the differences in their scenarios, their metrics, and "
-      "the event at which they diverge.",
+      "the event at which they diverge. With --vary, compares several values of one key.",
       {{"compare FILE --set network.loss=5%", "a run, and the same with one key changed"},
        {"compare FILE --set network.loss=5% --seeds 50", "the effect over many seeds"},
+       {"compare FILE --vary network.loss=0%,1%,5%", "a table with one row for each value"},
        {"compare FILE@1 FILE@2", "two seeds"},
        {"compare @last OTHER.yaml --output a.html", "an HTML report with charts"}});
   line.add_positionals("REF", args.files, 1, 2);
@@ -30,6 +40,10 @@ CommandLine compare_command_line(RunArgs& args) {
            args.sets);
   line.add({"--seeds", "A..B", "compare medians over seeds A to B; a single number N means 1..N"},
            args.seeds);
+  line.add({"--vary", "PATH=A,B,C",
+            "run each value with --seeds (default: 10); print means and 95% confidence intervals"},
+           args.vary);
+  line.add({"--json", "", "with --vary: print all metrics as one JSON document"}, args.json);
   line.add({"-j,--jobs", "N", "number of worker processes; default: one per processor"}, args.jobs);
   line.add({"--output", "OUT.html", "also write an HTML report with charts"}, args.diagram);
   line.add_no_exec();
@@ -85,6 +99,13 @@ std::string report_of(const Sides& sides, const std::array<MeasuredRun, 2>& runs
                        "", "");
 }
 
+ExitCode write_comparison(const std::string& file, const std::string& html, Environment& env) {
+  const std::string problem = write_file_atomically(file, html);
+  if (problem.empty()) return ExitCode::ok;
+  env.err << list_item_line("error: ", problem);
+  return ExitCode::output_lost;
+}
+
 ExitCode compare_runs(const Sides& sides, const RunFlags& flags, Environment& env) {
   const auto run = [](const Side& side) {
     sim::StackPool stacks(side.scenario().stack_size);
@@ -113,11 +134,7 @@ ExitCode compare_runs(const Sides& sides, const RunFlags& flags, Environment& en
   env.out << for_terminal(style, before(style) + numbers + after) << std::flush;
   if (!flags.diagram) return ExitCode::ok;
   const Style plain{.color = false, .unicode = true};
-  const std::string problem =
-      write_file_atomically(*flags.diagram, report_of(sides, runs, before(plain), after));
-  if (problem.empty()) return ExitCode::ok;
-  env.err << list_item_line("error: ", problem);
-  return ExitCode::output_lost;
+  return write_comparison(*flags.diagram, report_of(sides, runs, before(plain), after), env);
 }
 
 ExitCode compare_seeds(const Sides& sides, const RunFlags& flags, Environment& env) {
@@ -140,7 +157,74 @@ ExitCode compare_seeds(const Sides& sides, const RunFlags& flags, Environment& e
   return ExitCode::ok;
 }
 
-std::optional<UsageError> contradiction_in(const RunArgs& args) {
+// Splits the values of --vary at the commas outside brackets and quotes.
+std::vector<std::string> varied_values(const std::string& text) {
+  std::vector<std::string> values(1);
+  int depth = 0;
+  bool is_quoted = false;
+  for (const char c : text) {
+    if (c == '"') is_quoted = !is_quoted;
+    if (!is_quoted) depth += (c == '[' || c == '{') - (c == ']' || c == '}');
+    if (c == ',' && depth == 0 && !is_quoted) {
+      values.emplace_back();
+    } else if (c != ' ' || !values.back().empty()) {
+      values.back() += c;
+    }
+  }
+  return values;
+}
+
+// Loads all scenarios before it runs any, so that a wrong value is reported at once.
+ExitCode compare_values(const CompareArgs& args, const RunFlags& flags, const ProtocolSpecs& specs,
+                        Environment& env) {
+  SetOption varied;
+  read_set_option(*args.vary, varied);
+  const std::vector<std::string> values = varied_values(varied.value);
+  std::vector<Side> sides;
+  for (const std::string& value : values) {
+    Args sets = args.sets;
+    sets.push_back(varied.path + '=' + value);
+    ExitCode exit = ExitCode::ok;
+    std::optional<Side> side = side_of(args.files.front(), sets, flags, specs, env, exit);
+    if (!side) return exit;
+    sides.push_back(*std::move(side));
+  }
+  Watchdog::clear_interrupt();
+  const Watchdog watch(&exit_on_stall);
+  const SeedRange seeds = args.seeds ? flags.seeds->range : SeedRange{1, 10};
+  ParameterSweep sweep{sides.front().scenario().name, varied.path, seeds, {}, {}};
+  for (std::size_t i = 0; i < sides.size(); ++i) {
+    const auto measured = measure_seeds(sides[i].referenced.scenario, seeds, flags, env,
+                                        !measures_load(sides[i].scenario()));
+    if (!measured) return interrupted_by(Watchdog::interrupted());
+    ParameterSweep::Row row{values[i], {}, estimates_of(measured->numbers)};
+    for (std::size_t verdict = 0; verdict < row.verdicts.size(); ++verdict) {
+      row.verdicts[verdict] = measured->summary.with(static_cast<RunVerdict>(verdict));
+    }
+    sweep.add(std::move(row), sides[i].scenario());
+  }
+  const Style style = style_for(env, flags.color, env.out_is_terminal);
+  env.out << (args.json ? compact_json(parameter_sweep_json(sweep)) + '\n'
+                        : for_terminal(style, parameter_sweep_text(sweep)))
+          << std::flush;
+  if (!flags.diagram) return ExitCode::ok;
+  return write_comparison(*flags.diagram, parameter_sweep_html(sweep), env);
+}
+
+std::optional<UsageError> contradiction_in_sweep(const CompareArgs& args) {
+  if (args.files.size() != 1)
+    return UsageError{"CLI007", "--vary compares one scenario with itself"};
+  SetOption varied;
+  const bool is_set = read_set_option(*args.vary, varied);
+  const std::vector<std::string> values = varied_values(varied.value);
+  if (is_set && values.size() > 1 && std::ranges::count(values, "") == 0) return std::nullopt;
+  return UsageError{"CLI006",
+                    "--vary needs a key and at least two values, such as network.loss=0%,5%"};
+}
+
+std::optional<UsageError> contradiction_in(const CompareArgs& args) {
+  if (args.vary) return contradiction_in_sweep(args);
+  if (args.json) return UsageError{"CLI007", "--json needs --vary"};
   if (args.files.size() == 1 && args.sets.empty()) {
     return UsageError{"CLI008",
                       "nothing to compare it with: name another run, or change a key with --set"};
@@ -154,7 +238,7 @@ std::optional<UsageError> contradiction_in(const RunArgs& args) {
 }  // namespace
 
 ExitCode cmd_compare(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
-  RunArgs args;
+  CompareArgs args;
   CommandLine line = compare_command_line(args);
   ExitCode exit = ExitCode::ok;
   if (!read_arguments(line, arguments, env, exit)) return exit;
@@ -166,6 +250,7 @@ ExitCode cmd_compare(const Args& arguments, const ProtocolSpecs& specs, Environm
     return report_usage_error(*error, line.usage(), style, env);
   }
   const RunFlags& flags = std::get<RunFlags>(read);
+  if (args.vary) return compare_values(args, flags, specs, env);
   const auto a = side_of(args.files.front(), {}, flags, specs, env, exit);
   if (!a) return exit;
   const auto b = side_of(args.files.back(), args.sets, flags, specs, env, exit);
@@ -176,7 +261,7 @@ ExitCode cmd_compare(const Args& arguments, const ProtocolSpecs& specs, Environm
 }
 
 std::string compare_help() {
-  RunArgs args;
+  CompareArgs args;
   return compare_command_line(args).help();
 }
 

@@ -15,6 +15,7 @@
 #include "tools/report/violation_context.hpp"
 #include "tools/run/crash_codes.hpp"
 #include "tools/scenario/load.hpp"
+#include "tools/scenario/load_checks.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -54,6 +55,8 @@ std::string resumed_runs_text(const Style& style, const ReferencedRun& reference
   const RunResult result =
       execute_run(validated, {referenced.seed, {}, false, false}, stacks).result;
   if (result.failure && crash_code(*result.failure) == kStallCode) return "";  // too slow
+  // A figure of the whole run has no single instant of failure, and runs under load are expensive.
+  if (!result.has_crashed() && is_load_code(result.leading_check()->code)) return "";
   RunOptions options;
   options.seed = referenced.seed;
   const std::uint64_t tries = kContinuedEvents / std::max<std::uint64_t>(result.event_count, 1);

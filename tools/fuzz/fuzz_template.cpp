@@ -198,12 +198,28 @@ Names remove_scripted_parts(FuzzTemplate& base) {
   return warnings;
 }
 
+// The fuzzer draws a closed loop with few operations, so that each run is cheap.
+void remove_load(FuzzTemplate& base, Names& warnings) {
+  const auto is_load = [](const Check& check) { return check.kind == Check::Kind::load; };
+  if (!base.is_fixed("check") && std::erase_if(base.scenario.checks, is_load) != 0) {
+    warnings.emplace_back(
+        "fuzzing does not check `goodput`, `latency`, `amplification` and `recovery`, which depend "
+        "on the faults");
+  }
+  if (!base.is_fixed("workload.arrivals") && std::exchange(base.scenario.workload.arrivals, {})) {
+    warnings.emplace_back(
+        "fuzzing replaces `arrivals` by a closed loop; to keep them, give one of their keys with "
+        "--set");
+  }
+}
+
 }  // namespace
 
 Names prepare_for_fuzzing(FuzzTemplate& base, const StatedKeys& stated) {
   Scenario& scenario = base.scenario;
   base.fixed = stated.set_paths;
-  const Names warnings = remove_scripted_parts(base);
+  Names warnings = remove_scripted_parts(base);
+  remove_load(base, warnings);
   scenario.name = scenario.name.substr(0, kNameLengthMax - 5) + "-fuzz";
   scenario.about.clear();
   scenario.expect = {};

@@ -143,9 +143,9 @@ class ScenarioDraw {
     const protocols::FuzzWorkload& workload = *fitting[choose_.index("workload", kinds)];
     left_out_ = workload.without;
     if (workload.kind != scenario_.workload.kind) {
-      const std::int64_t rate = scenario_.workload.operations_per_minute;
-      scenario_.workload = Workload::default_value(workload.kind);
-      scenario_.workload.operations_per_minute = rate;
+      const auto old = std::exchange(scenario_.workload, Workload::default_value(workload.kind));
+      scenario_.workload.operations_per_minute = old.operations_per_minute;
+      scenario_.workload.arrivals = old.arrivals;
       is_mix_valid_ = false;
     }
     if (base_.is_fixed("check")) return true;

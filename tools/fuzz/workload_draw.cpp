@@ -54,7 +54,7 @@ void draw_workload(const Chooser& choose, const FuzzTemplate& base,
                    Scenario& scenario) {
   if (scenario.clients.count == 0) return;
   const WorkloadSpec& row = *find_workload(scenario.workload.kind);
-  if (!base.is_fixed("workload.rate")) draw_rate(choose, scenario);
+  if (!base.is_fixed("workload.rate") && !scenario.workload.arrivals) draw_rate(choose, scenario);
   if (!base.is_fixed("workload.mix"))
     draw_mix(choose / "mix", base, left_out, is_mix_valid, scenario);
   for (const WorkloadParameterSpec& parameter : row.numbers) {

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "tools/deploy/deployment_protocol.hpp"
+#include "tools/scenario/load_checks.hpp"
 #include "tools/scenario/print.hpp"
 #include "tools/support/numbers.hpp"
 #include "tools/support/style.hpp"
@@ -35,10 +36,13 @@ std::string size_text(const Scenario& counterexample) {
     if (count != 0) parts.push_back(counted(count, noun));
   };
   add(counterexample.faults.size(), "fault");
+  if (const auto& arrivals = counterexample.workload.arrivals)
+    add(arrivals->bursts.size(), "burst");
   add(operations, "operation");
   add(counterexample.steps.size() - operations, "other step");
   add(counterexample.overrides.size(), "decision");
-  return (parts.empty() ? "no faults or operations" : enumerated(parts)) + " on " +
+  const char* nothing = measures_load(counterexample) ? "no faults" : "no faults or operations";
+  return (parts.empty() ? nothing : enumerated(parts)) + " on " +
          counted(counterexample.nodes.size(), "node");
 }
 
@@ -59,7 +63,17 @@ std::string elements_text(const Scenario& counterexample) {
   for (const auto& [name, value] : counterexample.overrides) {
     out += hanging("      ", name + " = " + value);
   }
-  if (counterexample.protocol == kDeployment) {
+  if (const auto& arrivals = counterexample.workload.arrivals) {
+    for (const Arrivals::Burst& burst : arrivals->bursts) {
+      out += hanging("      ", "a burst of " + counted(burst.count, "request") + " at " +
+                                   sim::duration_text(burst.at));
+    }
+  }
+  if (measures_load(counterexample)) {
+    out += hanging("      ", "with seed " + std::to_string(counterexample.seeds.first) +
+                                 " and the scenario's load, for " +
+                                 sim::duration_text(counterexample.run_time));
+  } else if (counterexample.protocol == kDeployment) {
     out += hanging("      ",
                    "with seed " + std::to_string(counterexample.seeds.first) + " and " +
                        counted(static_cast<std::uint64_t>(counterexample.clients.count), "client") +

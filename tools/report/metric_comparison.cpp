@@ -20,16 +20,10 @@ void merge(std::vector<Metric>& all, const std::vector<Metric>& more) {
   }
 }
 
-std::optional<std::int64_t> value_in(const std::vector<Metric>& run, const Metric& wanted) {
-  if (const Metric* number = find_metric(run, wanted.name)) return number->value;
-  const bool has_ended = !run.empty();
-  return has_ended && wanted.unit == Unit::count ? std::optional<std::int64_t>(0) : std::nullopt;
-}
-
 std::optional<std::int64_t> median_in(const Runs& runs, const Metric& wanted) {
   std::vector<std::int64_t> values;
   for (const std::vector<Metric>& run : runs) {
-    if (const auto value = value_in(run, wanted)) values.push_back(*value);
+    if (const auto value = metric_value(run, wanted)) values.push_back(*value);
   }
   if (values.empty()) return std::nullopt;
   std::ranges::sort(values);
@@ -47,7 +41,7 @@ std::string ratio_text(std::int64_t first, std::int64_t second) {
 std::string seeds_apart(const Runs& a, const Runs& b, const Metric& wanted) {
   std::uint64_t more = 0, less = 0;
   for (std::size_t i = 0; i < a.size(); ++i) {
-    const auto first = value_in(a[i], wanted), second = value_in(b[i], wanted);
+    const auto first = metric_value(a[i], wanted), second = metric_value(b[i], wanted);
     if (first && second && *first < *second) ++more;
     if (first && second && *first > *second) ++less;
   }
@@ -57,6 +51,12 @@ std::string seeds_apart(const Runs& a, const Runs& b, const Metric& wanted) {
 }
 
 }  // namespace
+
+std::optional<std::int64_t> metric_value(const std::vector<Metric>& run, const Metric& wanted) {
+  if (const Metric* number = find_metric(run, wanted.name)) return number->value;
+  const bool has_ended = !run.empty();
+  return has_ended && wanted.unit == Unit::count ? std::optional<std::int64_t>(0) : std::nullopt;
+}
 
 std::string number_text(const Metric& number) {
   switch (number.unit) {

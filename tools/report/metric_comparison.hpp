@@ -2,6 +2,7 @@
 // Compares the metrics of two runs, or their medians over many seeds.
 
 #include <array>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -11,6 +12,10 @@ namespace ordeal::tools {
 
 /// Formats a metric according to its unit: "11,791", "2.014 ms", "36.21".
 std::string number_text(const Metric& number);
+
+/// Returns the value of the metric `wanted` in `run`. A missing counter is 0, unless the run has no
+/// metrics at all. Returns nullopt for any other missing metric.
+std::optional<std::int64_t> metric_value(const std::vector<Metric>& run, const Metric& wanted);
 
 /// One row of a comparison: a metric that at least one side has.
 struct ComparedMetric {

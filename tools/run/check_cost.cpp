@@ -6,7 +6,6 @@
 
 #include "tools/run/check_availability.hpp"
 #include "tools/run/latencies.hpp"
-#include "tools/run/run_metrics.hpp"
 #include "tools/scenario/cost.hpp"
 #include "tools/support/numbers.hpp"
 
@@ -23,8 +22,7 @@ class CostMeter {
   CostMeter(CostMeasure measure, const Scenario& scenario, const RunResult& result)
       : result_(result), counts_bytes_(measure == CostMeasure::bytes) {
     if (measure == CostMeasure::latency) {
-      latencies_ = operation_latencies(result.history, scenario.clients.timeout,
-                                       sim::Time{} + result.simulated);
+      latencies_ = request_latencies(result.request_log.requests, scenario.clients.timeout);
     } else if (measure == CostMeasure::stable_latency) {
       latencies_ = stable_latencies(result.history);
     }
@@ -37,12 +35,12 @@ class CostMeter {
 
   // REQUIRES: has_samples(), as does figure_text().
   bool exceeds(const CostFigure& figure, std::int64_t limit) const {
-    return latencies_ ? quantile(*latencies_, figure.percent) > limit
+    return latencies_ ? latency_figure(*latencies_, figure.per_mille) > limit
                       : hundredths_per_operation() > limit * 100;
   }
 
   std::string figure_text(const CostFigure& figure) const {
-    if (latencies_) return latency_text(quantile(*latencies_, figure.percent));
+    if (latencies_) return latency_text(latency_figure(*latencies_, figure.per_mille));
     const std::int64_t hundredths = hundredths_per_operation();
     return counts_bytes_ ? volume_text((hundredths + 99) / 100) : hundredths_text(hundredths);
   }
@@ -86,10 +84,22 @@ class CostMeter {
 
   const RunResult& result_;
   bool counts_bytes_;
-  std::optional<std::vector<std::int64_t>> latencies_;  // sorted; unset for messages and bytes
+  std::optional<std::vector<std::int64_t>> latencies_;  // unset for messages and bytes
 };
 
 }  // namespace
+
+CheckResult result_of_limit(const Check& check, std::string_view code, Measurement measurement) {
+  CheckResult outcome;
+  outcome.check = check;
+  outcome.name = check.name;
+  outcome.verdict = measurement.verdict;
+  outcome.figure = measurement.figure;
+  const bool has_passed = outcome.verdict == RunVerdict::pass;
+  (has_passed ? outcome.summary : outcome.title) = std::move(measurement.text);
+  if (!has_passed) outcome.code = outcome.verdict == RunVerdict::violation ? code : kNoEvidenceCode;
+  return outcome;
+}
 
 void count_traffic(const sim::TraceEvent& event, std::size_t server_count, Traffic& traffic) {
   if (event.kind != sim::EventKind::send || event.node == event.peer) return;
@@ -104,25 +114,21 @@ void count_traffic(const sim::TraceEvent& event, std::size_t server_count, Traff
 CheckResult check_cost(const Scenario& scenario, const Check& check, const RunResult& result) {
   const CostFigure& figure = cost_figure_of(check);
   const CostMeter meter(figure.measure, scenario, result);
-  CheckResult outcome;
-  outcome.check = check;
-  outcome.name = check.name;
   if (!meter.has_samples()) {
-    outcome.verdict = RunVerdict::inconclusive;
-    outcome.code = kNoEvidenceCode;
-    outcome.title = result.operations_ok == 0 ? "no operation succeeded"
-                                              : "no read succeeded after an element was added";
-    outcome.title += ", so " + check.name + " is unknown";
-  } else if (meter.exceeds(figure, check.at_most)) {
-    outcome.verdict = RunVerdict::violation;
-    outcome.code = kCostCode;
-    outcome.title = "too costly: " + check.name + " is " + meter.figure_text(figure) +
-                    ", above the limit of " + meter.limit_text(check.at_most) + "; " +
-                    meter.traffic_text();
-  } else {
-    outcome.summary = meter.figure_text(figure) + " <= " + meter.limit_text(check.at_most);
+    const std::string reason = result.operations_ok == 0
+                                   ? "no operation succeeded"
+                                   : "no read succeeded after an element was added";
+    return result_of_limit(check, kCostCode,
+                           Measurement::unknown(reason + ", so " + check.name + " is unknown"));
   }
-  return outcome;
+  const std::string text = meter.figure_text(figure), limit = meter.limit_text(check.at_most);
+  if (!meter.exceeds(figure, check.at_most)) {
+    return result_of_limit(check, kCostCode, {RunVerdict::pass, text + " <= " + limit});
+  }
+  return result_of_limit(
+      check, kCostCode,
+      {RunVerdict::violation, "too costly: " + check.name + " is " + text +
+                                  ", above the limit of " + limit + "; " + meter.traffic_text()});
 }
 
 protocols::Diagnostic cost_report(const Scenario& scenario, const RunResult& result) {
@@ -134,6 +140,7 @@ protocols::Diagnostic cost_report(const Scenario& scenario, const RunResult& res
     if (figure.measure == CostMeasure::stable_latency && !has_stable_latency(scenario.workload)) {
       continue;
     }
+    if (!figure.is_reported) continue;
     const bool starts_line = std::exchange(key, figure.key) != figure.key;
     if (starts_line) {
       meter.emplace(figure.measure, scenario, result);

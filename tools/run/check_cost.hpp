@@ -9,6 +9,20 @@ namespace ordeal::tools {
 
 inline constexpr const char* kCostCode = "CST001";  ///< a figure exceeds its limit
 
+/// The comparison of a figure with its limit, for `cost` and the load checks.
+struct Measurement {
+  RunVerdict verdict = RunVerdict::pass;
+  std::string text;  ///< for a pass, a summary such as "7 <= 8"; otherwise the reason
+  std::optional<std::int64_t> figure = {};
+
+  static Measurement unknown(const std::string& reason) {
+    return {RunVerdict::inconclusive, reason};
+  }
+};
+
+/// Returns `measurement` as the result of `check`. `code` is the code of a violation.
+CheckResult result_of_limit(const Check& check, std::string_view code, Measurement measurement);
+
 /// Adds `event` to `traffic` if it is the sending of a message from one server to another. The
 /// servers are the nodes whose ids are below `server_count`.
 void count_traffic(const sim::TraceEvent& event, std::size_t server_count, Traffic& traffic);

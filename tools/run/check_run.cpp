@@ -16,7 +16,9 @@
 #include "tools/run/certificate_text.hpp"
 #include "tools/run/check_availability.hpp"
 #include "tools/run/check_cost.hpp"
+#include "tools/run/check_load.hpp"
 #include "tools/run/early_end.hpp"
+#include "tools/run/load_metrics.hpp"
 #include "tools/run/refused_cas.hpp"
 #include "tools/scenario/sample.hpp"
 #include "tools/support/numbers.hpp"
@@ -276,6 +278,11 @@ CheckResult nothing_succeeded(const RunResult& result) {
   return outcome;
 }
 
+CheckResult check_limit(const Scenario& scenario, const Check& check, const RunResult& result) {
+  if (!result.ended_by.empty() || result.failure) return not_checked(check, check.name);
+  return (check.kind == Check::Kind::cost ? check_cost : check_load)(scenario, check, result);
+}
+
 // Records that the run discarded its history or was ended early.
 void note_long_run(RunResult& result) {
   if (result.streamed_report) {
@@ -306,9 +313,8 @@ void check_run(const Scenario& scenario, RunResult& result) {
                                             : check_availability(scenario, check, result));
         break;
       case Check::Kind::cost:
-        result.checks.push_back(ended_early || result.failure
-                                    ? not_checked(check, check.name)
-                                    : check_cost(scenario, check, result));
+      case Check::Kind::load:
+        result.checks.push_back(check_limit(scenario, check, result));
         break;
       case Check::Kind::cost_report:
         if (!result.failure) result.findings.push_back(cost_report(scenario, result));
@@ -320,6 +326,7 @@ void check_run(const Scenario& scenario, RunResult& result) {
     }
   }
   if (is_vacuous(scenario, result)) result.checks.push_back(nothing_succeeded(result));
+  explain_load(scenario, result);
   note_long_run(result);
   if (result.failure) {
     const bool spins = result.failure->kind == sim::FailureKind::spin;

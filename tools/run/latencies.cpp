@@ -2,7 +2,10 @@
 
 #include <algorithm>
 #include <map>
+#include <numeric>
 #include <span>
+
+#include "sim/core/hash.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -51,18 +54,26 @@ void add_stable_latencies(const checkers::History& history,
 
 }  // namespace
 
-std::vector<std::int64_t> operation_latencies(const checkers::History& history,
-                                              sim::Duration timeout, sim::Time end) {
+std::vector<std::int64_t> request_latencies(std::span<const LoggedRequest> requests,
+                                            sim::Duration timeout) {
   std::vector<std::int64_t> latencies;
-  for (const checkers::Operation& operation : history.operations()) {
-    const std::int64_t waited_ns =
-        operation.is_pending()
-            ? std::min(end.time_since_epoch().count() - operation.invoked_ns, timeout.count())
-            : operation.completed_ns - operation.invoked_ns;
-    if (!operation.is_fail() || waited_ns >= timeout.count()) latencies.push_back(waited_ns);
+  latencies.reserve(requests.size());
+  for (const LoggedRequest& request : requests) {
+    if (request.state == LoggedRequest::State::failed && request.latency() < timeout) continue;
+    latencies.push_back(request.latency().count());
   }
-  std::ranges::sort(latencies);
   return latencies;
+}
+
+std::int64_t latency_figure(std::vector<std::int64_t> latencies, std::size_t per_mille) {
+  if (per_mille == 0) {
+    const sim::int128 sum = std::accumulate(latencies.begin(), latencies.end(), sim::int128{0});
+    return static_cast<std::int64_t>(sum / std::ssize(latencies));
+  }
+  const auto rank = static_cast<std::ptrdiff_t>((latencies.size() * per_mille + 999) / 1000);
+  const auto place = latencies.begin() + rank - 1;
+  std::ranges::nth_element(latencies, place);
+  return *place;
 }
 
 std::vector<std::int64_t> stable_latencies(const checkers::History& history) {

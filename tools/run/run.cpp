@@ -10,6 +10,7 @@
 #include "sim/faults/random_plan.hpp"
 #include "sim/world.hpp"
 #include "tools/run/check_cost.hpp"
+#include "tools/run/check_load.hpp"
 #include "tools/run/check_run.hpp"
 #include "tools/run/early_end.hpp"
 #include "tools/run/healthy_nodes.hpp"
@@ -85,6 +86,7 @@ class OngoingRun::Run {
     if (spec.client) workload_ = std::make_unique<WorkloadDriver>(cluster_, spec, scenario);
     if (workload_ && options.list_decisions) workload_->record_requests();
     if (workload_) streamed_ = StreamedCheck::start(scenario, workload_->history());
+    watch_amplification(world_, scenario, message_counts_);
     set_clocks(scenario, world_);
     place_machines(scenario, world_);
     generators_.emplace(world_.decisions(), scenario.nodes, scenario.random_faults,
@@ -153,17 +155,7 @@ class OngoingRun::Run {
     result.event_count = world_.trace().count();
     result.simulated = world_.now().time_since_epoch();
     result.ended_by = ended_by_;
-    if (workload_) {
-      result.operations = workload_->operation_count();
-      result.operations_ok = workload_->ok_count();
-      result.has_requests = workload_->has_requests();
-      result.has_final_reads = workload_->has_final_reads();
-      result.waits = workload_->waits();
-      result.requests = workload_->requests();
-      const bool is_discarded = workload_->history().discards_operations();
-      result.history = workload_->take_history();
-      if (is_discarded) streamed_->finish(result);
-    }
+    if (workload_) add_workload(result);
     if (script_) result.operations_as_scripted = script_->stated_count();
     add_faults(result);
     result.roles = std::move(roles_);
@@ -183,6 +175,20 @@ class OngoingRun::Run {
     result.unused_overrides = world_.decisions().unused();
     result.bad_overrides = world_.decisions().bad();
     return result;
+  }
+
+  void add_workload(RunResult& result) {
+    result.operations = workload_->operation_count();
+    result.operations_ok = workload_->ok_count();
+    result.has_requests = workload_->has_requests();
+    result.has_final_reads = workload_->has_final_reads();
+    result.waits = workload_->waits();
+    result.requests = workload_->requests();
+    result.request_log = workload_->take_request_log();
+    result.message_counts = message_counts_;
+    const bool is_discarded = workload_->history().discards_operations();
+    result.history = workload_->take_history();
+    if (is_discarded) streamed_->finish(result);
   }
 
   // Copies the properties into `result`. End-of-run checks are skipped if the run was cut short.
@@ -351,6 +357,7 @@ class OngoingRun::Run {
   std::vector<RoleChange> roles_;
   std::size_t metered_nodes_ = 0;  // the number of servers if the run measures its cost
   Traffic traffic_;
+  std::vector<std::uint64_t> message_counts_;
   std::vector<std::string> node_names_;
   std::optional<std::uint64_t> prefix_digest_;
   std::size_t phases_done_ = 0;

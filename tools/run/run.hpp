@@ -24,6 +24,7 @@
 #include "sim/trace/trace.hpp"
 #include "tools/run/availability.hpp"
 #include "tools/run/fault_effects.hpp"
+#include "tools/run/request_log.hpp"
 #include "tools/scenario/scenario.hpp"
 
 namespace ordeal::tools {
@@ -85,6 +86,8 @@ struct CheckResult {
   std::string certificate;                      ///< if requested: "certificate verified: ..."
   std::optional<checkers::Report> report;       ///< set for checkers
   std::optional<protocols::Property> property;  ///< set for properties
+  /// The measured figure of a load check: nanoseconds, or hundredths of its unit.
+  std::optional<std::int64_t> figure = {};
 };
 
 /// A node's change of role, for the report section "what the nodes were doing".
@@ -143,8 +146,10 @@ struct RunResult {
   bool has_final_reads = false;              ///< some client completed its final reads
   bool had_time_to_converge = true;          ///< see Properties::had_time_to_converge()
   std::vector<ClientWait> waits;
-  Traffic traffic;                        ///< only if the scenario has a `cost` check
-  std::vector<NodesNeeded> nodes_needed;  ///< one entry for each kind of machine
+  Traffic traffic;                            ///< only if the scenario has a `cost` check
+  RequestLog request_log;                     ///< only with open-loop load, a load check or `cost`
+  std::vector<std::uint64_t> message_counts;  ///< for each `amplification` check, at its index
+  std::vector<NodesNeeded> nodes_needed;      ///< one entry for each kind of machine
   protocols::LeaderCondition leader_condition;
   std::vector<sim::FaultRecord> faults;
   std::vector<FaultEffect> fault_effects;  ///< of every requested fault, begun or not

@@ -4,6 +4,7 @@
 #include <map>
 
 #include "tools/run/availability.hpp"
+#include "tools/run/load_metrics.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -102,10 +103,12 @@ std::int64_t quantile(const std::vector<std::int64_t>& in_order, std::size_t per
 
 std::vector<Metric> metrics_of(const Scenario& scenario, const RunResult& result,
                                const EventCounts& counts) {
-  std::vector<Metric> metrics;
+  std::vector<Metric> metrics = load_metrics(scenario, result);
   if (result.has_requests) {
-    add_operations(metrics, scenario, result);
-    add_latencies(metrics, result.history);
+    if (metrics.empty()) {
+      add_operations(metrics, scenario, result);
+      add_latencies(metrics, result.history);
+    }
     const sim::Time end = sim::Time{} + std::min(scenario.run_time, result.simulated);
     const Availability found = availability_of(result.waits, end);
     const std::optional<Outage> longest = found.longest();

@@ -105,7 +105,7 @@ struct RunRecord {
   std::vector<std::string> failpoints;  ///< Failpoints that were reached.
   Coverage coverage;                    ///< Empty except in `sim fuzz`.
   std::vector<protocols::Diagnostic> findings;
-  std::vector<Metric> metrics;  ///< Metrics; empty unless the events were analyzed.
+  std::vector<Metric> metrics;  ///< Only those of load_metrics(), unless events were analyzed.
   std::vector<std::string> warnings;
   std::vector<std::string> unused_overrides;
   /// An override with an invalid value, and a description of the expected value.

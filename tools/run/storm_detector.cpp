@@ -29,7 +29,10 @@ auto most_frequent(const auto& counts) {
 }  // namespace
 
 StormDetector::StormDetector(sim::World& world, const Scenario& scenario)
-    : world_(world), latency_(scenario.network.latency.middle()), samples_(1) {
+    : world_(world),
+      latency_(scenario.network.latency.middle()),
+      is_open_loop_(scenario.workload.arrivals.has_value()),
+      samples_(1) {
   if (scenario.limits.events_max > sim::Limits().events_max) return;
   world.network().watch_messages(
       [this](sim::MessagePhase phase, std::string_view type, sim::NodeId, sim::NodeId to) {
@@ -61,6 +64,7 @@ void StormDetector::end_window() {
 // If the rate grows linearly from zero, each quarter takes at most 84% of the time of the one
 // before it.
 std::string StormDetector::rate_growth(std::size_t quarter) const {
+  if (is_open_loop_) return "";
   const auto span = [&](std::size_t quarters_ago) {
     return windows_ago(quarters_ago * quarter).time -
            windows_ago((quarters_ago + 1) * quarter).time;

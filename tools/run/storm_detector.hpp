@@ -58,6 +58,7 @@ class StormDetector {
 
   sim::World& world_;
   const sim::Duration latency_;
+  const bool is_open_loop_;  // A rising rate may then be the offered load, or its retries.
   std::uint64_t delivered_ = 0;
   std::vector<Sample> samples_;
   bool is_heavy_ = false;  // Tallies cost time, so they are kept only while traffic is heavy.

@@ -5,6 +5,9 @@
 #include <utility>
 
 #include "tools/run/refused_cas.hpp"
+#include "tools/scenario/arrivals.hpp"
+#include "tools/scenario/cost.hpp"
+#include "tools/scenario/load_checks.hpp"
 #include "tools/scenario/text_values.hpp"
 #include "tools/workload/recording.hpp"
 
@@ -37,47 +40,90 @@ bool flags_final_reads(const Scenario& scenario) {
 
 WorkloadDriver::WorkloadDriver(const protocols::Cluster& cluster,
                                const protocols::ProtocolSpec& spec, const Scenario& scenario)
-    : cluster_(cluster), spec_(spec), scenario_(scenario), world_(cluster.world) {
+    : cluster_(cluster),
+      spec_(spec),
+      scenario_(scenario),
+      world_(cluster.world),
+      has_text_values_(has_text_values(scenario)),
+      is_logging_requests_(measures_load(scenario) || measures_cost(scenario)),
+      pools_(static_cast<std::size_t>(scenario.clients.count)) {
   const WorkloadSpec* row = find_workload(scenario.workload.kind);
   sim::require(row != nullptr, "a scenario's workload must be registered");
-  processes_.resize(static_cast<std::size_t>(scenario.clients.count));
-  generator_ = row->make(scenario.workload, processes_.size());
+  if (scenario.workload.arrivals) {
+    concurrency_ = concurrency_of(scenario);
+    processes_per_client_ = (concurrency_ + client_count() - 1) / client_count();
+  }
+  generator_ = row->make(scenario.workload, client_count() * processes_per_client_);
   // Intern custom function names in the order of the mix, so that their ids do not depend on the
   // seed.
   if (std::ranges::find(row->functions, protocols::Function::other) != row->functions.end()) {
     for (const MixSpec& part : row->mix) history_.function(part.name);
   }
-  std::int64_t number = 0;
-  for (Process& process : processes_) {
-    process.number = ++number;
-    process.machine = &world_.add_node("c" + std::to_string(number));
+  for (std::size_t client = 0; client < client_count(); ++client) {
+    add_process(world_.add_node("c" + std::to_string(client + 1)), client);
+    if (processes_per_client_ == 1) continue;
+    pools_[client].mark = std::make_unique<protocols::SharedClientNode>(machine(client));
   }
   world_.watch_lifecycle([this](sim::NodeId id) { on_lifecycle_change(id); });
 }
 
-// A restarted client node has lost its pending operation and continues as a new process.
+WorkloadDriver::Process& WorkloadDriver::add_process(sim::Node& node, std::size_t client) {
+  Process& process = processes_.emplace_back();
+  process.machine = &node;
+  process.index = processes_.size() - 1;
+  process.home = client;
+  pools_[client].members.push_back(&process);
+  return process;
+}
+
+// A restarted client node has lost its pending operations and continues with new processes.
 void WorkloadDriver::on_lifecycle_change(sim::NodeId id) {
-  const auto found =
-      std::find_if(processes_.begin(), processes_.end(),
-                   [&](const Process& process) { return process.machine->id() == id; });
-  if (found == processes_.end()) return;
-  if (!world_.is_up(id) || world_.is_paused(id)) found->waits_since.reset();
-  const bool was_down = std::exchange(found->is_down, !world_.is_up(id));
-  if (!was_down || found->is_down) return;
-  found->busy = found->is_suspended = false;
-  renew(*found);
-  resume(static_cast<std::size_t>(found - processes_.begin()));
+  if (pools_.empty() || id.value < machine(0).id().value) return;
+  const std::size_t client = id.value - machine(0).id().value;
+  if (client >= client_count()) return;
+  Pool& pool = pools_[client];
+  if (!world_.is_up(id) || world_.is_paused(id)) {
+    for (Process* process : pool.members) process->waits_since.reset();
+  }
+  const bool was_down = std::exchange(pool.is_down, !world_.is_up(id));
+  if (pool.is_down && !was_down) abandon_requests(pool);
+  if (was_down && !pool.is_down) {
+    pool.idle.assign(pool.members.rbegin(), pool.members.rend() - 1);
+    for (Process* process : pool.idle) {
+      process->busy = false;
+      process->client.reset();
+    }
+    Process& first = processes_[client];
+    first.busy = first.is_suspended = false;
+    renew(first);
+    resume(client);
+  }
+  start_waiting_requests();
+}
+
+void WorkloadDriver::abandon_requests(Pool& pool) {
+  for (Process* process : pool.members) {
+    end_request(*process, LoggedRequest::State::indeterminate);
+    process->is_serving = false;
+  }
+  outstanding_ -= std::exchange(pool.outstanding, 0);
+}
+
+void WorkloadDriver::set_suspended(std::size_t client, bool holds) {
+  processes_[client].is_suspended = holds;
+  start_waiting_requests();
 }
 
 void WorkloadDriver::start() {
   is_set_up_ = !generator_->setup_operation(1);
-  for (std::size_t client = 0; client < processes_.size(); ++client) {
+  for (std::size_t client = 0; client < client_count(); ++client) {
     Process& process = processes_[client];
     world_.start(process.machine->id());
     renew(process);
     if (is_set_up_) resume(client);
   }
   if (!is_set_up_ && !processes_.empty()) resume(0);
+  if (scenario_.workload.arrivals) start_arrivals();
 }
 
 // Starts a client's fiber. The first client performs the setup operation before any client begins
@@ -85,7 +131,9 @@ void WorkloadDriver::start() {
 void WorkloadDriver::resume(std::size_t client) {
   sim::Node& machine = *processes_[client].machine;
   if (is_set_up_ && scenario_.workload.is_script_only()) return;
-  if (is_set_up_) {
+  if (is_set_up_ && scenario_.workload.arrivals) {
+    start_waiting_requests();
+  } else if (is_set_up_) {
     machine.spawn("client", [this, client] { run(client); });
   } else if (client == 0) {
     machine.spawn("opening", [this] { set_up_and_run(); });
@@ -107,13 +155,15 @@ void WorkloadDriver::set_up_and_run() {
     first.machine->sleep(std::chrono::milliseconds(10));
   }
   if (!is_set_up_) return;
-  for (std::size_t client = 0; client < processes_.size(); ++client) resume(client);
+  for (std::size_t client = 0; client < client_count(); ++client) resume(client);
 }
 
 void WorkloadDriver::start_final_reads() {
   if (!is_set_up_ && !scenario_.workload.is_script_only()) return;  // setup never succeeded
   const FinalReads readers = scenario_.workload.final_reads;
-  for (std::size_t client = 0; client < processes_.size(); ++client) {
+  // A request that started after a final read would make that read stale.
+  if (readers != FinalReads::none && !generator_->final_reads().empty()) backlog_.clear();
+  for (std::size_t client = 0; client < client_count(); ++client) {
     if (readers == FinalReads::none || (readers == FinalReads::one && client > 0)) return;
     machine(client).spawn("final reads", [this, client] { perform_final_reads(client); });
   }
@@ -123,7 +173,9 @@ void WorkloadDriver::start_final_reads() {
 // an earlier read for the final state.
 void WorkloadDriver::perform_final_reads(std::size_t client) {
   constexpr sim::Duration kRetryDelay = std::chrono::milliseconds(100);
-  while (is_busy(client)) machine(client).sleep(std::chrono::milliseconds(10));
+  while (is_busy(client) || pools_[client].outstanding != 0) {
+    machine(client).sleep(std::chrono::milliseconds(10));
+  }
   processes_[client].is_at_final_reads = true;
   for (const Operation& read : generator_->final_reads()) {
     while (true) {
@@ -151,9 +203,7 @@ void WorkloadDriver::run(std::size_t client) {
       process.machine->sleep(std::chrono::milliseconds(1));
     }
     if (is_stopping_ || (most && operations_ >= static_cast<std::uint64_t>(*most))) return;
-    const Operation operation = generator_->next({*process.machine, client, process.request_count});
-    ++process.request_count;
-    perform(client, operation);
+    perform_next(process);
     instant_operations = world_.now() == began ? instant_operations + 1 : 0;
   }
   world_.kernel().fail(sim::FailureKind::livelock,
@@ -170,11 +220,16 @@ void WorkloadDriver::pace(Process& process) {
   process.machine->sleep(process.machine->draw("pause", sim::Distribution::uniform({}, 2 * mean)));
 }
 
-Outcome WorkloadDriver::perform(std::size_t client, const Operation& requested) {
-  Process& process = processes_[client];
+void WorkloadDriver::perform_next(Process& process) {
+  Operation operation = generator_->next({*process.machine, process.index, process.request_count});
+  ++process.request_count;
+  perform(process, std::move(operation));
+}
+
+Outcome WorkloadDriver::perform(Process& process, Operation requested) {
   sim::require(!process.busy, "a process runs one operation at a time");
-  const Operation operation =
-      generator_->with_client_state({*process.machine, client, process.request_count}, requested);
+  const RequestContext context{*process.machine, process.index, process.request_count};
+  const Operation operation = generator_->with_client_state(context, std::move(requested));
   sim::require(spec_.accepts_text_values || !operation.has_text_values(),
                "the workload passes a value that is not an integer: support it in the client, and "
                "set ProtocolSpec::accepts_text_values");
@@ -194,7 +249,7 @@ Outcome WorkloadDriver::perform(std::size_t client, const Operation& requested) 
   if (outcome.type == OutcomeType::ok) process.has_seen_setup = true;
   record_completion(process, operation, outcome);
   process.busy = false;
-  generator_->on_completion({*process.machine, client, process.request_count}, operation, outcome);
+  generator_->on_completion(context, operation, outcome);
   const bool is_served = outcome.type == OutcomeType::ok || outcome.is_refusal;
   if (is_recording_waits_ && (is_served || process.waits_since)) {
     waits_.push_back({process.waits_since.value_or(world_.now()), world_.now(), is_served});
@@ -228,16 +283,38 @@ std::vector<ClientWait> WorkloadDriver::waits() const {
   return waits;
 }
 
-void WorkloadDriver::record_invocation(const Process& process, const Operation& operation) {
+void WorkloadDriver::end_request(Process& process, LoggedRequest::State state) {
+  if (!process.request) return;
+  LoggedRequest& request = log_.requests[*std::exchange(process.request, {})];
+  request.ended = world_.now();
+  request.state = state;
+}
+
+RequestLog WorkloadDriver::take_request_log() {
+  log_.close(world_.now());
+  return std::move(log_);
+}
+
+void WorkloadDriver::record_invocation(Process& process, const Operation& operation) {
   process.machine->emit(Invoked{process.number, generator_->text(operation)});
   checkers::Invocation invocation = generator_->invocation(history_, operation);
   invocation.time_ns = world_.now().time_since_epoch().count();
   invocation.process = checkers::Value::integer(process.number);
   invocation.is_final = process.is_at_final_reads && flags_final_reads(scenario_);
   require_recorded(history_.invoke(invocation));
+  if (!is_logging_requests_) return;
+  if (!process.request) {
+    process.request = log_.requests.size();
+    log_.requests.push_back({.arrived = world_.now()});
+  }
+  LoggedRequest& request = log_.requests[*process.request];
+  request.state = LoggedRequest::State::pending;
+  request.function = log_.function_index(operation.function == protocols::Function::transaction
+                                             ? history_.function_name(invocation.function)
+                                             : protocols::function_spec(operation).name);
 }
 
-void WorkloadDriver::record_completion(const Process& process, const Operation& operation,
+void WorkloadDriver::record_completion(Process& process, const Operation& operation,
                                        const Outcome& outcome) {
   process.machine->emit(Completed{process.number, outcome_text(outcome)});
   checkers::CompletionEvent conclusion;
@@ -248,22 +325,28 @@ void WorkloadDriver::record_completion(const Process& process, const Operation& 
   conclusion.error = recorded_error(scenario_, operation, outcome);
   conclusion.served_by = outcome.served_by;
   require_recorded(history_.complete(conclusion));
+  using enum LoggedRequest::State;
+  const bool is_served = outcome.type == OutcomeType::ok || outcome.is_refusal;
+  end_request(process, is_served                           ? served
+                       : outcome.type == OutcomeType::fail ? failed
+                                                           : indeterminate);
 }
 
 // Replaces the process with a new one that has a new session, as Jepsen's worker threads do. An
 // indeterminate operation of the old process may still be executing.
 void WorkloadDriver::renew(Process& process) {
-  if (process.client) process.number += static_cast<std::int64_t>(processes_.size());
-  generator_->on_new_process(static_cast<std::size_t>(&process - processes_.data()));
+  process.number = pools_[process.home].sessions++ * std::ssize(pools_) +
+                   static_cast<std::int64_t>(process.home) + 1;
+  generator_->on_new_process(process.index);
   process.has_seen_setup = false;
   const auto on_blocked = [this, &process] {
     if (!process.waits_since) return;
     if (is_recording_waits_) waits_.push_back({*process.waits_since, world_.now(), true});
     process.waits_since = world_.now();
   };
-  process.client = spec_.client(cluster_, *process.machine, static_cast<int>(process.number),
-                                {scenario_.clients.timeout, scenario_.clients.retries, on_blocked,
-                                 has_text_values(scenario_)});
+  process.client = spec_.client(
+      cluster_, *process.machine, static_cast<int>(process.number),
+      {scenario_.clients.timeout, scenario_.clients.retries, on_blocked, has_text_values_});
 }
 
 }  // namespace ordeal::tools

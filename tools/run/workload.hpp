@@ -1,7 +1,9 @@
 #pragma once
-// Runs the clients and records their history. Each client node runs one logical process, which
-// issues one operation at a time. The operations come from a generator (tools/workload/).
+// Runs the clients and records their history. A logical process issues one operation at a
+// time. In a closed loop, each client node runs one process. Under open-loop load (open_loop.cpp),
+// it runs as many as the arrivals require. The operations come from a generator (tools/workload/).
 
+#include <deque>
 #include <memory>
 #include <optional>
 #include <string>
@@ -10,8 +12,10 @@
 #include "checkers/history/history.hpp"
 #include "protocols/api/client.hpp"
 #include "protocols/api/protocol_spec.hpp"
+#include "protocols/api/shared_client_node.hpp"
 #include "sim/world.hpp"
 #include "tools/run/availability.hpp"
+#include "tools/run/request_log.hpp"
 #include "tools/scenario/scenario.hpp"
 #include "tools/workload/workload_spec.hpp"
 
@@ -53,20 +57,25 @@ class WorkloadDriver {
   /// Returns true once some client has completed all of its final reads successfully.
   bool has_final_reads() const { return has_final_reads_; }
 
-  std::size_t client_count() const { return processes_.size(); }
+  std::size_t client_count() const { return pools_.size(); }
   sim::Node& machine(std::size_t client) { return *processes_[client].machine; }
   /// Returns true if the client has a pending operation or the setup operation has not succeeded
   /// yet.
-  bool is_busy(std::size_t client) const { return !is_set_up_ || processes_[client].busy; }
+  bool is_busy(std::size_t client) const {
+    return !is_set_up_ || processes_[client].busy || processes_[client].is_serving;
+  }
   /// Suspends or resumes generated operations for a client, so that a script step can use it.
-  void set_suspended(std::size_t client, bool holds) { processes_[client].is_suspended = holds; }
+  void set_suspended(std::size_t client, bool holds);
   /// Starts recording each operation as an equivalent script step. requests() returns these steps.
-  void record_requests() { is_recording_requests_ = true; }
+  /// Has no effect on open-loop load, because the steps of a client cannot overlap.
+  void record_requests() { is_recording_requests_ = !scenario_.workload.arrivals; }
   const std::vector<Step>& requests() const { return requests_; }
 
   /// Performs and records one operation, blocking until it completes.
   /// REQUIRES: called from a fiber of that client's node, and the client is not busy.
-  protocols::Outcome perform(std::size_t client, const protocols::Operation& operation);
+  protocols::Outcome perform(std::size_t client, const protocols::Operation& operation) {
+    return perform(processes_[client], operation);
+  }
 
   std::uint64_t operation_count() const { return operations_; }
   std::uint64_t ok_count() const { return operations_ok_; }
@@ -80,33 +89,62 @@ class WorkloadDriver {
   void discard_history();
   /// Finishes the history and returns it. Call at most once.
   checkers::History take_history() { return history_.finish(); }
+  /// Finishes the request log and returns it. Call at most once.
+  RequestLog take_request_log();
 
  private:
   struct Process {
     sim::Node* machine = nullptr;
     std::unique_ptr<protocols::Client> client;
+    std::size_t index = 0;    // in `processes_`
+    std::size_t home = 0;     // the index of its client node
     std::int64_t number = 0;  // Jepsen process id; replaced after an `info` operation
     std::uint64_t request_count = 0;
     bool busy = false;
-    bool is_down = false;
+    bool is_serving = false;  // a fiber for arrivals runs on it, or is about to
     bool is_suspended = false;
     bool is_at_final_reads = false;
     bool has_seen_setup = false;  // an operation of this session has succeeded
     // start of the pending operation; cleared if the node pauses or crashes
     std::optional<sim::Time> waits_since;
+    std::optional<std::size_t> request;  // the index of the current request in the log
+  };
+  // The processes of one client node. The first also performs script steps and final reads.
+  struct Pool {
+    std::vector<Process*> members;
+    std::vector<Process*> idle;  // without the first; the last is used next
+    std::int64_t sessions = 0;   // the process ids used so far
+    std::uint64_t started = 0;   // the arrivals that it has started
+    std::uint64_t outstanding = 0;
+    bool is_down = false;
+    std::unique_ptr<protocols::SharedClientNode> mark;  // if it may have several processes
   };
 
+  Process& add_process(sim::Node& node, std::size_t client);
+  void abandon_requests(Pool& pool);
+  void perform_next(Process& process);
+  protocols::Outcome perform(Process& process, protocols::Operation requested);
+  void end_request(Process& process, LoggedRequest::State state);
   void on_lifecycle_change(sim::NodeId id);
   void resume(std::size_t client);
   void set_up_and_run();
   void run(std::size_t client);
   void perform_final_reads(std::size_t client);
   void pace(Process& process);
-  void record_invocation(const Process& process, const protocols::Operation& operation);
-  void record_completion(const Process& process, const protocols::Operation& operation,
+  void record_invocation(Process& process, const protocols::Operation& operation);
+  void record_completion(Process& process, const protocols::Operation& operation,
                          const protocols::Outcome& outcome);
   void renew(Process& process);
   void record_request(const Process& process, const protocols::Operation& operation);
+
+  // open_loop.cpp
+  void start_arrivals();
+  void schedule_arrival(bool is_first);
+  bool arrive();
+  void start_waiting_requests();
+  Process* take_idle_process(std::size_t client);
+  void take_request(Process& process);
+  void serve(Process& process);
 
   const protocols::Cluster& cluster_;
   const protocols::ProtocolSpec& spec_;
@@ -114,7 +152,10 @@ class WorkloadDriver {
   sim::World& world_;
   std::unique_ptr<Generator> generator_;
   checkers::HistoryBuilder history_;
-  std::vector<Process> processes_;
+  const bool has_text_values_;
+  const bool is_logging_requests_;
+  std::deque<Process> processes_;  // begins with the first process of each client node
+  std::vector<Pool> pools_;
   std::uint64_t operations_ = 0;
   std::uint64_t operations_ok_ = 0;
   std::vector<ClientWait> waits_;
@@ -125,6 +166,16 @@ class WorkloadDriver {
   bool is_recording_requests_ = false;
   bool is_recording_waits_ = true;
   std::vector<Step> requests_;
+  RequestLog log_;
+
+  // Open-loop load
+  std::optional<ArrivalSchedule> schedule_;
+  std::deque<std::size_t> backlog_;  // the requests that wait to start, as indices in the log
+  std::uint64_t concurrency_ = 0;
+  std::uint64_t processes_per_client_ = 1;
+  std::uint64_t outstanding_ = 0;
+  std::int64_t arrived_ = 0;
+  std::size_t next_client_ = 0;
 };
 
 }  // namespace ordeal::tools

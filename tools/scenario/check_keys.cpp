@@ -1,6 +1,7 @@
 // Declares the keys of `check`, `expect` and `guards`.
 #include "checkers/registry/registry.hpp"
 #include "tools/scenario/cost.hpp"
+#include "tools/scenario/load_checks.hpp"
 #include "tools/scenario/scenario_keys.hpp"
 #include "tools/scenario/value_types.hpp"
 
@@ -54,6 +55,17 @@ KeySpec cost_figure_key(const CostFigure& figure) {
   return {key, percentiles(), "limits on the time until an element is in every read"};
 }
 
+std::vector<KeySpec> load_window_keys() {
+  return {{"from", types::duration(), "ignores the requests that arrive before this time"},
+          {"to", types::duration(), "ignores the requests that arrive from this time on"}};
+}
+
+KeySpec load_function_key() {
+  return {"function", types::text(), "measures only this operation of the mix"};
+}
+
+ValueType goodput_target_type() { return types::any_of({types::fraction(), types::rate()}); }
+
 }  // namespace
 
 ValueType ScenarioKeys::check_type() {
@@ -68,6 +80,11 @@ KeySet ScenarioKeys::checks() {
   keys.add({"invariant", types::text(), "checks one property of the protocol"});
   keys.add({"available", types::map(available()), "checks that the clients are served"});
   keys.add(cost_check_key());
+  for (const LoadCheckSpec& spec : load_check_table()) {
+    const std::string name(spec.name);
+    keys.add({name, types::named("check." + name, [&spec] { return types::map(spec.keys()); }),
+              std::string(spec.about)});
+  }
   return keys;
 }
 
@@ -100,8 +117,51 @@ KeySet ScenarioKeys::cost_percentiles(std::string_view key) {
   KeySet keys;
   for (const CostFigure& figure : cost_figures()) {
     if (figure.key != key) continue;
-    keys.add({std::string(figure.percentile), types::duration(), "the limit on this percentile"});
+    keys.add({std::string(figure.percentile), types::duration(),
+              figure.per_mille == 0 ? "the limit on the mean" : "the limit on this percentile"});
   }
+  return keys;
+}
+
+KeySet ScenarioKeys::goodput_check() {
+  KeySet keys = {
+      {"at_least", goodput_target_type(), "the share or rate of good requests", kRequiredKey},
+      {"within", types::duration(),
+       "the latency up to which a response is good; default: clients.timeout"},
+      load_function_key()};
+  keys.add_all(load_window_keys());
+  return keys;
+}
+
+KeySet ScenarioKeys::latency_check() {
+  KeySet keys = cost_percentiles("latency");
+  keys.add(load_function_key());
+  keys.add_all(load_window_keys());
+  return keys;
+}
+
+KeySet ScenarioKeys::amplification_check() {
+  KeySet keys = {
+      {"message", types::text(), "the type of the messages to count, or all", kRequiredKey},
+      {"at", types::any_of({types::text(), node_list_type()}),
+       "the nodes or groups that receive them"},
+      {"at_most", types::decimal(0, 1e9), "the limit on messages per request", kRequiredKey}};
+  keys.add_all(load_window_keys());
+  return keys;
+}
+
+KeySet ScenarioKeys::recovery_check() {
+  KeySet keys = {
+      {"within", types::duration(), "the limit on the time to recover", kRequiredKey},
+      {"goodput", goodput_target_type(),
+       "the share or rate that counts as recovered; default: 90%"},
+      {"after", types::duration(),
+       "when the time starts; default: the end of the last fault or change of load"},
+      {"latency", types::duration(),
+       "the latency up to which a response is good; default: clients.timeout"},
+      {"interval", types::duration(), "the period over which goodput is measured; default: 1s"},
+      load_function_key()};
+  keys.add_all(load_window_keys());
   return keys;
 }
 

@@ -4,6 +4,7 @@
 #include "checkers/registry/registry.hpp"
 #include "tools/scenario/codes.hpp"
 #include "tools/scenario/cost.hpp"
+#include "tools/scenario/load_checks.hpp"
 #include "tools/scenario/parsers.hpp"
 #include "tools/scenario/sample.hpp"
 #include "tools/scenario/values.hpp"
@@ -175,11 +176,14 @@ std::vector<Check> read_check(ParseContext& context, const Value& item) {
   Check check;
   check.location = document.source_location(location);
   const bool is_checker = std::find(checkers.begin(), checkers.end(), name) != checkers.end();
-  if ((is_checker || name == "available" || name == "cost") && !has_clients(context)) {
+  const LoadCheckSpec* load = find_load_check(name);
+  if ((is_checker || load != nullptr || name == "available" || name == "cost") &&
+      !has_clients(context)) {
     document.error(codes::kNothingToCheck, location, "without clients there is no history to check",
                    "give the scenario clients, or check invariants");
   }
   if (name == "cost") return read_cost(context, options);
+  if (load != nullptr) return read_load_check(context, *load, options, location);
   if (is_checker) {
     read_checker(context, name, options, check);
   } else if (name == "invariants") {
@@ -204,7 +208,9 @@ std::vector<Check> read_check(ParseContext& context, const Value& item) {
   return {check};
 }
 
-bool are_same(const Check& a, const Check& b) { return a.kind == b.kind && a.name == b.name; }
+bool are_same(const Check& a, const Check& b) {
+  return a.kind == b.kind && a.name == b.name && a.load == b.load;
+}
 
 }  // namespace
 
@@ -295,6 +301,10 @@ std::optional<std::string> read_violation(ParseContext& context, const Value& va
   Strings known = checker_names();
   for (const checkers::CodeSpec& row : checkers::violation_codes()) known.emplace_back(row.code);
   known.insert(known.end(), {"PRP001", "AVL001", "AVL002", "available", "CST001"});
+  for (const LoadCheckSpec& spec : load_check_table()) {
+    known.emplace_back(spec.code);
+    if (spec.figure != LoadLimit::Figure::latency) known.emplace_back(spec.name);
+  }
   for (const CostFigure& figure : cost_figures()) known.push_back(figure.name());
   const Strings properties = property_names(context);
   known.insert(known.end(), properties.begin(), properties.end());

@@ -17,14 +17,16 @@ constexpr std::uint64_t kCostPerOperationMax = 1'000'000'000;
 constexpr std::array kCostFigures = {
     CostFigure{CostMeasure::messages, "messages_per_op"},
     CostFigure{CostMeasure::bytes, "bytes_per_op"},
-    CostFigure{CostMeasure::latency, "latency", "p50", 50},
-    CostFigure{CostMeasure::latency, "latency", "p95", 95},
-    CostFigure{CostMeasure::latency, "latency", "p99", 99},
-    CostFigure{CostMeasure::latency, "latency", "max", 100},
-    CostFigure{CostMeasure::stable_latency, "stable_latency", "p50", 50},
-    CostFigure{CostMeasure::stable_latency, "stable_latency", "p95", 95},
-    CostFigure{CostMeasure::stable_latency, "stable_latency", "p99", 99},
-    CostFigure{CostMeasure::stable_latency, "stable_latency", "max", 100},
+    CostFigure{CostMeasure::latency, "latency", "mean", 0, false},
+    CostFigure{CostMeasure::latency, "latency", "p50", 500},
+    CostFigure{CostMeasure::latency, "latency", "p95", 950},
+    CostFigure{CostMeasure::latency, "latency", "p99", 990},
+    CostFigure{CostMeasure::latency, "latency", "p999", 999, false},
+    CostFigure{CostMeasure::latency, "latency", "max", 1000},
+    CostFigure{CostMeasure::stable_latency, "stable_latency", "p50", 500},
+    CostFigure{CostMeasure::stable_latency, "stable_latency", "p95", 950},
+    CostFigure{CostMeasure::stable_latency, "stable_latency", "p99", 990},
+    CostFigure{CostMeasure::stable_latency, "stable_latency", "max", 1000},
 };
 
 // Reports an error unless `value` is a map with at least one key, all of which are in `known`.

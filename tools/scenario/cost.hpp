@@ -20,8 +20,9 @@ enum class CostMeasure : std::uint8_t { messages, bytes, latency, stable_latency
 struct CostFigure {
   CostMeasure measure;
   std::string_view key;              ///< "latency"
-  std::string_view percentile = {};  ///< "p99"; empty for an average per operation
-  std::size_t percent = 0;           ///< 99
+  std::string_view percentile = {};  ///< "p99" or "mean"; empty for an amount per operation
+  std::size_t per_mille = 0;         ///< 990; 0 for the mean
+  bool is_reported = true;           ///< whether `cost` without limits prints it
 
   /// Returns the name of the figure's check: "messages_per_op", "latency.p99".
   std::string name() const;
@@ -30,7 +31,7 @@ struct CostFigure {
 /// Returns all figures. Those with the same key are adjacent.
 std::span<const CostFigure> cost_figures();
 
-/// Returns the figure that `check` limits. REQUIRES: `check` has kind `cost`.
+/// Returns the figure that `check` limits. REQUIRES: `check` is a `cost` or `latency` check.
 const CostFigure& cost_figure_of(const Check& check);
 
 /// Returns true if the workload adds elements to a set and reads them, as stable latency requires.

@@ -11,6 +11,7 @@
 #include "sim/core/hash.hpp"
 #include "tools/deploy/deployment_protocol.hpp"
 #include "tools/exec/exec_protocol.hpp"
+#include "tools/scenario/arrivals.hpp"
 #include "tools/scenario/codes.hpp"
 #include "tools/scenario/find_scenario.hpp"
 #include "tools/scenario/parsers.hpp"
@@ -89,6 +90,7 @@ void read_sections(ParseContext& context, const Fields& fields) {
   check_exec_environment(context, fields);
   read("workload", read_workload);
   read("time", read_time);
+  read("workload", read_arrivals);
   read("faults", read_faults);
   read("steps", read_steps);  // may choose the workload
   read("workload", check_key_distribution);

@@ -10,8 +10,10 @@
 #include "tools/deploy/deployment_protocol.hpp"
 #include "tools/deploy/program_files.hpp"
 #include "tools/exec/exec_protocol.hpp"
+#include "tools/scenario/arrivals.hpp"
 #include "tools/scenario/cost.hpp"
 #include "tools/scenario/fields.hpp"
+#include "tools/scenario/load_checks.hpp"
 #include "tools/scenario/topology.hpp"
 #include "tools/support/json.hpp"
 #include "tools/workload/commands.hpp"
@@ -25,12 +27,6 @@ using sim::duration_text;
 using sim::percent_text;
 
 std::string flag_text(bool flag) { return flag ? "true" : "false"; }
-
-std::string rate_text(std::int64_t operations_per_minute) {
-  if (operations_per_minute == 0) return "unlimited";
-  if (operations_per_minute % 60 == 0) return std::to_string(operations_per_minute / 60) + "/s";
-  return std::to_string(operations_per_minute) + "/min";
-}
 
 std::string final_reads_text(FinalReads final_reads) {
   switch (final_reads) {
@@ -191,8 +187,10 @@ std::string workload_section(const Scenario& scenario) {
   if (scenario.clients.count == 0) return "";
   const Workload& workload = scenario.workload;
   const WorkloadSpec& row = *find_workload(workload.kind);
-  std::string text = "workload:\n  kind: " + workload.kind +
-                     "\n  rate: " + rate_text(workload.operations_per_minute) + "\n";
+  std::string text = "workload:\n  kind: " + workload.kind + '\n';
+  const std::int64_t rate = workload.operations_per_minute;
+  text += workload.arrivals ? arrivals_text(*workload.arrivals)
+                            : "  rate: " + (rate == 0 ? "unlimited" : per_minute_text(rate)) + '\n';
   for (const WorkloadParameterSpec& number : row.numbers) {
     const std::string name(number.name);
     text += "  " + name + ": " + std::to_string(workload.number(name)) + "\n";
@@ -297,6 +295,8 @@ std::string check_text(const Check& check) {
       return available_text(check);
     case Check::Kind::cost:
       return cost_text(check);
+    case Check::Kind::load:
+      return load_check_text(check);
     case Check::Kind::cost_report:
       return "cost";
     case Check::Kind::checker:

@@ -29,10 +29,36 @@ struct Clients {
   bool retries = true;
 };
 
-/// One entry of the `check:` list. The entry `cost` yields one check for each limit, or a
-/// `cost_report` if it states none.
+/// The options of a check on service under load; see load_checks.hpp.
+struct LoadLimit {
+  enum class Figure : std::uint8_t { goodput, latency, amplification, recovery };
+  Figure figure = Figure::goodput;
+  std::optional<sim::Duration> from, to;  ///< selects the requests that arrive in [from, to)
+  std::string function;                   ///< selects the requests of one function; empty for all
+  /// goodput, recovery: the latency up to which a response is good; default: the clients' timeout
+  std::optional<sim::Duration> deadline;
+  std::uint32_t share_ppm = 0;  ///< goodput, recovery: the target, as a share of the requests
+  std::int64_t per_minute = 0;  ///< likewise, as a rate; 0 if the target is a share
+  std::optional<sim::Duration> after;                ///< recovery: when its time starts
+  sim::Duration interval = std::chrono::seconds(1);  ///< recovery: the resolution
+  std::string message;                               ///< amplification: the type to count
+  std::vector<std::string> nodes;  ///< amplification: its receivers; empty for all
+
+  bool operator==(const LoadLimit&) const = default;
+};
+
+/// One entry of the `check:` list. The entries `cost` and `latency` yield one check for each limit;
+/// `cost` yields a `cost_report` if it states none.
 struct Check {
-  enum class Kind : std::uint8_t { checker, properties, property, available, cost, cost_report };
+  enum class Kind : std::uint8_t {
+    checker,
+    properties,
+    property,
+    available,
+    cost,
+    cost_report,
+    load
+  };
   Kind kind = Kind::checker;
   std::string name;          ///< a checker ("linearizable"), property or cost figure
   std::string model;         ///< checker: consistency model; empty to fit the workload
@@ -41,10 +67,12 @@ struct Check {
   std::optional<sim::Duration> outage_at_most;  ///< `available`: longest outage allowed
   /// `available`: longest outage allowed while enough nodes are healthy
   std::optional<sim::Duration> served_within;
-  std::int64_t at_most = 0;  ///< `cost`: the limit, in messages, bytes or nanoseconds
-  bool verify = false;       ///< checker: produce a certificate for the verdict and verify it
+  /// `cost`: the limit, in messages, bytes or nanoseconds; `load`: in nanoseconds or hundredths
+  std::int64_t at_most = 0;
+  bool verify = false;    ///< checker: produce a certificate for the verdict and verify it
   bool classify = false;  ///< checker: report the strongest satisfied and weakest violated models
   SourceLocation location;
+  LoadLimit load = {};
 };
 
 /// The expected outcome of a run. If neither flag is set, a pass is expected.

@@ -49,6 +49,9 @@ struct ScenarioKeys {
   static ValueType distribution_type();
   static KeySet workload(const WorkloadSpec& spec);
   static ValueType workload_type(const WorkloadSpec& spec);
+  static KeySet arrivals();
+  static KeySet profile_point();
+  static KeySet burst();
   static KeySet mix(const WorkloadSpec& spec);
   static std::vector<std::string> key_distribution_names();
   static KeySet key_distribution();
@@ -99,6 +102,10 @@ struct ScenarioKeys {
   static KeySet cost();
   /// The percentiles that a scenario can limit under `key` of cost().
   static KeySet cost_percentiles(std::string_view key);
+  static KeySet goodput_check();
+  static KeySet latency_check();
+  static KeySet amplification_check();
+  static KeySet recovery_check();
   static std::vector<std::string> expected_verdicts();
   static KeySet expect();
   static KeySet guards(bool has_servers);

@@ -1,6 +1,7 @@
 // Declares the top-level keys of a scenario, and those of its environment and workload.
 #include <limits>
 
+#include "tools/scenario/arrivals.hpp"
 #include "tools/scenario/scenario_keys.hpp"
 #include "tools/scenario/value_types.hpp"
 #include "tools/workload/commands.hpp"
@@ -134,7 +135,9 @@ ValueType ScenarioKeys::distribution_type() {
 
 KeySet ScenarioKeys::workload(const WorkloadSpec& spec) {
   KeySet keys = {{"kind", types::text(), "the workload; default: the protocol's first one"},
-                 {"rate", types::rate(), "the mean rate of operations per client"}};
+                 {"rate", types::rate(), "the mean rate of operations per client"},
+                 {"arrivals", types::named("arrivals", [] { return types::map(arrivals()); }),
+                  "open-loop load: requests arrive whether or not earlier ones have finished"}};
   for (const WorkloadParameterSpec& number : spec.numbers) {
     keys.add({std::string(number.name),
               types::count(static_cast<std::uint64_t>(number.least),
@@ -163,6 +166,27 @@ KeySet ScenarioKeys::workload(const WorkloadSpec& spec) {
 ValueType ScenarioKeys::workload_type(const WorkloadSpec& spec) {
   return types::named("workload." + std::string(spec.name),
                       [&spec] { return types::map(workload(spec)); });
+}
+
+KeySet ScenarioKeys::arrivals() {
+  return {
+      {"rate", types::rate(), "the mean rate of requests, in total over all clients"},
+      {"profile", types::list(types::map(profile_point())), "a rate that changes over time"},
+      {"bursts", types::list(types::map(burst())), "additional requests that arrive at once"},
+      {"process", types::choice({"poisson", "uniform"}), "random or equal gaps between requests"},
+      {"concurrency", types::count(1, kConcurrencyMax),
+       "the limit on outstanding operations; further requests wait"}};
+}
+
+KeySet ScenarioKeys::profile_point() {
+  return {{"at", types::duration(), "the time from which the rate applies", kRequiredKey},
+          {"rate", types::rate(), "the mean rate of requests", kRequiredKey},
+          {"ramp", types::boolean(), "whether the rate changes linearly from the previous point"}};
+}
+
+KeySet ScenarioKeys::burst() {
+  return {{"at", types::duration(), "the time of the burst", kRequiredKey},
+          {"count", types::count(1, 10'000'000), "the number of requests", kRequiredKey}};
 }
 
 KeySet ScenarioKeys::mix(const WorkloadSpec& spec) {

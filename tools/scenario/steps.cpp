@@ -307,12 +307,13 @@ class StepReader {
 };
 
 // Disables generated operations in a scripted scenario, unless the workload specifies `rate`,
-// `operations`, `mix` or `commands`.
+// `arrivals`, `operations`, `mix` or `commands`.
 void disable_generated_operations(ParseContext& context) {
   const Value* workload = context.document.root().find("workload");
   const auto is_given = [&](const char* key) {
     return workload != nullptr && workload->is_map() && workload->find(key) != nullptr;
   };
+  if (context.scenario.workload.arrivals) return;
   if (is_given("rate") || is_given("operations") || is_given("mix") || is_given("commands")) return;
   context.scenario.workload.operations_max = 0;
   if (!is_given("final_reads")) context.scenario.workload.final_reads = FinalReads::none;

@@ -240,6 +240,19 @@ std::optional<int> read_percent(Document& document, const Value& value) {
   return std::nullopt;
 }
 
+std::optional<std::int64_t> read_hundredths(Document& document, const Value& value,
+                                            const std::string& subject) {
+  if (!require_scalar(document, value, subject)) return std::nullopt;
+  std::uint64_t units = 0;
+  if (parse_decimal(value.text, 2, units) && units <= 100'000'000'000) {
+    return static_cast<std::int64_t>(units);
+  }
+  document.error(codes::kBadNumber, value.location,
+                 subject + " must be a number with at most two decimals, not \"" + value.text + '"',
+                 "for example 3 or 1.25");
+  return std::nullopt;
+}
+
 std::optional<std::int64_t> read_rate(Document& document, const Value& value) {
   if (!require_scalar(document, value, "a rate")) return std::nullopt;
   const std::string& text = value.text;

@@ -64,6 +64,9 @@ std::optional<sim::Distribution> read_distribution(Document& document, const Val
 std::optional<std::uint32_t> read_fraction(Document& document, const Value& value);
 /// Parses a fraction that must be an integer percentage, and returns it in percent.
 std::optional<int> read_percent(Document& document, const Value& value);
+/// Parses a number with at most two decimals, such as "2.5", and returns it in hundredths.
+std::optional<std::int64_t> read_hundredths(Document& document, const Value& value,
+                                            const std::string& subject);
 /// Parses "20/s", "300/min" or "unlimited". Returns operations per minute, or 0 for unlimited.
 std::optional<std::int64_t> read_rate(Document& document, const Value& value);
 /// Parses a size such as "64KiB" and returns it in bytes.

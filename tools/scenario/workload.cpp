@@ -149,6 +149,7 @@ void choose_workload_for_steps(ParseContext& context) {
     if (!is_supported || (has_text && !row.accepts_text_values)) continue;
     workload = make_default_workload(context, row);
     workload.operations_max = first.operations_max;
+    workload.arrivals = first.arrivals;
     workload.final_reads = first.final_reads;
     workload.values = first.values;
     Check check;
@@ -169,6 +170,7 @@ void read_workload(ParseContext& context, const Value& value) {
   check_kind(context, fields, row);
   Workload& workload = context.scenario.workload;
   workload = make_default_workload(context, row);
+  fields.reject_both("rate", "arrivals");
   if (const Value* rate = fields.find("rate")) {
     workload.operations_per_minute = read_rate(document, *rate).value_or(0);
   }

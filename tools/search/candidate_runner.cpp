@@ -6,6 +6,7 @@
 #include "tools/crash/symbolizer.hpp"
 #include "tools/crash/watchdog.hpp"
 #include "tools/run/crash_codes.hpp"
+#include "tools/scenario/load_checks.hpp"
 #include "tools/search/sweep.hpp"
 
 namespace ordeal::tools {
@@ -38,6 +39,7 @@ FailureIdentity FailureIdentity::of(const RunRecord& record) {
   if (record.crash) return {record.failure_name, record.code, {}};
   for (const RunRecord::CheckSummary& check : record.checks) {
     if (check.verdict != run_verdict_text(RunVerdict::violation)) continue;
+    if (is_load_code(check.code)) return {check.name, check.code, {}};
     return {check.name, check.code, symptom_of(check.title)};
   }
   return {};

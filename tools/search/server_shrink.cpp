@@ -77,6 +77,17 @@ class ServerRunMinimizer {
     return best_;
   }
 
+  std::optional<ShrinkResult> shrink_under_load(const std::vector<Scenario>& starts) {
+    if (!accept(starts)) return std::nullopt;
+    if (std::ranges::count(scenario().checks, Check::Kind::load, &Check::kind) == 0) halve_run();
+    remove_items();
+    const bool has_fewer_bursts = remove_bursts();
+    if (round_fault_times() || has_fewer_bursts) remove_items();
+    best_->is_minimal = !runner_.is_over();
+    report();
+    return best_;
+  }
+
  private:
   const Scenario& scenario() const { return best_->scenario; }
 
@@ -136,13 +147,37 @@ class ServerRunMinimizer {
     return accept(candidates);
   }
 
+  void halve_run() {
+    while (scenario().run_time > std::chrono::seconds(1) && scenario().steps.empty()) {
+      Scenario shorter = scenario();
+      shorter.run_time = std::chrono::ceil<std::chrono::seconds>(shorter.run_time / 2);
+      if (!accept({shorter})) return;
+    }
+  }
+
+  // Keeps the last burst if it is the only load.
+  bool remove_bursts() {
+    if (!scenario().workload.arrivals) return false;
+    bool has_removed = false;
+    for (auto i = std::ssize(scenario().workload.arrivals->bursts); i-- > 0;) {
+      Scenario changed = scenario();
+      std::vector<Arrivals::Burst>& bursts = changed.workload.arrivals->bursts;
+      bursts.erase(bursts.begin() + i);
+      has_removed |= is_loadable(changed) && accept({changed});
+    }
+    return has_removed;
+  }
+
+  bool is_loadable(const Scenario& candidate) const {
+    return load_scenario_text("-", resolved_text(candidate), {runner_.spec()}).scenario.has_value();
+  }
+
   // The loader rejects the candidate if a fault or a step names another client.
   bool remove_clients() {
     if (scenario().clients.count < 2) return false;
     Scenario single = scenario();
     single.clients.count = 1;
-    return load_scenario_text("-", resolved_text(single), {runner_.spec()}).scenario &&
-           accept({single});
+    return is_loadable(single) && accept({single});
   }
 
   // Rounds the start and the duration of a fault together, because each attempt costs a run.
@@ -181,6 +216,13 @@ std::optional<ShrinkResult> shrink_server_run(CandidateRunner& runner, const Sce
     if (auto result = minimizer.shrink({*options.known})) return result;
   }
   return minimizer.shrink({with_explicit_faults(run, runner.spec())});
+}
+
+std::optional<ShrinkResult> shrink_under_load(CandidateRunner& runner, const Scenario& run,
+                                              const ShrinkOptions& options) {
+  std::vector<Scenario> starts = {with_explicit_faults(run, runner.spec())};
+  if (options.known) starts.insert(starts.begin(), *options.known);
+  return ServerRunMinimizer(runner, options).shrink_under_load(starts);
 }
 
 }  // namespace ordeal::tools

@@ -1,7 +1,7 @@
 #pragma once
 // Shrinks a run of unmodified servers. Such a run takes about a second and makes far too many
 // decisions to list, so the result keeps a seed and the workload. The nodes are never changed,
-// because the configuration of a server names its peers.
+// because the configuration of a server names its peers. Runs under load are shrunk likewise.
 
 #include "tools/search/shrink.hpp"
 
@@ -14,6 +14,12 @@ inline constexpr std::uint64_t kServerShrinkRunsMax = 80;
 /// steps as possible. Then shortens the run, removes clients and rounds the times. Returns nullopt
 /// if the violation that `runner` looks for could not be reproduced.
 std::optional<ShrinkResult> shrink_server_run(CandidateRunner& runner, const Scenario& run,
+                                              const ShrinkOptions& options);
+
+/// Like shrink_server_run(), for a failure that needs the scenario's load. Keeps the seed, the
+/// cluster and the arrival rates, and removes faults, steps and bursts. Shortens the run only if it
+/// has no load check, whose figure would change its meaning.
+std::optional<ShrinkResult> shrink_under_load(CandidateRunner& runner, const Scenario& run,
                                               const ShrinkOptions& options);
 
 }  // namespace ordeal::tools

@@ -6,6 +6,7 @@
 #include "tools/crash/guarded_run.hpp"
 #include "tools/deploy/deployment_protocol.hpp"
 #include "tools/run/programs.hpp"
+#include "tools/scenario/load_checks.hpp"
 #include "tools/search/explicit_run.hpp"
 #include "tools/search/run_minimizer.hpp"
 #include "tools/search/server_shrink.hpp"
@@ -143,6 +144,23 @@ class Search {
   std::optional<ShrinkResult> best_;
 };
 
+// Most failures do not need an open loop, and only a closed loop can be written as a short script.
+// The search for one comes second, because it may use up the budget.
+std::optional<ShrinkResult> shrink_open_loop(CandidateRunner& runner, const Scenario& run,
+                                             const ShrinkOptions& options) {
+  constexpr std::int64_t kClosedLoopPerMinute = 20 * 60;
+  std::optional<ShrinkResult> open = shrink_under_load(runner, run, options);
+  if (open && !open->scenario.workload.arrivals) return open;  // from ShrinkOptions::known
+  Scenario closed = run;
+  closed.workload.arrivals.reset();
+  closed.workload.operations_per_minute = kClosedLoopPerMinute;
+  const ShrinkOptions fresh{options.limits, {}, options.on_smaller};
+  Search search(runner, closed, fresh);
+  search.go();
+  std::optional<ShrinkResult> scripted = search.best();
+  return scripted ? scripted : open;
+}
+
 }  // namespace
 
 std::optional<ShrinkResult> shrink(const Scenario& run, const protocols::ProtocolSpec& spec,
@@ -159,7 +177,11 @@ std::optional<ShrinkResult> shrink(const Scenario& run, const protocols::Protoco
   CandidateRunner::Limits limits = options.limits;
   if (has_servers) limits.runs_max = std::min(limits.runs_max, kServerShrinkRunsMax);
   CandidateRunner runner(spec, property, limits);
+  if (is_load_code(property.code)) return shrink_under_load(runner, expecting, options);
+  std::erase_if(expecting.checks,
+                [](const Check& check) { return check.kind == Check::Kind::load; });
   if (has_servers) return shrink_server_run(runner, expecting, options);
+  if (run.workload.arrivals) return shrink_open_loop(runner, expecting, options);
   Search search(runner, expecting, options);
   search.go();
   return search.best();

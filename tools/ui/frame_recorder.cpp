@@ -119,8 +119,10 @@ class FrameRecorder {
 
   void end_operation(const sim::TraceEvent& event) {
     const auto latest =
-        std::find_if(operations_.rbegin(), operations_.rend(),
-                     [&](const auto& one) { return one.invoked.node == event.node; });
+        std::find_if(operations_.rbegin(), operations_.rend(), [&](const ClientOperation& one) {
+          return one.invoked.payload.get<Invoked>().process ==
+                 event.payload.get<Completed>().process;
+        });
     if (latest != operations_.rend()) latest->completed = event;
   }
 

@@ -51,6 +51,7 @@ class Lock final : public Generator {
     }
   }
   void on_new_process(std::size_t client) override { held_[client].reset(); }
+  bool holds_resource(std::size_t client) const override { return held_[client].has_value(); }
 
   std::vector<Operation> final_reads() const override { return {}; }
 

@@ -42,6 +42,7 @@ class Recipes final : public Generator {
     held_[context.index] = takes && outcome.type == protocols::OutcomeType::ok ? operation.key : "";
   }
   void on_new_process(std::size_t client) override { held_[client].clear(); }
+  bool holds_resource(std::size_t client) const override { return !held_[client].empty(); }
   std::vector<Operation> final_reads() const override { return {}; }
 
  private:

@@ -21,7 +21,7 @@ class Register final : public Generator {
         write_percent_(workload.percent("write")),
         cas_percent_(workload.percent("cas")),
         writes_text_(workload.values == Workload::Values::text),
-        last_seen_(clients, protocols::Value::List(keys_, 0)) {}
+        last_seen_(clients) {}
 
   Operation next(const RequestContext& context) override {
     const auto percent = static_cast<int>(context.machine.draw_below("function", 100));
@@ -32,7 +32,7 @@ class Register final : public Generator {
     if (deletes) return {Function::remove, key_name(key), 0, 0};
     Operation update{Function::write, key_name(key), value, 0};
     if (writes_text_) update.set_value(text_value(value));
-    const protocols::Value& expected = last_seen_[context.index][key];
+    const protocols::Value& expected = last_seen(context)[key];
     // Write instead if no value has been seen yet: the cas would almost always fail and test
     // nothing.
     if (percent < read_percent_ + write_percent_ || expected == 0) return update;
@@ -47,16 +47,23 @@ class Register final : public Generator {
     const bool reads = operation.function == Function::read;
     for (std::size_t key = 0; key < keys_; ++key) {
       if (key_name(key) != operation.key) continue;
-      last_seen_[context.index][key] = !reads ? operation.any_value()
-                                       : outcome.result.is_nil()
-                                           ? protocols::Value(outcome.value.value_or(0))
-                                           : outcome.result;
+      last_seen(context)[key] = !reads ? operation.any_value()
+                                : outcome.result.is_nil()
+                                    ? protocols::Value(outcome.value.value_or(0))
+                                    : outcome.result;
     }
   }
 
   std::vector<Operation> final_reads() const override { return read_all_keys(keys_); }
 
  private:
+  // Allocates on first use, because open-loop load uses few of its possible clients.
+  protocols::Value::List& last_seen(const RequestContext& context) {
+    protocols::Value::List& values = last_seen_[context.index];
+    if (values.empty()) values.assign(keys_, protocols::Value(0));
+    return values;
+  }
+
   std::size_t keys_;
   KeyChooser key_chooser_;
   int read_percent_;

@@ -16,6 +16,7 @@
 #include "checkers/history/history.hpp"
 #include "protocols/api/operation.hpp"
 #include "sim/node.hpp"
+#include "tools/workload/arrivals.hpp"
 
 namespace ordeal::tools {
 
@@ -44,6 +45,8 @@ struct Workload {
   /// operation as soon as the previous one ends. The rate is per client, so that adding a client
   /// does not slow down the others.
   std::int64_t operations_per_minute = 0;
+  /// If set, the load is open-loop, and `operations_per_minute` is unused.
+  std::optional<Arrivals> arrivals;
   std::map<std::string, std::int64_t> numbers;  ///< the kind's parameters, e.g. "keys"
   std::map<std::string, int> mix;               ///< percent per operation; sums to 100
   FinalReads final_reads = FinalReads::one;
@@ -67,8 +70,10 @@ struct Workload {
 /// (`c4/random/function/12`), so adding a client does not change the other clients' operations.
 struct RequestContext {
   sim::Node& machine;
-  std::size_t index = 0;     ///< 0-based client index; kept when the process is replaced
-  std::uint64_t issued = 0;  ///< number of earlier operations
+  std::size_t index = 0;  ///< 0-based client index; kept when the process is replaced
+  /// The number of earlier operations. Under open-loop load, a node has several clients, each with
+  /// its own index, and this counts the operations of all of them.
+  std::uint64_t issued = 0;
 };
 
 /// Generates the operations of one run and encodes them for the history.
@@ -93,6 +98,9 @@ class Generator {
   /// Called when the client continues as a new process, which holds no locks and has seen no
   /// values.
   virtual void on_new_process(std::size_t client);
+  /// Returns true if the client holds a resource, such as a lock, that a later operation must
+  /// release. Under open-loop load, such a client gets the next request. The default is false.
+  virtual bool holds_resource(std::size_t /*client*/) const { return false; }
   /// Called when an operation of this process completes.
   virtual void on_completion(const RequestContext& context, const protocols::Operation& operation,
                              const protocols::Outcome& outcome);

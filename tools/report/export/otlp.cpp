@@ -12,6 +12,7 @@
 //
 // Trace and span IDs are derived from the run's digest and the event indices.
 
+#include <map>
 #include <nlohmann/json.hpp>
 #include <optional>
 #include <string>
@@ -44,9 +45,10 @@ struct OperationTrace {
   std::vector<std::uint64_t> led_to;  // Events caused by the operation.
 };
 
-/// Identifies a span of the operation that is in progress on `client`.
+/// Identifies a span of the operation that is in progress on `client`: a client node or, under
+/// open-loop load, a process.
 struct SpanPlace {
-  std::uint32_t client = 0;
+  std::int64_t client = 0;
   std::size_t span = 0;
 };
 
@@ -61,19 +63,22 @@ Json attribute(const char* key, std::string_view text) {
 class OperationTraces {
  public:
   OperationTraces(const ExportedRun& run, std::ostream& output)
-      : run_(run), output_(output), open_(run.result.node_names.size()) {}
+      : run_(run), output_(output), is_open_loop_(run.scenario.workload.arrivals) {}
 
   void add(std::uint64_t index, const sim::TraceEvent& event, sim::NodeNames names) {
     if (event.node == sim::kNoNode) return;
     if (event.payload && event.payload.holds<Invoked>()) return begin(index, event);
     if (event.payload && event.payload.holds<Completed>()) {
-      return end(event.node.value, event.time, event.payload.get<Completed>().ending);
+      const Completed& completed = event.payload.get<Completed>();
+      return end(is_open_loop_ ? completed.process : event.node.value, event.time,
+                 completed.ending);
     }
     const auto cause = led_to_.find(event.cause);
     const bool has_cause = cause != led_to_.end();
     const bool is_lost = event.kind == sim::EventKind::drop;
-    if (open_[event.node.value] && !is_lost) {
-      const SpanPlace own{event.node.value, 0};
+    const std::int64_t client = client_of(event);
+    if (open_.contains(client) && !is_lost) {
+      const SpanPlace own{client, 0};
       if (event.kind == sim::EventKind::deliver && has_cause) link(own, cause->second);
       happen(index, event, own, names);
     } else if (has_cause && event.kind == sim::EventKind::deliver) {
@@ -84,16 +89,23 @@ class OperationTraces {
   }
 
   void finish(sim::Time time) {
-    for (std::uint32_t client = 0; client < open_.size(); ++client) {
-      if (open_[client]) end(client, time, "no response before the run ended");
-    }
+    while (!open_.empty()) end(open_.begin()->first, time, "no response before the run ended");
   }
 
  private:
-  Span& at(SpanPlace place) { return open_[place.client]->spans[place.span]; }
+  // Returns the client to which an event on a client node belongs, or -1. Under open-loop load, a
+  // node has many operations in progress, and the cause of the event selects one.
+  std::int64_t client_of(const sim::TraceEvent& event) {
+    if (!is_open_loop_) return event.node.value;
+    const auto cause = led_to_.find(event.cause);
+    if (cause == led_to_.end()) return -1;
+    return at({cause->second.client, 0}).machine == event.node.value ? cause->second.client : -1;
+  }
+
+  Span& at(SpanPlace place) { return open_.at(place.client).spans[place.span]; }
   void remember(std::uint64_t index, SpanPlace place) {
     led_to_.emplace(index, place);
-    open_[place.client]->led_to.push_back(index);
+    open_.at(place.client).led_to.push_back(index);
   }
 
   void begin(std::uint64_t index, const sim::TraceEvent& event) {
@@ -102,12 +114,17 @@ class OperationTraces {
     span.members = {{"name", operation.substr(0, operation.find(' '))},
                     {"kind", kClient},
                     {"attributes", Json::array({attribute("operation", operation)})}};
-    open_[event.node.value] = {{std::move(span)}, {}};
+    const std::int64_t client =
+        is_open_loop_ ? event.payload.get<Invoked>().process : event.node.value;
+    open_[client] = {{std::move(span)}, {}};
+    if (!is_open_loop_) return;
+    led_to_.erase(event.cause);  // The rest of this step belongs to the new operation.
+    remember(event.cause, {client, 0});
   }
 
   void arrive(std::uint64_t index, const sim::TraceEvent& event, SpanPlace sender,
               sim::NodeNames names) {
-    std::vector<Span>& spans = open_[sender.client]->spans;
+    std::vector<Span>& spans = open_.at(sender.client).spans;
     Span span{index, sender.span, event.node.value, event.time, event.time, {}};
     span.members = {{"name", event.payload.type().name},
                     {"kind", kServer},
@@ -142,12 +159,12 @@ class OperationTraces {
   void link(SpanPlace own, SpanPlace other) {
     if (other.client == own.client) return;
     at(own).members["links"].push_back(
-        {{"traceId", trace_id(*open_[other.client])}, {"spanId", span_id(at(other).event)}});
+        {{"traceId", trace_id(open_.at(other.client))}, {"spanId", span_id(at(other).event)}});
   }
 
-  void end(std::uint32_t client, sim::Time time, const std::string& ending) {
-    if (!open_[client]) return;
-    OperationTrace& trace = *open_[client];
+  void end(std::int64_t client, sim::Time time, const std::string& ending) {
+    if (!open_.contains(client)) return;
+    OperationTrace& trace = open_.at(client);
     Span& operation = trace.spans.front();
     operation.end = time;
     operation.members["attributes"].push_back(attribute("ending", ending));
@@ -156,7 +173,7 @@ class OperationTraces {
     }
     write(trace);
     for (const std::uint64_t event : trace.led_to) led_to_.erase(event);
-    open_[client].reset();
+    open_.erase(client);
   }
 
   std::string trace_id(const OperationTrace& trace) const {
@@ -178,7 +195,7 @@ class OperationTraces {
   // Writes one trace. Each machine is a service, and spans are grouped by service.
   void write(const OperationTrace& trace) {
     Json resources = Json::array();
-    for (std::uint32_t machine = 0; machine < open_.size(); ++machine) {
+    for (std::uint32_t machine = 0; machine < run_.result.node_names.size(); ++machine) {
       Json spans = Json::array();
       for (const Span& span : trace.spans) {
         if (span.machine == machine) spans.push_back(span_json(trace, span));
@@ -197,8 +214,8 @@ class OperationTraces {
 
   const ExportedRun& run_;
   std::ostream& output_;
-  // Indexed by machine. A client has at most one operation in progress.
-  std::vector<std::optional<OperationTrace>> open_;
+  const bool is_open_loop_;
+  std::map<std::int64_t, OperationTrace> open_;  // by SpanPlace::client
   // Maps events to their spans, for open traces only.
   std::unordered_map<std::uint64_t, SpanPlace> led_to_;
 };

@@ -88,8 +88,13 @@ class TraceFile {
 class Machine {
  public:
   /// `role_number` is the protocol's name for the number that accompanies a role, such as "term".
-  Machine(TraceFile& file, Track events, Track state, const std::string& role_number)
-      : file_(file), events_(events), state_(state), role_number_(role_number) {}
+  Machine(TraceFile& file, Track events, Track state, const std::string& role_number,
+          bool is_open_loop)
+      : file_(file),
+        events_(events),
+        state_(state),
+        role_number_(role_number),
+        is_open_loop_(is_open_loop) {}
 
   void add(std::uint64_t index, const sim::TraceEvent& event, sim::NodeNames names) {
     switch (event.kind) {
@@ -172,6 +177,7 @@ class Machine {
   // Handles the invocation or completion of a client operation. Returns false for any other event.
   bool operate(std::uint64_t index, const sim::TraceEvent& event) {
     if (!event.payload) return false;
+    if (is_open_loop_) return operate_concurrently(index, event);
     if (event.payload.holds<Invoked>()) {
       enter_state(index, event, event.payload.get<Invoked>().operation);
     } else if (event.payload.holds<Completed>()) {
@@ -180,6 +186,24 @@ class Machine {
     } else {
       return false;
     }
+    return true;
+  }
+
+  // Operations that overlap on one node do not nest, so they are asynchronous slices.
+  bool operate_concurrently(std::uint64_t index, const sim::TraceEvent& event) {
+    const auto add_slice = [&](char phase, std::int64_t process, const std::string& text) {
+      file_.add(phase, state_, event.time, "operation",
+                ",\"cat\":\"operation\",\"id\":" + std::to_string(process) +
+                    args_json(index, event.cause, text));
+    };
+    if (event.payload.holds<Invoked>()) {
+      const Invoked& invoked = event.payload.get<Invoked>();
+      add_slice('b', invoked.process, invoked.operation);
+      return true;
+    }
+    if (!event.payload.holds<Completed>()) return false;
+    const Completed& completed = event.payload.get<Completed>();
+    add_slice('e', completed.process, completed.ending);
     return true;
   }
 
@@ -210,6 +234,7 @@ class Machine {
   TraceFile& file_;
   Track events_, state_;
   const std::string& role_number_;
+  bool is_open_loop_;
   Slice slice_;
   ByComponent roles_;
   int states_ = 0;  // Nesting depth of open state slices.
@@ -241,7 +266,8 @@ void write_perfetto(const ExportedRun& run, std::ostream& output) {
     file.name("process_name", events, names[i]);
     file.name("thread_name", events, "events");
     file.name("thread_name", state, "state");
-    machines.emplace_back(file, events, state, run.result.role_number);
+    machines.emplace_back(file, events, state, run.result.role_number,
+                          run.scenario.workload.arrivals.has_value());
   }
   const std::size_t world = names.size() + 1;
   write_faults(run.result, end, world, file);

@@ -54,6 +54,19 @@ std::string dots_path(const std::set<ChartPoint>& dots) {
   return path;
 }
 
+std::string line_path(const std::vector<ChartPoint>& points) {
+  std::string path;
+  for (const ChartPoint& point : points) path += (path.empty() ? 'M' : 'L') + point_text(point);
+  return path;
+}
+
+std::string table_row_markup(const std::vector<std::string>& texts, const std::string& element) {
+  std::string out = "<tr>";
+  for (const std::string& text : texts)
+    out += '<' + element + '>' + escaped(text) + "</" + element + '>';
+  return out + "</tr>\n";
+}
+
 std::string chart_markup(const Chart& chart) {
   std::string scale, lines, marks, times;
   for (const Tick& tick : chart.scale) {

@@ -7,6 +7,8 @@
 
 #include "tools/report/html/chart.hpp"
 #include "tools/report/metric_comparison.hpp"
+#include "tools/run/load_metrics.hpp"
+#include "tools/scenario/load_checks.hpp"
 #include "tools/support/markup.hpp"
 #include "tools/support/numbers.hpp"
 
@@ -45,11 +47,37 @@ std::int64_t per_second(const ChartedRun& run, std::uint64_t count) {
          (run.counts.bucket_width().count() / 1000);
 }
 
-// Returns the latency in nanoseconds. A pending operation is measured up to the end of the run.
-std::int64_t latency_of(const ChartedRun& run, const checkers::Operation& operation) {
-  const std::int64_t ended_ns =
-      operation.is_pending() ? run.result.simulated.count() : operation.completed_ns;
-  return std::max(ended_ns - operation.invoked_ns, kLeastLatency);
+// One operation in the latency chart. A pending one is measured up to the end of the run.
+struct LatencySample {
+  std::int64_t began_ns;
+  std::int64_t latency_ns;
+  std::size_t outcome;  // an index into `kOutcomes`
+  bool is_pending;
+};
+
+// Under open-loop load, an operation begins when its request arrives.
+std::vector<LatencySample> latency_samples(const ChartedRun& run) {
+  std::vector<LatencySample> samples;
+  if (run.scenario.workload.arrivals) {
+    using State = LoggedRequest::State;
+    for (const LoggedRequest& request : run.result.request_log.requests) {
+      const std::size_t outcome = request.state == State::served   ? 0
+                                  : request.state == State::failed ? 2
+                                                                   : 1;
+      samples.push_back({request.arrived.time_since_epoch().count(),
+                         std::max(request.latency().count(), kLeastLatency), outcome,
+                         !request.is_finished()});
+    }
+    return samples;
+  }
+  for (const checkers::Operation& operation : run.result.history.operations()) {
+    const std::int64_t ended_ns =
+        operation.is_pending() ? run.result.simulated.count() : operation.completed_ns;
+    samples.push_back({operation.invoked_ns,
+                       std::max(ended_ns - operation.invoked_ns, kLeastLatency),
+                       outcome_of(operation), operation.is_pending()});
+  }
+  return samples;
 }
 
 class Charts {
@@ -65,6 +93,7 @@ class Charts {
 
   std::string latencies() const;
   std::string operations() const;
+  std::string load() const;
   std::string messages() const;
   std::string roles() const;
 
@@ -120,9 +149,9 @@ std::string Charts::figure(const std::string& title, const std::vector<Tick>& sc
 std::string Charts::latencies() const {
   std::int64_t least = sim::Duration(std::chrono::seconds(1)).count(), most = kLeastLatency;
   for (const ChartedRun& run : runs_) {
-    for (const checkers::Operation& operation : run.result.history.operations()) {
-      if (!operation.is_pending()) least = std::min(least, latency_of(run, operation));
-      most = std::max(most, latency_of(run, operation));
+    for (const LatencySample& sample : latency_samples(run)) {
+      if (!sample.is_pending) least = std::min(least, sample.latency_ns);
+      most = std::max(most, sample.latency_ns);
     }
   }
   std::vector<std::int64_t> decades = {kLeastLatency};
@@ -138,9 +167,9 @@ std::string Charts::latencies() const {
   std::vector<std::vector<Series>> of_runs;
   for (const ChartedRun& run : runs_) {
     std::array<std::set<ChartPoint>, kOutcomes.size()> dots;
-    for (const checkers::Operation& operation : run.result.history.operations()) {
-      const std::int64_t y = y_of(latency_of(run, operation)) / kDotStep * kDotStep;
-      dots[outcome_of(operation)].emplace(x_of(operation.invoked_ns), y);
+    for (const LatencySample& sample : latency_samples(run)) {
+      const std::int64_t y = y_of(sample.latency_ns) / kDotStep * kDotStep;
+      dots[sample.outcome].emplace(x_of(sample.began_ns), y);
     }
     std::vector<Series>& all = of_runs.emplace_back();
     for (std::size_t i = 0; i < dots.size(); ++i) {
@@ -211,6 +240,28 @@ std::string Charts::operations() const {
                {kOutcomes.front(), kOutcomes[1], kOutcomes.back()}, of_runs);
 }
 
+// Stacks the requests by their fate, so that the top is the offered load.
+std::string Charts::load() const {
+  const sim::Duration deadline = goodput_deadline(runs_.front().scenario);
+  std::vector<Layers> of_runs;
+  for (const ChartedRun& run : runs_) {
+    Layers& layers = of_runs.emplace_back();
+    for (const LoggedRequest& request : run.result.request_log.requests) {
+      const RequestFate fate = fate_of(request, deadline);
+      ByPart& counts = layers[fate == RequestFate::good ? 0 : fate == RequestFate::late ? 1 : 2];
+      const auto part =
+          static_cast<std::size_t>(request.arrived.time_since_epoch() / run.counts.bucket_width());
+      if (counts.size() <= part) counts.resize(part + 1);
+      ++counts[part];
+    }
+    pile_up(layers);
+  }
+  return rates(
+      "Offered load and goodput per second, by time of arrival",
+      {"goodput: served within " + sim::duration_text(deadline), "served later", "not served"},
+      of_runs);
+}
+
 std::string Charts::messages() const {
   std::map<std::string_view, std::uint64_t> sent;
   for (const ChartedRun& run : runs_) {
@@ -259,24 +310,19 @@ std::string Charts::roles() const {
   return figure("Roles", scale, of_runs);
 }
 
-std::string cells(const std::vector<std::string>& texts, const std::string& element) {
-  std::string out = "<tr>";
-  for (const std::string& text : texts)
-    out += '<' + element + '>' + escaped(text) + "</" + element + '>';
-  return out + "</tr>\n";
-}
-
 std::string table_of(const std::vector<ChartedRun>& runs) {
   const auto numbers = [&](std::size_t i) {
     return metrics_of(runs[i].scenario, runs[i].result, runs[i].counts);
   };
   std::string rows;
   if (runs.size() == 1) {
-    for (const Metric& number : numbers(0)) rows += cells({number.name, number_text(number)}, "td");
+    for (const Metric& number : numbers(0))
+      rows += table_row_markup({number.name, number_text(number)}, "td");
   } else {
-    rows = cells({"", runs[0].name, runs[1].name, ""}, "th");
+    rows = table_row_markup({"", runs[0].name, runs[1].name, ""}, "th");
     for (const ComparedMetric& number : compare_metrics({numbers(0)}, {numbers(1)})) {
-      rows += cells({number.name, number.values[0], number.values[1], number.ratio}, "td");
+      rows +=
+          table_row_markup({number.name, number.values[0], number.values[1], number.ratio}, "td");
     }
   }
   return "<div class=\"table numbers\"><table>\n" + rows + "</table></div>\n";
@@ -288,6 +334,9 @@ std::string charts_section(const std::vector<ChartedRun>& runs) {
   const Charts charts(runs);
   const auto any = [&](auto has) { return std::ranges::any_of(runs, has); };
   std::string out = "<section><h2>Metrics</h2>\n";
+  if (std::ranges::all_of(runs, [](const auto& run) { return measures_load(run.scenario); })) {
+    out += charts.load();
+  }
   if (any([](const auto& run) { return !run.result.history.operations().empty(); })) {
     out += charts.latencies() + charts.operations();
   }
