@@ -45,6 +45,7 @@ std::set<std::string> remove_simulated_faults(Scenario& scenario, std::set<std::
 }
 
 bool needs_only_clients(const Check& check) {
+  if (check.kind == Check::Kind::load) return check.load.figure != LoadLimit::Figure::amplification;
   return check.kind == Check::Kind::checker || check.kind == Check::Kind::available;
 }
 
