@@ -16,6 +16,7 @@
 #include "protocols/systems/cassandra/spec.hpp"
 #include "protocols/systems/chubby/spec.hpp"
 #include "protocols/systems/corda/spec.hpp"
+#include "protocols/systems/data_sync/spec.hpp"
 #include "protocols/systems/etcd/spec.hpp"
 #include "protocols/systems/flink/spec.hpp"
 #include "protocols/systems/gfs/spec.hpp"
@@ -63,6 +64,7 @@ const std::vector<ProtocolSpec>& registry() {
       gfs::spec(),
       flink::spec(),
       hbase::spec(),
+      data_sync::spec(),
   };
   return specs;
 }
