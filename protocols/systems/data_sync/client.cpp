@@ -54,6 +54,7 @@ Outcome ApplicationClient::write(const Operation& operation) {
   // A refusal in event sourcing says nothing about the value: it may rest on a lagging view.
   if (!written->row) return Outcome::refused("conflict");
   observe(*written->row);
+  machine_.emit(WriteReturned{*written->row});
   return Outcome::ok();
 }
 

@@ -14,7 +14,8 @@ FuzzSpec fuzz_spec() {
       {"sync", {"outbox", "cdc", "event_sourcing"}},
       {"capture", {"visible", "flushed"}, {{"sync", "cdc"}}},
       {"reads", {"cache", "cache", "database", "index", "search"}},
-      {"session_tokens", {"off", "on"}},
+      {"session_tokens", {"off", "on"}, {{"reads", "!database"}}},
+      {"session_tokens", {"off", "on"}, {{"sync", "event_sourcing"}}},
       {"cache", {"invalidate", "update"}},
       // A lease does not help if the cache hears of a change before the database shows it.
       {"cache_fill", {"versioned", "leased"}, {has_database, {"capture", "visible"}}},
@@ -35,6 +36,7 @@ FuzzSpec fuzz_spec() {
   };
   fuzz.run_time = std::chrono::seconds(4);
   fuzz.recovery_time = std::chrono::seconds(2);
+  fuzz.served_within = std::chrono::seconds(2);
   return fuzz;
 }
 

@@ -172,6 +172,12 @@ struct DanglingHit {
 };
 BOOST_DESCRIBE_STRUCT(DanglingHit, (), (row))
 
+/// A client has been told that its write is committed.
+struct WriteReturned {
+  Row row;
+};
+BOOST_DESCRIBE_STRUCT(WriteReturned, (), (row))
+
 struct ReadStarted {};
 BOOST_DESCRIBE_STRUCT(ReadStarted, (), ())
 

@@ -22,6 +22,8 @@ SyncProperties::SyncProperties(sim::World& world, Options options)
     : WorldProperties(world), options_(std::move(options)) {
   if (options_.has_log() && options_.sync != Sync::event_sourcing)
     published_ = declare("changes-are-published", PropertyKind::eventually);
+  if (options_.reads == Reads::cache && options_.cache_ttl == sim::Duration::zero())
+    fresh_fill_ = declare("no-stale-fill", PropertyKind::always);
   if (options_.reads == Reads::search)
     results_exist_ = declare("search-results-exist", PropertyKind::always);
   if (options_.staleness_max > sim::Duration::zero())
@@ -44,8 +46,9 @@ SyncProperties::SyncProperties(sim::World& world, Options options)
     progress_[node.id()].current.clear();
     if (event.offset > 0) held(restored_);
   });
-  world.watch<Filled>([this](const Filled& event, sim::Node&) {
-    if (!event.is_accepted) held(rejected_);
+  world.watch<Filled>([this](const Filled& event, sim::Node&) { on_fill(event); });
+  world.watch<WriteReturned>([this](const WriteReturned& event, sim::Node& node) {
+    check_committed(event.row, node, " gets an acknowledgment for ");
   });
   world.watch<DanglingHit>([this](const DanglingHit&, sim::Node&) { held(dangling_); });
   world.watch<ReadStarted>(
@@ -55,6 +58,14 @@ SyncProperties::SyncProperties(sim::World& world, Options options)
 }
 
 void SyncProperties::on_durable(const Logged& record, sim::NodeId node) {
+  if (record.write) {
+    const auto first = results_.emplace(record.write->id, record.row);
+    expect(once_, first.second, [&] {
+      const auto text = [](const auto& row) { return row ? row_text(*row) : "a refusal"; };
+      return "one write resulted in " + text(first.first->second) + ", and its retry in " +
+             text(record.row);
+    });
+  }
   if (!record.row) return;
   progress_at_ = world_.now();
   if (record.write) return on_commit(*record.write, *record.row);
@@ -65,11 +76,6 @@ void SyncProperties::on_durable(const Logged& record, sim::NodeId node) {
 
 void SyncProperties::on_commit(const Write& write, const Row& row) {
   std::vector<Commit>& commits = commits_[row.key];
-  const auto first = versions_.emplace(write.id, row.version);
-  expect(once_, first.second, [&] {
-    return "the write of " + row_text(row) + " was already committed as version " +
-           std::to_string(first.first->second);
-  });
   const Row previous = commits.empty() ? Row{row.key} : commits.back().row;
   if (write.expected) {
     expect(condition_, previous.value.value_or(0) == *write.expected, [&] {
@@ -97,6 +103,17 @@ void SyncProperties::on_applied(const Row& row, const sim::Node& node) {
   highest = row.version;
   const sim::Duration lag = world_.now() - find_commit(row.key, row.version)->at;
   progress.lag_max = std::max(progress.lag_max, lag);
+}
+
+void SyncProperties::on_fill(const Filled& fill) {
+  if (!fill.is_accepted) return held(rejected_);
+  if (!fresh_fill_) return;
+  const Version applied = progress_[options_.cache].current[fill.row.key];
+  expect(*fresh_fill_, fill.row.version >= applied, [&] {
+    return "the cache is filled with " + row_text(fill.row) +
+           " after it has applied the change to " +
+           row_text(find_commit(fill.row.key, applied)->row);
+  });
 }
 
 void SyncProperties::on_read(const Row& row, const sim::Node& client) {
@@ -208,8 +225,22 @@ std::vector<Diagnostic> SyncProperties::diagnostics() const {
 }
 
 std::vector<std::string> SyncProperties::warnings() const {
-  if (recovered_at_ || healed_at_ != world_.now() || commits_.empty()) return {};
-  return {"EVD012: the convergence of the views was not checked, because time.recover is 0s"};
+  std::vector<std::string> warnings;
+  if (!recovered_at_ && healed_at_ == world_.now() && !commits_.empty())
+    warnings.emplace_back("EVD012: views-converge was not checked, because time.recover is 0s");
+  // Each of the following depends on several settings, which a Prerequisite cannot express.
+  if (options_.session_tokens && options_.reads == Reads::database &&
+      options_.sync != Sync::event_sourcing)
+    warnings.emplace_back("SEM420: session_tokens has no effect on reads from the source of truth");
+  if (options_.has_log()) return warnings;
+  if (options_.batch_max != Options().batch_max ||
+      options_.snapshot_every != Options().snapshot_every)
+    warnings.emplace_back("SEM420: batch_max and snapshot_every have no effect without the broker");
+  const Rules& rules = options_.rules;
+  if (!rules.ack_awaits_flush || !rules.offset_stored_with_rows ||
+      (!rules.view_checks_version && options_.second_write == SecondWrite::unversioned))
+    warnings.emplace_back("SEM420: the variant has no effect with this value of second_write");
+  return warnings;
 }
 
 }  // namespace ordeal::protocols::data_sync

@@ -2,11 +2,15 @@
 // Checks the views and the clients' reads against the source of truth, which is the durable log of
 // the database or, in event sourcing, of the broker.
 //
-// - `write-applies-once` (always): no two commits have the same idempotency key.
+// - `write-applies-once` (always): a write is committed or refused only once, however often it is
+//   retried.
 // - `condition-holds` (always): a cas commits only directly after the value that it expected.
-// - `only-committed-changes` (always): each row that a view applies or a client reads is committed.
+// - `only-committed-changes` (always): each row that is acknowledged, published, applied or read
+//   is committed.
 // - `view-never-regresses` (always): between its restarts, the index never returns to an older
 //   version of a key. The same holds for the database.
+// - `no-stale-fill` (always): a cache whose entries never expire accepts no row that is older than
+//   a change it has applied. It would serve that row until the next write.
 // - `search-results-exist` (always): with `reads: search`, the database has had each returned row.
 // - `staleness-is-bounded` (always): with `staleness_max`, no read returns a row that had been
 //   overwritten for longer when the read began.
@@ -55,6 +59,7 @@ class SyncProperties final : public WorldProperties {
   void on_durable(const Logged& record, sim::NodeId node);
   void on_commit(const Write& write, const Row& row);
   void on_applied(const Row& row, const sim::Node& node);
+  void on_fill(const Filled& fill);
   void on_read(const Row& row, const sim::Node& client);
   const Commit* find_commit(const std::string& key, Version version) const;
   bool check_committed(const Row& row, const sim::Node& node, const char* verb);
@@ -75,12 +80,13 @@ class SyncProperties final : public WorldProperties {
   const std::size_t rejected_ = declare("fill-rejected", PropertyKind::sometimes);
   const std::size_t dangling_ = declare("dangling-hit", PropertyKind::sometimes);
   std::optional<std::size_t> published_;
+  std::optional<std::size_t> fresh_fill_;
   std::optional<std::size_t> results_exist_;
   std::optional<std::size_t> bounded_;
 
   std::map<sim::NodeId, Log> logs_;
   std::map<std::string, std::vector<Commit>> commits_;  // by key; version 1 comes first
-  std::map<WriteId, Version> versions_;
+  std::map<WriteId, std::optional<Row>> results_;
   std::set<std::pair<std::string, Version>> unpublished_;
   std::map<sim::NodeId, Progress> progress_;
   std::map<sim::NodeId, sim::Time> read_started_at_;

@@ -130,17 +130,6 @@ std::vector<Prerequisite> prerequisites() {
   };
 }
 
-// These depend on two settings, which a Prerequisite cannot express.
-std::string validate(const Settings& values, std::size_t) {
-  const Options options = parse_settings(settings, values);
-  const Options defaults;
-  if (options.has_log() || (options.batch_max == defaults.batch_max &&
-                            options.snapshot_every == defaults.snapshot_every))
-    return "";
-  return "batch_max and snapshot_every have no effect on dual writes that bypass the broker: "
-         "remove them, or set second_write to event";
-}
-
 Options options_of(const Cluster& cluster) {
   Options options = parse_settings(settings, cluster.settings);
   options.rules = rules_of(variants(), cluster.variant);
@@ -211,7 +200,6 @@ ProtocolSpec spec() {
   spec.variants = variant_specs(variants());
   spec.settings = setting_specs(settings);
   spec.prerequisites = prerequisites();
-  spec.validate_settings = validate;
   spec.workloads.emplace_back("register");
   spec.checkers = {{"register", ""}};  // the settings decide which consistency model holds
   spec.messages = {"Write", "Written", "Append",  "Put",     "Read",  "Found",  "Fill",
