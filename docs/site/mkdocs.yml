@@ -61,6 +61,7 @@ nav:
       - guide/22_consumer_groups.md
       - guide/38_mapreduce_and_spark.md
       - guide/39_flink.md
+      - guide/49_data_synchronisation.md
       - guide/41_pbft.md
       - guide/44_nakamoto.md
       - guide/42_corda.md

@@ -14,7 +14,7 @@ template <class Request>
 std::optional<typename Request::Reply> ApplicationClient::call(const Request& request,
                                                                const std::string& through) {
   const sim::Duration deadline = machine_.clock().monotonic() + client_.timeout;
-  const sim::Duration attempt = client_.retries ? 4 * options_.request_timeout : client_.timeout;
+  const sim::Duration attempt = 4 * options_.request_timeout;
   do {
     const sim::Duration left = deadline - machine_.clock().monotonic();
     if (left <= sim::Duration::zero()) break;

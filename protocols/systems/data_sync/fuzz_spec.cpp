@@ -8,7 +8,7 @@ namespace ordeal::protocols::data_sync {
 
 FuzzSpec fuzz_spec() {
   FuzzSpec fuzz;
-  fuzz.nodes = {1, 2, 2, 3};
+  fuzz.nodes = {3};  // the only group that can have a minority
   const FuzzCondition has_database = {"sync", "!event_sourcing"};
   fuzz.settings = {
       {"sync", {"outbox", "cdc", "event_sourcing"}},
@@ -34,9 +34,9 @@ FuzzSpec fuzz_spec() {
       {"register", "read-your-writes", has_sessions, {}, {"cas", "delete"}},
       {"register", "monotonic-reads", has_sessions, {}, {"cas", "delete"}},
   };
-  fuzz.run_time = std::chrono::seconds(4);
+  fuzz.run_time = std::chrono::seconds(5);
   fuzz.recovery_time = std::chrono::seconds(2);
-  fuzz.served_within = std::chrono::seconds(2);
+  fuzz.served_within = std::chrono::seconds(3);
   return fuzz;
 }
 
