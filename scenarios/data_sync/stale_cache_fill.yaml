@@ -23,5 +23,5 @@ steps:
   - {perform: read x, client: c1, result: any}
 check:
   - invariants
-expect: {violation: no-stale-fill}
+expect: {violation: views-converge}
 seeds: 1..3

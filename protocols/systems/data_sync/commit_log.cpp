@@ -5,9 +5,6 @@ namespace ordeal::protocols::data_sync {
 CommitLog::CommitLog(sim::Node& node, const Rules& rules)
     : node_(node), deduplicates_(rules.retry_applies_once), file_(node, "log") {
   file_.recover([this](Logged record) { remember(std::move(record)); });
-  if (records_.empty()) return;
-  // After a `kill`, the records may be only in the page cache.
-  node_.disk().sync("log");
   flush();
 }
 

@@ -12,7 +12,7 @@ namespace ordeal::protocols::data_sync {
 
 class CommitLog {
  public:
-  /// Recovers the log, and blocks until all recovered records are durable.
+  /// Recovers the log. All recovered records count as flushed.
   CommitLog(sim::Node& node, const Rules& rules);
 
   /// Appends `record` without syncing it, and returns the position that it is given.

@@ -172,7 +172,7 @@ struct DanglingHit {
 };
 BOOST_DESCRIBE_STRUCT(DanglingHit, (), (row))
 
-/// A client has been told that its write is committed.
+/// A client has received the acknowledgment of its write.
 struct WriteReturned {
   Row row;
 };

@@ -5,7 +5,7 @@
 #include "protocols/systems/data_sync/application.hpp"
 #include "protocols/systems/data_sync/broker.hpp"
 #include "protocols/systems/data_sync/client.hpp"
-#include "protocols/systems/data_sync/database.hpp"
+#include "protocols/systems/data_sync/database_server.hpp"
 #include "protocols/systems/data_sync/properties.hpp"
 #include "protocols/systems/data_sync/relay.hpp"
 #include "protocols/systems/data_sync/view.hpp"

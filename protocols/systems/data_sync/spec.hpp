@@ -10,12 +10,12 @@
 // are connected; in event sourcing, the broker is needed too. The views converge once all machines
 // are connected.
 //
-//   application   the stateless service: the write path and the read path of each design
-//   database      transactions, the outbox table and the replication slot
-//   relay         moves changes from the database to the broker
-//   broker        the event log; in event sourcing, also the source of truth
-//   view          the index, the cache and, in event sourcing, the database
-//   commit_log    the write-ahead log and the idempotency keys of the database and the broker
+//   application       the stateless service: the write path and the read path of each design
+//   database_server   transactions, the outbox table and the replication slot
+//   relay             moves changes from the database to the broker
+//   broker            the event log; in event sourcing, also the source of truth
+//   view              the index, the cache and, in event sourcing, the database
+//   commit_log        the write-ahead log and the idempotency keys of the database and the broker
 //
 // Differences from PostgreSQL, Debezium and Kafka:
 // - The database and the broker are single machines with durable disks, and the log has one

@@ -1,4 +1,4 @@
-#include "protocols/systems/data_sync/database.hpp"
+#include "protocols/systems/data_sync/database_server.hpp"
 
 namespace ordeal::protocols::data_sync {
 
