@@ -23,6 +23,7 @@
 #include "protocols/systems/kafka/spec.hpp"
 #include "protocols/systems/kubernetes/spec.hpp"
 #include "protocols/systems/mapreduce/spec.hpp"
+#include "protocols/systems/messaging/spec.hpp"
 #include "protocols/systems/nakamoto/spec.hpp"
 #include "protocols/systems/pbft/spec.hpp"
 #include "protocols/systems/sharded_store/spec.hpp"
@@ -63,6 +64,7 @@ const std::vector<ProtocolSpec>& registry() {
       gfs::spec(),
       flink::spec(),
       hbase::spec(),
+      messaging::spec(),
   };
   return specs;
 }
