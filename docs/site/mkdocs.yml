@@ -59,6 +59,7 @@ nav:
       - guide/32_calvin.md
       - guide/33_kafka.md
       - guide/22_consumer_groups.md
+      - guide/47_messaging.md
       - guide/38_mapreduce_and_spark.md
       - guide/39_flink.md
       - guide/41_pbft.md

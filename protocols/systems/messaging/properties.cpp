@@ -157,11 +157,13 @@ void DeliveryProperties::check_nothing_is_lost(const std::set<CopyId>& kept) {
 std::string DeliveryProperties::cause_of_loss(const Copy& copy) const {
   if (copy.processed) return "its effect is missing from the database's log";
   if (options_.is_direct) return "no consumer processed it";
-  if (copy.deletion == Stage::acknowledged) return "a consumer acknowledged it without an effect";
+  if (copy.deletion == Stage::acknowledged && copy.was_delivered)
+    return "a consumer acknowledged it without an effect";
   if (copy.deletion == Stage::deleted_on_delivery) return "the broker deleted it on delivery";
   if (copy.deletion == Stage::overflowed) return "the broker dropped it from a full queue";
   if (copy.deletion == Stage::expired) return "its retention ended";
-  return "it is missing from the queue";
+  if (copy.was_delivered) return "it is missing from the queue";
+  return "it was never delivered, and is missing from the queue";
 }
 
 bool DeliveryProperties::had_time_to_converge() const {

@@ -10,7 +10,8 @@
 // - `processed-in-order` (always, with `require_order`): a message does not take effect after one
 //   of the same key that was sent after its confirmation.
 // - `payload-is-intact` (always): a message takes effect with the value that its producer sent.
-// - `queues-drain` (eventually): each queue is empty, or is still shrinking.
+// - `queues-drain` (eventually): each queue is empty, or is still shrinking. A network that keeps
+//   losing many messages after the faults have ended can violate this too.
 // - `delivered-twice`, `duplicate-dropped` (sometimes): record whether a run had duplicates.
 
 #include <set>
