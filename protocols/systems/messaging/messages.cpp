@@ -12,7 +12,7 @@ std::uint32_t checksum_of(const Message& message) {
 }
 
 // Returns the XOR of the positions, from 1, of the bits that are set. One flipped bit changes the
-// result by its position (Hamming 1950). The checksum tells whether the error is in the value.
+// result by its position (Hamming 1950). The checksum shows whether the error is in the value.
 std::uint8_t parity_of(std::int64_t value) {
   int parity = 0;
   for (auto bits = static_cast<std::uint64_t>(value); bits != 0; bits &= bits - 1)

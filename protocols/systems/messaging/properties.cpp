@@ -1,7 +1,7 @@
 #include "protocols/systems/messaging/properties.hpp"
 
 #include "protocols/systems/messaging/broker.hpp"
-#include "protocols/systems/messaging/database.hpp"
+#include "protocols/systems/messaging/db.hpp"
 
 namespace ordeal::protocols::messaging {
 namespace {

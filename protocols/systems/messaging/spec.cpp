@@ -6,7 +6,7 @@
 #include "protocols/systems/messaging/broker.hpp"
 #include "protocols/systems/messaging/client.hpp"
 #include "protocols/systems/messaging/consumer.hpp"
-#include "protocols/systems/messaging/database.hpp"
+#include "protocols/systems/messaging/db.hpp"
 #include "protocols/systems/messaging/properties.hpp"
 
 namespace ordeal::protocols::messaging {
@@ -220,6 +220,12 @@ void watch_states(sim::World& world, const StateCallback& report_state) {
   world.watch<Recovered>(report);
 }
 
+// One full queue stops the producers of all subscriptions.
+std::size_t consumers_needed(const Settings& values, std::size_t consumers) {
+  const Options options = parse_settings(settings, values);
+  return options.subscriptions > 1 && options.capacity != kUnlimited ? consumers : 1;
+}
+
 std::size_t brokers_needed(const Settings& values, std::size_t) {
   return parse_settings(settings, values).is_direct ? 0 : 1;
 }
@@ -255,7 +261,7 @@ ProtocolSpec spec() {
       {{"id_recorded"}, "id_recorded", ""},
       {{"FlipBit"}, "", ""}};
   spec.roles.emplace();
-  spec.min_healthy_nodes = [](const Settings&, std::size_t) -> std::size_t { return 1; };
+  spec.min_healthy_nodes = consumers_needed;
   spec.validate_settings = validate;
   spec.fuzz = fuzz_spec;
   spec.boot = [](const Cluster& cluster, sim::NodeId node) {

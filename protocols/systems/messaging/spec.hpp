@@ -13,7 +13,7 @@
 //   broker        confirmations, fan-out, visibility timeouts, dead letters, overflow, retention
 //   queue         the order in which one subscription's messages are delivered
 //   consumer      acknowledgments, heartbeats, and the order of the effect and its id
-//   database      the effects, and the table of processed ids
+//   db            the database: the effects, and the table of processed ids
 //   id_window     deduplication with a finite window
 //   journal       a write-ahead log with several checksummed copies
 //   messages      the message with its checksum and error-correcting code; requests and events

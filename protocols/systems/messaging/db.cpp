@@ -1,4 +1,4 @@
-#include "protocols/systems/messaging/database.hpp"
+#include "protocols/systems/messaging/db.hpp"
 
 namespace ordeal::protocols::messaging {
 
