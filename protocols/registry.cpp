@@ -24,6 +24,7 @@
 #include "protocols/systems/kafka/spec.hpp"
 #include "protocols/systems/kubernetes/spec.hpp"
 #include "protocols/systems/mapreduce/spec.hpp"
+#include "protocols/systems/messaging/spec.hpp"
 #include "protocols/systems/nakamoto/spec.hpp"
 #include "protocols/systems/pbft/spec.hpp"
 #include "protocols/systems/sharded_store/spec.hpp"
@@ -65,6 +66,7 @@ const std::vector<ProtocolSpec>& registry() {
       flink::spec(),
       hbase::spec(),
       data_sync::spec(),
+      messaging::spec(),
   };
   return specs;
 }
