@@ -27,6 +27,7 @@
 #include "protocols/systems/pbft/spec.hpp"
 #include "protocols/systems/sharded_store/spec.hpp"
 #include "protocols/systems/spanner/spec.hpp"
+#include "protocols/systems/upgrades/spec.hpp"
 #include "protocols/two_phase_commit/spec.hpp"
 #include "protocols/zookeeper/spec.hpp"
 
@@ -63,6 +64,7 @@ const std::vector<ProtocolSpec>& registry() {
       gfs::spec(),
       flink::spec(),
       hbase::spec(),
+      upgrades::spec(),
   };
   return specs;
 }

@@ -56,6 +56,7 @@ bool SettingSpec::accepts(const std::string& text) const {
     case SettingKind::choice:
       break;
   }
+  if (choices.empty()) return !text.empty();  // Free text, for ProtocolSpec::validate_settings.
   return std::ranges::find(choices, text) != choices.end();
 }
 

@@ -99,7 +99,7 @@ Entries scenarios_in(const std::string& folder, const Args& shared, const Protoc
 Entry settings_of(const protocols::ProtocolSpec& spec) {
   Entry settings{"settings", "the keys of nodes.settings, with their defaults"};
   for (const protocols::SettingSpec& row : spec.settings) {
-    const bool is_choice = row.kind == protocols::SettingKind::choice;
+    const bool is_choice = !row.choices.empty();
     settings.parts.push_back({row.name + ": " + row.default_value,
                               row.about + (is_choice ? " (" + comma_list(row.choices) + ")" : "")});
   }

@@ -138,6 +138,15 @@ void read_repeated(ParseContext& context, const Value& item, const std::string& 
   add_generator(context, *item.find("every"), std::move(random));
 }
 
+// Returns the nodes of the target "all" or "GROUP.all", or null for any other target.
+const std::vector<std::string>* all_nodes_of(const ParseContext& context, const Value& target) {
+  if (target.text == "all") return &context.scenario.nodes;
+  for (const auto& [group, nodes] : context.groups) {
+    if (target.text == group + ".all" && !nodes.empty()) return &nodes;
+  }
+  return nullptr;
+}
+
 // Expands {at: 5s, crash: all, one_by_one: 2s} into one fault per node: 1/n1 at 5 s, 1/n2 at 7 s,
 // and so on.
 void plan_one_by_one(ParseContext& context, const Value& item, const std::string& kind,
@@ -146,11 +155,12 @@ void plan_one_by_one(ParseContext& context, const Value& item, const std::string
   const auto apart = read_duration(context.document, given, std::chrono::milliseconds(1),
                                    std::chrono::hours(1'000));
   if (!apart) return;
-  if (item.find(kind)->text != "all" || all.trigger ||
+  const std::vector<std::string>* nodes = all_nodes_of(context, *item.find(kind));
+  if (nodes == nullptr || all.trigger ||
       sim::find_fault(kind)->value_type != sim::ParameterType::target) {
     context.document.error(
         codes::kExclusiveKeys, given.location,
-        "\"one_by_one\" requires a fault that targets all nodes and has a start time",
+        "\"one_by_one\" requires a fault that targets all or GROUP.all and has a start time",
         "for example {at: 5s, crash: all, one_by_one: 2s, restart_after: 500ms}");
     return;
   }
@@ -166,7 +176,7 @@ void plan_one_by_one(ParseContext& context, const Value& item, const std::string
   }
   Value& target = single.items.front();
   sim::PlannedFault planned = all;
-  for (const std::string& node : context.scenario.nodes) {
+  for (const std::string& node : *nodes) {
     target.text = node;
     const Fields fields(context.document, single, "a fault", keys);
     planned.id = all.id + "/" + node;

@@ -63,7 +63,7 @@ ValueType setting_type(const protocols::SettingSpec& setting, bool allow_list) {
     case SettingKind::choice:
       break;
   }
-  return of(types::choice(setting.choices));
+  return of(setting.choices.empty() ? types::scalar() : types::choice(setting.choices));
 }
 
 }  // namespace

@@ -44,6 +44,12 @@ std::string final_reads_text(FinalReads final_reads) {
   return "";
 }
 
+// Quotes the value of a setting if it is free text that YAML could misread.
+std::string setting_text(const std::string& value) {
+  const bool is_plain = value.find_first_of(" \t\r\n,:#[]{}\"'&*!|>%@`") == std::string::npos;
+  return is_plain ? value : compact_json(value);
+}
+
 std::string version_text(const NodeVersion& version, bool is_exec) {
   std::vector<std::string> parts;
   std::vector<std::string> settings;
@@ -54,7 +60,7 @@ std::string version_text(const NodeVersion& version, bool is_exec) {
     if (is_exec && name == kCommandSetting) {
       parts.push_back("exec: " + value);
     } else {
-      settings.push_back(name + ": " + value);
+      settings.push_back(name + ": " + setting_text(value));
     }
   }
   if (!settings.empty()) parts.push_back("settings: {" + comma_list(settings) + "}");
@@ -102,8 +108,9 @@ std::string program_lines(const Scenario& scenario, const std::string& indent) {
     if (is_printed_elsewhere) continue;
     const auto drawn = scenario.randomized_settings.find(name);
     const bool is_drawn = drawn != scenario.randomized_settings.end();
-    text +=
-        indent + "  " + name + ": " + (is_drawn ? sim::names_text(drawn->second) : value) + "\n";
+    std::vector<std::string> values = is_drawn ? drawn->second : std::vector{value};
+    std::ranges::transform(values, values.begin(), setting_text);
+    text += indent + "  " + name + ": " + (is_drawn ? sim::names_text(values) : values[0]) + "\n";
   }
   if (!scenario.versions.empty()) text += indent + "versions:\n";
   for (const NodeVersion& version : scenario.versions) {

@@ -51,6 +51,7 @@ std::optional<std::string> read_setting(Document& document, const Value& value,
     case SettingKind::choice:
       break;
   }
+  if (row.choices.empty()) return read_text(document, value, "\"" + row.name + "\"");
   return read_choice(document, value, "\"" + row.name + "\"", row.choices);
 }
 
