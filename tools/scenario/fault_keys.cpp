@@ -121,7 +121,8 @@ KeySet ScenarioKeys::fault(const sim::FaultSpec& spec, FaultStart start) {
   }
   keys.add({std::string(spec.lasts_key), types::duration(), "the duration of the fault"});
   if (start == FaultStart::planned) {
-    keys.add({"one_by_one", types::duration(), "affects `all` nodes in turn, at this interval"});
+    keys.add({"one_by_one", types::duration(),
+              "affects `all` or `GROUP.all` in turn, at this interval"});
   } else if (start == FaultStart::repeated) {
     keys.add({"every", types::duration_range(), "repeats the fault at this interval"});
   }

@@ -112,11 +112,10 @@ class RecordDecoder {
       report(AnomalyKind::undecodable, overflow_text());
     if (!result_.entity.attributes.emplace(field.attribute, datum).second) return;
     if (overflows) report(AnomalyKind::misread, overflow_text());
-    if (datum.attribute != field.attribute) {
-      report(AnomalyKind::misread,
-             (is_protobuf() ? "field " + std::to_string(field.number) : field.name) + " holds " +
-                 datum.attribute + ", but is read as " + field.attribute);
-    }
+    if (datum.attribute == field.attribute) return;
+    const std::string label = is_protobuf() ? std::to_string(field.number) : field.name;
+    report(AnomalyKind::misread,
+           "field " + label + " holds " + datum.attribute + ", but is read as " + field.attribute);
   }
 
   void compare_with_intent(const std::string& attribute) {

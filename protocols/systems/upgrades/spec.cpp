@@ -130,8 +130,14 @@ std::optional<Options> parse_options(const Settings& values, std::string& error)
 
 std::string validate_settings(const Settings& values, std::size_t) {
   std::string error;
-  parse_options(values, error);
-  return error;
+  const std::optional<Options> options = parse_options(values, error);
+  if (!options) return error;
+  for (const Field& field : options->schema.fields) {
+    if (field.since <= options->release) continue;
+    return field.name + " exists since " + field.since.text() + ", so `release` cannot be " +
+           options->release.text();
+  }
+  return "";
 }
 
 Options options_of(const Cluster& cluster) {

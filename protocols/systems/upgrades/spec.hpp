@@ -16,6 +16,7 @@
 // - Requests, responses and stored records share one schema per version, and the registry has one
 //   subject. Its compatibility classes follow Confluent's, but it compares Protocol Buffers and
 //   JSON schemas by trial decoding instead of by Confluent's lists of allowed changes.
+// - A reader that uses the registry also accepts records without a schema id.
 // - JSON is decoded strictly: no conversions between strings, numbers, booleans and null.
 // - A release below the cluster release refuses requests instead of exiting, and `finalize` does
 //   not check that every node is upgraded.
