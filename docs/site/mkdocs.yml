@@ -66,6 +66,7 @@ nav:
       - guide/42_corda.md
       - guide/04_snapshots.md
       - guide/11_leases.md
+      - guide/51_rolling_upgrades.md
   - Reference:
       - reference/scenario.md
       - Command line: reference/sim.md

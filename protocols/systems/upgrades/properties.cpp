@@ -16,9 +16,7 @@ std::uint64_t shape_of(Record record) {
   return sim::hash_of(record);
 }
 
-std::string milliseconds_text(sim::Time time) {
-  return sim::duration_text(std::chrono::floor<std::chrono::milliseconds>(time.time_since_epoch()));
-}
+std::string instant_text(sim::Time time) { return sim::seconds_text(time.time_since_epoch()); }
 
 }  // namespace
 
@@ -56,10 +54,10 @@ void UpgradeProperties::check_cold_records(const sim::Node& reader) {
     if (!cold_record_error_.empty() || !shape.checked.insert(schema.fingerprint).second) continue;
     const Record& record = shape.example.record;
     if (const std::optional<Anomaly> anomaly = decode_record(schema, record).anomaly) {
-      cold_record_error_ = "at " + milliseconds_text(world_.now()) + ", " + reader.name() +
+      cold_record_error_ = "at " + instant_text(world_.now()) + ", " + reader.name() +
                            " could not have read a record like the " + shape.example.key +
                            " that " + record.writer + " stored at " +
-                           milliseconds_text(shape.stored_at) + ": " + anomaly->text;
+                           instant_text(shape.stored_at) + ": " + anomaly->text;
     }
   }
 }

@@ -9,7 +9,7 @@
 namespace ordeal::protocols::upgrades {
 namespace {
 
-constexpr std::uint64_t kReleaseBase = 1'000'000;
+constexpr std::uint64_t kReleaseRadix = 1'000'000;
 constexpr std::array<std::string_view, 7> kTypeNames = {"bool",   "int32",  "int64", "float",
                                                         "double", "string", "bytes"};
 
@@ -156,10 +156,10 @@ class SchemaParser {
 
 std::optional<Release> Release::parse(std::string_view text) {
   Release release;
-  for (std::uint64_t unit = kReleaseBase * kReleaseBase; unit > 0; unit /= kReleaseBase) {
+  for (std::uint64_t unit = kReleaseRadix * kReleaseRadix; unit > 0; unit /= kReleaseRadix) {
     const std::size_t dot = text.find('.');
     const std::optional<std::uint64_t> number = parse_number(text.substr(0, dot));
-    if (!number || *number >= kReleaseBase) break;
+    if (!number || *number >= kReleaseRadix) break;
     release.ordinal += *number * unit;
     if (dot == std::string_view::npos) return release;
     text.remove_prefix(dot + 1);
@@ -168,9 +168,9 @@ std::optional<Release> Release::parse(std::string_view text) {
 }
 
 std::string Release::text() const {
-  return std::to_string(ordinal / kReleaseBase / kReleaseBase) + '.' +
-         std::to_string(ordinal / kReleaseBase % kReleaseBase) + '.' +
-         std::to_string(ordinal % kReleaseBase);
+  return std::to_string(ordinal / kReleaseRadix / kReleaseRadix) + '.' +
+         std::to_string(ordinal / kReleaseRadix % kReleaseRadix) + '.' +
+         std::to_string(ordinal % kReleaseRadix);
 }
 
 void add_to_text(std::string& out, const Release& release, sim::NodeNames names) {

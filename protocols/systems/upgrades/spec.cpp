@@ -16,7 +16,8 @@ namespace {
 const std::vector<Variant<Rules>>& variants() {
   static const std::vector<Variant<Rules>> rows = {
       {{"send_without_negotiation",
-        "a message has all fields, whatever the release of its receiver: an old node rejects it"},
+        "a message has all fields, regardless of the release of its receiver: an old node rejects "
+        "it"},
        &Rules::messages_are_gated},
       {{"trust_cached_release",
         "a release is negotiated only once: after a rollback, the server gets fields that it does "

@@ -40,6 +40,7 @@ Ack Store::on(const Finalize& finalize, sim::NodeId) {
 Keys Store::on(const ListKeys&, sim::NodeId) {
   Keys result;
   for (const auto& [key, row] : rows_) result.keys.push_back(key);
+  log_.sync();  // Otherwise a backfill could create an empty record for a write that a crash undid.
   return result;
 }
 
