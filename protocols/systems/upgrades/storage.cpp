@@ -6,8 +6,7 @@ namespace ordeal::protocols::upgrades {
 
 Store::Store(sim::Node& node, const Options& options) : node_(node), log_(node, "records") {
   log_.recover([this](const Change& change) { apply(change); });
-  // After a kill, the log has entries that are not on disk yet. The next sync covers them too.
-  append({std::nullopt, options.cluster_release});
+  if (options.cluster_release > cluster_release_) append({std::nullopt, options.cluster_release});
 }
 
 Row Store::on(const Get& get, sim::NodeId) {
@@ -60,8 +59,6 @@ void Store::apply(const Change& change) {
 Registry::Registry(sim::Node& node, const Options& options)
     : options_(options), log_(node, "schemas") {
   log_.recover([this](const Definition& definition) { definitions_.push_back(definition); });
-  // After a kill, the log has entries that are not on disk yet.
-  if (options.rules.registry_syncs && !definitions_.empty()) node.disk().sync("schemas");
 }
 
 Registration Registry::on(const Register& request, sim::NodeId) {
