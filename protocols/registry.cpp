@@ -29,6 +29,7 @@
 #include "protocols/systems/pbft/spec.hpp"
 #include "protocols/systems/sharded_store/spec.hpp"
 #include "protocols/systems/spanner/spec.hpp"
+#include "protocols/systems/upgrades/spec.hpp"
 #include "protocols/two_phase_commit/spec.hpp"
 #include "protocols/zookeeper/spec.hpp"
 
@@ -67,6 +68,7 @@ const std::vector<ProtocolSpec>& registry() {
       hbase::spec(),
       data_sync::spec(),
       messaging::spec(),
+      upgrades::spec(),
   };
   return specs;
 }
