@@ -190,7 +190,10 @@ void Writer::renew_lease(const std::weak_ptr<Writer>& writer) {
   for (auto self = writer.lock(); self && self->is_usable_; self = writer.lock()) {
     sim::Node& node = self->fs_.node_;
     const sim::Duration interval = self->fs_.config_.lease / 4;
-    self->fs_.master_.call(RenewLease{.writer = self->id_}, 2 * interval);
+    const std::optional<Lease> lease =
+        self->fs_.master_.call(RenewLease{.writer = self->id_}, 2 * interval);
+    self->has_lost_lease_ = lease && lease->code == Code::lease_lost;
+    if (self->has_lost_lease_) return;
     self.reset();
     node.sleep(interval);
   }

@@ -118,6 +118,11 @@ class Writer {
   Code append(const Cells& cells, sim::Duration timeout);
   /// Gives up the lease. Returns `ok` or `failed`.
   Code close(sim::Duration timeout);
+  /// Returns true if the master has refused a renewal, because the lease has expired or been
+  /// recovered. An idle writer has no other way to learn that its next append will fail.
+  bool has_lost_lease() const { return has_lost_lease_; }
+  /// Identifies the lease, as in the event FileClosed.
+  WriterId id() const { return id_; }
 
  private:
   friend class FileSystem;
@@ -128,6 +133,7 @@ class Writer {
   const std::string path_;
   const WriterId id_;
   bool is_usable_ = true;
+  bool has_lost_lease_ = false;
   ChunkInfo block_;           // without servers while there is no pipeline
   bool is_first_ = true;      // no pipeline has been set up yet
   std::uint64_t offset_ = 0;  // the number of acknowledged cells in `block_`

@@ -118,7 +118,11 @@ rsm::Result<Lease> Master::on(const GetLease& request, sim::NodeId) {
 rsm::Result<Lease> Master::on(const RenewLease& request, sim::NodeId from) {
   if (request.writer != 0) {
     renewed_at_[request.writer] = now();
-    return confirm_leadership() ? rsm::Result<Lease>(Lease{}) : rsm::Status::not_leader;
+    if (!confirm_leadership()) return rsm::Status::not_leader;
+    const bool is_held = std::ranges::any_of(metadata().state.files, [&](const auto& entry) {
+      return entry.second.admits(request.writer);
+    });
+    return Lease{is_held ? Code::ok : Code::lease_lost};
   }
   const ChunkRecord* record = metadata().chunk(request.handle);
   Chunk& chunk = chunks_[request.handle];

@@ -174,7 +174,7 @@ void FileProperties::on_lease(const LeaseHeld& lease, const sim::Node& server) {
   expect(is_exclusive_, has_ended || !clocks_are_bounded(), [&] {
     return server.name() + " became the primary of " + chunk_text(lease.handle) +
            " while the lease of " + world_.node(other).name() + " was valid for another " +
-           sim::duration_text(left);
+           sim::duration_text(std::chrono::ceil<std::chrono::milliseconds>(left));
   });
 }
 
@@ -195,6 +195,22 @@ bool FileProperties::had_time_to_converge() const {
          config_.lease + 2 * config_.dead_after + 2 * config_.masters.options.election_timeout.high;
 }
 
+std::size_t FileProperties::wanted_replicas() const {
+  return std::min<std::size_t>(config_.replication, config_.chunkservers.size());
+}
+
+// On a lossy network, a version change may drop a replica at any time, even just before the end.
+sim::Duration FileProperties::extend_run() {
+  constexpr int kExtensionsMax = 30;
+  const bool is_replicated = std::ranges::all_of(chunks_, [&](const auto& entry) {
+    const ChunkChanged& record = entry.second.record;
+    return record.version == 0 || record.is_removed ||
+           current_replicas(entry.first).size() >= wanted_replicas();
+  });
+  if (is_replicated || !had_time_to_converge() || ++extensions_ > kExtensionsMax) return {};
+  return config_.heartbeat;
+}
+
 void FileProperties::finish() {
   report_regions();
   if (!had_time_to_converge()) return;
@@ -212,8 +228,7 @@ std::size_t FileProperties::rack_count(const Servers& servers) const {
 void FileProperties::check_placement(Handle handle) {
   Servers servers;
   for (const auto& replica : current_replicas(handle)) servers.push_back(replica.first);
-  const std::size_t wanted =
-      std::min<std::size_t>(config_.replication, config_.chunkservers.size());
+  const std::size_t wanted = wanted_replicas();
   expect(is_replicated_, servers.size() >= wanted, [&] {
     return chunk_text(handle) + " has " + std::to_string(servers.size()) + " of " +
            std::to_string(wanted) + " replicas";

@@ -14,6 +14,8 @@ class FileProperties final : public WorldProperties {
  public:
   FileProperties(sim::World& world, Config config);
   void before_healing() override { healed_at_ = world_.now(); }
+  /// Gives a chunk that lacks a replica up to 30 more heartbeats to get it.
+  sim::Duration extend_run() override;
   void finish() override;
   bool had_time_to_converge() const override;
   /// Lists the regions at the end of the run.
@@ -45,6 +47,7 @@ class FileProperties final : public WorldProperties {
   void check_placement(Handle handle);
   void report_regions();
   std::vector<std::pair<sim::NodeId, const Cells*>> current_replicas(Handle handle) const;
+  std::size_t wanted_replicas() const;
   std::size_t rack_count(const Servers& servers) const;
   bool clocks_are_bounded() const;
   std::string chunk_text(Handle handle) const;
@@ -69,6 +72,7 @@ class FileProperties final : public WorldProperties {
   std::map<WriterId, std::pair<Handle, std::uint64_t>> closed_;
   bool clock_was_wrong_ = false;
   sim::Time healed_at_{};
+  int extensions_ = 0;
   std::vector<Diagnostic> diagnostics_;
 };
 

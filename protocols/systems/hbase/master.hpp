@@ -14,6 +14,7 @@
 // - A deposed master is harmless because assignments are conditional updates with an epoch. The
 //   master keeps no procedure log, and splits logs itself.
 // - A marker file and trailers replace renames in HDFS (files.hpp).
+// - A server rolls its log as soon as the NameNode refuses to renew the log's lease.
 // - Every mutation has a nonce, which never expires.
 // - Store files are wholly cached in memory. Every compaction is major, and every log roll flushes
 //   all regions.

@@ -8,10 +8,9 @@
 namespace ordeal::protocols::hbase {
 namespace {
 
-// The cluster must be healthy at some time between these two, counted from the last fault. A lossy
-// network may expire a session at any moment, so the end of the run alone would not be a fair test.
-constexpr sim::Duration kRecoveryMin = std::chrono::seconds(6);
-constexpr sim::Duration kRecoveryMax = std::chrono::seconds(12);
+// The cluster must be healthy at the end of the run, or at some time until this long after the last
+// fault. A lossy network may expire a session at any moment, and `time.recover` may be short.
+constexpr sim::Duration kRecoveryTimeout = std::chrono::seconds(12);
 
 }  // namespace
 
@@ -22,6 +21,9 @@ RegionProperties::RegionProperties(sim::World& world, Config config,
       [this](const EditReached& event, sim::Node& node) { on_edit(event, node); });
   world.watch<RegionChanged>(
       [this](const RegionChanged& event, sim::Node& node) { on_region(event, node); });
+  world.watch<gfs::FileClosed>(
+      config_.hdfs.masters.component,
+      [this](const gfs::FileClosed& event, sim::Node&) { ended_leases_.insert(event.writer); });
 }
 
 std::string RegionProperties::cell_text(const std::string& key,
@@ -105,13 +107,17 @@ void RegionProperties::check_contents(RegionId id, const Region& region, const s
   }
 }
 
-// Returns an error message unless each region is online on exactly one server.
+// Returns an error message unless each region is online on exactly one server, whose log is open.
 std::string RegionProperties::check_online() const {
   for (RegionId id = kMeta; id <= config_.regions; ++id) {
-    const auto servers = std::ranges::count_if(config_.region_servers, [&](sim::NodeId node) {
+    int servers = 0;
+    for (const sim::NodeId node : config_.region_servers) {
       const auto* host = world_.node(node).program<RegionServerHost>();
-      return host != nullptr && host->server().online(id);
-    });
+      if (host == nullptr || !host->server().online(id)) continue;
+      ++servers;
+      if (ended_leases_.contains(host->server().log_writer()))
+        return region_name(id) + " is on " + world_.node(node).name() + ", whose log is closed";
+    }
     if (servers != 1)
       return region_name(id) + " is online on " + std::to_string(servers) + " servers";
   }
@@ -128,26 +134,16 @@ std::string RegionProperties::check_masters() const {
 }
 
 sim::Duration RegionProperties::extend_run() {
-  const sim::Duration elapsed = world_.now() - healed_at_;
+  is_healed_ = true;
   const bool is_healthy = check_online().empty() && check_masters().empty();
-  return is_healthy || elapsed < kRecoveryMin || elapsed >= kRecoveryMax ? sim::Duration{}
-                                                                         : kPollInterval;
+  return is_healthy || world_.now() - healed_at_ >= kRecoveryTimeout ? sim::Duration{}
+                                                                     : kPollInterval;
 }
 
 void RegionProperties::finish() {
-  if (world_.now() - healed_at_ < kRecoveryMin) return;
+  if (!is_healed_) return;
   expect(is_online_, check_online());
   expect(one_master_, check_masters());
-}
-
-HdfsSafety::HdfsSafety(sim::World& world, const gfs::Config& config) {
-  gfs::add_properties(hdfs_, world, config);
-}
-
-const std::vector<Property>& HdfsSafety::all() const {
-  selected_ = hdfs_.all();
-  std::erase_if(selected_, [](const Property& p) { return p.kind == PropertyKind::eventually; });
-  return selected_;
 }
 
 }  // namespace ordeal::protocols::hbase

@@ -1,7 +1,9 @@
 #pragma once
 // Checks HBase's guarantees from outside its nodes: acknowledged edits survive every change of
 // server, visible edits are durable, a region has one server in each epoch, and after the faults
-// all regions come online under one master.
+// all regions come online, on servers that can write to their logs, under one master.
+
+#include <set>
 
 #include "protocols/api/world_properties.hpp"
 #include "protocols/systems/hbase/region.hpp"
@@ -44,21 +46,9 @@ class RegionProperties final : public WorldProperties {
   const std::size_t was_compacted_ = declare("region-was-compacted", PropertyKind::sometimes);
 
   std::map<RegionId, RegionHistory> regions_;
+  std::set<gfs::WriterId> ended_leases_;
   sim::Time healed_at_{};
-};
-
-/// The properties of HDFS without its `eventually` properties. Those expect idle writers at the end
-/// of a run, but even HBase's final reads append to a log, which may drop a replica again.
-class HdfsSafety final : public Properties {
- public:
-  HdfsSafety(sim::World& world, const gfs::Config& config);
-  void before_healing() override { hdfs_.before_healing(); }
-  void finish() override { hdfs_.finish(); }
-  const std::vector<Property>& all() const override;
-
- private:
-  CombinedProperties hdfs_;
-  mutable std::vector<Property> selected_;
+  bool is_healed_ = false;  // Only a run with a recovery phase is offered an extension.
 };
 
 }  // namespace ordeal::protocols::hbase

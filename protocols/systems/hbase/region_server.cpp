@@ -153,12 +153,13 @@ Result RegionServer::close(RegionId id, Slot& slot) {
   return {Code::closed};
 }
 
+// Pitfall: an outage of the NameNode expires the leases of all logs. A server that kept such a log
+// would abort at its next write, and so would each of the servers that inherit its regions.
 void RegionServer::maintain() {
   for (; !is_aborted_; node_.sleep(kPollInterval)) {
-    if (synced_ - rolled_at_ >= config_.roll_after) {
-      node_.reached("log_full");
-      if (!roll()) return abort();
-    }
+    const bool is_full = synced_ - rolled_at_ >= config_.roll_after;
+    if (is_full) node_.reached("log_full");
+    if ((is_full || writer_->has_lost_lease()) && !roll()) return abort();
     const std::lock_guard lock(storage_mutex_);
     const bool frees_logs = oldest_log_ < current_log_;
     bool all_flushed = true;

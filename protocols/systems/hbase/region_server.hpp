@@ -23,6 +23,8 @@ class RegionServer : public std::enable_shared_from_this<RegionServer> {
 
   /// Returns the region if this server serves it, or else null.
   std::shared_ptr<Region> online(RegionId id) const;
+  /// Identifies the lease of the current log. REQUIRES: a region is online.
+  gfs::WriterId log_writer() const { return writer_->id(); }
 
  private:
   struct Slot {

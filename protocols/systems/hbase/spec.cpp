@@ -195,7 +195,7 @@ ProtocolSpec spec() {
     properties->add(
         std::make_unique<RegionProperties>(cluster.world, config, cluster.group("master")));
     zookeeper::add_properties(*properties, cluster.world);
-    properties->add(std::make_unique<HdfsSafety>(cluster.world, config.hdfs));
+    gfs::add_properties(*properties, cluster.world, config.hdfs);
     return properties;
   };
   spec.watch_states = watch_states;
