@@ -20,6 +20,12 @@ Reply falsified(Reply reply) {
 
 void Adversary::send(std::vector<Outgoing> messages) {
   using Behavior = sim::ByzantineBehavior;
+  for (const Outgoing& outgoing : messages) {
+    if (first_update_ || !outgoing.message.holds<PrePrepare>()) continue;
+    const Proposal& proposal = outgoing.message.get<PrePrepare>().proposal;
+    if (proposal.request && proposal.request->command.function != Function::read)
+      first_update_ = proposal;
+  }
   if (const auto behavior = byzantine_->behavior(node_.id())) {
     bool deviates = false;
     for (Outgoing& original : messages) {
@@ -48,11 +54,29 @@ void Adversary::add(sim::NodeId to, Message message, bool forges) {
   }
 }
 
+// Replaces the request of `claim` with the null request. At an even sequence number, the claim gets
+// a quorum of valid signatures, which are all this replica's.
+void Adversary::falsify(Certificate& claim, Phase phase) const {
+  claim.proposal.request.reset();
+  if (claim.proposal.sequence % 2 == 0)
+    claim.signatures.assign(options_.quorum(), key_.sign(claim.proposal.statement(phase)));
+}
+
+// Starts `view` with a quorum of empty view changes. If `forges` is set, they name distinct
+// signers.
+void Adversary::add_false_new_view(sim::NodeId to, std::uint64_t view, bool forges) {
+  false_view_ = view;
+  std::vector changes(options_.quorum(), signed_by(key_, ViewChange{view, {}, {}}));
+  for (std::size_t i = 0; forges && i < changes.size(); ++i)
+    changes[i].signature.signer = options_.replicas[i];
+  add(to, NewView{view, std::move(changes)});
+}
+
 // Returns true if `replica` is to get the null request in place of `vote`.
 bool Adversary::is_deceived(sim::NodeId replica, const Statement& vote) {
   if (!byzantine_->is_correct(replica)) return false;
   const std::pair position{vote.view, vote.sequence};
-  if (position <= last_vote_[replica]) return true;
+  if (vote.view == false_view_ || position <= last_vote_[replica]) return true;
   last_vote_[replica] = position;
   const auto rank = std::ranges::count_if(options_.replicas, [&](sim::NodeId other) {
     return other < replica && byzantine_->is_correct(other);
@@ -71,6 +95,10 @@ bool Adversary::equivocate(const Outgoing& original, bool forges) {
   }
   if (forges && message.holds<Reply>()) {
     add(to, falsified(message.get<Reply>()), true);
+    return true;
+  }
+  if (forges && message.holds<NewView>()) {
+    add_false_new_view(to, message.get<NewView>().view, true);
     return true;
   }
   const bool proposes = message.holds<PrePrepare>();
@@ -104,19 +132,25 @@ bool Adversary::lie(const Outgoing& original) {
   } else if (auto proposed = copy_if_holds<PrePrepare>(message)) {
     std::optional<Request>& request = proposed->proposal.request;
     if (proposed->proposal.view == false_view_) request.reset();
-    if (request) request->command.value = kFalseValue;
+    const std::uint64_t sequence = proposed->proposal.sequence;
+    if (request && first_update_ && first_update_->sequence < sequence && sequence % 2 == 0) {
+      request = first_update_->request;
+    } else if (request) {
+      request->command.value = kFalseValue;
+    }
     add(to, std::move(*proposed));
   } else if (auto change = copy_if_holds<ViewChange>(message)) {
     for (Certificate& claim : change->prepared) {
-      claim.proposal = {change->view, claim.proposal.sequence, std::nullopt};
+      // The view that is being started outranks all others, but the previous one is plausible.
+      claim.proposal.view = claim.proposal.sequence % 2 == 0 ? change->view - 1 : change->view;
+      falsify(claim, Phase::prepare);
     }
+    if (change->prepared.empty()) change->stable.snapshot.values["x"] = kFalseValue;
     add(to, std::move(*change));
-  } else if (const auto started = copy_if_holds<NewView>(message)) {
-    false_view_ = started->view;
-    const ViewChange empty = signed_by(key_, ViewChange{started->view, {}, {}});
-    add(to, NewView{started->view, std::vector(options_.quorum(), empty)});
+  } else if (message.holds<NewView>()) {
+    add_false_new_view(to, message.get<NewView>().view, false);
   } else if (auto transfer = copy_if_holds<Transfer>(message)) {
-    for (Certificate& claim : transfer->committed) claim.proposal.request.reset();
+    for (Certificate& claim : transfer->committed) falsify(claim, Phase::commit);
     if (transfer->stable) transfer->stable->snapshot.values["x"] = kFalseValue;
     replacements_.push_back({to, sim::Payload::of(std::move(*transfer))});
   } else {

@@ -6,10 +6,11 @@
 // - equivocate: for each sequence number, half of the correct replicas get a proposal and votes for
 //   the null request, and the others get the real ones. Retransmissions are always for the null
 //   request. Commits are sent early, and view changes conceal the prepared requests.
-// - lie: replies, proposed requests, votes and snapshots are altered. A view change claims that
-//   null requests were prepared, and a new view conceals the prepared requests and proposes null
-//   requests in their place.
-// - forge: like equivocate, but false votes and wrong replies are sent in every replica's name.
+// - lie: replies, votes, certificates and snapshots are altered. A proposed request is altered, or
+//   replaced with an old one. A view change claims that null requests were prepared, and a new view
+//   conceals the prepared requests and proposes null requests in their place.
+// - forge: like equivocate, but false votes, wrong replies and the view changes in a new view are
+//   sent in the names of other replicas.
 // - silent: nothing is sent.
 
 #include <map>
@@ -39,6 +40,8 @@ class Adversary {
   void send(std::vector<Outgoing> messages);
 
  private:
+  void falsify(Certificate& claim, Phase phase) const;
+  void add_false_new_view(sim::NodeId to, std::uint64_t view, bool forges);
   bool is_deceived(sim::NodeId replica, const Statement& vote);
   bool equivocate(const Outgoing& original, bool forges);
   bool lie(const Outgoing& original);
@@ -53,6 +56,8 @@ class Adversary {
   // The highest view and sequence number that each replica has been sent a vote for.
   std::map<sim::NodeId, std::pair<std::uint64_t, std::uint64_t>> last_vote_;
   std::optional<std::uint64_t> false_view_;  // The view that was started with a false NewView.
+  // The first update that this replica proposed. A liar replays it.
+  std::optional<Proposal> first_update_;
 };
 
 }  // namespace ordeal::protocols::pbft

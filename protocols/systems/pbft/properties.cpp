@@ -70,7 +70,8 @@ void PbftProperties::finish() {
     });
     expect(converge_, replica->longest_wait() < needed / 2, [&] {
       return "a request has waited at " + node.name() + " for " +
-             sim::duration_text(replica->longest_wait());
+             sim::duration_text(
+                 std::chrono::ceil<std::chrono::milliseconds>(replica->longest_wait()));
     });
   }
 }

@@ -4,9 +4,8 @@
 // - `validity`: every request that they execute was signed by its client.
 // - `checkpoints-agree`: their stable checkpoints at a sequence number hold the same state.
 // - `replicas-converge` (eventually): each has caught up with the requests that were executed
-// before
-//   the faults were healed, and no request is stuck. It is checked only if the recovery phase lasts
-//   at least 8 view timeouts and 16 retransmission intervals.
+//   before the faults were healed, and no request is stuck. It is checked only if the recovery
+//   phase lasts at least 8 view timeouts and 16 retransmission intervals.
 
 #include <map>
 #include <memory>
