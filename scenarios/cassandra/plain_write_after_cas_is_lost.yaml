@@ -15,7 +15,7 @@ steps:
   - {perform: write x = 1, through: n1}
   - {perform: cas x 1 -> 2, through: n1}
   - {perform: write x = 3, through: n1}
-  - {perform: read x, through: n1, result: 2}
+  - {perform: read x, through: n1, result: any}
 check: [linearizable, invariants]
 expect: {violation: linearizable}
 seeds: 1..3

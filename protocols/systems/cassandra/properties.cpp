@@ -11,6 +11,8 @@ std::string row_text(const std::string& key, const Cell& cell) {
 
 ClusterProperties::ClusterProperties(sim::World& world, const Options& options)
     : WorldProperties(world), options_(options) {
+  if (options.has_view && options.repair > sim::Duration::zero())
+    view_ = declare("view-matches-base", PropertyKind::eventually);
   world.watch<BallotWon>([this](const BallotWon& event, sim::Node&) { on_ballot(event); });
   world.watch<RowStored>([this](const RowStored& event, sim::Node&) { on_stored(event); });
   world.watch<RingChanged>([this](const RingChanged& event, sim::Node&) {
@@ -66,6 +68,14 @@ void ClusterProperties::on_result(const Query& query, const Rows& rows, const si
     }
     return;
   }
+  if (query.statement == Statement::select_by_index) {
+    for (const auto& row : rows) {
+      expect(index_, row.second.digit() == query.condition, [&] {
+        return client.name() + " selected the digit " + std::to_string(*query.condition) +
+               ", but got " + row_text(row.first, row.second);
+      });
+    }
+  }
   if (!survives_removal(options_.read) || !survives_removal(options_.write)) return;
   const auto check = [&](std::size_t property, const std::string& key) {
     const Cell found = cell_of(rows, key);
@@ -111,7 +121,7 @@ void ClusterProperties::finish() {
   if (!unsettled.empty()) return expect(converge_, unsettled);
   expect(converge_, find_divergence());
   expect(atomic_, find_partial_batch());
-  expect(view_, find_wrong_view_row());
+  if (view_) expect(*view_, find_wrong_view_row());
 }
 
 std::string ClusterProperties::find_unsettled_node() const {
@@ -166,8 +176,7 @@ std::string ClusterProperties::find_partial_batch() const {
 }
 
 std::string ClusterProperties::find_wrong_view_row() const {
-  if (!options_.has_view || has_ring_changed_ || options_.repair == sim::Duration::zero())
-    return "";
+  if (!view_ || has_ring_changed_) return "";
   const Rows rows = table();
   for (const auto& [key, cell] : rows) {
     if (!cell.value) continue;

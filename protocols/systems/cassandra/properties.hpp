@@ -4,13 +4,14 @@
 //   chosen, unless its timestamp exceeds the ballot of that read.
 // - `acknowledged-write-is-read`: if R + W > N, a read returns no row that loses to a write that
 //   was acknowledged before the read began.
-// - `index-is-consistent`: the same for an index query, which must also find such a write.
+// - `index-is-consistent`: the same for an index query, which must also find such a write, and
+//   return only rows that match.
 // - `batch-is-atomic` (eventually): if one row of a logged batch was stored, each of its rows, or a
 //   newer one, is on one of its replicas.
 // - `replicas-converge` (eventually): all nodes have the same ring, no change is in progress, and,
 //   with repair, the replicas of each row agree.
-// - `view-matches-base` (eventually): with repair, and if the ring never changed, the view has
-//   exactly the rows of the base table.
+// - `view-matches-base` (eventually): if the ring never changed, the view has exactly the rows of
+//   the base table. It exists only with a view and repair.
 // - `ring-changed` (sometimes).
 // The `eventually` properties are not checked if `time.recover` is 0.
 
@@ -55,7 +56,7 @@ class ClusterProperties final : public WorldProperties {
   const std::size_t index_ = declare("index-is-consistent", PropertyKind::always);
   const std::size_t atomic_ = declare("batch-is-atomic", PropertyKind::eventually);
   const std::size_t converge_ = declare("replicas-converge", PropertyKind::eventually);
-  const std::size_t view_ = declare("view-matches-base", PropertyKind::eventually);
+  std::optional<std::size_t> view_;
   const std::size_t ring_changed_ = declare("ring-changed", PropertyKind::sometimes);
 
   std::map<std::string, std::map<Timestamp, Cell>> serial_reads_;  // by key and ballot

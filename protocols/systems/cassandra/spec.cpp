@@ -57,7 +57,7 @@ std::vector<Setting> settings(Options& options) {
                                                   {"serial", Level::serial}};
   return {
       Setting::count("members", options.members,
-                     "the first this many nodes form the initial ring; the others can join it"),
+                     "the initial ring has at most this many nodes; the others can join it"),
       Setting::count("replicas", options.replicas, "the replication factor"),
       Setting::count("tokens", options.tokens, "virtual nodes per node on the hash ring"),
       Setting::choice("read", options.read, levels,

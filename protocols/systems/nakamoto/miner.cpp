@@ -99,6 +99,8 @@ Confirmed Miner::on(const Read& /*request*/, sim::NodeId /*from*/) {
       if (!is_attackers(coin)) response.coins.push_back(coin);
     }
   }
+  // The earlier payments are at least as deep as the last.
+  if (!response.coins.empty()) node_.emit(PaymentConfirmed{response.coins.back()});
   return response;
 }
 

@@ -1,5 +1,6 @@
 #include "protocols/systems/nakamoto/properties.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace ordeal::protocols::nakamoto {
@@ -12,7 +13,7 @@ ChainProperties::ChainProperties(sim::World& world, Options options)
     if (event.replaced >= options_.confirmations) held(reversed_);
   });
   world.watch<PaymentConfirmed>(
-      [this](const PaymentConfirmed& event, sim::Node&) { confirmed_.insert(event.coin); });
+      [this](const PaymentConfirmed& event, sim::Node& node) { on_confirmed(event.coin, node); });
   world.watch<AttackEnded>([this](const AttackEnded& event, sim::Node&) {
     ++attacks_;
     reversals_ += event.is_reversed ? 1 : 0;
@@ -37,6 +38,21 @@ void ChainProperties::on_published(const Block& block) {
     });
     spends[block.height].insert(block.id());
   }
+}
+
+// Searches the newest blocks itself, so as not to repeat a mistake of Chain::confirmations().
+void ChainProperties::on_confirmed(Coin coin, const sim::Node& miner) {
+  confirmed_.insert(coin);
+  const Chain& chain = miner.program<Miner>()->chain();
+  std::uint64_t depth = 1;
+  while (depth < options_.confirmations && depth <= chain.height() &&
+         std::ranges::count(chain.at(chain.height() + 1 - depth).coins, coin) == 0) {
+    ++depth;
+  }
+  expect(is_deep_, depth >= options_.confirmations, [&] {
+    return miner.name() + " confirms the payment of coin " + std::to_string(coin) + " after " +
+           std::to_string(depth) + " of " + std::to_string(options_.confirmations) + " blocks";
+  });
 }
 
 std::string ChainProperties::find_fork() const {
@@ -66,11 +82,13 @@ std::string ChainProperties::find_missing_payment() const {
 // New forks arise at any time, so the run ends at the first instant that has none.
 sim::Duration ChainProperties::extend_run() {
   constexpr std::uint64_t kExtensionsMax = 300;
+  is_healed_ = true;
   if (find_fork().empty() && find_missing_payment().empty()) return {};
   return ++extensions_ <= kExtensionsMax ? options_.block_interval : sim::Duration{};
 }
 
 void ChainProperties::finish() {
+  if (!is_healed_) return;
   expect(converge_, find_fork());
   expect(remain_, find_missing_payment());
 }

@@ -22,6 +22,7 @@ class ChainProperties final : public WorldProperties {
 
  private:
   void on_published(const Block& block);
+  void on_confirmed(Coin coin, const sim::Node& miner);
   /// These return a description of the first problem, or an empty string.
   std::string find_fork() const;
   std::string find_missing_payment() const;
@@ -31,8 +32,10 @@ class ChainProperties final : public WorldProperties {
   std::map<Coin, std::map<std::uint64_t, std::set<std::string>>> spends_;  // blocks, by height
   std::set<Coin> confirmed_;
   std::uint64_t attacks_ = 0, reversals_ = 0, extensions_ = 0;
+  bool is_healed_ = false;  // Only a run with a recovery phase is offered an extension.
 
   const std::size_t spent_once_ = declare("coin-is-spent-once", PropertyKind::always);
+  const std::size_t is_deep_ = declare("confirmed-is-deep", PropertyKind::always);
   const std::size_t converge_ = declare("chains-converge", PropertyKind::eventually);
   const std::size_t remain_ = declare("confirmed-payments-return", PropertyKind::eventually);
   const std::size_t reorganized_ = declare("chain-reorganized", PropertyKind::sometimes);
