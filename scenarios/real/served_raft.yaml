@@ -5,15 +5,15 @@ about: >-
   The nodes are `sim serve` and the clients `sim client`, as unmodified programs. This tests the
   runtime below the protocol: its connections, its framing and its use of fsync.
 nodes:
-  - name: n
+  - name: server
     count: 3
-    command: ["{sim}", serve, raft.yaml, --node, "{name}", --peers, peers, --data, state,
+    command: ["{sim}", serve, raft.yaml, --node, "n{index}", --peers, peers, --data, state,
               --listen, "{address}:7000"]
     files:
       raft.yaml: |
         sim: 1
         nodes: {count: 3, run: raft, settings: {snapshot_every: 30}}
-      peers: "{n.lines:{name} {address}:7000}"
+      peers: "{server.lines:n{index} {address}:7000}"
     ready: {log: is listening}
     roles:
       leader: {log: "became leader, term ([0-9]+)"}
@@ -28,7 +28,7 @@ clients:
       echo 'sim: 1' >raft.yaml; echo 'nodes: {count: 3, run: raft}' >>raft.yaml;
       echo "$1" >peers; exec "$0" client raft.yaml --peers peers --node {name}
     - "{sim}"
-    - "{n.lines:{name} {address}:7000}"
+    - "{server.lines:n{index} {address}:7000}"
 workload: {kind: register, rate: 10/s}
 time: {run: 15s, recover: 12s}
 faults:
