@@ -24,6 +24,7 @@
 #include "protocols/systems/kubernetes/spec.hpp"
 #include "protocols/systems/mapreduce/spec.hpp"
 #include "protocols/systems/nakamoto/spec.hpp"
+#include "protocols/systems/partitioning/spec.hpp"
 #include "protocols/systems/pbft/spec.hpp"
 #include "protocols/systems/sharded_store/spec.hpp"
 #include "protocols/systems/spanner/spec.hpp"
@@ -56,6 +57,7 @@ const std::vector<ProtocolSpec>& registry() {
       gossip::spec(),
       cassandra::spec(),
       sharded_store::spec(),
+      partitioning::spec(),
       pbft::spec(),
       kafka::consumer_group_spec(),
       mapreduce::spec(),

@@ -73,6 +73,10 @@ namespace ordeal::checkers {
   CODE(kSetStaleElement, "SET005", "stale element",                                                \
        "an element was in the set, but a later read missed it")                                    \
   CODE(kSetNeverRead, "SET006", "never read", "an add succeeded, but no read followed it")         \
+  CODE(kSetAddLost, "SET007", "add lost",                                                          \
+       "a read missed an element although no remove can have cancelled its add")                   \
+  CODE(kSetRemoveLost, "SET008", "remove lost",                                                    \
+       "a read returned an element although all its adds were cancelled")                          \
   CODE(kCounterTooLow, "CNT001", "counter too low", "a read is below the minimum possible sum")    \
   CODE(kCounterTooHigh, "CNT002", "counter too high", "a read is above the maximum possible sum")  \
   CODE(kCounterNotANumber, "CNT003", "no number", "a counter read is not a number")                \
@@ -88,6 +92,7 @@ namespace ordeal::checkers {
   CODE(kQueueFutureElement, "QUE005", "element from the future",                                   \
        "it was dequeued before it was enqueued")                                                   \
   CODE(kDuplicateId, "UID001", "duplicate id", "two operations got the same id")                   \
+  CODE(kIdWentBack, "UID002", "id went back", "an id is smaller than one generated before")        \
   CODE(kWrongEcho, "ECH001", "wrong echo", "a response differs from its request")                  \
   CODE(kMutexHeldTwice, "MTX001", "held twice", "two processes held the lock at once")             \
   CODE(kMutexStaleHolder, "MTX002", "stale holder",                                                \
@@ -97,6 +102,10 @@ namespace ordeal::checkers {
   CODE(kMutexTokenTwice, "MTX004", "token given twice", "two acquires got one fencing token")      \
   CODE(kMutexReleasedUnheld, "MTX005", "released unheld",                                          \
        "a process released a lock that it did not hold")                                           \
+  CODE(kTooManyHolders, "SMP001", "too many holders",                                              \
+       "more permits were held at once than the semaphore has")                                    \
+  CODE(kRateExceeded, "RAT001", "rate exceeded",                                                   \
+       "more permits were granted in an interval than the limit allows")                           \
   CODE(kLongFork, "FRK001", "long fork", "two reads saw two writes in opposite orders")            \
   CODE(kCausalReverse, "CRV001", "causal reverse",                                                 \
        "a read saw a write but missed one that completed before it began")                         \

@@ -4,6 +4,7 @@
 #include <optional>
 #include <string>
 
+#include "checkers/options/quota.hpp"
 #include "checkers/options/semantics.hpp"
 
 namespace ordeal::checkers {
@@ -15,6 +16,7 @@ struct CheckOptions {
   Semantics semantics;  // meaning of fail, failed cas and nil reads; initial values
 
   std::optional<std::int64_t> total;  // bank workload: the sum of all balances
+  Quota quota = {};                   // semaphore and rate-limit workloads
 
   // Search budget per key. It measures work rather than time, so results are the same on every
   // machine. A step takes tens of nanoseconds. Memory is the size of the cached configurations in

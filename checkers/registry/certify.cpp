@@ -22,8 +22,8 @@ Certification certify(HistoryChecker& history_checker, const Report& report) {
   }
   if (proof == nullptr) return {{}, {kUnproved, "no proof was found"}};
   const History& history = history_checker.history();
-  VerdictClaim claim{report.checker, report.model, options.semantics, report.verdict,
-                     options.total};
+  VerdictClaim claim{report.checker, report.model,  options.semantics,
+                     report.verdict, options.total, options.quota};
   claim.switches.values = &history.values();
   // The verifier has no built-in semantics for the operations of a user-defined model.
   const bool is_own = proof->is_of_objects && !has_reference_model(history, claim.model);

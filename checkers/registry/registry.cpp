@@ -34,6 +34,7 @@ constexpr ModelOptions kModelOptions[] = {
     {" initial ", " register cas-register multi-register rw-register counter "},
     {" missing ", " register cas-register multi-register rw-register "},
     {" nil-read ", " register cas-register multi-register "},
+    {" burst ", " token-bucket "},
     {" failed-cas ", " register cas-register "},
     {" sessions wfr-keys sequential-keys linearizable-keys ", " rw-register "}};
 
@@ -41,7 +42,7 @@ constexpr ModelOptions kModelOptions[] = {
 constexpr std::string_view kBuiltInModels =
     " register cas-register multi-register queue stack priority-queue mutex fenced-lock set "
     "counter "
-    "append-list kv list-append rw-register ";
+    "append-list kv list-append rw-register sliding-window fixed-window token-bucket ";
 
 std::vector<std::string_view> names_of_linearizability_models() {
   std::vector<std::string_view> names;
@@ -73,6 +74,9 @@ bool fits_one_convergence(const History& history) {
   return fits_convergence(history) && !fits_sequential_inserts(history);
 }
 
+// For checkers that must be named, because no history shows that their guarantee was promised.
+bool fits_only_by_name(const History&) { return false; }
+
 std::vector<std::string_view> transaction_models() { return {"list-append", "rw-register"}; }
 
 std::vector<std::string_view> no_models() { return {}; }
@@ -80,6 +84,12 @@ std::vector<std::string_view> counter_models() { return {"no-stale-reads", "even
 std::vector<std::string_view> set_models() { return {"eventual", "no-stale-reads"}; }
 
 std::vector<std::string_view> lock_models() { return {"mutex", "fenced-lock"}; }
+std::vector<std::string_view> semaphore_models() { return {"counting", "owned"}; }
+std::vector<std::string_view> rate_limit_models() {
+  return {"sliding-window", "fixed-window", "token-bucket"};
+}
+std::vector<std::string_view> id_order_models() { return {"per-process", "real-time"}; }
+std::vector<std::string_view> replicated_set_models() { return {"add-wins", "remove-wins"}; }
 std::vector<std::string_view> register_model() { return {"register", "cas-register"}; }
 std::vector<std::string_view> causal_models() {
   return {"register", "cas-register", "list-append", "rw-register"};
@@ -209,6 +219,15 @@ constexpr std::array kCheckers = {
                 &fits_queue, &check_queue, " fail failed-adds "},
     CheckerSpec{"convergence", "after the last update, all reads agree", &no_models,
                 &fits_one_convergence, &check_convergence, " nil-read "},
+    CheckerSpec{"semaphore", "at most N permits are held at once", &semaphore_models,
+                &fits_only_by_name, &check_semaphore, " fail permits lease "},
+    CheckerSpec{"rate-limit", "at most N permits are granted per window", &rate_limit_models,
+                &fits_only_by_name, &check_rate_limit, " permits window burst "},
+    CheckerSpec{"monotonic-ids", "generated ids are unique and increase", &id_order_models,
+                &fits_only_by_name, &check_monotonic_ids},
+    CheckerSpec{"replicated-set", "adds and removes merge as add-wins or remove-wins",
+                &replicated_set_models, &fits_replicated_set, &check_replicated_set,
+                " fail failed-adds nil-read "},
 };
 
 }  // namespace

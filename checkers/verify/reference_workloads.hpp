@@ -30,6 +30,11 @@ CheckOutcome reference_check_bank(const History& history, const VerdictClaim& cl
 CheckOutcome reference_check_counter(const History& history, const VerdictClaim& claim);
 CheckOutcome reference_check_set(const History& history, const VerdictClaim& claim);
 CheckOutcome reference_check_queue(const History& history, const VerdictClaim& claim);
+// These are defined in reference_limits.cpp and reference_replicated_set.cpp.
+CheckOutcome reference_check_semaphore(const History& history, const VerdictClaim& claim);
+CheckOutcome reference_check_rate_limit(const History& history, const VerdictClaim& claim);
+CheckOutcome reference_check_monotonic_ids(const History& history, const VerdictClaim& claim);
+CheckOutcome reference_check_replicated_set(const History& history, const VerdictClaim& claim);
 
 // Reference implementations for the workloads whose witnesses need the rest of the history as
 // context: Kafka-style logs, watches, locks and replica convergence. Each returns true if `members`

@@ -8,6 +8,7 @@
 
 #include "checkers/core/verdict.hpp"
 #include "checkers/history/history.hpp"
+#include "checkers/options/quota.hpp"
 #include "checkers/options/semantics.hpp"
 #include "checkers/verify/certificate.hpp"
 
@@ -20,6 +21,7 @@ struct VerdictClaim {
   Semantics switches;
   Verdict verdict = Verdict::kValid;       // never `kUnknown`
   std::optional<std::int64_t> total = {};  // the bank's total balance, if configured
+  Quota quota = {};                        // the parameters of a semaphore or a rate limit
 };
 
 // Verifies a certificate that `history` is, or is not, linearizable, using only the history and the
@@ -108,7 +110,8 @@ Verification verify_sequential_consistency(const History& history, const Verdict
 
 // Verifies a certificate for a workload checker: `unique-ids`, `write-skew`, `bank`, `counter`,
 // `long-fork`, `causal-reverse`, `sequential-inserts`, `atomic-commit`, `set`, `set-full`, `queue`,
-// `total-queue`, `kafka`, `mutex` or `convergence`. None of these needs a search.
+// `total-queue`, `semaphore`, `rate-limit`, `monotonic-ids`, `replicated-set`, `kafka`, `mutex` or
+// `convergence`. None of these needs a search.
 //
 // For a valid verdict, the history must satisfy the workload's invariants. For an invalid verdict,
 // both the history and the sub-history must violate them. The sub-history is checked on its own,

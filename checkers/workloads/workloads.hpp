@@ -69,6 +69,26 @@ bool fits_echo(const History& history);
 Report check_mutex(const History& history, const CheckOptions& options);
 bool fits_mutex(const History& history);
 
+// Checks that at most `options.quota.permits` permits of a semaphore are held at once. The input of
+// `acquire` and `release` is a number of permits, by default 1. In the `counting` model (the
+// default) any process may release a permit; in the `owned` model only its holder can.
+// docs/reference/service_checkers.md has the details of this checker and the next three.
+Report check_semaphore(const History& history, const CheckOptions& options);
+
+// Checks that successful `acquire` operations respect the rate limit in `options.quota`. The models
+// are `sliding-window` (the default), `fixed-window` and `token-bucket`.
+Report check_rate_limit(const History& history, const CheckOptions& options);
+
+// Checks that `generate` returns unique ids that increase within each process (`per-process`, the
+// default), or in real time across all processes (`real-time`).
+Report check_monotonic_ids(const History& history, const CheckOptions& options);
+
+// Checks an eventually consistent set with `add`, `remove` and `read`. The model, `add-wins` (the
+// default) or `remove-wins`, decides between concurrent updates. The time is proportional to the
+// number of elements times the number of reads, if each element has few updates.
+Report check_replicated_set(const History& history, const CheckOptions& options);
+bool fits_replicated_set(const History& history);
+
 // Checks for long fork. Each transaction either writes one key, which no other transaction writes,
 // or reads several keys. Of any two reads of the same keys, one must observe every write that the
 // other observes.

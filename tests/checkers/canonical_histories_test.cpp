@@ -23,6 +23,7 @@ void add_found(const char* checker, const char* model, const History& history, C
   CheckOptions options;
   options.model = model;
   options.semantics.negative_balance = NegativeBalance::kForbidden;
+  options.quota = {.permits = 1, .window_ns = 10'000'000'000};
   const Report report = find_checker(checker)->check(history, options);
   CAPTURE(checker);
   CHECK(report.refusal == "");
@@ -43,6 +44,15 @@ TEST_CASE("each code of a violation has a canonical history") {
   for (const Canonical& one : canonical_in_time()) {
     add_found(one.checker, one.model, history_of(one.history), codes);
   }
+  for (const char* checker : {"semaphore", "rate-limit"}) {
+    add_found(checker, "", history_of("1 acquire nil 0 1\n2 acquire nil 2 3\n"), codes);
+  }
+  add_found("monotonic-ids", "", one_by_one("0 generate 1 nil 2 ok\n0 generate 1 nil 1 ok\n"),
+            codes);
+  add_found(
+      "replicated-set", "",
+      one_by_one("0 add 1 7 7 ok\n0 read 1 nil [] ok\n0 remove 1 7 7 ok\n0 read 1 nil [7] ok\n"),
+      codes);
   for (const CanonicalLists& one : canonical_lists()) {
     add_found(one.weakest.front().c_str(), "list-append", transactions_of(one.history), codes);
   }

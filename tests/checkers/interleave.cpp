@@ -87,8 +87,8 @@ std::string problem_with_workload(const History& history, const CheckOptions& op
   if (report.verdict == Verdict::kUnknown) return {};
   const Certification made = certify(history, options, report);
   if (made.verification.outcome != Outcome::kVerified) return made.verification.why;
-  VerdictClaim claim{report.checker, report.model, options.semantics, report.verdict,
-                     options.total};
+  VerdictClaim claim{report.checker, report.model,  options.semantics,
+                     report.verdict, options.total, options.quota};
   const auto is_accepted = [&](const Certificate& certificate) {
     return verify_workload(history, claim, certificate).outcome == Outcome::kVerified;
   };

@@ -1,6 +1,7 @@
 #include "tools/cli/check_flags.hpp"
 
 #include <algorithm>
+#include <tuple>
 
 #include "checkers/linearizability/model_spec.hpp"
 #include "checkers/registry/checker_names.hpp"
@@ -66,6 +67,18 @@ void add_conventions(CheckArgs& args, CommandLine& line) {
        "format's"},
       args.unseen_messages);
   add_conventions_of_registers(args, line);
+}
+
+void add_quota_flags(CheckArgs& args, CommandLine& line) {
+  line.add(
+      {"--permits", "N", "semaphore: the number of permits; rate-limit: the permits per window"},
+      args.permits);
+  line.add({"--lease", "DURATION", "semaphore: a permit expires after this long; default: never"},
+           args.lease);
+  line.add({"--window", "DURATION", "rate-limit: the length of the window, such as 1s"},
+           args.window);
+  line.add({"--burst", "N", "rate-limit: the capacity of a token bucket; default: --permits"},
+           args.burst);
 }
 
 void add_path_flags(CheckArgs& args, CommandLine& line) {
@@ -134,6 +147,7 @@ CommandLine check_command_line(CheckArgs& args) {
             "repeatable"},
            args.functions);
   add_semantic_flags(args, line);
+  add_quota_flags(args, line);
   add_budgets(args, line);
   line.add({"--classify", "",
             "find the strongest satisfied and the weakest violated models; default: a quick "
@@ -259,6 +273,27 @@ std::optional<UsageError> read_budgets(const CheckArgs& args, CheckRequest& requ
   return std::nullopt;
 }
 
+std::optional<UsageError> read_quota(const CheckArgs& args, checkers::Quota& quota) {
+  using Flag = std::tuple<std::string, const std::optional<std::string>&, std::int64_t&>;
+  constexpr std::int64_t kMax = checkers::Quota::kPermitsMax;
+  for (const auto& [name, text, count] :
+       {Flag{"--permits", args.permits, quota.permits}, Flag{"--burst", args.burst, quota.burst}}) {
+    if (!text || (parse_integer(*text, count) && count > 0 && count <= kMax)) continue;
+    return UsageError{"CLI006", name + " takes a number from 1 to " + std::to_string(kMax) +
+                                    ", not \"" + *text + '"'};
+  }
+  for (const auto& [name, text, span_ns] : {Flag{"--lease", args.lease, quota.lease_ns},
+                                            Flag{"--window", args.window, quota.window_ns}}) {
+    sim::Duration span{};
+    if (text && (!sim::parse_duration(*text, span) || span <= sim::Duration{})) {
+      return UsageError{
+          "CLI006", name + " takes a positive duration such as 1s or 500ms, not \"" + *text + '"'};
+    }
+    span_ns = span.count();
+  }
+  return std::nullopt;
+}
+
 std::optional<UsageError> read_translation_flags(const CheckArgs& args, CheckRequest& request) {
   request.missing = args.missing;
   const auto without_colon = [](const std::string& name) {
@@ -285,7 +320,9 @@ std::optional<UsageError> check_flag_effects(const CheckArgs& args, CheckRequest
   const std::pair<const char*, bool> flags[] = {
       {"model", args.model.has_value()},     {"initial", !args.initial.empty()},
       {"missing", args.missing.has_value()}, {"total", args.total.has_value()},
-      {"budget", args.budget.has_value()},   {"memory", args.memory.has_value()}};
+      {"budget", args.budget.has_value()},   {"memory", args.memory.has_value()},
+      {"permits", args.permits.has_value()}, {"lease", args.lease.has_value()},
+      {"window", args.window.has_value()},   {"burst", args.burst.has_value()}};
   for (const auto& [name, is_given] : flags) {
     if (is_given) request.checker_flags.emplace_back(name);
   }
@@ -325,13 +362,10 @@ std::optional<UsageError> read_check_args(const CheckArgs& args, CheckRequest& r
     if (auto error = check_choice("--" + std::string(name), **token, meanings)) return error;
     request.switches.emplace_back(name, **token);
   }
-  if (args.total) {
-    std::int64_t total = 0;
-    if (!parse_integer(*args.total, total)) {
-      return UsageError{"CLI006", "--total takes a number, not \"" + *args.total + '"'};
-    }
-    request.options.total = total;
+  if (args.total && !parse_integer(*args.total, request.options.total.emplace())) {
+    return UsageError{"CLI006", "--total takes a number, not \"" + *args.total + '"'};
   }
+  if (auto error = read_quota(args, request.options.quota)) return error;
   if (auto error = read_info(args, request)) return error;
   if (auto error = read_translation_flags(args, request)) return error;
   if (auto error = read_budgets(args, request)) return error;

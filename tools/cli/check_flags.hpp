@@ -18,6 +18,7 @@ struct CheckArgs {
   std::optional<std::string> fail, info, failed_cas, nil_read, negative_balance, total;
   std::optional<std::string> failed_adds, duplicates, unseen_messages, missing;
   std::optional<std::string> sessions, wfr_keys, sequential_keys, linearizable_keys;
+  std::optional<std::string> permits, lease, window, burst;
   bool classify = false;
   bool verify = false;
   bool follow = false;

@@ -1,0 +1,168 @@
+#include "protocols/systems/partitioning/properties.hpp"
+
+#include <algorithm>
+
+#include "protocols/systems/partitioning/server.hpp"
+
+namespace ordeal::protocols::partitioning {
+namespace {
+
+std::string counted(std::size_t count, const std::string& noun) {
+  return std::to_string(count) + ' ' + noun + (count == 1 ? "" : "s");
+}
+
+std::string limit_text(const char* setting, std::uint64_t percent) {
+  return "; `" + std::string(setting) + "` allows " + std::to_string(percent) + '%';
+}
+
+}  // namespace
+
+PartitionProperties::PartitionProperties(sim::World& world, const Options& options)
+    : WorldProperties(world), options_(options) {
+  world.watch<Served>([this](const Served& event, sim::Node& node) {
+    check_version(event.key, event.found_version, node.id());
+    Acknowledged& latest = acknowledged_[event.key];
+    if (event.version > latest.version) latest = {event.version, node.id()};
+    ++requests_[node.id()];
+    if (event.is_retry) held(retry_recognized_);
+  });
+  world.watch<RowsChanged>([this](const RowsChanged& event, sim::Node&) {
+    if (event.acquired > 0) held(row_moved_);
+  });
+  world.watch<Redirected>([this](const Redirected&, sim::Node&) { held(redirected_); });
+  world.watch<CurrentLayout>([this](const CurrentLayout& event, sim::Node&) { on_layout(event); });
+}
+
+void PartitionProperties::check_version(const std::string& key, std::uint64_t version,
+                                        sim::NodeId server) {
+  const Acknowledged& latest = acknowledged_[key];
+  expect(data_survives_, version >= latest.version, [&] {
+    return options_.names[server.value] + " serves " +
+           (version == 0 ? "no value" : "version " + std::to_string(version)) + " of " + key +
+           ", although " + options_.names[latest.server.value] + " has acknowledged version " +
+           std::to_string(latest.version);
+  });
+}
+
+// After a rebalance, every key must be at its owner and nowhere else, even if no client reads it.
+void PartitionProperties::on_layout(const CurrentLayout& current) {
+  begun_epoch_ = current.layout.size();
+  if (!current.is_complete || begun_epoch_ == completed_.epoch()) return;
+  completed_.advance(current.layout);
+  for (const auto& [key, latest] : acknowledged_) {
+    const sim::NodeId owner = completed_.owner(key);
+    const Server* server = world_.node(owner).program<Server>();
+    if (server == nullptr) continue;
+    const auto row = server->rows().find(key);
+    check_version(key, row == server->rows().end() ? 0 : row->second.version, owner);
+  }
+  for (const sim::NodeId id : options_.servers) {
+    const Server* server = world_.node(id).program<Server>();
+    if (server == nullptr) continue;
+    for (const auto& row : server->rows()) {
+      expect(no_leftovers_, completed_.owner(row.first) == id, [&] {
+        return options_.names[id.value] + " still stores " + row.first + ", which belongs to " +
+               options_.names[completed_.owner(row.first).value];
+      });
+    }
+  }
+}
+
+void PartitionProperties::before_healing() {
+  healed_at_ = world_.now();
+  epoch_at_healing_ = begun_epoch_;
+}
+
+void PartitionProperties::finish() {
+  // A rebalance makes three calls to each server, each of which may take almost a timeout.
+  const auto calls = static_cast<std::int64_t>(3 * options_.servers.size() + 3);
+  if (healed_at_ && world_.now() - *healed_at_ >= calls * options_.request_timeout) {
+    expect(rebalance_ends_, completed_.epoch() >= epoch_at_healing_, [&] {
+      return "the rebalance to epoch " + std::to_string(epoch_at_healing_) + " has not finished";
+    });
+  }
+  report_placements();
+}
+
+void PartitionProperties::report_placements() {
+  const KeySample sample(options_);
+  Placement placement(options_);
+  Owners owners = sample.owners(placement);
+  figures_ = {describe(placement, sample, owners)};
+  for (const Change& change : completed_.layout()) {
+    placement.advance(completed_.layout(), placement.epoch() + 1);
+    const Owners before = std::exchange(owners, sample.owners(placement));
+    figures_.push_back({std::string(change.joins ? "After adding " : "After removing ") +
+                            options_.names[change.server.value],
+                        {check_movement(change, compare(before, owners, change.server)),
+                         check_balance(placement, owners)}});
+  }
+  if (!requests_.empty()) figures_.push_back({"Requests in this run", {shares_text(requests_)}});
+}
+
+Diagnostic PartitionProperties::describe(const Placement& placement, const KeySample& sample,
+                                         const Owners& owners) {
+  Diagnostic figures{"Placement of " + counted(owners.size(), "sample key"),
+                     {check_balance(placement, owners),
+                      "routing table entries: " + std::to_string(placement.table_size()),
+                      "servers per scan of " + counted(KeySample::kScanLength, "key") + ": " +
+                          KeySample::servers_per_scan(owners).decimal_text()}};
+  if (options_.sample_columns > 1)
+    figures.lines.push_back("servers per row: " + sample.servers_per_row(owners).decimal_text());
+  const Fraction radius = sample.blast_radius();
+  const std::string text = "a tenant that disables its routers (" +
+                           std::to_string(routers_of(options_, "").size()) + " of " +
+                           std::to_string(options_.routers.size()) + ") cuts off " +
+                           radius.percent_text() + " of the others";
+  expect(blast_radius_, !radius.exceeds_percent(options_.blast_radius_max_percent),
+         [&] { return text + limit_text("blast_radius_max", options_.blast_radius_max_percent); });
+  figures.lines.push_back("blast radius: " + text);
+  return figures;
+}
+
+// Checks the limit, and returns the line for the report. The same holds for check_balance().
+std::string PartitionProperties::check_movement(const Change& change, const Movement& movement) {
+  const std::string& name = options_.names[change.server.value];
+  expect(moved_keys_, !movement.moved.exceeds_percent(options_.moved_max_percent), [&] {
+    return (change.joins ? "adding " : "removing ") + name + " moved " +
+           movement.moved.percent_text() + " of the keys" +
+           limit_text("moved_max", options_.moved_max_percent);
+  });
+  return "keys moved: " + movement.moved.percent_text() + ", from " +
+         counted(movement.sources.size(), "server") + " to " +
+         std::to_string(movement.targets.size()) + "; between servers other than " + name + ": " +
+         movement.between_others.percent_text();
+}
+
+std::string PartitionProperties::check_balance(const Placement& placement, const Owners& owners) {
+  Counts counts = count_keys(owners);
+  for (const sim::NodeId member : placement.members()) counts.emplace(member, 0);
+  const auto fullest = *std::ranges::max_element(counts, {}, &Counts::value_type::second);
+  const Fraction share{fullest.second, owners.size()};
+  expect(balance_, !share.exceeds_percent(options_.share_max_percent), [&] {
+    return options_.names[fullest.first.value] + " has " + share.percent_text() +
+           " of the keys in epoch " + std::to_string(placement.epoch()) +
+           limit_text("share_max", options_.share_max_percent);
+  });
+  return "balance: " + shares_text(counts) + "; peak to mean " +
+         Fraction{share.part * counts.size(), share.whole}.decimal_text();
+}
+
+// Lists the share of each server or, in a large cluster, of the least and the most loaded.
+std::string PartitionProperties::shares_text(const Counts& counts) const {
+  constexpr std::size_t kListedMax = 8;
+  std::uint64_t total = 0;
+  for (const auto& entry : counts) total += entry.second;
+  const auto text_of = [&](const Counts::value_type& entry) {
+    return options_.names[entry.first.value] + ' ' + Fraction{entry.second, total}.percent_text();
+  };
+  if (counts.size() > kListedMax) {
+    const auto [least, most] = std::ranges::minmax_element(counts, {}, &Counts::value_type::second);
+    return "from " + text_of(*least) + " to " + text_of(*most);
+  }
+  std::string text;
+  for (const auto& entry : counts) text += (text.empty() ? "" : ", ") + text_of(entry);
+  return text;
+}
+
+}  // namespace ordeal::protocols::partitioning

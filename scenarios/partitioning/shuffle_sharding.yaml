@@ -1,0 +1,22 @@
+# With shuffle sharding, a tenant that disables its routers cuts off few other tenants.
+sim: 1
+scenario: shuffle_sharding
+about: >-
+  Each tenant uses 2 of 8 routers, so there are 28 shuffle shards. The tenant x makes both of its
+  routers hang. The others share at most one of them, and retry at their second router.
+nodes:
+  - count: 3
+    run: partitioning
+    settings: {isolation: shuffle, routers_per_tenant: 2, blast_radius_max: 5, poison_time: 10s}
+  - {count: 8, run: partitioning.router}
+time: {run: 8s, recover: 4s}
+steps:
+  - {operator: poison, tenant: x}
+  - {perform: read x, result: fail}
+  - {perform: write alice = 1}
+  - {perform: write bob = 2}
+  - {perform: write carol = 3}
+  - {perform: write dave = 4}
+check: [linearizable, invariants]
+expect: pass
+seeds: 1..3
