@@ -22,7 +22,8 @@ time: {run: 8s, recover: 3s}
 faults:
   - {every: 200ms..1s, random: all, lasts: 100ms..600ms}
 steps:
-  - {at: 1s, operator: add_node, node: n4}
+  - {wait: 1s}
+  - {operator: add_node, node: n4}
   - {operator: remove_node, node: n2}
   - {operator: add_node, node: n2}
 check:

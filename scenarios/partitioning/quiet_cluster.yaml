@@ -12,8 +12,10 @@ clients: {count: 3}
 workload: {kind: register, keys: 20, rate: 50/s, operations: 300}
 time: {run: 2s, recover: 1s}
 steps:
-  - {at: 500ms, operator: add_node, node: n5}
-  - {at: 1s, operator: remove_node, node: n2}
+  - {wait: 500ms}
+  - {operator: add_node, node: n5}
+  - {wait: 500ms}
+  - {operator: remove_node, node: n2}
 check:
   - linearizable
   - invariants

@@ -10,8 +10,8 @@ nodes:
   settings: {scheme: slots, partition_by: column, sample_rows: 1000, sample_columns: 8}
 time: {run: 1s, recover: 1s}
 steps:
-  - {perform: write alice/name = 1}
-  - {perform: write alice/email = 2}
-  - {perform: read alice/name, result: 1}
+  - {perform: write alice_name = 1}
+  - {perform: write alice_email = 2}
+  - {perform: read alice_name, result: 1}
 check: [linearizable, invariants]
 expect: pass

@@ -13,7 +13,7 @@ constexpr sim::Duration kCommandTimeout = std::chrono::seconds(10);
 std::optional<sim::NodeId> find_named(const Options& options, const std::vector<sim::NodeId>& group,
                                       const std::string& name) {
   for (const sim::NodeId id : group) {
-    if (options.names[id.value] == name) return id;
+    if (options.name_of(id) == name) return id;
   }
   return std::nullopt;
 }
@@ -44,7 +44,7 @@ class TenantClient final : public Client {
     }
     Outcome outcome = result->status == Status::ok ? Outcome::ok(result->value)
                                                    : Outcome::refused("not the expected value");
-    outcome.served_by = options_.names[result->server.value];
+    outcome.served_by = options_.name_of(result->server);
     return outcome;
   }
 
@@ -76,13 +76,13 @@ class TenantClient final : public Client {
 std::string poison(sim::Node& admin, const Options& options, const std::string& tenant) {
   for (const sim::NodeId router : routers_of(options, row_of(tenant))) {
     if (!admin.call(router, Poison{}, options.request_timeout))
-      return options.names[router.value] + " did not answer";
+      return options.name_of(router) + " did not answer";
   }
   return "";
 }
 
 std::string change_members(sim::Node& admin, const Options& options, const Change& change) {
-  const std::string& name = options.names[change.server.value];
+  const std::string& name = options.name_of(change.server);
   const sim::Duration deadline = admin.clock().monotonic() + kCommandTimeout;
   for (bool is_sent = false; admin.clock().monotonic() < deadline;
        admin.sleep(options.request_timeout / 4)) {

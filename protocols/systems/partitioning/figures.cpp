@@ -54,7 +54,7 @@ KeySample::KeySample(const Options& options) : options_(options) {
   std::ranges::sort(rows);
   for (const std::string& row : rows) {
     for (std::uint64_t i = 0; i < options.sample_columns; ++i)
-      keys_.push_back(options.sample_columns == 1 ? row : row + '/' + row_name(Sample::words, i));
+      keys_.push_back(options.sample_columns == 1 ? row : row + '_' + row_name(Sample::words, i));
   }
 }
 

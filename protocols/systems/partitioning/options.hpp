@@ -2,6 +2,7 @@
 // Defines the configuration of the partitioned store, and the rules that its variants disable.
 
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -36,7 +37,7 @@ enum class Scheme : std::uint8_t {
   slots
 };
 
-/// The part of a key of the form "row/column" that determines its server.
+/// The part of a key of the form "row_column" that determines its server.
 enum class PartitionBy : std::uint8_t { key, row, column };
 
 /// The assignment of routers to tenants.
@@ -69,7 +70,8 @@ struct Options {
   Rules rules;
   std::vector<sim::NodeId> servers, routers;
   sim::NodeId controller;
-  std::vector<std::string> names;  ///< Of the nodes above, by NodeId::value.
+  /// Returns the name of a node. Valid once all nodes exist, which is before any of them starts.
+  std::function<const std::string&(sim::NodeId)> name_of;
 };
 
 }  // namespace ordeal::protocols::partitioning

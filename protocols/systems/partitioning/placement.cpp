@@ -109,7 +109,7 @@ void Placement::merge_ranges(sim::NodeId leaving) {
 void Placement::balance_slots() {
   const std::size_t count = members_.size();
   const auto boundary = [&](std::size_t i) { return (i * kRedisSlots + count / 2) / count; };
-  std::vector<std::size_t> room(options_.names.size());  // by NodeId::value
+  std::vector<std::size_t> room(std::ranges::max(options_.servers).value + 1);  // by NodeId::value
   for (std::size_t i = 0; i < count; ++i) room[members_[i].value] = boundary(i + 1) - boundary(i);
   slots_.resize(kRedisSlots, sim::kNoNode);
   for (sim::NodeId& slot : slots_) {
@@ -137,8 +137,7 @@ void Placement::build_ring() {
   for (const sim::NodeId id : identities_) {
     if (options_.scheme == Scheme::multi_probe) points_.emplace_back(weight_of(0, id), id);
     for (int i = 0; options_.scheme == Scheme::ketama && i < kKetamaDigests; ++i) {
-      for (const std::uint32_t point :
-           md5_points(options_.names[id.value] + '-' + std::to_string(i)))
+      for (const std::uint32_t point : md5_points(options_.name_of(id) + '-' + std::to_string(i)))
         points_.emplace_back(point, id);
     }
   }
@@ -168,7 +167,7 @@ sim::NodeId Placement::member_with(sim::NodeId identity) const {
 
 sim::NodeId Placement::owner(std::string_view key) const {
   if (options_.partition_by == PartitionBy::row) key = row_of(key);
-  if (options_.partition_by == PartitionBy::column) key = key.substr(key.find('/') + 1);
+  if (options_.partition_by == PartitionBy::column) key = key.substr(key.find('_') + 1);
   const std::uint64_t hash = sim::hash_bytes(key);
   const auto count = static_cast<std::uint32_t>(members_.size());
   switch (options_.scheme) {

@@ -36,8 +36,8 @@ std::vector<sim::NodeId> members_of(const Options& options, const Layout& layout
 /// isolation using shuffle-sharding", 2019) gives each tenant a pseudorandom subset.
 std::vector<sim::NodeId> routers_of(const Options& options, std::string_view tenant);
 
-/// Returns the part of `key` before the first '/'. It is also the name of the tenant.
-inline std::string_view row_of(std::string_view key) { return key.substr(0, key.find('/')); }
+/// Returns the part of `key` before the first '_'. It is also the name of the tenant.
+inline std::string_view row_of(std::string_view key) { return key.substr(0, key.find('_')); }
 
 /// The owner of every key in one epoch.
 class Placement {

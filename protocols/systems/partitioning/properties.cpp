@@ -37,9 +37,9 @@ void PartitionProperties::check_version(const std::string& key, std::uint64_t ve
                                         sim::NodeId server) {
   const Acknowledged& latest = acknowledged_[key];
   expect(data_survives_, version >= latest.version, [&] {
-    return options_.names[server.value] + " serves " +
+    return options_.name_of(server) + " serves " +
            (version == 0 ? "no value" : "version " + std::to_string(version)) + " of " + key +
-           ", although " + options_.names[latest.server.value] + " has acknowledged version " +
+           ", although " + options_.name_of(latest.server) + " has acknowledged version " +
            std::to_string(latest.version);
   });
 }
@@ -61,8 +61,8 @@ void PartitionProperties::on_layout(const CurrentLayout& current) {
     if (server == nullptr) continue;
     for (const auto& row : server->rows()) {
       expect(no_leftovers_, completed_.owner(row.first) == id, [&] {
-        return options_.names[id.value] + " still stores " + row.first + ", which belongs to " +
-               options_.names[completed_.owner(row.first).value];
+        return options_.name_of(id) + " still stores " + row.first + ", which belongs to " +
+               options_.name_of(completed_.owner(row.first));
       });
     }
   }
@@ -93,7 +93,7 @@ void PartitionProperties::report_placements() {
     placement.advance(completed_.layout(), placement.epoch() + 1);
     const Owners before = std::exchange(owners, sample.owners(placement));
     figures_.push_back({std::string(change.joins ? "After adding " : "After removing ") +
-                            options_.names[change.server.value],
+                            options_.name_of(change.server),
                         {check_movement(change, compare(before, owners, change.server)),
                          check_balance(placement, owners)}});
   }
@@ -122,7 +122,7 @@ Diagnostic PartitionProperties::describe(const Placement& placement, const KeySa
 
 // Checks the limit, and returns the line for the report. The same holds for check_balance().
 std::string PartitionProperties::check_movement(const Change& change, const Movement& movement) {
-  const std::string& name = options_.names[change.server.value];
+  const std::string& name = options_.name_of(change.server);
   expect(moved_keys_, !movement.moved.exceeds_percent(options_.moved_max_percent), [&] {
     return (change.joins ? "adding " : "removing ") + name + " moved " +
            movement.moved.percent_text() + " of the keys" +
@@ -140,7 +140,7 @@ std::string PartitionProperties::check_balance(const Placement& placement, const
   const auto fullest = *std::ranges::max_element(counts, {}, &Counts::value_type::second);
   const Fraction share{fullest.second, owners.size()};
   expect(balance_, !share.exceeds_percent(options_.share_max_percent), [&] {
-    return options_.names[fullest.first.value] + " has " + share.percent_text() +
+    return options_.name_of(fullest.first) + " has " + share.percent_text() +
            " of the keys in epoch " + std::to_string(placement.epoch()) +
            limit_text("share_max", options_.share_max_percent);
   });
@@ -154,7 +154,7 @@ std::string PartitionProperties::shares_text(const Counts& counts) const {
   std::uint64_t total = 0;
   for (const auto& entry : counts) total += entry.second;
   const auto text_of = [&](const Counts::value_type& entry) {
-    return options_.names[entry.first.value] + ' ' + Fraction{entry.second, total}.percent_text();
+    return options_.name_of(entry.first) + ' ' + Fraction{entry.second, total}.percent_text();
   };
   if (counts.size() > kListedMax) {
     const auto [least, most] = std::ranges::minmax_element(counts, {}, &Counts::value_type::second);

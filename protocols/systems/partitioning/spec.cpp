@@ -72,7 +72,7 @@ std::vector<Setting> settings(Options& options) {
       Setting::choice(
           "partition_by", options.partition_by,
           {{"key", PartitionBy::key}, {"row", PartitionBy::row}, {"column", PartitionBy::column}},
-          "the part of a key ROW/COLUMN that determines its server"),
+          "the part of a key ROW_COLUMN that determines its server"),
       Setting::choice(
           "isolation", options.isolation,
           {{"none", Isolation::none}, {"fixed", Isolation::fixed}, {"shuffle", Isolation::shuffle}},
@@ -116,9 +116,9 @@ Options options_of(const Cluster& cluster) {
   options.servers = cluster.nodes;
   options.routers = cluster.group("router");
   options.controller = cluster.group("controller").front();
-  const sim::NodeId last = cluster.all_nodes().back();
-  for (std::uint32_t id = 0; id <= last.value; ++id)
-    options.names.push_back(cluster.world.node({id}).name());
+  options.name_of = [&world = cluster.world](sim::NodeId id) -> const std::string& {
+    return world.node(id).name();
+  };
   return options;
 }
 

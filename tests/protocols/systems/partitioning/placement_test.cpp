@@ -10,10 +10,7 @@ namespace {
 Options options_with(Scheme scheme, std::uint32_t servers) {
   Options options;
   options.scheme = scheme;
-  for (std::uint32_t id = 0; id < servers; ++id) {
-    options.servers.push_back({id});
-    options.names.push_back("127.0.0." + std::to_string(id + 1) + ":11212");
-  }
+  for (std::uint32_t id = 0; id < servers; ++id) options.servers.push_back({id});
   return options;
 }
 
@@ -31,9 +28,13 @@ TEST_CASE("ketama equals libmemcached 1.1.4, twemproxy 0.5.0 and spymemcached 2.
         std::array<std::uint32_t, 4>{647876633, 3420366637, 96110928, 4175585575});
   CHECK(md5_points("key-0")[0] == 2123055796);
   Options options = options_with(Scheme::ketama, 5);
+  std::vector<std::string> names;
+  for (int host = 1; host <= 5; ++host)
+    names.push_back("127.0.0." + std::to_string(host) + ":11212");
+  options.name_of = [&](sim::NodeId id) -> const std::string& { return names[id.value]; };
   CHECK(servers_of(options, "key-", 12) == "0 3 2 0 0 1 0 4 2 0 0 1");
   // libmemcached leaves out the default port, 11211.
-  for (std::string& name : options.names) name.erase(name.find(':'));
+  for (std::string& name : names) name.erase(name.find(':'));
   CHECK(servers_of(options, "key-", 12) == "0 4 4 4 0 3 1 1 3 0 4 4");
 }
 
