@@ -199,10 +199,12 @@ void ParsedOperation::interpret_input() {
     function = "write";
     input = Value::nil();
   } else if (takes_no_arguments) {
-    // The input of a read is its key or, beside a key, the element of a membership test.
+    // The input is the key or, beside a key, the element of a membership test or a number of
+    // permits.
     const bool is_key = !has(OperationField::kKey) && !input.is_list();
     if (is_key) mutable_field(OperationField::kKey) = field_id;
-    if (is_key || function != "read") input = Value::nil();
+    const bool is_permits = input.is_integer() && is_one_of(" acquire release ", function);
+    if (is_key || (function != "read" && !is_permits)) input = Value::nil();
   } else if (function == "write" && !field_id.present) {
     position.refuse("a write needs its input: the value written");
   } else if (function == "cas" && field(OperationField::kExpected).present) {

@@ -124,6 +124,9 @@ void find_model_bounds(HistoryChecker& history_checker, const ModelBoundsLimits&
   const History& history = history_checker.history();
   const bool is_informative_result = std::ranges::any_of(history.operations(), &Operation::is_ok);
   if (!report.refusal.empty() || !is_informative_result) return;
+  // The models of the lattice would take a semaphore or a rate limiter for a mutex.
+  const CheckerSpec* reporter = find_checker(report.checker);
+  if (reporter != nullptr && reads_option(*reporter, "", "permits")) return;
   ModelBounds bounds(history, report, history_checker.options().semantics.sessions);
   if (bounds.is_empty()) {
     bounds.learn_implied(report);

@@ -55,6 +55,7 @@ nav:
       - guide/19_atomic_commit.md
       - guide/17_isolation.md
       - guide/30_sharded_store.md
+      - guide/50_partitioning.md
       - guide/31_spanner.md
       - guide/32_calvin.md
       - guide/33_kafka.md
@@ -71,6 +72,7 @@ nav:
       - Command line: reference/sim.md
       - reference/operations.md
       - reference/watches.md
+      - reference/service_checkers.md
       - reference/atlas.md
       - reference/exports.md
       - reference/library.md

@@ -3,7 +3,8 @@ sim: 1
 scenario: shuffle_sharding
 about: >-
   Each tenant uses 2 of 8 routers, so there are 28 shuffle shards. The tenant x makes both of its
-  routers hang. The others share at most one of them, and retry at their second router.
+  routers hang. alice has the same two and is cut off. The other tenants share at most one router
+  with x, and retry at their second.
 nodes:
   - count: 3
     run: partitioning
@@ -13,7 +14,7 @@ time: {run: 8s, recover: 4s}
 steps:
   - {operator: poison, tenant: x}
   - {perform: read x, result: fail}
-  - {perform: write alice = 1}
+  - {perform: write alice = 1, result: info}
   - {perform: write bob = 2}
   - {perform: write carol = 3}
   - {perform: write dave = 4}

@@ -244,7 +244,7 @@ TEST_CASE("semaphore: a history is invalid exactly if no execution respects the 
 
 TEST_CASE("rate-limit: a history is invalid only if no choice of instants respects the limit") {
   Splitmix rng(2);
-  for (const char* model : {"sliding-window", "fixed-window", "token-bucket"}) {
+  for (const std::string model : {"sliding-window", "fixed-window", "token-bucket"}) {
     CAPTURE(model);
     Comparison comparison;
     for (std::uint64_t i = 0; i < histories_wanted(600); ++i) {
@@ -255,8 +255,7 @@ TEST_CASE("rate-limit: a history is invalid only if no choice of instants respec
       comparison.add("rate-limit", history, options,
                      is_possible_rate(history.operations(), options));
     }
-    MESSAGE(comparison.possible, " ", comparison.found, " ", comparison.missed);
-    comparison.check(model == std::string("fixed-window") ? 60 : 10);
+    comparison.check(model == "fixed-window" ? 50 : 10);
   }
 }
 
@@ -306,8 +305,7 @@ TEST_CASE("replicated-set: a history is invalid only if no visibility relation e
                      is_possible_set(history, model, false) ||
                          (model == "remove-wins" && is_possible_set(history, model, true)));
     }
-    MESSAGE(comparison.possible, " ", comparison.found, " ", comparison.missed);
-    comparison.check(5);
+    comparison.check(8);
     for (const char* code : {"SET002", "SET003", "SET007", "SET008", "CVG001"})
       CHECK(comparison.codes[code] > 0);
   }

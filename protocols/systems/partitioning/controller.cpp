@@ -1,17 +1,10 @@
 #include "protocols/systems/partitioning/controller.hpp"
 
 namespace ordeal::protocols::partitioning {
-namespace {
-
-constexpr const char* kLayoutFile = "layout";
-
-}  // namespace
 
 Controller::Controller(sim::Node& node, const Options& options)
-    : node_(node), options_(options), log_(node, kLayoutFile) {
+    : node_(node), options_(options), log_(node, "layout") {
   log_.recover([this](const CurrentLayout& record) { current_ = record; });
-  // A killed process leaves unsynced records behind, on which no request may depend.
-  if (node.disk().size(kLayoutFile) > 0) node.disk().sync(kLayoutFile);
 }
 
 void Controller::start() {

@@ -1,6 +1,7 @@
 #include "protocols/systems/partitioning/figures.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "sim/core/hash.hpp"
 

@@ -1,6 +1,7 @@
 #include "protocols/systems/partitioning/properties.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "protocols/systems/partitioning/server.hpp"
 
@@ -47,8 +48,8 @@ void PartitionProperties::check_version(const std::string& key, std::uint64_t ve
 // After a rebalance, every key must be at its owner and nowhere else, even if no client reads it.
 void PartitionProperties::on_layout(const CurrentLayout& current) {
   begun_epoch_ = current.layout.size();
-  if (!current.is_complete || begun_epoch_ == completed_.epoch()) return;
-  completed_.advance(current.layout);
+  if (!current.is_complete) return;
+  measure(current.layout);
   for (const auto& [key, latest] : acknowledged_) {
     const sim::NodeId owner = completed_.owner(key);
     const Server* server = world_.node(owner).program<Server>();
@@ -81,35 +82,35 @@ void PartitionProperties::finish() {
       return "the rebalance to epoch " + std::to_string(epoch_at_healing_) + " has not finished";
     });
   }
-  report_placements();
-}
-
-void PartitionProperties::report_placements() {
-  const KeySample sample(options_);
-  Placement placement(options_);
-  Owners owners = sample.owners(placement);
-  figures_ = {describe(placement, sample, owners)};
-  for (const Change& change : completed_.layout()) {
-    placement.advance(completed_.layout(), placement.epoch() + 1);
-    const Owners before = std::exchange(owners, sample.owners(placement));
-    figures_.push_back({std::string(change.joins ? "After adding " : "After removing ") +
-                            options_.name_of(change.server),
-                        {check_movement(change, compare(before, owners, change.server)),
-                         check_balance(placement, owners)}});
-  }
+  measure({});  // in case the controller has never run
   if (!requests_.empty()) figures_.push_back({"Requests in this run", {shares_text(requests_)}});
 }
 
-Diagnostic PartitionProperties::describe(const Placement& placement, const KeySample& sample,
-                                         const Owners& owners) {
-  Diagnostic figures{"Placement of " + counted(owners.size(), "sample key"),
-                     {check_balance(placement, owners),
-                      "routing table entries: " + std::to_string(placement.table_size()),
-                      "servers per scan of " + counted(KeySample::kScanLength, "key") + ": " +
-                          KeySample::servers_per_scan(owners).decimal_text()}};
+// Adds the figures of the epochs up to that of `layout`.
+void PartitionProperties::measure(const Layout& layout) {
+  if (!sample_) {
+    owners_ = sample_.emplace(options_).owners(completed_);
+    figures_.push_back(describe_placement());
+  }
+  while (completed_.epoch() < layout.size()) {
+    const Change& change = layout[completed_.epoch()];
+    completed_.advance(layout, completed_.epoch() + 1);
+    const Owners before = std::exchange(owners_, sample_->owners(completed_));
+    figures_.push_back(
+        {(change.joins ? "After adding " : "After removing ") + options_.name_of(change.server),
+         {check_movement(change, compare(before, owners_, change.server)), check_balance()}});
+  }
+}
+
+Diagnostic PartitionProperties::describe_placement() {
+  Diagnostic figures{
+      "Placement of " + counted(owners_.size(), "sample key"),
+      {check_balance(), "routing table entries: " + std::to_string(completed_.table_size()),
+       "servers per scan of " + counted(KeySample::kScanLength, "key") + ": " +
+           KeySample::servers_per_scan(owners_).decimal_text()}};
   if (options_.sample_columns > 1)
-    figures.lines.push_back("servers per row: " + sample.servers_per_row(owners).decimal_text());
-  const Fraction radius = sample.blast_radius();
+    figures.lines.push_back("servers per row: " + sample_->servers_per_row(owners_).decimal_text());
+  const Fraction radius = sample_->blast_radius();
   const std::string text = "a tenant that disables its routers (" +
                            std::to_string(routers_of(options_, "").size()) + " of " +
                            std::to_string(options_.routers.size()) + ") cuts off " +
@@ -134,14 +135,14 @@ std::string PartitionProperties::check_movement(const Change& change, const Move
          movement.between_others.percent_text();
 }
 
-std::string PartitionProperties::check_balance(const Placement& placement, const Owners& owners) {
-  Counts counts = count_keys(owners);
-  for (const sim::NodeId member : placement.members()) counts.emplace(member, 0);
+std::string PartitionProperties::check_balance() {
+  Counts counts = count_keys(owners_);
+  for (const sim::NodeId member : completed_.members()) counts.emplace(member, 0);
   const auto fullest = *std::ranges::max_element(counts, {}, &Counts::value_type::second);
-  const Fraction share{fullest.second, owners.size()};
+  const Fraction share{fullest.second, owners_.size()};
   expect(balance_, !share.exceeds_percent(options_.share_max_percent), [&] {
     return options_.name_of(fullest.first) + " has " + share.percent_text() +
-           " of the keys in epoch " + std::to_string(placement.epoch()) +
+           " of the keys in epoch " + std::to_string(completed_.epoch()) +
            limit_text("share_max", options_.share_max_percent);
   });
   return "balance: " + shares_text(counts) + "; peak to mean " +

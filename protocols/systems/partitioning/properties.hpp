@@ -1,6 +1,6 @@
 #pragma once
-// Checks that no acknowledged update is lost and that rebalances finish. At the end of a run,
-// computes the figures of the report and compares them with the scenario's limits.
+// Checks that no acknowledged update is lost and that rebalances finish. Also computes the
+// figures of the report for each epoch, and compares them with the scenario's limits.
 
 #include "protocols/api/world_properties.hpp"
 #include "protocols/systems/partitioning/figures.hpp"
@@ -24,10 +24,10 @@ class PartitionProperties final : public WorldProperties {
 
   void check_version(const std::string& key, std::uint64_t version, sim::NodeId server);
   void on_layout(const CurrentLayout& current);
-  void report_placements();
-  Diagnostic describe(const Placement& placement, const KeySample& sample, const Owners& owners);
+  void measure(const Layout& layout);
+  Diagnostic describe_placement();
   std::string check_movement(const Change& change, const Movement& movement);
-  std::string check_balance(const Placement& placement, const Owners& owners);
+  std::string check_balance();
   std::string shares_text(const Counts& counts) const;
 
   const Options options_;
@@ -37,6 +37,8 @@ class PartitionProperties final : public WorldProperties {
   std::uint64_t epoch_at_healing_ = 0;
   std::map<std::string, Acknowledged> acknowledged_;  // by key
   Counts requests_;
+  std::optional<KeySample> sample_;  // generated when the run starts
+  Owners owners_;                    // of `sample_` under `completed_`
   std::vector<Diagnostic> figures_;
 
   const std::size_t data_survives_ = declare("data-survives", PropertyKind::always);

@@ -3,17 +3,10 @@
 #include <mutex>
 
 namespace ordeal::protocols::partitioning {
-namespace {
-
-constexpr const char* kRowsFile = "rows";
-
-}  // namespace
 
 Server::Server(sim::Node& node, const Options& options)
-    : node_(node), options_(options), log_(node, kRowsFile) {
+    : node_(node), options_(options), log_(node, "rows") {
   log_.recover([this](const ServerRecord& record) { apply(record); });
-  // A killed process leaves unsynced records behind, on which no response may depend.
-  if (node.disk().size(kRowsFile) > 0) node.disk().sync(kRowsFile);
 }
 
 bool Server::serves(const std::string& key) const {
