@@ -9,6 +9,7 @@
 #include "checkers/sessions/sessions.hpp"
 #include "checkers/transactions/check_level.hpp"
 #include "checkers/transactions/transaction_table.hpp"
+#include "checkers/workloads/saga.hpp"
 #include "checkers/workloads/workloads.hpp"
 
 namespace ordeal::checkers {
@@ -134,6 +135,8 @@ constexpr std::array kCheckers = {
                 &fits_write_skew, &check_write_skew},
     CheckerSpec{"atomic-commit", "participants agree; a commit needs unanimous votes", &no_models,
                 &fits_atomic_commit, &check_atomic_commit},
+    CheckerSpec{"saga", "every saga is completed or compensated", &no_models, &fits_saga,
+                &check_saga, " fail "},
     CheckerSpec{"kafka", "no message is lost, duplicated, reordered or skipped", &no_models,
                 &fits_kafka, &check_kafka, " fail unseen-messages "},
     CheckerSpec{"watch", "watches deliver every change once, in revision order", &no_models,

@@ -1,4 +1,5 @@
 #include "checkers/verify/order_checks.hpp"
+#include "checkers/verify/reference_sagas.hpp"
 #include "checkers/verify/reference_workloads.hpp"
 #include "checkers/verify/verify_sessions.hpp"
 
@@ -29,6 +30,7 @@ constexpr ReferenceWorkload kWorkloads[] = {
     {"total-queue", &reference_check_queue},
     {"kafka", nullptr, &has_kafka_violation},
     {"watch", nullptr, &has_watch_violation},
+    {"saga", nullptr, &has_saga_violation},
     {"mutex", nullptr, &has_lock_violation},
     {"convergence", nullptr, &has_diverged}};
 
