@@ -53,6 +53,7 @@ nav:
       - guide/40_cassandra.md
       - guide/03_two_phase_commit.md
       - guide/19_atomic_commit.md
+      - guide/48_sagas.md
       - guide/17_isolation.md
       - guide/30_sharded_store.md
       - guide/31_spanner.md
@@ -71,6 +72,7 @@ nav:
       - Command line: reference/sim.md
       - reference/operations.md
       - reference/watches.md
+      - reference/sagas.md
       - reference/atlas.md
       - reference/exports.md
       - reference/library.md

@@ -117,6 +117,16 @@ const Canonical kWorkloads[] = {
     {"atomic-commit", "", "ACM001", "0 decide 1 nil \"commit\" ok\n1 decide 1 nil \"abort\" ok\n"},
     {"atomic-commit", "", "ACM002", "0 vote 1 \"no\" nil ok\n1 decide 1 nil \"commit\" ok\n"},
     {"atomic-commit", "", "ACM003", "1 decide 1 nil \"commit\" ok\n0 vote 1 \"yes\" nil ok\n"},
+    {"saga", "", "SAG001", "0 step 1 7 nil ok\n0 end 1 \"compensated\" nil ok\n"},
+    {"saga", "", "SAG002",
+     "0 compensate 1 7 nil ok\n1 step 1 7 nil ok\n0 end 1 \"compensated\" nil ok\n"},
+    {"saga", "", "SAG003", "0 begin 1 [7] nil ok\n0 end 1 \"completed\" nil ok\n"},
+    {"saga", "", "SAG004",
+     "0 step 1 7 nil ok\n0 compensate 1 7 nil ok\n0 end 1 \"completed\" nil ok\n"},
+    {"saga", "", "SAG005", "0 step 1 7 100 ok\n0 step 1 7 101 ok\n"},
+    {"saga", "", "SAG006", "0 end 1 \"completed\" nil ok\n0 end 1 \"compensated\" nil ok\n"},
+    {"saga", "", "SAG007",
+     "0 step 1 7 nil ok\n0 step 1 8 nil ok\n0 compensate 1 7 nil ok\n0 compensate 1 8 nil ok\n"},
     {"kafka", "", "KFK001",
      "0 send nil [[:send_1_7]] [[:send_1_[0_7]]] ok\n0 send nil [[:send_1_8]] [[:send_1_[1_8]]] "
      "ok\n"

@@ -128,7 +128,8 @@ TEST_CASE("the smallest history of each anomaly is found by name in a simulated 
   using checkers::testing::Canonical;
   const auto find_all = [](std::span<const Canonical> all, History (*read)(const std::string&)) {
     for (const Canonical& one : all) {
-      if (one.code == std::string("CNT004")) continue;  // appears only in the final reads
+      if (one.code == std::string("CNT004")) continue;   // appears only in the final reads
+      if (one.checker == std::string("saga")) continue;  // no workload records such histories
       find_planted(source_for(one.checker, one.model, one.code),
                    {one.checker, one.model, one.code, read(one.history)}, seeds_of_each());
     }

@@ -20,8 +20,11 @@ FuzzSpec fuzz_spec() {
       {"request_timeout", {"200ms", "100ms"}},
       {"retry_delay", {"50ms", "10ms"}},
   };
-  // Without semantic locks, a read may include an add that fails later.
-  fuzz.workloads = {{"counter", "counter", isolated}, {"counter", "", {{"semantic_lock", "off"}}}};
+  // Without semantic locks, a read may include an add that fails later. If the first step is
+  // optional, a read may lack an add that succeeded.
+  fuzz.workloads = {{"counter", "counter", {{"semantic_lock", "on"}, {"optional_step", "!1"}}},
+                    {"counter", "", {{"semantic_lock", "off"}}},
+                    {"counter", "", {{"semantic_lock", "on"}, {"optional_step", "1"}}}};
   fuzz.served_within = std::chrono::seconds(5);
   return fuzz;
 }
