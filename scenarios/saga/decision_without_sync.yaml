@@ -11,6 +11,7 @@ nodes:
 clients: {count: 1, timeout: 3s}
 time: {run: 4s, recover: 1s}
 steps:
+  - {perform: read book, result: 0}
   - {drop: Response, from: payment, nth: 1}
   - {begin: add book 1}
   - {until: {failpoint: compensation_returned}}

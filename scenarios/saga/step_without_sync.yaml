@@ -9,6 +9,7 @@ nodes:
 clients: {count: 1, timeout: 3s, retries: false}
 time: {run: 4s, recover: 1s}
 steps:
+  - {perform: read book, result: 0}
   - {begin: add book 1}
   - {until: {failpoint: committed, node: stock}}
   - {crash: orchestrator, disk: lose-unsynced, restart_after: 100ms}

@@ -106,8 +106,8 @@ void SagaProperties::check_isolation(const Order& order, Step step, const StepRe
     if (shortage.missing <= 0) needless = &shortage;
   }
   expect(no_false_rejection_, needless == nullptr, [&] {
-    return name_of(step) + " rejected " + needless->saga + " for lack of " + order.key + ", but " +
-           order.id + " has now returned the stock";
+    return name_of(step) + " rejected " + needless->saga + " because " + order.key +
+           " was sold out, but " + order.id + " has now returned the stock";
   });
 }
 
