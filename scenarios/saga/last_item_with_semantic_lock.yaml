@@ -4,7 +4,7 @@ scenario: last_item_with_semantic_lock
 nodes:
   ids: [stock, payment]
   run: saga
-  settings: {stock: 1, semantic_lock: on, check_isolation: on, rejections: 0%}
+  settings: {stock: 1, attempts: 1, semantic_lock: on, check_isolation: on, rejections: 0%}
 clients: {count: 2, timeout: 3s}
 time: {run: 4s, recover: 1s}
 steps:

@@ -54,6 +54,7 @@ void SagaProperties::on_commit(const Committed& record, Step step) {
     const auto missing = record.total + order.amount - static_cast<std::int64_t>(options_.stock);
     if (step == 1 && missing > 0) row.shortages.push_back({order.id, missing});
   }
+  saga.steps[step].is_locked = record.is_locked;
   expect(no_lost_update_, record.total == row.sum, [&] {
     return order.id + " left the total of " + order.key + " at " + name_of(step) + " as " +
            std::to_string(record.total) + ", but the steps in effect add up to " +
@@ -118,6 +119,11 @@ void SagaProperties::on_end(const Ended& event) {
   saga.result = event.result;
   if (event.result == Result::completed) held(completed_);
   check_result(event.saga, saga);
+  const auto locked = std::ranges::find_if(saga.steps, &StepRecord::is_locked);
+  expect(released_, locked == saga.steps.end(), [&] {
+    return event.saga + " ended, but still holds its semantic lock at " +
+           name_of(static_cast<Step>(locked - saga.steps.begin()));
+  });
 }
 
 // REQUIRES: the saga has a result.

@@ -7,6 +7,7 @@
 // - `steps-in-order`: a step is applied only while the earlier ones are in effect, and is
 //   compensated only when no later one is.
 // - `no-lost-update`: a total is the sum of the steps that are in effect.
+// - `locks-are-released`: a saga holds no semantic lock when it ends.
 // - `every-saga-ends` (eventually). It is not checked if `time.recover` is 0.
 // - `saga-completed`, `step-compensated` and `step-cancelled` (sometimes).
 //
@@ -41,6 +42,7 @@ class SagaProperties final : public WorldProperties {
     StepState state = StepState::not_applied;
     std::uint64_t reads_before = 0;    // Row::reads when the step was applied.
     std::size_t shortages_before = 0;  // The size of Row::shortages at that time.
+    bool is_locked = false;
   };
   struct Saga {
     std::vector<StepRecord> steps;  // Indexed by Step; element 0 is unused.
@@ -79,6 +81,7 @@ class SagaProperties final : public WorldProperties {
   const std::size_t once_ = declare("effects-happen-once", PropertyKind::always);
   const std::size_t in_order_ = declare("steps-in-order", PropertyKind::always);
   const std::size_t no_lost_update_ = declare("no-lost-update", PropertyKind::always);
+  const std::size_t released_ = declare("locks-are-released", PropertyKind::always);
   const std::size_t ends_ = declare("every-saga-ends", PropertyKind::eventually);
   const std::size_t completed_ = declare("saga-completed", PropertyKind::sometimes);
   const std::size_t compensated_ = declare("step-compensated", PropertyKind::sometimes);
