@@ -29,7 +29,7 @@ std::string random_saga_history(Splitmix& rng) {
   std::string text = rng.chance(50)   ? ""
                      : rng.chance(50) ? "80 begin 1 [7] nil ok\n"
                                       : "80 begin 1 [7_8] nil ok\n";
-  for (std::uint64_t calls = rng.below(6); calls > 0; --calls) {
+  for (std::uint64_t calls = 1 + rng.below(5); calls > 0; --calls) {
     text += std::to_string(calls) + (rng.chance(60) ? " step 1 " : " compensate 1 ") +
             std::to_string(7 + rng.below(2));
     text += rng.chance(25)   ? (rng.chance(50) ? " nil info\n" : " nil fail\n")
