@@ -1,5 +1,5 @@
-# One order reserves the last book, so a second one is rejected. Then the first card is declined, and
-# the book is not sold at all. See Raptis, Distributed Systems for Practitioners, on sagas.
+# One order reserves the last book, so a second one is rejected. Then the first card is declined,
+# and the book is not sold at all. See Raptis, Distributed Systems for Practitioners, on sagas.
 sim: 1
 scenario: last_item
 nodes:
