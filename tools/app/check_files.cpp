@@ -38,8 +38,9 @@ std::set<std::string> function_names_in(const checkers::History& history) {
 // Adds to a refusal the flags that would map the functions that no checker knows.
 void suggest_function_flags(const checkers::History& history, checkers::Report& report) {
   if (report.refusal.empty()) return;
-  std::vector<std::string> ours = {"transfer", "generate", "echo", "insert", "drain",
-                                   "vote",     "decide",   "send", "poll"};
+  std::vector<std::string> ours = {"transfer", "generate",   "echo", "insert", "drain",
+                                   "vote",     "decide",     "send", "poll",   "begin",
+                                   "step",     "compensate", "end"};
   for (auto i = static_cast<int>(checkers::Function::kOther); i-- > 0;) {
     ours.emplace(ours.begin(), checkers::known_function_name(static_cast<checkers::Function>(i)));
   }
