@@ -28,6 +28,7 @@
 #include "protocols/systems/nakamoto/spec.hpp"
 #include "protocols/systems/partitioning/spec.hpp"
 #include "protocols/systems/pbft/spec.hpp"
+#include "protocols/systems/saga/spec.hpp"
 #include "protocols/systems/sharded_store/spec.hpp"
 #include "protocols/systems/spanner/spec.hpp"
 #include "protocols/systems/upgrades/spec.hpp"
@@ -71,6 +72,7 @@ const std::vector<ProtocolSpec>& registry() {
       data_sync::spec(),
       messaging::spec(),
       upgrades::spec(),
+      saga::spec(),
   };
   return specs;
 }

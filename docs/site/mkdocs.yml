@@ -55,6 +55,7 @@ nav:
       - guide/40_cassandra.md
       - guide/03_two_phase_commit.md
       - guide/19_atomic_commit.md
+      - guide/48_sagas.md
       - guide/17_isolation.md
       - guide/30_sharded_store.md
       - guide/50_partitioning.md
@@ -79,6 +80,7 @@ nav:
       - reference/operations.md
       - reference/watches.md
       - reference/service_checkers.md
+      - reference/sagas.md
       - reference/atlas.md
       - reference/exports.md
       - reference/library.md
