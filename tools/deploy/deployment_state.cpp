@@ -37,6 +37,8 @@ std::vector<Arguments> command_lines(const Deployment& deployment) {
     for (const auto& [role, probe] : group.roles) lines.push_back(probe.command);
     for (const auto& [name, command] : group.versions) lines.push_back(command);
   }
+  const std::string own_program = expand_placeholders("{sim}", {}, {});
+  for (Arguments& line : lines) std::ranges::replace(line, std::string("{sim}"), own_program);
   return lines;
 }
 
