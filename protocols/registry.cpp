@@ -25,6 +25,7 @@
 #include "protocols/systems/mapreduce/spec.hpp"
 #include "protocols/systems/nakamoto/spec.hpp"
 #include "protocols/systems/pbft/spec.hpp"
+#include "protocols/systems/services/spec.hpp"
 #include "protocols/systems/sharded_store/spec.hpp"
 #include "protocols/systems/spanner/spec.hpp"
 #include "protocols/two_phase_commit/spec.hpp"
@@ -63,6 +64,7 @@ const std::vector<ProtocolSpec>& registry() {
       gfs::spec(),
       flink::spec(),
       hbase::spec(),
+      services::spec(),
   };
   return specs;
 }

@@ -175,6 +175,8 @@ class FuzzTargetReader {
     Document document(SourceText(source_, text_), sets_);
     upgrade_names(document, permitted_);
     stated.has_checks = document.root().find("check") != nullptr;
+    stated.has_groups = document.root().find("services") != nullptr;
+    if (stated.has_groups) return stated;
     const Value& nodes = *document.root().find("nodes");
     stated.has_groups = has_protocol_groups(nodes);
     const Value program = program_of(nodes);

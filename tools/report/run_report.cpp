@@ -11,6 +11,7 @@
 #include "tools/report/violation_context.hpp"
 #include "tools/report/witness_table.hpp"
 #include "tools/run/crash_codes.hpp"
+#include "tools/scenario/service_graph.hpp"
 #include "tools/support/numbers.hpp"
 
 namespace ordeal::tools {
@@ -349,8 +350,8 @@ std::string run_report(const RunReportInput& input) {
   out += input.record.verdict == RunVerdict::pass ? bounds_texts : part(bounds_texts);
   const std::string certificates = certificates_text(input.result);
   out += input.record.verdict == RunVerdict::pass ? certificates : part(certificates);
-  const std::size_t lines_max =
-      input.scenario.protocol == kDeployment ? kTimelineLinesMax : kDiagnosticLinesMax;
+  const bool is_long = input.scenario.protocol == kDeployment || has_service_graph(input.scenario);
+  const std::size_t lines_max = is_long ? kTimelineLinesMax : kDiagnosticLinesMax;
   out += part(protocol_diagnostics_text(input.result.findings, lines_max));
   const std::string warnings = warnings_text(input.style, input.record);
   const bool is_short = input.record.verdict == RunVerdict::pass;

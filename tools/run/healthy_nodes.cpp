@@ -71,6 +71,10 @@ std::vector<NodesNeeded> nodes_needed_by(const protocols::ProtocolSpec& spec,
     const protocols::NodeGroupSpec& kind = spec.groups[i];
     add(kind.name, cluster.group(kind.name), kind.min_healthy_nodes);
   }
+  if (!spec.groups.empty()) return needed;
+  for (const auto& [kind, nodes] : cluster.groups) {  // groups that the scenario declares
+    if (nodes != cluster.nodes) add(kind, nodes, spec.min_healthy_nodes);
+  }
   return needed;
 }
 

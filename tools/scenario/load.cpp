@@ -15,6 +15,7 @@
 #include "tools/scenario/find_scenario.hpp"
 #include "tools/scenario/parsers.hpp"
 #include "tools/scenario/print.hpp"
+#include "tools/scenario/service_graph.hpp"
 #include "tools/scenario/text_values.hpp"
 #include "tools/scenario/upgrade.hpp"
 #include "tools/scenario/values.hpp"
@@ -74,7 +75,9 @@ void read_sections(ParseContext& context, const Fields& fields) {
     if (const Value* value = fields.find(key)) part(context, *value);
     return fields.find(key) != nullptr;
   };
-  if (const Value* nodes = fields.require("nodes", "nodes: {count: 5, run: raft}")) {
+  if (fields.find("services") != nullptr || fields.find("requests") != nullptr) {
+    read_service_graph(context, fields);
+  } else if (const Value* nodes = fields.require("nodes", "nodes: {count: 5, run: raft}")) {
     read_nodes(context, *nodes);
   }
   default_workload(context);
@@ -88,6 +91,7 @@ void read_sections(ParseContext& context, const Fields& fields) {
   read("clocks", read_clocks);
   check_exec_environment(context, fields);
   read("workload", read_workload);
+  configure_request_workload(context, fields);
   read("time", read_time);
   read("faults", read_faults);
   read("steps", read_steps);  // may choose the workload
@@ -151,7 +155,8 @@ LoadedScenario load_scenario_text(const std::string& name, const std::string& te
   read_name_and_description(context, fields);
   read_sections(context, fields);
   if (document.error_count() == 0) {
-    if (context.spec != nullptr) check_prerequisites(context, program_of(*fields.find("nodes")));
+    const Value* nodes = fields.find("nodes");
+    if (context.spec != nullptr) check_prerequisites(context, nodes ? program_of(*nodes) : Value{});
     scenario.resolved = resolved_text(scenario);
     scenario.hash = sim::hash_bytes(scenario.resolved);
   }

@@ -5,6 +5,7 @@
 
 #include "tools/scenario/codes.hpp"
 #include "tools/scenario/parsers.hpp"
+#include "tools/scenario/service_graph.hpp"
 #include "tools/scenario/values.hpp"
 #include "tools/support/parse_integer.hpp"
 #include "tools/support/suggest.hpp"
@@ -217,6 +218,9 @@ std::optional<Operation> read_operation(Document& document, const Value& value) 
         value.text.find(parsed.key, value.text.find("command") + parsed.function.size())));
   }
   Operation operation;
+  if (is_key(parsed.key) && parsed.rest.empty() && is_request_class(document, parsed.function)) {
+    return Operation{.function = Function::other, .key = parsed.key, .name = parsed.function};
+  }
   if (is_key(parsed.key) && parse_single(parsed, operation)) return operation;
   std::vector<std::string> tokens = protocol_specific_functions();
   for (const protocols::FunctionSpec& row : protocols::function_table())

@@ -12,6 +12,7 @@
 #include "tools/exec/exec_protocol.hpp"
 #include "tools/scenario/cost.hpp"
 #include "tools/scenario/fields.hpp"
+#include "tools/scenario/service_graph.hpp"
 #include "tools/scenario/topology.hpp"
 #include "tools/support/json.hpp"
 #include "tools/workload/commands.hpp"
@@ -84,10 +85,14 @@ std::string node_groups_section(const Scenario& scenario) {
 
 // Returns the keys of `clients` that depend on the kind of nodes, each after a comma.
 std::string client_keys(const Scenario& scenario) {
-  if (scenario.protocol != kDeployment) return ", retries: " + flag_text(scenario.clients.retries);
+  if (sends_graph_requests(scenario)) return "";
+  const std::string timeout = ", timeout: " + duration_text(scenario.clients.timeout);
+  if (scenario.protocol != kDeployment) {
+    return timeout + ", retries: " + flag_text(scenario.clients.retries);
+  }
   const auto program = scenario.settings.find(kClientSetting);
-  return program == scenario.settings.end() ? ""
-                                            : ", " + keys_text(Json::parse(program->second), ", ");
+  if (program == scenario.settings.end()) return timeout;
+  return timeout + ", " + keys_text(Json::parse(program->second), ", ");
 }
 
 // Returns the lines for `variant`, `settings` and `versions`, each after `indent`.
@@ -121,6 +126,7 @@ std::string group_keys_text(const Scenario& scenario, const ProtocolGroup& group
 
 std::string nodes_section(const Scenario& scenario) {
   if (scenario.protocol == kDeployment) return node_groups_section(scenario);
+  if (has_service_graph(scenario)) return service_graph_text(scenario);
   if (scenario.groups.empty()) {
     return "nodes:\n  ids: " + sim::names_text(scenario.nodes) + "\n  " +
            (scenario.protocol == kExec ? "exec: " + scenario.settings.at(kCommandSetting)
@@ -168,7 +174,6 @@ std::string environment_sections(const Scenario& scenario) {
   const sim::NetworkOptions& network = scenario.network;
   const bool are_lost = network.in_flight == sim::InFlightAtCut::lost;
   std::string text = "clients: {count: " + std::to_string(scenario.clients.count) +
-                     ", timeout: " + duration_text(scenario.clients.timeout) +
                      client_keys(scenario) +
                      placement_keys(scenario, client_names(scenario), ", ") + "}\n";
   text += "network:\n  latency: " + distribution_text(network.latency) +
@@ -205,7 +210,7 @@ std::string workload_section(const Scenario& scenario) {
     const std::string name(part.name);
     mix += (mix.empty() ? "" : ", ") + name + ": " + std::to_string(workload.percent(name)) + "%";
   }
-  if (workload.kind != kCommandsWorkload) text += "  mix: {" + mix + "}\n";
+  if (workload.kind != kCommandsWorkload && !mix.empty()) text += "  mix: {" + mix + "}\n";
   if (workload.values == Workload::Values::text) text += "  values: text\n";
   const std::vector<std::string> commands = user_commands(workload);
   if (!commands.empty()) text += "  commands:\n";

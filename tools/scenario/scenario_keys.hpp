@@ -18,6 +18,9 @@ struct CheckerSpec;
 namespace ordeal::protocols {
 struct CommandSpec;
 struct ProtocolSpec;
+namespace services {
+struct GraphKey;
+}
 }  // namespace ordeal::protocols
 namespace ordeal::sim {
 struct FaultSpec;
@@ -68,6 +71,12 @@ struct ScenarioKeys {
   static KeySet server_version();
   static KeySet recovery();
   static KeySet clients(bool has_servers);
+
+  // service_graph_keys.cpp
+  /// The top-level keys `services` and `requests`.
+  static std::vector<KeySpec> graph_sections();
+  /// The keys of one map in those sections. A service also has those of its node group.
+  static KeySet graph_map(const std::vector<protocols::services::GraphKey>& keys, bool is_service);
 
   // fault_keys.cpp
   static ValueType fault_type();

@@ -109,7 +109,10 @@ Json scenario_schema(const std::vector<protocols::ProtocolSpec>& specs) {
   const ValueType nodes = types::when(
       types::list({}), types::list(types::open_map({{"run", group_run}, {"protocol", group_run}})),
       types::open_map({{"run", run_type(specs, false)}}));
-  std::vector<ValueType> constraints = {types::open_map({{"nodes", nodes}})};
+  std::vector<ValueType> constraints = {
+      types::open_map({{"nodes", nodes}}),
+      types::when(types::having("services"), types::having_one({"nodes", "services"}),
+                  types::having("nodes"))};
   for (const protocols::ProtocolSpec& spec : specs)
     constraints.push_back(protocol_constraints(spec));
 

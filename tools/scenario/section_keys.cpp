@@ -24,12 +24,14 @@ ValueType any_workload_type() {
 
 KeySet ScenarioKeys::scenario() {
   using types::named;
+  const std::vector<KeySpec> graph = graph_sections();
   return {
       {"sim", types::choice({"1"}), "the version of the format", kRequiredKey},
       {"scenario", types::name(), "the name of the scenario; default: the file name"},
       {"about", types::text(), "a free-text description"},
-      {"nodes", named("nodes", nodes_type), "the nodes and the protocol or program that they run",
-       kRequiredKey},
+      {"nodes", named("nodes", nodes_type), "the nodes and the protocol or program that they run"},
+      graph.front(),
+      graph.back(),
       {"clients",
        named("clients",
              [] {
@@ -143,7 +145,7 @@ KeySet ScenarioKeys::workload(const WorkloadSpec& spec) {
   }
   if (spec.name == kCommandsWorkload) {
     keys.add({"commands", types::list(types::text()), "the requests to draw from"});
-  } else {
+  } else if (!spec.mix.empty()) {
     keys.add({"mix", types::map(mix(spec)), "the fraction of each operation; the sum is 100%"});
   }
   const auto popularity = [] {

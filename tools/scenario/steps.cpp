@@ -4,6 +4,7 @@
 #include "sim/faults/registry.hpp"
 #include "tools/scenario/codes.hpp"
 #include "tools/scenario/parsers.hpp"
+#include "tools/scenario/service_graph.hpp"
 #include "tools/scenario/values.hpp"
 #include "tools/support/suggest.hpp"
 
@@ -130,6 +131,8 @@ class StepReader {
                  (is_transaction ? !row->parts.empty() : issues_operation(*row, operation));
         });
     if (is_supported && !contains(context_.spec->unsupported_functions, token)) return true;
+    const Scenario& scenario = context_.scenario;
+    if (sends_graph_requests(scenario) && scenario.workload.mix.contains(token)) return true;
     document_.error(
         codes::kUnsupportedOperation, value.location,
         context_.spec->name + " serves no " + token + ": none of its workloads uses that operation",

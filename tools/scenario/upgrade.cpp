@@ -67,6 +67,7 @@ class NameUpgrader {
     upgrade_keys(root, NameKind::key);
     for (std::size_t i = 0; i < root.keys.size(); ++i) {
       const std::string& section = root.keys[i].text;
+      if (section == "services" || section == "requests") continue;  // newer than every rename
       has_targets_ = section == "faults" || section == "steps";
       if (section == "override") {
         upgrade_overrides(root.items[i]);

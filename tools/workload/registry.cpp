@@ -46,6 +46,8 @@ constexpr WorkloadParameterSpec kKeys = {"keys", 3, 1, 10'000, "the number of ke
 constexpr WorkloadParameterSpec kFewKeys = {"keys", 1, 1, 10'000, "the number of keys"};
 constexpr std::array kKeyNumbers = {kKeys};
 constexpr std::array kFewKeyNumbers = {kFewKeys};
+constexpr std::array kRequestNumbers = {
+    WorkloadParameterSpec{"keys", 100, 1, 1'000'000, "the number of keys"}};
 constexpr std::array kWriteOnceNumbers = {WorkloadParameterSpec{
     "operations_per_key", 4, 2, 1'000'000, "the number of operations before the next key"}};
 constexpr std::array kCounterNumbers = {
@@ -167,6 +169,15 @@ constexpr std::array kWorkloads = {
                  {},
                  kEchoMix,
                  &make_echo},
+    WorkloadSpec{"requests",
+                 "sends requests of the scenario's classes to a graph of services",
+                 "the request classes",
+                 kEchoFunctions,
+                 {},
+                 {},
+                 kRequestNumbers,
+                 {},
+                 &make_requests},
     WorkloadSpec{"lock",
                  "acquires a lock, writes the guarded value, and releases the lock",
                  "acquire, write, release",

@@ -17,6 +17,7 @@ std::unique_ptr<Generator> make_log(const Workload& workload, std::size_t client
 std::unique_ptr<Generator> make_log_transactions(const Workload& workload, std::size_t clients);
 std::unique_ptr<Generator> make_unique_ids(const Workload& workload, std::size_t clients);
 std::unique_ptr<Generator> make_echo(const Workload& workload, std::size_t clients);
+std::unique_ptr<Generator> make_requests(const Workload& workload, std::size_t clients);
 std::unique_ptr<Generator> make_recipes(const Workload& workload, std::size_t clients);
 std::unique_ptr<Generator> make_lock(const Workload& workload, std::size_t clients);
 std::unique_ptr<Generator> make_watch(const Workload& workload, std::size_t clients);

@@ -11,6 +11,10 @@
 // triggering span.
 //
 // Trace and span IDs are derived from the run's digest and the event indices.
+//
+// A graph of services reports its own spans; see otlp_services.cpp.
+
+#include "tools/report/export/otlp.hpp"
 
 #include <nlohmann/json.hpp>
 #include <optional>
@@ -18,18 +22,15 @@
 #include <unordered_map>
 #include <vector>
 
-#include "sim/clock/clock.hpp"
 #include "sim/core/hash.hpp"
-#include "tools/report/export/formats.hpp"
 #include "tools/run/run_record.hpp"
 #include "tools/run/workload.hpp"
-#include "tools/support/version.hpp"
+#include "tools/scenario/service_graph.hpp"
 
 namespace ordeal::tools {
 namespace {
 
-enum SpanKind { kServer = 2, kClient = 3 };  // Values defined by OTLP.
-constexpr int kStatusError = 2;
+using namespace otlp;
 
 struct Span {
   std::uint64_t event = 0;  // The event that starts the span.
@@ -49,14 +50,6 @@ struct SpanPlace {
   std::uint32_t client = 0;
   std::size_t span = 0;
 };
-
-std::string unix_nanoseconds(sim::Time time) {
-  return std::to_string((sim::Clock::kWallStart + time.time_since_epoch()).count());
-}
-
-Json attribute(const char* key, std::string_view text) {
-  return {{"key", key}, {"value", {{"stringValue", text}}}};
-}
 
 class OperationTraces {
  public:
@@ -184,13 +177,7 @@ class OperationTraces {
         if (span.machine == machine) spans.push_back(span_json(trace, span));
       }
       if (spans.empty()) continue;
-      const Json attributes =
-          Json::array({attribute("service.name", run_.result.node_names[machine]),
-                       attribute("service.namespace", run_.scenario.name)});
-      const Json scope = {{"scope", {{"name", "sim"}, {"version", sim_version()}}},
-                          {"spans", std::move(spans)}};
-      resources.push_back(
-          {{"resource", {{"attributes", attributes}}}, {"scopeSpans", Json::array({scope})}});
+      resources.push_back(resource_spans(run_, run_.result.node_names[machine], std::move(spans)));
     }
     output_ << compact_json(Json{{"resourceSpans", resources}}) << '\n';
   }
@@ -206,6 +193,7 @@ class OperationTraces {
 }  // namespace
 
 void write_otlp(const ExportedRun& run, std::ostream& output) {
+  if (sends_graph_requests(run.scenario)) return otlp::write_service_spans(run, output);
   OperationTraces traces(run, output);
   run.replay_events(std::bind_front(&OperationTraces::add, &traces));
   traces.finish(sim::Time(run.result.simulated));
