@@ -26,6 +26,7 @@ nav:
   - How-to guides:
       - guide/25_test_your_own_server.md
       - guide/26_test_an_existing_library.md
+      - guide/45_test_a_retry_policy.md
       - guide/06_checking_histories.md
       - guide/07_workloads_and_sessions.md
       - guide/10_external_programs.md
@@ -71,6 +72,7 @@ nav:
       - Command line: reference/sim.md
       - reference/operations.md
       - reference/watches.md
+      - reference/services.md
       - reference/atlas.md
       - reference/exports.md
       - reference/library.md

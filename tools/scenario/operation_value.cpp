@@ -218,14 +218,15 @@ std::optional<Operation> read_operation(Document& document, const Value& value) 
         value.text.find(parsed.key, value.text.find("command") + parsed.function.size())));
   }
   Operation operation;
-  if (is_key(parsed.key) && parsed.rest.empty() && is_request_class(document, parsed.function)) {
+  const std::vector<std::string> classes = request_classes(document);
+  if (is_key(parsed.key) && parsed.rest.empty() && contains(classes, parsed.function)) {
     return Operation{.function = Function::other, .key = parsed.key, .name = parsed.function};
   }
   if (is_key(parsed.key) && parse_single(parsed, operation)) return operation;
   std::vector<std::string> tokens = protocol_specific_functions();
   for (const protocols::FunctionSpec& row : protocols::function_table())
     tokens.emplace_back(row.name);
-  report_operation(document, value, tokens);
+  report_operation(document, value, document.root().find("requests") ? classes : tokens);
   return std::nullopt;
 }
 

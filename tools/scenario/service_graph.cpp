@@ -4,6 +4,7 @@
 
 #include "protocols/systems/services/graph_problems.hpp"
 #include "protocols/systems/services/keys.hpp"
+#include "protocols/systems/services/retry_policy.hpp"
 #include "sim/faults/fault_text.hpp"
 #include "tools/scenario/codes.hpp"
 #include "tools/scenario/parsers.hpp"
@@ -261,11 +262,13 @@ void configure_request_workload(ParseContext& context, const Fields& fields) {
     }
   }
   std::map<std::string, int>& mix = scenario.workload.mix;
-  for (const std::string& name : declared_names(context.document, "requests")) mix[name] = 0;
+  for (const std::string& name : request_classes(context.document)) mix[name] = 0;
   if (!context.nodes_are_known) return;
+  scenario.clients.timeout = {};
   int left = 100;
   std::vector<std::string> unspecified;
   for (const services::Edge& request : services::read_graph(scenario.settings).requests) {
+    scenario.clients.timeout = std::max(scenario.clients.timeout, longest_call(request));
     left -= mix[request.name] = static_cast<int>(request.share_ppm * 100 / services::kMillion);
     if (scenario.settings.contains("requests." + request.name + ".share")) continue;
     unspecified.push_back(request.name);
@@ -280,8 +283,8 @@ void configure_request_workload(ParseContext& context, const Fields& fields) {
   for (const std::string& name : unspecified) left -= mix[name] = left / count--;
 }
 
-bool is_request_class(const Document& document, const std::string& name) {
-  return contains(declared_names(document, "requests"), name);
+std::vector<std::string> request_classes(const Document& document) {
+  return declared_names(document, "requests");
 }
 
 bool has_service_graph(const Scenario& scenario) {

@@ -4,6 +4,7 @@
 // protocols/systems/services/keys.hpp, and stored in Scenario::settings.
 
 #include <string>
+#include <vector>
 
 #include "tools/scenario/scenario.hpp"
 
@@ -15,11 +16,12 @@ struct ParseContext;
 
 /// Parses both sections, and selects the protocol. `fields` is the whole scenario.
 void read_service_graph(ParseContext& context, const Fields& fields);
-/// If the workload is `requests`, sets its mix to the shares of the request classes, and rejects
-/// the keys of `clients` that the classes replace.
+/// If the workload is `requests`, sets its mix to the shares of the request classes, and the
+/// clients' timeout to the longest time that a request can take. Rejects the keys of `clients` that
+/// the classes replace.
 void configure_request_workload(ParseContext& context, const Fields& fields);
-/// Returns true if the scenario in `document` may have a request class called `name`.
-bool is_request_class(const Document& document, const std::string& name);
+/// Returns the names in the `requests` section, or else that of the default class.
+std::vector<std::string> request_classes(const Document& document);
 
 /// Returns true if the scenario has a `services` section.
 bool has_service_graph(const Scenario& scenario);

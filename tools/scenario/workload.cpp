@@ -177,7 +177,7 @@ void read_workload(ParseContext& context, const Value& value) {
     if (count) workload.numbers[std::string(number.name)] = static_cast<std::int64_t>(*count);
   }
   if (const Value* commands = fields.find("commands")) read_user_commands(context, *commands);
-  if (const Value* mix = fields.find("mix")) read_mix(context, row, *mix);
+  if (const Value* mix = fields.find("mix"); mix && !row.mix.empty()) read_mix(context, row, *mix);
   if (const Value* skew = fields.find("distribution")) read_key_distribution(context, *skew);
   read_final_reads(context, fields);
   if (fields.choice("values") == "text") workload.values = Workload::Values::text;

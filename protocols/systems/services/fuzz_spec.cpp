@@ -7,6 +7,7 @@ FuzzSpec fuzz_spec() {
   FuzzSpec fuzz;
   fuzz.nodes = {2, 3, 3, 4};
   fuzz.recovery_time = std::chrono::seconds(1);
+  fuzz.remove_faults({"stall", "write_error"});  // Services have no disk.
   return fuzz;
 }
 

@@ -13,6 +13,9 @@ namespace ordeal::protocols::services {
 /// refused to send is never retried.
 bool is_retriable(Edge::RetryOn policy, Status status);
 
+/// Returns the longest time that a call on `edge` can take, with all its retries.
+sim::Duration longest_call(const Edge& edge);
+
 /// The delays before the retries of one call.
 class Backoff {
  public:
