@@ -1,5 +1,5 @@
-# 500 requests arrive at once, and the service can take 24 of them. Without jitter, the rejected
-# ones return together and are rejected again. With `jitter: full`, they all succeed.
+# A burst of 500 requests meets a service that can take 24. Without jitter, the rejected ones
+# return together and are rejected again. With `jitter: full`, they all succeed.
 sim: 1
 scenario: synchronized_retries
 about: The retries arrive in waves, and the service is idle between them.
