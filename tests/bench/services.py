@@ -4,11 +4,12 @@
 Measures requests per second of processor time through a three-tier graph, in the `sim` on PATH and in the same model in
 SimPy (Debian's python3-simpy3). Both have Poisson arrivals, network delays, workers with FIFO queues, and a timeout with
 retries on every edge; both compute latency percentiles, which must agree. Each figure is the best of R runs. The time of
-`sim` is that of its whole process; that of SimPy excludes the start of Python.
+`sim` is that of its processes in a sweep of 20 seeds; that of SimPy excludes the start of Python.
 
 The last row is a lower bound for SimPy: a model without timeouts, which needs only one process per request.
 """
 import argparse
+import collections
 import json
 import random
 import resource
@@ -22,6 +23,7 @@ RATE = 1000  # requests per second
 TIERS = [('web', 32, 0.001), ('api', 16, 0.001), ('db', 4, 0.002)]  # name, workers, mean service time
 NETWORK = (0.0005, 0.0015)
 TIMEOUT, RETRIES = 1, 2
+SEEDS = 20  # a single seed would run twice, because sim checks its determinism
 
 
 def scenario(requests):
@@ -46,10 +48,13 @@ def run_sim(requests):
         file.write(scenario(requests))
         file.flush()
         began = spent()
-        output = subprocess.check_output(['sim', 'run', file.name, '--json', '--keep', 'none', '-j', '1'])
+        output = subprocess.check_output(['sim', 'run', file.name, '--seeds', f'1..{SEEDS}', '--json', '--keep', 'none', '-j', '1',
+                                          '--progress', 'none'])
         seconds = spent() - began
-    numbers = json.loads(output)['numbers']
-    return numbers['requests'] / seconds, numbers['latency, mean'] / 1e9, numbers['latency, 99%'] / 1e9
+    total = collections.Counter()
+    for run in json.loads(output)['runs']:
+        total.update({number['name']: number['value'] for number in run['numbers']})
+    return total['requests'] / seconds, total['latency, mean'] / SEEDS / 1e9, total['latency, 99%'] / SEEDS / 1e9
 
 
 def run_simpy(requests, has_timeouts):
@@ -92,10 +97,10 @@ def run_simpy(requests, has_timeouts):
 
 def main():
     parser = argparse.ArgumentParser(usage=__doc__)
-    parser.add_argument('--requests', type=int, default=20_000, help='for SimPy; sim gets 20 times as many')
+    parser.add_argument('--requests', type=int, default=20_000, help='in one run')
     parser.add_argument('--repeats', type=int, default=3)
     args = parser.parse_args()
-    models = {'sim': lambda: run_sim(20 * args.requests), 'SimPy': lambda: run_simpy(args.requests, True),
+    models = {'sim': lambda: run_sim(args.requests), 'SimPy': lambda: run_simpy(args.requests, True),
               'SimPy without timeouts': lambda: run_simpy(args.requests, False)}
     rounds = [{name: run() for name, run in models.items()} for _ in range(args.repeats)]
     best = {name: max(results[name] for results in rounds) for name in models}
