@@ -19,6 +19,8 @@ foreach(document IN LISTS documents)
       ${CMAKE_CURRENT_SOURCE_DIR}/run_document ${document})
   elseif(document MATCHES "^(docs/guide/(09|28)_.*|tests/workflows/regressions.md)$")  # minutes of compilation
     ordeal_test(${document} nightly ${CMAKE_CURRENT_SOURCE_DIR}/run_document ${document})
+  elseif(document STREQUAL tests/protocols/systems/services/scenarios.md)  # the guide covers the main ones
+    ordeal_test(${document} nightly ${CMAKE_CURRENT_SOURCE_DIR}/run_document ${document})
   elseif(commands)
     ordeal_test(${document} document ${CMAKE_CURRENT_SOURCE_DIR}/run_document ${document})
   endif()

@@ -177,7 +177,8 @@ Entry entry_of(const WorkloadSpec& row) {
   if (row.accepts_text_values) {
     entry.parts.push_back({"values: integer", "the type of the written values: integer or text"});
   }
-  entry.parts.push_back({"mix", "relative frequency of operations: {" + mix + "}"});
+  if (!mix.empty())
+    entry.parts.push_back({"mix", "relative frequency of operations: {" + mix + "}"});
   return entry;
 }
 

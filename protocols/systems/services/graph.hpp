@@ -99,6 +99,7 @@ struct QueueOptions {
   std::int64_t limit;
   bool is_lifo;
   sim::Duration max_wait;
+  sim::Duration min_time_left;
 };
 
 struct CacheOptions {

@@ -92,7 +92,8 @@ struct IneffectiveKeys {
     const std::string absent = "no such request reaches " + service.name;
     add(service.replicas.size() == 1, path, {"balancer", "health_check"}, "there is one replica");
     add(service.calls.empty(), path, {"cache", "io"}, "the service has no `calls`");
-    add(service.queue.limit == 0, path + ".queue", {"order", "max_wait"}, "`limit` is 0");
+    add(service.queue.limit == 0, path + ".queue", {"order", "max_wait", "min_time_left"},
+        "`limit` is 0");
     add(are_absent(service.cache.classes), path + ".cache", {"classes"}, absent);
     check_limit(service.limit, path + ".limit");
     for (const LimitOptions& quota : service.quotas) {
@@ -140,8 +141,15 @@ std::vector<GraphProblem> find_ineffective_keys(const Graph& graph, const Settin
     keys.check_edge(request, "requests." + request.name);
   }
   const std::vector<std::set<std::string>> reached = classes_by_service(graph);
-  for (std::size_t i = 0; i < reached.size(); ++i)
+  std::vector<bool> gets_deadlines(reached.size());
+  for (const Edge* edge : graph.edges()) {
+    if (edge->propagates_deadline) gets_deadlines[edge->callee] = true;
+  }
+  for (std::size_t i = 0; i < reached.size(); ++i) {
     keys.check_service(graph.services[i], reached[i]);
+    keys.add(!gets_deadlines[i], "services." + graph.services[i].name + ".queue", {"min_time_left"},
+             "no caller has `propagate_deadline`");
+  }
   return keys.found;
 }
 

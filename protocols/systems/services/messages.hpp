@@ -22,7 +22,7 @@ enum class Status : std::uint8_t {
   // Responses without processing:
   shed,       ///< The queue was full, or the request waited too long.
   throttled,  ///< A limit or quota was exceeded.
-  expired,    ///< The propagated deadline passed in the queue.
+  expired,    ///< The propagated deadline passed in the queue, or came too close.
   // No response:
   timeout,
   refused,  ///< The replica's process is down.

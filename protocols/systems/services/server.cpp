@@ -89,7 +89,7 @@ class Server final : public sim::Program {
       report_load();
       job.queued = now() - job.arrived;
       if (!model_.rules.deadline_starts_on_arrival) job.context.deadline += job.queued;
-      if (now() >= job.context.deadline) {
+      if (now() + service_.queue.min_time_left >= job.context.deadline) {
         finish(job, Status::expired);
       } else if (job.queued > service_.queue.max_wait) {
         finish(job, Status::shed);
