@@ -12,10 +12,10 @@ namespace ordeal::tools {
 namespace {
 
 // Returns true if a node can run only one client of the protocol, because the client reads all
-// responses that the node receives, or takes its identity from the node.
+// responses that the node receives, or the servers or properties identify it by its node.
 bool needs_node_per_client(const std::string& protocol) {
-  constexpr std::array<std::string_view, 5> kProtocols = {"atomic_commit", "consumer_group",
-                                                          "hbase", "kafka", "pbft"};
+  constexpr std::array<std::string_view, 6> kProtocols = {
+      "abd", "atomic_commit", "consumer_group", "hbase", "kafka", "pbft"};
   return runs_external_programs(protocol) || std::ranges::count(kProtocols, protocol) != 0;
 }
 
