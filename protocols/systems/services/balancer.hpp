@@ -37,7 +37,7 @@ class Balancer {
   sim::Node& node_;
   const Service& service_;
   std::vector<Replica> replicas_;
-  std::vector<std::size_t> candidates_;  // Of the current choice, in round-robin order.
+  std::vector<std::size_t> candidates_;  // The eligible replicas, in round-robin order.
   std::size_t next_;                     // Where the round-robin order starts.
   sim::Duration list_expires_{};
 };

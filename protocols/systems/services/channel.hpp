@@ -38,7 +38,7 @@ class Channel {
   RetryBudget budget_;
   CircuitBreaker breaker_;
   Balancer balancer_;
-  std::int64_t slots_taken_ = 0;  // Of the bulkhead.
+  std::int64_t slots_taken_ = 0;  // The occupied slots of the bulkhead.
 };
 
 }  // namespace ordeal::protocols::services

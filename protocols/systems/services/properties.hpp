@@ -52,7 +52,7 @@ class ServiceProperties final : public WorldProperties {
   Figures figures_;
   std::vector<const Service*> services_;             // By the id of the replica.
   std::vector<std::vector<EdgeHistory>> histories_;  // By machine and edge.
-  std::map<SpanId, sim::Duration> deadlines_;        // Of requests in progress, on the local clock.
+  std::map<SpanId, sim::Duration> deadlines_;        // By request, on its replica's clock.
 };
 
 }  // namespace ordeal::protocols::services
