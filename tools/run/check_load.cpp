@@ -176,17 +176,22 @@ LoadMeter::Trigger LoadMeter::trigger() const {
 // misses it. An interval without requests says nothing about a share. The last interval includes
 // the remainder, because a shorter one would be too noisy.
 std::optional<sim::Duration> LoadMeter::recovered_at(sim::Duration start, sim::Duration end) const {
+  // After `time.run`, the load stops and faults are healed, so a response then proves nothing.
+  const auto is_served_after_load = [&](const LoggedRequest& request) {
+    return request.state == LoggedRequest::State::served &&
+           request.ended >= sim::Time{scenario_.run_time};
+  };
   std::optional<sim::Duration> recovered;
   sim::Duration candidate = start;
   for (sim::Duration from = start, to = start; from < end; from = to) {
     to = end - from < 2 * limit_.interval ? end : from + limit_.interval;
     const RequestCounts counts = counts_between(from, to);
     if (limit_.per_minute == 0 && counts.decided() == 0) continue;
-    if (meets_target(counts, to - from)) {
-      recovered = candidate;
-    } else {
+    if (!meets_target(counts, to - from)) {
       recovered.reset();
       candidate = to;
+    } else if (std::ranges::none_of(arrived_between(requests_, from, to), is_served_after_load)) {
+      recovered = candidate;
     }
   }
   return recovered;
@@ -211,8 +216,8 @@ Measurement LoadMeter::recovery() const {
                 ", but the limit is " + limit,
             taken.count()};
   }
-  const std::string state =
-      subject + " had not returned to " + target + ' ' + text + " after " + event;
+  const std::string state = subject + " was still below " + target + " at " +
+                            sim::seconds_text(end) + ", " + text + " after " + event;
   if (taken <= allowed) {
     return Measurement::unknown(state + ", when the requests ended; increase time.run");
   }

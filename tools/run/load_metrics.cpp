@@ -105,10 +105,11 @@ void explain_load(const Scenario& scenario, RunResult& result) {
   const std::optional<Arrivals>& arrivals = scenario.workload.arrivals;
   if (arrivals && !arrivals->concurrency && result.request_log.delayed != 0) {
     result.warnings.push_back(
-        "SLO010: " + counted(result.request_log.delayed, "request") + " waited because " +
-        grouped(concurrency_of(scenario)) +
-        " operations were outstanding, so the servers saw less load than was offered; to accept "
-        "or change this limit, set workload.arrivals.concurrency");
+        "SLO010: " + counted(result.request_log.delayed, "request") +
+        " waited at the default limit of " +
+        counted(concurrency_of(scenario), "outstanding operation") +
+        ", so the servers saw less load than was offered; raise or confirm the limit with "
+        "workload.arrivals.concurrency");
   }
   bool has_timeline = false;
   for (const CheckResult& check : result.checks) {

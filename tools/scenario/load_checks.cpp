@@ -197,8 +197,11 @@ std::vector<Check> read_load_check(ParseContext& context, const LoadCheckSpec& s
   LoadLimit& limit = check.load;
   limit.figure = spec.figure;
   limit.from = read_window_start(context, fields, "from");
-  limit.to = read_optional_duration(context, fields, "to",
-                                    limit.from.value_or(sim::Duration()) + sim::Duration(1));
+  limit.to = read_optional_duration(context, fields, "to");
+  if (limit.to && *limit.to <= limit.from.value_or(sim::Duration())) {
+    context.document.error(codes::kOutOfBounds, fields.find("to")->location,
+                           "the window is empty: \"to\" must be later than \"from\"");
+  }
   if (const Value* function = fields.find("function"); function && keys.find("function")) {
     limit.function = read_load_function(context, *function);
   }

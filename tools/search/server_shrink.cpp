@@ -82,7 +82,8 @@ class ServerRunMinimizer {
     if (std::ranges::count(scenario().checks, Check::Kind::load, &Check::kind) == 0) halve_run();
     remove_items();
     const bool has_fewer_bursts = remove_bursts();
-    if (round_fault_times() || has_fewer_bursts) remove_items();
+    // Coarser rounding could lengthen a fault, and so exaggerate the figure.
+    if (round_fault_times(std::chrono::milliseconds(1)) || has_fewer_bursts) remove_items();
     best_->is_minimal = !runner_.is_over();
     report();
     return best_;
@@ -181,7 +182,7 @@ class ServerRunMinimizer {
   }
 
   // Rounds the start and the duration of a fault together, because each attempt costs a run.
-  bool round_fault_times() {
+  bool round_fault_times(sim::Duration unit_max = std::chrono::seconds(1)) {
     bool is_rounder = false;
     for (std::size_t i = 0; i < scenario().faults.size(); ++i) {
       const sim::PlannedFault fault = scenario().faults[i];
@@ -189,6 +190,7 @@ class ServerRunMinimizer {
       for (const sim::Duration unit :
            {sim::Duration(std::chrono::seconds(1)), sim::Duration(std::chrono::milliseconds(100)),
             sim::Duration(std::chrono::milliseconds(1))}) {
+        if (unit > unit_max) continue;
         const auto nearest = [unit](sim::Duration span) { return (span + unit / 2) / unit * unit; };
         Scenario changed = scenario();
         sim::PlannedFault& rounded_fault = changed.faults[i];
