@@ -29,6 +29,7 @@
 #include "protocols/systems/partitioning/spec.hpp"
 #include "protocols/systems/pbft/spec.hpp"
 #include "protocols/systems/saga/spec.hpp"
+#include "protocols/systems/services/spec.hpp"
 #include "protocols/systems/sharded_store/spec.hpp"
 #include "protocols/systems/spanner/spec.hpp"
 #include "protocols/systems/upgrades/spec.hpp"
@@ -73,6 +74,7 @@ const std::vector<ProtocolSpec>& registry() {
       messaging::spec(),
       upgrades::spec(),
       saga::spec(),
+      services::spec(),
   };
   return specs;
 }

@@ -27,6 +27,7 @@ nav:
   - How-to guides:
       - guide/25_test_your_own_server.md
       - guide/26_test_an_existing_library.md
+      - guide/45_test_a_retry_policy.md
       - guide/06_checking_histories.md
       - guide/07_workloads_and_sessions.md
       - guide/10_external_programs.md
@@ -81,6 +82,7 @@ nav:
       - reference/watches.md
       - reference/service_checkers.md
       - reference/sagas.md
+      - reference/services.md
       - reference/atlas.md
       - reference/exports.md
       - reference/library.md

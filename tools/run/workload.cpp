@@ -58,6 +58,9 @@ WorkloadDriver::WorkloadDriver(const protocols::Cluster& cluster,
   // seed.
   if (std::ranges::find(row->functions, protocols::Function::other) != row->functions.end()) {
     for (const MixSpec& part : row->mix) history_.function(part.name);
+    if (row->mix.empty()) {  // the scenario declares the names
+      for (const auto& [name, percent] : scenario.workload.mix) history_.function(name);
+    }
   }
   for (std::size_t client = 0; client < client_count(); ++client) {
     add_process(world_.add_node("c" + std::to_string(client + 1)), client);
