@@ -1,7 +1,7 @@
 #pragma once
 // Defines Node, the interface through which protocol code uses its simulated machine: messages and
 // RPCs, timers, fibers, clocks, disk, randomness and trace events. The interface exposes no global
-// knowledge, so each operation could be implemented with real sockets, files and clocks.
+// knowledge, so the same code also runs on real sockets, files and clocks (see sim/real/).
 //
 // Blocking calls block only the calling fiber. A program must not call methods of another node.
 // Calls have no effect once the node's incarnation (the period from a start to the next crash) has

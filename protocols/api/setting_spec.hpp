@@ -21,6 +21,7 @@ enum class SettingKind : std::uint8_t {
   count,           ///< A positive integer.
   flag,            ///< "true" or "false".
   choice,          ///< One of SettingSpec::choices.
+  text,            ///< Any nonempty text; ProtocolSpec::validate_settings may restrict it.
 };
 
 /// Describes one setting of a protocol.

@@ -53,10 +53,11 @@ bool SettingSpec::accepts(const std::string& text) const {
       return parse_count_setting(text, count);
     case SettingKind::flag:
       return parse_flag_setting(text, flag);
+    case SettingKind::text:
+      return !text.empty();
     case SettingKind::choice:
       break;
   }
-  if (choices.empty()) return !text.empty();  // Free text, for ProtocolSpec::validate_settings.
   return std::ranges::find(choices, text) != choices.end();
 }
 
@@ -86,6 +87,10 @@ Setting Setting::flag(std::string_view name, bool& variable, std::string_view ab
   return {name, SettingKind::flag, &variable, about};
 }
 
+Setting Setting::text(std::string_view name, std::string& variable, std::string_view about) {
+  return {name, SettingKind::text, &variable, about};
+}
+
 Setting Setting::on_off(std::string_view name, bool& variable, std::string_view about) {
   return choice(name, variable, {{"off", false}, {"on", true}}, about);
 }
@@ -111,6 +116,8 @@ std::string Setting::default_text() const {
       return std::to_string(*static_cast<const std::uint64_t*>(variable_));
     case SettingKind::flag:
       return *static_cast<const bool*>(variable_) ? "true" : "false";
+    case SettingKind::text:
+      return *static_cast<const std::string*>(variable_);
     case SettingKind::choice:
       break;
   }
@@ -129,6 +136,9 @@ bool Setting::assign(const std::string& text) const {
       return parse_count_setting(text, *static_cast<std::uint64_t*>(variable_));
     case SettingKind::flag:
       return parse_flag_setting(text, *static_cast<bool*>(variable_));
+    case SettingKind::text:
+      *static_cast<std::string*>(variable_) = text;
+      return !text.empty();
     case SettingKind::choice:
       break;
   }

@@ -51,6 +51,7 @@ class Setting {
                                std::string_view about);
   static Setting count(std::string_view name, std::uint64_t& variable, std::string_view about);
   static Setting flag(std::string_view name, bool& variable, std::string_view about);
+  static Setting text(std::string_view name, std::string& variable, std::string_view about);
   /// Returns a choice between "off" and "on".
   static Setting on_off(std::string_view name, bool& variable, std::string_view about);
   /// REQUIRES: `variable` equals the value of one of `alternatives`.

@@ -60,10 +60,12 @@ ValueType setting_type(const protocols::SettingSpec& setting, bool allow_list) {
       return of(types::named("positive_integer", [] { return types::count(1); }));
     case SettingKind::flag:
       return of(types::boolean());
+    case SettingKind::text:
+      return of(types::scalar());
     case SettingKind::choice:
       break;
   }
-  return of(setting.choices.empty() ? types::scalar() : types::choice(setting.choices));
+  return of(types::choice(setting.choices));
 }
 
 }  // namespace

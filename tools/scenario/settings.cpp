@@ -48,10 +48,11 @@ std::optional<std::string> read_setting(Document& document, const Value& value,
       const std::optional<bool> flag = read_bool(document, value, row.name);
       return flag ? std::optional<std::string>(*flag ? "true" : "false") : std::nullopt;
     }
+    case SettingKind::text:
+      return read_text(document, value, "\"" + row.name + "\"");
     case SettingKind::choice:
       break;
   }
-  if (row.choices.empty()) return read_text(document, value, "\"" + row.name + "\"");
   return read_choice(document, value, "\"" + row.name + "\"", row.choices);
 }
 

@@ -41,24 +41,12 @@ const std::vector<Variant<Rules>>& variants() {
   return rows;
 }
 
-// A choice without alternatives accepts any text. parse_options() validates it.
-const SettingSpec kSchemaSetting{"schema", SettingKind::choice, "int64 value = 1",
-                                 "the fields of the record, separated by semicolons, e.g. optional "
-                                 "string email = 2 [since = 2.0]"};
-const SettingSpec kReleaseSetting{"release", SettingKind::choice, "1.0.0",
-                                  "the semantic version of the software"};
-const SettingSpec kClusterReleaseSetting{
-    "cluster_release", SettingKind::choice, "0.0.0",
-    "the earliest release that may use the store, until `finalize` raises it"};
-
-const std::string& text_of(const SettingSpec& setting, const Settings& values) {
-  const auto found = values.find(setting.name);
-  return found == values.end() ? setting.default_value : found->second;
-}
-
-// The values of the other settings.
+// The values of the settings, before parse_options() has validated them.
 struct RawOptions {
   Options options;
+  std::string schema = "int64 value = 1";
+  std::string release = "1.0.0";
+  std::string cluster_release = "0.0.0";
   Encoding encoding = Encoding::protobuf;
   std::optional<UnknownFields> unknown_fields;
 };
@@ -79,6 +67,12 @@ Setting registry_setting(std::optional<Compatibility>& variable) {
 std::vector<Setting> settings(RawOptions& raw) {
   Options& options = raw.options;
   return {
+      Setting::text("schema", raw.schema,
+                    "the fields of the record, separated by semicolons, e.g. optional "
+                    "string email = 2 [since = 2.0]"),
+      Setting::text("release", raw.release, "the semantic version of the software"),
+      Setting::text("cluster_release", raw.cluster_release,
+                    "the earliest release that may use the store, until `finalize` raises it"),
       Setting::choice(
           "encoding", raw.encoding,
           {{"protobuf", Encoding::protobuf}, {"avro", Encoding::avro}, {"json", Encoding::json}},
@@ -106,16 +100,14 @@ std::optional<Options> parse_options(const Settings& values, std::string& error)
   Options& options = raw.options;
   const UnknownFields unknown_fields = raw.unknown_fields.value_or(
       raw.encoding == Encoding::protobuf ? UnknownFields::preserve : UnknownFields::drop);
-  const auto schema =
-      parse_schema({raw.encoding, unknown_fields, text_of(kSchemaSetting, values)}, error);
-  const std::optional<Release> release = Release::parse(text_of(kReleaseSetting, values));
-  const std::optional<Release> cluster_release =
-      Release::parse(text_of(kClusterReleaseSetting, values));
+  const auto schema = parse_schema({raw.encoding, unknown_fields, raw.schema}, error);
+  const std::optional<Release> release = Release::parse(raw.release);
+  const std::optional<Release> cluster_release = Release::parse(raw.cluster_release);
   if (!schema) {
     error = "in the schema, " + error;
   } else if (!release || !cluster_release) {
     error = "a release is a version such as 4.1.2, not " +
-            text_of(release ? kClusterReleaseSetting : kReleaseSetting, values);
+            (release ? raw.cluster_release : raw.release);
   } else if (raw.encoding == Encoding::avro && unknown_fields == UnknownFields::preserve) {
     error = "avro cannot preserve unknown fields, because a record has only its writer's fields";
   } else if (options.heartbeat >= options.failure_timeout) {
@@ -196,8 +188,6 @@ ProtocolSpec spec() {
                  {"registry", "the schema registry; idle with `registry: off`", 1, 1}};
   spec.variants = variant_specs(variants());
   spec.settings = setting_specs(settings);
-  spec.settings.insert(spec.settings.begin(),
-                       {kSchemaSetting, kReleaseSetting, kClusterReleaseSetting});
   spec.prerequisites = {{{"failure_timeout"}, "heartbeat", "!0s"},
                         {{"publish_rejected_schema", "register_without_sync"}, "registry", "!off"}};
   spec.workloads = {"register"};
