@@ -50,6 +50,7 @@ Options options_of(const Cluster& cluster) {
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "abd";
+  spec.needs_node_per_client = true;
   spec.about = "ABD: a leaderless atomic register, with two majority rounds per read or write";
   spec.paper =
       "H. Attiya, A. Bar-Noy, D. Dolev: Sharing Memory Robustly in Message-Passing "

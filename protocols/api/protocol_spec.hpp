@@ -221,6 +221,9 @@ struct ProtocolSpec {
   std::function<std::unique_ptr<Client>(const Cluster&, sim::Node& machine, int process,
                                         const ClientOptions&)>
       client;
+  /// True if a node can run only one client at a time, because the client reads its responses from
+  /// an Inbox, or the servers or properties identify it by its node. Limits open-loop load.
+  bool needs_node_per_client = false;
   /// Executes an admin command on a fiber of `admin`, the admin client's node. Blocks until the
   /// command has been answered or abandoned. Returns an empty string on success, or a message that
   /// explains why the command is invalid or was refused. Null if the protocol has no commands.

@@ -154,6 +154,7 @@ Options options_of(const Cluster& cluster) {
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "atomic_commit";
+  spec.needs_node_per_client = true;
   spec.about = "non-blocking atomic commit: three-phase commit, quorum-based commit, Paxos Commit";
   spec.paper =
       "D. Skeen: Nonblocking Commit Protocols, 1981, and A Quorum-Based Commit Protocol, 1982; "

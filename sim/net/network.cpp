@@ -128,10 +128,9 @@ void Network::send(NodeId from, NodeId to, Payload&& message, CallTag call) {
     effects.held +=
         decisions.duration(name / kHeld, options_.reorder_by, [&] { return text("held"); });
   }
-  if (!options_.duplicate.is_never()) {
-    effects.is_duplicated |= decisions.chance(name / kDuplicated, options_.duplicate,
-                                              [&] { return text("duplicated"); });
-  }
+  effects.is_duplicated |=
+      !options_.duplicate.is_never() &&
+      decisions.chance(name / kDuplicated, options_.duplicate, [&] { return text("duplicated"); });
   const Time soonest = kernel_.now() + effects.slowed;
   if (effects.is_duplicated) {
     const Duration copy_delay =

@@ -125,6 +125,7 @@ class DeploymentProperties final : public protocols::Properties {
 protocols::ProtocolSpec deployment_protocol() {
   protocols::ProtocolSpec spec;
   spec.name = kDeployment;
+  spec.needs_node_per_client = true;
   spec.about = "unmodified Linux servers: nodes: [{name: db, count: 3, command: [COMMAND]}]";
   spec.workloads = {"register", "set",  "counter",     "queue",       "log",     "unique-ids",
                     "lock",     "bank", "list-append", "rw-register", "commands"};

@@ -199,6 +199,7 @@ bool has_reported_properties(const std::string& protocol, const protocols::Setti
 protocols::ProtocolSpec exec_protocol() {
   protocols::ProtocolSpec spec;
   spec.name = kExec;
+  spec.needs_node_per_client = true;
   spec.about = "external programs that implement the Maelstrom protocol: nodes: {exec: [COMMAND]}";
   for (const ExecWorkload& workload : exec_workloads()) {
     const bool is_known =

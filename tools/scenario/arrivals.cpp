@@ -1,23 +1,13 @@
 #include "tools/scenario/arrivals.hpp"
 
 #include <algorithm>
-#include <array>
 
-#include "tools/deploy/deployment_protocol.hpp"
 #include "tools/scenario/codes.hpp"
 #include "tools/scenario/parsers.hpp"
 #include "tools/scenario/values.hpp"
 
 namespace ordeal::tools {
 namespace {
-
-// Returns true if a node can run only one client of the protocol, because the client reads all
-// responses that the node receives, or the servers or properties identify it by its node.
-bool needs_node_per_client(const std::string& protocol) {
-  constexpr std::array<std::string_view, 6> kProtocols = {
-      "abd", "atomic_commit", "consumer_group", "hbase", "kafka", "pbft"};
-  return runs_external_programs(protocol) || std::ranges::count(kProtocols, protocol) != 0;
-}
 
 std::int64_t read_arrival_rate(Document& document, const Value& value) {
   constexpr std::int64_t kPerMinuteMax = 600'000'000;
@@ -99,7 +89,7 @@ void validate_arrivals(ParseContext& context, const Fields& fields) {
   } else if (!has_rate && arrivals.bursts.empty()) {
     context.document.error(codes::kNoValue, fields.location(), "no request ever arrives",
                            "for example arrivals: {rate: 200/s}");
-  } else if (needs_node_per_client(scenario.protocol) && arrivals.concurrency > clients) {
+  } else if (arrivals.is_one_per_node && arrivals.concurrency > clients) {
     context.document.error(codes::kOutOfBounds, fields.location_of("concurrency"),
                            "a client node of " + scenario.protocol +
                                " runs one operation at a time, so concurrency is at most " +
@@ -117,6 +107,7 @@ void read_arrivals(ParseContext& context, const Value& workload_value) {
   const std::size_t errors = document.error_count();
   const Fields fields(document, *value, "\"arrivals\"", ScenarioKeys::arrivals());
   Arrivals& arrivals = context.scenario.workload.arrivals.emplace();
+  arrivals.is_one_per_node = context.spec != nullptr && context.spec->needs_node_per_client;
   if (!fields.is_map() || fields.reject_both("rate", "profile")) return;
   if (const Value* rate = fields.find("rate")) {
     arrivals.profile.push_back({{}, read_arrival_rate(document, *rate)});
@@ -134,8 +125,9 @@ void read_arrivals(ParseContext& context, const Value& workload_value) {
 
 std::uint64_t concurrency_of(const Scenario& scenario) {
   return scenario.workload.arrivals->concurrency.value_or(
-      needs_node_per_client(scenario.protocol) ? static_cast<std::uint64_t>(scenario.clients.count)
-                                               : kDefaultConcurrency);
+      scenario.workload.arrivals->is_one_per_node
+          ? static_cast<std::uint64_t>(scenario.clients.count)
+          : kDefaultConcurrency);
 }
 
 std::string per_minute_text(std::int64_t per_minute) {

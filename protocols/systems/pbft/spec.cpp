@@ -103,6 +103,7 @@ void watch_states(sim::World& world, const StateCallback& report_state) {
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "pbft";
+  spec.needs_node_per_client = true;
   spec.about = "PBFT: a key-value store on 3f + 1 replicas, of which f may be Byzantine";
   spec.paper = "M. Castro, B. Liskov: Practical Byzantine Fault Tolerance, 1999";
   spec.variants = variant_specs(variants());
