@@ -115,7 +115,10 @@ void ServerProcess::on_line(const std::optional<std::string>& line) {
   }
 }
 
+// The control socket has been closed, normally because the process is exiting.
 void ServerProcess::on_exit() {
+  for (int waited_ms = 0; waited_ms < 10'000 && !has_exited(pid_); ++waited_ms) ::usleep(1'000);
+  signal(SIGKILL);
   int status = 0;
   ::waitpid(std::exchange(pid_, -1), &status, 0);
   if (is_stopping_ && (status == 0 || (!is_ready_ && WIFSIGNALED(status))))
