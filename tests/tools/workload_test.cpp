@@ -37,9 +37,9 @@ Scenario scenario(const std::string& workload, const std::string& more = "") {
   return *loaded.scenario;
 }
 
-// The test store has neither etcd's revisions nor Kafka's transactions.
+// The test store lacks etcd's revisions, Kafka's transactions and a graph of services.
 bool is_served(const WorkloadSpec& row) {
-  return row.name != "watch" && row.name != "log-transactions";
+  return row.name != "requests" && row.name != "watch" && row.name != "log-transactions";
 }
 
 RunResult run(const Scenario& scenario, std::uint64_t seed = 1) {
