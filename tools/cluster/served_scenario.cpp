@@ -8,6 +8,7 @@
 #include "tools/deploy/deployment_protocol.hpp"
 #include "tools/scenario/topology.hpp"
 #include "tools/support/numbers.hpp"
+#include "tools/scenario/service_graph.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -61,6 +62,8 @@ ClusterConfig cluster_config_of(const Scenario& scenario, const std::string& nam
                          "its nodes are external programs; start them yourself, and check them "
                          "with `sim record`");
   }
+  if (has_service_graph(scenario))
+    throw only_simulated(scenario, "a graph of `services` is a model; simulate it with `sim run`");
   ClusterConfig config{{}, scenario.variant, scenario.settings};
   config.stack_size = std::max(config.stack_size, scenario.stack_size);
   for (const std::string& node : scenario.nodes) {
@@ -128,8 +131,11 @@ std::vector<std::string> restrict_to_real_processes(Scenario& scenario) {
   scenario.clocks.clear();
   warn_if(std::erase_if(scenario.checks, std::not_fn(needs_only_clients)) > 0,
           "properties and message counts were not checked, because they look inside the nodes");
-  if (scenario.checks.empty() || scenario.clients.count == 0)
-    throw only_simulated(scenario, "a real run needs clients, and a check of their history");
+  if (scenario.checks.empty() || scenario.clients.count == 0) {
+    throw only_simulated(scenario,
+                         "properties cannot see inside real processes; add clients, and a history "
+                         "checker or `available` under `check`");
+  }
   return warnings;
 }
 
