@@ -20,6 +20,10 @@ struct Small {
 };
 BOOST_DESCRIBE_STRUCT(Small, (), (count, limit))
 
+using Table = std::map<std::string, std::vector<std::pair<sim::NodeId, Small>>>;
+inline Table default_table() { return {{"default", {}}}; }
+
+// The defaults are not empty, so that a decoder must replace them.
 struct Everything {
   bool flag = false;
   std::int32_t number = 0;
@@ -28,8 +32,8 @@ struct Everything {
   sim::Duration timeout{};
   std::string text;
   std::optional<Small> maybe = Small{};
-  std::vector<bool> bits = {true};
-  std::map<std::string, std::vector<std::pair<sim::NodeId, Small>>> table = {{"default", {}}};
+  std::vector<bool> bits = std::vector<bool>(1, true);
+  Table table = default_table();
   protocols::Value value;
   sim::Bytes bytes;
   std::vector<sim::Payload> nested;
