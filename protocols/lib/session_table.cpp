@@ -14,6 +14,8 @@ SessionTable::Action SessionTable::admit(Index index, const Request& request, bo
     // A smaller serial number is a delayed copy of a command that the client has abandoned. It must
     // not take effect after later commands, and its reply is never read.
     Session& known = session(request.id.session);
+    // The upper half is the client's process. An older process may still be waiting for its reply.
+    if (deduplicates && request.id.serial >> 32 < known.serial >> 32) return Action::reject;
     if (deduplicates && request.id.serial <= known.serial) return Action::repeat_reply;
     known.serial = request.id.serial;
   }

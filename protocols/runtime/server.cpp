@@ -27,14 +27,19 @@ void raise_descriptor_limit() {
   ::setrlimit(RLIMIT_NOFILE, &limit);
 }
 
+// Files may contain node ids, and a server with other peers would have another quorum.
+std::string owner_of(const ProtocolSpec& spec, const ClusterConfig& config,
+                     const std::string& node) {
+  std::string owner = spec.name + " node " + node + " of the servers";
+  for (const Peer& peer : config.peers) owner += ' ' + peer.name;
+  return owner;
+}
+
 class Server {
  public:
   Server(const ProtocolSpec& spec, const ClusterConfig& config, const ServerOptions& options)
       : host_(spec, config, Host::Role::server, options.node, options.listen),
-        // Files may contain node ids, so the position is part of the identity.
-        directory_(host_.reactor(), options.data_directory,
-                   spec.name + " node " + options.node + " (number " +
-                       std::to_string(node_.id().value + 1) + " of the servers)") {
+        directory_(host_.reactor(), options.data_directory, owner_of(spec, config, options.node)) {
     host_.reactor().catch_stop_signals();
     node_.disk().mount(directory_);
     node_.set_factory(spec.boot(host_.cluster(), node_.id()));

@@ -26,7 +26,8 @@ clients:
     - -c
     - >-
       echo 'sim: 1' >raft.yaml; echo 'nodes: {count: 3, run: raft}' >>raft.yaml;
-      echo "$1" >peers; exec "$0" client raft.yaml --peers peers --node {name}
+      export XDG_STATE_HOME="$PWD"; echo "$1" >peers;
+      exec "$0" client raft.yaml --peers peers --node {name}
     - "{sim}"
     - "{server.lines:n{index} {address}:7000}"
 workload: {kind: register, rate: 10/s}

@@ -70,6 +70,9 @@ Directory::Directory(Reactor& reactor, const fs::path& path, const std::string& 
     // A program takes whatever it reads at its start for durable. After `kill -9`, the page cache
     // may hold writes that were never synced.
     sync_all();
+    // After a failed sync, it may also hold pages that count as clean but never reached the disk.
+    for (const auto& [name, file] : files_)
+      ::posix_fadvise(file->descriptor.number(), 0, 0, POSIX_FADV_DONTNEED);
   } catch (const std::system_error& error) {
     throw SetupError(kBadDataDirectory, "data directory " + path.string() + ": " + error.what());
   }
@@ -116,6 +119,7 @@ void Directory::claim(const std::string& owner, bool is_empty) const {
   const std::string line = owner + '\n';
   checked(::write(checked(file.number(), "create a file"), line.data(), line.size()), "write");
   checked(::fsync(file.number()), "sync a file");
+  ::fsync(open_directory(path_ / "..").number());  // The user may have just created the directory.
 }
 
 void Directory::sync_all() const {

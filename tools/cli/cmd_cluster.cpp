@@ -111,8 +111,7 @@ std::optional<RunRecord> run_cluster_seed(const Scenario& scenario,
   } else {
     std::error_code ignored;
     std::filesystem::remove_all(options.folder, ignored);
-    for (int up = 0; up < 2; ++up)  // only if they are empty
-      std::filesystem::remove(options.folder = options.folder.parent_path(), ignored);
+    std::filesystem::remove(options.folder.parent_path(), ignored);  // only if it is empty
   }
   if (!has_result) return std::nullopt;
   classify_histories(scenario, result);

@@ -45,14 +45,16 @@ CommandLine serve_command_line(RealNodeArgs& args) {
 }
 
 CommandLine client_command_line(RealNodeArgs& args) {
-  CommandLine line("client", "client SCENARIO [REQUEST...] --peers FILE [flags]",
-                   "sends requests to the servers of `sim serve` through the protocol's own "
-                   "client, and prints the responses. Without a REQUEST, it reads one from each "
-                   "line of standard input. Exits with 1 unless every REQUEST is ok.",
-                   {{"client FILE 'write x 1' 'read x' --peers peers.txt", "two requests"},
-                    {"client FILE --peers peers.txt --node c2", "a second, interactive client"}});
+  CommandLine line(
+      "client", "client SCENARIO [REQUEST...] --peers FILE [flags]",
+      "sends requests to running servers through the protocol's own "
+      "client, and prints the responses. Without a REQUEST, it reads one from each "
+      "line of standard input. Requests include read x, write x 1, write x \"text\", cas x 1 2, "
+      "add x 1 and transfer a b 5. Exits with 1 unless every REQUEST is ok.",
+      {{"client FILE 'write x 1' 'read x' --peers peers.txt", "two requests"},
+       {"client FILE --peers peers.txt", "an interactive client"}});
   line.add_positionals("SCENARIO", args.positionals, 1, 0);
-  line.add({"--node", "NAME", "c1 (default) to c1000; concurrent clients need different names"},
+  line.add({"--node", "NAME", "c1 to c1000, distinct across machines; default: any free name"},
            args.node);
   add_cluster_flags(args, line);
   return line;
@@ -155,7 +157,7 @@ ExitCode cmd_client(const Args& arguments, const ProtocolSpecs& specs, Environme
   CommandLine line = client_command_line(args);
   ExitCode exit = ExitCode::ok;
   if (!read_arguments(line, arguments, env, exit)) return exit;
-  args.node = args.node.value_or("c1");
+  args.node = args.node.value_or("");
   return with_real_scenario(args.positionals[0], args.sets, specs, env, [&](const auto& validated) {
     return run_client(validated, args, env);
   });

@@ -33,7 +33,7 @@ constexpr std::array kRuns = {
     OwnCodeSpec{"SRV002", "a real server cannot listen on its address"},
     OwnCodeSpec{"SRV003", "a data directory is in use, not writable, or belongs to another node"},
     OwnCodeSpec{"SRV004", "the scenario or protocol works only in simulation"},
-    OwnCodeSpec{"SRV005", "a server of `sim cluster` did not start, or exited unasked"},
+    OwnCodeSpec{"SRV005", "a server of a local cluster did not start, or exited unasked"},
     OwnCodeSpec{"SRV006", "a part of the scenario has no effect on real processes"},
     OwnCodeSpec{"EVD002", "a \"sometimes\" property was never satisfied: the run is weak evidence"},
     OwnCodeSpec{"EVD003", "no operation succeeded: the run is inconclusive"},

@@ -65,14 +65,33 @@ class LocalCluster {
     for (sim::Time now{}; world.now() == now && reactor_->stop_signal() == 0;) {
       reactor_->wait();
       now = reactor_->now();
+      longest_stall_ = std::max(longest_stall_, now - world.now());
       run.advance_to(now);  // Stops short at the end of the run.
       for (const ServerProcess* server : servers()) server->update_cuts();
     }
     world.kernel().stop();
-    return {run.finish(), reactor_->stop_signal()};
+    RunResult result = run.finish();
+    account_for_stall(result);
+    return {std::move(result), reactor_->stop_signal()};
   }
 
  private:
+  // While this process does not run, its clients look unserved. That cannot cause a violation of
+  // consistency, but it can cause one of availability or latency.
+  void account_for_stall(RunResult& result) const {
+    if (longest_stall_ < std::chrono::seconds(1)) return;
+    result.warnings.push_back(kNotAppliedCode + (": the clients were suspended or starved for " +
+                                                 sim::seconds_text(longest_stall_) +
+                                                 ", so checks of timing prove nothing"));
+    if (result.verdict != RunVerdict::violation) return;
+    result.verdict = result.failure ? RunVerdict::broken : RunVerdict::inconclusive;
+    for (CheckResult& check : result.checks) {
+      if (check.verdict == RunVerdict::violation && check.check.kind != Check::Kind::checker)
+        check.verdict = RunVerdict::inconclusive;
+      result.verdict = std::max(result.verdict, check.verdict);
+    }
+  }
+
   std::vector<std::string> command_of(const protocols::Cluster& version) const {
     std::vector<std::string> command = options_.server_command;
     command.insert(command.end(), {"--peers", options_.folder / "peers", "--stack",
@@ -127,6 +146,7 @@ class LocalCluster {
   const ClusterRunOptions& options_;
   protocols::runtime::ClusterConfig config_;
   protocols::ProtocolSpec proxy_spec_;
+  sim::Duration longest_stall_{};
   std::vector<Descriptor> ports_;
   std::optional<sim::real::Reactor> reactor_;
   std::optional<sim::real::Gateway> gateway_;

@@ -6,9 +6,9 @@
 
 #include "sim/faults/registry.hpp"
 #include "tools/deploy/deployment_protocol.hpp"
+#include "tools/scenario/service_graph.hpp"
 #include "tools/scenario/topology.hpp"
 #include "tools/support/numbers.hpp"
-#include "tools/scenario/service_graph.hpp"
 
 namespace ordeal::tools {
 namespace {

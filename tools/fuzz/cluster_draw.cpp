@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "tools/deploy/deployment_protocol.hpp"
+#include "tools/exec/exec_protocol.hpp"
 #include "tools/scenario/topology.hpp"
 
 namespace ordeal::tools {
@@ -44,6 +45,12 @@ void draw_client_count(const Chooser& choose, const Scenario& base, Scenario& sc
   if (runs_external_programs(base.protocol) && base.clients.count >= std::ssize(base.nodes)) {
     count = std::max(count, static_cast<int>(scenario.nodes.size()));
   }
+}
+
+void remove_unsound_liveness_check(Scenario& scenario) {
+  if (scenario.protocol != kExec || scenario.network.loss.is_never()) return;
+  std::erase_if(scenario.checks,
+                [](const Check& check) { return check.kind == Check::Kind::available; });
 }
 
 }  // namespace ordeal::tools

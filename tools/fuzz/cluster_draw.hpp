@@ -22,4 +22,9 @@ std::vector<sim::Target> domain_targets(const Scenario& scenario);
 /// a client for each node, so has `scenario`.
 void draw_client_count(const Chooser& choose, const Scenario& base, Scenario& scenario);
 
+/// Removes `available` if the nodes are `exec` programs and the network always loses messages.
+/// Their clients send each request once, so a few timeouts in a row are an outage that no server
+/// causes.
+void remove_unsound_liveness_check(Scenario& scenario);
+
 }  // namespace ordeal::tools

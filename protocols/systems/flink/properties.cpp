@@ -143,14 +143,27 @@ std::set<JobProperties::RecordId> JobProperties::records_in_progress() const {
   return ids;
 }
 
+bool JobProperties::has_stalled() const {
+  return world_.now() - progress_at_ >= kKafkaRecovery + options_.checkpoint_timeout +
+                                            options_.worker_timeout +
+                                            2 * options_.checkpoint_interval;
+}
+
+// On a network that still loses messages, any attempt may fail, so the job gets several more.
+sim::Duration JobProperties::extend_run() {
+  constexpr int kExtensionsMax = 4;
+  bool is_behind = false;
+  for (std::uint64_t source = 0; source < inputs_.size(); ++source)
+    is_behind |= offset_in(checkpoint_, source) < inputs_[source].end_when_healed;
+  if (!is_behind || !has_stalled() || ++extensions_ > kExtensionsMax) return {};
+  return options_.checkpoint_timeout + options_.worker_timeout;
+}
+
 void JobProperties::finish() {
   const std::set<RecordId> in_progress = records_in_progress();
-  const bool has_stalled =
-      world_.now() - progress_at_ >= kKafkaRecovery + options_.checkpoint_timeout +
-                                         options_.worker_timeout + 2 * options_.checkpoint_interval;
   for (std::uint64_t source = 0; source < inputs_.size(); ++source) {
     const kafka::Offset end = offset_in(checkpoint_, source);
-    expect(catches_up_, end >= inputs_[source].end_when_healed || !has_stalled, [&] {
+    expect(catches_up_, end >= inputs_[source].end_when_healed || !has_stalled(), [&] {
       return "no checkpoint covers " + record_text({source, end}) +
              ", which was produced before the faults ended";
     });

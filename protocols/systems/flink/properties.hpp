@@ -30,11 +30,13 @@ class JobProperties final : public WorldProperties {
  public:
   JobProperties(sim::World& world, const Options& options);
   void before_healing() override;
+  sim::Duration extend_run() override;
   void finish() override;
   /// Returns true if all input has been output, and clients have read all output.
   bool had_time_to_converge() const override;
 
  private:
+  bool has_stalled() const;
   using RecordId = std::pair<std::uint64_t, kafka::Offset>;
   struct Input {
     std::vector<std::int64_t> values;  ///< by offset
@@ -68,7 +70,8 @@ class JobProperties final : public WorldProperties {
   std::map<std::pair<std::string, Timestamp>, Attempt> fired_by_;
   // By key: the number of values in the output, and the most that a client has read.
   std::map<std::string, std::pair<std::uint64_t, std::uint64_t>> counts_;
-  Checkpoint checkpoint_;     // the latest completed one
+  Checkpoint checkpoint_;  // the latest completed one
+  int extensions_ = 0;
   sim::Time progress_at_{};   // when the faults ended, or a checkpoint last covered more input
   sim::Time recovered_at_{};  // when the faults ended, or an attempt took its first checkpoint
 };

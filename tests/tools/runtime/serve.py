@@ -34,6 +34,7 @@ class ServeTest(unittest.TestCase):
     def setUp(self):
         os.chdir(self.enterContext(tempfile.TemporaryDirectory()))
         self.host = f'127.{random.randint(44, 250)}.{random.randrange(256)}.1'  # no other test has it
+        os.environ['XDG_STATE_HOME'] = os.path.abspath('state')
         Path('raft.yaml').write_text(SCENARIO)
         Path('peers').write_text(''.join(f'n{i} {self.host}:1704{i}\n' for i in (1, 2, 3)))
 
@@ -98,6 +99,18 @@ class ServeTest(unittest.TestCase):
         self.assertEqual(self.client('write x 1', 'read x'), ['ok', 'ok 1'])
         self.assertEqual([server.poll() for server in servers], [None, None])
 
+    def test_concurrent_clients_have_distinct_sessions(self):
+        Path('raft.yaml').write_text('sim: 1\nnodes: {count: 1, run: gossip}\nworkload: {kind: counter}\nclients: {timeout: 60s}\n')
+        Path('peers').write_text(f'n1 {self.host}:17041\n')
+        self.start('n1')
+        command = ['sim', 'client', 'raft.yaml', '--peers', 'peers']
+        clients = [subprocess.Popen([*command, 'add x 1'], stdout=subprocess.DEVNULL) for _ in range(6)]
+        self.assertEqual([client.wait() for client in clients], [0] * 6)
+        with subprocess.Popen([*command, '--node', 'c1'], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as first:
+            print('read x', file=first.stdin, flush=True)
+            self.assertEqual(first.stdout.readline().split()[:2], ['ok', '6'])
+            self.fails([*command, '--node', 'c1', 'read x'], 64, 'another client is running as c1')
+
     def test_an_io_error_stops_the_server(self):
         def limit_file_size():
             signal.signal(signal.SIGXFSZ, signal.SIG_IGN)
@@ -116,6 +129,9 @@ class ServeTest(unittest.TestCase):
         server.wait()
         self.fails(self.command('n2', 'n1'), 3, 'holds the files of raft node n1')
         self.fails(self.command('n2', '.'), 3, 'holds the files of another program')
+        Path('alone').write_text(f'n1 {self.host}:17041\n')
+        self.fails('sim serve raft.yaml --set nodes.count=1 --node n1 --peers alone --data n1'.split(), 3,
+                   'of the servers n1 n2 n3')
         self.fails(self.command('n4'), 64, 'there is no server n4; the servers are n1, n2, n3')
         for peers, code, text in [
                 ('n1 7001\nn2 seven\n', 65, 'peers:2: expected a name and an address'),
