@@ -172,8 +172,8 @@ class ScenarioDraw {
   // A command may change the number of nodes that the protocol needs, and a network that the user
   // has chosen may be too bad for any service.
   void add_liveness_check() {
-    if (base_.is_fixed("network") || base_.is_fixed("disk")) return;
-    if (!scenario_.network.zone_latencies.empty()) return;
+    const bool has_zones = !scenario_.network.zone_latencies.empty();
+    if (base_.is_fixed("network") || base_.is_fixed("disk") || has_zones) return;
     if (!fuzz_.served_within || *fuzz_.served_within >= scenario_.run_time) return;
     if (base_.is_fixed("check") || !scenario_.steps.empty() || scenario_.clients.count == 0) return;
     Check& check = scenario_.checks.emplace_back();
@@ -183,8 +183,7 @@ class ScenarioDraw {
   }
 
   void remove_checkers() {
-    std::erase_if(scenario_.checks,
-                  [](const Check& check) { return check.kind == Check::Kind::checker; });
+    std::erase_if(scenario_.checks, [](auto& check) { return check.kind == Check::Kind::checker; });
   }
 
   const protocols::CommandSpec& spec_of(const protocols::FuzzCommand& command) const {
