@@ -61,7 +61,7 @@ class ScenarioDraw {
     draw_faults();
     limit_searches();
     add_liveness_check();
-    if (!base_.is_fixed("check")) remove_unsound_liveness_check(scenario_);
+    remove_unsound_liveness_check(scenario_);
     return std::move(scenario_);
   }
 

@@ -32,7 +32,7 @@ class Register final : public Generator {
     if (deletes) return {Function::remove, key_name(key), 0, 0};
     Operation update{Function::write, key_name(key), value, 0};
     if (writes_text_) update.set_value(text_value(value));
-    const protocols::Value& expected = last_seen(context)[key];
+    const protocols::Value& expected = last_seen(context, update.key);
     // Write instead if no value has been seen yet: the cas would almost always fail and test
     // nothing.
     if (percent < read_percent_ + write_percent_ || expected == 0) return update;
@@ -45,23 +45,18 @@ class Register final : public Generator {
                      const protocols::Outcome& outcome) override {
     if (outcome.type != OutcomeType::ok) return;
     const bool reads = operation.function == Function::read;
-    for (std::size_t key = 0; key < keys_; ++key) {
-      if (key_name(key) != operation.key) continue;
-      last_seen(context)[key] = !reads ? operation.any_value()
-                                : outcome.result.is_nil()
-                                    ? protocols::Value(outcome.value.value_or(0))
-                                    : outcome.result;
-    }
+    last_seen(context, operation.key) = !reads ? operation.any_value()
+                                        : outcome.result.is_nil()
+                                            ? protocols::Value(outcome.value.value_or(0))
+                                            : outcome.result;
   }
 
   std::vector<Operation> final_reads() const override { return read_all_keys(keys_); }
 
  private:
-  // Allocates on first use, because open-loop load uses few of its possible clients.
-  protocols::Value::List& last_seen(const RequestContext& context) {
-    protocols::Value::List& values = last_seen_[context.index];
-    if (values.empty()) values.assign(keys_, protocols::Value(0));
-    return values;
+  // Returns the value that the client has seen last, or 0 if there is none.
+  protocols::Value& last_seen(const RequestContext& context, const std::string& key) {
+    return last_seen_[context.index].try_emplace(key, 0).first->second;
   }
 
   std::size_t keys_;
@@ -70,7 +65,7 @@ class Register final : public Generator {
   int write_percent_;
   int cas_percent_;
   bool writes_text_;
-  std::vector<protocols::Value::List> last_seen_;  // by client and key; 0 if none
+  std::vector<std::map<std::string, protocols::Value>> last_seen_;  // by client and key
 };
 
 }  // namespace
