@@ -168,6 +168,14 @@ void Node::sleep(Duration span) {
   kernel_.block();
 }
 
+void Node::work(Duration span) {
+  Machine::WorkFactor& factor = kernel_.machine(id_).work;
+  factor.was_applied |= span > Duration::zero();
+  constexpr int128 kLongestNs = int128{1} << 61;  // Can be added to any time of a run.
+  const int128 stretched_ns = int128{span.count()} * factor.hundredths / 100;
+  sleep(Duration{static_cast<std::int64_t>(std::min(stretched_ns, kLongestNs))});
+}
+
 Timer Node::after_small(Duration span, SmallAction action, std::uint64_t first,
                         std::uint64_t second) {
   Machine& machine = kernel_.machine(id_);

@@ -143,6 +143,9 @@ class Node {
   const Clock& clock() const { return machine_->clock_; }
   /// Blocks for `span` on this node's monotonic clock.
   void sleep(Duration span);
+  /// Like sleep(), for time that models computation or I/O, such as the service time of a request.
+  /// If the fault `slow_work` is active at the call, it multiplies `span`.
+  void work(Duration span);
   /// Starts a timer that runs `action` on a new fiber after `span` on this node's clock, unless it
   /// is cancelled first.
   template <class F>

@@ -136,6 +136,8 @@ struct Outcome {
   /// insufficient funds. False if it was not served at all.
   bool is_refusal = false;
   Value result{};  ///< If not nil, a result of any type, which replaces `value` and `values`.
+  /// For an `ok` outcome, true if the response is a fallback or stale. Load checks can exclude it.
+  bool is_degraded = false;
 };
 
 }  // namespace ordeal::protocols

@@ -19,6 +19,7 @@ enum class SettingKind : std::uint8_t {
   duration_range,  ///< A range of non-negative durations, e.g. "150ms..300ms", or one duration.
   timeout_range,   ///< A range of positive durations.
   count,           ///< A positive integer.
+  percent,         ///< An integer percentage from "0%" to "100%".
   flag,            ///< "true" or "false".
   choice,          ///< One of SettingSpec::choices.
   text,            ///< Any nonempty text; ProtocolSpec::validate_settings may restrict it.

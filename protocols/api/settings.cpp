@@ -30,6 +30,12 @@ bool parse_count_setting(const std::string& text, std::uint64_t& count) {
   return error == std::errc{} && stop == end && count > 0;
 }
 
+bool parse_percent_setting(const std::string& text, std::uint64_t& percent) {
+  const char* end = text.data() + text.size();
+  const auto [stop, error] = std::from_chars(text.data(), end, percent);
+  return error == std::errc{} && std::string_view(stop, end) == "%" && percent <= 100;
+}
+
 bool parse_flag_setting(const std::string& text, bool& flag) {
   flag = text == "true";
   return flag || text == "false";
@@ -51,6 +57,8 @@ bool SettingSpec::accepts(const std::string& text) const {
       return parse_range_setting(text, kind, range);
     case SettingKind::count:
       return parse_count_setting(text, count);
+    case SettingKind::percent:
+      return parse_percent_setting(text, count);
     case SettingKind::flag:
       return parse_flag_setting(text, flag);
     case SettingKind::text:
@@ -81,6 +89,10 @@ Setting Setting::timeout_range(std::string_view name, sim::Distribution& variabl
 
 Setting Setting::count(std::string_view name, std::uint64_t& variable, std::string_view about) {
   return {name, SettingKind::count, &variable, about};
+}
+
+Setting Setting::percent(std::string_view name, std::uint64_t& variable, std::string_view about) {
+  return {name, SettingKind::percent, &variable, about};
 }
 
 Setting Setting::flag(std::string_view name, bool& variable, std::string_view about) {
@@ -114,6 +126,8 @@ std::string Setting::default_text() const {
     }
     case SettingKind::count:
       return std::to_string(*static_cast<const std::uint64_t*>(variable_));
+    case SettingKind::percent:
+      return std::to_string(*static_cast<const std::uint64_t*>(variable_)) + '%';
     case SettingKind::flag:
       return *static_cast<const bool*>(variable_) ? "true" : "false";
     case SettingKind::text:
@@ -134,6 +148,8 @@ bool Setting::assign(const std::string& text) const {
       return parse_range_setting(text, kind_, *static_cast<sim::Distribution*>(variable_));
     case SettingKind::count:
       return parse_count_setting(text, *static_cast<std::uint64_t*>(variable_));
+    case SettingKind::percent:
+      return parse_percent_setting(text, *static_cast<std::uint64_t*>(variable_));
     case SettingKind::flag:
       return parse_flag_setting(text, *static_cast<bool*>(variable_));
     case SettingKind::text:

@@ -50,6 +50,7 @@ class Setting {
   static Setting timeout_range(std::string_view name, sim::Distribution& variable,
                                std::string_view about);
   static Setting count(std::string_view name, std::uint64_t& variable, std::string_view about);
+  static Setting percent(std::string_view name, std::uint64_t& variable, std::string_view about);
   static Setting flag(std::string_view name, bool& variable, std::string_view about);
   static Setting text(std::string_view name, std::string& variable, std::string_view about);
   /// Returns a choice between "off" and "on".

@@ -7,6 +7,7 @@
 #include "protocols/runtime/host.hpp"
 #include "protocols/runtime/supervision.hpp"
 #include "sim/real/directory.hpp"
+#include "sim/real/fatal_signals.hpp"
 #include "sim/real/log.hpp"
 
 namespace ordeal::protocols::runtime {
@@ -113,6 +114,7 @@ class Server {
 
 int serve(const ProtocolSpec& spec, const ClusterConfig& config, const ServerOptions& options) {
   std::signal(SIGPIPE, SIG_IGN);  // The reader of the log may go away.
+  sim::real::log_fatal_signals();
   raise_descriptor_limit();
   try {
     return Server(spec, config, options).run();

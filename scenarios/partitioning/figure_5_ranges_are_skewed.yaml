@@ -7,7 +7,7 @@ about: >-
 nodes:
   count: 4
   run: partitioning
-  settings: {scheme: range, sample: surnames, share_max: 28}
+  settings: {scheme: range, sample: surnames, share_max: 28%}
 workload: {kind: register, keys: 20, rate: 50/s}
 time: {run: 1s, recover: 1s}
 check: [linearizable, invariants]

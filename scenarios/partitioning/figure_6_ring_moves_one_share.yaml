@@ -7,7 +7,7 @@ about: >-
 nodes:
   count: 4
   run: partitioning
-  settings: {scheme: ring, moved_max: 50}
+  settings: {scheme: ring, moved_max: 50%}
 time: {run: 1s, recover: 1s}
 steps:
   - {perform: write x = 1}

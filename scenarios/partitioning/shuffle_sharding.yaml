@@ -8,7 +8,7 @@ about: >-
 nodes:
   - count: 3
     run: partitioning
-    settings: {isolation: shuffle, routers_per_tenant: 2, blast_radius_max: 5, poison_time: 10s}
+    settings: {isolation: shuffle, routers_per_tenant: 2, blast_radius_max: 5%, poison_time: 10s}
   - {count: 8, run: partitioning.router}
 time: {run: 8s, recover: 4s}
 steps:

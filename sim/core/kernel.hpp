@@ -69,6 +69,11 @@ struct Machine {
     EventHandle next_turn = {};
   };
   std::unique_ptr<Slowness> slowness;  ///< Null if events take no time to process.
+  struct WorkFactor {
+    std::int64_t hundredths = 100;  ///< Multiplies the durations given to Node::work().
+    bool was_applied = false;
+  };
+  WorkFactor work;
 };
 
 /// Identifies one wait of a parked fiber. Waking it has no effect once that wait has ended.

@@ -40,6 +40,7 @@ enum class ParameterType : std::uint8_t {
   offset,        ///< `-5s`; Duration
   drift,         ///< `200ppm`; std::int64_t
   bandwidth,     ///< `20kB/s`; bytes per second as std::uint64_t
+  factor,        ///< `2.5`; hundredths as std::int64_t
 };
 
 /// Lists of names of nodes or clients.
@@ -111,6 +112,7 @@ enum class IdleReason : std::uint8_t {
   no_traffic,
   no_matching_message,
   no_event,
+  no_work,
   no_sync,
   file_not_read,
   clock_not_read,

@@ -28,6 +28,10 @@ std::string percent_text(Probability probability) {
   return decimal_text(parts_per_million, 4) + "%";
 }
 
+std::string factor_text(std::int64_t hundredths) {
+  return decimal_text(static_cast<std::uint64_t>(hundredths), 2);
+}
+
 std::string distribution_text(const Distribution& distribution) {
   const bool from_zero = distribution.low == Duration::zero();
   const std::string least = from_zero ? "" : ", min: " + duration_text(distribution.low);

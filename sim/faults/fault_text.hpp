@@ -14,6 +14,9 @@ namespace ordeal::sim {
 /// scenarios support.
 std::string percent_text(Probability probability);
 
+/// Formats a non-negative number of hundredths without trailing zeros: "3", "2.5".
+std::string factor_text(std::int64_t hundredths);
+
 /// Formats a distribution as one of:
 ///   5ms
 ///   1ms..5ms

@@ -19,6 +19,7 @@
 #include "sim/faults/ring.hpp"
 #include "sim/faults/slow.hpp"
 #include "sim/faults/slow_node.hpp"
+#include "sim/faults/slow_work.hpp"
 #include "sim/faults/stop.hpp"
 #include "sim/faults/throttle.hpp"
 
@@ -31,7 +32,7 @@ std::span<const FaultSpec> fault_table() {
       pause_spec(),     slow_spec(),      loss_spec(),        duplicate_spec(), reorder_spec(),
       clock_spec(),     stall_spec(),     write_error_spec(), bit_flip_spec(),  slow_node_spec(),
       throttle_spec(),  corrupt_spec(),   hold_spec(),        drop_spec(),      kill_spec(),
-      shutdown_spec(),  disk_full_spec(), byzantine_spec(),
+      shutdown_spec(),  disk_full_spec(), byzantine_spec(),   slow_work_spec(),
   };
   return table;
 }

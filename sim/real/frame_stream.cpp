@@ -14,6 +14,10 @@ namespace {
 using boost::system::error_code;
 
 constexpr auto kHandshakeTimeout = std::chrono::seconds(2);
+constexpr std::size_t kIncompleteBytesMax = 256 << 20;
+
+// The bytes of incomplete frames in all connections of this thread.
+thread_local std::size_t incomplete_bytes = 0;
 
 // Without these options, a connection to a machine that has vanished stays open for 15 minutes or
 // forever, and after a partition TCP waits up to two minutes before it retransmits.
@@ -35,6 +39,8 @@ FrameStream::FrameStream(Socket socket, OnFrame on_frame, OnClose on_close)
       deadline_(socket_.get_executor()),
       on_frame_(std::move(on_frame)),
       on_close_(std::move(on_close)) {}
+
+FrameStream::~FrameStream() { incomplete_bytes -= received_.size(); }
 
 void FrameStream::dial(const Address& address, std::string handshake) {
   limit_handshake();
@@ -75,6 +81,7 @@ void FrameStream::read() {
                               return self->close("closed by the peer");
                             if (error) return self->close(error.message());
                             self->received_.append(self->buffer_.data(), n);
+                            incomplete_bytes += n;
                             self->take_frames();
                             if (!self->is_closed_) self->read();
                           });
@@ -92,7 +99,13 @@ void FrameStream::take_frames() {
   } catch (const MalformedInput& error) {
     close(error.what(), true);
   }
-  received_.erase(0, received_.size() - rest.size());
+  const std::size_t taken = received_.size() - rest.size();
+  incomplete_bytes -= taken;
+  received_.erase(0, taken);
+  if (taken > 4 * buffer_.size()) received_.shrink_to_fit();
+  // Short frames are exempt, so that heartbeats and ordinary requests still arrive.
+  if (incomplete_bytes > kIncompleteBytesMax && received_.size() > buffer_.size())
+    close("incomplete frames occupy more than 256 MiB", true);
 }
 
 void FrameStream::send(std::string_view frames) {

@@ -25,6 +25,7 @@ class FrameStream : public std::enable_shared_from_this<FrameStream> {
       std::function<void(FrameStream&, const std::string& reason, bool is_peer_at_fault)>;
 
   FrameStream(Socket socket, OnFrame on_frame, OnClose on_close);
+  ~FrameStream();
 
   /// Connects to `address` and then calls start().
   void dial(const Address& address, std::string handshake);

@@ -130,7 +130,9 @@ void Gateway::enqueue(const Envelope& envelope) {
 bool Gateway::has_backlog() const {
   const auto is_busy = [](const StreamPointer& stream) { return stream && stream->backlog() > 0; };
   return std::ranges::any_of(accepted_, is_busy) ||
-         std::ranges::any_of(links_, [&](const auto& link) { return is_busy(link->stream); });
+         std::ranges::any_of(links_, [&](const auto& link) {
+           return !link->queued.empty() || is_busy(link->stream);
+         });
 }
 
 void Gateway::dial(Link& link) {

@@ -43,7 +43,7 @@ class Gateway final : public ExternalNetwork {
   bool send(NodeId from, NodeId to, const Payload& message, CallTag call) override;
   /// Drops each outgoing message for whose receiver `drops` returns true.
   void filter(std::function<bool(NodeId to)> drops) { drops_ = std::move(drops); }
-  /// Returns true if an open connection has not written all of its messages yet.
+  /// Returns true if messages wait for a connection, or have not been written to one yet.
   bool has_backlog() const;
 
  private:

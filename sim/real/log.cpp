@@ -18,7 +18,7 @@ spdlog::logger make_logger() {
   using Sink = spdlog::sinks::stdout_sink_base<spdlog::details::console_mutex>;
   spdlog::logger logger("sim", std::make_shared<Sink>(duplicate != nullptr ? duplicate : stderr));
   const std::string erase_progress_line = ::isatty(STDERR_FILENO) != 0 ? "\r\x1b[K" : "";
-  logger.set_pattern(erase_progress_line + "[%H:%M:%S.%e] [%P] [%l] %v");
+  logger.set_pattern(erase_progress_line + "[%Y-%m-%d %H:%M:%S.%e] [%P] [%l] %v");
   logger.set_level(spdlog::level::debug);
   return logger;
 }

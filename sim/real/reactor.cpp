@@ -87,8 +87,10 @@ struct LineReader::State : std::enable_shared_from_this<State> {
   // Waits instead of using async_read(), which would make a terminal non-blocking for the shell
   // too. For a regular file the wait fails at once, and reading does not block.
   void await_input() {
+    if (is_paused || has_ended || std::exchange(is_waiting, true)) return;
     input.async_wait(input.wait_read, [self = shared_from_this()](boost::system::error_code) {
-      if (self->input.is_open()) self->read();
+      self->is_waiting = false;
+      if (self->input.is_open() && !self->is_paused) self->read();
     });
   }
 
@@ -101,16 +103,27 @@ struct LineReader::State : std::enable_shared_from_this<State> {
     for (std::size_t end; input.is_open() && (end = partial.find('\n')) != std::string::npos;) {
       on_line(std::exchange(partial, partial.substr(end + 1)).substr(0, end));
     }
+    has_ended = count <= 0;
     if (input.is_open()) count > 0 ? await_input() : on_line(std::nullopt);
   }
 
   boost::asio::posix::stream_descriptor input;
   OnLine on_line;
   std::string partial;
+  bool is_waiting = false;
+  bool is_paused = false;
+  bool has_ended = false;
 };
 
 LineReader::LineReader(Reactor& reactor, int descriptor, OnLine on_line)
     : state_(std::make_shared<State>(reactor, descriptor, std::move(on_line))) {
+  state_->await_input();
+}
+
+void LineReader::pause() { state_->is_paused = true; }
+
+void LineReader::resume() {
+  state_->is_paused = false;
   state_->await_input();
 }
 

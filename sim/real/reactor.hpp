@@ -78,6 +78,10 @@ class LineReader {
   LineReader& operator=(const LineReader&) = delete;
   ~LineReader();
 
+  /// Stops reading, which makes the writer wait. Lines that have been read are still delivered.
+  void pause();
+  void resume();
+
  private:
   struct State;
   std::shared_ptr<State> state_;

@@ -1,12 +1,16 @@
 // Tests the parts of the real runtime: the wire format, the directory and the gateway.
 // tests/tools/runtime/ tests complete servers.
 #include <doctest/doctest.h>
+#include <sys/resource.h>
+#include <sys/wait.h>
 
+#include <csignal>
 #include <filesystem>
 #include <random>
 
 #include "protocols/api/simple_protocol.hpp"
 #include "protocols/runtime/host.hpp"
+#include "protocols/runtime/server.hpp"
 #include "sim/real/directory.hpp"
 #include "tests/tools/wire_samples.hpp"
 
@@ -229,6 +233,52 @@ TEST_CASE("gateway: a call to a server that is down is refused") {
   hosts.call_from_new_client(1);
   while (!hosts.reply) hosts.turn();
   CHECK(hosts.reply->text({}) == "ConnectionRefused{}");
+}
+
+TEST_CASE("gateway: a message that waits for a connection counts as backlog") {
+  TwoHosts hosts;
+  hosts.start_server();
+  hosts.call_from_new_client(1);
+  REQUIRE(hosts.client->world().run_until(hosts.client->reactor().now()));
+  CHECK(hosts.client->gateway().has_backlog());
+  while (hosts.server->node().program<LateServer>()->arrived == 0) hosts.turn();
+  while (hosts.client->gateway().has_backlog()) hosts.turn();
+}
+
+struct RecursingServer {
+  explicit RecursingServer(sim::Node& node) {
+    node.spawn("deep", [] { recurse(0); });
+  }
+  static int recurse(int depth) {
+    volatile char frame[256] = {};
+    return depth == 1 << 30 ? 0 : recurse(depth + 1) + frame[depth % 256];
+  }
+};
+
+TEST_CASE("server: a stack overflow is logged") {
+  const std::filesystem::path folder =
+      std::filesystem::temp_directory_path() /
+      ("ordeal-overflow-" + std::to_string(sim::real::random_bits()));
+  int ends[2];
+  REQUIRE(::pipe(ends) == 0);
+  const pid_t child = ::fork();
+  if (child == 0) {
+    const rlimit no_core{};
+    ::setrlimit(RLIMIT_CORE, &no_core);
+    std::signal(SIGSEGV, SIG_DFL);
+    ::dup2(ends[1], STDERR_FILENO);
+    const auto spec = protocols::simple_protocol<RecursingServer>("deep", "", {}, nullptr);
+    ::_exit(protocols::runtime::serve(spec, TwoHosts().config, {"n1", folder}));
+  }
+  ::close(ends[1]);
+  std::string log;
+  for (char c; ::read(ends[0], &c, 1) == 1;) log += c;
+  ::close(ends[0]);
+  int status = 0;
+  ::waitpid(child, &status, 0);
+  std::filesystem::remove_all(folder);
+  CHECK(log.ends_with("fatal: stack overflow in the fiber deep; raise limits.stack or --stack\n"));
+  CHECK(WTERMSIG(status) == SIGSEGV);
 }
 
 }  // namespace ordeal::runtime_test

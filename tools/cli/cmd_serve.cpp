@@ -88,7 +88,9 @@ bool answer(const std::string& request, const ValidatedScenario& validated,
   if (operation && issues_operation(workload, *operation) &&
       (spec.accepts_text_values || !operation->has_text_values()) &&
       std::ranges::count(spec.unsupported_functions, request.substr(0, request.find(' '))) == 0) {
-    response = response_line(*operation, client.perform(*operation));
+    protocols::Outcome outcome = client.perform(*operation);
+    outcome.is_refusal = false;  // The line protocol would omit the reason of a refusal.
+    response = response_line(*operation, outcome);
   }
   env.out << response << std::endl;
   return response.starts_with("ok");
@@ -106,11 +108,13 @@ ExitCode run_client(const ValidatedScenario& validated, const RealNodeArgs& args
     is_ok &= answer(args.positionals[i], validated, client, env);
   if (args.positionals.size() > 1) return is_ok ? ExitCode::ok : ExitCode::violation;
   std::deque<std::optional<std::string>> lines;
-  const sim::real::LineReader reader(client.host().reactor(), STDIN_FILENO,
-                                     [&](auto line) { lines.push_back(std::move(line)); });
+  sim::real::LineReader reader(client.host().reactor(), STDIN_FILENO,
+                               [&](auto line) { lines.push_back(std::move(line)); });
   for (;; lines.pop_front()) {
+    if (lines.empty()) reader.resume();
     while (lines.empty() && client.host().turn()) {
     }
+    reader.pause();
     if (lines.empty()) throw std::runtime_error(client.host().world().failure()->reason());
     if (!lines.front()) return ExitCode::ok;
     if (!lines.front()->empty()) answer(*lines.front(), validated, client, env);

@@ -25,6 +25,7 @@
 #include "protocols/lib/stable_file.hpp"
 #include "protocols/lib/state_cell.hpp"
 #include "protocols/registry.hpp"
+#include "protocols/runtime/remote_client.hpp"
 #include "protocols/runtime/server.hpp"
 #include "sim/library/async_disk.hpp"
 #include "sim/library/event_loop.hpp"

@@ -6,6 +6,9 @@
 
 #include "sim/faults/registry.hpp"
 #include "tools/deploy/deployment_protocol.hpp"
+#include "tools/run/check_cost.hpp"
+#include "tools/run/early_end.hpp"
+#include "tools/scenario/load_checks.hpp"
 #include "tools/scenario/service_graph.hpp"
 #include "tools/scenario/topology.hpp"
 #include "tools/support/numbers.hpp"
@@ -48,6 +51,17 @@ std::set<std::string> remove_simulated_faults(Scenario& scenario, std::set<std::
 bool needs_only_clients(const Check& check) {
   if (check.kind == Check::Kind::load) return check.load.figure != LoadLimit::Figure::amplification;
   return check.kind == Check::Kind::checker || check.kind == Check::Kind::available;
+}
+
+// REQUIRES: only the checks that satisfy needs_only_clients() remain.
+bool expects_removed_check(const Scenario& scenario) {
+  const std::string& name = scenario.expect.violation_name;
+  if (name == kPropertyCode || name == kCostCode || name == find_load_check("amplification")->code)
+    return true;
+  const bool is_code = std::ranges::any_of(name, [](char c) { return c >= 'A' && c <= 'Z'; });
+  return !name.empty() && !is_code &&
+         std::ranges::none_of(scenario.checks,
+                              [&](const Check& check) { return check.name.starts_with(name); });
 }
 
 SetupError only_simulated(const Scenario& scenario, const std::string& reason) {
@@ -131,6 +145,11 @@ std::vector<std::string> restrict_to_real_processes(Scenario& scenario) {
   scenario.clocks.clear();
   warn_if(std::erase_if(scenario.checks, std::not_fn(needs_only_clients)) > 0,
           "properties and message counts were not checked, because they look inside the nodes");
+  if (expects_removed_check(scenario)) {
+    throw only_simulated(scenario, "it expects a violation of " + scenario.expect.violation_name +
+                                       ", which only the simulator checks; to look for any other "
+                                       "violation, add --set expect=violation");
+  }
   if (scenario.checks.empty() || scenario.clients.count == 0) {
     throw only_simulated(scenario,
                          "properties cannot see inside real processes; add clients, and a history "

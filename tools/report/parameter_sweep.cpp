@@ -55,8 +55,14 @@ std::vector<std::string> main_metric_names(const Scenario& scenario) {
 }
 
 // Returns e.g. "12.345 ms +- 0.210 ms", with the number of runs if some lack the metric.
-std::string estimate_text(const Estimate* estimate, std::uint64_t runs) {
+std::string estimate_text(const ParameterSweep::Row& row, const std::string& name,
+                          std::uint64_t runs) {
+  const Estimate* estimate = row.find(name);
   if (estimate == nullptr) return "-";
+  if (const Estimate* never = row.find(name + kNeverRecovered)) {
+    const auto count = std::llround(never->mean * static_cast<double>(never->runs));
+    return "never in " + std::to_string(count) + " of " + grouped(runs);
+  }
   std::string text = estimate_value_text(*estimate, estimate->mean);
   if (estimate->margin) text += " +- " + estimate_value_text(*estimate, *estimate->margin);
   return estimate->runs == runs ? text : text + " (" + counted(estimate->runs, "run") + ')';
@@ -124,8 +130,7 @@ std::vector<std::vector<std::string>> ParameterSweep::cells() const {
     add_column(run_verdict_text(verdict), [&](const Row& row) { return grouped(runs(row)); });
   }
   for (const std::string& name : main_metrics) {
-    add_column(name,
-               [&](const Row& row) { return estimate_text(row.find(name), seed_count(seeds)); });
+    add_column(name, [&](const Row& row) { return estimate_text(row, name, seed_count(seeds)); });
   }
   return table;
 }

@@ -87,7 +87,12 @@ std::string checks_line(const Style& style, const RunResult& result) {
     const std::string sign = passed ? style.painted(Tint::good, style.tick())
                                     : style.painted(Tint::doubt, run_verdict_text(check.verdict));
     const bool is_plain = check.property || check.summary.empty();
-    facts.push_back(check.name + ' ' + sign + (is_plain ? "" : ' ' + check.summary));
+    const bool is_idle = passed && check.check.kind == Check::Kind::property && check.property &&
+                         check.property->checks == 0;
+    facts.push_back(check.name + ' ' + sign +
+                    (is_idle    ? " never evaluated"
+                     : is_plain ? ""
+                                : ' ' + check.summary));
   }
   if (facts.empty()) return "";
   facts.front().insert(0, 2, ' ');

@@ -95,6 +95,7 @@ CheckResult result_of_limit(const Check& check, std::string_view code, Measureme
   outcome.name = check.name;
   outcome.verdict = measurement.verdict;
   outcome.figure = measurement.figure;
+  outcome.is_lower_bound = measurement.is_lower_bound;
   const bool has_passed = outcome.verdict == RunVerdict::pass;
   (has_passed ? outcome.summary : outcome.title) = std::move(measurement.text);
   if (!has_passed) outcome.code = outcome.verdict == RunVerdict::violation ? code : kNoEvidenceCode;

@@ -14,6 +14,7 @@ struct Measurement {
   RunVerdict verdict = RunVerdict::pass;
   std::string text;  ///< for a pass, a summary such as "7 <= 8"; otherwise the reason
   std::optional<std::int64_t> figure = {};
+  bool is_lower_bound = false;
 
   static Measurement unknown(const std::string& reason) {
     return {RunVerdict::inconclusive, reason};

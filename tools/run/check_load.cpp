@@ -4,6 +4,7 @@
 #include <array>
 
 #include "sim/core/qualified_name.hpp"
+#include "sim/faults/fault_text.hpp"
 #include "tools/run/check_cost.hpp"
 #include "tools/run/latencies.hpp"
 #include "tools/scenario/cost.hpp"
@@ -23,7 +24,7 @@ class LoadMeter {
         check_(check),
         limit_(check.load),
         result_(result),
-        requests_(result.request_log.of_function(limit_.function)),
+        requests_(result.request_log.select(limit_.function, limit_.accepts_degraded)),
         from_(limit_.from.value_or(sim::Duration())),
         to_(std::min(limit_.to.value_or(scenario.run_time), scenario.run_time)),
         deadline_(limit_.deadline.value_or(scenario.clients.timeout)) {}
@@ -34,10 +35,11 @@ class LoadMeter {
   Measurement recovery() const;
 
  private:
-  // The event from which the time to recover is measured.
-  struct Trigger {
-    sim::Duration time;
-    std::string text;
+  // An undisturbed period in which the service must recover.
+  struct QuietPeriod {
+    sim::Duration start;
+    sim::Duration end;
+    std::string event;  // Describes its start.
   };
 
   Measurement without_requests() const {
@@ -51,7 +53,10 @@ class LoadMeter {
   bool meets_target(const RequestCounts& counts, sim::Duration span) const;
   std::string goodput_text(const RequestCounts& counts, sim::Duration span) const;
   std::string fates_text(const RequestCounts& counts) const;
-  Trigger trigger() const;
+  std::string degraded_text(const RequestCounts& counts) const;
+  QuietPeriod last_period() const;
+  std::optional<QuietPeriod> period_after(const sim::FaultRecord& fault) const;
+  Measurement recovery_in(const QuietPeriod& period) const;
   std::optional<sim::Duration> recovered_at(sim::Duration start, sim::Duration end) const;
 
   const Scenario& scenario_;
@@ -87,9 +92,18 @@ std::string LoadMeter::fates_text(const RequestCounts& counts) const {
   std::vector<std::string> parts = {grouped(counts.good) + " were served within " +
                                     sim::duration_text(deadline_)};
   if (counts.late != 0) parts.push_back(grouped(counts.late) + " were served later");
-  if (counts.failed != 0) parts.push_back(grouped(counts.failed) + " failed or timed out");
+  const std::uint64_t degraded = limit_.accepts_degraded ? 0 : counts.degraded;
+  if (degraded != 0) parts.push_back(grouped(degraded) + " were degraded");
+  if (counts.failed != degraded)
+    parts.push_back(grouped(counts.failed - degraded) + " failed or timed out");
   if (counts.unanswered != 0) parts.push_back(grouped(counts.unanswered) + " never finished");
   return "of " + counted(counts.decided(), "request") + ", " + enumerated(parts);
+}
+
+// Returns the remark on a pass that relies on degraded responses, or "" if it does not.
+std::string LoadMeter::degraded_text(const RequestCounts& counts) const {
+  if (!limit_.accepts_degraded || counts.degraded == 0) return "";
+  return " (" + percent_text(counts.degraded, counts.decided()) + " degraded)";
 }
 
 Measurement LoadMeter::goodput() const {
@@ -101,7 +115,8 @@ Measurement LoadMeter::goodput() const {
       is_share ? counts.good_share() : hundredths_per_second(counts.good, span);
   const std::string text = goodput_text(counts, span), target = goodput_target_text(limit_);
   if (meets_target(counts, span)) {
-    return {RunVerdict::pass, text + " >= " + target + load_scope_text(limit_), figure};
+    return {RunVerdict::pass,
+            text + " >= " + target + load_scope_text(limit_) + degraded_text(counts), figure};
   }
   return {RunVerdict::violation,
           "goodput" + load_scope_text(limit_) + " is " + text + ", below the required " + target +
@@ -121,7 +136,13 @@ Measurement LoadMeter::latency() const {
   const std::string text = latency_text(figure);
   const std::string limit = sim::duration_text(sim::Duration(check_.at_most));
   if (figure <= check_.at_most) {
-    return {RunVerdict::pass, text + " <= " + limit + load_scope_text(limit_), figure};
+    const std::uint64_t left_out = requests.size() - latencies.size();
+    return {RunVerdict::pass,
+            text + " <= " + limit + load_scope_text(limit_) +
+                (left_out == 0 ? ""
+                               : " (without " + grouped(left_out) + " of " +
+                                     grouped(requests.size()) + " that failed)"),
+            figure};
   }
   const auto slow = std::ranges::count_if(latencies, [&](auto ns) { return ns > check_.at_most; });
   std::string title = check_.name + load_scope_text(limit_) + " is " + text +
@@ -140,7 +161,7 @@ Measurement LoadMeter::amplification() const {
   const std::uint64_t messages =
       result_.message_counts[static_cast<std::size_t>(&check_ - scenario_.checks.data())];
   const auto figure = static_cast<std::int64_t>((messages * 100 + started - 1) / started);
-  const std::string text = hundredths_text(figure), limit = amplification_text(check_.at_most);
+  const std::string text = hundredths_text(figure), limit = sim::factor_text(check_.at_most);
   if (figure <= check_.at_most) {
     return {RunVerdict::pass, text + " <= " + limit + load_scope_text(limit_), figure};
   }
@@ -151,11 +172,13 @@ Measurement LoadMeter::amplification() const {
           figure};
 }
 
-LoadMeter::Trigger LoadMeter::trigger() const {
-  if (limit_.after) return {*limit_.after, sim::duration_text(*limit_.after)};
-  Trigger last{from_, limit_.from ? sim::duration_text(from_) : "the start of the run"};
+LoadMeter::QuietPeriod LoadMeter::last_period() const {
+  const sim::Duration end = decided_end();
+  if (limit_.after) return {*limit_.after, end, sim::duration_text(*limit_.after)};
+  QuietPeriod last{from_, end, limit_.from ? sim::duration_text(from_) : "the start of the run"};
   const auto add = [&](sim::Duration time, const std::string& event) {
-    if (time >= last.time && time < to_) last = {time, event + " at " + sim::seconds_text(time)};
+    if (time >= last.start && time < to_)
+      last = {time, end, event + " at " + sim::seconds_text(time)};
   };
   for (const sim::FaultRecord& fault : result_.faults) {
     if (!fault.affected_any_node) continue;
@@ -170,6 +193,25 @@ LoadMeter::Trigger LoadMeter::trigger() const {
     add(*change, "the last change of load");
   }
   return last;
+}
+
+// Returns the period from the end of `fault` until requests may be affected by the next fault, if
+// it is long enough to judge. Returns nullopt if another fault overlaps it, or if the load has
+// changed and may itself be the disturbance.
+std::optional<LoadMeter::QuietPeriod> LoadMeter::period_after(const sim::FaultRecord& fault) const {
+  if (!fault.affected_any_node || !fault.ended || *fault.ended < sim::Time{from_}) return {};
+  sim::Duration next = to_;
+  for (const sim::FaultRecord& other : result_.faults) {
+    if (!other.affected_any_node || (other.ended && *other.ended <= *fault.ended)) continue;
+    next = std::min(next, other.began.time_since_epoch());
+  }
+  const sim::Duration start = fault.ended->time_since_epoch(), end = next - deadline_;
+  const std::optional<Arrivals>& arrivals = scenario_.workload.arrivals;
+  if (next == to_ || end - start < sim::Duration(check_.at_most) + limit_.interval ||
+      (arrivals && last_load_change(*arrivals, next))) {
+    return {};
+  }
+  return QuietPeriod{start, end, "the end of a fault at " + sim::seconds_text(start)};
 }
 
 // Returns the start of the first interval that meets the target and is not followed by one that
@@ -197,18 +239,33 @@ std::optional<sim::Duration> LoadMeter::recovered_at(sim::Duration start, sim::D
   return recovered;
 }
 
+// A later fault must not hide a slow recovery from an earlier one.
 Measurement LoadMeter::recovery() const {
-  const auto [start, event] = trigger();
-  const sim::Duration end = decided_end();
+  for (const sim::FaultRecord& fault : result_.faults) {
+    const std::optional<QuietPeriod> period = limit_.after ? std::nullopt : period_after(fault);
+    if (!period) continue;
+    const Measurement earlier = recovery_in(*period);
+    if (earlier.verdict == RunVerdict::violation) return earlier;
+  }
+  return recovery_in(last_period());
+}
+
+Measurement LoadMeter::recovery_in(const QuietPeriod& period) const {
+  const auto& [start, end, event] = period;
   const RequestCounts counts = counts_between(start, end);
   if (counts.decided() == 0) return Measurement::unknown("there is no request after " + event);
   const std::optional<sim::Duration> recovered = recovered_at(start, end);
   const sim::Duration taken = recovered.value_or(end) - start, allowed(check_.at_most);
   const std::string limit = sim::duration_text(allowed), text = sim::seconds_text(taken);
   if (recovered && taken <= allowed) {
-    return {RunVerdict::pass, text + " <= " + limit + load_scope_text(limit_), taken.count()};
+    return {RunVerdict::pass,
+            text + " <= " + limit + load_scope_text(limit_) + ", counted from " +
+                sim::seconds_text(start) + degraded_text(counts_between(*recovered, end)),
+            taken.count()};
   }
-  const std::string subject = "goodput" + (limit_.function.empty() ? "" : " of " + limit_.function);
+  const std::string subject = "goodput" +
+                              (limit_.function.empty() ? "" : " of " + limit_.function) +
+                              (limit_.accepts_degraded ? "" : " without degraded responses");
   const std::string target = goodput_target_text(limit_);
   if (recovered) {
     return {RunVerdict::violation,
@@ -222,7 +279,7 @@ Measurement LoadMeter::recovery() const {
     return Measurement::unknown(state + ", when the requests ended; increase time.run");
   }
   return {RunVerdict::violation, state + ", and the limit is " + limit + ": " + fates_text(counts),
-          taken.count()};
+          taken.count(), true};
 }
 
 }  // namespace

@@ -39,6 +39,9 @@ constexpr std::array kOutcomes = {
                 "it hit no message: none was sent on its links while it was active, or none was "
                 "selected"},
     OutcomeSpec{"no_event", "the node had no event to handle while it was active"},
+    OutcomeSpec{"no_work",
+                "the node began no modeled work while it was active; if its protocol has no "
+                "service times, use `slow_node`"},
     OutcomeSpec{"no_sync",
                 "the node did not sync the file while it was active; check the file name and the "
                 "duration"},
@@ -61,6 +64,8 @@ FaultOutcome outcome_of(sim::IdleReason reason) {
       return FaultOutcome::no_matching_message;
     case sim::IdleReason::no_event:
       return FaultOutcome::no_event;
+    case sim::IdleReason::no_work:
+      return FaultOutcome::no_work;
     case sim::IdleReason::no_sync:
       return FaultOutcome::no_sync;
     case sim::IdleReason::file_not_read:

@@ -32,6 +32,7 @@ enum class FaultOutcome : std::uint8_t {
   no_matching_message,
   no_traffic,
   no_event,
+  no_work,
   no_sync,
   file_not_read,
   clock_not_read,

@@ -28,7 +28,8 @@ std::string load_cell(const std::string& text, std::size_t columns) {
 protocols::Diagnostic load_timeline(const Scenario& scenario, const Check& check,
                                     const RequestLog& log) {
   constexpr std::int64_t kBarColumns = 30;
-  const std::vector<LoggedRequest> requests = log.of_function(check.load.function);
+  const std::vector<LoggedRequest> requests =
+      log.select(check.load.function, check.load.accepts_degraded);
   const sim::Duration deadline = check.load.deadline.value_or(goodput_deadline(scenario));
   const sim::Duration length = load_row_length(scenario.run_time);
   protocols::Diagnostic table{
@@ -81,6 +82,9 @@ void add_request_metrics(const Scenario& scenario, const RunResult& result,
         std::pair("requests never started", counts.never_started)}) {
     metrics.push_back({name, Unit::count, static_cast<std::int64_t>(count)});
   }
+  if (counts.degraded != 0)
+    metrics.push_back(
+        {"requests degraded", Unit::count, static_cast<std::int64_t>(counts.degraded)});
   std::vector<std::int64_t> latencies = request_latencies(requests, scenario.clients.timeout);
   if (latencies.empty()) return;
   constexpr std::array<std::pair<const char*, std::size_t>, 6> kFigures = {{{"mean", 0},
@@ -153,6 +157,7 @@ std::vector<Metric> load_metrics(const Scenario& scenario, const RunResult& resu
     const std::string name = load_metric_name(check.check);
     if (find_metric(metrics, name) != nullptr) continue;
     metrics.push_back({name, is_time ? Unit::nanoseconds : Unit::hundredths, *check.figure});
+    if (check.is_lower_bound) metrics.push_back({name + kNeverRecovered, Unit::count, 1});
   }
   return metrics;
 }

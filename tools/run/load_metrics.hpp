@@ -20,6 +20,9 @@ sim::Duration goodput_deadline(const Scenario& scenario);
 /// from 30s (%)".
 std::string load_metric_name(const Check& check);
 
+/// The suffix of a metric that is 1 if the figure of a `recovery` check is only a lower bound.
+inline constexpr const char* kNeverRecovered = ", never recovered";
+
 /// Returns the metrics of the requests that arrived during `time.run`, followed by the figure of
 /// each load check. Returns none unless measures_load(scenario).
 std::vector<Metric> load_metrics(const Scenario& scenario, const RunResult& result);

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <iterator>
 
 #include "sim/core/hash.hpp"
 
@@ -23,12 +22,14 @@ void RequestLog::close(sim::Time end) {
   }
 }
 
-std::vector<LoggedRequest> RequestLog::of_function(const std::string& name) const {
-  if (name.empty()) return requests;
-  const auto index = std::ranges::find(functions, name) - functions.begin();
+std::vector<LoggedRequest> RequestLog::select(const std::string& function,
+                                              bool accepts_degraded) const {
+  const auto index = std::ranges::find(functions, function) - functions.begin();
   std::vector<LoggedRequest> selected;
-  std::ranges::copy_if(requests, std::back_inserter(selected),
-                       [index](const LoggedRequest& request) { return request.function == index; });
+  for (LoggedRequest request : requests) {
+    if (request.is_degraded && !accepts_degraded) request.state = LoggedRequest::State::failed;
+    if (function.empty() || request.function == index) selected.push_back(request);
+  }
   return selected;
 }
 
@@ -54,6 +55,7 @@ RequestCounts count_requests(std::span<const LoggedRequest> requests, sim::Durat
   for (const LoggedRequest& request : requests) {
     ++*by_fate[static_cast<std::size_t>(fate_of(request, deadline))];
     if (request.state == LoggedRequest::State::waiting) ++counts.never_started;
+    if (request.is_degraded) ++counts.degraded;
   }
   return counts;
 }

@@ -27,6 +27,7 @@ struct LoggedRequest {
   sim::Time ended{};                     ///< for an unfinished request, the end of the run
   std::uint32_t function = kNoFunction;  ///< an index into RequestLog::functions
   State state = State::waiting;
+  bool is_degraded = false;  ///< the response was a fallback or stale
 
   sim::Duration latency() const { return ended - arrived; }
   bool is_finished() const { return state > State::pending; }
@@ -42,8 +43,9 @@ struct RequestLog {
   /// Ends the unfinished requests at `end`. A request gets its function only when it starts, so
   /// those that never started take the functions of the others in turn.
   void close(sim::Time end);
-  /// Returns the requests with the function `name`, or all of them if it is empty.
-  std::vector<LoggedRequest> of_function(const std::string& name) const;
+  /// Returns the requests with the given function, or all of them if it is empty. Unless
+  /// `accepts_degraded` is set, those with a degraded response are returned as failed.
+  std::vector<LoggedRequest> select(const std::string& function, bool accepts_degraded) const;
 };
 
 /// Returns the requests that arrived in [from, to). REQUIRES: `requests` is in order of arrival.
@@ -64,6 +66,7 @@ RequestFate fate_of(const LoggedRequest& request, sim::Duration deadline);
 struct RequestCounts {
   std::uint64_t good = 0, late = 0, failed = 0, unanswered = 0, undecided = 0;
   std::uint64_t never_started = 0;  ///< a part of `unanswered` and `undecided`
+  std::uint64_t degraded = 0;       ///< a part of `good`, `late` and `failed`
 
   std::uint64_t decided() const { return good + late + failed + unanswered; }
   std::uint64_t all() const { return decided() + undecided; }

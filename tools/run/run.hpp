@@ -88,6 +88,7 @@ struct CheckResult {
   std::optional<protocols::Property> property;  ///< set for properties
   /// The measured figure of a load check: nanoseconds, or hundredths of its unit.
   std::optional<std::int64_t> figure = {};
+  bool is_lower_bound = false;  ///< the window ended before the service had recovered
 };
 
 /// A node's change of role, for the report section "what the nodes were doing".

@@ -328,6 +328,7 @@ void WorkloadDriver::record_completion(Process& process, const Operation& operat
   conclusion.error = recorded_error(scenario_, operation, outcome);
   conclusion.served_by = outcome.served_by;
   require_recorded(history_.complete(conclusion));
+  if (process.request) log_.requests[*process.request].is_degraded = outcome.is_degraded;
   using enum LoggedRequest::State;
   const bool is_served = outcome.type == OutcomeType::ok || outcome.is_refusal;
   end_request(process, is_served                           ? served

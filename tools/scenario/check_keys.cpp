@@ -60,6 +60,11 @@ std::vector<KeySpec> load_window_keys() {
           {"to", types::duration(), "ignores the requests that arrive from this time on"}};
 }
 
+KeySpec degraded_key() {
+  return {"degraded", types::choice({"good", "bad"}),
+          "how a fallback or a stale response counts; default: good"};
+}
+
 KeySpec load_function_key() {
   return {"function", types::text(), "measures only this operation of the mix"};
 }
@@ -128,6 +133,7 @@ KeySet ScenarioKeys::goodput_check() {
       {"at_least", goodput_target_type(), "the share or rate of good requests", kRequiredKey},
       {"within", types::duration(),
        "the latency up to which a response is good; default: clients.timeout"},
+      degraded_key(),
       load_function_key()};
   keys.add_all(load_window_keys());
   return keys;
@@ -160,6 +166,7 @@ KeySet ScenarioKeys::recovery_check() {
       {"latency", types::duration(),
        "the latency up to which a response is good; default: clients.timeout"},
       {"interval", types::duration(), "the period over which goodput is measured; default: 1s"},
+      degraded_key(),
       load_function_key()};
   keys.add_all(load_window_keys());
   return keys;

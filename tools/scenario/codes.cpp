@@ -97,6 +97,8 @@ constexpr std::array kCodes = {
     ScenarioCodeSpec{kUnmetPrerequisite,
                      "The setting or variant has no effect under the other settings, the workload "
                      "and the steps."},
+    ScenarioCodeSpec{kMisleadingLoad,
+                     "The load or the checks of a call graph are probably not the intended ones."},
     ScenarioCodeSpec{kRenamed, "The name is from version 0.1. It still works; use the new name."},
 };
 

@@ -61,6 +61,8 @@ ValueType parameter_type(const sim::FaultParameter& parameter) {
       return types::drift();
     case Type::bandwidth:
       return types::bandwidth();
+    case Type::factor:
+      return types::decimal(1, 1000);
   }
   return {};
 }

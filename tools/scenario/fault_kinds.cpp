@@ -231,6 +231,8 @@ std::optional<Argument> read_argument(ParseContext& context, const sim::FaultPar
       return as_argument(read_drift(document, value));
     case Type::bandwidth:
       return as_argument(read_bandwidth(document, value));
+    case Type::factor:
+      return as_argument(read_hundredths(document, value, what));
   }
   return std::nullopt;
 }

@@ -104,6 +104,7 @@ void read_sections(ParseContext& context, const Fields& fields) {
   }
   if (context.has_servers) check_deployment(context, fields);
   if (!read("check", read_checks)) default_checks(context);
+  check_service_levels(context, fields);
   if (context.has_servers ||
       has_reported_properties(context.scenario.protocol, context.scenario.settings)) {
     always_check_properties(context.scenario);

@@ -84,7 +84,9 @@ std::string latency_check_text(const Check& check) {
 
 std::vector<Check> read_amplification_check(ParseContext& context, const Fields& fields,
                                             Check check) {
-  if (const Value* message = fields.require("message", "message: AppendEntries")) {
+  const bool has_messages = context.spec != nullptr && !context.spec->messages.empty();
+  const std::string example = has_messages ? context.spec->messages.front() : "all";
+  if (const Value* message = fields.require("message", "message: " + example)) {
     check.load.message = read_message_type(context, *message).value_or("");
   }
   if (const Value* at = fields.find("at")) {
@@ -105,7 +107,7 @@ std::string amplification_check_text(const Check& check) {
   const LoadLimit& limit = check.load;
   return "message: " + yaml_quoted(limit.message) +
          (limit.nodes.empty() ? "" : ", at: " + sim::names_text(limit.nodes)) +
-         ", at_most: " + amplification_text(check.at_most);
+         ", at_most: " + sim::factor_text(check.at_most);
 }
 
 std::vector<Check> read_recovery_check(ParseContext& context, const Fields& fields, Check check) {
@@ -150,9 +152,9 @@ constexpr std::array kLoadChecks = {
                   "limits the time from the arrival of a request to its end", "{p99: 200ms}",
                   &ScenarioKeys::latency_check, &read_latency_check, &latency_check_text},
     LoadCheckSpec{LoadLimit::Figure::amplification, "amplification", "SLO003",
-                  "limits the messages of one type per request",
-                  "{message: AppendEntries, at_most: 3}", &ScenarioKeys::amplification_check,
-                  &read_amplification_check, &amplification_check_text},
+                  "limits the messages of one type per request", "{message: all, at_most: 3}",
+                  &ScenarioKeys::amplification_check, &read_amplification_check,
+                  &amplification_check_text},
     LoadCheckSpec{LoadLimit::Figure::recovery, "recovery", "SLO004",
                   "limits the time until goodput returns after a fault or a surge",
                   "{within: 10s, goodput: 90%}", &ScenarioKeys::recovery_check,
@@ -205,6 +207,7 @@ std::vector<Check> read_load_check(ParseContext& context, const LoadCheckSpec& s
   if (const Value* function = fields.find("function"); function && keys.find("function")) {
     limit.function = read_load_function(context, *function);
   }
+  limit.accepts_degraded = fields.choice("degraded") != "bad";
   return spec.read(context, fields, std::move(check));
 }
 
@@ -212,6 +215,7 @@ std::string load_check_text(const Check& check) {
   const LoadCheckSpec& spec = load_check_of(check);
   const LoadLimit& limit = check.load;
   return std::string(spec.name) + ": {" + spec.text(check) +
+         (limit.accepts_degraded ? "" : ", degraded: bad") +
          (limit.function.empty() ? "" : ", function: " + yaml_quoted(limit.function)) +
          optional_duration_text("from", limit.from) + optional_duration_text("to", limit.to) + '}';
 }
@@ -221,14 +225,9 @@ std::string goodput_target_text(const LoadLimit& limit) {
   return sim::percent_text(sim::Probability::per_million(limit.share_ppm));
 }
 
-std::string amplification_text(std::int64_t hundredths) {
-  const std::string whole = std::to_string(hundredths / 100);
-  if (hundredths % 100 == 0) return whole;
-  return whole + '.' + std::to_string(100 + hundredths % 100).substr(1, hundredths % 10 ? 2 : 1);
-}
-
 std::string load_scope_text(const LoadLimit& limit) {
   return (limit.function.empty() ? "" : " of " + limit.function) +
+         (limit.accepts_degraded ? "" : " without degraded responses") +
          (limit.from ? " from " + sim::duration_text(*limit.from) : "") +
          (limit.to ? " to " + sim::duration_text(*limit.to) : "");
 }

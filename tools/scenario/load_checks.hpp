@@ -53,8 +53,6 @@ std::vector<Check> read_load_check(ParseContext& context, const LoadCheckSpec& s
 std::string load_check_text(const Check& check);
 /// Formats the required goodput: "90%" or "180/s".
 std::string goodput_target_text(const LoadLimit& limit);
-/// Formats a limit on amplification, which is in hundredths: "3", "2.5".
-std::string amplification_text(std::int64_t hundredths);
 
 /// Describes the requests that `limit` selects: " of purchase from 30s to 40s", or "" for all.
 std::string load_scope_text(const LoadLimit& limit);

@@ -58,6 +58,8 @@ ValueType setting_type(const protocols::SettingSpec& setting, bool allow_list) {
       return of_time("duration_ranges", types::duration_range());
     case SettingKind::count:
       return of(types::named("positive_integer", [] { return types::count(1); }));
+    case SettingKind::percent:
+      return of(types::fraction());
     case SettingKind::flag:
       return of(types::boolean());
     case SettingKind::text:

@@ -37,8 +37,9 @@ struct LoadLimit {
   std::string function;                   ///< selects the requests of one function; empty for all
   /// goodput, recovery: the latency up to which a response is good; default: the clients' timeout
   std::optional<sim::Duration> deadline;
-  std::uint32_t share_ppm = 0;  ///< goodput, recovery: the target, as a share of the requests
-  std::int64_t per_minute = 0;  ///< likewise, as a rate; 0 if the target is a share
+  bool accepts_degraded = true;  ///< goodput, recovery: whether a fallback can be good
+  std::uint32_t share_ppm = 0;   ///< goodput, recovery: the target, as a share of the requests
+  std::int64_t per_minute = 0;   ///< likewise, as a rate; 0 if the target is a share
   std::optional<sim::Duration> after;                ///< recovery: when its time starts
   sim::Duration interval = std::chrono::seconds(1);  ///< recovery: the resolution
   std::string message;                               ///< amplification: the type to count

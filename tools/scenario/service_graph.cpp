@@ -88,10 +88,23 @@ class GraphReader {
       name.location = value.keys[i].location;
       const char* referenced = key.name == "calls" ? "services" : "requests";
       if (!(is_section ? is_new_name(name, path) : is_declared_in(name, referenced))) continue;
+      if (path == "requests" && name.location.set >= 0 && value.keys[0].location.set < 0)
+        warn_about_added_class(name, value);
       const Value& item = value.items[i];
       read_map(key.add_item(name.text), item.kind == Value::Kind::null ? empty_map(item) : item,
                path + '.' + name.text, path == "services");
     }
+  }
+
+  // A misspelled path would otherwise leave the intended class unchanged, and take its requests.
+  void warn_about_added_class(const Value& name, const Value& classes) {
+    std::vector<std::string> in_file;
+    for (const Key& key : classes.keys) {
+      if (key.location.set < 0) in_file.push_back(key.text);
+    }
+    document_.warning(codes::kMisleadingLoad, name.location,
+                      "--set adds the request class \"" + name.text + '"',
+                      "the classes in the file: " + comma_list(in_file));
   }
 
   bool is_new_name(const Value& name, const std::string& section) {
@@ -281,6 +294,24 @@ void configure_request_workload(ParseContext& context, const Fields& fields) {
         count == 0 ? "they must add up to 100%" : "leave some for " + comma_list(unspecified));
   }
   for (const std::string& name : unspecified) left -= mix[name] = left / count--;
+}
+
+void check_service_levels(ParseContext& context, const Fields& fields) {
+  const Scenario& scenario = context.scenario;
+  if (!has_service_graph(scenario) || !scenario.steps.empty()) return;
+  const bool has_level = std::ranges::count(scenario.checks, Check::Kind::load, &Check::kind) != 0;
+  if (scenario.workload.arrivals && fields.find("check") == nullptr) {
+    context.document.warning(codes::kMisleadingLoad, fields.location_of("workload"),
+                             "no service level is checked, so even an outage passes",
+                             "for example check: [{goodput: {at_least: 99%, within: 500ms}}]");
+  }
+  const Value* workload = fields.find("workload");
+  if (has_level && workload != nullptr && workload->find("rate") != nullptr) {
+    context.document.warning(
+        codes::kMisleadingLoad, workload->find("rate")->location,
+        "`rate` is a closed loop: clients send less when the system is slow, which hides overload",
+        "for independent users, write arrivals: {rate: " + workload->find("rate")->text + '}');
+  }
 }
 
 std::vector<std::string> request_classes(const Document& document) {

@@ -20,6 +20,8 @@ void read_service_graph(ParseContext& context, const Fields& fields);
 /// clients' timeout to the longest time that a request can take. Rejects the keys of `clients` that
 /// the classes replace.
 void configure_request_workload(ParseContext& context, const Fields& fields);
+/// Warns if a graph's load and checks cannot reveal an overload. REQUIRES: the checks are parsed.
+void check_service_levels(ParseContext& context, const Fields& fields);
 /// Returns the names in the `requests` section, or else that of the default class.
 std::vector<std::string> request_classes(const Document& document);
 

@@ -44,6 +44,10 @@ std::optional<std::string> read_setting(Document& document, const Value& value,
       const auto count = read_count(document, value, row.name, 1, 1'000'000'000);
       return count ? std::optional(std::to_string(*count)) : std::nullopt;
     }
+    case SettingKind::percent: {
+      const std::optional<int> percent = read_percent(document, value);
+      return percent ? std::optional(std::to_string(*percent) + '%') : std::nullopt;
+    }
     case SettingKind::flag: {
       const std::optional<bool> flag = read_bool(document, value, row.name);
       return flag ? std::optional<std::string>(*flag ? "true" : "false") : std::nullopt;

@@ -76,7 +76,7 @@ void Operator::process_next(std::uint64_t source) {
   if (is_barrier(element)) return on_barrier(source, element.barrier);
   if (snapshot_ && !input.has_barrier) snapshot_->in_flight[source].push_back(element);
   if (element.event) {
-    node_.sleep(options_.work);
+    node_.work(options_.work);
     ++processed_[source];
     return windows_.add(*element.event);
   }

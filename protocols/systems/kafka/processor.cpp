@@ -54,7 +54,7 @@ bool StreamTask::process(const Batch& batch) {
   for (const auto& [offset, record] : batch.records)
     output.push_back(
         {record.key, record.value, to_content(Origin{batch.partition, offset, node_.id()})});
-  node_.sleep(options_.work * std::ssize(output));
+  node_.work(options_.work * std::ssize(output));
   node_.reached("output_unwritten");
   if (transactional_) return write_in_transaction(output, offsets);
   if (!producer_.send(options_.output(), output, deadline())) return false;

@@ -83,7 +83,7 @@ TaskDone Worker::execute(const RunTask& request) {
   std::optional<Records> input = read_input(request, done);
   if (!input) return done;
   node_.reached("input_read");
-  node_.sleep(options_.task_time);
+  node_.work(options_.task_time);
   auto buckets = compute(request.stage, request.attempt.stage, std::move(*input), node_);
   if (request.stage.storage == Storage::file_system) {
     done.succeeded = write_and_commit(request, buckets.front());

@@ -50,7 +50,7 @@ Status Consumer::process(Message message) {
   node_.emit(Progress{Stage::received, message, options_.subscription_of(node_.id())});
   node_.reached("received");
   if (std::exchange(flips_next_, false)) message.value ^= 1;
-  node_.sleep(options_.work);
+  node_.work(options_.work);
   return options_.dedups_at(Dedup::consumer) ? apply_once(message)
                                              : transact(message, Action::effect);
 }

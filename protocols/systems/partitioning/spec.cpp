@@ -89,12 +89,12 @@ std::vector<Setting> settings(Options& options) {
           "the rows behind the figures: random letters, surnames, or user-0, user-1, ..."),
       Setting::count("sample_rows", options.sample_rows, "the number of rows in the sample"),
       Setting::count("sample_columns", options.sample_columns, "the number of keys in each row"),
-      Setting::count("moved_max", options.moved_max_percent,
-                     "limit on the percentage of keys that one rebalance moves"),
-      Setting::count("share_max", options.share_max_percent,
-                     "limit on the percentage of keys on one server"),
-      Setting::count("blast_radius_max", options.blast_radius_max_percent,
-                     "limit on the percentage of tenants that one poison tenant cuts off")};
+      Setting::percent("moved_max", options.moved_max_percent,
+                       "limit on the percentage of keys that one rebalance moves"),
+      Setting::percent("share_max", options.share_max_percent,
+                       "limit on the percentage of keys on one server"),
+      Setting::percent("blast_radius_max", options.blast_radius_max_percent,
+                       "limit on the percentage of tenants that one poison tenant cuts off")};
 }
 
 std::string validate_settings(const Settings& values, std::size_t) {
@@ -104,9 +104,6 @@ std::string validate_settings(const Settings& values, std::size_t) {
     return "`sample_rows` times `sample_columns` must be at most " + std::to_string(kKeysMax);
   if (std::max(options.virtual_nodes, options.probes) > kHashesMax)
     return "`virtual_nodes` and `probes` must be at most " + std::to_string(kHashesMax);
-  if (std::max({options.moved_max_percent, options.share_max_percent,
-                options.blast_radius_max_percent}) > 100)
-    return "`moved_max`, `share_max` and `blast_radius_max` are percentages, from 1 to 100";
   return "";
 }
 

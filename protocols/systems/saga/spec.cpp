@@ -93,9 +93,8 @@ std::vector<Setting> settings(Options& options) {
                       "adds the properties no-dirty-read and no-false-rejection"),
       Setting::count("stock", options.stock,
                      "the first service rejects an order that would take a total above this"),
-      Setting::choice("rejections", options.rejection_percent,
-                      {{"0%", 0}, {"1%", 1}, {"5%", 5}, {"10%", 10}, {"25%", 25}, {"50%", 50}},
-                      "the share of its steps that each service rejects at random"),
+      Setting::percent("rejections", options.rejection_percent,
+                       "the share of its steps that each service rejects at random; at most 50%"),
       Setting::count("attempts", options.attempts,
                      "the orchestrator compensates after this many timeouts of a step before the "
                      "pivot"),
@@ -114,6 +113,8 @@ std::string validate_settings(const Settings& values, std::size_t services) {
   if (options.pivot != kNoStep && options.optional_step >= options.pivot) {
     return "optional_step must be less than pivot, because later steps are never skipped";
   }
+  // A step after the pivot is retried until it succeeds, and the properties wait only so long.
+  if (options.rejection_percent > 50) return "rejections must be at most 50%";
   return "";
 }
 

@@ -19,7 +19,11 @@ Outcome RequestClient::perform(const Operation& operation) {
   if (node_.kernel().now() == began) node_.sleep(std::chrono::milliseconds(1));
   node_.emit(RequestEnded{request->id, {trace, trace, 0, node_.kernel().now() - began, status}});
   if (status == Status::ok) return Outcome::ok();
-  if (status == Status::degraded) return Outcome::ok_with(status_text(status));
+  if (status == Status::degraded) {
+    Outcome outcome = Outcome::ok_with(status_text(status));
+    outcome.is_degraded = true;
+    return outcome;
+  }
   return status == Status::timeout ? Outcome::in_doubt(status_text(status))
                                    : Outcome::failed(status_text(status));
 }

@@ -71,6 +71,8 @@ struct IneffectiveKeys {
     add(backoff.jitter == none || backoff.jitter == decorrelated, path + ".backoff",
         {"jitter_before_cap"}, "`jitter` is not full, equal or upward");
     add(backoff.jitter == decorrelated, path + ".backoff", {"factor"}, "`jitter` is decorrelated");
+    add(backoff.max < backoff.initial, path + ".backoff", {"initial", "factor"},
+        "`max` is below `initial`");
   }
 
   void check_limit(const LimitOptions& limit, const std::string& path) {

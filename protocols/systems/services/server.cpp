@@ -102,7 +102,7 @@ class Server final : public sim::Program {
   }
 
   void process(Job& job) {
-    node_.sleep(node_.draw("service_time", service_.service_time));
+    node_.work(node_.draw("service_time", service_.service_time));
     if (happens("error", service_.errors_ppm)) return finish(job, Status::error);
     if (!service_.is_nonblocking) return finish(job, build_response(job));
     node_.spawn("calls", [this, job]() mutable { finish(job, build_response(job)); });

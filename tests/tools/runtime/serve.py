@@ -3,6 +3,7 @@
 
 The tests wait for events and never for a fixed time, so the load of the machine does not matter.
 """
+import contextlib
 import os
 import random
 import resource
@@ -60,6 +61,12 @@ class ServeTest(unittest.TestCase):
                               stdout=subprocess.PIPE, text=True, **options)
         return [line.split(' @')[0] for line in done.stdout.splitlines()]
 
+    def connect(self):
+        """Returns a connection to n1, and the body of its handshake."""
+        connection = self.enterContext(socket.create_connection((self.host, 17041), timeout=120))
+        length, _ = struct.unpack('<II', connection.recv(8, socket.MSG_WAITALL))
+        return connection, connection.recv(length, socket.MSG_WAITALL)
+
     def fails(self, command, code, text, **options):
         done = subprocess.run(command, stderr=subprocess.PIPE, text=True, timeout=120, **options)
         self.assertIn(text, done.stderr)
@@ -70,20 +77,14 @@ class ServeTest(unittest.TestCase):
             servers = [self.start(node) for node in ('n1', 'n2', 'n3')]
             self.assertEqual(self.client('read x', f'write x {value}'), [f'ok {value - 1 or "nil"}', 'ok'])
             self.assertEqual(self.client(input='write y 1\ncas y 2 3\nwrite y\nread y'),
-                             ['ok', 'fail', 'fail not a request of the register workload that raft supports', 'ok 1'])
+                             ['ok', 'fail not the expected value', 'fail not a request of the register workload that raft supports', 'ok 1'])
             for server in servers:
                 server.send_signal(stop)
                 self.assertEqual(server.wait(), -stop if stop == signal.SIGKILL else 0)
 
     def test_malformed_input_closes_only_its_connection(self):
         servers = [self.start(node) for node in ('n1', 'n2')]  # both are needed for a majority
-
-        def connect():
-            connection = self.enterContext(socket.create_connection((self.host, 17041), timeout=120))
-            length, _ = struct.unpack('<II', connection.recv(8, socket.MSG_WAITALL))
-            return connection, connection.recv(length, socket.MSG_WAITALL)
-
-        hello = connect()[1][:-2] + bytes([9, 1])  # the server's own handshake, as node 9
+        hello = self.connect()[1][:-2] + bytes([9, 1])  # the server's own handshake, as node 9
         unknown = sized(bytes([9, 0, 0]) + sized(b'Future') + bytes([0, 1, 0]))
         for sent, reason in [
                 (b'GET / HTTP/1.1\r\n\r\n', 'a frame is longer than 1024 bytes'),
@@ -91,13 +92,33 @@ class ServeTest(unittest.TestCase):
                 (frame(hello.replace(b'ordeal\1', b'ordeal\2')), 'version 2 of the wire format'),
                 (frame(hello.replace(b'raft', b'mail')), 'the peer runs "mail", not raft'),
                 (frame(hello) + frame(unknown) + frame(b'\5\1'), 'truncated')]:
-            connection = connect()[0]
+            connection = self.connect()[0]
             connection.sendall(sent)
             self.assertEqual(connection.recv(1), b'')
             self.await_log('n1', reason)
         self.await_log('n1', 'this program has no type Future')
         self.assertEqual(self.client('write x 1', 'read x'), ['ok', 'ok 1'])
         self.assertEqual([server.poll() for server in servers], [None, None])
+
+    def test_incomplete_frames_are_bounded(self):
+        for node in ('n1', 'n2'):
+            self.start(node)
+        for node_id in range(100, 118):
+            connection, hello = self.connect()
+            with contextlib.suppress(ConnectionError):
+                connection.sendall(frame(hello[:-2] + bytes([node_id, 1])) + struct.pack('<II', 16 << 20, 0) + bytes(15 << 20))
+        self.await_log('n1', 'incomplete frames occupy more than 256 MiB')
+        self.assertEqual(self.client('write x 1', 'read x'), ['ok', 'ok 1'])
+
+    def test_a_busy_client_stops_reading_its_input(self):
+        Path('requests').write_text('read x\n' * 100_000)
+        with open('requests') as requests, subprocess.Popen(
+                ['sim', 'client', 'raft.yaml', '--peers', 'peers', '--set', 'clients.timeout=200ms'],
+                stdin=requests, stdout=subprocess.PIPE) as client:
+            client.stdout.readline()  # no server is running, so the request has timed out
+            position = os.lseek(requests.fileno(), 0, os.SEEK_CUR)
+            client.kill()
+        self.assertLess(position, 400_000)
 
     def test_concurrent_clients_have_distinct_sessions(self):
         Path('raft.yaml').write_text('sim: 1\nnodes: {count: 1, run: gossip}\nworkload: {kind: counter}\nclients: {timeout: 60s}\n')

@@ -1,0 +1,12 @@
+#pragma once
+// Explains a crash of a real server on standard error.
+
+namespace ordeal::sim::real {
+
+/// Installs handlers for SIGSEGV, SIGBUS, SIGILL, SIGFPE and SIGABRT, and an alternate stack for
+/// them on the calling thread. A handler writes one line that names the signal, or a stack
+/// overflow, and the running fiber. The signal then goes to its previous handler, or ends the
+/// process with a core dump as usual. Only the first call has an effect.
+void log_fatal_signals();
+
+}  // namespace ordeal::sim::real
