@@ -65,10 +65,10 @@ FaultSpec slow_work_spec() {
   return {
       .kind = "slow_work",
       .about = "multiplies the service time of a node's requests and tasks",
-      .example = "slow_work: db, factor: 5, for: 10s",
+      .example = "slow_work: n1, factor: 5, for: 10s",
       .options = {{.key = "factor",
                    .type = ParameterType::factor,
-                   .required_as_in = "{slow_work: db, factor: 5}"}},
+                   .required_as_in = "{slow_work: n1, factor: 5}"}},
       .validate = [](const FaultArguments& arguments) -> std::optional<FaultDiagnostic> {
         const std::int64_t hundredths = arguments.option<std::int64_t>("factor").value_or(200);
         if (hundredths > 100 && hundredths <= 100 * kWorkFactorMax) return std::nullopt;

@@ -277,6 +277,7 @@ TEST_CASE("a clock step alone leaves nothing to heal") {
 TEST_CASE("the fault table finds every kind by its name") {
   FaultArguments on_n1;
   on_n1.own_value = Target::of_node("n1");
+  on_n1.options["factor"] = std::int64_t{200};
   const std::vector<std::shared_ptr<const Fault>> faults = {
       std::make_shared<Partition>(std::vector<Names>{{"n1"}, {"n2"}}),
       std::make_shared<Isolate>(Target::of_node("n1")),
@@ -300,7 +301,8 @@ TEST_CASE("the fault table finds every kind by its name") {
       kill_spec().make(on_n1),
       shutdown_spec().make(on_n1),
       std::make_shared<DiskFault>(Target::of_node("n1"), SyncFault{SyncFault::Kind::full, ""}),
-      find_fault("byzantine")->make(on_n1)};
+      find_fault("byzantine")->make(on_n1),
+      find_fault("slow_work")->make(on_n1)};
   REQUIRE(fault_table().size() == faults.size());
   for (std::size_t i = 0; i < faults.size(); ++i) {
     CHECK(fault_table()[i].kind == faults[i]->kind());

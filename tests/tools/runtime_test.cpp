@@ -241,7 +241,6 @@ TEST_CASE("gateway: a message that waits for a connection counts as backlog") {
   hosts.call_from_new_client(1);
   REQUIRE(hosts.client->world().run_until(hosts.client->reactor().now()));
   CHECK(hosts.client->gateway().has_backlog());
-  while (hosts.server->node().program<LateServer>()->arrived == 0) hosts.turn();
   while (hosts.client->gateway().has_backlog()) hosts.turn();
 }
 
