@@ -13,6 +13,7 @@ steps:
   - {operator: request, to: controller, body: '{"type": "configure", "owners": ["blue", "red", "red", "red"]}'}
   - {perform: write x = 3, client: c1, through: controller}
   - {crash: blue2, id: down_2}
+  - {wait: 20ms}  # messages in flight must not reach blue3
   - {end: down_3}
   - {perform: write x = 4, client: c1, through: controller}
   - {end: down_2}
