@@ -100,6 +100,11 @@ checks:
     points: 2
     hints:
       - Other commands can be applied between submit and apply. Check ownership and configuration numbers when you apply a command.
+  - name: stale replica
+    about: a replica that has missed a write cannot erase it
+    scenario: stale_replica.yaml
+    hints:
+      - A candidate needs the votes of a majority of its own group, and gets none from a node with a more recent log.
   - name: cost
     about: requests go straight to the owner
     scenario: cost.yaml
