@@ -12,6 +12,7 @@
 #include <string>
 #include <vector>
 
+#include "protocols/systems/services/spec.hpp"
 #include "tests/tools/scenario_good.hpp"
 #include "tests/tools/scenario_protocols.hpp"
 #include "tests/tools/yaml_aliases.hpp"
@@ -30,6 +31,7 @@ const fs::path kFolder = "tests/tools/bad_scenarios";
 std::vector<ordeal::protocols::ProtocolSpec> specs_with_servers() {
   std::vector<ordeal::protocols::ProtocolSpec> all = specs();
   all.push_back(deployment_protocol());
+  all.push_back(ordeal::protocols::services::spec());
   return all;
 }
 

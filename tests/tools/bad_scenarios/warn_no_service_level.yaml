@@ -1,0 +1,3 @@
+sim: 1
+services: {db: {}}
+workload: {arrivals: {rate: 100/s}}
