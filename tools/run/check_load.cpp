@@ -196,7 +196,7 @@ LoadMeter::QuietPeriod LoadMeter::last_period() const {
 }
 
 // Returns the period from the end of `fault` until requests may be affected by the next fault, if
-// it is long enough to judge. Returns nullopt if another fault overlaps it, or if the load has
+// it is long enough to check. Returns nullopt if another fault overlaps it, or if the load has
 // changed and may itself be the disturbance.
 std::optional<LoadMeter::QuietPeriod> LoadMeter::period_after(const sim::FaultRecord& fault) const {
   if (!fault.affected_any_node || !fault.ended || *fault.ended < sim::Time{from_}) return {};
