@@ -105,7 +105,7 @@ void World::kill(NodeId id) {
 
 void World::end_incarnation(NodeId id, UnsyncedWrites rule) {
   Machine& machine = kernel_.machine(id);
-  if (!machine.up) return;
+  if (!machine.up) return node(id).disk().crash(rule);  // A kill has left the page cache.
   kernel_.record(EventKind::crash, id, kNoNode, machine.incarnation);
   if (machine.paused) {
     machine.paused = false;

@@ -115,9 +115,10 @@ class World {
   void start(NodeId id);
   /// Crashes the node. Its fibers are killed at their current positions, its program is destroyed,
   /// and its unsynced writes are handled according to `rule`. Messages it has already sent are
-  /// still delivered. Does nothing if the node is down.
+  /// still delivered. If the node is down, only its disk is affected.
   void crash(NodeId id, UnsyncedWrites rule = UnsyncedWrites::random);
-  /// Like crash(), but only the program dies: unsynced writes are kept, and calls are refused.
+  /// Like crash(), but only the program dies: calls are refused, and unsynced writes stay in the
+  /// page cache, where a later crash() can still lose them. Does nothing if the node is down.
   void kill(NodeId id);
   /// Shuts the node down cleanly, which ends with kill(). If the
   /// program has set Node::on_shutdown(), the node stays up until it calls kill(); start() and

@@ -95,6 +95,7 @@ nav:
       - design/crashes.md
       - design/composition.md
       - design/unmodified_programs.md
+      - design/durability.md
       - design/runtime.md
       - design/scripts.md
       - design/triggered_faults.md

@@ -51,11 +51,16 @@ Outcome Process::write(const std::string& key, std::int64_t value) {
   if (options_.rules.write_reads_first) {
     const std::optional<Tagged> newest = query(key);
     if (!newest) return Outcome::failed(kNoMajority);
-    last_tag_number_ = newest->tag.number;
+    // Pitfall: the query can miss an earlier write of this process that reached only a minority.
+    // Reusing its tag would give two values the same tag.
+    last_tag_number_ = std::max(newest->tag.number, in_doubt_[key]);
   }
   const Tagged tagged{{++last_tag_number_, number_}, value};
   machine_.emit(TagChosen{key, tagged});
-  if (!update(key, tagged)) return Outcome::in_doubt(kNoMajority);
+  if (!update(key, tagged)) {
+    in_doubt_[key] = tagged.tag.number;
+    return Outcome::in_doubt(kNoMajority);
+  }
   machine_.emit(OperationFinished{key, tagged, false});
   return served();
 }

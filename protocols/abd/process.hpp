@@ -9,8 +9,10 @@
 // different majority could then return an older value.
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "protocols/abd/messages.hpp"
@@ -59,7 +61,8 @@ class Process final : public Client {
   const ClientOptions client_;
   const std::size_t quorum_;
   sim::Duration deadline_{};
-  std::uint64_t last_tag_number_ = 0;  // number of the last tag chosen
+  std::uint64_t last_tag_number_ = 0;              // number of the last tag chosen
+  std::map<std::string, std::uint64_t> in_doubt_;  // by key: tag number of the last write in doubt
 };
 
 }  // namespace ordeal::protocols::abd

@@ -16,6 +16,7 @@ namespace ordeal::protocols {
 template <sim::Described Record>
 class RecordFile {
  public:
+  /// May block; see StableFile.
   RecordFile(sim::Node& node, const char* name) : file_(node, name) {}
 
   /// Calls `on_record` for each record written by earlier incarnations, up to the first torn or

@@ -6,6 +6,8 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <utility>
+#include <vector>
 
 #include "sim/node.hpp"
 
@@ -15,7 +17,12 @@ namespace ordeal::protocols {
 /// they are synced.
 class StableFile {
  public:
-  StableFile(sim::Node& node, const char* name) : disk_(node.disk()), name_(name) {}
+  /// Blocks until the contents that a killed incarnation left unsynced are durable, so that the
+  /// caller may rely on all that it recovers. Construct it before the program starts any fiber that
+  /// needs it.
+  StableFile(sim::Node& node, const char* name) : disk_(node.disk()), name_(name) {
+    disk_.sync_inherited();
+  }
 
   std::string read() const { return disk_.read(name_); }
   std::uint64_t size() const { return disk_.size(name_); }
@@ -35,8 +42,13 @@ class StableFile {
   /// Returns the sequence number of the latest change made through this object, or 0 if there is
   /// none.
   std::uint64_t changes() const { return changes_; }
-  /// Returns true if the given change and all earlier ones are guaranteed to survive a crash.
-  bool is_durable(std::uint64_t change) const { return change <= durable_; }
+  /// Returns true if the given change is guaranteed to survive a crash, and so are all earlier ones
+  /// that were not rolled back.
+  bool is_durable(std::uint64_t change) const {
+    return change <= durable_ && std::ranges::none_of(rolled_back_, [&](const auto& range) {
+             return range.first < change && change <= range.second;
+           });
+  }
   /// Blocks until all changes made before the call are durable, including those made by other
   /// fibers: a handler that finds its entries already written by another handler must still wait
   /// for them. Returns immediately if there is nothing to sync. If the sync fails, the node
@@ -48,11 +60,14 @@ class StableFile {
     durable_ = std::max(durable_, covered);
   }
   /// Like sync(), but returns false on failure instead of crashing the node. The unsynced changes
-  /// are then rolled back.
+  /// are then rolled back, and no later sync makes them durable.
   bool try_sync() {
     if (durable_ == changes_) return true;
     const std::uint64_t covered = changes_;
-    if (!disk_.try_sync(name_)) return false;
+    if (!disk_.try_sync(name_)) {
+      rolled_back_.emplace_back(durable_, changes_);
+      return false;
+    }
     durable_ = std::max(durable_, covered);
     return true;
   }
@@ -61,7 +76,9 @@ class StableFile {
   sim::Disk& disk_;
   std::string name_;
   std::uint64_t changes_ = 0;  // Number of changes in this incarnation.
-  std::uint64_t durable_ = 0;  // Number of changes known to be durable.
+  std::uint64_t durable_ = 0;  // Number of changes known to be durable or rolled back.
+  // Each range excludes its first change and includes its second.
+  std::vector<std::pair<std::uint64_t, std::uint64_t>> rolled_back_;
 };
 
 }  // namespace ordeal::protocols

@@ -27,6 +27,7 @@ Snapshot Snapshot::of(const std::string& bytes) {
 }
 
 SnapshotFile::SnapshotFile(sim::Node& node) : disk_(node.disk()), saving_(node) {
+  disk_.sync_inherited();  // A kill may have interrupted save() after the rename.
   if (!disk_.exists(kName)) return;
   bytes_ = std::make_shared<const std::string>(disk_.read(kName));
   covers_ = Snapshot::of(*bytes_).covers;

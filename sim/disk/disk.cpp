@@ -5,6 +5,7 @@
 
 #include "sim/core/failure.hpp"
 #include "sim/core/kernel.hpp"
+#include "sim/disk/durability.hpp"
 #include "sim/world.hpp"
 
 namespace ordeal::sim {
@@ -16,8 +17,6 @@ constexpr NamePart kRename = "rename";
 constexpr NamePart kRemove = "remove";
 constexpr NamePart kSync = "sync";
 constexpr NamePart kDelay = "delay";
-constexpr NamePart kKept = "kept";
-constexpr NamePart kSectors = "sector";
 constexpr NamePart kFailed = "failed";
 constexpr NamePart kFlip = "flip";
 
@@ -97,23 +96,24 @@ void Disk::append(const std::string& name, std::string_view bytes) {
   if (viewed_ != nullptr) return write(name, size(name), bytes);
   if (kernel_.is_ending()) return;
   File& file = *open(name);
-  change(name, file, {0, false, file.size, std::string(bytes)});
+  change(name, file, {0, {}, false, file.size, std::string(bytes)});
 }
 
 void Disk::write(const std::string& name, std::uint64_t offset, std::string_view bytes) {
   if (viewed_ != nullptr) return viewed_->write(prefix_ + name, offset, bytes);
   if (kernel_.is_ending()) return;
-  change(name, *open(name), {0, false, offset, std::string(bytes)});
+  change(name, *open(name), {0, {}, false, offset, std::string(bytes)});
 }
 
 void Disk::truncate(const std::string& name, std::uint64_t size) {
   if (viewed_ != nullptr) return viewed_->truncate(prefix_ + name, size);
   if (kernel_.is_ending()) return;
-  change(name, *open(name), {0, true, size, {}});
+  change(name, *open(name), {0, {}, true, size, {}});
 }
 
 void Disk::change(const std::string& name, File& file, Change&& change) {
   change.number = ++changes_;
+  change.time = kernel_.now();
   kernel_.record(EventKind::disk, node_, kNoNode,
                  fold(fold(change.offset, hash_bytes(change.bytes)), hash_bytes(name)),
                  change.is_truncation ? kTruncate : kWrite);
@@ -135,8 +135,11 @@ void Disk::rename(const std::string& from, const std::string& to) {
   opened_ = nullptr;
   std::shared_ptr<File> moved = std::move(files_[from]);
   files_.erase(from);
-  std::shared_ptr<File> replaced = std::exchange(files_[to], std::move(moved));
-  renames_.push_back({++changes_, from, to, std::move(replaced)});
+  std::shared_ptr<File> replaced = std::exchange(files_[to], moved);
+  // ext4 writes a file's data before it lets the file replace another (`auto_da_alloc`).
+  const bool flushes = replaced && semantics() == DiskSemantics::ext4;
+  renames_.push_back(
+      {++changes_, kernel_.now(), from, to, std::move(replaced), flushes ? moved : nullptr});
 }
 
 bool Disk::remove(const std::string& name) {
@@ -144,7 +147,8 @@ bool Disk::remove(const std::string& name) {
   if (kernel_.is_ending() || !exists(name)) return false;
   kernel_.record(EventKind::disk, node_, kNoNode, hash_bytes(name), kRemove);
   opened_ = nullptr;
-  renames_.push_back({++changes_, name, "", std::move(files_.extract(name).mapped())});
+  renames_.push_back(
+      {++changes_, kernel_.now(), name, "", std::move(files_.extract(name).mapped()), nullptr});
   return true;
 }
 
@@ -164,7 +168,57 @@ void Disk::sync_directory() {
   const std::uint64_t covered = changes_;
   if (!await_sync("")) return crash_node();
   if (kernel_.is_ending()) return;
-  std::erase_if(renames_, [&](const Rename& rename) { return rename.number <= covered; });
+  commit_renames(covered);
+}
+
+void Disk::sync_inherited() {
+  if (viewed_ != nullptr) return viewed_->sync_inherited();
+  if (inherited_ == 0 || kernel_.is_ending()) return;
+  write_back();
+  const auto has_inherited = [this](const auto& changes) {
+    return !changes.empty() && changes.front().number <= inherited_;
+  };
+  for (const std::string& name : list()) {
+    if (exists(name) && has_inherited(files_[name]->pending)) sync(name);
+  }
+  if (has_inherited(renames_)) sync_directory();
+  if (!kernel_.is_ending()) inherited_ = 0;
+}
+
+// Makes the changes to `file` durable, up to the change `covered`.
+void Disk::commit(File& file, std::uint64_t covered) {
+  auto next = file.pending.begin();
+  for (; next != file.pending.end() && next->number <= covered; ++next) apply(file.durable, *next);
+  file.pending.erase(file.pending.begin(), next);
+}
+
+void Disk::commit_renames(std::uint64_t covered) {
+  auto next = renames_.begin();
+  for (; next != renames_.end() && next->number <= covered; ++next) {
+    if (next->flushed) commit(*next->flushed, next->number);
+  }
+  renames_.erase(renames_.begin(), next);
+}
+
+// Commits the changes that ext4 has written by now. Only a loss of data shows the difference, so
+// this needs no timer.
+void Disk::write_back() {
+  if (semantics() != DiskSemantics::ext4) return;
+  const auto last_older_than = [this](const auto& changes, Duration age) {
+    std::uint64_t last = 0;
+    for (const auto& each : changes) {
+      if (each.time + age <= kernel_.now()) last = each.number;
+    }
+    return last;
+  };
+  commit_renames(last_older_than(renames_, kJournalCommitDelay));
+  const auto write_file = [&](File& file) {
+    commit(file, last_older_than(file.pending, kWriteBackDelay));
+  };
+  for (const auto& [name, file] : files_) write_file(*file);
+  for (const Rename& rename : renames_) {
+    if (rename.replaced) write_file(*rename.replaced);
+  }
 }
 
 // Blocks for the latency of one sync of `name` and while a fault stalls it. Returns false if a
@@ -201,22 +255,29 @@ bool Disk::try_sync(const std::string& name) {
   }
   const std::shared_ptr<File> file = open(name);
   const std::uint64_t covered = changes_;
+  const std::uint64_t rollbacks = file->rollbacks;
   if (!await_sync(name)) {
+    write_back();
+    if (!file->pending.empty()) ++file->rollbacks;
     file->pending.clear();
     file->size = file->durable.size();
     return false;
   }
   if (kernel_.is_ending()) return true;
-  const auto first_left =
-      std::find_if(file->pending.begin(), file->pending.end(),
-                   [&](const Change& change) { return change.number > covered; });
-  for (auto done = file->pending.begin(); done != first_left; ++done) apply(file->durable, *done);
-  file->pending.erase(file->pending.begin(), first_left);
-  const auto newest = std::find_if(renames_.rbegin(), renames_.rend(), [&](const Rename& rename) {
-    return rename.number <= covered && (rename.to == name || rename.from == name);
-  });
-  // That rename and all earlier ones are now durable.
-  renames_.erase(renames_.begin(), newest.base());
+  if (file->rollbacks != rollbacks) return false;
+  // On ext4, a change of size or of name needs a commit of the journal, which holds all renames.
+  const bool is_ext4 = semantics() == DiskSemantics::ext4;
+  const auto resizes = [&](const Change& change) {
+    return change.number <= covered &&
+           (change.is_truncation || change.end() > file->durable.size());
+  };
+  std::uint64_t last_rename = is_ext4 && std::ranges::any_of(file->pending, resizes) ? covered : 0;
+  for (const Rename& rename : renames_) {
+    if (rename.number <= covered && (rename.to == name || rename.from == name))
+      last_rename = is_ext4 ? covered : rename.number;
+  }
+  commit(*file, covered);
+  commit_renames(last_rename);
   return true;
 }
 
@@ -271,72 +332,6 @@ void Disk::flip(const std::string& name, std::uint64_t bit) {
   require(bit / 8 < content.size(), "a flipped bit must be inside the file");
   content[bit / 8] =
       static_cast<char>(static_cast<unsigned char>(content[bit / 8]) ^ 1U << bit % 8);
-}
-
-bool Disk::keeps(std::uint64_t number, UnsyncedWrites rule) {
-  const bool is_drawn = rule == UnsyncedWrites::random || rule == UnsyncedWrites::tear;
-  if (!is_drawn) return rule == UnsyncedWrites::keep;
-  return kernel_.decisions().chance(root_ / number / kKept, Probability::per_million(500'000), [&] {
-    return kernel_.name_of(node_) + "/disk/" + std::to_string(number) + "/kept";
-  });
-}
-
-bool Disk::keeps_sector(std::uint64_t number, std::uint64_t sector) {
-  const Name name = root_ / number / kSectors / sector / kKept;
-  return kernel_.decisions().chance(name, Probability::per_million(500'000), [&] {
-    return kernel_.name_of(node_) + "/disk/" + std::to_string(number) + "/sector/" +
-           std::to_string(sector) + "/kept";
-  });
-}
-
-void Disk::tear(std::string& content, const Change& change) {
-  std::uint64_t sector = 0;
-  for (std::uint64_t at = change.offset; at < change.end(); ++sector) {
-    const std::uint64_t next = std::min(change.end(), (at / kSector + 1) * kSector);
-    if (keeps_sector(change.number, sector)) {
-      apply(content, {0, false, at, change.bytes.substr(at - change.offset, next - at)});
-    }
-    at = next;
-  }
-}
-
-void Disk::crash(UnsyncedWrites rule) {
-  opened_ = nullptr;
-  stalled_.clear();
-  if (external_ != nullptr) external_->crash(rule);
-  if (rule == UnsyncedWrites::wipe) {
-    files_.clear();
-    renames_.clear();
-  }
-  // Resolve renames first. They are journaled in order, so losing one also loses all later ones.
-  std::size_t kept = 0;
-  while (kept < renames_.size() && keeps(renames_[kept].number, rule)) ++kept;
-  while (renames_.size() > kept) {
-    Rename rename = std::move(renames_.back());
-    renames_.pop_back();
-    if (rename.to.empty()) {
-      files_[rename.from] = std::move(rename.replaced);
-      continue;
-    }
-    files_[rename.from] = std::move(files_[rename.to]);
-    if (rename.replaced) {
-      files_[rename.to] = std::move(rename.replaced);
-    } else {
-      files_.erase(rename.to);
-    }
-  }
-  renames_.clear();
-  for (auto& [name, file] : files_) {
-    for (const Change& change : file->pending) {
-      if (rule == UnsyncedWrites::tear && !change.is_truncation) {
-        tear(file->durable, change);
-      } else if (keeps(change.number, rule)) {
-        apply(file->durable, change);
-      }
-    }
-    file->pending.clear();
-    file->size = file->durable.size();
-  }
 }
 
 }  // namespace ordeal::sim

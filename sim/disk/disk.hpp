@@ -1,12 +1,13 @@
 #pragma once
-// Simulates a node's disk. Writes are visible immediately but are durable only after a sync. At a
-// crash, each unsynced write is kept or lost according to its own decision, e.g. `n1/disk/17/kept`.
-// Writes can therefore persist out of order, as on real disks; if a later append survives and an
-// earlier one does not, the gap reads as zeros.
+// Simulates a node's disk. Writes are visible immediately but are durable only after a sync. Until
+// then they are in the page cache, which survives the death of the program. At a power cut, each is
+// kept or lost according to its own decision, e.g. `n1/disk/17/kept`, within the limits of the
+// disk's DiskSemantics. docs/design/durability.md states the contract.
 
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -27,6 +28,12 @@ enum class UnsyncedWrites : std::uint8_t {
   wipe,  ///< All data is lost, even if synced: the node restarts with an empty disk.
 };
 
+/// Specifies what a file system guarantees about changes that were not synced.
+enum class DiskSemantics : std::uint8_t {
+  posix,  ///< Only what was synced is safe.
+  ext4,   ///< Also what ext4 guarantees with its default options, such as ordered appends.
+};
+
 /// A disk fault that affects syncs while it is active.
 struct SyncFault {
   enum class Kind : std::uint8_t {
@@ -44,6 +51,8 @@ struct SyncFault {
 struct DiskOptions {
   Distribution sync_latency =
       Distribution::uniform(std::chrono::microseconds(200), std::chrono::milliseconds(2));
+  /// If empty, `posix` for C++ programs and `ext4` for traced programs.
+  std::optional<DiskSemantics> semantics = {};
 
   bool operator==(const DiskOptions&) const = default;
 };
@@ -53,6 +62,7 @@ struct DiskOptions {
 class ExternalFiles {
  public:
   virtual void crash(UnsyncedWrites rule) = 0;
+  virtual bool has_unsynced_changes() = 0;
   virtual std::vector<std::string> files() const = 0;
   virtual std::uint64_t durable_size(const std::string& name) const = 0;
   virtual void flip(const std::string& name, std::uint64_t bit) = 0;
@@ -78,6 +88,7 @@ class FileSystem {
   virtual void sync(const std::string& name) = 0;
   virtual bool try_sync(const std::string& name) = 0;
   virtual void sync_directory() = 0;
+  virtual void sync_inherited() = 0;
 };
 
 /// A set of named files. The disk belongs to the node rather than to an incarnation, so a restarted
@@ -87,7 +98,7 @@ class Disk final : public FileSystem {
  public:
   Disk(Kernel& kernel, NodeId node, const DiskOptions& options);
   /// Creates the view of `disk` that a component has: the files whose names begin with `prefix`,
-  /// without that prefix. A view supports only the methods up to sync_directory().
+  /// without that prefix. A view supports only the methods up to sync_inherited().
   Disk(Disk& disk, std::string prefix);
   /// Makes this disk a view of `files`, such as a real directory.
   /// REQUIRES: the disk is empty, and `files` outlives all further calls.
@@ -125,14 +136,23 @@ class Disk final : public FileSystem {
   /// and the call does not return, because a file's contents are unknown after a failed write.
   void sync(const std::string& name) override;
   /// Like sync(), but returns false on failure instead of crashing the node. All unsynced changes
-  /// to the file are then rolled back.
+  /// to the file are then rolled back, so the other syncs of it that are in progress fail too.
   bool try_sync(const std::string& name) override;
   /// Blocks until all earlier renames and deletions are durable. Fails like sync().
   void sync_directory() override;
+  /// Blocks until the changes that a killed incarnation left in the page cache are durable, in all
+  /// files of the machine. Returns at once if there are none. Call it before relying on anything
+  /// that recovery reads, which a power cut could otherwise still undo. Fails like sync().
+  void sync_inherited() override;
 
-  /// Simulates a crash: each unsynced change is either made durable or discarded, according to
-  /// `rule`. Called by the World.
+  /// Simulates a crash. If that is a power cut, each unsynced change is either made durable or
+  /// discarded, according to `rule`. Called by the World.
   void crash(UnsyncedWrites rule);
+  /// Returns false if a crash with `rule` ends only the program, so that the page cache survives.
+  bool is_power_cut(UnsyncedWrites rule) const;
+  /// Returns true if a power cut could lose something now.
+  bool has_unsynced_changes();
+  DiskSemantics semantics() const;
 
   // For fault injection
   static constexpr std::uint64_t kSector = 512;  ///< The unit of atomic writes, in bytes.
@@ -178,6 +198,7 @@ class Disk final : public FileSystem {
  private:
   struct Change {
     std::uint64_t number;  // Sequence number among this disk's changes.
+    Time time;
     bool is_truncation;
     std::uint64_t offset;  // For a truncation, the new size.
     std::string bytes;
@@ -187,12 +208,15 @@ class Disk final : public FileSystem {
     std::string durable;
     std::vector<Change> pending;
     std::uint64_t size = 0;
+    std::uint64_t rollbacks = 0;
   };
   struct Rename {
     std::uint64_t number;
+    Time time;
     std::string from;
     std::string to;                  // Empty for a deletion.
     std::shared_ptr<File> replaced;  // The file previously named `to`, the deleted file, or null.
+    std::shared_ptr<File> flushed;   // A file whose earlier changes persist with this, or null.
   };
 
   const std::shared_ptr<File>& open(const std::string& name);
@@ -201,7 +225,11 @@ class Disk final : public FileSystem {
   bool has(SyncFault::Kind kind, const std::string& name) const;
   void change(const std::string& name, File& file, Change&& change);
   static void apply(std::string& content, const Change& change);
-  void tear(std::string& content, const Change& change);
+  static void commit(File& file, std::uint64_t covered);
+  void commit_renames(std::uint64_t covered);
+  void write_back();
+  void undo_renames();
+  void resolve(File& file, UnsyncedWrites rule);
 
   Kernel& kernel_;
   NodeId node_;
@@ -211,6 +239,7 @@ class Disk final : public FileSystem {
   ExternalFiles* external_ = nullptr;
   Name root_;  // Decision name prefix, e.g. `n1/disk`.
   std::uint64_t changes_ = 0;
+  std::uint64_t inherited_ = 0;  // The last change that sync_inherited() has to sync, or 0.
   std::uint64_t syncs_ = 0;
   std::uint64_t failed_writes_ = 0;
   std::map<std::string, std::shared_ptr<File>> files_;

@@ -7,8 +7,13 @@ namespace {
 
 class ActiveCrash final : public ActiveFault {
  public:
-  ActiveCrash(std::vector<NodeId> victims, UnsyncedWrites rule, CrashOptions options)
-      : victims_(std::move(victims)), rule_(rule), options_(std::move(options)) {}
+  ActiveCrash(std::vector<NodeId> victims, UnsyncedWrites rule, CrashOptions options,
+              std::string remark)
+      : victims_(std::move(victims)),
+        rule_(rule),
+        options_(std::move(options)),
+        remark_(std::move(remark)) {}
+  std::string remark() const override { return remark_; }
   Victims victims() const override { return {victims_, {}}; }
   void begin(FaultContext& context) override {
     for (const NodeId victim : victims_) {
@@ -25,7 +30,20 @@ class ActiveCrash final : public ActiveFault {
   std::vector<NodeId> victims_;
   UnsyncedWrites rule_;
   CrashOptions options_;
+  std::string remark_;
 };
+
+// Names the semantics that decide about the victims' unsynced changes, if any of them can be lost.
+std::string semantics_remark(World& world, const std::vector<NodeId>& victims,
+                             UnsyncedWrites rule) {
+  if (rule == UnsyncedWrites::keep || rule == UnsyncedWrites::wipe) return {};
+  for (const NodeId victim : victims) {
+    Disk& disk = world.node(victim).disk();
+    if (!disk.has_unsynced_changes()) continue;
+    return disk.semantics() == DiskSemantics::ext4 ? " (ext4 semantics)" : " (POSIX semantics)";
+  }
+  return {};
+}
 
 // Returns the scenario keywords for UnsyncedWrites, in enumerator order.
 std::vector<std::string> unsynced_writes_names() {
@@ -50,8 +68,12 @@ std::unique_ptr<ActiveFault> Crash::prepare(FaultContext& context, const std::st
   const std::vector<NodeId> matched = context.resolve(target_, name);
   std::vector<NodeId> victims;
   for (const NodeId node : matched) {
-    // An upgrade also applies to a node that is already down.
-    if (context.world().is_up(node) || !options_.version.empty()) victims.push_back(node);
+    // The machine of a killed program can still lose power. An upgrade also applies to any node
+    // that is already down.
+    const bool loses_power =
+        context.world().kernel().machine(node).refuses_calls && !options_.refuses_calls;
+    if (context.world().is_up(node) || loses_power || !options_.version.empty())
+      victims.push_back(node);
   }
   if (victims.empty()) {
     text = "crash " + target_phrase(target_) +
@@ -65,7 +87,8 @@ std::unique_ptr<ActiveFault> Crash::prepare(FaultContext& context, const std::st
   if (rule_ == UnsyncedWrites::wipe) text += ", with an empty disk afterwards";
   if (options_.refuses_calls) text += ", calls refused";
   if (!options_.version.empty()) text += ", into version " + options_.version;
-  return std::make_unique<ActiveCrash>(std::move(victims), rule_, options_);
+  std::string remark = semantics_remark(context.world(), victims, rule_);
+  return std::make_unique<ActiveCrash>(std::move(victims), rule_, options_, std::move(remark));
 }
 
 FaultSpec crash_spec() {

@@ -26,8 +26,8 @@ class Crash final : public Fault {
       : target_(std::move(target)), rule_(rule), options_(std::move(options)) {}
   std::string kind() const override { return "crash"; }
   FaultFields fields() const override;
-  /// Returns null if no node matches the target, or if all targets are already down and no new
-  /// version is to be installed.
+  /// Returns null if no node matches the target, or if all targets are already without power and no
+  /// new version is to be installed.
   std::unique_ptr<ActiveFault> prepare(FaultContext& context, const std::string& name,
                                        std::string& text) const override;
 

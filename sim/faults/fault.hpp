@@ -108,6 +108,8 @@ class ActiveFault {
   /// Returns true if the fault has changed anything since begin(). For example, a partition has not
   /// if no message tried to cross it. Must not change the world. REQUIRES: end() was not called.
   virtual bool has_acted(const FaultContext& /*context*/) const { return true; }
+  /// Returns text that reports append to the fault's description. It is not part of the trace.
+  virtual std::string remark() const { return {}; }
 };
 
 /// A fault in scenario syntax, as key-value pairs: {"crash", "n5"}, {"disk", "lose-unsynced"}.

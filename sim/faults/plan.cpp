@@ -193,12 +193,13 @@ void FaultDriver::begin(Position position, bool mid_event, std::uint64_t cause,
                 : trace_fault(record.text, cause);
   records_.push_back(record);
   if (!active) return;
+  records_.back().text += active->remark();
   active->begin(context_);
   if (!active->lasts()) {
-    permanent_.push_back({position, records_.size() - 1, std::move(active)});
+    permanent_.push_back({position, records_.size() - 1, std::move(active), record.text});
     return;
   }
-  active_.push_back({position, records_.size() - 1, std::move(active)});
+  active_.push_back({position, records_.size() - 1, std::move(active), record.text});
   if (planned.lasts) {
     schedule(world.now() + *planned.lasts, Act::end, position, record.began_event);
   }
@@ -214,7 +215,8 @@ void FaultDriver::end(Position planned) {
   FaultRecord& record = records_[injected.record];
   record.ended = context_.world().now();
   record.has_acted = injected.fault->has_acted(context_);
-  record.ended_event = trace_fault(record.text + ": " + record.heal_verb, record.began_event);
+  record.ended_event =
+      trace_fault(injected.traced_text + ": " + record.heal_verb, record.began_event);
   injected.fault->end(context_);
 }
 

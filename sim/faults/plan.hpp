@@ -114,6 +114,7 @@ class FaultDriver {
     Position planned;
     std::size_t record;
     std::unique_ptr<ActiveFault> fault;
+    std::string traced_text;  // The description without ActiveFault::remark().
   };
 
   Position insert(std::size_t source, PlannedFault planned);

@@ -33,8 +33,8 @@ const std::array<const CallSpec*, kCallNumbers>& call_table() {
   static const auto table = [] {
     std::array<const CallSpec*, kCallNumbers> specs{};
     for (const auto area :
-         {async_io_calls, descriptor_calls, file_system_calls, machine_calls, poll_calls,
-          process_calls, signal_calls, socket_calls, time_calls, transfer_calls}) {
+         {async_io_calls, descriptor_calls, file_system_calls, machine_calls, mapping_calls,
+          poll_calls, process_calls, signal_calls, socket_calls, time_calls, transfer_calls}) {
       for (const CallSpec& spec : area()) specs.at(static_cast<std::size_t>(spec.number)) = &spec;
     }
     return specs;
@@ -84,7 +84,8 @@ std::vector<sock_filter> seccomp_filter() {
       load(offsetof(seccomp_data, arch)), BPF_JUMP(BPF_JMP | BPF_JEQ, AUDIT_ARCH_X86_64, 1, 0),
       BPF_STMT(BPF_RET, SECCOMP_RET_ERRNO | ENOSYS), load(offsetof(seccomp_data, nr))};
   for (const CallSpec* spec : call_table()) {
-    if (spec == nullptr || spec->handler != nullptr) continue;
+    // Only the processes that need it stop at mprotect(2); see calls_mapping.cpp.
+    if (spec == nullptr || (spec->handler != nullptr && spec->number != SYS_mprotect)) continue;
     const auto number = static_cast<std::uint32_t>(spec->number);
     filter.insert(filter.end(), {BPF_JUMP(BPF_JMP | BPF_JEQ, number, 0, 1), kAllow});
   }

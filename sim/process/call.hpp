@@ -89,6 +89,7 @@ std::span<const CallSpec> async_io_calls();
 std::span<const CallSpec> descriptor_calls();
 std::span<const CallSpec> file_system_calls();
 std::span<const CallSpec> machine_calls();
+std::span<const CallSpec> mapping_calls();
 std::span<const CallSpec> poll_calls();
 std::span<const CallSpec> process_calls();
 std::span<const CallSpec> signal_calls();

@@ -89,11 +89,12 @@ void submit_async(Call& call, const std::shared_ptr<AsyncContext>& context, Addr
     if (counter) counter->write(bytes_of(std::uint64_t{1}));
   };
   const int operation = request.aio_lio_opcode;
-  const bool syncs = file && event.res >= 0 && operation != IOCB_CMD_PREAD &&
-                     operation != IOCB_CMD_PREADV &&
-                     (operation == IOCB_CMD_FSYNC || operation == IOCB_CMD_FDSYNC ||
-                      (file->flags & O_DSYNC) || (request.aio_rw_flags & (RWF_DSYNC | RWF_SYNC)));
-  syncs ? start_sync(call.system, file->inode_number(), file->name(), complete) : complete(true);
+  if (file && (operation == IOCB_CMD_FSYNC || operation == IOCB_CMD_FDSYNC))
+    return start_sync(call.system, file->whole_file(), complete);
+  const bool syncs = file && event.res > 0 &&
+                     (operation == IOCB_CMD_PWRITE || operation == IOCB_CMD_PWRITEV) &&
+                     ((file->flags & O_DSYNC) || (request.aio_rw_flags & (RWF_DSYNC | RWF_SYNC)));
+  syncs ? start_sync(call.system, file->last_write(), complete) : complete(true);
 }
 
 Result sys_io_submit(Call& call) {

@@ -1,6 +1,5 @@
 // Handles the system calls that open, inspect, change and sync files and folders.
 
-#include <sys/mman.h>
 #include <sys/statfs.h>
 
 #include <algorithm>
@@ -226,28 +225,27 @@ Result sys_fallocate(Call& call) {
   return call.integer(1) == FALLOC_FL_KEEP_SIZE ? 0 : file->truncate(end);
 }
 
-Result sys_mmap(Call& call) {
-  const std::shared_ptr<DiskFile> file = disk_file(call, call.integer(4));
-  if (file && (call[2] & PROT_WRITE) != 0 && (call[3] & MAP_ANONYMOUS) == 0) {
-    call.system.report_unsupported("writes through a shared mapping (treated as durable at once)");
-  }
-  return kNative;
+// Returns the inode number of an open file or folder, or 0 if it is not on the disk.
+ino_t inode_on_disk(const Call& call, int descriptor) {
+  struct stat status {};
+  const bool exists = ::stat(descriptor_path(call, descriptor).c_str(), &status) == 0;
+  return exists && call.system.sandbox().is_data_device(status.st_dev) ? status.st_ino : 0;
 }
 
 Result sys_fsync(Call& call) {
-  if (call.wait.has_started) return sync_to_disk(call, {}, "");
-  if (const auto file = disk_file(call, call.integer(0))) {
-    return sync_to_disk(call, file->inode_number(), file->name());
-  }
-  struct stat status {};
-  if (::stat(descriptor_path(call, call.integer(0)).c_str(), &status) != 0 ||
-      !call.system.sandbox().is_data_device(status.st_dev)) {
-    return kNative;
-  }
-  return sync_to_disk(call, status.st_ino, name_of_descriptor(call, call.integer(0)));
+  if (call.wait.has_started) return sync_to_disk(call, {});
+  if (const auto file = disk_file(call, call.integer(0)))
+    return sync_to_disk(call, file->whole_file());
+  const ino_t inode = inode_on_disk(call, call.integer(0));
+  if (inode == 0) return kNative;
+  return sync_to_disk(call, {{{inode}}, name_of_descriptor(call, call.integer(0))});
 }
 
-Result sync_everything(Call& call) { return sync_to_disk(call, std::nullopt, ""); }
+Result sys_syncfs(Call& call) {
+  if (call.wait.has_started || inode_on_disk(call, call.integer(0)) != 0)
+    return sync_to_disk(call, {});
+  return call.is_open(call.integer(0)) ? 0 : -EBADF;
+}
 
 constexpr CallSpec kFileSystemCalls[] = {
     {SYS_creat,
@@ -265,7 +263,6 @@ constexpr CallSpec kFileSystemCalls[] = {
     {SYS_lstat, [](Call& call) { return stat_file(call, call[1], nullptr); }},
     {SYS_mkdir, [](Call& call) { return change_folder(call, path_in(call, 0)); }},
     {SYS_mkdirat, [](Call& call) { return change_folder(call, path_at(call, 0)); }},
-    {SYS_mmap, sys_mmap},
     {SYS_newfstatat, sys_newfstatat},
     {SYS_open, [](Call& call) { return open_path(call, path_in(call, 0), call[1], call[2]); }},
     {SYS_openat, [](Call& call) { return open_path(call, path_at(call, 0), call[2], call[3]); }},
@@ -279,14 +276,13 @@ constexpr CallSpec kFileSystemCalls[] = {
     {SYS_statfs, stat_file_system},
     {SYS_symlink, [](Call& call) { return change_folder(call, path_in(call, 1)); }},
     {SYS_symlinkat, [](Call& call) { return change_folder(call, path_at(call, 1)); }},
-    {SYS_sync, sync_everything},
-    {SYS_syncfs, sync_everything},
+    {SYS_sync, [](Call& call) { return sync_to_disk(call, {}); }},
+    {SYS_syncfs, sys_syncfs},
     {SYS_truncate, sys_truncate},
     {SYS_unlink, [](Call& call) { return change_folder(call, path_in(call, 0)); }},
     {SYS_unlinkat, [](Call& call) { return change_folder(call, path_at(call, 0)); }},
     {SYS_utimensat, sys_utimensat},
-    // sync_file_range(2) guarantees nothing, and writes through mappings count as durable.
-    {SYS_msync, nullptr},
+    // sync_file_range(2) guarantees nothing: it flushes neither metadata nor the disk's cache.
     {SYS_sync_file_range, nullptr},
     {SYS_fadvise64, nullptr},
     {SYS_readahead, nullptr},

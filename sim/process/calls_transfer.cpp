@@ -121,14 +121,14 @@ Result transmit(Call& call, const std::shared_ptr<File>& file, const Pieces& pie
   return static_cast<Result>(transferred);
 }
 
-Result write_to_disk(Call& call, DiskFile& file, const Pieces& pieces, std::optional<off_t> offset,
-                     bool syncs) {
+// Ends a call that has written `count` bytes to `file`, after it has synced them if that is
+// required.
+Result finish_disk_write(Call& call, const DiskFile& file, Result count, bool syncs = false) {
   if (!call.wait.has_started) {
-    const Result count = file.write_at(call.tracee.gather(pieces, 0, kWriteBytesMax), offset);
     if (count <= 0 || (!syncs && (file.flags & O_DSYNC) == 0)) return count;
     call.wait.transferred = static_cast<std::size_t>(count);
   }
-  const Result result = sync_to_disk(call, file.inode_number(), file.name());
+  const Result result = sync_to_disk(call, file.last_write());
   return result == 0 ? static_cast<Result>(call.wait.transferred) : result;
 }
 
@@ -138,7 +138,9 @@ Result write_file(Call& call, Pieces (*get_pieces)(const Call&),
   if (!file) return kNative;
   if (auto* on_disk = dynamic_cast<DiskFile*>(file.get())) {
     call.wait.files = {file};
-    return write_to_disk(call, *on_disk, get_pieces(call), offset, syncs);
+    if (call.wait.has_started) return finish_disk_write(call, *on_disk, 0);
+    const std::string bytes = call.tracee.gather(get_pieces(call), 0, kWriteBytesMax);
+    return finish_disk_write(call, *on_disk, on_disk->write_at(bytes, offset), syncs);
   }
   return offset ? -ESPIPE : transmit(call, file, get_pieces(call), 0);
 }
@@ -155,6 +157,8 @@ Result sys_pwritev2(Call& call) {
 Result sys_sendfile(Call& call) {
   const std::shared_ptr<File> target = file_in_use(call);
   if (!target) return kNative;
+  const auto* on_disk = dynamic_cast<const DiskFile*>(target.get());
+  if (on_disk != nullptr && call.wait.has_started) return finish_disk_write(call, *on_disk, 0);
   const std::shared_ptr<File> emulated_source = call.file(call.integer(1));
   if (emulated_source && emulated_source->type() != 0) return -EINVAL;
   const Descriptor source = call.borrow(call.integer(1));
@@ -168,7 +172,8 @@ Result sys_sendfile(Call& call) {
   if (count == -EPIPE) raise_sigpipe(call, *target);
   if (count > 0 && call[2] != 0) call.tracee.put(call[2], begin + count);
   if (count > 0 && call[2] == 0) ::lseek(source.number(), begin + count, SEEK_SET);
-  return count;
+  call.wait.files = {target};
+  return on_disk != nullptr ? finish_disk_write(call, *on_disk, count) : count;
 }
 
 // Sockets

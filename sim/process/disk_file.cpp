@@ -11,14 +11,16 @@ Result DiskFile::write_at(std::string_view bytes, std::optional<off_t> offset) {
   if (bytes.empty()) return 0;
   Node& node = system().node();
   if (begin + std::ssize(bytes) > old_size && node.disk().refuses_growth(name_)) return -ENOSPC;
-  system().journal().before_write(inode_, begin, bytes.size());
+  system().journal().before_write(inode_, begin, bytes);
   system().modified[inode_->number] = system().wall();
   node.kernel().record(EventKind::disk, node.id(), kNoNode,
                        fold(static_cast<std::uint64_t>(begin), hash_bytes(bytes)),
                        NamePart("write"));
   const ssize_t count = offset ? ::pwrite(shared_.number(), bytes.data(), bytes.size(), *offset)
                                : ::write(shared_.number(), bytes.data(), bytes.size());
-  return count < 0 ? -errno : count;
+  if (count < 0) return -errno;
+  last_write_ = {static_cast<std::uint64_t>(begin), static_cast<std::uint64_t>(begin + count)};
+  return count;
 }
 
 Result DiskFile::truncate(off_t new_size) {
@@ -29,33 +31,28 @@ Result DiskFile::truncate(off_t new_size) {
 }
 
 // Other threads keep running during the sync, so it has a fiber of its own.
-void start_sync(System& system, std::optional<ino_t> inode, const std::string& name,
-                std::function<void(bool)> on_end) {
-  const std::uint64_t covered = system.journal().last_change();
-  system.node().spawn("fsync", [&system, inode, covered, name, on_end = std::move(on_end)] {
+void start_sync(System& system, const SyncRequest& request, std::function<void(bool)> on_end) {
+  system.node().spawn("fsync", [&system, sync = system.journal().begin_sync(request.extents),
+                                name = request.name, on_end = std::move(on_end)] {
     system.node().reached(kBeforeSync);
-    const bool is_durable = system.node().disk().try_sync(name);
-    if (is_durable) {
-      system.journal().commit(inode, covered);
-      system.node().reached(kAfterSync);
-    } else if (inode) {
-      system.journal().roll_back(*inode);
-    }
+    const bool has_failed = !system.node().disk().try_sync(name);
+    if (has_failed) system.journal().roll_back(sync);
+    const bool is_durable = !has_failed && system.journal().commit(sync);
+    if (is_durable) system.node().reached(kAfterSync);
     on_end(is_durable);
   });
 }
 
-Result sync_to_disk(Call& call, std::optional<ino_t> inode, const std::string& name) {
+Result sync_to_disk(Call& call, const SyncRequest& request) {
   call.wait.is_interruptible = false;
   call.wait.is_syncing = true;
   if (std::exchange(call.wait.has_started, true)) return call.wait.result.value_or(kBlock);
-  start_sync(call.system, inode, name,
-             [&system = call.system, id = call.thread.id](bool is_durable) {
-               if (Thread* thread = system.find_thread(id)) {
-                 thread->wait.result = is_durable ? 0 : -EIO;
-                 system.wake(*thread);
-               }
-             });
+  start_sync(call.system, request, [&system = call.system, id = call.thread.id](bool is_durable) {
+    if (Thread* thread = system.find_thread(id)) {
+      thread->wait.result = is_durable ? 0 : -EIO;
+      system.wake(*thread);
+    }
+  });
   return kBlock;
 }
 

@@ -9,6 +9,12 @@
 
 namespace ordeal::sim::process {
 
+/// The subject of a sync.
+struct SyncRequest {
+  std::vector<Journal::Extent> extents = {};  ///< Empty for the whole disk.
+  std::string name = {};                      ///< Selects the faults that apply.
+};
+
 /// The descriptor is real. The kernel performs reads, and the tracer performs writes, after it has
 /// entered them in the Journal.
 class DiskFile final : public File {
@@ -21,6 +27,7 @@ class DiskFile final : public File {
         shared_(std::move(shared)),
         inode_(std::move(inode)),
         name_(std::move(name)) {}
+  ~DiskFile() override { system().journal().after_close(inode_); }
   mode_t type() const override { return 0; }
 
   Result write(std::string_view bytes) override { return write_at(bytes, std::nullopt); }
@@ -28,23 +35,28 @@ class DiskFile final : public File {
   Result write_at(std::string_view bytes, std::optional<off_t> offset);
   Result truncate(off_t size);
   off_t size() const { return size_of(shared_); }
-  ino_t inode_number() const { return inode_->number; }
+  const std::shared_ptr<Journal::Inode>& inode() const { return inode_; }
   const std::string& name() const { return name_; }
+  /// Returns the request of fsync(2).
+  SyncRequest whole_file() const { return {{{inode_->number}}, name_}; }
+  /// Returns the request that O_DSYNC adds to the last successful write through this object.
+  SyncRequest last_write() const { return {{{inode_->number, last_write_}}, name_}; }
 
  private:
   Descriptor shared_;
   std::shared_ptr<Journal::Inode> inode_;
   std::string name_;
+  ByteRange last_write_;
 };
 
 /// Starts a sync as sync_to_disk() does, and calls `on_end` with its outcome unless the node
 /// crashes.
-void start_sync(System& system, std::optional<ino_t> inode, const std::string& name,
+void start_sync(System& system, const SyncRequest& request,
                 std::function<void(bool is_durable)> on_end);
 
-/// Makes a file or folder durable, or the whole disk if `inode` is empty. Returns kBlock until the
-/// sync has ended, and then 0 or -EIO. `name` selects the faults that apply.
-Result sync_to_disk(Call& call, std::optional<ino_t> inode, const std::string& name);
+/// Returns kBlock until the sync has ended, and then 0 or -EIO. Only the first run of a handler
+/// needs to pass the request.
+Result sync_to_disk(Call& call, const SyncRequest& request);
 
 /// Returns `path` relative to /data, or nothing if it is not below that folder.
 std::optional<std::string> name_on_disk(const std::string& path);

@@ -80,9 +80,7 @@ bool Host::has_file(const std::string& path) const {
 
 void Host::clear_disk() { system_->journal().power_cut(UnsyncedWrites::wipe); }
 
-void Host::sync_disk() {
-  system_->journal().commit(std::nullopt, system_->journal().last_change());
-}
+void Host::sync_disk() { system_->journal().commit(system_->journal().begin_sync({})); }
 
 bool Host::is_listening(std::uint16_t port) const {
   return system_->node().transport().is_listening(port);

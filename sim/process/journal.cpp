@@ -8,8 +8,26 @@
 namespace ordeal::sim::process {
 namespace {
 
-constexpr Duration kFolderWriteBack = std::chrono::seconds(5);  // ext4's commit interval
-constexpr Duration kDataWriteBack = std::chrono::seconds(30);   // vm.dirty_expire_centisecs
+using Change = Journal::Inode::Change;
+
+std::uint64_t unsigned_offset(off_t offset) { return static_cast<std::uint64_t>(offset); }
+
+ByteRange range_of(const Change& change) {
+  return {unsigned_offset(change.offset), unsigned_offset(change.offset + change.length)};
+}
+
+bool is_truncation(const Change& change) {
+  return change.kind == Change::Kind::truncation || change.kind == Change::Kind::synced_truncation;
+}
+
+ByteRange whole_pages(ByteRange range) {
+  const std::uint64_t padding = (kCachePage - range.end % kCachePage) % kCachePage;
+  return {range.begin - range.begin % kCachePage, std::max(range.end, range.end + padding)};
+}
+
+bool is_below(const std::string& path, const std::string& folder) {
+  return !folder.empty() && path.starts_with(folder + '/');
+}
 
 void write_range(const Descriptor& file, off_t offset, std::string_view bytes) {
   checked(::pwrite(file.number(), bytes.data(), bytes.size(), offset), "rewrite a node's file");
@@ -36,6 +54,27 @@ Descriptor open_as_owner(const std::string& path, mode_t mode, int flags) {
   if (is_restricted) ::chmod(path.c_str(), mode);
   checked(file.number(), "open a node's file");
   return file;
+}
+
+// Repeats the surviving part of a change, whose `bytes` are those that it had written.
+void redo(const Descriptor& file, const Change& change, FileSurvival& survival) {
+  const ByteRange range = range_of(change);
+  const std::uint64_t old_size = unsigned_offset(change.old_size);
+  if (is_truncation(change)) {
+    const bool is_synced = change.kind == Change::Kind::synced_truncation;
+    if (survival.keeps_truncation(change.number, range.begin, old_size, is_synced))
+      set_size(file, change.offset);
+  } else if (change.kind == Change::Kind::synced_range) {
+    survival.note_synced(range, old_size);
+    write_range(file, change.offset, change.bytes);
+  } else {
+    const std::string_view bytes = change.bytes;  // Shorter than the range if the write failed.
+    for (const ByteRange part :
+         survival.kept_parts(change.number, {range.begin, range.begin + bytes.size()}, old_size)) {
+      write_range(file, static_cast<off_t>(part.begin),
+                  bytes.substr(part.begin - range.begin, part.end - part.begin));
+    }
+  }
 }
 
 }  // namespace
@@ -85,120 +124,253 @@ Journal::Entry Journal::entry_at(const std::string& path) {
   return entry;
 }
 
-void Journal::before_write(const std::shared_ptr<Inode>& inode, off_t offset, std::size_t length) {
-  add_change(inode, false, offset, static_cast<off_t>(length));
+// Changes
+
+void Journal::before_write(const std::shared_ptr<Inode>& inode, off_t offset,
+                           std::string_view bytes) {
+  const std::uint64_t begin = unsigned_offset(offset);
+  if (inode->copy) {
+    notice_mapped_writes({inode->number, {begin, begin + bytes.size()}});
+    inode->copy->write(begin, bytes);
+  }
+  const off_t length = std::ssize(bytes);
+  add_change(inode, Kind::write, offset, length,
+             read_range(inode->file, offset, std::min(length, size_of(inode->file) - offset)));
 }
 
 void Journal::before_truncation(const std::shared_ptr<Inode>& inode, off_t size) {
-  if (size != size_of(inode->file)) add_change(inode, true, size, 0);
+  if (size == size_of(inode->file)) return;
+  if (inode->copy) {
+    notice_mapped_writes({inode->number, {unsigned_offset(size)}});
+    inode->copy->truncate(unsigned_offset(size));
+  }
+  inode->is_emptied = inode->is_emptied || (size == 0 && is_ext4());
+  add_change(inode, Kind::truncation, size, 0,
+             read_range(inode->file, size, end_of_contents(inode->file, size) - size));
 }
 
-void Journal::add_change(const std::shared_ptr<Inode>& inode, bool is_truncation, off_t offset,
-                         off_t length) {
+void Journal::add_change(const std::shared_ptr<Inode>& inode, Kind kind, off_t offset, off_t length,
+                         std::string old_bytes) {
   write_back_old_changes();
-  const off_t size = size_of(inode->file);
-  const off_t replaced = is_truncation ? end_of_contents(inode->file, offset) - offset
-                                       : std::min(length, size - offset);
-  inode->changes.push_back({++changes_, node_.kernel().now(), is_truncation, offset, length, size,
-                            read_range(inode->file, offset, replaced)});
+  inode->changes.push_back({kind, ++changes_, node_.kernel().now(), offset, length,
+                            size_of(inode->file), std::move(old_bytes)});
   dirty_[inode->number] = inode;
 }
 
+// With `auto_da_alloc`, ext4 writes the data of a file when it is renamed over another one, and
+// when it is closed after a truncation to 0 bytes. The next commit of the journal waits for that.
 void Journal::after_folder_change(const std::string& path, Entry before,
                                   const std::string& renamed_from) {
   write_back_old_changes();
-  std::vector<ino_t> involved;
-  for (const std::string& each :
-       {path, path.substr(0, path.rfind('/')), renamed_from.substr(0, renamed_from.rfind('/'))}) {
+  const auto number_at = [this](const std::string& each) {
     struct stat status {};
-    if (each.empty() || ::lstat(sandbox_.outside_path(each).c_str(), &status) != 0) continue;
-    involved.push_back(status.st_ino);
+    return ::lstat(sandbox_.outside_path(each).c_str(), &status) == 0 ? status.st_ino : 0;
+  };
+  std::vector<ino_t> folders;
+  for (const std::string& each : {path, renamed_from}) {
+    if (!each.empty()) folders.push_back(number_at(each.substr(0, each.rfind('/'))));
   }
-  folder_changes_.push_back(
-      {++changes_, node_.kernel().now(), path, renamed_from, std::move(before), involved});
+  const ino_t entry = number_at(path);
+  const ino_t flushed = is_ext4() && !renamed_from.empty() && before.mode != 0 ? entry : 0;
+  notice_mapped_writes({flushed});
+  folder_changes_.push_back({++changes_, node_.kernel().now(), path, renamed_from,
+                             std::move(before), entry, folders, flushed});
 }
 
-void Journal::commit(std::optional<ino_t> inode, std::uint64_t covered) {
-  for (auto entry = inode ? dirty_.find(*inode) : dirty_.begin();
-       entry != dirty_.end() && (!inode || entry->first == *inode);) {
-    std::deque<Inode::Change>& changes = entry->second->changes;
-    while (!changes.empty() && changes.front().number <= covered) changes.pop_front();
-    entry = changes.empty() ? dirty_.erase(entry) : std::next(entry);
+void Journal::after_close(const std::shared_ptr<Inode>& inode) {
+  if (!std::exchange(inode->is_emptied, false) || inode->changes.empty()) return;
+  folder_changes_.push_back(
+      {.number = ++changes_, .time = node_.kernel().now(), .path = "", .flushed = inode->number});
+}
+
+// Mappings
+
+void Journal::watch_mappings(const std::shared_ptr<Inode>& inode) {
+  if (mapped_.emplace(inode->number, inode).second)
+    inode->copy.emplace().update(inode->file, {}, nullptr);
+}
+
+void Journal::review_mappings(const std::set<ino_t>& in_use) {
+  notice_all_mapped_writes();
+  for (const auto& [number, inode] : mapped_) {
+    if (!in_use.contains(number)) inode->copy.reset();
   }
-  const auto last = std::find_if(
-      folder_changes_.rbegin(), folder_changes_.rend(), [&](const FolderChange& change) {
-        return change.number <= covered && (!inode || std::ranges::count(change.involved, *inode));
-      });
-  folder_changes_.erase(folder_changes_.begin(), last.base());
+  std::erase_if(mapped_, [](const auto& entry) { return !entry.second->copy; });
+}
+
+// Records each page that has changed as one write.
+void Journal::notice_mapped_writes(const Extent& extent) {
+  const auto found = mapped_.find(extent.inode);
+  if (found == mapped_.end()) return;
+  const std::shared_ptr<Inode>& inode = found->second;
+  inode->copy->update(inode->file, extent.range, [&](std::uint64_t offset, std::string old_bytes) {
+    const off_t length = std::ssize(old_bytes);
+    add_change(inode, Kind::write, static_cast<off_t>(offset), length, std::move(old_bytes));
+  });
+}
+
+void Journal::notice_all_mapped_writes() {
+  for (const auto& [number, inode] : mapped_) notice_mapped_writes({number});
+}
+
+// Syncs
+
+Journal::Sync Journal::begin_sync(std::vector<Extent> extents) {
+  if (extents.empty()) notice_all_mapped_writes();
+  for (Extent& extent : extents) {
+    extent.range = whole_pages(extent.range);
+    notice_mapped_writes(extent);
+  }
+  return {std::move(extents), changes_};
+}
+
+bool Journal::commit(const Sync& sync) {
+  const std::uint64_t covered = sync.covered;
+  if (sync.extents.empty()) {
+    for (const auto& [number, inode] : std::map(dirty_)) commit_file({number}, covered);
+    commit_folders_in_order(covered);
+  }
+  for (const Extent& extent : sync.extents) {
+    const auto rollback = rolled_back_.find(extent.inode);
+    if (rollback != rolled_back_.end() && rollback->second > covered) return false;
+    const bool is_resized = commit_file(extent, covered);
+    const auto involves_it = [&](const FolderChange& change) {
+      return change.number <= covered && (change.entry == extent.inode ||
+                                          std::ranges::count(change.folders, extent.inode) != 0);
+    };
+    if (!is_ext4()) {
+      commit_one_folder(extent.inode, covered);
+    } else if (is_resized || std::ranges::any_of(folder_changes_, involves_it)) {
+      commit_folders_in_order(covered);  // A commit of the journal includes all of them.
+    }
+  }
+  return true;
+}
+
+// Makes whole pages of a file and its truncations durable, up to the change `covered`. Returns true
+// if that includes a change of its size.
+bool Journal::commit_file(const Extent& extent, std::uint64_t covered) {
+  const auto found = dirty_.find(extent.inode);
+  if (found == dirty_.end()) return false;
+  std::deque<Change>& changes = found->second->changes;
+  const ByteRange synced = extent.range;
+  const auto last = std::ranges::upper_bound(changes, covered, {}, &Change::number);
+  auto first_left = last;
+  bool is_resized = false, overlaps_rest = false;
+  for (auto change = changes.begin(); change != last; ++change) {
+    const ByteRange range = range_of(*change);
+    if (is_truncation(*change)) {
+      is_resized |= std::exchange(change->kind, Kind::synced_truncation) == Kind::truncation;
+      continue;
+    }
+    if (first_left == last && (range.begin < synced.begin || range.end > synced.end))
+      first_left = change;
+    if (range.begin >= synced.end || range.end <= synced.begin) continue;
+    is_resized |= range.end > unsigned_offset(change->old_size);
+    overlaps_rest |= first_left != last;
+  }
+  // Changes are undone in order, so only the oldest ones can be forgotten. A marker stands for the
+  // synced parts of the others.
+  const auto forgotten = first_left - changes.begin();
+  if (overlaps_rest) {
+    const off_t size = last != changes.end() ? last->old_size : size_of(found->second->file);
+    const auto begin = static_cast<off_t>(synced.begin);
+    const auto end = static_cast<off_t>(std::min(synced.end, unsigned_offset(size)));
+    const Time time = std::prev(last)->time;
+    if (begin < end)
+      changes.insert(last, {Kind::synced_range, covered, time, begin, end - begin, size, {}});
+  }
+  changes.erase(changes.begin(), changes.begin() + forgotten);
+  if (changes.empty()) dirty_.erase(found);
+  return is_resized;
+}
+
+void Journal::commit_folders_in_order(std::uint64_t covered) {
+  for (; !folder_changes_.empty() && folder_changes_.front().number <= covered;
+       folder_changes_.pop_front()) {
+    commit_file({folder_changes_.front().flushed}, folder_changes_.front().number);
+  }
+}
+
+// Commits the changes to the entries of one folder. The earlier changes that these depend on must
+// go with them: those in the other folder of a rename, and those below a moved or removed folder.
+void Journal::commit_one_folder(ino_t folder, std::uint64_t covered) {
+  std::set<ino_t> folders = {folder};
+  std::vector<std::string> vacated;
+  for (auto next = folder_changes_.end(); next != folder_changes_.begin();) {
+    const FolderChange& change = *--next;
+    const auto is_synced = [&](ino_t each) { return folders.contains(each); };
+    const auto holds_it = [&](const std::string& each) {
+      return is_below(change.path, each) || is_below(change.renamed_from, each);
+    };
+    if (change.number > covered || (std::ranges::none_of(change.folders, is_synced) &&
+                                    std::ranges::none_of(vacated, holds_it)))
+      continue;
+    folders.insert(change.folders.begin(), change.folders.end());
+    if (!change.renamed_from.empty()) vacated.push_back(change.renamed_from);
+    if (S_ISDIR(change.before.mode)) vacated.push_back(change.path);
+    next = folder_changes_.erase(next);
+  }
 }
 
 void Journal::write_back_old_changes() {
   const Time now = node_.kernel().now();
   if (now < next_write_back_) return;
   next_write_back_ = now + std::chrono::seconds(1);
-  while (!folder_changes_.empty() && folder_changes_.front().time + kFolderWriteBack <= now) {
-    folder_changes_.pop_front();
+  std::erase_if(inodes_, [](const auto& entry) { return entry.second.expired(); });
+  if (!is_ext4()) return;
+  while (!folder_changes_.empty() && folder_changes_.front().time + kJournalCommitDelay <= now) {
+    commit_folders_in_order(folder_changes_.front().number);
   }
   std::erase_if(dirty_, [&](const auto& entry) {
-    std::deque<Inode::Change>& changes = entry.second->changes;
-    while (!changes.empty() && changes.front().time + kDataWriteBack <= now) changes.pop_front();
+    std::deque<Change>& changes = entry.second->changes;
+    while (!changes.empty() && changes.front().time + kWriteBackDelay <= now) changes.pop_front();
     return changes.empty();
   });
-  std::erase_if(inodes_, [](const auto& entry) { return entry.second.expired(); });
 }
 
-void Journal::roll_back(ino_t inode) {
-  if (const auto entry = dirty_.extract(inode)) resolve(*entry.mapped(), UnsyncedWrites::lose);
+// Losses
+
+bool Journal::has_unsynced_changes() {
+  notice_all_mapped_writes();
+  next_write_back_ = {};
+  write_back_old_changes();
+  return !dirty_.empty() || !folder_changes_.empty();
+}
+
+// A mapped file keeps its size, because a program would otherwise get SIGBUS.
+void Journal::roll_back(const Sync& sync) {
+  for (const Extent& extent : sync.extents) {
+    notice_mapped_writes({extent.inode});
+    const auto entry = dirty_.extract(extent.inode);
+    if (!entry) continue;
+    Inode& inode = *entry.mapped();
+    const off_t size = size_of(inode.file);
+    resolve(inode, UnsyncedWrites::lose);
+    rolled_back_[inode.number] = ++changes_;
+    if (!inode.copy) continue;
+    if (size > size_of(inode.file)) set_size(inode.open_for_writing(), size);
+    inode.copy.emplace().update(inode.file, {}, nullptr);
+  }
 }
 
 // Undoes all changes, which yields the bytes that each had written, and then redoes the kept ones.
 void Journal::resolve(Inode& inode, UnsyncedWrites rule) {
-  Descriptor read_only = std::exchange(inode.file, inode.open_for_writing());
+  const Descriptor file = inode.open_for_writing();
   for (auto next = inode.changes.rbegin(); next != inode.changes.rend(); ++next) {
-    Inode::Change& change = *next;
-    std::string written = read_range(inode.file, change.offset, change.length);
-    set_size(inode.file, change.old_size);
-    write_range(inode.file, change.offset, std::exchange(change.bytes, std::move(written)));
+    Change& change = *next;
+    std::string written = read_range(file, change.offset, change.length);
+    set_size(file, change.old_size);
+    write_range(file, change.offset, std::exchange(change.bytes, std::move(written)));
   }
-  std::set<std::uint64_t> stale_blocks;
-  for (const Inode::Change& change : inode.changes) redo(inode, change, rule, stale_blocks);
+  FileSurvival survival(node_.disk(), rule);
+  for (const Change& change : inode.changes) redo(file, change, survival);
   inode.changes.clear();
-  inode.file = std::move(read_only);
-}
-
-// The page cache merges writes, so a block that has lost one write has also lost all later ones.
-// Otherwise, an append-only file would get holes that no file system produces.
-void Journal::redo(const Inode& inode, const Inode::Change& change, UnsyncedWrites rule,
-                   std::set<std::uint64_t>& stale_blocks) {
-  Disk& disk = node_.disk();
-  if (change.is_truncation) {
-    if (disk.keeps(change.number, rule)) set_size(inode.file, change.offset);
-    return;
-  }
-  constexpr std::uint64_t kPage = 4096;
-  const bool tears = rule == UnsyncedWrites::tear;
-  const std::uint64_t block_size = tears ? Disk::kSector : kPage;
-  std::string_view rest = change.bytes;
-  auto at = static_cast<std::uint64_t>(change.offset);
-  const auto stale = stale_blocks.lower_bound(at / block_size);
-  const bool is_kept = !tears &&
-                       (stale == stale_blocks.end() || *stale * block_size >= at + rest.size()) &&
-                       disk.keeps(change.number, rule);
-  for (std::uint64_t sector = 0; !rest.empty(); ++sector) {
-    const std::string_view part = rest.substr(0, block_size - at % block_size);
-    if (is_kept || (tears && !stale_blocks.contains(at / block_size) &&
-                    disk.keeps_sector(change.number, sector))) {
-      write_range(inode.file, static_cast<off_t>(at), part);
-    } else {
-      stale_blocks.insert(at / block_size);
-    }
-    at += part.size();
-    rest.remove_prefix(part.size());
-  }
 }
 
 // A removed file cannot be linked again, so it is restored as a copy.
 void Journal::undo(const FolderChange& change) const {
+  if (change.path.empty()) return;
   const std::string path = sandbox_.outside_path(change.path);
   std::error_code ignored;
   if (change.renamed_from.empty()) {
@@ -216,6 +388,7 @@ void Journal::undo(const FolderChange& change) const {
 }
 
 void Journal::power_cut(UnsyncedWrites rule) {
+  review_mappings({});
   next_write_back_ = {};
   write_back_old_changes();
   if (rule == UnsyncedWrites::wipe) {
@@ -224,16 +397,15 @@ void Journal::power_cut(UnsyncedWrites rule) {
       std::filesystem::remove_all(entry.path());
     }
   } else {
-    for (const auto& [number, inode] : dirty_) resolve(*inode, rule);
-    std::size_t kept = 0;
-    while (kept < folder_changes_.size() &&
-           node_.disk().keeps(folder_changes_[kept].number, rule)) {
-      ++kept;
+    while (!folder_changes_.empty() && node_.disk().keeps(folder_changes_.front().number, rule)) {
+      commit_folders_in_order(folder_changes_.front().number);
     }
-    for (; folder_changes_.size() > kept; folder_changes_.pop_back()) undo(folder_changes_.back());
+    for (const auto& [number, inode] : dirty_) resolve(*inode, rule);
+    for (; !folder_changes_.empty(); folder_changes_.pop_back()) undo(folder_changes_.back());
   }
   dirty_.clear();
   folder_changes_.clear();
+  rolled_back_.clear();
 }
 
 }  // namespace ordeal::sim::process

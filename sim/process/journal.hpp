@@ -2,14 +2,7 @@
 // Tracks the changes to a node's /data folder that are not yet durable, and undoes them at a power
 // cut. The files themselves are real, because databases map them into memory.
 //
-// The rules are those of sim::Disk, extended to folders:
-// - Each unsynced write or truncation is kept, lost or torn by its own decision. A page (or,
-//   if writes are torn, a sector) that loses a write also loses all later ones.
-// - Changes to folders (create, rename, remove) become durable in order, as in a journaling file
-//   system. Syncing a file or a folder commits the last change that involves it, and all earlier
-//   ones.
-// - As on ext4 with default settings, changes to folders are durable after 5 s and data after 30 s.
-// Writes through a shared mapping cannot be observed and count as durable.
+// docs/design/durability.md states the rules, which are those of sim::Disk.
 
 #include <sys/stat.h>
 
@@ -22,7 +15,9 @@
 #include <string>
 #include <vector>
 
+#include "sim/disk/durability.hpp"
 #include "sim/node.hpp"
+#include "sim/process/mapped_copy.hpp"
 #include "sim/process/sandbox.hpp"
 
 namespace ordeal::sim::process {
@@ -33,9 +28,15 @@ class Journal {
   /// A regular file and its unsynced changes.
   struct Inode {
     struct Change {
+      enum class Kind : std::uint8_t {
+        write,
+        truncation,
+        synced_truncation,  ///< Durable, although earlier writes are not.
+        synced_range,       ///< Changes nothing. The range is durable as it was at this point.
+      };
+      Kind kind;
       std::uint64_t number;
       Time time;
-      bool is_truncation;
       off_t offset;  ///< For a truncation, the new size.
       off_t length;  ///< For a truncation, 0.
       off_t old_size;
@@ -45,8 +46,20 @@ class Journal {
     Descriptor open_for_writing() const;
 
     ino_t number = 0;
-    Descriptor file;  ///< Read-only, except during resolve().
+    Descriptor file;  ///< Read-only.
     std::deque<Change> changes;
+    std::optional<MappedCopy> copy;  ///< Exists while programs may write through a mapping.
+    bool is_emptied = false;         ///< It was truncated to 0 bytes and not closed since.
+  };
+  /// A part of a file, or a folder, that is to be synced. The range is widened to whole pages.
+  struct Extent {
+    ino_t inode = 0;
+    ByteRange range = {};
+  };
+  /// A sync in progress.
+  struct Sync {
+    std::vector<Extent> extents;  ///< Empty for the whole disk.
+    std::uint64_t covered;        ///< The last change before the sync began.
   };
   /// A folder entry as it was before a change, for restoring it.
   struct Entry {
@@ -63,20 +76,30 @@ class Journal {
   Entry entry_at(const std::string& path);
 
   /// These two must be called before the file is changed.
-  void before_write(const std::shared_ptr<Inode>& inode, off_t offset, std::size_t length);
+  void before_write(const std::shared_ptr<Inode>& inode, off_t offset, std::string_view bytes);
   void before_truncation(const std::shared_ptr<Inode>& inode, off_t size);
   /// Records that `path` no longer refers to `before`: it was created, removed, or replaced by the
   /// entry that had the path `renamed_from`.
   void after_folder_change(const std::string& path, Entry before,
                            const std::string& renamed_from = {});
+  /// Records that a file that was open for writing has been closed.
+  void after_close(const std::shared_ptr<Inode>& inode);
 
-  /// Returns the number of the latest change.
-  std::uint64_t last_change() const { return changes_; }
-  /// Makes the changes to one file or folder durable, or to all if `inode` is empty, up to the
-  /// change `covered`.
-  void commit(std::optional<ino_t> inode, std::uint64_t covered);
-  /// Undoes the unsynced changes to a file after a failed sync.
-  void roll_back(ino_t inode);
+  /// Begins to look for writes through mappings. Must be called before the first such write.
+  void watch_mappings(const std::shared_ptr<Inode>& inode);
+  bool watches_mappings() const { return !mapped_.empty(); }
+  /// Records all writes through mappings, and stops watching the files that are not `in_use`.
+  void review_mappings(const std::set<ino_t>& in_use);
+
+  /// Begins a sync of `extents`, or of the whole disk if there are none.
+  Sync begin_sync(std::vector<Extent> extents);
+  /// Ends a sync by making its extents durable, as they were when it began. Returns false instead
+  /// if another sync has failed meanwhile and rolled one of the files back.
+  bool commit(const Sync& sync);
+  /// Ends a failed sync by undoing all unsynced changes to its files.
+  void roll_back(const Sync& sync);
+
+  bool has_unsynced_changes();
   /// Applies a power cut. REQUIRES: no program is running.
   void power_cut(UnsyncedWrites rule);
 
@@ -84,18 +107,25 @@ class Journal {
   struct FolderChange {
     std::uint64_t number;
     Time time;
-    std::string path;
-    std::string renamed_from;
-    Entry before;
-    std::vector<ino_t> involved;  // The entry and its folders.
+    std::string path;  // Empty if the change consists only of `flushed`.
+    std::string renamed_from = {};
+    Entry before = {};
+    ino_t entry = 0;                  // The inode that `path` refers to now, if any.
+    std::vector<ino_t> folders = {};  // Those of `path` and `renamed_from`.
+    ino_t flushed = 0;                // A file whose earlier changes become durable with this one.
   };
+  using Kind = Inode::Change::Kind;
 
-  void add_change(const std::shared_ptr<Inode>& inode, bool is_truncation, off_t offset,
-                  off_t length);
+  bool is_ext4() const { return node_.disk().semantics() == DiskSemantics::ext4; }
+  void add_change(const std::shared_ptr<Inode>& inode, Kind kind, off_t offset, off_t length,
+                  std::string old_bytes);
+  void notice_mapped_writes(const Extent& extent);
+  void notice_all_mapped_writes();
+  bool commit_file(const Extent& extent, std::uint64_t covered);
+  void commit_folders_in_order(std::uint64_t covered);
+  void commit_one_folder(ino_t folder, std::uint64_t covered);
   void write_back_old_changes();
   void resolve(Inode& inode, UnsyncedWrites rule);
-  void redo(const Inode& inode, const Inode::Change& change, UnsyncedWrites rule,
-            std::set<std::uint64_t>& stale_blocks);
   void undo(const FolderChange& change) const;
 
   Node& node_;
@@ -104,6 +134,8 @@ class Journal {
   Time next_write_back_{};
   std::map<ino_t, std::weak_ptr<Inode>> inodes_;
   std::map<ino_t, std::shared_ptr<Inode>> dirty_;
+  std::map<ino_t, std::shared_ptr<Inode>> mapped_;  // The files that have a `copy`.
+  std::map<ino_t, std::uint64_t> rolled_back_;      // The number that the last rollback was given.
   std::deque<FolderChange> folder_changes_;
 };
 

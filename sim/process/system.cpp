@@ -156,8 +156,8 @@ void System::kill_all() {
 // A killed process leaves the page cache intact, so its unsynced writes are still at risk later.
 void System::crash(UnsyncedWrites rule) {
   kill_all();
-  const bool is_machine_running = node_.kernel().machine(node_.id()).refuses_calls;
-  if (is_machine_running && rule == UnsyncedWrites::keep) return;
+  journal_.review_mappings({});
+  if (!node_.disk().is_power_cut(rule)) return;
   journal_.power_cut(rule);
   sandbox_.clear_scratch_space();
 }
@@ -183,6 +183,7 @@ void System::flip(const std::string& name, std::uint64_t bit) {
   const char flipped = static_cast<char>(read_range(inode->file, offset, 1).at(0) ^ 1 << bit % 8);
   checked(::pwrite(inode->open_for_writing().number(), &flipped, 1, offset),
           "flip a bit of a node's file");
+  if (inode->copy) inode->copy->flip(bit);
   damaged_files.try_emplace(name);
 }
 

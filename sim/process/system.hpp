@@ -111,6 +111,7 @@ struct Process {
   /// The timers of timer_create(2) by id, and that of setitimer(2) as -1.
   std::map<int, std::shared_ptr<IntervalTimer>> timers = {};
   std::map<Address, std::shared_ptr<AsyncContext>> async_contexts = {};  ///< See io_setup(2).
+  bool stops_at_mprotect = false;                                        ///< See calls_mapping.cpp.
   /// A signal has been sent to the process, and its first thread has not run since.
   bool prefers_first_thread = false;
   int parent_death_signal = 0;  ///< See PR_SET_PDEATHSIG.
@@ -197,6 +198,7 @@ class System final : ExternalFiles {
  private:
   // ExternalFiles
   void crash(UnsyncedWrites rule) override;
+  bool has_unsynced_changes() override { return journal_.has_unsynced_changes(); }
   std::vector<std::string> files() const override;
   std::uint64_t durable_size(const std::string& name) const override;
   void flip(const std::string& name, std::uint64_t bit) override;

@@ -42,6 +42,8 @@ class Directory final : public FileSystem {
   void sync(const std::string& name) override;
   bool try_sync(const std::string& name) override;
   void sync_directory() override;
+  /// Does nothing, because the constructor has synced everything.
+  void sync_inherited() override {}
 
   /// Blocks the thread until all files are durable. Throws std::system_error.
   void sync_all() const;

@@ -137,7 +137,7 @@ TEST_CASE("a crash ends an incarnation and the restart begins another") {
   CHECK(cluster.heard("n2", "n1", 2, 4) <= 1);  // A message in flight still arrives.
   CHECK(cluster.heard("n1", "n2", 2, 4) == 0);
   CHECK(is_good(cluster.heard("n2", "n1", 4, 6)));
-  CHECK(cluster.records()[0].text == "crash n2, unsynced writes lost");
+  CHECK(cluster.records()[0].text == "crash n2, unsynced writes lost (POSIX semantics)");
   CHECK(cluster.records()[0].heal_verb == "restarted");
 }
 

@@ -260,7 +260,7 @@ TEST_CASE("a triggered fault targets the triggering node after its current actio
     REQUIRE(cluster.run(seconds(5)));
     REQUIRE(cluster.records().size() == 1);
     const FaultRecord& record = cluster.records()[0];
-    CHECK(record.text == "crash n2");
+    CHECK(record.text == "crash n2 (POSIX semantics)");
     CHECK(record.began >= Time{seconds(2)});
     CHECK(record.began < Time{milliseconds(2200)});
     const auto& events = cluster.world().trace().events();

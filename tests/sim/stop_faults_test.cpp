@@ -2,6 +2,7 @@
 
 #include <doctest/doctest.h>
 
+#include "sim/faults/crash.hpp"
 #include "sim/faults/stop.hpp"
 #include "tests/sim/faults_ping.hpp"
 
@@ -32,6 +33,18 @@ TEST_CASE("kill and shutdown stop a program, keep its unsynced writes, and resta
     CHECK(cluster.heard("n2", "n1", 4, 6) >= 18);
     CHECK(cluster.records().at(0).text == std::string(spec.kind) + " n2");
   }
+}
+
+TEST_CASE("a power cut hits the machine of a killed program") {
+  std::vector<PlannedFault> plan = stop_plan(kill_spec());
+  plan.push_back(plan.front());
+  plan.back().id = "2";
+  plan.back().at = Time{std::chrono::seconds(3)};
+  plan.back().fault = std::make_shared<Crash>(Target::of_node("n2"), UnsyncedWrites::lose);
+  Cluster cluster(2, plan);
+  REQUIRE(cluster.run(std::chrono::milliseconds(3500)));
+  CHECK(cluster.world().node(NodeId{1}).disk().size("pings") == 0);
+  CHECK_FALSE(cluster.world().kernel().machine(NodeId{1}).refuses_calls);
 }
 
 TEST_CASE("a restart waits for a slow shutdown to end") {

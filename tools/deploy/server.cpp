@@ -122,10 +122,7 @@ void Server::shut_down() {
   finish_shutdown();
 }
 
-void Server::finish_shutdown() {
-  state_->host(node_).sync_disk();
-  node_.world().kill(node_.id());
-}
+void Server::finish_shutdown() { node_.world().kill(node_.id()); }
 
 bool Server::succeeds(const Probe& probe) {
   if (probe.port != 0) return state_->host(node_).is_listening(probe.port);

@@ -75,6 +75,10 @@ void read_disk(ParseContext& context, const Value& value) {
   const Fields fields(context.document, value, "\"disk\"", ScenarioKeys::disk());
   take(fields, "sync", context.scenario.disk.sync_latency,
        [&](const Value& given) { return read_distribution(context.document, given); });
+  if (const auto token = fields.choice("semantics")) {
+    context.scenario.disk.semantics =
+        *token == "ext4" ? sim::DiskSemantics::ext4 : sim::DiskSemantics::posix;
+  }
 }
 
 void read_time(ParseContext& context, const Value& value) {

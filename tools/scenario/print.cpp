@@ -186,7 +186,11 @@ std::string environment_sections(const Scenario& scenario) {
           "\n  reorder_by: " + distribution_text(network.reorder_by) +
           "\n  fifo: " + flag_text(network.fifo) +
           "\n  in_flight: " + (are_lost ? "lost" : "arrives") + "\n" + zone_latency_lines(scenario);
-  text += "disk: {sync: " + distribution_text(scenario.disk.sync_latency) + "}\n";
+  text += "disk: {sync: " + distribution_text(scenario.disk.sync_latency);
+  if (const auto semantics = scenario.disk.semantics) {
+    text += *semantics == sim::DiskSemantics::ext4 ? ", semantics: ext4" : ", semantics: posix";
+  }
+  text += "}\n";
   if (!scenario.clocks.empty()) text += "clocks:\n";
   for (const Scenario::ClockSetting& clock : scenario.clocks) {
     text += "  - {node: " + clock.node + ", drift: " + std::to_string(clock.drift_ppm) +

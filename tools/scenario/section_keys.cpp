@@ -80,7 +80,11 @@ KeySet ScenarioKeys::zone_pair() {
           {"latency", distribution_type(), "the latency in both directions", kRequiredKey}};
 }
 
-KeySet ScenarioKeys::disk() { return {{"sync", distribution_type(), "the duration of a sync"}}; }
+KeySet ScenarioKeys::disk() {
+  return {{"sync", distribution_type(), "the duration of a sync"},
+          {"semantics", types::choice({"posix", "ext4"}),
+           "the guarantees for unsynced changes at a power cut"}};
+}
 
 KeySet ScenarioKeys::clock() {
   return {{"node", types::text(), "a node or client", kRequiredKey},

@@ -216,7 +216,7 @@ class ScenarioSimplifier {
     usual.fifo = scenario_.network.fifo;
     usual.in_flight = scenario_.network.in_flight;
     set(&Scenario::network, usual);
-    set(&Scenario::disk, sim::DiskOptions{});
+    set(&Scenario::disk, sim::DiskOptions{.semantics = scenario_.disk.semantics});
     add([](Scenario& changed) { return !std::exchange(changed.clocks, {}).empty(); });
   }
 

@@ -49,6 +49,21 @@ TEST_CASE("the register tolerates an unavailable minority but not a majority") {
   CHECK(cluster.error_message() == "");
 }
 
+TEST_CASE("a process does not reuse the tag of its write that is in doubt") {
+  Cluster cluster(kSpec, {.nodes = 3});
+  cluster.start();
+  const sim::SyncFault stall{sim::SyncFault::Kind::stalls, ""};
+  for (std::size_t i = 1; i <= 3; ++i) cluster.node(i).disk().begin(stall);
+  REQUIRE(cluster.perform(0, write("x", 1)).type == OutcomeType::info);
+  for (std::size_t i = 1; i <= 3; ++i) {
+    cluster.world.crash(cluster.id(i), sim::UnsyncedWrites::lose);
+    cluster.node(i).disk().end(stall);
+  }
+  cluster.start();
+  CHECK(cluster.perform(0, write("x", 2)).type == OutcomeType::ok);
+  CHECK(cluster.error_message() == "");
+}
+
 TEST_CASE("acknowledged writes survive a replica crash") {
   Cluster cluster(kSpec, {.nodes = 3});
   cluster.start();

@@ -38,22 +38,6 @@ TEST_CASE("a kill keeps the page cache, which a later power cut loses") {
   CHECK(traced.shell("cat f; test -e /tmp/t || echo gone") == "synced\ngone\n");
 }
 
-TEST_CASE("a power cut undoes unsynced overwrites and truncations") {
-  if (skips_tracing()) return;
-  CHECK(across_power_cut("echo old >f; sync f; echo longer >f", "cat f") == "old\n");
-  CHECK(across_power_cut("echo old >f; sync f; echo new >f", "cat f", UnsyncedWrites::keep) ==
-        "new\n");
-}
-
-TEST_CASE("a power cut reorders unsynced writes") {
-  if (skips_tracing()) return;
-  const std::string writes =
-      "printf %8192s >f; sync f; printf a 1<>f; printf b | dd of=f bs=4096 seek=1 conv=notrunc "
-      "status=none";
-  CHECK(outcomes_of_power_cuts(writes, "tr -d ' ' <f", UnsyncedWrites::random) ==
-        Outcomes{"", "a", "b", "ab"});
-}
-
 TEST_CASE("a power cut tears a write at a sector boundary") {
   if (skips_tracing()) return;
   CHECK(outcomes_of_power_cuts("printf %1024s >f; sync f; printf %01024d 0 1<>f", "tr -s ' 0' <f",
@@ -78,7 +62,7 @@ TEST_CASE("syncing a folder saves a rename, but not the contents of the file") {
   if (skips_tracing()) return;
   const std::string setup = "echo old >f; sync; echo new >t; ";
   CHECK(across_power_cut(setup + "sync t; mv t f", "cat f t") == "old\nnew\n");
-  CHECK(across_power_cut(setup + "mv t f; sync .", "cat f") == "");
+  CHECK(across_power_cut(setup + "mv t g; sync .", "cat g") == "");
   CHECK(across_power_cut(setup + "sync t; mv t f; sync .", "cat f; ls") == "new\nf\n");
 }
 
@@ -93,12 +77,6 @@ TEST_CASE("kernel AIO is durable only with RWF_DSYNC or a sync") {
   const std::string program = "'" + conformance_program() + "' ";
   CHECK(across_power_cut(program + "aio_write_and_read >/dev/null", "cat file") == "01abc");
   CHECK(across_power_cut(program + "aio_errors >/dev/null", "cat file") == "x");
-}
-
-TEST_CASE("old writes are written back without a sync") {
-  if (skips_tracing()) return;
-  CHECK(across_power_cut("echo 1 >f; sleep 6", "ls; cat f") == "f\n");
-  CHECK(across_power_cut("echo 1 >f; sleep 31; echo 2 >>f", "cat f") == "1\n");
 }
 
 TEST_CASE("a wipe empties the disk of a traced program") {
@@ -125,6 +103,19 @@ TEST_CASE("a failed sync returns EIO and discards the unsynced writes") {
   traced.node.disk().begin({SyncFault::Kind::fails, ""});
   CHECK(traced.shell("echo 2 >>f; sync f").ends_with("Input/output error\n"));
   CHECK(traced.shell("cat f") == "1\n");
+}
+
+TEST_CASE("a sync of a traced program fails if an overlapping sync has rolled the file back") {
+  if (skips_tracing()) return;
+  TracedNode traced;
+  traced.shell("echo 1 >f; ln f g; sync; echo 2 >>f");
+  const SyncFault stall{SyncFault::Kind::stalls, "g"};
+  traced.node.disk().begin(stall);
+  traced.node.disk().begin({SyncFault::Kind::fails, "f"});
+  traced.start({"sh", "-c", "exec 2>/dev/null; (sync g; echo $?) & sleep 1; sync f; wait"});
+  traced.world.run_for(2s);
+  traced.node.disk().end(stall);
+  CHECK(traced.finish() == "1\n");
 }
 
 TEST_CASE("a full disk refuses growth but not overwrites") {

@@ -6,7 +6,12 @@ namespace ordeal::sim::tests {
 namespace {
 
 process::HostOptions with_conformance_programs(process::HostOptions options) {
-  options.visible_paths.push_back(conformance_program());
+  options.visible_paths.push_back(ORDEAL_CONFORMANCE_FOLDER);
+  return options;
+}
+
+WorldOptions with_disk(WorldOptions options, const DiskOptions& disk) {
+  options.disk = disk;
   return options;
 }
 
@@ -22,18 +27,19 @@ std::string conformance_program(const std::string& name) {
   return ORDEAL_CONFORMANCE_FOLDER "/" + name;
 }
 
-TracedNode::TracedNode(std::uint64_t seed, process::HostOptions options)
-    : world(constant_latency(1ms, seed)),
+TracedNode::TracedNode(std::uint64_t seed, process::HostOptions options, const DiskOptions& disk)
+    : world(with_disk(constant_latency(1ms, seed), disk)),
       node(add_machine(world, "n1")),
       other(add_machine(world, "n2")),
       host(process::Host::create(node, with_conformance_programs(std::move(options)))) {}
 
-process::JobId TracedNode::start(std::vector<std::string> arguments) {
+process::JobId TracedNode::start(std::vector<std::string> arguments,
+                                 std::vector<std::string> environment) {
   output.clear();
   status.reset();
   world.start(node.id());
   return host.start({.arguments = std::move(arguments),
-                     .environment = {"PATH=/usr/bin:/bin"},
+                     .environment = std::move(environment),
                      .on_output = [this](int, std::string_view bytes) { output += bytes; },
                      .on_exit = [this](process::ExitStatus ended) { status = ended; }});
 }

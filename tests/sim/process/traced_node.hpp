@@ -18,10 +18,12 @@ std::string conformance_program(const std::string& name = "ordeal_conformance");
 
 /// A world of two nodes. "n1" has a host, and "n2" is for the test's own fibers.
 struct TracedNode {
-  explicit TracedNode(std::uint64_t seed = 1, process::HostOptions options = {});
+  explicit TracedNode(std::uint64_t seed = 1, process::HostOptions options = {},
+                      const DiskOptions& disk = {});
 
   /// Clears `output` and `status`, and starts a program. The node is started first if it is down.
-  process::JobId start(std::vector<std::string> arguments);
+  process::JobId start(std::vector<std::string> arguments,
+                       std::vector<std::string> environment = {"PATH=/usr/bin:/bin"});
   /// Runs the world until the program has ended or 1000 s have passed, and returns `output`.
   std::string finish();
   std::string run(std::vector<std::string> arguments) {

@@ -1,0 +1,133 @@
+// Handles the system calls that map files on the disk, make such mappings writable, and sync them.
+// The kernel's list of a process's mappings is the only record of their addresses, so munmap(2),
+// mremap(2) and fork(2) need no handling.
+
+#include <linux/seccomp.h>
+#include <sys/mman.h>
+#include <sys/sysmacros.h>
+
+#include <algorithm>
+#include <cinttypes>
+#include <cstdio>
+#include <fstream>
+
+#include "sim/process/call.hpp"
+#include "sim/process/disk_file.hpp"
+
+namespace ordeal::sim::process {
+namespace {
+
+// A part of a file on the disk that a process has mapped with MAP_SHARED.
+struct SharedMapping {
+  Journal::Extent extent;
+  std::string path;
+};
+
+// Returns the mappings in `size` bytes from `address` on, cut to that range; see proc_pid_maps(5).
+std::vector<SharedMapping> shared_mappings(System& system, const Tracee& tracee, Address address,
+                                           std::uint64_t size) {
+  std::vector<SharedMapping> found;
+  std::ifstream maps(tracee.proc_path("maps"));
+  for (std::string line; std::getline(maps, line);) {
+    std::uint64_t begin = 0, end = 0, offset = 0, inode = 0;
+    unsigned device_major = 0, device_minor = 0;
+    int path_at = 0;
+    const int count =
+        std::sscanf(line.c_str(), "%" SCNx64 "-%" SCNx64 " %*3cs %" SCNx64 " %x:%x %" SCNu64 " %n",
+                    &begin, &end, &offset, &device_major, &device_minor, &inode, &path_at);
+    if (count != 6 || !system.sandbox().is_data_device(makedev(device_major, device_minor)))
+      continue;
+    const Address first = std::max(begin, address), last = std::min(end, address + size);
+    if (first >= last) continue;
+    found.push_back({{inode, {offset + first - begin, offset + last - begin}},
+                     line.substr(static_cast<std::size_t>(path_at))});
+  }
+  return found;
+}
+
+// Notices mapped writes regularly, so that they are written back in time like all others, and stops
+// watching the files that are no longer mapped.
+void scan_mappings_later(System& system) {
+  system.add_timer(system.monotonic() + kJournalCommitDelay, [&system] {
+    std::set<ino_t> in_use;
+    std::set<pid_t> scanned;
+    for (const Thread& thread : system.threads()) {
+      if (thread.has_exited || !scanned.insert(thread.process.id).second) continue;
+      for (const SharedMapping& mapping : shared_mappings(system, thread.tracee, 0, UINT64_MAX))
+        in_use.insert(mapping.extent.inode);
+    }
+    system.journal().review_mappings(in_use);
+    if (system.journal().watches_mappings()) scan_mappings_later(system);
+  });
+}
+
+void watch_mapped_file(System& system, const std::shared_ptr<Journal::Inode>& inode) {
+  if (!system.journal().watches_mappings()) scan_mappings_later(system);
+  system.journal().watch_mappings(inode);
+}
+
+// Adds a seccomp filter that stops the process and its future children at each mprotect(2) with
+// PROT_WRITE. That call is too frequent to stop all programs at it.
+void trap_mprotect(Call& call) {
+  if (std::exchange(call.process.stops_at_mprotect, true)) return;
+  struct Filter {
+    sock_fprog header;
+    sock_filter code[6];
+  };
+  Filter program{
+      {},
+      {BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(seccomp_data, nr)),
+       BPF_JUMP(BPF_JMP | BPF_JEQ, SYS_mprotect, 0, 3),
+       BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(seccomp_data, args) + 2 * sizeof(std::uint64_t)),
+       BPF_JUMP(BPF_JMP | BPF_JSET, PROT_WRITE, 0, 1), BPF_STMT(BPF_RET, SECCOMP_RET_TRACE),
+       BPF_STMT(BPF_RET, SECCOMP_RET_ALLOW)}};
+  program.header.len = sizeof program.code / sizeof(sock_filter);
+  program.header.filter = reinterpret_cast<sock_filter*>(kScratchAddress + offsetof(Filter, code));
+  call.tracee.put(kScratchAddress, program);
+  constexpr std::uint64_t kFlags = SECCOMP_FILTER_FLAG_TSYNC | SECCOMP_FILTER_FLAG_SPEC_ALLOW;
+  if (call.tracee.execute(SYS_seccomp, {SECCOMP_SET_MODE_FILTER, kFlags, kScratchAddress}) != 0) {
+    call.system.report_unsupported("writes to a mapping after mprotect (durable at once)");
+  }
+}
+
+// A read-only mapping, such as that of etcd's database, is not watched until it becomes writable.
+Result sys_mmap(Call& call) {
+  const auto file = std::dynamic_pointer_cast<DiskFile>(call.file(call.integer(4)));
+  if (!file || (call[3] & MAP_ANONYMOUS) != 0) return kNative;
+  const Result address = call.tracee.execute();
+  if (address < 0) return address;
+  (call[2] & PROT_WRITE) != 0 ? watch_mapped_file(call.system, file->inode()) : trap_mprotect(call);
+  return address;
+}
+
+Result sys_mprotect(Call& call) {
+  for (const SharedMapping& mapping : shared_mappings(call.system, call.tracee, call[0], call[1])) {
+    const auto inode = call.system.journal().find(call.system.sandbox().outside_path(mapping.path));
+    if (inode) watch_mapped_file(call.system, inode);
+  }
+  return kNative;
+}
+
+// On Linux, MS_ASYNC does nothing.
+Result sys_msync(Call& call) {
+  if (call.wait.has_started) return sync_to_disk(call, {});
+  if ((call[2] & MS_SYNC) == 0) return kNative;
+  if (const Result error = call.tracee.execute()) return error;
+  SyncRequest request;
+  for (const SharedMapping& mapping : shared_mappings(call.system, call.tracee, call[0], call[1])) {
+    request.extents.push_back(mapping.extent);
+    request.name = name_on_disk(mapping.path).value_or("");
+  }
+  return request.extents.empty() ? 0 : sync_to_disk(call, request);
+}
+
+constexpr CallSpec kMappingCalls[] = {
+    {SYS_mmap, sys_mmap},   {SYS_mprotect, sys_mprotect}, {SYS_mremap, nullptr},
+    {SYS_msync, sys_msync}, {SYS_munmap, nullptr},
+};
+
+}  // namespace
+
+std::span<const CallSpec> mapping_calls() { return kMappingCalls; }
+
+}  // namespace ordeal::sim::process
