@@ -3,6 +3,9 @@
 
 #include <doctest/doctest.h>
 
+#include <optional>
+#include <utility>
+
 #include "protocols/raft/snapshot_file.hpp"
 #include "sim/world.hpp"
 
