@@ -203,12 +203,27 @@ Value EdnScanner::value() {
   return form();
 }
 
+Field EdnScanner::data_field(NumberSpellings& spellings) {
+  spellings_ = &spellings;
+  const Field parsed = field();
+  spellings_ = nullptr;
+  return parsed;
+}
+
+Value EdnScanner::recorded(Value value, NumberSpellings::Spelling spelling, TextPosition position) {
+  if (spellings_ != nullptr) spellings_->record(value, spelling, pool_, position);
+  return value;
+}
+
 Value EdnScanner::form(bool is_head) {
   const char c = *at_;
   if (is_digit(c) || c == '-' || c == '+') return number();
   if (c == '[' || c == '(') return sequence(c == '[' ? ']' : ')');
   if (c == '{') return map();
-  if (c == '"') return string();
+  if (c == '"') {
+    const TextPosition start = here();
+    return recorded(string(), NumberSpellings::kQuoted, start);
+  }
   if (c == '\\') return character();
   if (c != '#' && is(kInToken, c)) return word(is_head);
   if (c != '#' && c != '^') refuse_next("a value");
@@ -232,7 +247,14 @@ Value EdnScanner::number() {
   const TextPosition start = here();
   const auto other = edn_number(token(), pool_);
   if (!other) start.refuse("a number with a leading 0: Clojure would read it as octal");
-  return *other;
+  if (spellings_ != nullptr && notation_ == Notation::kJson && other->is_string()) {
+    constexpr double kExactMax = 0x1p53;  // beyond this, a double may be a rounded integer
+    const double real = number_in<double>(pool_.text_of(*other)).value_or(kExactMax);
+    const auto integer =
+        real > -kExactMax && real < kExactMax ? static_cast<std::int64_t>(real) : 0;
+    if (static_cast<double>(integer) == real) return Value::integer(integer);
+  }
+  return recorded(*other, NumberSpellings::kNumber, start);
 }
 
 // Parses a string. A raw string (a regular expression) keeps its backslashes.

@@ -16,26 +16,15 @@ constexpr std::string_view kAllOrNone = ": either all values are [key value] or 
 
 // Converts {:from a :to b :amount n} to the list [a b n]. Returns other values unchanged.
 Value as_transfer(const ValueAccessor& accessor, Value value) {
-  constexpr std::array<std::string_view, 3> kNames = {":from", ":to", ":amount"};
+  constexpr std::array<std::string_view, 3> kNames = {"from", "to", "amount"};
   std::array<Value, 3> found;
   for (const Value entry : accessor.parts(value)) {
     const auto pair = accessor.parts(entry);
-    const auto name = std::ranges::find(kNames, pair.size() == 2 ? accessor.text(pair[0]) : "");
+    const auto name = std::ranges::find(kNames, pair.size() == 2 ? accessor.word(pair[0]) : "");
     if (name == kNames.end()) return value;
     found[static_cast<std::size_t>(name - kNames.begin())] = pair[1];
   }
   return accessor.parts(value).size() == kNames.size() ? accessor.pool.list(found) : value;
-}
-
-// Appends [rebalanced keys...] to the sends and polls. `log` is a list of {:keys [k ...] ...}.
-Value with_rebalancing(const ValueAccessor& accessor, Value output, Value log) {
-  std::vector<Value> moved = {accessor.pool.string("rebalanced")};
-  for (const Value row : accessor.parts(log)) {
-    for (const Value key : accessor.parts(accessor.member(row, "keys"))) moved.push_back(key);
-  }
-  std::vector<Value> parts(accessor.parts(output).begin(), accessor.parts(output).end());
-  parts.push_back(accessor.pool.list(moved));
-  return accessor.pool.list(parts);
 }
 
 }  // namespace
@@ -113,6 +102,7 @@ void JepsenEvents::add(JepsenEvent& event) {
                             pool_.text(process.value));
   }
   const std::int64_t time_ns = time_of(event);
+  if (notation_ != Notation::kEdn) event.value.value = with_log_names(event);
   normalize_function(event);
   split_key(event);
   const bool is_invocation = event.type == EventType::kInvoke;
@@ -337,7 +327,7 @@ void JepsenEvents::complete(const JepsenEvent& event, std::int64_t time_ns) {
     conclusion.output = output_of(event, *open);
     if (!micro_.parts(event.rebalance_log.value).empty() &&
         micro_.are_kafka_operations(conclusion.output)) {
-      conclusion.output = with_rebalancing(micro_, conclusion.output, event.rebalance_log.value);
+      conclusion.output = with_rebalancing(conclusion.output, event.rebalance_log.value);
     }
   }
   const bool has_error = event.error.present && event.is_fail_or_info();

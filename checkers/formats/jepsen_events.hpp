@@ -58,6 +58,8 @@ std::string echo_mismatch(HistoryBuilder& builder, const Operation& open, Value 
 // - A txn of [:send key value] and [:poll], as in Jepsen's kafka workload, is kept unchanged. Its
 //   completion has the same sends and polls, whose results are kept for every outcome. The keys
 //   of a :rebalance-log are appended as [rebalanced keys...].
+// - JSON writes the integer keys of an object as strings, so a poll of log 1 returns {"1": ...}. In
+//   JSON, the name of a log is therefore an integer wherever it spells one.
 // - A transfer {:from a :to b :amount n} becomes the list [a b n].
 // - A process that continues after an indeterminate operation, which may still take effect, becomes
 //   a new process. Process p becomes p', p'' and p''', and later ones are numbered. The new name
@@ -71,7 +73,9 @@ std::string echo_mismatch(HistoryBuilder& builder, const Operation& open, Value 
 // - A file that contains only completions has no real-time order, and each process is a session.
 class JepsenEvents {
  public:
-  JepsenEvents() { builder.expect_any_order(); }
+  explicit JepsenEvents(Notation notation = Notation::kEdn) : notation_(notation) {
+    builder.expect_any_order();
+  }
 
   // Returns the function for `name`, accepting all common spellings.
   Function function_for_name(std::string_view name);
@@ -96,6 +100,7 @@ class JepsenEvents {
 
   HistoryBuilder builder;
   RecordedTimes times{builder};
+  NumberSpellings spellings;
 
  private:
   enum class Keying : std::uint8_t { kUndecided, kNone, kPairs };
@@ -109,6 +114,9 @@ class JepsenEvents {
   Value new_name(Value process_in_file);
   bool is_nemesis_event(const JepsenEvent& event);
   std::int64_t time_of(const JepsenEvent& event);
+  Value log_name(Value key) const;
+  Value with_log_names(const JepsenEvent& event) const;
+  Value with_rebalancing(Value output, Value log) const;
   void normalize_function(JepsenEvent& event);
   Keying keying_shown_by(const JepsenEvent& event) const;
   void split_key(JepsenEvent& event);
@@ -117,6 +125,7 @@ class JepsenEvents {
   Value output_of(const JepsenEvent& event, const Operation& open);
   [[noreturn]] void refuse(const JepsenEvent& event, const HistoryProblem& problem) const;
 
+  Notation notation_;
   ValuePool& pool_ = builder.values();
   MicroOperations micro_{pool_};
   Function transfer_ = builder.function("transfer");

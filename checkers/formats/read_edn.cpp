@@ -52,7 +52,8 @@ constexpr EventMember kEventMembers[] = {
 class EdnReader {
  public:
   EdnReader(ByteSource& bytes, Notation notation)
-      : scanner_(&bytes, accessor_.pool, notation),
+      : events_(notation),
+        scanner_(&bytes, accessor_.pool, notation),
         plain_(notation == Notation::kJson),
         observer_(bytes.observer()) {
     events_.builder.reserve(bytes.size_hint() / kShortestOperationBytes);
@@ -97,6 +98,18 @@ class EdnReader {
     is_stopped_ = observer_ != nullptr && !observer_->after_event(events_.builder, events_.order());
   }
 
+  static bool is_data(Field JepsenEvent::*field) {
+    return field == &JepsenEvent::key || field == &JepsenEvent::value;
+  }
+
+  // A plain event has no numbers other than integers, and no lists within lists.
+  void record_strings(const Field& field) {
+    for (const Value value :
+         field.value.is_list() ? accessor_.parts(field.value) : std::span(&field.value, 1)) {
+      events_.spellings.record(value, NumberSpellings::kQuoted, accessor_.pool, field.position);
+    }
+  }
+
   // Returns false, and consumes nothing, if the next event needs the general parser.
   bool read_plain_event() {
     static constexpr Field JepsenEvent::*kFields[PlainEvent::kNames] = {
@@ -119,6 +132,7 @@ class EdnReader {
         (event.*field).present = true;
         (event.*field).value = plain->value_of(token, text.data(), accessor_.pool);
         (event.*field).position = position;
+        if (token.kind >= PlainEvent::Kind::kString && is_data(field)) record_strings(event.*field);
       } else if (token.name == PlainEvent::kType) {
         const auto type = event_type_of(token.word(text.data()));
         if (!type) return false;
@@ -178,7 +192,8 @@ class EdnReader {
     };
     if (member.kind == MemberKind::kField) {
       once((event.*member.field).present);
-      event.*member.field = scanner_.field();
+      event.*member.field =
+          is_data(member.field) ? scanner_.data_field(events_.spellings) : scanner_.field();
       if (member.field == &JepsenEvent::value) event.is_transaction = scanner_.is_transaction();
     } else if (member.kind == MemberKind::kType) {
       once(record.has_type);

@@ -73,7 +73,7 @@ JepsenEvent read_logged_event(EdnScanner& scanner, JepsenEvents& events) {
   event.function_position = scanner.position();
   event.function =
       events.function_for_name(scanner.keyword("the operation's function, such as :read"));
-  if (!scanner.at_end()) event.value = scanner.field();
+  if (!scanner.at_end()) event.value = scanner.data_field(events.spellings);
   if (!scanner.at_end()) event.error = scanner.field();
   return event;
 }

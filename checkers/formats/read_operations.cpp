@@ -19,6 +19,12 @@ bool holds_operations(std::string_view name) {
   return is_one_of(" operations history ops ", normalized_name(name));
 }
 
+bool holds_data(OperationField field) {
+  using enum OperationField;
+  return field == kKey || field == kInput || field == kArguments || field == kExpected ||
+         field == kOutput || field == kValue;
+}
+
 class OperationFiles : public LogFiles {
  public:
   void read(ByteSource& bytes, std::string_view client) override {
@@ -65,7 +71,8 @@ class OperationFiles : public LogFiles {
       }
       const auto [known, is_new] = meanings_.try_emplace(name.value);
       if (is_new) known->second = field_named(accessor_.text(name.value));
-      const Field member = json.field();
+      const Field member =
+          holds_data(known->second.field_id) ? json.data_field(spellings_) : json.field();
       if (known->second.field_id == OperationField::kInput &&
           is_etcd_request(accessor_, member.value))
         request = member.value;
@@ -82,6 +89,7 @@ class OperationFiles : public LogFiles {
   std::vector<Value> names_;             // member names seen in this object
   std::map<Value, FieldName> meanings_;  // cache of field_named()
   std::optional<TrailingToken> last_word_;
+  NumberSpellings spellings_;
 };
 
 // Returns the members of the object at the start of the text, each as its name and a cursor at its

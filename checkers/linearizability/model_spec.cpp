@@ -97,7 +97,9 @@ Misfit misfit_of(ReadShape shape, const Operation& operation, const ValuePool& p
         if (exceeds_64_bits(pool, number)) return {"supports integers of up to 64 bits", number};
       }
       if (!is_read_right) return {"reads numbers", output};
-      return {input.is_nil() || input.is_integer() ? "" : "adds numbers", input};
+      if (!output.is_nil() && !output.is_integer()) return {"returns numbers", output};
+      if (input.is_nil() && operation.function != Function::kAdd) return {};
+      return {input.is_integer() ? "" : "adds numbers", input};
     case ReadShape::kString:  // integers are accepted as strings
       if (!is_read_right && !output.is_integer()) return {"reads texts", output};
       return {input.is_list() ? "writes texts" : "", input};

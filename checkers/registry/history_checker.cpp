@@ -2,8 +2,10 @@
 
 #include <utility>
 
-#include "checkers/history/evidence.hpp"
+#include "checkers/linearizability/model_spec.hpp"
+#include "checkers/options/observations.hpp"
 #include "checkers/transactions/check_level.hpp"
+#include "checkers/verify/verify.hpp"
 
 namespace ordeal::checkers {
 
@@ -14,7 +16,10 @@ HistoryChecker::~HistoryChecker() = default;
 
 Report HistoryChecker::check(const CheckerSpec& checker, const CheckOptions& options) {
   Report report = report_of(checker, options);
-  if (has_no_ok_operation(history_)) report.verdict = worse(report.verdict, Verdict::kUnknown);
+  if (report.verdict != Verdict::kValid) return report;
+  const bool is_model_known =
+      find_model(report.model) == nullptr || has_reference_model(history_, report.model);
+  observations_of(history_, options.semantics, is_model_known).withdraw_unsupported_verdict(report);
   return report;
 }
 

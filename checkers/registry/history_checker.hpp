@@ -22,8 +22,8 @@ class HistoryChecker {
   const History& history() const { return history_; }
   const CheckOptions& options() const { return options_; }
 
-  // Runs `checker` and returns its report. If no operation succeeded, a valid verdict becomes
-  // unknown, because such a history is vacuously valid under every model.
+  // Runs `checker` and returns its report. A valid verdict becomes unknown if no operation
+  // observed the state, or if the final reads failed; see options/observations.hpp.
   Report check(const CheckerSpec& checker) { return check(checker, options_); }
   // As above, with different options. The shared analysis keeps the budget given to the
   // constructor, so a larger budget here does not extend it.

@@ -7,6 +7,7 @@
 
 #include "checkers/core/codes.hpp"
 #include "checkers/core/stop.hpp"
+#include "checkers/options/observations.hpp"
 #include "checkers/transactions/lattice.hpp"
 #include "checkers/transactions/transaction_table.hpp"
 
@@ -122,8 +123,10 @@ std::vector<std::string> strings_of(const Names& names) { return {names.begin(),
 void find_model_bounds(HistoryChecker& history_checker, const ModelBoundsLimits& limits,
                        Report& report) {
   const History& history = history_checker.history();
-  const bool is_informative_result = std::ranges::any_of(history.operations(), &Operation::is_ok);
-  if (!report.refusal.empty() || !is_informative_result) return;
+  if (!report.refusal.empty()) return;
+  if (report.verdict == Verdict::kUnknown &&
+      observations_of(history, history_checker.options().semantics).is_empty())
+    return;
   // The models of the lattice would take a semaphore or a rate limiter for a mutex.
   const CheckerSpec* reporter = find_checker(report.checker);
   if (reporter != nullptr && reads_option(*reporter, "", "permits")) return;

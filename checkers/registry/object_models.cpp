@@ -58,7 +58,8 @@ constexpr std::array kTable = {
         {.decide = decide_stack,
          .rules = kRules<element_never_added, element_duplicated, falsely_empty, buried>}),
     make_model_spec<PriorityQueue>("priority-queue", "smallest first: enqueue, dequeue", kOfQueue,
-                                   {.decide = decide_priority_queue,
+                                   {.reads = ReadShape::kInteger,  // no other values have an order
+                                    .decide = decide_priority_queue,
                                     .rules = kRules<element_never_added, element_duplicated,
                                                     falsely_empty, smaller_element_skipped>}),
     make_model_spec<Mutex>("mutex", "a lock, with or without fencing tokens: acquire, release",

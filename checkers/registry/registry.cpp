@@ -224,11 +224,12 @@ constexpr std::array kCheckers = {
                 &fits_one_convergence, &check_convergence, " nil-read "},
     CheckerSpec{"semaphore", "at most N permits are held at once", &semaphore_models,
                 &fits_only_by_name, &check_semaphore, " fail permits lease "},
-    CheckerSpec{"rate-limit", "at most N permits are granted per window", &rate_limit_models,
-                &fits_only_by_name, &check_rate_limit, " permits window burst "},
+    CheckerSpec{"rate-limit", "at most N permits per window (necessary conditions)",
+                &rate_limit_models, &fits_only_by_name, &check_rate_limit,
+                " permits window burst "},
     CheckerSpec{"monotonic-ids", "generated ids are unique and increase", &id_order_models,
                 &fits_only_by_name, &check_monotonic_ids},
-    CheckerSpec{"replicated-set", "adds and removes merge as add-wins or remove-wins",
+    CheckerSpec{"replicated-set", "add-wins or remove-wins (necessary conditions)",
                 &replicated_set_models, &fits_replicated_set, &check_replicated_set,
                 " fail failed-adds nil-read "},
 };
@@ -269,6 +270,12 @@ const CheckerSpec* first_matching_checker(const History& history) {
   const auto row = std::find_if(kCheckers.begin(), kCheckers.end(),
                                 [&](const CheckerSpec& checker) { return checker.fits(history); });
   return row == kCheckers.end() ? nullptr : &*row;
+}
+
+std::string_view matching_object_model(const CheckerSpec& checker, const History& history) {
+  if (checker.models != &names_of_linearizability_models) return {};
+  const ModelSpec* model = first_matching_model(history);
+  return model == nullptr ? std::string_view() : model->name;
 }
 
 }  // namespace ordeal::checkers

@@ -50,4 +50,8 @@ std::string where_option_applies(const CheckerSpec& checker, std::string_view op
 // Returns the first checker that fits the history, or null. Used when the user names no checker.
 const CheckerSpec* first_matching_checker(const History& history);
 
+// Returns the name of the object model that `checker` would choose for the history. Returns an
+// empty string if none fits, or if the checker does not choose among object models.
+std::string_view matching_object_model(const CheckerSpec& checker, const History& history);
+
 }  // namespace ordeal::checkers

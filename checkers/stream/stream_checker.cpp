@@ -7,6 +7,7 @@
 
 #include "checkers/history/evidence.hpp"
 #include "checkers/linearizability/model_spec.hpp"
+#include "checkers/options/observations.hpp"
 #include "checkers/stream/explain_window.hpp"
 
 namespace ordeal::checkers {
@@ -55,6 +56,7 @@ struct StreamChecker::State {
   std::array<std::array<std::uint64_t, 3>, kRegisterFunctions> counts = {};
   std::optional<EventNumber> first_cas = {};
   std::uint64_t events = 0;
+  Observations observations = Observations(names.values(), options.semantics);
 
   Key& key(KeyId id) { return keys[static_cast<std::size_t>(id)]; }
   std::uint64_t& count(Function function, Completion completion) {
@@ -134,6 +136,7 @@ void StreamChecker::invoke(Key& key, const Operation& operation) {
     key.window = RegisterWindow(state_->options.semantics.initial_of(operation.key));
   }
   ++state_->count(operation.function, Completion::kInfo);
+  state_->observations.add(operation);
   ++key.operations;
   ++key.pending;
   key.latest_event = operation.invoke_event;
@@ -145,6 +148,7 @@ void StreamChecker::complete(Key& key, const Operation& operation) {
   State& state = *state_;
   --state.count(operation.function, Completion::kInfo);
   ++state.count(operation.function, operation.completion);
+  state.observations.add(operation);
   key.determinate += !operation.is_info();
   const bool overlaps_none = --key.pending == 0 && key.latest_event == operation.invoke_event;
   key.latest_event = operation.complete_event;
@@ -251,16 +255,15 @@ Report StreamChecker::finish() {
   std::ranges::sort(used, {}, &Key::first);
   for (const Key* key : used) report.keys.push_back(state.report_of(*key));
   OutcomeCounts counts;
-  bool has_ok = false;
   for (std::size_t function = 0; function < kRegisterFunctions; ++function) {
     const auto& count = state.counts[function];
     if (count[0] + count[1] + count[2] > 0) counts[static_cast<Function>(function)] = count;
-    has_ok = has_ok || count[0] > 0;
   }
   add_evidence(counts, state.names, report,
                state.options.semantics.failed_cas == FailedCas::kValueDiffered);
   report.exhausted = exhausted_;
-  if (has_ok && !exhausted_) report.verdict = Verdict::kValid;
+  if (!exhausted_) report.verdict = Verdict::kValid;
+  state.observations.withdraw_unsupported_verdict(report);
   return report;
 }
 

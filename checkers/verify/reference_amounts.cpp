@@ -73,6 +73,21 @@ struct FinalReads {
   EventNumber added = 0;
 };
 
+// Returns false if the operation has another meaning than a counter gives it, so that no verdict
+// can be certified. A read of a word is a violation, but one of digits is a number in quotes.
+bool is_counter_operation(const History& history, const Operation& operation) {
+  using enum Function;
+  const Function function = operation.function;
+  const Value input = operation.input, output = operation.output;
+  if (function != kRead && function != kAdd && function != kIncrement && function != kDecrement &&
+      function != kFetchAdd)
+    return false;
+  if (input.is_nil() ? function == kAdd : !input.is_integer()) return false;
+  if (!output.is_string()) return !output.is_list();
+  const std::string_view text = history.values().text_of(output);
+  return function == kRead && (text.empty() || text.find_first_not_of("0123456789") != text.npos);
+}
+
 }  // namespace
 
 ExactSum amount_added(const Operation& operation) {
@@ -88,7 +103,8 @@ ExactSum amount_added(const Operation& operation) {
 // ties go to the sum that was read first.
 CheckOutcome reference_check_bank(const History& history, const VerdictClaim& claim) {
   std::vector<Balances> reads;
-  std::set<Value> accounts;
+  std::set<std::string> accounts;  // as text, because JSON quotes the integer keys of an object
+  const auto name_of = [&](Value account) { return history.values().plain(account); };
   for (const Operation& operation : history.operations()) {
     if (operation.function == Function::kRead) {
       const bool is_informative = operation.is_ok() && operation.output.is_list();
@@ -96,7 +112,7 @@ CheckOutcome reference_check_bank(const History& history, const VerdictClaim& cl
       continue;
     }
     const auto parts = elements_in(history, operation.input);
-    for (std::size_t i = 0; i < parts.size() && i < 2; ++i) accounts.insert(parts[i]);
+    for (std::size_t i = 0; i < parts.size() && i < 2; ++i) accounts.insert(name_of(parts[i]));
   }
   std::map<ExactSum, std::uint64_t> votes;
   for (const Balances& read : reads) {
@@ -111,13 +127,13 @@ CheckOutcome reference_check_bank(const History& history, const VerdictClaim& cl
       reads, [&](const Balances& read) { return total && sum_of(read) == total; });
   const bool knows_accounts = model != reads.end();
   if (knows_accounts) {
-    for (const auto& [account, balance] : *model) accounts.insert(account);
+    for (const auto& [account, balance] : *model) accounts.insert(name_of(account));
   }
   const bool forbids_debts = claim.switches.negative_balance == NegativeBalance::kForbidden;
   return violated_if(std::ranges::any_of(reads, [&](const Balances& read) {
     const bool is_wrong = std::ranges::any_of(read, [&](const auto& row) {
       return row.second.is_nil() || (forbids_debts && row.second.as_integer() < 0) ||
-             (knows_accounts && !accounts.contains(row.first));
+             (knows_accounts && !accounts.contains(name_of(row.first)));
     });
     const auto sum = sum_of(read);
     return is_wrong || (sum && sum != total);
@@ -153,6 +169,7 @@ CheckOutcome reference_check_counter(const History& history, const VerdictClaim&
   };
   std::map<KeyId, Counter> counters;
   for (const Operation& operation : history.operations()) {
+    if (!is_counter_operation(history, operation)) return CheckOutcome::kUndetermined;
     const ExactSum amount = amount_added(operation);
     Counter& counter = counters[operation.key];
     if (operation.is_ok()) {

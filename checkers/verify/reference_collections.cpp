@@ -1,4 +1,5 @@
 #include <map>
+#include <set>
 #include <utility>
 #include <vector>
 
@@ -6,10 +7,6 @@
 
 namespace ordeal::checkers {
 namespace {
-
-bool is_drain(const History& history, const Operation& operation) {
-  return is_called(history, operation, "drain");
-}
 
 // The history of one element of one set.
 struct Member {
@@ -30,10 +27,14 @@ struct Set {
   std::vector<Member> members;
   std::vector<EventNumber> reads;  // invocation events
   bool has_twice = false;
+  EventNumber last_end = 0;      // completion of the last successful read
+  EventNumber last_attempt = 0;  // invocation of the last read, whatever its outcome
+  std::map<EventNumber, std::set<Value>> final_reads;  // by invocation
 };
 
 void record_read(const History& history, const Operation& read, Set& set) {
   set.reads.push_back(read.invoke_event);
+  set.last_end = read.complete_event;
   for (const Value value : elements_in(history, read.output)) {
     Member& member = set.member_of(value);
     set.has_twice |= !member.seen_by.empty() && member.seen_by.back() == read.invoke_event;
@@ -43,72 +44,33 @@ void record_read(const History& history, const Operation& read, Set& set) {
   }
 }
 
-bool is_broken(const Set& set, const Member& member, bool forbids_staleness) {
+// Returns true if the last read began after the element was known to be present, but missed it.
+bool is_missing_at_end(const Set& set, const Member& member) {
+  const EventNumber last = set.reads.empty() ? 0 : set.reads.back();
+  return last > member.known && (member.seen_by.empty() || member.seen_by.back() < last);
+}
+
+bool is_broken(const Set& set, Value value, const Member& member, bool forbids_staleness) {
   const bool was_seen = !member.seen_by.empty();
   if (!member.was_added) return was_seen;
   if (member.first_seen < member.first_try) return true;
-  // The element is lost if the last read began after it was known to be present, but missed it.
-  const EventNumber last = set.reads.empty() ? 0 : set.reads.back();
-  if (last > member.known && (!was_seen || member.seen_by.back() < last)) return true;
+  for (const auto& [begun, elements] : set.final_reads) {
+    if (begun > member.known && !elements.contains(value)) return true;
+  }
   const auto later = [&](EventNumber begun) { return begun > member.known; };
   return forbids_staleness &&
          std::ranges::count_if(set.reads, later) != std::ranges::count_if(member.seen_by, later);
 }
 
-// The history of one element of one queue.
-struct Item {
-  std::vector<EventNumber> in;   // invocations of the enqueues that may have taken effect
-  std::vector<EventNumber> out;  // completions of the dequeues
-  std::uint64_t certain = 0;     // number of ok enqueues
-};
-
-struct Queue {
-  std::map<Value, Item> items;
-  std::uint64_t in_doubt = 0;  // number of indeterminate dequeues
-  bool has_doubtful_drain = false;
-};
-
-void record(const History& history, const VerdictClaim& claim, const Operation& operation,
-            Queue& queue) {
-  if (operation.function == Function::kEnqueue) {
-    if (!may_have_added(operation, claim.switches)) return;
-    Item& item = queue.items[operation.input];
-    item.in.push_back(operation.invoke_event);
-    item.certain += operation.is_ok();
-    return;
-  }
-  if (!operation.is_ok()) {
-    if (!may_have_happened(operation, claim)) return;
-    ++queue.in_doubt;
-    queue.has_doubtful_drain |= is_drain(history, operation);
-  } else if (is_drain(history, operation)) {
-    for (const Value value : elements_in(history, operation.output)) {
-      queue.items[value].out.push_back(operation.complete_event);
-    }
-  } else if (!operation.output.is_nil()) {
-    queue.items[operation.output].out.push_back(operation.complete_event);
-  }
-}
-
-// Returns true if, for some i, the item was dequeued for the i-th time before i enqueues of it had
-// begun.
-bool came_too_soon(Item& item, bool has_real_time, bool may_come_twice) {
-  if (item.out.size() > item.in.size()) return !may_come_twice || item.in.empty();
-  std::ranges::sort(item.out);
-  for (std::size_t i = 0; i < item.out.size() && has_real_time; ++i) {
-    if (item.in[i] > item.out[i]) return true;
-  }
-  return false;
-}
-
 }  // namespace
 
-// An added element must stay in the set. It is lost if the last read began after the element was
-// known to be present, but missed it. No read may return an element that was never added, or the
-// same element twice.
+// An added element must stay in the set. It is lost if the last read or a final read began after
+// the element was known to be present, but missed it, unless the final reads failed. No read may
+// return an element that was never added, or the same element twice.
 CheckOutcome reference_check_set(const History& history, const VerdictClaim& claim) {
   std::map<KeyId, Set> sets;
   std::map<KeyId, OperationId> last_read;
+  EventNumber final_from = kNever;
   const auto counts = [&](const Operation& read) {
     const bool is_uninformative =
         read.output.is_nil() && claim.switches.nil_read == NilRead::kMatchesAnything;
@@ -121,6 +83,12 @@ CheckOutcome reference_check_set(const History& history, const VerdictClaim& cla
   for (OperationId id = 0; id < history.operations().size(); ++id) {
     const Operation& operation = history.operation(id);
     Set& set = sets[operation.key];
+    if (operation.function == Function::kRead) set.last_attempt = operation.invoke_event;
+    if (operation.is_final) final_from = std::min(final_from, operation.invoke_event);
+    if (operation.is_final && counts(operation)) {
+      const auto elements = elements_in(history, operation.output);
+      set.final_reads[operation.invoke_event].insert(elements.begin(), elements.end());
+    }
     if (counts(operation)) {
       const bool is_looked_at = claim.checker == "set-full" || last_read[operation.key] == id;
       if (is_looked_at) record_read(history, operation, set);
@@ -133,37 +101,21 @@ CheckOutcome reference_check_set(const History& history, const VerdictClaim& cla
   }
   const bool forbids_duplicates = claim.switches.set_duplicates == Duplicates::kForbidden;
   const bool forbids_staleness = claim.model == "no-stale-reads";
-  return violated_if(std::ranges::any_of(sets, [&](const auto& row) {
-    return (forbids_duplicates && row.second.has_twice) ||
-           std::ranges::any_of(row.second.members, [&](const auto& member) {
-             return is_broken(row.second, member, forbids_staleness);
-           });
-  }));
-}
-
-// Every dequeued element must have been enqueued earlier, and at least as often. For `total-queue`,
-// every enqueued element must also be dequeued, unless an indeterminate dequeue may have removed
-// it.
-CheckOutcome reference_check_queue(const History& history, const VerdictClaim& claim) {
-  const bool may_come_twice =
-      claim.checker != "queue" && claim.switches.duplicates == Duplicates::kAllowed;
-  std::map<KeyId, Queue> queues;
-  for (const Operation& operation : history.operations()) {
-    record(history, claim, operation, queues[operation.key]);
-  }
-  CheckOutcome check_outcome = CheckOutcome::kSatisfied;
-  for (auto& [key, queue] : queues) {
-    std::uint64_t missing = 0;
-    for (auto& [value, item] : queue.items) {
-      if (came_too_soon(item, history.has_real_time(), may_come_twice))
+  CheckOutcome outcome = CheckOutcome::kSatisfied;
+  for (const auto& [key, set] : sets) {
+    if (forbids_duplicates && set.has_twice) return CheckOutcome::kViolated;
+    for (std::uint32_t at = 0; at < set.members.size(); ++at) {
+      if (is_broken(set, set.index.value_of(at), set.members[at], forbids_staleness))
         return CheckOutcome::kViolated;
-      missing += item.certain > item.out.size() ? item.certain - item.out.size() : 0;
+      if (!is_missing_at_end(set, set.members[at])) continue;
+      const bool has_final_state =
+          final_from != kNever ? set.reads.back() >= final_from
+                               : claim.checker == "set-full" || set.last_attempt < set.last_end;
+      if (has_final_state) return CheckOutcome::kViolated;
+      outcome = CheckOutcome::kUndetermined;
     }
-    if (claim.checker == "queue" || missing == 0) continue;
-    if (!queue.has_doubtful_drain && missing > queue.in_doubt) return CheckOutcome::kViolated;
-    check_outcome = CheckOutcome::kUndetermined;
   }
-  return check_outcome;
+  return outcome;
 }
 
 }  // namespace ordeal::checkers

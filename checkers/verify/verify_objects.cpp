@@ -139,6 +139,10 @@ Verification verify_objects(const History& history, const VerdictClaim& claim,
   }
   for (const Operation& operation : history.operations()) {
     if (!rules.has(operation.function)) return refused("the model does not support every function");
+    const bool counts = rules.shape() == ReferenceModel::Shape::kCounter;
+    const auto is_number = [](Value value) { return value.is_integer() || value.is_nil(); };
+    if (counts && !(is_number(operation.input) && is_number(operation.output)))
+      return refused("a counter has only integers");
   }
   if (claim.verdict == Verdict::kValid) {
     return verified_unless(problem_with_orders(history, rules, is_sequential, certificate.orders));

@@ -45,7 +45,7 @@ class BankCheck : WorkloadCheck {
         continue;
       }
       const auto parts = items(one.input);
-      for (std::size_t i = 0; i < parts.size() && i < 2; ++i) accounts_.insert(parts[i]);
+      for (std::size_t i = 0; i < parts.size() && i < 2; ++i) accounts_.insert(name_of(parts[i]));
     }
     settle_total();
     const bool allows_debts = options_.semantics.negative_balance == NegativeBalance::kAllowed;
@@ -54,8 +54,10 @@ class BankCheck : WorkloadCheck {
         {"total", decimal_text(total_) + (options_.total ? "" : " (of most reads)")},
         {"negative-balance", allows_debts ? "allowed" : "forbidden"}};
     for (const Read& read : reads_) evaluate(read);
-    report_.evidence = {{"reads with balances", reads_.size()}};
-    return finish(reads_.empty() ? "no read returned balances" : "");
+    const auto with_balances = static_cast<std::uint64_t>(std::ranges::count_if(
+        reads_, [&](const Read& read) { return !items(operation(read.id).output).empty(); }));
+    report_.evidence = {{"reads with balances", with_balances}};
+    return finish(with_balances == 0 ? "no read returned balances" : "");
   }
 
  private:
@@ -63,6 +65,9 @@ class BankCheck : WorkloadCheck {
     OperationId id;
     std::optional<WideInteger> total;
   };
+
+  // Account 7 is also account "7", because that is how a JSON object spells an integer key.
+  std::string name_of(Value account) const { return history_.values().plain(account); }
 
   // Returns the exact sum, or nullopt if a balance is missing.
   std::optional<WideInteger> total_of(Value balances) const {
@@ -90,7 +95,7 @@ class BankCheck : WorkloadCheck {
     }
     if (right_reads_.empty()) return;
     for (const Value pair : items(operation(right_reads_[0]).output)) {
-      accounts_.insert(items(pair)[0]);
+      accounts_.insert(name_of(items(pair)[0]));
     }
   }
 
@@ -98,14 +103,14 @@ class BankCheck : WorkloadCheck {
     const OperationId id = read.id;
     for (const Value pair : items(operation(id).output)) {
       const Value balance = items(pair)[1];
-      const auto name = [&] { return history_.values().plain(items(pair)[0]); };
+      const auto name = [&] { return name_of(items(pair)[0]); };
       if (balance.is_nil()) {
         report(kBankNilBalance, {id}, "It shows no balance for account " + name() + '.');
       } else if (balance.as_integer() < 0) {
         report(kBankNegativeBalance, {id},
                "It shows " + history_.value_text(balance) + " in account " + name() + '.');
       }
-      if (right_reads_.empty() || accounts_.contains(items(pair)[0])) continue;
+      if (right_reads_.empty() || accounts_.contains(name())) continue;
       report(kBankUnexpectedAccount, beside_right_read(id),
              "It shows an account " + name() +
                  ", which is neither in the first read that adds up nor in any transfer.");
@@ -133,7 +138,7 @@ class BankCheck : WorkloadCheck {
   std::vector<Read> reads_;  // reads that returned balances
   Ids right_reads_;          // reads with the correct total
   WideInteger total_ = 0;
-  std::set<Value> accounts_;
+  std::set<std::string> accounts_;
 };
 
 }  // namespace

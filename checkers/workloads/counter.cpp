@@ -30,9 +30,16 @@ bool reads_or_adds(const Operation& operation) {
   return operation.function == Function::kRead || Counter::adds(operation);
 }
 
+// A read may return a word, which is an anomaly (CNT003). A list or a map, in contrast, shows that
+// the history is of another workload, such as one with a counter per key.
 bool is_of_counter(const History& history, const Operation& operation) {
-  return reads_or_adds(operation) && (operation.input.is_nil() || operation.input.is_integer()) &&
-         !exceeds_64_bits(history.values(), operation.output);
+  const Value input = operation.input, output = operation.output;
+  const bool has_amount =
+      input.is_integer() || (input.is_nil() && operation.function != Function::kAdd);
+  const bool is_word = operation.function == Function::kRead && output.is_string() &&
+                       !is_unsupported_number(history, output);
+  return reads_or_adds(operation) && has_amount &&
+         (output.is_integer() || output.is_nil() || is_word);
 }
 
 class CounterCheck : WorkloadCheck {

@@ -58,9 +58,7 @@ class KafkaCheck : WorkloadCheck {
           "after the last send, so they may only be unread. End the workload with final polls, or "
           "pass --unseen-messages allowed");
     }
-    // If unseen messages are forbidden, a history without polls is still conclusive: either it has
-    // no acknowledged message to miss, or a violation was found.
-    return finish(table_.polls().empty() && !forbids_unseen_ ? "nothing was polled" : "");
+    return finish(table_.polls().empty() ? "nothing was polled" : "");
   }
 
  private:

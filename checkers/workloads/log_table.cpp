@@ -14,6 +14,9 @@ const Known* known_of(const std::map<LogTable::Message, Known>& all, const LogEn
   return known == all.end() ? nullptr : &known->second;
 }
 
+// A message without an offset has nil in its place.
+bool is_log_offset(Value value) { return value.is_integer() || value.is_nil(); }
+
 }  // namespace
 
 LogTable::LogTable(const History& history, FailMeaning fail) : history_(history) {
@@ -54,21 +57,23 @@ bool LogTable::read_part(OperationId id, std::span<const Value> words) {
   }
   if (!is_word(words[0], "send") || words.size() != 3) return false;
   LogEntry entry{id, words[1], words[2], std::nullopt};
-  if (const auto placed = elements(words[2]); placed.size() == 2) {
+  const auto placed = elements(words[2]);
+  if (placed.size() == 2) {
     entry.value = placed[1];
     if (placed[0].is_integer()) entry.offset = placed[0].as_integer();
   }
   sends_.push_back(entry);
-  return true;
+  return placed.size() != 2 || is_log_offset(placed[0]);
 }
 
 bool LogTable::read_poll(OperationId id, Value messages) {
+  if (!messages.is_list()) return messages.is_nil();
   for (const Value of_key : elements(messages)) {
     const auto pair = elements(of_key);
-    if (pair.size() != 2) return false;
+    if (pair.size() != 2 || !(pair[1].is_list() || pair[1].is_nil())) return false;
     for (const Value message : elements(pair[1])) {
       const auto placed = elements(message);
-      if (placed.size() != 2) return false;
+      if (placed.size() != 2 || !is_log_offset(placed[0])) return false;
       LogEntry entry{id, pair[0], placed[1], std::nullopt};
       if (placed[0].is_integer()) entry.offset = placed[0].as_integer();
       polls_.push_back(entry);

@@ -106,10 +106,10 @@ Report check_long_fork(const History& history, const CheckOptions& options) {
   }
   bool is_compared = false;
   for (auto& [keys, reads] : groups) {
-    is_compared |= reads.size() > 1;
+    is_compared |= reads.size() > 1 && keys.size() > 1;
     check_chain(history, keys, reads, check);
   }
-  return check.finish(is_compared ? "" : "no two reads covered the same keys");
+  return check.finish(is_compared ? "" : "no two reads covered the same two or more keys");
 }
 
 }  // namespace ordeal::checkers

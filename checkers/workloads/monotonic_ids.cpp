@@ -46,13 +46,15 @@ class MonotonicIdsCheck : WorkloadCheck {
         if (operation(id).is_ok() && !operation(id).output.is_nil())
           ranks[id] = rank_of_id(history_, operation(id).output);
       }
-      has_ids_ = has_ids_ || !ranks.empty();
+      most_ids_ = std::max(most_ids_, ranks.size());
       check_comparable(ranks);
       check_unique(ranks);
       check_order(ids, ranks);
     });
     if (is_refused()) report_.keys.clear();
-    return finish(has_ids_ ? "" : "no id was generated");
+    return finish(most_ids_ == 0   ? "no id was generated"
+                  : most_ids_ == 1 ? "no key generated two ids: there is nothing to compare"
+                                   : "");
   }
 
  private:
@@ -107,7 +109,7 @@ class MonotonicIdsCheck : WorkloadCheck {
     });
   }
 
-  bool has_ids_ = false;
+  std::size_t most_ids_ = 0;  // of one key
 };
 
 }  // namespace

@@ -23,7 +23,9 @@ bool takes_or_frees(const Operation& operation) {
 }
 
 bool is_of_lock(const History& history, const Operation& operation) {
-  return takes_or_frees(operation) || token_of(history, operation);
+  const bool has_unusable_token =
+      operation.function == Function::kAcquire && is_unsupported_number(history, operation.output);
+  return (takes_or_frees(operation) && !has_unusable_token) || token_of(history, operation);
 }
 
 class MutexCheck : WorkloadCheck {
@@ -33,7 +35,7 @@ class MutexCheck : WorkloadCheck {
                       {"mutex",
                        "holders",
                        &is_of_lock,
-                       "a lock has acquire, release and write [token value]",
+                       "a lock has acquire, release and write [token value], with 64-bit tokens",
                        {kMutexHeldTwice, kMutexStaleHolder, kMutexStaleToken, kMutexTokenTwice,
                         kMutexReleasedUnheld},
                        "overlapping lock holders cannot be detected"}),
@@ -51,7 +53,10 @@ class MutexCheck : WorkloadCheck {
                  [&](OperationId id, bool begins) { begins ? begin(id, lock) : end(id, lock); });
       check_token_reuse(ids);
     });
-    return finish();
+    const bool was_acquired = std::ranges::any_of(ids(), [&](OperationId id) {
+      return operation(id).is_ok() && operation(id).function != Function::kRelease;
+    });
+    return finish(was_acquired ? "" : "no acquire succeeded");
   }
 
  private:

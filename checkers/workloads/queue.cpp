@@ -1,6 +1,7 @@
 // Checks queues as multisets, ignoring order. An element may be dequeued at most as often as it was
 // enqueued; for `total-queue`, it must also be dequeued eventually.
 
+#include "checkers/history/field_names.hpp"
 #include "checkers/workloads/workload_check.hpp"
 
 namespace ordeal::checkers {
@@ -12,6 +13,7 @@ bool has_queue_function(const History& history, const Operation& operation) {
 }
 
 bool is_of_queue(const History& history, const Operation& operation) {
+  if (operation.function == Function::kEnqueue) return !operation.input.is_nil();
   if (!has_function(history, operation, "drain")) return has_queue_function(history, operation);
   return !operation.is_ok() || operation.output.is_list() || operation.output.is_nil();
 }
@@ -19,13 +21,14 @@ bool is_of_queue(const History& history, const Operation& operation) {
 class QueueCheck : WorkloadCheck {
  public:
   QueueCheck(const History& history, const CheckOptions& options, bool is_total)
-      : WorkloadCheck(history, options,
-                      {is_total ? "total-queue" : "queue",
-                       "elements",
-                       &is_of_queue,
-                       "a queue has enqueue, dequeue and drain (which returns a list)",
-                       {kQueueLostElement, kQueueUnexpectedElement, kQueueFailedElement,
-                        kQueueDuplicateElement, kQueueFutureElement}}),
+      : WorkloadCheck(
+            history, options,
+            {is_total ? "total-queue" : "queue",
+             "elements",
+             &is_of_queue,
+             "a queue has enqueue of an element, dequeue and drain (which returns a list)",
+             {kQueueLostElement, kQueueUnexpectedElement, kQueueFailedElement,
+              kQueueDuplicateElement, kQueueFutureElement}}),
         is_total_(is_total) {}
 
   Report run() {
@@ -37,9 +40,15 @@ class QueueCheck : WorkloadCheck {
     }
     check_each_key([&](const Ids& ids) { reference_check_queue(ids); });
     report_.evidence = {{"elements recovered", recovered_}};
-    return finish(doubtful_ == 0 ? ""
-                                 : count_text(doubtful_, "element") +
-                                       " never came out, but indeterminate dequeues may have them");
+    if (unread_ > 0) {
+      return finish("the final state is unknown: " + count_text(unread_, "element") +
+                    " never came out, but the last attempt to empty the queue failed");
+    }
+    if (doubtful_ > 0) {
+      return finish(count_text(doubtful_, "element") +
+                    " never came out, but indeterminate dequeues may have them");
+    }
+    return finish(has_dequeued_ ? "" : "no element was dequeued");
   }
 
  private:
@@ -69,6 +78,7 @@ class QueueCheck : WorkloadCheck {
       } else if (!one.output.is_nil()) {
         for (const Value value : drains ? items(one.output) : std::span(&one.output, 1)) {
           elements.of(value).dequeues.push_back(id);
+          has_dequeued_ = true;
         }
       }
     }
@@ -78,8 +88,33 @@ class QueueCheck : WorkloadCheck {
           element.certain - std::min<std::uint64_t>(element.certain, element.dequeues.size());
     }
     const bool may_be_out = drain_in_doubt || missing <= in_doubt;
-    if (is_total_ && may_be_out) doubtful_ += missing;
-    for (Element& element : elements.all) evaluate(element, is_total_ && !may_be_out);
+    const bool is_undecided = may_be_out || may_be_left_over(ids);
+    if (is_total_ && is_undecided) (may_be_out ? doubtful_ : unread_) += missing;
+    for (Element& element : elements.all) evaluate(element, is_total_ && !is_undecided);
+  }
+
+  // Returns true if the last dequeue or drain was not served, and none had found the end of the
+  // queue since the last enqueue.
+  bool may_be_left_over(const Ids& ids) const {
+    bool was_emptied = false;
+    bool is_last_unserved = false;
+    for (const OperationId id : ids) {
+      const Operation& one = operation(id);
+      if (one.function == Function::kEnqueue) {
+        was_emptied = was_emptied && !one.is_ok();
+        continue;
+      }
+      const bool drains = one.function != Function::kDequeue;
+      // Jepsen's clients report an empty queue as a failed dequeue, with one of these errors.
+      const bool says_empty =
+          !drains && one.is_fail() &&
+          (one.error == TextId::kNone
+               ? !one.is_final
+               : is_one_of(" empty exhausted ", normalized_name(history_.text(one.error))));
+      was_emptied |= says_empty || (one.is_ok() && (drains || one.output.is_nil()));
+      is_last_unserved = !one.is_ok() && !says_empty;
+    }
+    return is_last_unserved && !was_emptied;
   }
 
   void evaluate(Element& element, bool must_come_out) {
@@ -126,6 +161,8 @@ class QueueCheck : WorkloadCheck {
   bool is_total_;
   std::uint64_t recovered_ = 0;
   std::uint64_t doubtful_ = 0;
+  std::uint64_t unread_ = 0;  // elements that may still be in the queue
+  bool has_dequeued_ = false;
 };
 
 }  // namespace

@@ -17,8 +17,9 @@
 namespace ordeal::checkers {
 namespace {
 
-bool is_rate_limited_request(const History&, const Operation& operation) {
-  return operation.function == Function::kAcquire && has_valid_permits(operation);
+bool is_rate_limited_request(const History& history, const Operation& operation) {
+  return operation.function == Function::kAcquire && has_valid_permits(operation) &&
+         !is_unsupported_number(history, operation.input);
 }
 
 // A segment tree over positions that each have a weight and an offset. It maintains the maximum,
@@ -74,6 +75,7 @@ class RateLimitCheck : WorkloadCheck {
     report_.switches = {{"permits", std::to_string(quota_.permits)},
                         {"window", exact_duration_text(quota_.window_ns)}};
     if (is_bucket_) report_.switches.emplace_back("burst", std::to_string(burst_));
+    note_necessary_conditions("a limiter that exceeds its limit only slightly can pass");
     return finish();
   }
 

@@ -22,7 +22,8 @@ namespace {
 bool is_of_replicated_set(const History&, const Operation& operation) {
   if (operation.function == Function::kRead)
     return !operation.input.is_nil() || operation.output.is_list() || operation.output.is_nil();
-  return operation.function == Function::kAdd || operation.function == Function::kRemove;
+  return (operation.function == Function::kAdd || operation.function == Function::kRemove) &&
+         !operation.input.is_nil();
 }
 
 class ReplicatedSetCheck : WorkloadCheck {
@@ -33,7 +34,7 @@ class ReplicatedSetCheck : WorkloadCheck {
             {"replicated-set",
              "elements",
              &is_of_replicated_set,
-             "a replicated set has add, remove and read",
+             "a replicated set has add and remove of an element, and read",
              {kSetUnexpectedElement, kSetFailedElement, kSetAddLost, kSetRemoveLost, kDiverged},
              "it is not known which updates an operation may have seen"}),
         listed_(history.operations().size()) {}
@@ -49,6 +50,8 @@ class ReplicatedSetCheck : WorkloadCheck {
           {std::string(kTooLittleEvidence),
            "no read is marked as final, so an update that is never replicated is not detected"});
     }
+    note_necessary_conditions(
+        "elements are checked separately, and a history does not show all that an update saw");
     return finish(has_reads_ ? "" : "no read succeeded");
   }
 

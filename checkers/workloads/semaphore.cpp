@@ -12,9 +12,9 @@
 namespace ordeal::checkers {
 namespace {
 
-bool is_of_semaphore(const History&, const Operation& operation) {
+bool is_of_semaphore(const History& history, const Operation& operation) {
   return (operation.function == Function::kAcquire || operation.function == Function::kRelease) &&
-         has_valid_permits(operation);
+         has_valid_permits(operation) && !is_unsupported_number(history, operation.input);
 }
 
 class SemaphoreCheck : WorkloadCheck {

@@ -11,7 +11,7 @@ bool is_of_set(const History& /*history*/, const Operation& operation) {
   const bool reads_all =
       operation.function == Function::kRead && operation.input.is_nil() &&
       (!operation.is_ok() || operation.output.is_list() || operation.output.is_nil());
-  return reads_all || operation.function == Function::kAdd;
+  return reads_all || (operation.function == Function::kAdd && !operation.input.is_nil());
 }
 
 class SetCheck : WorkloadCheck {
@@ -21,9 +21,9 @@ class SetCheck : WorkloadCheck {
                       {is_full ? "set-full" : "set",
                        "elements",
                        &is_of_set,
-                       "a set has adds, and reads that return all elements",
+                       "a set has adds of an element, and reads that return all elements",
                        {kSetLostElement, kSetUnexpectedElement, kSetFailedElement,
-                        kSetDuplicateElement, kSetStaleElement, kSetNeverRead},
+                        kSetDuplicateElement, kDiverged, kSetStaleElement, kSetNeverRead},
                        "missed elements cannot be detected"}),
         is_full_(is_full) {}
 
@@ -36,11 +36,22 @@ class SetCheck : WorkloadCheck {
       report_.switches.emplace_back("duplicates", "allowed");
       allow(kSetDuplicateElement, true);
     }
+    const auto marked = std::ranges::find_if(history_.operations(), &Operation::is_final);
+    if (marked != history_.operations().end()) first_final_ = marked->invoke_event;
     check_each_key([&](const Ids& ids) { reference_check_set(ids); });
     report_.evidence = {{"elements attempted", attempted_},
                         {"elements stable", stable_},
                         {"elements recovered", recovered_}};
     if (is_full_) report_.evidence.emplace_back("stale for at most ns", longest_stale_ns_);
+    if (unread_ > 0) {
+      return finish("the final state is unknown: no final read succeeded for " +
+                    count_text(unread_, "set") + ", so a missing element may only be late");
+    }
+    if (disputed_ > 0) {
+      return finish("the last reads are concurrent and disagree about " +
+                    count_text(disputed_, "element") +
+                    ": end the history with reads after the replicas have converged");
+    }
     return finish(stable_ == 0 ? "no element was added and read: there is nothing to check" : "");
   }
 
@@ -80,7 +91,59 @@ class SetCheck : WorkloadCheck {
         record_read(id, previous, elements.of(value));
       previous = id;
     }
-    for (const Element& element : elements.all) evaluate(element, previous);
+    const bool is_last_final = is_final_state(ids, previous);
+    // Under `no-stale-reads`, a missing element is a violation even if it appears later.
+    may_appear_later_ = !is_last_final && report_.model != "no-stale-reads";
+    bool is_undecided = false;
+    for (const Element& element : elements.all) {
+      evaluate(element, previous);
+      is_undecided |= element.last_seen != previous && known_from(element) != kNoOperationId;
+    }
+    unread_ += !is_last_final && is_undecided;
+    for (const OperationId id : ids) {
+      const Operation& read = operation(id);
+      if (read.function != Function::kRead || !has_learned(read) || id == previous) continue;
+      const bool is_concurrent = read.complete_event > operation(previous).invoke_event;
+      if (read.is_final || (first_final_ == kNever && is_concurrent))
+        compare_with_last(id, previous, elements.all);
+    }
+  }
+
+  // Returns false if `last`, the last successful read, only stands in for final reads that failed.
+  // If no read is marked as final, `set` takes the last attempts for the final reads.
+  bool is_final_state(const Ids& ids, OperationId last) const {
+    if (last == kNoOperationId) return true;  // reported as SET006
+    if (first_final_ != kNever) return operation(last).invoke_event >= first_final_;
+    return is_full_ || std::ranges::none_of(ids, [&](OperationId id) {
+             return operation(id).function == Function::kRead &&
+                    operation(id).invoke_event > end_of(last);
+           });
+  }
+
+  // Finds the elements that the last read returned and that read `id` misses, although it is final
+  // too. If it is merely concurrent, the history does not show whether the replicas converged.
+  void compare_with_last(OperationId id, OperationId last, const std::vector<Element>& elements) {
+    const Operation& read = operation(id);
+    std::vector<Value> seen(items(read.output).begin(), items(read.output).end());
+    std::ranges::sort(seen);
+    for (const Element& element : elements) {
+      const OperationId proof = known_from(element);
+      if (element.last_seen != last || element.first_add == kNoOperationId ||
+          end_of(proof) > read.invoke_event || std::ranges::binary_search(seen, element.value))
+        continue;
+      disputed_ += !read.is_final;
+      if (!read.is_final) continue;
+      report(kDiverged, element, {id, proof, last},
+             {known_text(element, proof),
+              opening(id) + " is final, began after that, and did not see the element.",
+              returned(last, element) + '.'});
+    }
+  }
+
+  // Returns the operation from whose completion on the element is known to be present, if any.
+  OperationId known_from(const Element& element) const {
+    return end_of(element.known_add) < end_of(element.first_seen) ? element.known_add
+                                                                  : element.first_seen;
   }
 
   void record_add(OperationId id, Element& element) const {
@@ -118,11 +181,11 @@ class SetCheck : WorkloadCheck {
                     {returned(seen, element) + '.',
                      "It was over before the first add of that element began."});
     }
-    // The element is known to be present from the completion of `proof` on.
-    const OperationId proof = end_of(element.known_add) < end_of(seen) ? element.known_add : seen;
+    const OperationId proof = known_from(element);
     const OperationId miss = element.last_seen == last_read ? element.missed_by : last_read;
     if (miss != kNoOperationId && operation(miss).invoke_event > end_of(proof)) {
-      report_miss(element, proof, miss, miss == last_read);
+      if (miss != last_read || !may_appear_later_)
+        report_miss(element, proof, miss, miss == last_read);
     } else if (seen != kNoOperationId) {
       ++stable_;
     } else if (proof != kNoOperationId) {
@@ -131,11 +194,15 @@ class SetCheck : WorkloadCheck {
     }
   }
 
-  void report_miss(const Element& element, OperationId proof, OperationId miss, bool is_lost) {
+  std::string known_text(const Element& element, OperationId proof) const {
     const std::string shows = proof == element.known_add
                                   ? " was ok ("
                                   : " saw the element " + history_.value_text(element.value) + " (";
-    const std::string known = opening(proof) + shows + completed(proof) + ").";
+    return opening(proof) + shows + completed(proof) + ").";
+  }
+
+  void report_miss(const Element& element, OperationId proof, OperationId miss, bool is_lost) {
+    const std::string known = known_text(element, proof);
     const std::string missed = opening(miss) + " began after that (" +
                                invoked_text(history_, operation(miss)) +
                                ") and did not see the element.";
@@ -161,7 +228,11 @@ class SetCheck : WorkloadCheck {
     found(code, std::move(shown), std::move(reasons));
   }
 
-  bool is_full_;  // if false, only the last read of each key counts
+  bool is_full_;  // if false, only the last and the final reads of each key count
+  EventNumber first_final_ = kNever;  // invocation of the first read that is marked as final
+  bool may_appear_later_ = false;     // an element that the current key's last read misses
+  std::uint64_t unread_ = 0;          // sets that lack a final read and an element
+  std::uint64_t disputed_ = 0;
   std::uint64_t attempted_ = 0;
   std::uint64_t stable_ = 0;
   std::uint64_t recovered_ = 0;

@@ -9,6 +9,14 @@
 
 namespace ordeal::checkers {
 
+bool is_unsupported_number(const History& history, Value value) {
+  std::string_view text = value.is_string() ? history.values().text_of(value) : "";
+  if (text.starts_with('-')) text.remove_prefix(1);
+  return !text.empty() && text[0] >= '0' && text[0] <= '9' &&
+         text.find_first_not_of("0123456789.eE+-/M") == text.npos &&
+         std::ranges::count(text, '.') <= 1;
+}
+
 bool has_only(const History& history, OperationTest test) {
   const auto passes = [&](const Operation& operation) { return test(history, operation); };
   return !history.operations().empty() && std::ranges::all_of(history.operations(), passes);
@@ -113,7 +121,11 @@ Report WorkloadCheck::finish(const std::string& missing) {
   }
   if (!missing.empty() && report_.verdict == Verdict::kValid) {
     report_.verdict = Verdict::kUnknown;
-    report_.warnings.push_back({std::string(kTooLittleEvidence), missing});
+    report_.warnings.insert(report_.warnings.begin(), {std::string(kTooLittleEvidence), missing});
+  }
+  if (!what_passes_.empty() && report_.verdict == Verdict::kValid) {
+    report_.warnings.push_back(
+        {"EVD050", "only necessary conditions were checked: " + std::string(what_passes_)});
   }
   if (!is_by_key_) report_.keys.push_back(whole_history_report(history_, report_, method_));
   // The certificate needs no extra work: the verifier rechecks the definition and, for a violation,

@@ -27,6 +27,10 @@ inline bool has_function(const History& history, const Operation& one, std::stri
   return history.function_name(one.function) == name;
 }
 
+// Returns true if `value` is a string that begins like a number: a number that is not a 64-bit
+// integer, or one that was recorded in quotes. A checker of integers must refuse it.
+bool is_unsupported_number(const History& history, Value value);
+
 using OperationTest = bool (*)(const History&, const Operation&);
 // Returns true if `history` is not empty and all its operations pass `test`.
 bool has_only(const History& history, OperationTest test);
@@ -100,6 +104,10 @@ class WorkloadCheck {
   void found(std::string_view code, const std::function<Occurrence()>& describe);
   void found(std::string_view code, Ids operations, std::vector<std::string> reasons);
 
+  // Adds a warning (EVD050) to a valid report: the checker tests only necessary conditions of its
+  // model. `what_passes` describes a violation that it misses.
+  void note_necessary_conditions(std::string_view what_passes) { what_passes_ = what_passes; }
+
   // Returns the report. `missing` describes evidence that the history lacks, such as "nothing was
   // polled". If it is not empty and no forbidden anomaly was found, the verdict is unknown.
   Report finish(const std::string& missing = {});
@@ -133,6 +141,7 @@ class WorkloadCheck {
   Kind& kind_of(std::string_view code) { return *std::ranges::find(kinds_, code, &Kind::code); }
 
   std::string_view method_;
+  std::string_view what_passes_;
   std::vector<Kind> kinds_;
   bool is_by_key_ = false;
 };

@@ -27,9 +27,11 @@ bool fits_bank(const History& history);
 // Checks a grow-only set, in which each element is added once and a read returns all elements. An
 // element is known once its add is ok or a read has observed it. If a read that begins after that
 // misses the element, it is stale if a later read observes it, and lost otherwise. The
-// `no-stale-reads` model forbids stale elements; `eventual` (Jepsen's default) allows them.
+// `no-stale-reads` model forbids stale elements; `eventual` (Jepsen's default) allows them,
+// except in a read that is marked as final. If the final reads failed, no element counts as lost,
+// and the verdict is unknown. It is also unknown if the last reads are concurrent and disagree.
 Report check_set_full(const History& history, const CheckOptions& options);
-// Like `check_set_full()`, but considers only the last read of each key.
+// Like `check_set_full()`, but considers only the last read of each key, and the final reads.
 Report check_set(const History& history, const CheckOptions& options);
 bool fits_set(const History& history);
 
@@ -46,7 +48,7 @@ bool fits_counter(const History& history);
 // Checks that every dequeued or drained element was enqueued earlier, and at least as often.
 // `check_total_queue()` also expects the queue to be emptied at the end: every enqueued element
 // must be dequeued. Its verdict is unknown if indeterminate dequeues may have removed the missing
-// elements.
+// elements, or if the last attempt to empty the queue failed.
 Report check_queue(const History& history, const CheckOptions& options);
 Report check_total_queue(const History& history, const CheckOptions& options);
 bool fits_queue(const History& history);

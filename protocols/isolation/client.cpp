@@ -31,15 +31,25 @@ AttemptResult refused(Status status) {
 }  // namespace
 
 TransactionClient::TransactionClient(const Cluster& cluster, sim::Node& machine,
-                                     const ClientOptions& options, sim::Duration response_timeout)
+                                     const ClientOptions& options, sim::Duration response_timeout,
+                                     bool has_dirty_reads)
     : machine_(machine),
       store_(cluster.nodes.front()),
       options_(options),
-      response_timeout_(response_timeout) {}
+      response_timeout_(response_timeout),
+      has_dirty_reads_(has_dirty_reads) {}
 
 Outcome TransactionClient::perform(const Operation& operation) {
   sim::require(operation.function == Function::transaction, "the store executes transactions");
-  return retry_transaction(machine_, options_, response_timeout_, [&](sim::Duration deadline) {
+  // The history records all attempts as one transaction. If an aborted attempt can be read, a retry
+  // would write the same values again, and their readers would seem to depend on a commit that
+  // happened later. The abort must then be reported.
+  ClientOptions options = options_;
+  const auto is_read = [](const MicroOperation& part) {
+    return part.function == MicroFunction::read;
+  };
+  if (has_dirty_reads_ && !std::ranges::all_of(operation.parts, is_read)) options.retries = false;
+  return retry_transaction(machine_, options, response_timeout_, [&](sim::Duration deadline) {
     deadline_ = deadline;
     return attempt(operation.parts);
   });

@@ -17,12 +17,14 @@ namespace ordeal::protocols::isolation {
 class TransactionClient final : public Client {
  public:
   /// The store is the cluster's first node. If `options` allows retries, a request is resent after
-  /// `response_timeout` without a response.
+  /// `response_timeout` without a response. `has_dirty_reads` says whether the store
+  /// shows uncommitted writes.
   TransactionClient(const Cluster& cluster, sim::Node& machine, const ClientOptions& options,
-                    sim::Duration response_timeout);
+                    sim::Duration response_timeout, bool has_dirty_reads);
 
   /// Runs a transaction. If `options` allows retries, an aborted transaction is retried until the
-  /// deadline, unless it aborted because of an overdrawn account. Returns `info` if the commit of a
+  /// deadline, unless it aborted because of an overdrawn account, or others may have read
+  /// its writes. Returns `info` if the commit of a
   /// transaction with writes times out, and `fail` for any other timeout.
   /// REQUIRES: `operation` is a transaction.
   Outcome perform(const Operation& operation) override;
@@ -39,6 +41,7 @@ class TransactionClient final : public Client {
   const sim::NodeId store_;
   const ClientOptions options_;
   const sim::Duration response_timeout_;
+  const bool has_dirty_reads_;
   sim::Duration deadline_{};  // deadline of the current operation
   Timestamp seen_ = 0;        // latest commit timestamp known to this client
 };

@@ -159,8 +159,11 @@ ProtocolSpec spec() {
   };
   spec.client = [](const Cluster& cluster, sim::Node& machine, int,
                    const ClientOptions& client) -> std::unique_ptr<Client> {
-    return std::make_unique<TransactionClient>(cluster, machine, client,
-                                               options_of(cluster).rpc_timeout);
+    const Options options = options_of(cluster);
+    const bool has_dirty_reads = options.isolation.view == ReadView::in_place &&
+                                 options.isolation.read_rows == LockDuration::never;
+    return std::make_unique<TransactionClient>(cluster, machine, client, options.rpc_timeout,
+                                               has_dirty_reads);
   };
   spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
     return std::make_unique<IsolationProperties>(cluster.world, options_of(cluster));

@@ -91,7 +91,10 @@ class Enumeration {
       HistoryChecker history_checker(*file.history, options);
       for (std::size_t i = 0; i < models_.size(); ++i) {
         if (is_level(models_[i]) != is_level(like)) continue;
-        const Verdict verdict = history_checker.check(*checkers_[i]).verdict;
+        // A history without reads is allowed, although it is too little evidence for a verdict.
+        const Verdict verdict = lanes.find('r') == lanes.npos
+                                    ? Verdict::kValid
+                                    : history_checker.check(*checkers_[i]).verdict;
         if (verdict == Verdict::kUnknown) FAIL(std::string(models_[i]), " of ", lanes);
         if (verdict == Verdict::kValid) allowed |= std::uint64_t{1} << i;
       }

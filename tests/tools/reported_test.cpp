@@ -78,6 +78,15 @@ TEST_CASE("histories that were reported get the right verdict") {
         "forbidden by strong-session-snapshot-isolation",
         "forbidden by prefix-consistency"},
        {"long-chain.edn", {"--checker", "serializable"}, 1, "(3 of 31 operations)", "    6. "},
+       {"kafka_integer_keys.json", {"--checker", "kafka", "--verify"}, 0, "certificate verified"},
+       {"final_reads_disagree.edn",
+        {"--checker", "set-full", "--verify"},
+        1,
+        "certificate verified"},
+       {"big_integer.jsonl", {}, 65, "both the number 18446744073709551617 and the string"},
+       {"set_final_read_failed.edn", {"--checker", "set"}, 2, "no final read succeeded"},
+       {"counters_in_order.edn", {"--checker", "counter", "--verify"}, 2, "64-bit integers"},
+       {"monotonic_counters.edn", {"--checker", "counter", "--verify"}, 2, "64-bit integers"},
        {"no-process.edn", {}, 65, "the event has no :process"},
        {"polylin-text.log", {}, 0, "linearizable: valid"}});
 }
@@ -87,6 +96,7 @@ TEST_CASE("reported scenarios have the expected outcome") {
       "run",
       {{"false_damage.yaml", {"--seeds", "20", "--keep", "none"}, 0, "20 passed"},
        {"false_sibling.yaml", {"--seeds", "40", "--keep", "none"}, 0, "40 passed"},
+       {"read_uncommitted_false_cycle.yaml", {"--keep", "none"}, 0, "20 passed"},
        {"half_down_is_available.yaml", {"--keep", "none"}, 1, "served 49.5% of the time"},
        {"nothing_succeeds_and_passes.yaml", {"--keep", "none"}, 2, "the run is inconclusive"},
        {"bank_serializable.yaml", {}, 65, "strict-serializable cannot check the workload bank"},

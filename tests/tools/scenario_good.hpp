@@ -58,7 +58,7 @@ faults:
   - {every: 5s..15s, random: [partition, crash, pause, clock], lasts: 1s..5s, max_down: all}
   - {every: 2s, random: all, id: storm}
 check:
-  - linearizable: {per: key, budget: 5000000, model: cas-register}
+  - linearizable: {budget: 5000000, model: cas-register}
   - invariant: election-safety
   - invariants
   - available: {at_least: 90%}

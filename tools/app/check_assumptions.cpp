@@ -167,8 +167,9 @@ void set_initial(const std::vector<std::string>& arguments, checkers::History& h
   }
   for (const std::string& argument : arguments) {
     if (argument == "unknown") continue;
-    const std::size_t sign = argument.find('=');
-    if (sign != std::string::npos && !argument.starts_with('"')) {
+    const std::size_t sign =
+        argument.find('=', argument.starts_with('"') ? argument.find('"', 1) : 0);
+    if (sign != std::string::npos) {
       history.set_initial_value(value_of(argument.substr(0, sign), history),
                                 value_of(argument.substr(sign + 1), history));
     } else {

@@ -15,7 +15,6 @@
 
 #include "checkers/core/stop.hpp"
 #include "checkers/core/workers.hpp"
-#include "checkers/linearizability/model_spec.hpp"
 #include "tools/app/check_assumptions.hpp"
 #include "tools/app/check_stream.hpp"
 #include "tools/app/missing_value.hpp"
@@ -202,11 +201,8 @@ CheckedFile check_read_file(const CheckInput& input, const CheckRequest& request
       request.checkers.empty() ? checkers::first_matching_checker(*file.history) : nullptr;
   if (request.info == "never-happened") {
     // The omitted operations may be the only ones that reveal the type of the object.
-    const checkers::ModelSpec* model = checkers::first_matching_model(*file.history);
-    if (fitting != nullptr && fitting->name == "linearizable" && options.model.empty() &&
-        model != nullptr) {
-      options.model = model->name;
-    }
+    if (fitting != nullptr && options.model.empty())
+      options.model = checkers::matching_object_model(*fitting, *file.history);
     file.history = file.history->without_indeterminate();
   }
   options.semantics = read.semantics;

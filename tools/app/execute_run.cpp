@@ -1,9 +1,8 @@
 #include "tools/app/execute_run.hpp"
 
-#include <unistd.h>
-
 #include <algorithm>
 #include <chrono>
+#include <cstdlib>
 #include <deque>
 #include <filesystem>
 #include <fstream>
@@ -20,6 +19,7 @@
 #include "tools/run/check_run.hpp"
 #include "tools/run/load_metrics.hpp"
 #include "tools/store/events_file.hpp"
+#include "tools/support/descriptor.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -49,12 +49,15 @@ void describe_draw(const ValidatedScenario& validated, const ExecuteOptions& req
   result.decisions.insert(result.decisions.begin(), decisions.begin(), decisions.end());
 }
 
-// Returns an unlinked temporary file, which disappears when the stream is closed.
+// Returns an unlinked temporary file, which disappears when the stream is closed. The stream is
+// not open if no file can be created.
 std::fstream scratch_file() {
   namespace fs = std::filesystem;
   std::error_code ignored;
-  const fs::path path = fs::temp_directory_path(ignored) / ("sim-" + std::to_string(::getpid()));
-  std::fstream file(path, std::ios::in | std::ios::out | std::ios::trunc | std::ios::binary);
+  std::string path = fs::temp_directory_path(ignored) / "sim-XXXXXX";
+  const Descriptor created(::mkstemp(path.data()));
+  if (!created) return {};
+  std::fstream file(path, std::ios::in | std::ios::out | std::ios::binary);
   fs::remove(path, ignored);
   return file;
 }
@@ -66,6 +69,7 @@ std::string difference_text(const ValidatedScenario& validated, const ExecuteOpt
   if (result.event_count > kEventsMax)
     return "The divergence was not located: the run has too many events.";
   std::fstream file = scratch_file();
+  if (!file.is_open()) return "The divergence was not located: $TMPDIR is not writable.";
   EventsWriter writer(file, validated.scenario.name, requested.seed);
   retrace(validated, requested, result, std::bind_front(&EventsWriter::add, &writer), stacks);
   file.seekg(0);

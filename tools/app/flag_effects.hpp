@@ -1,6 +1,7 @@
 #pragma once
 // Finds the flags of `sim check` that cannot change any verdict.
 
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -18,7 +19,7 @@ class FlagEffects {
   /// Adds a registered checker. `model` is empty if it is not known yet.
   void add_checker(const std::string& name, const std::string& model);
   /// Adds the checkers that gave a verdict on the file, and the functions that were renamed in it.
-  void add_file(const CheckedFile& file);
+  void add_file(const CheckedFile& file, const CheckRequest& request);
 
   /// Returns an error for the first flag that has no effect, or nullopt if there is none. Flags
   /// that configure checkers are examined only after a checker has been added, and --function only
@@ -26,8 +27,12 @@ class FlagEffects {
   std::optional<UsageError> error(const CheckRequest& request) const;
 
  private:
+  void add_initial_keys(const CheckedFile& file);
+  std::optional<UsageError> initial_error(const CheckRequest& request) const;
+
   std::set<std::pair<std::string, std::string>> checkers_;  // name and model
   std::set<std::string> renamed_functions_;
+  std::map<std::string, bool> initial_keys_;  // of --initial KEY=VALUE: whether a history has it
   bool has_history_ = false;
 };
 

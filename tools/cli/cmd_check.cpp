@@ -64,7 +64,7 @@ ExitCode check_and_report(const std::vector<CheckInput>& inputs, bool many,
   FlagEffects effects;
   int signal = 0;
   check_files(inputs, request, env, [&](const CheckedFile& file) {
-    effects.add_file(file);
+    effects.add_file(file, request);
     if (!many && effects.error(request)) return;
     signal = file.signal;
     session.show(file);

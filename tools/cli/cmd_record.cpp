@@ -52,8 +52,7 @@ void withdraw_unsupported_verdict(const Recording& recording, checkers::Report& 
       report.code == checkers::kSetLostElement || report.code == checkers::kKafkaUnseen;
   checkers::Report unknown;
   if (!is_invalid && !recording.fault_failures.empty()) {
-    unknown.refusal =
-        "no anomaly was found, but the fault was not injected and healed as requested";
+    unknown.refusal = "no anomaly was found, but " + recording.fault_failures.front();
   } else if ((!is_invalid || is_loss) && recording.unread > 0) {
     unknown.refusal = "the final reads did not complete, so lost data would not be known";
   } else {

@@ -88,9 +88,7 @@ bool answer(const std::string& request, const ValidatedScenario& validated,
   if (operation && issues_operation(workload, *operation) &&
       (spec.accepts_text_values || !operation->has_text_values()) &&
       std::ranges::count(spec.unsupported_functions, request.substr(0, request.find(' '))) == 0) {
-    protocols::Outcome outcome = client.perform(*operation);
-    outcome.is_refusal = false;  // The line protocol would omit the reason of a refusal.
-    response = response_line(*operation, outcome);
+    response = response_line(*operation, client.perform(*operation), /*explains_refusal=*/true);
   }
   env.out << response << std::endl;
   return response.starts_with("ok");

@@ -49,7 +49,7 @@ CommandLine trace_command_line(TraceArgs& args) {
   line.add({"--only", "KINDS",
             "only events of these kinds: send,deliver,emit,...; clocks count only these"},
            args.kinds);
-  line.add({"--node", "NAMES", "only events of these nodes"}, args.nodes);
+  line.add({"--node", "NAMES", "only events or states of these nodes"}, args.nodes);
   line.add({"--at", "TIME", "print each node's state at this time instead of events"}, args.at);
   line.add({"--from", "TIME", "only events from this time on"}, args.from);
   line.add({"--to", "TIME", "only events up to this time"}, args.to);
@@ -128,6 +128,12 @@ std::optional<UsageError> read_view_options(const TraceArgs& args, TraceViewOpti
                       "--json prints only events and cannot be used with --at, --between, --causal "
                       "and --history"};
   }
+  if (args.at && (args.causal || !args.kinds.empty() || args.from || args.to || args.events ||
+                  args.between || args.history)) {
+    return UsageError{"CLI007",
+                      "--at prints states instead of events, so it cannot be used with --between, "
+                      "--causal, --events, --from, --history, --only and --to"};
+  }
   requested.is_json = args.json;
   requested.is_causal = args.causal;
   requested.nodes = split(args.nodes);
@@ -174,8 +180,15 @@ std::string missing_in(const RunResult& result, const TraceViewOptions& requeste
   return is_beyond ? "the run has only " + counted(count, "event") : "";
 }
 
-ExitCode show_nodes(const ReferencedRun& run, sim::Time at, sim::StackPool& stacks,
-                    Environment& env) {
+ExitCode show_nodes(const ReferencedRun& run, sim::Time at, const std::vector<std::string>& only,
+                    const CommandLine& line, sim::StackPool& stacks, Environment& env) {
+  const std::vector<std::string>& servers = run.scenario.scenario.nodes;
+  for (const std::string& name : only) {
+    if (std::ranges::count(servers, name) > 0) continue;
+    return report_usage_error(
+        {"CLI006", "--at shows the states of " + comma_list(servers) + ", but not of " + name},
+        line.usage(), style_for(env, "auto", env.err_is_terminal), env);
+  }
   RunOptions options;
   options.seed = run.seed;
   options.stacks = &stacks;
@@ -190,7 +203,7 @@ ExitCode show_nodes(const ReferencedRun& run, sim::Time at, sim::StackPool& stac
   }
   options.on_world = &Watchdog::watch;
   const std::vector<std::string> nodes =
-      node_statuses_at(at, run.scenario.scenario, *run.scenario.spec, options);
+      node_statuses_at(at, run.scenario.scenario, *run.scenario.spec, options, only);
   if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
   for (const std::string& node : nodes) env.out << node << '\n';
   return ExitCode::ok;
@@ -212,7 +225,7 @@ ExitCode cmd_trace(const Args& arguments, const ProtocolSpecs& specs, Environmen
   Watchdog::clear_interrupt();
   const Watchdog watch(&exit_on_stall);
   sim::StackPool stacks(run->scenario.scenario.stack_size);
-  if (args.at) return show_nodes(*run, at, stacks, env);
+  if (args.at) return show_nodes(*run, at, requested.nodes, line, stacks, env);
   // Print each event on a single line when the output goes to a program, unless a screen width was
   // specified.
   requested.no_wrap = !env.out_is_terminal && terminal().columns == Terminal{}.columns;

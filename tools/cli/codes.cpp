@@ -60,6 +60,7 @@ constexpr std::array kRuns = {
                 "a violation ended the run early, so checks that need its end were skipped"},
     OwnCodeSpec{"EVD032", "a long history was checked during the run and not kept"},
     OwnCodeSpec{"EVD040", "the search budget ran out before refused cas operations were checked"},
+    OwnCodeSpec{"EVD050", "the checker tests only necessary conditions, and can miss violations"},
     OwnCodeSpec{"RUN001", "no such run is saved, or its folder cannot be read"},
     OwnCodeSpec{"RUN002", "the run does not fail, so there is nothing to keep or shrink"},
     OwnCodeSpec{"RUN003", "no smaller run was found that fails in the same way"},

@@ -4,10 +4,10 @@
 #include <array>
 #include <set>
 
+#include "checkers/core/codes.hpp"
 #include "sim/faults/registry.hpp"
 #include "tools/deploy/deployment_protocol.hpp"
-#include "tools/run/check_cost.hpp"
-#include "tools/run/early_end.hpp"
+#include "tools/run/check_availability.hpp"
 #include "tools/scenario/load_checks.hpp"
 #include "tools/scenario/service_graph.hpp"
 #include "tools/scenario/topology.hpp"
@@ -56,12 +56,14 @@ bool needs_only_clients(const Check& check) {
 // REQUIRES: only the checks that satisfy needs_only_clients() remain.
 bool expects_removed_check(const Scenario& scenario) {
   const std::string& name = scenario.expect.violation_name;
-  if (name == kPropertyCode || name == kCostCode || name == find_load_check("amplification")->code)
-    return true;
-  const bool is_code = std::ranges::any_of(name, [](char c) { return c >= 'A' && c <= 'Z'; });
-  return !name.empty() && !is_code &&
-         std::ranges::none_of(scenario.checks,
-                              [&](const Check& check) { return check.name.starts_with(name); });
+  const auto can_report_it = [&](const Check& check) {
+    if (name == check.name) return true;
+    if (check.kind == Check::Kind::available) return name == kOutageCode || name == kLivenessCode;
+    if (check.kind == Check::Kind::load)
+      return name == load_check_of(check).code || check.name.starts_with(name);
+    return std::ranges::count(checkers::violation_codes(), name, &checkers::CodeSpec::code) > 0;
+  };
+  return !name.empty() && std::ranges::none_of(scenario.checks, can_report_it);
 }
 
 SetupError only_simulated(const Scenario& scenario, const std::string& reason) {

@@ -25,6 +25,8 @@ constexpr sim::Duration kBeginMax = std::chrono::seconds(60);  // timeout for th
 // further wait for the other clients
 constexpr sim::Duration kOthersMax = std::chrono::seconds(10);
 constexpr sim::Duration kFinalReadTimeout = std::chrono::seconds(30);  // without any progress
+// A shorter latency during a fault may be the noise of a busy machine.
+constexpr sim::Duration kNoticeableDelay = std::chrono::milliseconds(100);
 
 // The suffix of all keys of a recording: the time in milliseconds and our process id, in base 36.
 // Neither an earlier recording nor a concurrent one has the same keys.
@@ -188,15 +190,18 @@ class Recorder {
       recording_.fault_failures.clear();
     }
     if (!fault_->failures().empty() || StopSignal::first() != 0) return;
-    const std::int64_t slow_ns = std::min(2 * before_fault_.slowest_ns,
-                                          plan_.fault->hold.value_or(plan_.length).count() / 2);
+    // A built-in fault is known to have acted. For a command, the clients are the only witnesses.
+    const bool is_command = plan_.fault->server == nullptr;
+    const std::int64_t slow_ns =
+        std::min(std::max(2 * before_fault_.slowest_ns, is_command ? kNoticeableDelay.count() : 0),
+                 plan_.fault->hold.value_or(plan_.length).count() / 2);
     if (since_fault_.unserved == 0 && since_fault_.slowest_ns <= slow_ns) {
-      recording_.warnings.emplace_back(
-          "no operation failed or was delayed by the fault: check that it affects this system");
+      (is_command ? recording_.fault_failures : recording_.warnings)
+          .emplace_back(
+              "no operation failed or was delayed by the fault: check that it affects this system");
     }
-    if (plan_.fault->hold && clients_.ok_count() == ok_before_recovery_) {
-      recording_.warnings.emplace_back("no operation succeeded after the fault was healed");
-    }
+    if (plan_.fault->hold && clients_.ok_count() == ok_before_recovery_)
+      recording_.fault_failures.emplace_back("no operation succeeded after the fault was healed");
   }
 
   const RecordingPlan& plan_;

@@ -172,6 +172,12 @@ std::string check_report_line(const Style& style, const std::string& file,
   } else {
     out += "   " + counted(extent.operations.value_or(history.operations().size()), "operation");
   }
+  // The first EVD001 of an unknown verdict is its reason, and EVD050 qualifies a valid one.
+  const auto caveat =
+      std::ranges::find(report.warnings, report.verdict == Verdict::kValid ? "EVD050" : "EVD001",
+                        &checkers::Warning::code);
+  if (report.verdict != Verdict::kInvalid && !report.exhausted && caveat != report.warnings.end())
+    out += "   " + caveat->text.substr(0, caveat->text.find(':'));
   if (certification != nullptr) out += "   " + certificate_text(*certification);
   return list_item_line(sign_of(style, report.verdict, certification) + ' ', out);
 }

@@ -49,9 +49,10 @@ void NodeStatusTracker::set_state(const sim::Node& node,
   nodes_[node.id()].states[node.component_name()] = text;
 }
 
-std::vector<std::string> NodeStatusTracker::lines() const {
+std::vector<std::string> NodeStatusTracker::lines(const std::vector<std::string>& only) const {
   std::vector<std::string> lines;
   for (const auto& [id, node] : nodes_) {
+    if (!only.empty() && std::ranges::count(only, node.name) == 0) continue;
     const std::string role = join_components(node.roles, ", ");
     const std::string state = join_components(node.states, "  ");
     if (role.empty() && state.empty()) continue;  // a client node
@@ -65,7 +66,8 @@ std::vector<std::string> NodeStatusTracker::lines() const {
 
 std::vector<std::string> node_statuses_at(sim::Time instant, const Scenario& scenario,
                                           const protocols::ProtocolSpec& spec,
-                                          const RunOptions& options) {
+                                          const RunOptions& options,
+                                          const std::vector<std::string>& only) {
   NodeStatusTracker statuses(spec);
   sim::World* world = nullptr;
   RunOptions until = options;
@@ -91,7 +93,7 @@ std::vector<std::string> node_statuses_at(sim::Time instant, const Scenario& sce
     if (!state.empty()) statuses.set_state({id}, state);
   }
   until.on_world(nullptr);
-  return statuses.lines();
+  return statuses.lines(only);
 }
 
 }  // namespace ordeal::tools

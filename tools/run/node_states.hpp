@@ -33,8 +33,8 @@ class NodeStatusTracker {
   void set_state(sim::NodeId node, const std::string& text) { nodes_[node].states[""] = text; }
 
   /// Returns one line for each node that has a role or a state, such as "n1  leader of term 1  log
-  /// 1 1 1".
-  std::vector<std::string> lines() const;
+  /// 1 1 1". If `only` is not empty, other nodes are left out.
+  std::vector<std::string> lines(const std::vector<std::string>& only = {}) const;
 
  private:
   struct Node {
@@ -53,6 +53,7 @@ class NodeStatusTracker {
 /// `State state() const`.
 std::vector<std::string> node_statuses_at(sim::Time instant, const Scenario& scenario,
                                           const protocols::ProtocolSpec& spec,
-                                          const RunOptions& options);
+                                          const RunOptions& options,
+                                          const std::vector<std::string>& only = {});
 
 }  // namespace ordeal::tools

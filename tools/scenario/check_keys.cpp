@@ -98,9 +98,10 @@ KeySet ScenarioKeys::checker(const checkers::CheckerSpec& spec) {
   if (reads_option(spec, "", "model")) {
     for (const std::string_view model : spec.models()) models.emplace_back(model);
   }
-  return {{"per", types::choice({"key"}), "checks each key separately"},
-          {"budget", types::count(1, 1'000'000'000'000), "the limit on the number of search steps"},
-          {"model", types::choice(models), "the model against which the history is checked"}};
+  return {
+      {"per", types::choice({"key"}), "has no effect; earlier versions wrote it into regressions"},
+      {"budget", types::count(1, 1'000'000'000'000), "the limit on the number of search steps"},
+      {"model", types::choice(models), "the model against which the history is checked"}};
 }
 
 KeySet ScenarioKeys::available() {

@@ -1,6 +1,8 @@
 #include <algorithm>
 
 #include "checkers/core/codes.hpp"
+#include "checkers/history/evidence.hpp"
+#include "checkers/options/observations.hpp"
 #include "checkers/registry/registry.hpp"
 #include "tools/scenario/codes.hpp"
 #include "tools/scenario/cost.hpp"
@@ -64,7 +66,11 @@ void read_checker(ParseContext& context, const std::string& name, const Value* o
   Document& document = context.document;
   const checkers::CheckerSpec& checker = *checkers::find_checker(name);
   const Fields fields(document, *options, "\"" + name + "\"", ScenarioKeys::checker(checker));
-  fields.choice("per");
+  if (fields.choice("per")) {
+    document.warning(codes::kUnmetPrerequisite, fields.location_of("per"),
+                     "`per: key` has no effect",
+                     "remove it; a checker splits a history by key whenever its model allows that");
+  }
   const auto find_option = [&](const std::string& option) -> const Value* {
     const Value* value = fields.find(option);
     if (value == nullptr || reads_option(checker, "", option)) return value;
@@ -208,6 +214,17 @@ std::vector<Check> read_check(ParseContext& context, const Value& item) {
   return {check};
 }
 
+// Returns false if the checker cannot check the clients' operations, or if they never observe the
+// state, so that it would make every run inconclusive although there are properties to check.
+bool is_useful_default(const ParseContext& context, const Check& check) {
+  if (!unrecorded_command(context).empty()) return false;
+  const checkers::History sample = sample_history(context.scenario);
+  const bool only_writes =
+      !checkers::has_no_ok_operation(sample) && checkers::observations_of(sample, {}).is_empty();
+  return !(only_writes && context.spec->properties) &&
+         checker_rejection_reason(sample, context.scenario, check).empty();
+}
+
 bool are_same(const Check& a, const Check& b) {
   return a.kind == b.kind && a.name == b.name && a.load == b.load;
 }
@@ -253,12 +270,8 @@ void default_checks(ParseContext& context) {
     check.kind = Check::Kind::checker;
     check.name = checker;
     check.location = file;
-    const bool is_checker_name =
-        !are_operations_known(context) ||
-        (unrecorded_command(context).empty() &&
-         checker_rejection_reason(sample_history(context.scenario), context.scenario, check)
-             .empty());
-    if (is_checker_name) context.scenario.checks.push_back(check);
+    if (!are_operations_known(context) || is_useful_default(context, check))
+      context.scenario.checks.push_back(check);
   }
   if (context.spec->properties) {
     Check check;

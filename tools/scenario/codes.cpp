@@ -74,7 +74,7 @@ constexpr std::array kCodes = {
                      "The file is written in a format that this version does not read."},
     ScenarioCodeSpec{kNoChange,
                      "The fault cannot change anything: a clock fault has neither drift nor step, "
-                     "or a disk or clock fault targets untraced exec programs."},
+                     "a delay is 0s, or a disk or clock fault targets untraced exec programs."},
     ScenarioCodeSpec{kNoSuchFault, "No earlier step starts a fault with that id."},
     ScenarioCodeSpec{kNoSuchMessage, "The protocol sends no message of that type."},
     ScenarioCodeSpec{kNoSuchFailpoint, "The protocol has no failpoint of that name."},

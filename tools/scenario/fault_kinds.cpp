@@ -179,6 +179,15 @@ std::optional<sim::Probability> read_probability(Document& document, const Value
   return sim::Probability::per_million(*parts);
 }
 
+// Parses the delay that a fault adds, which must not always be zero.
+std::optional<sim::Distribution> read_fault_delay(Document& document, const Value& value) {
+  const auto delay = read_distribution(document, value);
+  if (!delay || delay->low + delay->high > sim::Duration::zero()) return delay;
+  document.error(codes::kNoChange, value.location, "a delay of 0s has no effect",
+                 "give a longer one, such as 1ms..5ms, or remove the fault");
+  return std::nullopt;
+}
+
 // Parses the version as which `target` restarts. `target` is null if the fault has none.
 std::optional<std::string> read_target_version(ParseContext& context, const Value& value,
                                                const sim::Target* target) {
@@ -224,7 +233,7 @@ std::optional<Argument> read_argument(ParseContext& context, const sim::FaultPar
     case Type::probability:
       return as_argument(read_probability(document, value));
     case Type::distribution:
-      return as_argument(read_distribution(document, value));
+      return as_argument(read_fault_delay(document, value));
     case Type::offset:
       return as_argument(read_duration(document, value, -kDurationMax));
     case Type::drift:

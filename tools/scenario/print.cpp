@@ -314,10 +314,9 @@ std::string check_text(const Check& check) {
     case Check::Kind::checker:
       break;
   }
-  std::string options = "per: key";
-  if (check.budget != 0) options += ", budget: " + std::to_string(check.budget);
-  if (!check.model.empty()) options += ", model: " + check.model;
-  return check.name + ": {" + options + "}";
+  std::string options = check.budget == 0 ? "" : "budget: " + std::to_string(check.budget);
+  if (!check.model.empty()) options += (options.empty() ? "model: " : ", model: ") + check.model;
+  return options.empty() ? check.name : check.name + ": {" + options + "}";
 }
 
 std::string steps_section(const Scenario& scenario) {

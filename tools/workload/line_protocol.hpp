@@ -53,8 +53,9 @@ std::optional<protocols::Operation> parse_request(const std::string& line,
                                                   std::string_view workload);
 
 /// Returns the response line, without a newline, for an operation of parse_request() or a user's
-/// command. A refusal is a bare `fail`.
-std::string response_line(const protocols::Operation& operation, const protocols::Outcome& outcome);
+/// command. A refusal is a bare `fail`, as a recorder expects, unless `explains_refusal` is true.
+std::string response_line(const protocols::Operation& operation, const protocols::Outcome& outcome,
+                          bool explains_refusal = false);
 
 /// Returns true if `operation` moves money between two accounts of the bank workload.
 bool is_bank_transfer(const protocols::Operation& operation);

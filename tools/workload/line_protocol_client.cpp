@@ -94,12 +94,12 @@ std::optional<protocols::Operation> parse_request(const std::string& line,
   return operation;
 }
 
-std::string response_line(const protocols::Operation& operation,
-                          const protocols::Outcome& outcome) {
+std::string response_line(const protocols::Operation& operation, const protocols::Outcome& outcome,
+                          bool explains_refusal) {
   std::string line = outcome.type == protocols::OutcomeType::ok
                          ? "ok" + result_items(operation, outcome)
                      : outcome.type == protocols::OutcomeType::info ? "unknown " + outcome.error
-                     : outcome.is_refusal                           ? "fail"
+                     : outcome.is_refusal && !explains_refusal      ? "fail"
                                                                     : "fail " + outcome.error;
   std::ranges::replace(line, '\n', ' ');
   return outcome.served_by.empty() ? line : line + " @" + outcome.served_by;

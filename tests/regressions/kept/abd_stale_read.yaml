@@ -18,7 +18,7 @@ steps:
   - {perform: read x, client: c2, result: any}
   - {perform: read x, client: c3, result: any}
 check:
-  - linearizable: {per: key}
+  - linearizable
 guards:
   breaks: linearizable
   reached:

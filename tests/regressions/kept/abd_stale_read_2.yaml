@@ -14,7 +14,7 @@ steps:
   - {at: 500ms, begin: write x = 1, client: c2}
   - {at: 500ms, begin: read x, client: c2}
 check:
-  - linearizable: {per: key}
+  - linearizable
 guards:
   breaks: linearizable
   reached:

@@ -22,7 +22,7 @@ steps:
   - {at: 2850ms, begin: read x, client: c1}
   - {at: 2900ms, begin: read x, client: c1}
 check:
-  - linearizable: {per: key}
+  - linearizable
 guards:
   breaks: linearizable
   reached:

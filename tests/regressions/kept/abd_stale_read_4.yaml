@@ -14,7 +14,7 @@ steps:
   - {at: 1s, begin: write x = 1, client: c2}
   - {at: 1500ms, begin: write x = 2, client: c1}
 check:
-  - linearizable: {per: key}
+  - linearizable
 guards:
   breaks: linearizable
   runs: 20

@@ -18,7 +18,7 @@ faults:
 steps:
   - {at: 500ms, begin: write x = 1, client: c1}
 check:
-  - linearizable: {per: key}
+  - linearizable
 guards:
   breaks: linearizable
   reached:

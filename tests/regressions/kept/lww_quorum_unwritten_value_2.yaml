@@ -14,7 +14,7 @@ steps:
   - {perform: write x = 2, client: c1, through: n1, result: any}
   - {perform: read x, client: c2, through: n1, result: any}
 check:
-  - linearizable: {per: key}
+  - linearizable
 guards:
   breaks: linearizable
   reached:

@@ -20,7 +20,7 @@ steps:
   - {at: 1s, begin: write y = 1, client: c2}
   - {at: 1500ms, begin: read y, client: c1}
 check:
-  - linearizable: {per: key}
+  - linearizable
 guards:
   breaks: linearizable
   reached:

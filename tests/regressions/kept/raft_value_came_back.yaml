@@ -22,7 +22,7 @@ steps:
   - {at: 626ms, begin: write x = 1, client: c1}
   - {at: 700ms, begin: write x = 2, client: c2}
 check:
-  - linearizable: {per: key}
+  - linearizable
 guards:
   breaks: linearizable
   reached:

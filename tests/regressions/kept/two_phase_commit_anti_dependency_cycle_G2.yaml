@@ -14,7 +14,7 @@ steps:
   - {begin: [read x, read y, write x = 1], client: c1}
   - {begin: [read x, read y, write y = 1], client: c2}
 check:
-  - serializable: {per: key}
+  - serializable
 guards:
   breaks: serializable
   runs: 26

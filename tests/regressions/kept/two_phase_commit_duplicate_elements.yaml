@@ -15,7 +15,7 @@ steps:
   - {at: 5s, begin: [append y 1, read z], client: c2}
   - {at: 5500ms, begin: [read y], client: c1}
 check:
-  - strict-serializable: {per: key}
+  - strict-serializable
 guards:
   breaks: strict-serializable
   runs: 55

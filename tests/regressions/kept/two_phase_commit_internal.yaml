@@ -13,7 +13,7 @@ steps:
   - {at: 850ms, begin: [read y, read y, read y, append x 1], client: c2}
   - {at: 850ms, begin: [append y 2, read x, read y], client: c1}
 check:
-  - strict-serializable: {per: key}
+  - strict-serializable
 guards:
   breaks: strict-serializable
   runs: 21

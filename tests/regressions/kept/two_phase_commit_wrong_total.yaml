@@ -14,7 +14,7 @@ steps:
   - {at: 1225ms, begin: [add a1 -2, add a5 2], client: c1}
   - {at: 1225ms, begin: [read a1, read a2, read a3, read a4, read a5], client: c2}
 check:
-  - bank: {per: key}
+  - bank
 guards:
   breaks: bank
   runs: 45
