@@ -68,7 +68,6 @@ void Observations::withdraw_unsupported_verdict(Report& report) const {
   report.verdict = Verdict::kUnknown;
   for (KeyReport& key : report.keys) key.verdict = Verdict::kUnknown;
   report.models_satisfied.clear();
-  report.proof = nullptr;
 }
 
 Observations observations_of(const History& history, const Semantics& semantics,

@@ -24,11 +24,9 @@ Report check_unique_ids(const History& history, const CheckOptions& options) {
       {"unique-ids", "ids", &is_generate, "this workload has \"generate\"", {kDuplicateId}});
   ValueIndex given;
   std::vector<OperationId> first;  // by generated id: the first operation that returned it
-  std::uint64_t generated = 0;
   for (const OperationId id : check.ids()) {
     const Operation& operation = history.operation(id);
     if (!operation.is_ok() || operation.output.is_nil()) continue;
-    ++generated;
     const std::uint32_t at = given.id_of(operation.output);
     if (at == first.size()) first.push_back(id);
     if (first[at] == id) continue;
@@ -36,9 +34,7 @@ Report check_unique_ids(const History& history, const CheckOptions& options) {
     check.found(kDuplicateId, {id, first[at]},
                 {check.text(first[at]) + got + '.', check.text(id) + got + " too."});
   }
-  return check.finish(generated == 0   ? "no id was generated"
-                      : generated == 1 ? "only one id was generated: there is nothing to compare"
-                                       : "");
+  return check.finish(first.empty() ? "no id was generated" : "");
 }
 
 Report check_write_skew(const History& history, const CheckOptions& options) {

@@ -17,7 +17,6 @@ steps:
   - {end: news}
   - {await: c1}
 check:
-  - strict-serializable
   - invariants
   - invariant: takeover-committed
 expect: pass

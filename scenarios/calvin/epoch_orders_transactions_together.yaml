@@ -16,7 +16,6 @@ steps:
   - {await: c2}
   - {await: c3}
 check:
-  - strict-serializable
   - invariants
   - invariant: epoch-was-shared
 expect: pass

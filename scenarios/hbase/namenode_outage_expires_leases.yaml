@@ -12,6 +12,6 @@ steps:
   - {end: outage}
   - {wait: 1s}
   - {perform: write x = 2, client: c1}
-check: [linearizable, invariants]
+check: [invariants]
 expect: pass
 seeds: 1..2

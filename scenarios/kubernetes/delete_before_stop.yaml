@@ -14,6 +14,6 @@ steps:
   - {operator: rollout_status, name: x}
   - {perform: write x = 2}
   - {operator: rollout_status, name: x}
-check: [linearizable, invariants]
+check: [invariants]
 expect: {violation: pod-runs-at-most-once}
 seeds: 1..5

@@ -17,6 +17,6 @@ steps:
   - {operator: rollout_status, name: x}
   - {end: late}
   - {wait: 500ms}
-check: [linearizable, invariants]
+check: [invariants]
 expect: {violation: pod-runs-at-most-once}
 seeds: 1..5

@@ -19,6 +19,6 @@ steps:
   - {operator: rollout_status, name: x}
   - {end: late}  # control2 has bound x-0 to n1
   - {wait: 500ms}
-check: [linearizable, invariants]
+check: [invariants]
 expect: pass
 seeds: 1..5

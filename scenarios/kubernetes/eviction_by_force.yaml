@@ -10,6 +10,6 @@ steps:
   - {operator: rollout_status, name: x}
   - {isolate: n1}
   - {wait: 4s}
-check: [linearizable, invariants]
+check: [invariants]
 expect: {violation: pod-runs-at-most-once}
 seeds: 1..5

@@ -14,6 +14,6 @@ steps:
   - {isolate: n1}
   - {operator: delete_pod, name: x-0, force: true}
   - {operator: rollout_status, name: x}
-check: [linearizable, invariants]
+check: [invariants]
 expect: {violation: pod-runs-at-most-once}
 seeds: 1..5

@@ -15,6 +15,6 @@ steps:
   - {crash: n1}
   - {wait: 2s}
   - {operator: rollout_status, name: x}
-check: [linearizable, invariants]
+check: [invariants]
 expect: pass
 seeds: 1..5

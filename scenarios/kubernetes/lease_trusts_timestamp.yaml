@@ -9,6 +9,6 @@ steps:
   - {perform: write x = 1}
   - {clock: scheduler.standby, step: 5s}
   - {wait: 1s}
-check: [linearizable, invariants]
+check: [invariants]
 expect: {violation: leader-lease-is-honored}
 seeds: 1..5

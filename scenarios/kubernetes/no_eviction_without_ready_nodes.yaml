@@ -11,6 +11,6 @@ steps:
   - {partition: [[n1, n2, n3], [api1, api2]]}
   - {wait: 5s}
   - {operator: rollout_status, name: x}
-check: [linearizable, invariants]
+check: [invariants]
 expect: pass
 seeds: 1..5

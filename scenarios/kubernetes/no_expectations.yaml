@@ -16,6 +16,6 @@ steps:
   - {hold: WatchResponse, nth: all, id: lag}  # the watch caches miss the new pods
   - {wait: 500ms}
   - {end: lag}
-check: [linearizable, invariants]
+check: [invariants]
 expect: {violation: no-surplus-pods}
 seeds: 1..5

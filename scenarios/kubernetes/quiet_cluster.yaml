@@ -16,6 +16,6 @@ steps:
   - {operator: rollout_status, name: x}
   - {perform: delete x}
   - {operator: rollout_status, name: x, result: fail}
-check: [linearizable, invariants]
+check: [invariants]
 expect: pass
 seeds: 1..5

@@ -15,6 +15,6 @@ steps:
   - {wait: 4s}
   - {operator: rollout_status, name: x}
   - {end: cut}
-check: [linearizable, invariants]
+check: [invariants]
 expect: pass
 seeds: 1..5

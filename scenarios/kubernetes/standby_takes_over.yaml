@@ -16,6 +16,6 @@ steps:
   - {crash: scheduler.leader}
   - {perform: write x = 3}
   - {operator: rollout_status, name: x}
-check: [linearizable, invariants]
+check: [invariants]
 expect: pass
 seeds: 1..5

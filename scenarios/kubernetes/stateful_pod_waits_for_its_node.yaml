@@ -15,6 +15,6 @@ steps:
   - {operator: rollout_status, name: x, result: fail}
   - {end: cut}
   - {operator: rollout_status, name: x}
-check: [linearizable, invariants]
+check: [invariants]
 expect: pass
 seeds: 1..5

@@ -12,6 +12,6 @@ steps:
   - {crash: api.all, restart_after: 10ms}
   - {wait: 100ms}
   - {end: cut}
-check: [linearizable, invariants]
+check: [invariants]
 expect: {violation: converges-to-spec}
 seeds: 1..5

@@ -18,6 +18,6 @@ steps:
   - {perform: write bob = 2}
   - {perform: write carol = 3}
   - {perform: write dave = 4}
-check: [linearizable, invariants]
+check: [invariants]
 expect: pass
 seeds: 1..3

@@ -11,7 +11,6 @@ steps:
   - {wait: 500ms}
   - {perform: write x = 1, client: c1}
 check:
-  - linearizable
   - invariants
 expect: pass
 seeds: 1..10

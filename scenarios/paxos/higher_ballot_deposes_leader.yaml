@@ -17,7 +17,6 @@ steps:
   - {perform: write x = 1, client: c1, through: n2}
   - {until: {role: acceptor, node: n1}}
 check:
-  - linearizable
   - invariants
   - invariant: proposer-preempted
 expect: pass

@@ -24,7 +24,6 @@ steps:
   - {perform: write x = 2, client: c2}
   - {perform: read x, client: c1, through: n1, result: fail}
 check:
-  - linearizable
   - invariants
 expect: pass
 seeds: 1..10

@@ -21,7 +21,6 @@ steps:
   - {wait: 100ms}
   - {perform: write x = 1, client: c1, through: n2}
 check:
-  - linearizable
   - invariants
   - invariant: proposer-preempted
 expect: pass

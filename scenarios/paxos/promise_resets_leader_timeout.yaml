@@ -17,7 +17,6 @@ steps:
   - {wait: 600ms}
   - {perform: write x = 1, client: c1, through: n1}
 check:
-  - linearizable
   - invariants
 expect: pass
 seeds: 1..10

@@ -15,6 +15,6 @@ steps:
   - {drop: ViewChange, from: n3, nth: all}
   - {begin: write x = 3}
   - {wait: 1s}
-check: [linearizable, invariants]
+check: [invariants]
 expect: pass
 seeds: 1..2

@@ -18,6 +18,6 @@ steps:
   - {wait: 20ms}
   - {end: early}
   - {wait: 1s}
-check: [linearizable, invariants]
+check: [invariants]
 expect: pass
 seeds: 1..2

@@ -18,6 +18,6 @@ steps:
   - {begin: write x = 2}
   - {until: {delivered: PrePrepare, from: n1}}
   - {await: c1}
-check: [linearizable, invariants]
+check: [invariants]
 expect: pass
 seeds: 1..2

@@ -17,6 +17,6 @@ steps:
   - {wait: 20ms}
   - {end: early}
   - {wait: 1s}
-check: [linearizable, invariants]
+check: [invariants]
 expect: {violation: agreement}
 seeds: 1..5

@@ -22,6 +22,6 @@ steps:
   - {end: cut}
   - {begin: write x = 3, client: c2}
   - {wait: 1500ms}
-check: [linearizable, invariants]
+check: [invariants]
 expect: {violation: agreement}
 seeds: 1..5

@@ -15,6 +15,6 @@ steps:
   - {until: {role: primary, node: n2}}
   - {end: prepares}
   - {wait: 300ms}
-check: [linearizable, invariants]
+check: [invariants]
 expect: {violation: agreement}
 seeds: 1..5

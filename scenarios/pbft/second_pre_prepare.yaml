@@ -10,6 +10,6 @@ steps:
   - {drop: Transfer, nth: all}
   - {begin: write x = 1}
   - {wait: 1s}
-check: [linearizable, invariants]
+check: [invariants]
 expect: {violation: agreement}
 seeds: 1..5

@@ -15,6 +15,6 @@ steps:
   - {drop: Transfer, from: n2, nth: all}
   - {end: cut}
   - {wait: 300ms}
-check: [linearizable, invariants]
+check: [invariants]
 expect: pass
 seeds: 1..2

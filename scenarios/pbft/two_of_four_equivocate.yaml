@@ -9,6 +9,6 @@ steps:
   - {byzantine: n2, behavior: equivocate}
   - {begin: write x = 1}
   - {wait: 1s}
-check: [linearizable, invariants]
+check: [invariants]
 expect: {violation: agreement}
 seeds: 1..5

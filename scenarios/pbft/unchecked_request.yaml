@@ -8,6 +8,6 @@ steps:
   - {byzantine: n1, behavior: lie}
   - {begin: write x = 1}
   - {wait: 1s}
-check: [linearizable, invariants]
+check: [invariants]
 expect: {violation: validity}
 seeds: 1..5

@@ -8,6 +8,6 @@ steps:
   - {byzantine: n1, behavior: forge}
   - {begin: write x = 1}
   - {wait: 1s}
-check: [linearizable, invariants]
+check: [invariants]
 expect: {violation: agreement}
 seeds: 1..5

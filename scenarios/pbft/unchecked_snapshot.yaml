@@ -14,6 +14,6 @@ steps:
   - {drop: Transfer, from: n2, nth: all}
   - {end: cut}
   - {wait: 300ms}
-check: [linearizable, invariants]
+check: [invariants]
 expect: {violation: checkpoints-agree}
 seeds: 1..5

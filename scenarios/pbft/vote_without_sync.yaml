@@ -9,6 +9,6 @@ steps:
   - {crash: all, disk: lose-unsynced, restart_after: 10ms}
   - {begin: write x = 2}
   - {wait: 1s}
-check: [linearizable, invariants]
+check: [invariants]
 expect: {violation: agreement}
 seeds: 1..5

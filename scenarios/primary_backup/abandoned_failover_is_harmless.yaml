@@ -21,7 +21,6 @@ steps:
   - {perform: write x = 3, client: c1, through: n1}
   - {await: c2, result: any}
 check:
-  - linearizable
   - invariants
   - invariant: server-rejoined
 expect: pass

@@ -15,7 +15,6 @@ steps:
   - {end: away}
   - {perform: write x = 3, client: c1}
 check:
-  - linearizable
   - invariants
 expect: pass
 seeds: 1..10

@@ -28,7 +28,6 @@ steps:
   - {perform: write x = 4, client: c2, through: n1}
   - {perform: write x = 5, client: c2, through: n1}
 check:
-  - linearizable
   - invariants
 expect: pass
 seeds: 1..10

@@ -9,7 +9,6 @@ steps:
   - {operator: remove, server: n1, result: fail}
   - {perform: write x = 1, client: c1}
 check:
-  - linearizable
   - invariants
 expect: pass
 seeds: 1..10

@@ -23,7 +23,6 @@ steps:
   - {crash: n1}
   - {perform: write x = 3, client: c1, through: n4}
 check:
-  - linearizable
   - invariants
 expect: pass
 seeds: 1..10

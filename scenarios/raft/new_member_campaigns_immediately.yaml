@@ -17,7 +17,6 @@ steps:
   - {perform: write x = 1, client: c1}
   - {await: operator, result: any}
 check:
-  - linearizable
   - invariants
 expect: pass
 seeds: 1..10

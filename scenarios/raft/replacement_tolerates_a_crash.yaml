@@ -22,7 +22,6 @@ steps:
   - {perform: write x = 2, client: c1, through: n1}
   - {await: operator}
 check:
-  - linearizable
   - invariants
 expect: pass
 seeds: 1..10

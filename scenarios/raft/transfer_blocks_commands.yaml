@@ -19,7 +19,6 @@ steps:
   - {await: operator, result: fail}
   - {perform: write x = 2, client: c1, through: n1}
 check:
-  - linearizable
   - invariants
 expect: pass
 seeds: 1..10

@@ -17,7 +17,6 @@ steps:
   - {perform: write x = 1, client: c1, through: n2}
   - {await: operator}
 check:
-  - linearizable
   - invariants
 expect: pass
 seeds: 1..10

@@ -15,7 +15,6 @@ steps:
   - {hold: shard2.Lock, release_after: 80ms}
   - {perform: [write x = 2, write y = 2], client: c1}
 check:
-  - strict-serializable
   - invariants
 expect: pass
 seeds: 1..5

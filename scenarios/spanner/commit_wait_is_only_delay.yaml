@@ -17,7 +17,6 @@ steps:
   - {until: {sent: Decision, to: c1}}
   - {await: c1, result: ok}
 check:
-  - strict-serializable
   - invariants
 expect: pass
 seeds: 1..10

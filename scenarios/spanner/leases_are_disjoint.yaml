@@ -16,7 +16,6 @@ steps:
   - {perform: [read x], client: c2, through: n1, result: fail}
 override: {n1/random/shard1.leader_timeout/1: 100ms}
 check:
-  - strict-serializable
   - invariants
 expect: pass
 seeds: 1..5

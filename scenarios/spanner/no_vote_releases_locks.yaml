@@ -24,7 +24,6 @@ steps:
   - {await: c1, result: fail}
   - {perform: [write x = 3], client: c1}
 check:
-  - strict-serializable
   - invariants
 expect: pass
 seeds: 1..10

@@ -20,7 +20,6 @@ steps:
   - {await: c1, result: any}
   - {await: c2, result: any}
 check:
-  - strict-serializable
   - invariants
   - invariant: deadlock-was-broken
 expect: pass

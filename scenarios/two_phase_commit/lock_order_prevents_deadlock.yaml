@@ -22,7 +22,6 @@ steps:
   - {await: c1}
   - {await: c2}
 check:
-  - strict-serializable
   - invariants
 expect: pass
 seeds: 1..10

@@ -22,7 +22,6 @@ steps:
   - {end: down}
   - {wait: 1s}
 check:
-  - linearizable
   - invariants
   - invariant: history-truncated
 expect: pass

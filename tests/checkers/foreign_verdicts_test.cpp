@@ -28,7 +28,8 @@ const Foreign kForeign[] = {
      Verdict::kInvalid, "SET001",
      "0 :invoke :add 0\n0 :ok :add 0\n"
      "2 :invoke :read nil\n3 :invoke :read nil\n3 :ok :read #{}\n2 :ok :read #{0}\n"},
-    {"a read that began later saw it: late, not lost", "set-full", Verdict::kValid, "",
+    // Jepsen accepts this history, although it does not show that the replicas converged.
+    {"a concurrent read that began later saw it: not lost", "set-full", Verdict::kUnknown, "",
      "0 :invoke :add 0\n0 :ok :add 0\n"
      "3 :invoke :read nil\n2 :invoke :read nil\n3 :ok :read #{}\n2 :ok :read #{0}\n"},
     // The tests of Knossos name their clients :a and :b.
@@ -85,7 +86,7 @@ const Foreign kForeign[] = {
      "0 :invoke :send [[:send :x 1]]\n0 :ok :send [[:send :x [0 1]]]\n"
      "2 :invoke :poll [[:poll]]\n2 :ok :poll [[:poll {:x [[0 1]]}]]\n"
      "0 :invoke :send [[:send :x 2]]\n0 :info :send [[:send :x 2]]\n"},
-    {"nothing was polled, and nothing had to be", "kafka", Verdict::kValid, "",
+    {"nothing was polled, and nothing had to be", "kafka", Verdict::kUnknown, "",
      "0 :invoke :send [[:send :x 1]]\n0 :fail :send [[:send :x 1]]\n"},
     {"nothing was polled, and something was there", "kafka", Verdict::kUnknown, "",
      "0 :invoke :send [[:send :x 1]]\n0 :ok :send [[:send :x [0 1]]]\n"},

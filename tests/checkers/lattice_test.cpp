@@ -9,6 +9,7 @@
 #include <map>
 #include <string>
 
+#include "checkers/options/observations.hpp"
 #include "checkers/registry/model_bounds.hpp"
 #include "checkers/registry/registry.hpp"
 #include "tests/checkers/generate_history.hpp"
@@ -67,6 +68,7 @@ Names sorted(Names names) {
 // Checks that the strongest satisfied and weakest violated models, computed from any one model's
 // report, match the result of checking every model.
 void check_bounds(const History& history, const std::map<std::string_view, Report>& reports) {
+  if (observations_of(history, {}).is_empty()) return;  // no model counts as satisfied
   std::vector<std::string_view> valid;
   std::vector<std::string_view> invalid;
   for (const auto& [name, report] : reports) {

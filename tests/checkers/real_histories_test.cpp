@@ -139,7 +139,7 @@ TEST_CASE("Jepsen's own histories get the verdict of their workload, which is re
   };
   const Known known[] = {{"bank.edn", "bank", Verdict::kValid, "", true},
                          {"bank-neg.edn", "bank", Verdict::kValid, "", true},
-                         {"counter.edn", "counter", Verdict::kValid, "", true},
+                         {"counter.edn", "counter", Verdict::kUnknown, "", true},  // no reads
                          {"long-fork.edn", "long-fork", Verdict::kInvalid, "FRK001", false},
                          {"set.edn", "set-full", Verdict::kValid, "", true}};
   if (!has_shared_data("jepsen")) return;

@@ -80,7 +80,17 @@ Counts queue_oracle(const History& history, bool total, const Semantics& semanti
       found["QUE005"] += future;
     }
   }
-  if (missing <= in_doubt) found["QUE001"] = 0;
+  bool was_emptied = false;
+  bool ends_in_doubt = false;
+  for (const Operation& operation : history.operations()) {
+    if (operation.function == Function::kEnqueue) {
+      was_emptied = was_emptied && !operation.is_ok();
+    } else {
+      ends_in_doubt = operation.is_info();
+      was_emptied = was_emptied || (!ends_in_doubt && operation.output.is_nil());
+    }
+  }
+  if (missing <= in_doubt || (ends_in_doubt && !was_emptied)) found["QUE001"] = 0;
   return found;
 }
 

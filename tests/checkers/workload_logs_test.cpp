@@ -23,7 +23,8 @@ struct NotBad {
 const NotBad kNotBad[] = {
     {"total-queue", "unknown", "0 enqueue nil 1 1 ok\n1 dequeue nil nil nil info\n"},
     {"total-queue", "valid", "0 enqueue nil 1 1 info\n1 dequeue nil nil 1 ok\n"},
-    {"queue", "valid", "0 enqueue nil 1 1 ok\n"},
+    {"queue", "unknown", "0 enqueue nil 1 1 ok\n"},
+    {"queue", "valid", "0 enqueue nil 1 1 ok\n0 enqueue nil 2 2 ok\n1 dequeue nil nil 2 ok\n"},
     {"mutex", "valid", "0 acquire nil nil nil info\n1 acquire nil nil nil ok\n"},
     {"mutex", "valid",
      "0 acquire nil nil nil ok\n0 release nil nil nil info\n1 acquire nil nil nil ok\n"},

@@ -148,6 +148,17 @@ bool needs_guessed_total(const checkers::HistoryChecker& history_checker,
   return is_single;
 }
 
+// A single id cannot be a duplicate. A simulated run does not need a second one, because it has
+// properties too, but a history has nothing else.
+bool has_single_id(const checkers::History& history, checkers::Report& report) {
+  const auto has_id = [](const checkers::Operation& one) { return !one.output.is_nil(); };
+  if (report.checker != "unique-ids" || std::ranges::count_if(history.operations(), has_id) > 1)
+    return false;
+  report.warnings.push_back({std::string(checkers::kTooLittleEvidence),
+                             "only one id was generated: there is nothing to compare"});
+  return true;
+}
+
 }  // namespace
 
 checkers::Value parse_history_value(const std::string& argument, checkers::History& history) {
@@ -201,7 +212,8 @@ bool downgrade_guessed_verdict(checkers::HistoryChecker& history_checker,
                                const checkers::CheckerSpec& checker, checkers::Report& report) {
   if (report.verdict != Verdict::kValid) return false;
   if (!needs_guessed_initial(history_checker, checker, report) &&
-      !needs_guessed_total(history_checker, report)) {
+      !needs_guessed_total(history_checker, report) &&
+      !has_single_id(history_checker.history(), report)) {
     return false;
   }
   report.verdict = Verdict::kUnknown;
