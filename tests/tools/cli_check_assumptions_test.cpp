@@ -18,7 +18,7 @@ std::string read_of(const std::string& key, const std::string& value) {
 
 TEST_CASE("a verdict that depends on the meaning of nil reads says so") {
   TestDirectory directory;
-  directory.write("lost.jsonl", kWrite + read_of("a", "null"));
+  directory.write("lost.jsonl", kWrite + read_of("a", "3") + read_of("a", "null"));
   const Result strict = directory.sim({"check", "lost.jsonl"});
   CHECK(strict.exit == 1);
   CHECK(contains(strict.out, "warning[EVD005]: 1 read found nothing where something had been"));

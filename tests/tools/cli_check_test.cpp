@@ -180,7 +180,10 @@ TEST_CASE("check of several files and folders: a line each, then the counts; a v
       "{:index 2 :process 0 :type :invoke :f :read}";
   std::filesystem::create_directory("kept");
   directory.write("kept/good.edn", write + "{:index 3 :process 0 :type :ok :f :read :value 3}");
-  directory.write("kept/nil.edn", write + "{:index 3 :process 0 :type :ok :f :read :value nil}");
+  directory.write("kept/nil.edn", write +
+                                      "{:index 3 :process 0 :type :ok :f :read :value nil}"
+                                      "{:index 4 :process 0 :type :invoke :f :read}"
+                                      "{:index 5 :process 0 :type :ok :f :read :value 3}");
   directory.write("kept/notes.txt", "nothing of interest");
   directory.write("odd.edn", "{:index 0 :process 0 :type :invoke :f :jump}");
   const Result good = directory.sim({"check", "kept", "--nil-read", "matches-anything"});
