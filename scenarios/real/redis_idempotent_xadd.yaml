@@ -20,7 +20,8 @@ nodes:
         stream-idmp-duration 1
       redis1.conf: ""
       redis2.conf: replicaof {redis1.address} 6379
-    ready: {log: "Synchronization with replica .* succeeded|sync: Finished with success"}
+    ready:
+      log: "with replica .* succeeded|sync: Finished with success|request from .* accepted|accepted a Partial"
     recovery:
       state: [redis-cli, -e, --eval, clients/redis_state.lua]
       after: 3h

@@ -28,7 +28,7 @@ nodes:
         sentinel monitor main {redis1.address} 6379 2
         sentinel down-after-milliseconds main 1000
         sentinel failover-timeout main 3000
-    ready: {log: "\\+sentinel sentinel"}
+    ready: {log: "\\+monitor master"}
 clients:
   count: 3
   timeout: 5s

@@ -90,6 +90,8 @@ bool Host::is_listening(std::uint16_t port) const {
 
 const std::set<std::string>& Host::unsupported() const { return system_->unsupported(); }
 
+const std::set<Executable>& Host::executables() const { return system_->executables(); }
+
 std::string address_text(NodeId node) {
   const std::uint32_t address = ip_address_of(node);
   std::string text = std::to_string(address >> 24);

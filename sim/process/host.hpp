@@ -55,10 +55,23 @@ struct Command {
   /// process, or of the last if the first succeeded. Not called after Host::kill() or a crash of
   /// the node.
   std::function<void(ExitStatus)> on_exit = {};
+  /// Like `on_exit`, but called as soon as the first process has ended. Others may still run.
+  std::function<void(ExitStatus)> on_main_exit = {};
   /// Called when a descendant crashes; see ExitStatus::is_crash().
   std::function<void(ExitStatus)> on_child_crash = {};
+  /// Called when a fault has made a write or a sync fail, for any program of the node.
+  std::function<void()> on_disk_error = {};
   /// Called when a thread spins without system calls, just before the run fails for that reason.
   std::function<void()> on_spin = {};
+};
+
+/// A file that a process has executed. The paths are those in the sandbox.
+struct Executable {
+  std::string path;  ///< As passed to execve(2).
+  std::string
+      binary;  ///< The file that the kernel loaded: a link's target, a script's interpreter.
+
+  auto operator<=>(const Executable&) const = default;
 };
 
 /// Identifies a started program together with its descendants. Never 0.
@@ -121,6 +134,8 @@ class Host {
   /// Describes each system call, flag or option that a program used and that is not simulated, e.g.
   /// "system call inotify_init (refused)". These may affect the verdict.
   const std::set<std::string>& unsupported() const;
+  /// Returns the files that programs and their descendants have executed, in any incarnation.
+  const std::set<Executable>& executables() const;
 
  private:
   std::unique_ptr<System> system_;

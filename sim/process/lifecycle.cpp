@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <csignal>
+#include <filesystem>
 
 #include "sim/process/call.hpp"
 #include "sim/process/pipe.hpp"
@@ -20,13 +21,16 @@ namespace {
 
 // Replaces the kernel's vDSO and random bytes in the auxiliary vector, which follows the arguments
 // and the environment on the new program's stack (System V ABI for x86-64, section 3.4.1).
-void rewrite_auxiliary_vector(Tracee& tracee, const std::string& random_bytes) {
+// Returns the path that was passed to execve(2).
+std::string rewrite_auxiliary_vector(Tracee& tracee, const std::string& random_bytes) {
   const Address stack = tracee.registers().rsp;
   Address at = stack + 8 * (tracee.get<std::uint64_t>(stack) + 2);
   while (tracee.get<Address>(at) != 0) at += 8;
+  std::string path;
   for (at += 8;; at += sizeof(Elf64_auxv_t)) {
     const auto entry = tracee.get<Elf64_auxv_t>(at);
-    if (entry.a_type == AT_NULL) return;
+    if (entry.a_type == AT_NULL) return path;
+    if (entry.a_type == AT_EXECFN) path = tracee.read_string(entry.a_un.a_val);
     if (entry.a_type == AT_SYSINFO_EHDR) tracee.put(at + 8, kVdsoAddress);
     if (entry.a_type == AT_RANDOM) tracee.write(entry.a_un.a_val, random_bytes);
   }
@@ -49,6 +53,7 @@ void map_clock(Tracee& tracee) {
 JobId System::start_job(Command command) {
   if (!idle_) boot();
   update_clock();
+  report_disk_errors();  // Earlier errors do not concern the new job.
   const Sandbox::Launch launch = sandbox_.launch(command.arguments, command.environment);
   Tracee tracee(launch.host_id);
   tracee.attach();
@@ -78,7 +83,9 @@ void System::abandon(JobId job) {
 
 void System::prepare_program(Thread& thread) {
   Process& process = thread.process;
-  rewrite_auxiliary_vector(thread.tracee, random_bytes(16));
+  std::error_code ignored;
+  executables_.insert({rewrite_auxiliary_vector(thread.tracee, random_bytes(16)),
+                       std::filesystem::read_symlink(thread.tracee.proc_path("exe"), ignored)});
   map_clock(thread.tracee);
   for (SignalAction& action : process.actions) action = {action.handler == 1 ? Address{1} : 0};
   process.timers.erase(process.timers.lower_bound(0), process.timers.end());
@@ -163,8 +170,21 @@ void System::report_exit(const Process& process, int wait_status) {
     if (!job->is_abandoned && !is_first && status.is_crash() && command.on_child_crash) {
       command.on_child_crash(status);
     }
+    if (!job->is_abandoned && is_first && command.on_main_exit) command.on_main_exit(status);
     if (!job->is_abandoned && is_last && command.on_exit) command.on_exit(job->status);
   });
+}
+
+void System::report_disk_errors() {
+  const std::uint64_t errors = node_.disk().failed_writes();
+  if (std::exchange(reported_disk_errors_, errors) == errors) return;
+  for (const auto& entry : jobs_) {
+    const std::shared_ptr<Job> job = entry.second.lock();
+    if (!job || !job->command.on_disk_error) continue;
+    defer([job] {
+      if (!job->is_abandoned) job->command.on_disk_error();
+    });
+  }
 }
 
 void System::raise(Process& process, int signal) {

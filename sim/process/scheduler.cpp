@@ -132,6 +132,7 @@ void System::run_turn(Thread& thread) {
 // Returns true if the thread goes on at once.
 bool System::handle_call(Thread& thread) {
   Result result = dispatch(*this, thread);
+  report_disk_errors();
   if (result == kGone) return false;
   if (result == kBlock && thread.may_have_signals) result = interrupt(thread);
   Wait& wait = thread.wait;

@@ -170,6 +170,7 @@ class System final : ExternalFiles {
   Thread& adopt(Thread& parent, pid_t id, std::uint64_t flags);
   /// Sets up the clock and the random bytes of a program that has just been executed.
   void prepare_program(Thread& thread);
+  const std::set<Executable>& executables() const { return executables_; }
   void remove_thread(Thread& thread);
   /// Waits until a dying process is entirely gone, and removes it.
   void remove_process(Process& process);
@@ -214,6 +215,7 @@ class System final : ExternalFiles {
   bool emulate_time_stamp_counter(Thread& thread);
   void release_vfork_waiter(Process& process);
   void report_exit(const Process& process, int wait_status);
+  void report_disk_errors();
 
   Node& node_;
   std::shared_ptr<TracerThread> tracer_thread_;
@@ -231,6 +233,8 @@ class System final : ExternalFiles {
   std::list<Thread> threads_;     // Oldest first.
   std::list<Process> processes_;  // Oldest first.
   std::set<std::string> unsupported_;
+  std::set<Executable> executables_;
+  std::uint64_t reported_disk_errors_ = 0;
 };
 
 }  // namespace ordeal::sim::process

@@ -142,13 +142,15 @@ void DetailedRun::confirm_failure() {
   const bool has_failed = record().verdict > RunVerdict::inconclusive;
   const bool is_traced = runs_external_programs(validated_.scenario.protocol) &&
                          !runs_untraced_programs(validated_.scenario);
-  if (!is_traced || !has_failed) return;
+  if (!is_traced || !has_failed || record().code == kNondeterministicCode) return;
   if (trace_again(false) == run_.result.digest || Watchdog::interrupted()) return;
   mark_nondeterministic(validated_, requested_, run_, stacks_);
 }
 
 void DetailedRun::sample_determinism() {
-  if (runs_external_programs(validated_.scenario.protocol)) return;
+  if (runs_untraced_programs(validated_.scenario)) return check_determinism();
+  const bool is_external = runs_external_programs(validated_.scenario.protocol);
+  if (is_external && record().verdict > RunVerdict::inconclusive) return;  // see confirm_failure()
   if (is_repeatable(validated_, requested_, run_.result, stacks_) || Watchdog::interrupted())
     return;
   mark_nondeterministic(validated_, requested_, run_, stacks_);

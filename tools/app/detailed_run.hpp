@@ -36,7 +36,8 @@ class DetailedRun {
   /// nothing for other runs. examine() includes this.
   void confirm_failure();
 
-  /// Repeats a run of code in this process, and marks it as broken if the traces differ.
+  /// Repeats a run, and marks it as broken if the traces differ. For untraced programs, this is
+  /// check_determinism().
   void sample_determinism();
 
   /// Selects how much work `examine()` does.

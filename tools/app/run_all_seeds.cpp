@@ -104,7 +104,6 @@ class SweepRunner {
     const ValidatedScenario& own = scenario_of(seed);
     DetailedRun run(session_, own, seed, false, stacks_);
     const bool is_first = seed == seeds_.range.first;
-    if (is_first) run.check_determinism();  // External programs are too slow for more samples.
     if (is_first || sim::fold(0, seed) % kDeterminismSampleEvery == 0) run.sample_determinism();
     if (session_.flags().keep == Keep::all && !Watchdog::interrupted()) {
       run.examine({!run.passed(), true});
@@ -169,6 +168,7 @@ class SweepRunner {
                      (record.code == kSurvivingStateCode || record.code == kNondeterministicCode);
     if (validated_.scenario.each_fault)
       covered_ += was_injected(*validated_.scenario.each_fault, record);
+    unchecked_ += record.determinism == protocols::Determinism::unchecked;
     const std::uint64_t of_its_kind = summary_.add(record);
     std::erase_if(unused_, [&](const std::string& name) {
       return !record.died &&
@@ -216,7 +216,7 @@ class SweepRunner {
       return summary_.text(style, wall_ns, interrupted) +
              (is_unreliable_ ? "  stopped, because further results would be unreliable\n"
                              : confidence) +
-             rerun_text();
+             unchecked_text() + rerun_text();
     };
     if (session_.is_human()) session_.show(summary(session_.style()));
     session_.explain(summary(session_.plain_style()));
@@ -227,6 +227,11 @@ class SweepRunner {
                                   unused_, stacks_);
     }
     session_.close(validated_, summary_);
+  }
+
+  std::string unchecked_text() const {
+    if (unchecked_ == 0) return {};
+    return "  the determinism of " + counted(unchecked_, "run") + " was not checked\n";
   }
 
   std::string fuzz_text() const {
@@ -308,7 +313,8 @@ class SweepRunner {
   std::optional<ValidatedScenario> drawn_;  // see scenario_of()
   SeedChoice seeds_;
   const RunOrigin origin_;
-  std::uint64_t covered_ = 0;  // `each_fault` combinations that occurred
+  std::uint64_t covered_ = 0;    // `each_fault` combinations that occurred
+  std::uint64_t unchecked_ = 0;  // runs of untraced programs that were not repeated
   sim::StackPool stacks_;
   SweepSummary summary_;
   Progress progress_;

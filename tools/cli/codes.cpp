@@ -56,6 +56,8 @@ constexpr std::array kRuns = {
     OwnCodeSpec{"EVD023", "a thread spins without system calls: the run is inconclusive"},
     OwnCodeSpec{"EVD025", "a compiled program is older than its source code"},
     OwnCodeSpec{"EVD027", "a command of the `commands` workload never succeeded"},
+    OwnCodeSpec{"EVD028", "a program ended just after a disk error, which excuses that"},
+    OwnCodeSpec{"EVD029", "a program was not ready when its node went down or the run ended"},
     OwnCodeSpec{"EVD031",
                 "a violation ended the run early, so checks that need its end were skipped"},
     OwnCodeSpec{"EVD032", "a long history was checked during the run and not kept"},

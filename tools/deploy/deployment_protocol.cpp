@@ -31,30 +31,28 @@ class DeploymentProperties final : public protocols::Properties {
       : world_(cluster.world),
         servers_(cluster.nodes),
         state_(DeploymentState::of(cluster)),
+        supervised_(world_, state_->supervision,
+                    [this](sim::NodeId id) { return unmet_condition(id); }),
         recovery_(cluster, std::bind_front(&DeploymentProperties::on_recovery_result, this)) {
     for (const char* name : recovery_.properties())
       declare(name, protocols::PropertyKind::eventually);
     world_.watch<ServerFailed>([this](const ServerFailed& event, sim::Node& node) {
       violated(no_crash_, node.name() + ' ' + event.reason, world_.now(), world_.trace().count());
-      if (!diagnostics_.empty()) return;
-      diagnostics_.push_back(
-          {"The log of " + node.name() + " before that", state_->log_tail(node.id())});
     });
   }
 
-  sim::Duration extend_run() override { return recovery_.advance(); }
+  void before_healing() override { supervised_.before_healing(); }
+
+  // The recovery check comes first, because it restarts the servers.
+  sim::Duration extend_run() override {
+    const sim::Duration step = recovery_.advance();
+    return step != sim::Duration::zero() || !state_->has_started() ? step
+                                                                   : supervised_.extend_run();
+  }
 
   void finish() override {
-    held(no_crash_);
-    for (const sim::NodeId id : servers_) {
-      sim::Node& node = world_.node(id);
-      const std::string& after = state_->deployment().group_of(id.value).after;
-      if (state_->started_nodes.contains(node.name()) || all()[no_crash_].is_violated()) continue;
-      if (after.empty() || state_->has_started(after)) {
-        return state_->fail_to_start(node,
-                                     node.name() + " never became ready" + unmet_condition(id));
-      }
-    }
+    if (!check_first_starts()) return;
+    check_restarts();
     if (state_->has_operation_succeeded || world_.find("c1") == nullptr) return;
     if (state_->has_client_responded) return explain_failed_operations();
     std::vector<std::string> lines = state_->log_tail(world_.find("c1")->id());
@@ -63,12 +61,20 @@ class DeploymentProperties final : public protocols::Properties {
     diagnostics_.push_back({"No client answered a request. The log of c1", lines});
   }
 
-  std::vector<protocols::Diagnostic> diagnostics() const override { return diagnostics_; }
+  std::vector<protocols::Diagnostic> diagnostics() const override {
+    std::vector<protocols::Diagnostic> diagnostics = diagnostics_;
+    if (state_->first_failure) diagnostics.insert(diagnostics.begin(), *state_->first_failure);
+    supervised_.add_diagnostics(diagnostics);
+    state_->launcher().add_executables(world_, diagnostics);
+    return diagnostics;
+  }
+
   protocols::Determinism determinism() const override {
     return protocols::Determinism::same_machine;
   }
   std::vector<std::string> warnings() const override {
     std::vector<std::string> warnings = unsupported_feature_warnings(world_);
+    std::ranges::move(supervised_.warnings(), std::back_inserter(warnings));
     for (const auto& [name, error] : state_->command_errors) {
       if (error) warnings.push_back("EVD027: no " + name + " command succeeded: " + *error);
     }
@@ -83,6 +89,41 @@ class DeploymentProperties final : public protocols::Properties {
   }
 
  private:
+  // Fails the run and returns false if a server has never been ready.
+  bool check_first_starts() {
+    if (all()[no_crash_].is_violated()) return true;
+    for (const sim::NodeId id : servers_) {
+      const std::string& after = state_->deployment().group_of(id.value).after;
+      if (state_->supervision.has_been_ready(id)) continue;
+      if (!after.empty() && !state_->has_started(after)) continue;
+      sim::Node& node = world_.node(id);
+      state_->fail_to_start(node, node.name() + " never became ready: " + unmet_condition(id));
+      return false;
+    }
+    held(no_crash_);
+    return true;
+  }
+
+  // While faults last, a server may be waiting for its peers, which is not a violation.
+  void check_restarts() {
+    const std::optional<std::vector<UnreadyNode>> unready = supervised_.unready_nodes();
+    if (!unready || !state_->has_started()) return;
+    const auto is_up = [this](sim::NodeId id) { return world_.is_up(id); };
+    if (unready->empty() && std::ranges::any_of(servers_, is_up)) held(servers_ready_);
+    for (const UnreadyNode& node : *unready) {
+      sim::Node& server = world_.node(node.id);
+      if (node.is_overdue) {
+        violated(servers_ready_, node.description, world_.now(), world_.trace().count());
+        diagnostics_.push_back({"The log of " + server.name(), state_->log_tail(node.id)});
+      } else if (node.is_late) {
+        state_->fail_to_start(server, node.description,
+                              {"Set time.recover, so that faults heal and the run waits for it."});
+      } else {
+        supervised_.warn_of(node);
+      }
+    }
+  }
+
   void explain_failed_operations() {
     std::vector<std::string> lines = {"the last error was: " + state_->last_error};
     for (const sim::NodeId id : servers_) {
@@ -94,13 +135,17 @@ class DeploymentProperties final : public protocols::Properties {
 
   std::string unmet_condition(sim::NodeId node) const {
     const std::optional<Probe>& ready = state_->deployment().group_of(node.value).ready;
-    if (!ready) return "";
+    const auto state = state_->supervision.nodes.find(node);
+    if (state == state_->supervision.nodes.end() || !state->second.is_launched)
+      return "its command has not started";
+    if (!ready) return "it never ran for 100 ms";
     if (ready->port != 0) {
-      return ": it does not listen on port " + std::to_string(ready->port) + ", but on " +
+      return "it does not listen on port " + std::to_string(ready->port) + ", but on " +
              listening_ports_text(world_.node(node));
     }
-    if (!ready->log.empty()) return ": no line of its log matches \"" + ready->log + '"';
-    return ": the command under \"ready\" never succeeded";
+    if (ready->log.empty()) return "the command under \"ready\" never succeeded";
+    return std::string(state->second.last_ready ? "no new line" : "no line") +
+           " of its log matches \"" + ready->log + '"';
   }
 
   void on_recovery_result(const char* name,
@@ -116,7 +161,9 @@ class DeploymentProperties final : public protocols::Properties {
   std::vector<sim::NodeId> servers_;
   std::shared_ptr<DeploymentState> state_;
   const std::size_t no_crash_ = declare("no-crash", protocols::PropertyKind::always);
+  const std::size_t servers_ready_ = declare("servers-ready", protocols::PropertyKind::eventually);
   std::vector<protocols::Diagnostic> diagnostics_;
+  SupervisionCheck supervised_;
   RecoveryCheck recovery_;
 };
 

@@ -1,11 +1,11 @@
 #include "tools/deploy/deployment_state.hpp"
 
 #include <algorithm>
-#include <sstream>
 #include <system_error>
 
 #include "sim/sync.hpp"
 #include "tools/exec/node_errors.hpp"
+#include "tools/exec/search_path.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -19,8 +19,7 @@ constexpr std::size_t kLogBytesMax = 8 << 20;  // For each node; the older half 
 Arguments paths_in(const Variables& variables) {
   Arguments paths;
   for (const auto& [name, value] : variables) {
-    std::istringstream parts(value);
-    for (std::string part; std::getline(parts, part, ':');) {
+    for (const std::string& part : split_at_colons(value)) {
       if (part.starts_with('/')) paths.push_back(part);
     }
   }
@@ -110,9 +109,11 @@ Command DeploymentState::command(sim::Node& node, const Arguments& arguments,
   return command;
 }
 
-sim::process::JobId DeploymentState::start(sim::Node& node, Command command) {
+sim::process::JobId DeploymentState::start(sim::Node& node, Command command,
+                                           Supervisor* supervisor) {
   std::string problem;
   try {
+    if (supervisor != nullptr) return supervisor->launch(host(node), std::move(command));
     return host(node).start(std::move(command));
   } catch (const std::system_error& error) {
     problem = error.what();
@@ -133,9 +134,11 @@ std::optional<ExitStatus> DeploymentState::run(sim::Node& node, Command command,
   return status != nullptr ? std::optional(*status) : std::nullopt;
 }
 
-void DeploymentState::fail_to_start(sim::Node& node, const std::string& title) {
+void DeploymentState::fail_to_start(sim::Node& node, const std::string& title,
+                                    const std::vector<std::string>& advice) {
   std::vector<std::string> details = log_tail(node.id());
   if (details.empty()) details.emplace_back("its log is empty");
+  details.insert(details.end(), advice.begin(), advice.end());
   if (const auto* traced = sim::process::Host::of(node)) {
     for (const std::string& feature : traced->unsupported())
       details.push_back("not simulated: " + feature);
@@ -164,10 +167,11 @@ std::vector<std::string> DeploymentState::log_tail(sim::NodeId node) const {
 }
 
 bool DeploymentState::has_started(const std::string& group) const {
-  if (group.empty()) return started_nodes.size() == server_count();
-  return std::ranges::all_of(
-      std::ranges::find(deployment_.groups, group, &NodeGroup::name)->nodes,
-      [this](const std::string& node) { return started_nodes.contains(node); });
+  for (std::uint32_t id = 0; id < server_count(); ++id) {
+    const bool is_member = group.empty() || deployment_.group_of(id).name == group;
+    if (is_member && !supervision.has_been_ready({id})) return false;
+  }
+  return true;
 }
 
 }  // namespace ordeal::tools

@@ -4,7 +4,6 @@
 #include <functional>
 #include <map>
 #include <memory>
-#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -12,6 +11,7 @@
 #include "protocols/api/protocol_spec.hpp"
 #include "tools/deploy/deployment.hpp"
 #include "tools/exec/launcher.hpp"
+#include "tools/exec/supervisor.hpp"
 
 namespace ordeal::tools {
 
@@ -23,7 +23,7 @@ BOOST_DESCRIBE_STRUCT(Log, (), (line))
 
 /// Trace event: a server's process crashed, or exited although no fault explains that.
 struct ServerFailed {
-  std::string reason;  ///< E.g. "exited with exit code 1".
+  std::string reason;  ///< E.g. "ended with exit code 1".
 };
 BOOST_DESCRIBE_STRUCT(ServerFailed, (), (reason))
 
@@ -44,6 +44,7 @@ class DeploymentState {
   explicit DeploymentState(const protocols::Settings& settings);
 
   const Deployment& deployment() const { return deployment_; }
+  const Launcher& launcher() const { return launcher_; }
   sim::process::Host& host(sim::Node& node) const { return launcher_.host(node); }
   /// Returns `text` with the placeholders expanded for `node`, a server or a client.
   std::string expand(const sim::Node& node, const std::string& text) const;
@@ -52,14 +53,18 @@ class DeploymentState {
   /// clients. Its output goes to the node's log, and then to `on_line` unless that is null.
   sim::process::Command command(sim::Node& node, const Arguments& arguments,
                                 std::function<void(const std::string&)> on_line = nullptr);
-  /// Starts `command`. Fails the run if its program cannot be executed.
+  /// Starts `command`, under `supervisor` unless that is null. Fails the run if its program cannot
+  /// be executed.
   /// REQUIRES: called from a fiber of `node`.
-  sim::process::JobId start(sim::Node& node, sim::process::Command command);
+  sim::process::JobId start(sim::Node& node, sim::process::Command command,
+                            Supervisor* supervisor = nullptr);
   /// Starts `command` and blocks until it has ended. Kills it and returns nothing after `timeout`.
   std::optional<sim::process::ExitStatus> run(sim::Node& node, sim::process::Command command,
                                               sim::Duration timeout);
-  /// Fails the run because the programs of `node` do not work, and shows the end of its log.
-  void fail_to_start(sim::Node& node, const std::string& title);
+  /// Fails the run because the programs of `node` do not work, and shows the end of its log,
+  /// followed by `advice`.
+  void fail_to_start(sim::Node& node, const std::string& title,
+                     const std::vector<std::string>& advice = {});
 
   /// Appends a line to the node's log, with the simulation time, and emits it as a Log event.
   void log(sim::Node& node, const std::string& line);
@@ -70,8 +75,9 @@ class DeploymentState {
   /// Returns true if all nodes of the group have been ready at some time; all groups if `group` is
   /// empty.
   bool has_started(const std::string& group = "") const;
-  std::set<std::string> started_nodes;  ///< The nodes that have been ready at some time.
-  std::set<std::string> ready_nodes;    ///< The nodes that have been ready since their last start.
+  Supervision supervision;
+  /// The end of the log and the advice for the first ServerFailed event.
+  std::optional<protocols::Diagnostic> first_failure;
   bool has_client_responded = false;
   bool has_operation_succeeded = false;
   std::string last_error;  ///< Of the last operation that did not succeed.

@@ -13,8 +13,6 @@ constexpr sim::Duration kPollInterval = milliseconds(10);
 constexpr sim::Duration kProbeInterval = milliseconds(500);
 constexpr sim::Duration kProbeTimeout = seconds(2);
 constexpr sim::Duration kSetupTimeout = std::chrono::minutes(10);
-constexpr sim::Duration kStopTimeout = seconds(30);
-constexpr sim::Duration kRestartAfterDiskError = seconds(1);
 
 }  // namespace
 
@@ -22,22 +20,27 @@ Server::Server(sim::Node& node, std::shared_ptr<DeploymentState> state, const st
     : node_(node),
       state_(std::move(state)),
       group_(state_->deployment().group_of(node.id().value)),
-      arguments_(group_.versions.contains(version) ? group_.versions.at(version) : group_.command) {
-  state_->ready_nodes.erase(node.name());
-}
+      arguments_(group_.versions.contains(version) ? group_.versions.at(version) : group_.command),
+      supervisor_(node, state_->supervision,
+                  {.start = [this] { await_readiness(launch()); },
+                   .log = [this](const std::string& event) { log(event); },
+                   .on_failure = [this](const ProcessFailure& failure) { on_failure(failure); },
+                   .restart = group_.restart}) {}
 
 void Server::start() {
-  node_.on_shutdown() = [this] { shut_down(); };
+  node_.on_shutdown() = [this] {
+    supervisor_.shut_down(state_->host(node_), stop_signals().at(group_.stop_signal));
+  };
   add_log_rules();
   while (!group_.after.empty() && !state_->has_started(group_.after)) node_.sleep(kPollInterval);
   node_.sleep(node_.draw("start", sim::Distribution::uniform({}, kStartSpread)));
   prepare_disk();
-  launch();
+  const sim::process::JobId job = launch();
   for (const auto& role : group_.roles) {
     if (role.second.command.empty()) continue;
     node_.spawn("role probe", [this, &role] { poll_role(role.first, role.second); });
   }
-  await_readiness();
+  await_readiness(job);
 }
 
 void Server::add_log_rules() {
@@ -75,56 +78,34 @@ void Server::prepare_disk() {
   host.write_file(kMarker, "");
 }
 
-void Server::launch() {
+sim::process::JobId Server::launch() {
   sim::process::Command command =
       state_->command(node_, arguments_, [this](const std::string& line) {
         for (const LogRule& rule : log_rules_) {
           if (const auto group = rule.pattern.match(line)) rule.action(*group);
         }
       });
-  command.on_exit = [this](sim::process::ExitStatus status) { on_exit(status); };
-  disk_errors_at_launch_ = node_.disk().failed_writes();
-  command.on_child_crash = [this](sim::process::ExitStatus status) {
-    if (node_.disk().failed_writes() != disk_errors_at_launch_) return;
-    node_.emit(ServerFailed{"has a child process that died of " + status.text()});
-  };
   state_->log(node_, "[sim] starting " + arguments_.front());
-  job_ = state_->start(node_, std::move(command));
+  return state_->start(node_, std::move(command), &supervisor_);
 }
 
-// A server may give up when its disk fails, even by calling abort().
-void Server::on_exit(sim::process::ExitStatus status) {
-  state_->log(node_, "[sim] the server ended with " + status.text());
-  if (node_.disk().failed_writes() != disk_errors_at_launch_ && !is_shutting_down_) {
-    node_.after(kRestartAfterDiskError, [this] { launch(); });
-    return;
-  }
-  const bool is_first_start = node_.kernel().machine(node_.id()).incarnation == 1;
-  const bool is_expected = (is_shutting_down_ || group_.restart) && !status.is_crash();
-  const bool has_just_begun = !state_->started_nodes.contains(node_.name());
-  if (!is_expected && is_first_start && has_just_begun) {
+void Server::log(const std::string& event) { state_->log(node_, "[sim] the server " + event); }
+
+// A server that cannot even start without faults is misconfigured, which is not a violation.
+void Server::on_failure(const ProcessFailure& failure) {
+  log(failure.description);
+  const bool is_first_start = node_.kernel().machine(node_.id()).incarnation == 1 &&
+                              !state_->supervision.has_been_ready(node_.id());
+  if (is_first_start && failure.main_status) {
     return state_->fail_to_start(
-        node_, node_.name() + " ended with " + status.text() + " before it was ready");
+        node_, node_.name() + ' ' + failure.description + " before it was ready", failure.advice);
   }
-  if (!is_expected) node_.emit(ServerFailed{"ended with " + status.text()});
-  if (is_shutting_down_) return finish_shutdown();
-  if (group_.restart) node_.after(*group_.restart, [this] { launch(); });
-}
-
-void Server::shut_down() {
-  is_shutting_down_ = true;
-  sim::process::Host& host = state_->host(node_);
-  if (host.is_running(job_)) {
-    host.send_signal(job_, stop_signals().at(group_.stop_signal));
-    node_.sleep(kStopTimeout);
-    state_->log(node_, "[sim] the server did not stop within 30 s and is killed");
+  if (!state_->first_failure) {
+    std::vector<std::string> lines = state_->log_tail(node_.id());
+    lines.insert(lines.end(), failure.advice.begin(), failure.advice.end());
+    state_->first_failure = {"The log of " + node_.name() + " before that", lines};
   }
-  finish_shutdown();
-}
-
-void Server::finish_shutdown() {
-  state_->host(node_).sync_disk();
-  node_.world().kill(node_.id());
+  node_.emit(ServerFailed{failure.description});
 }
 
 bool Server::succeeds(const Probe& probe) {
@@ -136,19 +117,18 @@ bool Server::succeeds(const Probe& probe) {
 }
 
 // Without a condition, a server that has not exited after a moment counts as ready.
-void Server::await_readiness() {
+void Server::await_readiness(sim::process::JobId job) {
   if (group_.ready && !group_.ready->log.empty()) return;
+  const sim::process::Host& host = state_->host(node_);
   if (!group_.ready) node_.sleep(milliseconds(100));
-  while (group_.ready && !succeeds(*group_.ready)) {
+  while (group_.ready && host.is_running(job) && !succeeds(*group_.ready)) {
     node_.sleep(group_.ready->port != 0 ? kPollInterval : kProbeInterval);
   }
-  become_ready();
+  if (host.is_running(job)) become_ready();
 }
 
 void Server::become_ready() {
-  state_->started_nodes.insert(node_.name());
-  if (state_->ready_nodes.insert(node_.name()).second)
-    state_->log(node_, "[sim] the server is ready");
+  if (supervisor_.set_ready()) log("is ready");
 }
 
 void Server::poll_role(const std::string& role, const Probe& probe) {

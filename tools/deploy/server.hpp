@@ -1,6 +1,6 @@
 #pragma once
-// Supervises an unmodified server on a node, as systemd would: prepares the disk, starts the
-// process, watches its log for readiness, roles and failpoints, and stops or restarts it.
+// Runs an unmodified server on a node: prepares the disk, starts the server under a Supervisor, and
+// watches it for readiness, roles and failpoints.
 
 #include <functional>
 #include <list>
@@ -10,6 +10,7 @@
 #include "sim/node.hpp"
 #include "tools/deploy/deployment_state.hpp"
 #include "tools/deploy/log_pattern.hpp"
+#include "tools/exec/supervisor.hpp"
 
 namespace ordeal::tools {
 
@@ -30,12 +31,11 @@ class Server {
 
   void add_log_rules();
   void prepare_disk();
-  void launch();
-  void on_exit(sim::process::ExitStatus status);
-  void shut_down();
-  void finish_shutdown();
+  sim::process::JobId launch();
+  void log(const std::string& event);
+  void on_failure(const ProcessFailure& failure);
   bool succeeds(const Probe& probe);
-  void await_readiness();
+  void await_readiness(sim::process::JobId job);
   void become_ready();
   void poll_role(const std::string& role, const Probe& probe);
   void take_role(const std::string& role, const std::string& number);
@@ -45,9 +45,7 @@ class Server {
   const NodeGroup& group_;
   const Arguments& arguments_;
   std::list<LogRule> log_rules_;
-  sim::process::JobId job_ = 0;
-  std::uint64_t disk_errors_at_launch_ = 0;
-  bool is_shutting_down_ = false;
+  Supervisor supervisor_;
 };
 
 }  // namespace ordeal::tools

@@ -31,8 +31,9 @@ std::string excerpt(const std::string& line) {
 // Returns advice for a program that failed to start with errno `error`.
 std::string advice_on(const std::string& program, int error) {
   if (error == EACCES) return "the file must be executable: chmod +x FILE";
-  std::string first_line;
-  std::getline(std::ifstream(program), first_line);
+  char start[256] = {};
+  if (is_host_file(program)) std::ifstream(program).getline(start, sizeof start);
+  const std::string first_line = start;
   if (first_line.starts_with("#!")) {
     return "its #! line names " + first_line.substr(2) + ", which does not exist";
   }
@@ -149,6 +150,7 @@ void ExecProgram::on_init_response(const Json& body) {
   const auto request = integer_field(body, "in_reply_to");
   if (session_.is_initialised || (request != session_.init_id && request != 1)) return;
   session_.is_initialised = true;
+  on_initialised();
   // Use a separate fiber, so that responses to the queued messages come after the output now being
   // processed.
   node_.spawn("early messages", [this] {
@@ -214,10 +216,23 @@ void ExecProgram::fail_init_timeout() {
   fail(NodeError::no_init_response, node_.name() + " did not answer init within 10 s", log_tail());
 }
 
-void ExecProgram::fail_ended(const std::string& exit_description) {
-  fail(NodeError::ended,
-       "the program of " + node_.name() + " ended before the run did, with " + exit_description,
-       log_tail());
+void ExecProgram::fail_ended(const std::string& exit_description,
+                             const std::vector<std::string>& advice) {
+  fail_with_log("ended before the run did, with " + exit_description,
+                "ended with " + exit_description, advice);
+}
+
+void ExecProgram::fail_child(const std::string& event, const std::vector<std::string>& advice) {
+  fail_with_log(event, event, advice);
+}
+
+// Shows the end of the log, which then gets `event` as its last line.
+void ExecProgram::fail_with_log(const std::string& title, const std::string& event,
+                                const std::vector<std::string>& advice) {
+  std::vector<std::string> details = log_tail();
+  details.insert(details.end(), advice.begin(), advice.end());
+  log_.append("--- " + event + '\n');
+  fail(NodeError::ended, "the program of " + node_.name() + ' ' + title, details);
 }
 
 void ExecProgram::fail_not_reading(const std::string& observation,

@@ -23,6 +23,7 @@
 #include "tools/exec/node_folder.hpp"
 #include "tools/exec/program_log.hpp"
 #include "tools/exec/reported_state.hpp"
+#include "tools/exec/supervision.hpp"
 #include "tools/exec/wire.hpp"
 
 namespace ordeal::tools {
@@ -31,6 +32,7 @@ namespace ordeal::tools {
 struct ExecState {
   std::vector<std::vector<std::string>> commands;  ///< of all versions
   std::optional<Launcher> launcher;                ///< created when the first traced program starts
+  Supervision supervision;                         ///< of traced programs
   std::map<sim::NodeId, NodeFolder> folders;       ///< of untraced programs
   std::map<sim::NodeId, ProgramLog> logs;
   std::map<sim::NodeId, std::int64_t> launches;  ///< the number of processes started so far
@@ -84,6 +86,8 @@ class ExecProgram {
   virtual void write_line(std::string line) = 0;
   /// Called once `init` has been written. Sees to it that the run fails if no response follows.
   virtual void watch_init() = 0;
+  /// Called when the process has answered `init`.
+  virtual void on_initialised() {}
   /// Returns the output that follows the last complete line.
   virtual std::string_view partial_line() const = 0;
   /// Closes the process's standard input. Returns the first line that it then writes, if any.
@@ -99,7 +103,10 @@ class ExecProgram {
   /// For a silent process that waits for input: finds out why it has not answered `init`.
   [[noreturn]] void fail_silent();
   [[noreturn]] void fail_init_timeout();
-  [[noreturn]] void fail_ended(const std::string& exit_description);
+  [[noreturn]] void fail_ended(const std::string& exit_description,
+                               const std::vector<std::string>& advice = {});
+  /// `event` follows the program's name, e.g. "has a child process that died of signal SIGSEGV".
+  [[noreturn]] void fail_child(const std::string& event, const std::vector<std::string>& advice);
   [[noreturn]] void fail_not_reading(const std::string& observation,
                                      const std::vector<std::string>& advice);
 
@@ -126,6 +133,8 @@ class ExecProgram {
   void send_topology();
   [[noreturn]] void fail(NodeError error_kind, const std::string& title,
                          const std::vector<std::string>& details);
+  [[noreturn]] void fail_with_log(const std::string& title, const std::string& event,
+                                  const std::vector<std::string>& advice);
   std::vector<std::string> log_tail() const;
 
   std::vector<std::string> names_;  // names of all cluster nodes

@@ -82,7 +82,10 @@ std::shared_ptr<ExecState> state_of(const protocols::Cluster& cluster) {
 // simulated time, and forwards pauses to them.
 class ExecProperties final : public protocols::Properties {
  public:
-  explicit ExecProperties(const protocols::Cluster& cluster) : cluster_(cluster) {
+  explicit ExecProperties(const protocols::Cluster& cluster)
+      : cluster_(cluster),
+        supervised_(cluster.world, state_of(cluster)->supervision,
+                    [](sim::NodeId) { return "it has not answered init"; }) {
     if (is_traced(cluster.settings)) determinism_ = protocols::Determinism::same_machine;
     const auto make = protocols::parse_settings(exec_settings, cluster.settings).properties;
     selected_ =
@@ -96,9 +99,29 @@ class ExecProperties final : public protocols::Properties {
     });
   }
 
-  void before_healing() override { selected_->before_healing(); }
-  sim::Duration extend_run() override { return selected_->extend_run(); }
-  void finish() override { selected_->finish(); }
+  void before_healing() override {
+    selected_->before_healing();
+    supervised_.before_healing();
+  }
+
+  sim::Duration extend_run() override {
+    return std::max(selected_->extend_run(), supervised_.extend_run());
+  }
+
+  // A program that is late has not exceeded the time for `init`, or the run would have failed.
+  void finish() override {
+    selected_->finish();
+    for (const UnreadyNode& node :
+         supervised_.unready_nodes().value_or(std::vector<UnreadyNode>())) {
+      if (node.is_overdue) {
+        return cluster_.world.kernel().fail(
+            sim::FailureKind::program,
+            node_error_text(NodeError::no_init_response, node.description, {}, {}));
+      }
+      supervised_.warn_of(node);
+    }
+  }
+
   const std::vector<protocols::Property>& all() const override { return selected_->all(); }
 
   std::vector<protocols::Diagnostic> diagnostics() const override {
@@ -106,8 +129,12 @@ class ExecProperties final : public protocols::Properties {
     for (const auto& [text, nodes] : state_of(cluster_)->unsupported) {
       unhandled.lines.push_back(comma_list({nodes.begin(), nodes.end()}) + ": " + text);
     }
-    if (unhandled.lines.empty()) return {};
-    return {unhandled};
+    std::vector<protocols::Diagnostic> diagnostics;
+    if (!unhandled.lines.empty()) diagnostics.push_back(unhandled);
+    supervised_.add_diagnostics(diagnostics);
+    if (const auto& launcher = state_of(cluster_)->launcher)
+      launcher->add_executables(cluster_.world, diagnostics);
+    return diagnostics;
   }
 
   protocols::Determinism determinism() const override { return determinism_; }
@@ -123,6 +150,7 @@ class ExecProperties final : public protocols::Properties {
     if (auto stale = stale_program_warning(command_of(cluster_.settings).front())) {
       warnings.push_back(*std::move(stale));
     }
+    std::ranges::move(supervised_.warnings(), std::back_inserter(warnings));
     std::ranges::move(selected_->warnings(), std::back_inserter(warnings));
     return warnings;
   }
@@ -137,6 +165,7 @@ class ExecProperties final : public protocols::Properties {
 
  private:
   const protocols::Cluster& cluster_;
+  SupervisionCheck supervised_;
   protocols::Determinism determinism_ = protocols::Determinism::unchecked;
   std::unique_ptr<Properties> selected_;
 };

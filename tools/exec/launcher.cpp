@@ -2,41 +2,30 @@
 
 #include <unistd.h>
 
-#include <cstdlib>
+#include <algorithm>
 #include <filesystem>
-#include <fstream>
-#include <sstream>
 
 #include "tools/exec/node_errors.hpp"
+#include "tools/exec/search_path.hpp"
+#include "tools/support/comma_list.hpp"
 
 namespace ordeal::tools {
 namespace {
 
 namespace fs = std::filesystem;
 
-constexpr const char* kSystemPath = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
-
-// Returns the first executable file called `name` in the folders of `path`, or an empty path. The
-// shims of version managers such as pyenv are skipped, because they need the user's environment.
-fs::path find_program(const std::string& name, const std::string& path) {
-  std::istringstream folders(path);
-  std::error_code ignored;
-  for (std::string folder; std::getline(folders, folder, ':');) {
-    const fs::path program = fs::absolute(fs::path(folder) / name, ignored);
-    if (program.parent_path().filename() == "shims" || !fs::is_regular_file(program, ignored))
-      continue;
-    if (::access(program.c_str(), X_OK) == 0) return program;
+// Returns true if `path` is, or is a link to, a file that each node's kernel provides.
+bool is_kernel_file(const std::string& path) {
+  constexpr int kLinksMax = 40;
+  std::error_code error;
+  fs::path file = fs::absolute(path, error);
+  for (int links = 0; !error && links < kLinksMax; ++links) {
+    const std::string text = file.lexically_normal();
+    if (text.starts_with("/proc/") || text.starts_with("/sys/")) return true;
+    if (text.starts_with("/dev/") && !text.starts_with("/dev/shm/")) return true;
+    file = file.parent_path() / fs::read_symlink(file, error);
   }
-  return {};
-}
-
-// Returns NAME if the file begins with "#!/usr/bin/env NAME", and otherwise an empty string.
-std::string interpreter_of(const std::string& file) {
-  char line[128] = {};
-  std::ifstream(file).getline(line, sizeof line);
-  std::string first, name;
-  std::istringstream(line) >> first >> name;
-  return first == "#!/usr/bin/env" ? name : "";
+  return false;
 }
 
 // Returns true if the sandbox has a folder of its own in place of the one that holds `file`.
@@ -47,24 +36,22 @@ bool is_in_replaced_folder(const fs::path& file) {
 
 }  // namespace
 
+bool is_host_file(const std::string& path) {
+  std::error_code ignored;
+  return fs::is_regular_file(path, ignored) && !is_kernel_file(path);
+}
+
 Launcher::Launcher(const std::vector<std::vector<std::string>>& command_lines, Files files) {
+  options_.visible_paths = search_path().visible_paths;
   for (const std::vector<std::string>& arguments : command_lines) {
-    for (const std::string& argument : arguments) {
-      if (&argument == &arguments.front() && argument.find('/') == std::string::npos) {
-        add_program(argument);
-      }
-      add_file(argument, files);
-    }
-    if (arguments.empty() || arguments.front().find('/') == std::string::npos) continue;
-    if (const std::string name = interpreter_of(arguments.front()); !name.empty()) {
-      add_program(name);
-      if (programs_.contains(name)) interpreters_[arguments.front()] = programs_.at(name);
-    }
+    if (!arguments.empty()) add_program(arguments.front());
+    for (const std::string& argument : arguments) add_file(argument, files);
   }
 }
 
 // An absolute path stays as it is, because a program may find its libraries relative to itself.
 void Launcher::add_file(const std::string& argument, Files files) {
+  if (is_kernel_file(argument)) return;
   std::error_code ignored;
   if (argument.starts_with('/') && fs::exists(argument, ignored)) {
     options_.visible_paths.push_back(argument);
@@ -86,19 +73,10 @@ void Launcher::add_file(const std::string& argument, Files files) {
 }
 
 void Launcher::add_program(const std::string& name) {
-  const char* user_path = std::getenv("PATH");
-  const fs::path found = find_program(name, user_path != nullptr ? user_path : "");
-  const fs::path standard = find_program(name, kSystemPath);
-  std::error_code ignored;
-  const bool is_virtual_environment =
-      fs::exists(found.parent_path().parent_path() / "pyvenv.cfg", ignored);
-  if (found.empty() || (fs::equivalent(found, standard, ignored) && !is_virtual_environment)) {
-    if (!standard.empty()) programs_[name] = standard;
-    return;
-  }
+  const fs::path found = find_program(name, search_path().text);
+  if (found.empty()) return;
   programs_[name] = found;
-  options_.visible_paths.push_back(found);
-  options_.visible_paths.push_back(fs::canonical(found, ignored));
+  options_.visible_paths.push_back(found);  // Its folder may be /tmp itself.
 }
 
 sim::process::Host& Launcher::host(sim::Node& node) const {
@@ -115,7 +93,6 @@ sim::process::Host& Launcher::host(sim::Node& node) const {
 
 sim::process::Command Launcher::command(std::vector<std::string> arguments,
                                         const std::map<std::string, std::string>& variables) const {
-  const auto interpreter = interpreters_.find(arguments.front());
   for (std::string& argument : arguments) {
     if (files_.contains(argument)) argument = files_.at(argument);
   }
@@ -123,7 +100,7 @@ sim::process::Command Launcher::command(std::vector<std::string> arguments,
   std::map<std::string, std::string> environment = {
       {"HOME", "/data"},
       {"LANG", "C.UTF-8"},
-      {"PATH", kSystemPath},
+      {"PATH", search_path().text},
       {"TZ", "UTC"},
       {"USER", "nobody"},
       {"OPENSSL_ia32cap", "~0x4000000000000000:~0x40000"},
@@ -131,15 +108,45 @@ sim::process::Command Launcher::command(std::vector<std::string> arguments,
   if (const auto program = programs_.find(arguments.front());
       program != programs_.end() && !variables.contains("PATH")) {
     arguments.front() = program->second;
-    environment["PATH"].insert(0, fs::path(program->second).parent_path().string() + ':');
-  }
-  if (interpreter != interpreters_.end()) {
-    environment["PATH"].insert(0, fs::path(interpreter->second).parent_path().string() + ':');
   }
   for (const auto& [name, value] : variables) environment[name] = value;
   sim::process::Command command{std::move(arguments)};
   for (const auto& [name, value] : environment) command.environment.push_back(name + '=' + value);
   return command;
+}
+
+std::string Launcher::host_path(const std::string& path) const {
+  for (const auto& [mount, folder] : options_.mounts) {
+    if (path.starts_with(mount + '/')) return folder + path.substr(mount.size());
+  }
+  return path;
+}
+
+// Returns e.g. "/usr/bin/sleep", "/usr/bin/python3 (python3.11)" or "/opt/run (/usr/bin/dash)".
+std::string Launcher::text_of(const sim::process::Executable& executable) const {
+  const fs::path path = host_path(executable.path), binary = host_path(executable.binary);
+  if (binary == path || binary.empty()) return path;
+  const bool is_beside = binary.parent_path() == path.parent_path();
+  return path.string() + " (" + (is_beside ? binary.filename() : binary).string() + ')';
+}
+
+void Launcher::add_executables(sim::World& world,
+                               std::vector<protocols::Diagnostic>& diagnostics) const {
+  using Row = std::pair<std::string, std::vector<std::string>>;  // Files, and the nodes' names.
+  std::vector<Row> rows;
+  for (std::uint32_t id = 0; id < world.node_count(); ++id) {
+    const sim::process::Host* traced = sim::process::Host::of(world.node({id}));
+    if (traced == nullptr || traced->executables().empty()) continue;
+    std::vector<std::string> texts;
+    for (const auto& executable : traced->executables()) texts.push_back(text_of(executable));
+    auto row = std::ranges::find(rows, comma_list(texts), &Row::first);
+    if (row == rows.end()) row = rows.insert(row, Row{comma_list(texts), {}});
+    row->second.push_back(world.node({id}).name());
+  }
+  if (rows.empty()) return;
+  diagnostics.push_back({"Binaries that ran", {}});
+  for (const auto& [files, nodes] : rows)
+    diagnostics.back().lines.push_back(comma_list(nodes) + ": " + files);
 }
 
 std::vector<std::string> unsupported_feature_warnings(sim::World& world) {

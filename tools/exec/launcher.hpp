@@ -2,8 +2,7 @@
 // Turns the command lines of a scenario into commands for a traced host, such that a run depends on
 // the programs but not on the user's environment or on the location of the scenario:
 // - Programs get a fixed environment, plus the scenario's variables.
-// - A program is looked up in the user's PATH, but is run from the system's folders if it is the
-//   same file there.
+// - Commands and their children look programs up in one PATH; see search_path.hpp.
 // - An argument that names a file is replaced by its path below /run/files, where its folder is
 //   mounted.
 
@@ -11,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "protocols/api/property.hpp"
 #include "sim/process/host.hpp"
 
 namespace ordeal::tools {
@@ -34,16 +34,23 @@ class Launcher {
   /// callbacks.
   sim::process::Command command(std::vector<std::string> arguments,
                                 const std::map<std::string, std::string>& variables) const;
+  /// Appends a list of the files that the traced programs of each node have executed, if any.
+  void add_executables(sim::World& world, std::vector<protocols::Diagnostic>& diagnostics) const;
 
  private:
   void add_file(const std::string& argument, Files files);
   void add_program(const std::string& name);
+  std::string host_path(const std::string& path) const;
+  std::string text_of(const sim::process::Executable& executable) const;
 
   sim::process::HostOptions options_;
-  std::map<std::string, std::string> files_;         // The paths in the sandbox, by argument.
-  std::map<std::string, std::string> programs_;      // Likewise, for programs found in PATH.
-  std::map<std::string, std::string> interpreters_;  // By script, from "#!/usr/bin/env NAME".
+  std::map<std::string, std::string> files_;     // The paths in the sandbox, by argument.
+  std::map<std::string, std::string> programs_;  // Likewise, for programs found in PATH.
 };
+
+/// Returns true if `path` is a regular file of the host, which can be read without blocking. Paths
+/// such as /dev/stderr and /proc/self/fd/1 are not, because they mean something else on a node.
+bool is_host_file(const std::string& path);
 
 /// Returns a warning for each feature of Linux that a traced program used and that is not
 /// simulated.

@@ -59,7 +59,8 @@ sim::Duration MessageProperties::extend_run() {
 void MessageProperties::finish() {
   const bool is_stuck = world_.now() >= last_progress_ + recovery_max_ / 2;
   for (const auto& entry : is_served_) {
-    expect(keys_served_, entry.second || !is_stuck, [&] {
+    if (!entry.second && !is_stuck) continue;
+    expect(keys_served_, entry.second, [&] {
       return "the requests for key " + std::to_string(entry.first) + " are still not served, " +
              deadline_text();
     });

@@ -76,20 +76,24 @@ void ExecRaftProperties::on_report(const sim::Node& node) {
   Previous before = std::exchange(previous_[node.id()], now);
   const bool is_first = state.reports == 1;
   if (is_first) before = {};
-  expect(term_increases_, state.term >= before.term, [&] {
-    return node.name() + " went back from term " + to_string(before.term) + " to term " +
-           to_string(state.term);
-  });
   if (!state.keys.contains("term")) return;
+  if (!is_first) {
+    expect(term_increases_, state.term >= before.term, [&] {
+      return node.name() + " went back from term " + to_string(before.term) + " to term " +
+             to_string(state.term);
+    });
+  }
   check_vote(node, state, group);
   const bool still_leads = now.was_leader && before.was_leader && before.term == state.term;
   if (now.was_leader && !still_leads) check_election(node, state, group);
   if (!has_log_ || !state.keys.contains("log")) return;
   if (now.was_leader && !still_leads) check_completeness(node, state, group);
-  expect(append_only_, !still_leads || !state.was_truncated, [&] {
-    return node.name() + ", the leader of term " + to_string(state.term) + ", removed its entry " +
-           to_string(state.first_changed);
-  });
+  if (still_leads) {
+    expect(append_only_, !state.was_truncated, [&] {
+      return node.name() + ", the leader of term " + to_string(state.term) +
+             ", removed its entry " + to_string(state.first_changed);
+    });
+  }
   check_matching(node, state, group);
   check_commits(node, state, group, std::min(before.commit + 1, state.first_changed));
   if (is_first || state.was_truncated) check_still_stored(node, state, group);
@@ -169,19 +173,20 @@ void ExecRaftProperties::check_matching(const sim::Node& node, const ReportedSta
 // Compares the node's committed entries from index `first` on with those of the other nodes.
 void ExecRaftProperties::check_commits(const sim::Node& node, const ReportedState& state,
                                        Group& group, std::uint64_t first) {
-  expect(machine_safety_, state.commit <= state.last_index(), [&] {
-    return "the commit index of " + node.name() + " is " + to_string(state.commit) +
-           ", but its log ends at index " + to_string(state.last_index());
-  });
-  if (state.commit > state.last_index()) return;
+  if (state.commit > state.last_index()) {
+    return expect(machine_safety_, "the commit index of " + node.name() + " is " +
+                                       to_string(state.commit) + ", but its log ends at index " +
+                                       to_string(state.last_index()));
+  }
   const std::uint64_t last = std::max(state.commit, state.snapshot_index);
   // No real log grows by this much between two reports.
   constexpr std::uint64_t kUnreportedMax = 1'000'000;
-  expect(machine_safety_, last <= group.committed.size() + kUnreportedMax, [&] {
-    return "the snapshot of " + node.name() + " ends at index " + to_string(last) + ", but only " +
-           to_string(group.committed.size()) + " entries were committed";
-  });
-  if (last > group.committed.size() + kUnreportedMax) return;
+  if (last > group.committed.size() + kUnreportedMax) {
+    return expect(machine_safety_, "the snapshot of " + node.name() + " ends at index " +
+                                       to_string(last) + ", but only " +
+                                       to_string(group.committed.size()) +
+                                       " entries were committed");
+  }
   if (last > group.committed.size()) check_new_commit(node, state);
   for (std::uint64_t index = std::min(first, group.committed.size() + 1); index <= last; ++index) {
     const ReportedEntry* entry = state.entry(index);

@@ -118,9 +118,9 @@ std::string ReportedState::apply(const Json& body) {
     } else if (key == "snapshot_index") {
       set_snapshot_index(*this, reported_number(key, value));
     } else if (key == "vote") {
-      vote = value.is_null() ? "" : reported_text(value);
+      vote = value.is_null() ? "" : complete_text(value);
     } else if (key == "group") {
-      group = reported_text(value);
+      group = complete_text(value);
     } else {
       others[key] = complete_text(value);
     }
@@ -145,8 +145,11 @@ std::vector<protocols::StateRow> ReportedState::rows() const {
   } else if (keys.contains("commit")) {
     rows.push_back({"commit", {std::to_string(commit)}});
   }
-  if (!vote.empty()) rows.push_back({"vote", {vote + " in term " + std::to_string(term)}});
-  if (!group.empty()) rows.push_back({"group", {group}});
+  if (!vote.empty()) {
+    rows.push_back(
+        {"vote", {shortened(vote, kReportedTextMax) + " in term " + std::to_string(term)}});
+  }
+  if (!group.empty()) rows.push_back({"group", {shortened(group, kReportedTextMax)}});
   for (const auto& [key, text] : others) rows.push_back({key, {shortened(text, kReportedTextMax)}});
   return rows;
 }

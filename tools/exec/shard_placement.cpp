@@ -16,12 +16,18 @@ class ShardPlacementProperties final : public MessageProperties {
 
   void finish() override {
     if (!is_healed()) return;
-    const auto check = [&](std::size_t property, const std::string& problem) {
+    const auto check = [&](std::size_t property, const std::string& problem, bool has_evidence) {
+      if (problem.empty() && !has_evidence) return;
       expect(property, problem.empty(), [&] { return problem + ", " + deadline_text(); });
     };
-    check(configured_, unanswered_request());
-    check(at_owner_, missing_key());
-    check(deleted_, leftover_key());
+    const bool is_configured = last_request_ != 0;
+    const bool has_keys = std::ranges::any_of(cluster_.nodes, [this](sim::NodeId id) {
+      const auto stored = stored_keys(id);
+      return stored && !stored->empty();
+    });
+    check(configured_, unanswered_request(), is_configured);
+    check(at_owner_, missing_key(), has_keys && !written_.empty());
+    check(deleted_, leftover_key(), has_keys && is_configured);
     MessageProperties::finish();
   }
 

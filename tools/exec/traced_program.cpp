@@ -12,10 +12,16 @@ constexpr sim::Duration kInitStep = std::chrono::milliseconds(10);
 constexpr sim::Duration kInputStep = std::chrono::seconds(1);
 constexpr sim::Duration kInputTimeout = std::chrono::seconds(10);
 constexpr sim::Duration kFlushTimeout = std::chrono::milliseconds(100);
-constexpr sim::Duration kRelaunchDelay = std::chrono::seconds(1);
 constexpr std::size_t kLineBytesMax = 16 << 20;
 
 }  // namespace
+
+TracedProgram::TracedProgram(sim::Node& node, const ExecOptions& options)
+    : ExecProgram(node, options),
+      supervisor_(node, options.state->supervision,
+                  {.start = [this] { start(); },
+                   .log = [this](const std::string& event) { log_.append("--- " + event + '\n'); },
+                   .on_failure = [this](const ProcessFailure& failure) { on_failure(failure); }}) {}
 
 void TracedProgram::launch() {
   std::optional<Launcher>& launcher = options_.state->launcher;
@@ -27,7 +33,6 @@ void TracedProgram::launch() {
   command.on_output = [this](int stream, std::string_view bytes) {
     stream == 1 ? on_output(bytes) : on_log(bytes);
   };
-  command.on_exit = [this](sim::process::ExitStatus status) { on_exit(status); };
   command.on_spin = [this] {
     fail_not_reading(
         "it is still busy",
@@ -36,8 +41,7 @@ void TracedProgram::launch() {
          "To wait for something, sleep or block instead of polling in a loop."});
   };
   output_.clear();
-  disk_errors_at_launch_ = node_.disk().failed_writes();
-  job_ = host_->start(std::move(command));
+  job_ = supervisor_.launch(*host_, std::move(command));
 }
 
 void TracedProgram::write_line(std::string line) {
@@ -72,12 +76,10 @@ void TracedProgram::on_log(std::string_view bytes) {
   }
 }
 
-// A program may give up when its disk fails. It is then started again, as a supervisor would do.
-void TracedProgram::on_exit(sim::process::ExitStatus status) {
+void TracedProgram::on_failure(const ProcessFailure& failure) {
   if (is_input_closed_) return;
-  if (node_.disk().failed_writes() == disk_errors_at_launch_) fail_ended(status.text());
-  log_.append("--- ended with " + status.text() + " after a disk error\n");
-  node_.after(kRelaunchDelay, [this] { start(); });
+  if (failure.main_status) fail_ended(failure.main_status->text(), failure.advice);
+  fail_child(failure.description, failure.advice);
 }
 
 void TracedProgram::watch_init() {

@@ -1,7 +1,10 @@
 #include "tools/learn/submitted_files.hpp"
 
+#include <sys/stat.h>
+
 #include <algorithm>
 #include <array>
+#include <map>
 
 #include "tools/learn/submission.hpp"
 #include "tools/support/atomic_file.hpp"
@@ -51,6 +54,24 @@ std::string describe_missing(const std::vector<fs::path>& files,
          (files.size() > 1 ? " and " + std::to_string(files.size() - 1) + " more" : "");
 }
 
+// Returns one of `entries` that is a file with another name that is not among them, if there is
+// any.
+std::optional<fs::path> find_outside_hard_link(const std::vector<fs::path>& entries) {
+  std::map<std::pair<dev_t, ino_t>, std::vector<fs::path>> names;
+  for (const fs::path& entry : entries) {
+    struct stat status {};
+    if (::lstat(entry.c_str(), &status) == 0 && S_ISREG(status.st_mode))
+      names[{status.st_dev, status.st_ino}].push_back(entry);
+  }
+  std::optional<fs::path> first;
+  std::error_code ignored;
+  for (const auto& [inode, paths] : names) {
+    if (fs::hard_link_count(paths.front(), ignored) <= paths.size()) continue;
+    if (!first || paths.front() < *first) first = paths.front();
+  }
+  return first;
+}
+
 }  // namespace
 
 std::vector<fs::path> submitted_files(const fs::path& folder) {
@@ -91,6 +112,10 @@ std::optional<std::string> reason_to_refuse(const fs::path& folder) {
     if (!fs::is_regular_file(target, error) && !fs::is_directory(target, error)) {
       return name + " is neither a regular file nor a folder; remove it";
     }
+  }
+  if (const std::optional<fs::path> link = find_outside_hard_link(entries)) {
+    return link->lexically_relative(root).string() +
+           " is a hard link to a file outside the submission; submit a copy";
   }
   std::uintmax_t size = 0;
   for (const fs::path& file : submitted_files(root)) {

@@ -15,8 +15,8 @@ std::vector<std::filesystem::path> submitted_files(const std::filesystem::path& 
 
 /// Checks that reading a submission cannot reach any other file, block, or fill the memory. Returns
 /// the reason for refusing it if `folder` is a symbolic link, or if it contains at any depth a link
-/// that does not resolve inside it, a special file or an unreadable folder, or if its
-/// submitted_files() exceed 16 MB. Returns nullopt otherwise.
+/// that does not resolve inside it, a hard link to a file outside it, a special file or an
+/// unreadable folder, or if its submitted_files() exceed 16 MB. Returns nullopt otherwise.
 std::optional<std::string> reason_to_refuse(const std::filesystem::path& folder);
 
 /// Returns nullopt if `folder` holds one of the `expected` file names and that file is not blank.

@@ -1,0 +1,87 @@
+#pragma once
+// Records what the supervisors of one run have observed (see supervisor.hpp), and checks at the end
+// of the run that every process that they started has become ready.
+
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "protocols/api/property.hpp"
+#include "sim/world.hpp"
+
+namespace ordeal::tools {
+
+/// The state of a node's program. It outlives the incarnations of the node.
+struct SupervisedNode {
+  /// The first start that has not been followed by readiness. Unset while the program is ready.
+  std::optional<sim::Time> unready_since;
+  std::optional<sim::Time> last_ready;  ///< When it last became ready, if ever.
+  sim::Duration first_startup{};        ///< The time that it took to become ready the first time.
+  bool is_launched = false;             ///< False until this incarnation has started a process.
+  bool has_failed = false;              ///< It has ended without an excuse, and not started again.
+};
+
+struct Supervision {
+  std::map<sim::NodeId, SupervisedNode> nodes;
+  std::vector<std::string> excused_exits;  ///< One line for each, with the time and the excuse.
+  std::size_t disk_error_exits = 0;        ///< How many of them followed a disk error.
+
+  bool has_been_ready(sim::NodeId node) const {
+    return nodes.contains(node) && nodes.at(node).last_ready;
+  }
+};
+
+/// A node whose program is not ready at the end of the run.
+struct UnreadyNode {
+  sim::NodeId id;
+  std::string description;  ///< Names the node and its unmet condition.
+  /// It has had SupervisionCheck::kReadyTimeout without any fault.
+  bool is_overdue = false;
+  /// It has had far longer than at its first start, although perhaps under faults.
+  bool is_late = false;
+};
+
+/// The part of a protocol's Properties that concerns supervised programs.
+class SupervisionCheck {
+ public:
+  static constexpr std::chrono::seconds kReadyTimeout{60};
+
+  /// `unmet_condition` describes what a node has yet to do, e.g. "it has not answered init".
+  /// REQUIRES: `world` and `supervision` outlive this object.
+  SupervisionCheck(sim::World& world, const Supervision& supervision,
+                   std::function<std::string(sim::NodeId)> unmet_condition);
+  SupervisionCheck(const SupervisionCheck&) = delete;
+  SupervisionCheck& operator=(const SupervisionCheck&) = delete;
+
+  void before_healing() { calm_since_ = world_.now(); }
+  /// Returns how much longer to run: zero once every node has been ready or is overdue.
+  /// REQUIRES: all faults have been healed.
+  sim::Duration extend_run();
+  /// Returns the nodes that are up but not ready. Returns nothing if a program has failed, because
+  /// the others may be waiting for it.
+  std::optional<std::vector<UnreadyNode>> unready_nodes() const;
+  /// Adds a warning that the run ended before the readiness of `node` was decided.
+  void warn_of(const UnreadyNode& node);
+
+  /// Returns the warnings about excused exits and undecided readiness.
+  std::vector<std::string> warnings() const;
+  /// Appends the list of excused exits, unless it is empty.
+  void add_diagnostics(std::vector<protocols::Diagnostic>& diagnostics) const;
+
+ private:
+  void on_lifecycle(sim::NodeId id);
+  bool has_any_failed() const;
+  bool is_awaited(sim::NodeId id) const;
+  bool is_overdue(sim::NodeId id) const;
+
+  sim::World& world_;
+  const Supervision& supervision_;
+  std::function<std::string(sim::NodeId)> unmet_condition_;
+  sim::Time calm_since_{};  // The healing, or a later start or resumption of a node.
+  std::optional<sim::Time> waiting_since_;  // The first call of extend_run().
+  std::vector<std::string> warnings_;
+};
+
+}  // namespace ordeal::tools
