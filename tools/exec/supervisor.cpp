@@ -1,5 +1,6 @@
 #include "tools/exec/supervisor.hpp"
 
+#include <array>
 #include <csignal>
 #include <utility>
 
@@ -14,9 +15,9 @@ constexpr int kExcuseSteps = 50;
 constexpr sim::Duration kRestartAfterDiskError = std::chrono::seconds(1);
 constexpr sim::Duration kStopTimeout = std::chrono::seconds(30);
 
-constexpr const char* kDaemonAdvice =
-    "It left other processes running. A program ends with its main process, so it must not "
-    "daemonize: use its option for the foreground, and start it with exec in a script.";
+constexpr std::array kDaemonAdvice = {
+    "It left other processes running, but a program ends with its main process.",
+    "It must not daemonize: use its option for the foreground, and exec in a script."};
 constexpr const char* kDiskAdvice =
     "It had met a disk error, which excuses only an orderly exit within 5 s.";
 
@@ -70,7 +71,9 @@ void Supervisor::on_main_exit(ExitStatus status) {
            (has_orphans ? "; its other processes were killed" : ""));
   } else {
     state_.has_failed = true;
-    fail({event, std::vector<std::string>(may_be_daemon ? 1 : 0, kDaemonAdvice), status});
+    ProcessFailure failure{event, {}, status};
+    if (may_be_daemon) failure.advice.assign(kDaemonAdvice.begin(), kDaemonAdvice.end());
+    fail(std::move(failure));
   }
   if (is_shutting_down_) return finish_shutdown();
   if (delay) node_.after(*delay, [this] { options_.start(); });
