@@ -21,7 +21,7 @@ nodes:
       redis1.conf: ""
       redis2.conf: replicaof {redis1.address} 6379
     ready:
-      log: "with replica .* succeeded|sync: Finished with success|request from .* accepted|accepted a Partial"
+      log: "replica .* succeeded|sync: Finished with|request from .* accepted|accepted a Partial"
     recovery:
       state: [redis-cli, -e, --eval, clients/redis_state.lua]
       after: 3h
