@@ -10,7 +10,7 @@ cd "$work"
 sim run "$scenario" --set expect=pass --quiet >/dev/null 2>&1 || true
 counterexample=runs/latest/minimal.yaml
 
-size_of() { sed -nE 's/^# The smallest .* so: ([0-9]+) faults?.*/\1/p' "$1"; }
+size_of() { sed -nE 's/^# .*ounterexample with ([0-9]+) faults?.*/\1/p' "$1"; }
 
 before=
 for ((i = 1; i <= kills; ++i)); do

@@ -49,7 +49,7 @@ std::optional<Small> shrink_first_failure(tools::Scenario scenario, std::string*
         tools::shrink(scenario, spec, tools::record_of(scenario, result), {kLimits, {}, {}});
     const std::chrono::duration<double> took = std::chrono::steady_clock::now() - begin;
     if (!small) return std::nullopt;
-    *what = tools::size_text(small->scenario) + (small->is_minimal ? "" : ", not minimal");
+    *what = tools::size_text(*small) + (small->is_minimal ? "" : ", not minimal");
     return Small{took.count(), small->scenario.faults.size(), small->scenario.steps.size(),
                  small->is_minimal};
   }

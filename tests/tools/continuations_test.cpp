@@ -17,6 +17,7 @@
 
 #include "protocols/api/world_properties.hpp"
 #include "sim/world.hpp"
+#include "tools/report/failure_probability_text.hpp"
 #include "tools/search/failure_probability.hpp"
 
 namespace ordeal::tools {
@@ -160,6 +161,30 @@ TEST_CASE("a failure that almost every seed produces is inevitable from the star
       !found || found->samples.front().failed < 20 ||
       std::ranges::all_of(found->samples, [](const auto& share) { return share.failed == 20; }));
   CHECK(found->inevitable.from == sim::Time{});
+}
+
+TEST_CASE("confidence intervals are those of Clopper and Pearson, rounded outwards") {
+  const auto bounds = [](int failed, int continued) {
+    const RateInterval interval = confidence_interval({{}, continued, failed});
+    return std::vector{interval.low_percent, interval.high_percent};
+  };
+  CHECK(bounds(4, 4) == std::vector{39, 100});      // 0.3976
+  CHECK(bounds(0, 10) == std::vector{0, 31});       // 0.3085
+  CHECK(bounds(5, 20) == std::vector{8, 50});       // 0.0866, 0.4910
+  CHECK(bounds(50, 100) == std::vector{39, 61});    // 0.3983, 0.6017
+  CHECK(bounds(100, 100) == std::vector{96, 100});  // 0.9638
+}
+
+TEST_CASE("a rise of the failure rate is reported only if the samples support it") {
+  const auto says = [](int tries, int failed_before, const std::string& words) {
+    const FailureRate before{sim::Time{}, tries, failed_before};
+    const FailureRate after{sim::Time{} + 1s, tries, tries};
+    const FailureProbability probability{{before, after}, before, after};
+    return failure_probability_text({}, probability, RunResult()).find(words) != std::string::npos;
+  };
+  CHECK(says(4, 0, "do not show that the failure rate rose"));
+  CHECK(says(10, 5, "do not show that the failure rate rose"));
+  CHECK(says(10, 0, "rose from at most 31% at 0.000 s to at least 69% at 1.000 s"));
 }
 
 TEST_CASE("failure rates are reproducible for any worker count and despite worker crashes") {

@@ -1,5 +1,5 @@
-// Tests shrinking a failure to an ordinary scenario that uses no randomness and in which every
-// element is necessary.
+// Tests shrinking a failure to an ordinary scenario that fails with the same cause and in which
+// every element is necessary.
 
 #include "tools/search/shrink.hpp"
 
@@ -10,6 +10,7 @@
 #include "protocols/registry.hpp"
 #include "sim/core/hash.hpp"
 #include "sim/trace/trace.hpp"
+#include "tests/tools/shrink_fixtures.hpp"
 #include "tools/scenario/brief.hpp"
 #include "tools/scenario/load.hpp"
 #include "tools/scenario/print.hpp"
@@ -17,52 +18,14 @@
 #include "tools/search/message_faults.hpp"
 #include "tools/search/small_cluster_search.hpp"
 
-namespace ordeal::tools {
+namespace ordeal::tools::shrink_test {
 namespace {
-
-const protocols::ProtocolSpec& protocol_of(const Scenario& scenario) {
-  return *protocols::find_protocol(protocols::registry(), scenario.protocol);
-}
-
-RunRecord record_of_seed(const Scenario& scenario, std::uint64_t seed) {
-  RunOptions options;
-  options.seed = seed;
-  return record_of(scenario, run_scenario(scenario, protocol_of(scenario), options));
-}
 
 Scenario loaded(const std::string& text) {
   const LoadedScenario read = load_scenario_text("test.yaml", text, protocols::registry());
   for (const Diagnostic& one : read.diagnostics) MESSAGE(render(one, false));
   REQUIRE(read.scenario.has_value());
   return *read.scenario;
-}
-
-struct Failing {
-  Scenario scenario;  // with its first failing seed
-  RunRecord record;
-};
-
-Failing first_failure(const std::string& file) {
-  const LoadedScenario read = load_scenario(file, protocols::registry());
-  REQUIRE(read.scenario.has_value());
-  Failing failing{*read.scenario, {}};
-  for (std::uint64_t seed = 1; seed <= read.scenario->seeds.last; ++seed) {
-    failing.record = record_of_seed(*read.scenario, seed);
-    if (failing.record.verdict != RunVerdict::violation) continue;
-    failing.scenario.seeds = {seed, seed};
-    return failing;
-  }
-  FAIL("no seed of " << file << " fails");
-  return failing;
-}
-
-ShrinkResult shrunk(const Failing& failing, int processes = 2) {
-  ShrinkOptions options;
-  options.limits = {processes, 20'000'000};
-  const auto small =
-      shrink(failing.scenario, protocol_of(failing.scenario), failing.record, options);
-  REQUIRE(small.has_value());
-  return *small;
 }
 
 template <class List>
@@ -256,4 +219,4 @@ faults: [{every: 1s, random: [crash, pause, clock, slow, duplicate, loss, isolat
   CHECK(sim::digest_text(hash) == "a1566cf3cce0836f");
 }
 
-}  // namespace ordeal::tools
+}  // namespace ordeal::tools::shrink_test

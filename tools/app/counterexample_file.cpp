@@ -6,7 +6,9 @@
 #include <utility>
 
 #include "tools/app/execute_run.hpp"
+#include "tools/app/progress.hpp"
 #include "tools/crash/watchdog.hpp"
+#include "tools/deploy/deployment_protocol.hpp"
 #include "tools/deploy/program_files.hpp"
 #include "tools/report/counterexample_text.hpp"
 #include "tools/run/check_cost.hpp"
@@ -14,6 +16,9 @@
 #include "tools/scenario/brief.hpp"
 #include "tools/scenario/load.hpp"
 #include "tools/scenario/load_checks.hpp"
+#include "tools/scenario/print.hpp"
+#include "tools/search/run_minimizer.hpp"
+#include "tools/search/server_shrink.hpp"
 #include "tools/support/atomic_file.hpp"
 
 namespace ordeal::tools {
@@ -33,11 +38,41 @@ std::optional<RunRecord> failure_of(const ReferencedRun& run, const std::string&
                                     Environment& env) {
   sim::StackPool stacks(run.scenario.scenario.stack_size);
   FinishedRun failure = execute_run(run.scenario, {run.seed, {}, false, false}, stacks);
+  if (Watchdog::interrupted() != 0) return std::nullopt;
   if (is_shrinkable(failure.record)) return std::move(failure.record);
   env.err << list_item_line("error[RUN002]: ", reference + " ends in " +
                                                    run_verdict_text(failure.record.verdict) +
                                                    ": there is no violation or crash to shrink");
   return std::nullopt;
+}
+
+// Searches for a counterexample of `failure`, with progress on stderr. Calls `save` with each new
+// best result.
+std::optional<ShrinkResult> shrink_with_progress(
+    const ReferencedRun& run, const RunRecord& failure, std::optional<Scenario> known,
+    const RunFlags& flags, Environment& env, const std::function<void(const ShrinkResult&)>& save) {
+  const bool has_servers = run.scenario.scenario.protocol == kDeployment;
+  Progress progress(env, flags.progress, false, "shrinking",
+                    has_servers ? kServerShrinkRunsMax : kSearchedEventsMax, {});
+  std::string best;
+  std::uint64_t runs = 0;
+  std::uint64_t spent = 0;
+  ShrinkOptions options{{flags.jobs, kSearchedEventsMax}, std::move(known), {}};
+  options.starts_with_original = true;
+  options.on_progress = [&](std::uint64_t runs_now, std::uint64_t events) {
+    runs = runs_now;
+    spent = has_servers ? runs : events;
+    progress.update_search(runs, spent, best);
+  };
+  options.on_smaller = [&](const ShrinkResult& smaller) {
+    save(smaller);
+    best = size_text(smaller);
+    progress.update_search(runs, spent, best);
+  };
+  auto result = shrink(single_run_scenario(run.scenario.scenario, run.seed, {}), *run.scenario.spec,
+                       failure, options);
+  progress.finish();
+  return result;
 }
 
 }  // namespace
@@ -60,12 +95,12 @@ std::optional<Scenario> read_counterexample_file(const std::string& file,
 
 std::string counterexample_file_text(const ShrinkResult& counterexample,
                                      const protocols::ProtocolSpec& spec) {
-  const std::string need = counterexample.is_minimal
-                               ? "Without any one of them it passes: each was tried."
-                               : "Not all of them were tested for removal.";
-  return "# The smallest run found that " + failure_text(counterexample.record) + ": " +
-         size_text(counterexample.scenario) + ".\n# " + need + "\n" +
-         brief_text(counterexample.scenario, spec);
+  constexpr std::size_t kBriefItemsMax = 200;  // brief_text() takes quadratic time.
+  const Scenario& scenario = counterexample.scenario;
+  return "# " + counterexample_heading(counterexample) + "; " + necessity_text(counterexample) +
+         ".\n# It " + failure_text(counterexample.record) + ".\n" +
+         (size_of(scenario) <= kBriefItemsMax ? brief_text(scenario, spec)
+                                              : resolved_text(scenario));
 }
 
 int processor_count() {
@@ -74,35 +109,38 @@ int processor_count() {
 
 std::optional<CounterexampleFile> shrink_to_file(const ReferencedRun& run,
                                                  const std::string& reference, std::string file,
-                                                 Environment& env, ExitCode& exit) {
+                                                 const RunFlags& flags, Environment& env,
+                                                 ExitCode& exit) {
   const auto failure = failure_of(run, reference, env);
   exit = ExitCode::not_found;
-  if (!failure) return std::nullopt;
+  if (!failure && Watchdog::interrupted() == 0) return std::nullopt;
   if (file.empty()) file = counterexample_path(run);
   const protocols::ProtocolSpec& spec = *run.scenario.spec;
   std::string problem;
-  ShrinkOptions options;
-  options.limits = {processor_count(), kSearchedEventsMax};
-  options.known = read_counterexample_file(file, spec);
-  options.on_smaller = [&](const ShrinkResult& counterexample) {
-    ShrinkResult stored = counterexample;
+  const auto save = [&](ShrinkResult stored) {
     stored.scenario.settings =
         settings_for_folder(stored.scenario.settings, std::filesystem::path(file).parent_path());
     problem = write_file_atomically(file, counterexample_file_text(stored, spec));
   };
-  auto counterexample =
-      shrink(single_run_scenario(run.scenario.scenario, run.seed, {}), spec, *failure, options);
-  if (const int signal = Watchdog::interrupted()) {
+  std::optional<ShrinkResult> counterexample;
+  if (failure) {
+    counterexample =
+        shrink_with_progress(run, *failure, read_counterexample_file(file, spec), flags, env, save);
+  }
+  const int signal = Watchdog::interrupted();
+  if (counterexample) save(*counterexample);
+  if (!counterexample && signal != 0) {
+    env.err << "interrupted before a counterexample was found\n";
     exit = interrupted_by(signal);
   } else if (!counterexample) {
     env.err << list_item_line("error[RUN003]: ",
-                              "no run without randomness was found that " + failure_text(*failure));
+                              "no smaller run was found that " + failure_text(*failure));
     exit = ExitCode::inconclusive;
   } else if (!problem.empty()) {
     env.err << list_item_line("error: ", problem);
     exit = ExitCode::output_lost;
   } else {
-    exit = ExitCode::ok;
+    exit = signal != 0 ? interrupted_by(signal) : ExitCode::ok;
     return CounterexampleFile{std::move(file), *std::move(counterexample)};
   }
   return std::nullopt;

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "tools/app/referenced_run.hpp"
+#include "tools/app/run_config.hpp"
 #include "tools/search/shrink.hpp"
 #include "tools/support/exit_code.hpp"
 
@@ -43,19 +44,21 @@ bool is_quickly_shrinkable(const RunRecord& record);
 /// current directory if the run is not saved.
 std::string counterexample_path(const ReferencedRun& run);
 
-/// A minimal counterexample and the path it was written to.
+/// A counterexample and the path it was written to.
 struct CounterexampleFile {
   std::string file;
   ShrinkResult counterexample;
 };
 
 /// Implements `sim shrink`. `reference` names the run in messages, e.g. "raft@17".
-/// Shrinks `run` and writes the minimal counterexample to `file`. If `file` is empty, writes to the
-/// run's directory, or to the current directory if the run is not saved. An existing file is the
-/// starting point of the search, and each improvement is written immediately. On failure or
-/// interruption, sets `exit` and returns nullopt; errors are printed.
+/// Shrinks `run` with `flags.jobs` processes, shows `flags.progress`, and writes the counterexample
+/// to `file`. If `file` is empty, writes to counterexample_path(). An existing file is the starting
+/// point of the search, and each improvement is written immediately. Sets `exit`. After an
+/// interrupt, returns the best result so far. If there is none or it cannot be written, prints the
+/// reason and returns nullopt.
 std::optional<CounterexampleFile> shrink_to_file(const ReferencedRun& run,
                                                  const std::string& reference, std::string file,
-                                                 Environment& env, ExitCode& exit);
+                                                 const RunFlags& flags, Environment& env,
+                                                 ExitCode& exit);
 
 }  // namespace ordeal::tools

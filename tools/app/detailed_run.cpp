@@ -234,10 +234,8 @@ std::string DetailedRun::report_text(const Style& style,
     }
     if (is_kept) commands.push_back({"files", folder_->path().string()});
   }
-  return run_report(
-      {style, validated_.scenario, run_.result, run_.record, attributions, commands,
-       counterexample_ ? counterexample_text(counterexample_->scenario, counterexample_->is_minimal)
-                       : ""});
+  return run_report({style, validated_.scenario, run_.result, run_.record, attributions, commands,
+                     counterexample_ ? counterexample_text(*counterexample_) : ""});
 }
 
 // Writes the diagram to the directory of a run that did not pass, and to the `--diagram` path if

@@ -8,7 +8,7 @@ MinimalRun::MinimalRun(const ValidatedScenario& original,
                        const std::optional<ShrinkResult>& counterexample, sim::StackPool& stacks) {
   if (!counterexample || Watchdog::interrupted()) return;
   validated_ = {original.file, counterexample->scenario, original.spec};
-  const ExecuteOptions requested{counterexample->record.seed, {}};
+  const ExecuteOptions requested{counterexample->scenario.seeds.first, {}};
   run_.emplace(execute_run(validated_, requested, stacks));
   if (run_->record.code != counterexample->record.code || Watchdog::interrupted()) return;
   traced_.emplace(traced(validated_, requested, run_->result, stacks));

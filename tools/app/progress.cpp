@@ -83,6 +83,29 @@ void Progress::update(std::uint64_t finished, std::uint64_t failures, std::int64
   }
 }
 
+void Progress::update_search(std::uint64_t runs, std::uint64_t spent, const std::string& best) {
+  if (mode_ == ProgressMode::none) return;
+  const double now = seconds();
+  const bool is_due = mode_ == ProgressMode::bar
+                          ? now >= kSilentSeconds && now - printed_at_ >= kRewriteSeconds
+                          : now - printed_at_ >= kPlainSeconds;
+  if (!is_due && (mode_ != ProgressMode::json || best == best_printed_)) return;
+  printed_at_ = now;
+  best_printed_ = best;
+  const std::uint64_t percent = std::min(spent, planned_) * 100 / planned_;
+  const std::string text = what_ + "  " + counted(runs, "run") + "  " + std::to_string(percent) +
+                           "% of the budget" + (best.empty() ? "" : "  best so far: " + best);
+  if (mode_ == ProgressMode::json) {
+    env_.err << R"({"event":"progress","runs":)" << runs << R"(,"budget_percent":)" << percent
+             << R"(,"best":")" << best << "\"}" << std::endl;
+  } else if (mode_ == ProgressMode::bar) {
+    is_live_ = true;
+    env_.err << erase_line() << clipped(text, terminal().columns - 1) << std::flush;
+  } else {
+    env_.err << text << std::endl;
+  }
+}
+
 void Progress::finish() {
   if (is_live_) env_.err << erase_line() << std::flush;
   is_live_ = false;

@@ -23,6 +23,10 @@ class Progress {
 
   /// Prints the progress if an update is due. The arguments are running totals.
   void update(std::uint64_t finished, std::uint64_t failures, std::int64_t simulated_ns);
+  /// Prints the progress of a search for a counterexample if an update is due. `spent` is the used
+  /// part of the budget, of which `planned` is the whole. `best` describes the best result, if any.
+  /// A new result is printed at once in JSON mode.
+  void update_search(std::uint64_t runs, std::uint64_t spent, const std::string& best);
   /// Erases the in-place progress line.
   void finish();
 
@@ -41,6 +45,7 @@ class Progress {
   double printed_at_ = 0;
   int tenths_printed_ = 0;
   bool is_live_ = false;
+  std::string best_printed_;
 };
 
 }  // namespace ordeal::tools

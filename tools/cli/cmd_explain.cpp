@@ -22,13 +22,13 @@ namespace {
 
 constexpr std::uint64_t kContinuedEvents = 1'000'000;  // per resume point; at most about 1 s
 
-CommandLine explain_command_line(ReferenceArgs& args) {
+CommandLine explain_command_line(SearchArgs& args) {
   CommandLine line(
       "explain", "explain REF [flags]",
-      "explains why a run fails: the conditions it needs, their consequences, and the point after "
-      "which the failure was inevitable.",
+      "explains why a run fails: the conditions it needs, their consequences, and when the failure "
+      "became likely.",
       {{"explain @last", "the most recent run"}, {"explain FILE@17", "a scenario and a seed"}});
-  add_reference(line, args);
+  add_search_flags(line, args);
   return line;
 }
 
@@ -46,9 +46,9 @@ Expectation violation_of(const RunResult& result) {
   return {.violation = true, .violation_name = check.property ? check.name : check.code};
 }
 
-// Describes the point after which the failure was inevitable, or returns an empty string if none is
-// found. Uses the original run, because the minimal counterexample has no randomness left to vary.
-std::string resumed_runs_text(const Style& style, const ReferencedRun& referenced) {
+// Describes when the failure became likely, or returns an empty string if that is not found. Uses
+// the original run, because the counterexample may have no randomness left to vary.
+std::string resumed_runs_text(const Style& style, const ReferencedRun& referenced, int jobs) {
   const ValidatedScenario& validated = referenced.scenario;
   if (validated.scenario.protocol == kExec) return "";  // external programs cannot be rewound
   sim::StackPool stacks(validated.scenario.stack_size);
@@ -61,9 +61,10 @@ std::string resumed_runs_text(const Style& style, const ReferencedRun& reference
   options.seed = referenced.seed;
   const std::uint64_t tries = kContinuedEvents / std::max<std::uint64_t>(result.event_count, 1);
   ContinuationOptions continuations{static_cast<int>(std::clamp<std::uint64_t>(tries, 20, 100)),
-                                    processor_count(), 10};
+                                    jobs, 10};
   if (result.has_crashed()) continuations.tries = 20;  // Each needs its own process.
-  if (validated.scenario.protocol == kDeployment) continuations = {4, processor_count(), 300};
+  // Each costs a whole run. With fewer than six, no two confidence intervals could be disjoint.
+  if (validated.scenario.protocol == kDeployment) continuations = {10, jobs, 300};
   // A continuation gets as much time as the run had. Given a day, all of them would fail.
   Scenario scenario = validated.scenario;
   if (!result.ended_by.empty()) scenario.run_time = result.simulated;
@@ -72,10 +73,9 @@ std::string resumed_runs_text(const Style& style, const ReferencedRun& reference
   return bound ? '\n' + failure_probability_text(style, *bound, result) : "";
 }
 
-// Returns the report of the minimal counterexample in `found.file`, including the point after which
-// the original run was certain to fail.
+// Returns the report of the counterexample in `found.file`, and of the resumed original run.
 std::string report_of(const Style& style, const CounterexampleFile& found,
-                      const ReferencedRun& referenced) {
+                      const ReferencedRun& referenced, int jobs) {
   const protocols::ProtocolSpec& spec = *referenced.scenario.spec;
   const LoadedScenario loaded = load_scenario(found.file, {spec});
   sim::require(loaded.scenario.has_value(), "a scenario that sim writes can be read");
@@ -91,28 +91,36 @@ std::string report_of(const Style& style, const CounterexampleFile& found,
        run.record,
        {},
        {},
-       counterexample_text(found.counterexample.scenario, found.counterexample.is_minimal) +
-           resumed_runs_text(style, referenced)});
+       counterexample_text(found.counterexample) + resumed_runs_text(style, referenced, jobs)});
 }
 
 }  // namespace
 
 ExitCode cmd_explain(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
-  ReferenceArgs args;
+  SearchArgs args;
   CommandLine line = explain_command_line(args);
   ExitCode exit = ExitCode::ok;
-  const auto run = read_reference(line, args, arguments, specs, env, exit);
+  RunFlags flags;
+  const auto run = read_reference(line, args, arguments, specs, env, exit,
+                                  [&] { return read_search_flags(args, env, flags); });
   if (!run) return exit;
   Watchdog::clear_interrupt();
   const Watchdog watch(&exit_on_stall);
-  const auto found = shrink_to_file(*run, args.reference(), "", env, exit);
+  const auto found = shrink_to_file(*run, args.reference(), "", flags, env, exit);
   const Style style = style_for(env, args.color.value_or("auto"), env.out_is_terminal);
-  if (found) env.out << for_terminal(style, report_of(style, *found, *run));
+  if (!found) return exit;
+  std::string report = exit == ExitCode::ok ? report_of(style, *found, *run, flags.jobs) : "";
+  if (const int signal = Watchdog::interrupted()) {
+    exit = interrupted_by(signal);
+    report =
+        counterexample_text(found->counterexample) + "interrupted; saved as " + found->file + '\n';
+  }
+  env.out << for_terminal(style, report);
   return exit;
 }
 
 std::string explain_help() {
-  ReferenceArgs args;
+  SearchArgs args;
   return explain_command_line(args).help();
 }
 

@@ -5,7 +5,6 @@
 #include "tools/cli/run_flags.hpp"
 #include "tools/cli/usage.hpp"
 #include "tools/store/run_folder.hpp"
-#include "tools/support/parse_integer.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -13,7 +12,7 @@ namespace {
 // The arguments of `sim fuzz` as typed.
 struct FuzzArgs {
   RunArgs run;
-  std::optional<std::string> faults, failures_max;
+  std::optional<std::string> faults;
   bool prints = false;
 };
 
@@ -32,8 +31,6 @@ CommandLine fuzz_command_line(FuzzArgs& args) {
        {"fuzz raft --results results", "merge the results of all three"}});
   line.add_positionals("PROTOCOL|SCENARIO", args.run.files, 1, 1);
   add_seed_flags(args.run, line);
-  line.add({"--max-failures", "N", "stop after this many failing seeds; default: no limit"},
-           args.failures_max);
   line.add(
       {"--set", "PATH=VALUE", "fix a key of the scenario, which is then not drawn; repeatable"},
       args.run.sets);
@@ -67,11 +64,6 @@ std::variant<RunFlags, UsageError> read_fuzz_flags(FuzzArgs& args, const Environ
   }
   if (args.faults && args.faults->find_first_not_of(", ") == std::string::npos) {
     return UsageError{"CLI006", "--faults takes kinds such as crash,partition"};
-  }
-  if (args.failures_max &&
-      (!parse_unsigned(*args.failures_max, flags->failures_max) || flags->failures_max == 0)) {
-    return UsageError{"CLI006",
-                      "--max-failures takes a positive number, not \"" + *args.failures_max + '"'};
   }
   return read;
 }

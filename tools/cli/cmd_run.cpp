@@ -177,6 +177,14 @@ ExitCode cmd_run(const Args& arguments, const ProtocolSpecs& specs, Environment&
     return report_usage_error({"CLI007", "--decisions lists one run: choose it with --seed N"},
                               line.usage(), style, env);
   }
+  const auto is_sweep = [&](const ValidatedScenario& each) {
+    return !flags.replays(each.scenario) && seed_count(flags.seeds_for(each.scenario).range) > 1;
+  };
+  if (args.failures_max && std::ranges::none_of(validated.scenarios, is_sweep)) {
+    return report_usage_error(
+        {"CLI007", "--max-failures has no effect on single runs: add --seeds or --for"},
+        line.usage(), style, env);
+  }
   Args full = {"sim", "run"};
   full.insert(full.end(), arguments.begin(), arguments.end());
   return run_scenarios(flags, full, validated.scenarios, named->empty_folders, env);

@@ -13,7 +13,7 @@ constexpr std::array kCommands = {
     CommandSpec{"replay", "repeat a run and compare it event by event", &cmd_replay, &replay_help},
     CommandSpec{"shrink", "reduce a failing run to a minimal counterexample", &cmd_shrink,
                 &shrink_help},
-    CommandSpec{"explain", "explain why a run fails and when the failure became inevitable",
+    CommandSpec{"explain", "explain why a run fails and when the failure became likely",
                 &cmd_explain, &explain_help},
     CommandSpec{"open", "open a diagram of a run in the browser", &cmd_open, &open_help},
     CommandSpec{"ui", "browse past sweeps, and drive a cluster by hand in the browser", &cmd_ui,

@@ -30,6 +30,24 @@ void add_reference(CommandLine& line, ReferenceArgs& args) {
   line.add({"--color", "WHEN", "auto, always or never"}, args.color);
 }
 
+void add_search_flags(CommandLine& line, SearchArgs& args) {
+  line.add({"-j,--jobs", "N", "number of worker processes; default: one per processor"}, args.jobs);
+  line.add({"--progress", "HOW", "progress on stderr: auto, bar, plain, json or none"},
+           args.progress);
+  add_reference(line, args);
+}
+
+std::optional<UsageError> read_search_flags(const SearchArgs& args, const Environment& env,
+                                            RunFlags& flags) {
+  RunArgs run;
+  run.jobs = args.jobs;
+  run.progress = args.progress;
+  auto read = read_run_flags(run, env);
+  if (const auto* error = std::get_if<UsageError>(&read)) return *error;
+  flags = std::get<RunFlags>(std::move(read));
+  return std::nullopt;
+}
+
 std::optional<ReferencedRun> read_reference(
     CommandLine& line, const ReferenceArgs& args, const std::vector<std::string>& arguments,
     const std::vector<protocols::ProtocolSpec>& specs, Environment& env, ExitCode& exit,

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "tools/app/referenced_run.hpp"
+#include "tools/app/run_config.hpp"
 #include "tools/cli/command_line.hpp"
 
 namespace ordeal::tools {
@@ -21,6 +22,16 @@ struct ReferenceArgs {
 };
 /// Registers the REF argument and the `--runs-dir` and `--color` flags.
 void add_reference(CommandLine& line, ReferenceArgs& args);
+
+/// The arguments of the subcommands that shrink a run.
+struct SearchArgs : ReferenceArgs {
+  std::optional<std::string> jobs, progress;
+};
+/// Registers `--jobs` and `--progress`, and then calls add_reference().
+void add_search_flags(CommandLine& line, SearchArgs& args);
+/// Validates `args` as `sim run` does and stores the result in `flags`. Returns the first error.
+std::optional<UsageError> read_search_flags(const SearchArgs& args, const Environment& env,
+                                            RunFlags& flags);
 
 /// Parses the arguments of a single-run subcommand and resolves its run. `validate_args`, if set,
 /// validates the subcommand's own flags before the lookup. A saved nondeterministic run is

@@ -157,6 +157,10 @@ Problem read_limits(const RunArgs& args, RunFlags& flags) {
       return bad_value("--budget", "a number of steps such as 200M", *args.budget);
     }
   }
+  if (args.failures_max &&
+      (!parse_unsigned(*args.failures_max, flags.failures_max) || flags.failures_max == 0)) {
+    return bad_value("--max-failures", "a positive number", *args.failures_max);
+  }
   if (args.stall) {
     std::uint64_t seconds = 0;
     if (!parse_unsigned(*args.stall, seconds) || seconds == 0 || seconds > 86400) {
@@ -196,6 +200,8 @@ void add_seed_flags(RunArgs& args, CommandLine& line) {
             "merge results from a --shard output file, or a folder of them, instead of running "
             "those seeds again; repeatable"},
            args.results);
+  line.add({"--max-failures", "N", "stop after this many failing seeds; default: no limit"},
+           args.failures_max);
 }
 
 void add_output_flags(RunArgs& args, CommandLine& line) {

@@ -24,7 +24,7 @@ struct RunArgs {
   std::vector<std::string> overrides;
   std::vector<std::string> results;
   std::optional<std::string> seed, seeds, time, shard, format, junit, diagram, runs_dir, keep, jobs,
-      color, progress, budget, stall;
+      color, progress, budget, stall, failures_max;
   bool decisions = false;
   bool verify = false;
   bool classify = false;

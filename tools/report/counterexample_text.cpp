@@ -4,7 +4,6 @@
 #include <utility>
 #include <vector>
 
-#include "tools/deploy/deployment_protocol.hpp"
 #include "tools/scenario/load_checks.hpp"
 #include "tools/scenario/print.hpp"
 #include "tools/support/numbers.hpp"
@@ -19,31 +18,18 @@ bool asks(const Step& step) {
 
 std::string without_braces(const std::string& text) { return text.substr(1, text.size() - 2); }
 
-}  // namespace
-
-std::string counterexample_text(const Scenario& counterexample, bool is_minimal) {
-  const std::string need =
-      is_minimal ? "; each is required" : "; shrinking is incomplete, so some may be unnecessary";
-  return hanging("  ", "Minimal counterexample with " + size_text(counterexample) + need + ":") +
-         elements_text(counterexample);
+std::uint64_t operation_steps(const Scenario& scenario) {
+  return static_cast<std::uint64_t>(std::ranges::count_if(scenario.steps, &asks));
 }
 
-std::string size_text(const Scenario& counterexample) {
-  const auto operations =
-      static_cast<std::uint64_t>(std::ranges::count_if(counterexample.steps, &asks));
-  std::vector<std::string> parts;
-  const auto add = [&](std::uint64_t count, const std::string& noun) {
-    if (count != 0) parts.push_back(counted(count, noun));
-  };
-  add(counterexample.faults.size(), "fault");
-  if (const auto& arrivals = counterexample.workload.arrivals)
-    add(arrivals->bursts.size(), "burst");
-  add(operations, "operation");
-  add(counterexample.steps.size() - operations, "other step");
-  add(counterexample.overrides.size(), "decision");
-  const char* nothing = measures_load(counterexample) ? "no faults" : "no faults or operations";
-  return (parts.empty() ? nothing : enumerated(parts)) + " on " +
-         counted(counterexample.nodes.size(), "node");
+// Returns the number of operations in the run that are not steps.
+std::uint64_t unlisted_operations(const ShrinkResult& result) {
+  return result.record.operations -
+         std::min(result.record.operations, operation_steps(result.scenario));
+}
+
+std::uint64_t workload_operations(const ShrinkResult& result) {
+  return result.scenario.workload.is_script_only() ? 0 : unlisted_operations(result);
 }
 
 std::string elements_text(const Scenario& counterexample) {
@@ -69,17 +55,61 @@ std::string elements_text(const Scenario& counterexample) {
                                    sim::duration_text(burst.at));
     }
   }
-  if (measures_load(counterexample)) {
-    out += hanging("      ", "with seed " + std::to_string(counterexample.seeds.first) +
-                                 " and the scenario's load, for " +
-                                 sim::duration_text(counterexample.run_time));
-  } else if (counterexample.protocol == kDeployment) {
-    out += hanging("      ",
-                   "with seed " + std::to_string(counterexample.seeds.first) + " and " +
-                       counted(static_cast<std::uint64_t>(counterexample.clients.count), "client") +
-                       ", for " + sim::duration_text(counterexample.run_time));
-  }
   return out;
+}
+
+// Describes the final reads and the seed, if the counterexample has them.
+std::string remainder_text(const ShrinkResult& result) {
+  const Scenario& scenario = result.scenario;
+  std::string out;
+  if (scenario.workload.is_script_only() && unlisted_operations(result) != 0) {
+    out += hanging("      ", "followed by " + counted(unlisted_operations(result), "final read"));
+  }
+  if (scenario.randomness == sim::Randomness::none) return out;
+  const std::string load =
+      measures_load(scenario)
+          ? "the scenario's load"
+          : counted(static_cast<std::uint64_t>(scenario.clients.count), "client");
+  return out + hanging("      ", "with seed " + std::to_string(scenario.seeds.first) + " and " +
+                                     load + ", for " + sim::duration_text(scenario.run_time));
+}
+
+}  // namespace
+
+std::string counterexample_text(const ShrinkResult& counterexample) {
+  return hanging("  ", counterexample_heading(counterexample) + "; " +
+                           necessity_text(counterexample) + ":") +
+         elements_text(counterexample.scenario) + remainder_text(counterexample);
+}
+
+std::string counterexample_heading(const ShrinkResult& counterexample) {
+  const bool is_minimal = counterexample.is_minimal && workload_operations(counterexample) == 0;
+  return (is_minimal ? "Minimal counterexample with " : "Counterexample with ") +
+         size_text(counterexample);
+}
+
+std::string necessity_text(const ShrinkResult& counterexample) {
+  if (!counterexample.is_minimal) return "some may be unnecessary";
+  return workload_operations(counterexample) == 0 ? "each is required"
+                                                  : "the workload is not minimized";
+}
+
+std::string size_text(const ShrinkResult& counterexample) {
+  const Scenario& scenario = counterexample.scenario;
+  const std::uint64_t operations = operation_steps(scenario);
+  std::vector<std::string> parts;
+  const auto add = [&](std::uint64_t count, const std::string& noun) {
+    if (count != 0) parts.push_back(counted(count, noun));
+  };
+  add(scenario.faults.size(), "fault");
+  if (const auto& arrivals = scenario.workload.arrivals) add(arrivals->bursts.size(), "burst");
+  add(operations + workload_operations(counterexample), "operation");
+  add(scenario.steps.size() - operations, "other step");
+  add(scenario.overrides.size(), "decision");
+  const char* nothing =
+      counterexample.record.operations != 0 ? "no faults" : "no faults or operations";
+  return (parts.empty() ? nothing : enumerated(parts)) + " on " +
+         counted(scenario.nodes.size(), "node");
 }
 
 }  // namespace ordeal::tools

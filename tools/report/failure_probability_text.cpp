@@ -18,13 +18,20 @@ std::string seconds(sim::Time time) {
   return std::string(text.size() < 12 ? 12 - text.size() : 0, ' ') + text + "  ";
 }
 
+std::string percent_column(int percent) {
+  const std::string text = std::to_string(percent) + "%";
+  return std::string(4 - text.size(), ' ') + text;
+}
+
 std::string bar_line(const Style& style, const FailureRate& sample) {
   const auto failed = static_cast<std::size_t>(sample.failed);
   const auto all = static_cast<std::size_t>(std::max(sample.continued, 1));
-  const std::string percent = std::to_string(100 * failed / all) + "%";
+  const RateInterval interval = confidence_interval(sample);
   std::string bar;
   for (std::size_t i = 0; i < kBarColumns * failed / all; ++i) bar += style.unicode ? "▓" : "#";
-  return seconds(sample.from) + std::string(4 - percent.size(), ' ') + percent + "  " + bar + '\n';
+  return seconds(sample.from) + percent_column(static_cast<int>(100 * failed / all)) + "  [" +
+         percent_column(interval.low_percent) + ", " + percent_column(interval.high_percent) + "]" +
+         (bar.empty() ? "" : "  ") + bar + '\n';
 }
 
 // Selects the bars to print: both ends of the decisive interval, plus an evenly spaced sample of
@@ -68,26 +75,33 @@ std::string failure_probability_text(const Style& style, const FailureProbabilit
                                      const RunResult& result) {
   const std::string run = "seed " + std::to_string(result.seed);
   const std::string tries = std::to_string(probability.uncertain.continued);
-  if (probability.uncertain.from == probability.inevitable.from) {
-    constexpr int kConclusiveTries = 20;
-    if (probability.uncertain.continued < kConclusiveTries) {
-      return hanging("  ", "With each of " + tries + " other seeds, the run fails too: the cause " +
-                               "is probably in the scenario, not in the timing.");
-    }
-    return hanging(
-        "  ",
-        "The original run fails with every seed: the cause is in its scenario, not in the timing.");
+  const FailureRate& before = probability.uncertain;
+  const FailureRate& after = probability.inevitable;
+  const int low_percent = confidence_interval(after).low_percent;
+  const std::string at_least = "at least " + std::to_string(low_percent) + "%";
+  if (before.from == after.from) {
+    constexpr int kMostPercent = 80;
+    return hanging("  ", "The run also fails with each of " + tries +
+                             " other seeds: with 95% confidence, " + at_least +
+                             " of all seeds fail.") +
+           (low_percent < kMostPercent
+                ? ""
+                : "  Look for the cause in the scenario rather than in the timing.\n");
   }
-  std::string out = hanging("  ", "Failure rate when " + run + " is resumed from each point with " +
-                                      tries + " new seeds:");
+  std::string out = hanging("  ", "Failure rate and its 95% confidence interval when " + run +
+                                      " is resumed with " + tries + " new seeds:");
   for (const FailureRate& sample : displayed_samples(probability)) out += bar_line(style, sample);
+  if (!is_significantly_lower(before, after)) {
+    return out +
+           hanging("  ", "These samples do not show that the failure rate rose at any point.");
+  }
   const auto instant = [](sim::Time time) { return sim::seconds_text(time.time_since_epoch()); };
-  const std::string happened =
-      between(result, probability.uncertain.from, probability.inevitable.from);
+  const std::string happened = between(result, before.from, after.from);
   return out +
-         hanging("  ", "The outcome was determined between " + instant(probability.uncertain.from) +
-                           " and " + instant(probability.inevitable.from) +
-                           (happened.empty() ? "." : ", when")) +
+         hanging("  ", "The rate rose from at most " +
+                           std::to_string(confidence_interval(before).high_percent) + "% at " +
+                           instant(before.from) + " to " + at_least + " at " + instant(after.from) +
+                           (happened.empty() ? "." : ". In that interval:")) +
          happened;
 }
 

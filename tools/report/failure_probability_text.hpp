@@ -1,5 +1,5 @@
 #pragma once
-// Formats the analysis of when a run's failure became inevitable.
+// Formats the analysis of when a run's failure became likely.
 
 #include <string>
 
@@ -10,8 +10,9 @@
 namespace ordeal::tools {
 
 /// Returns a bar chart of the failure rate when the run is resumed with new seeds from each point
-/// in time. The chart is followed by the interval in which the failure became inevitable, and by
-/// the faults and role changes of the original run, `result`, in that interval.
+/// in time, with 95% confidence intervals. If the samples show that the rate rose, the chart is
+/// followed by that interval of time, and by the faults and role changes of the original run,
+/// `result`, within it.
 std::string failure_probability_text(const Style& style, const FailureProbability& probability,
                                      const RunResult& result);
 

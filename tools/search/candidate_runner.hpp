@@ -6,33 +6,11 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
-#include <set>
-#include <string>
 
-#include "tools/run/check_availability.hpp"
-#include "tools/run/run_record.hpp"
+#include "tools/search/failure_cause.hpp"
+#include "tools/search/sweep.hpp"
 
 namespace ordeal::tools {
-
-/// The identity of a failure, which shrinking preserves: the first check that a run violates, its
-/// anomaly code, and the symptom; or the code and cause of a crash.
-struct FailureIdentity {
-  std::string check;  ///< "linearizable", "leader-completeness", or the cause of a crash
-  std::string code;   ///< "LIN001"
-  /// The words of the violation message, without the parts that change when a run gets smaller
-  /// (numbers, units, generated names of nodes and keys). All properties share one code, and a
-  /// property can be violated in several ways, which it describes in different words.
-  std::set<std::string> symptom;
-
-  bool operator==(const FailureIdentity&) const = default;
-
-  /// Returns the identity of the run's failure. REQUIRES: is_shrinkable(record).
-  static FailureIdentity of(const RunRecord& record);
-  /// Returns true if the run fails, and its report would lead with this failure.
-  bool is_reproduced_by(const RunRecord& record) const;
-  /// Returns true if this is an availability or liveness violation.
-  bool is_outage() const { return code == kOutageCode || code == kLivenessCode; }
-};
 
 /// Tests candidates against one violation, within a budget shared by all calls.
 class CandidateRunner {
@@ -46,32 +24,39 @@ class CandidateRunner {
   using Make = std::function<Scenario(std::uint64_t)>;
   struct Failure {
     std::uint64_t number = 0;
-    RunRecord record;
+    RunRecord record;  ///< see FailureCause::run_with_controls()
   };
+  /// Receives the runs and events so far, at least ten times per second while candidates run.
+  using OnProgress = std::function<void(std::uint64_t runs, std::uint64_t events)>;
 
-  CandidateRunner(const protocols::ProtocolSpec& spec, FailureIdentity property, Limits limits)
-      : spec_(spec), property_(std::move(property)), limits_(limits) {}
+  /// `cause` must outlive this object.
+  CandidateRunner(const FailureCause& cause, Limits limits, OnProgress on_progress = {})
+      : cause_(cause), limits_(limits), on_progress_(std::move(on_progress)) {}
 
-  /// Returns the first of `count` candidates that reproduces the violation, or nullopt. An outage
-  /// counts only if it is caused by faults: without randomness, two servers may split the vote in
-  /// every election regardless of any fault.
+  /// Returns the first of `count` candidates that fails with the same cause, or nullopt.
   std::optional<Failure> first(std::uint64_t count, const Make& make);
-  /// Calls `take` for each candidate that reproduces the violation, in order, until `take` returns
-  /// false.
-  void each(std::uint64_t count, const Make& make, const std::function<bool(const Failure&)>& take);
+  /// Calls `take` for each candidate that fails with the same cause, in order, until `take` returns
+  /// false or events() reaches `events_max`.
+  void each(std::uint64_t count, const Make& make, const std::function<bool(const Failure&)>& take,
+            std::uint64_t events_max = UINT64_MAX);
+  /// Returns false if `candidate` fails only because it has lost its randomness, for example
+  /// because all nodes draw the same identifier. This takes a short time, and is done even if
+  /// is_over(), so that the last candidate of an unfinished search can be kept.
+  bool is_plausible(const Scenario& candidate);
 
-  const protocols::ProtocolSpec& spec() const { return spec_; }
+  const FailureCause& cause() const { return cause_; }
+  const protocols::ProtocolSpec& spec() const { return cause_.spec(); }
   /// Returns true if the user interrupted or a budget is exhausted.
   bool is_over() const;
   std::uint64_t runs() const { return runs_; }
   std::uint64_t events() const { return events_; }
 
  private:
-  bool is_served_without_faults(Scenario scenario, const RunOptions& options) const;
+  SweepOptions sweep_of(std::uint64_t count) const;
 
-  const protocols::ProtocolSpec& spec_;
-  const FailureIdentity property_;
+  const FailureCause& cause_;
   const Limits limits_;
+  const OnProgress on_progress_;
   std::uint64_t runs_ = 0;
   std::uint64_t events_ = 0;
 };

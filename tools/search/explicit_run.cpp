@@ -11,8 +11,6 @@ bool is_of_a_plan(const std::string& decision) {
   return decision.starts_with("faults/") && decision.ends_with("/happens");
 }
 
-}  // namespace
-
 std::vector<sim::PlannedFault> effective_faults(const Scenario& scenario, const RunResult& result) {
   std::vector<sim::PlannedFault> faults;
   std::map<std::string_view, const sim::PlannedFault*> plan;
@@ -35,13 +33,33 @@ std::vector<sim::PlannedFault> effective_faults(const Scenario& scenario, const 
   return faults;
 }
 
+}  // namespace
+
+Scenario with_effective_faults(Scenario scenario, const RunResult& result) {
+  scenario.faults = effective_faults(scenario, result);
+  scenario.random_faults.clear();
+  scenario.each_fault.reset();
+  return scenario;
+}
+
+Scenario with_operations_as_steps(Scenario scenario, const RunResult& result, Recovery recovery) {
+  if (!scenario.steps.empty() || result.requests.empty()) return scenario;
+  scenario.steps = result.requests;
+  scenario.workload.operations_max = 0;
+  if (recovery == Recovery::as_steps) {
+    scenario.workload.final_reads = FinalReads::none;
+    scenario.run_time += scenario.recovery_time;
+    set_recovery_time(scenario, {});
+  }
+  std::erase_if(scenario.steps,
+                [&](const Step& step) { return *step.at >= sim::Time{} + scenario.run_time; });
+  return scenario;
+}
+
 Scenario explicit_run(const Scenario& scenario, const RunResult& result, Recovery recovery) {
-  Scenario out = scenario;
+  Scenario out = with_effective_faults(scenario, result);
   out.seeds = {1, 1};
   out.randomness = sim::Randomness::none;
-  out.random_faults.clear();
-  out.each_fault.reset();
-  out.faults = effective_faults(scenario, result);
   if (!result.ended_by.empty()) out.run_time = result.simulated;
   out.overrides.clear();
   for (const sim::DecisionRecord& decision : result.decisions) {
@@ -53,17 +71,21 @@ Scenario explicit_run(const Scenario& scenario, const RunResult& result, Recover
       out.settings[name] = drawn.mapped();
     }
   }
-  if (!scenario.steps.empty() || result.requests.empty()) return out;
-  out.steps = result.requests;
-  out.workload.operations_max = 0;
-  if (recovery == Recovery::unchanged) {
-    std::erase_if(out.steps,
-                  [&](const Step& step) { return *step.at >= sim::Time{} + out.run_time; });
-    return out;
-  }
-  out.workload.final_reads = FinalReads::none;
-  out.run_time += std::exchange(out.recovery_time, {});
-  return out;
+  return with_operations_as_steps(std::move(out), result, recovery);
+}
+
+Scenario without_faults(Scenario scenario) {
+  scenario.faults.clear();
+  scenario.random_faults.clear();
+  scenario.each_fault.reset();
+  std::erase_if(scenario.steps, [](const Step& step) {
+    return step.kind == StepKind::fault || step.kind == StepKind::end;
+  });
+  return scenario;
+}
+
+void set_recovery_time(Scenario& scenario, sim::Duration recovery_time) {
+  scenario.recovery_time = recovery_time;
 }
 
 }  // namespace ordeal::tools

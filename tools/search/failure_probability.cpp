@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <chrono>
 #include <cstddef>
+#include <numeric>
 
 #include "tools/deploy/deployment_protocol.hpp"
 
@@ -23,7 +24,29 @@ Resolution resolution_of(const Scenario& scenario, sim::Time violated_at) {
 }
 
 bool fails_always(const FailureRate& sample) { return sample.failed == sample.continued; }
-bool is_uncertain(const FailureRate& sample) { return sample.failed * 4 <= sample.continued * 3; }
+
+bool is_uncertain(const FailureRate& sample) {
+  return sample.failed * 4 <= sample.continued * 3 &&
+         is_significantly_lower(sample, {sample.from, sample.continued, sample.continued});
+}
+
+// Returns the smallest rate in whole percent at which `count` or fewer events in `trials` have a
+// probability of at most 2.5%, or 100 if there is none.
+int upper_bound_percent(int count, int trials) {
+  constexpr std::uint64_t kCertain = 1'000'000'000'000'000;  // probability 1, in fixed point
+  for (std::uint64_t percent = 1; percent < 100; ++percent) {
+    std::vector<std::uint64_t> exactly(static_cast<std::size_t>(count) + 1);
+    exactly[0] = kCertain;
+    for (int trial = 0; trial < trials; ++trial) {
+      for (std::size_t k = exactly.size(); k-- > 0;) {
+        exactly[k] = (exactly[k] * (100 - percent) + (k > 0 ? exactly[k - 1] * percent : 0)) / 100;
+      }
+    }
+    if (std::reduce(exactly.begin(), exactly.end()) <= kCertain / 40)
+      return static_cast<int>(percent);
+  }
+  return 100;
+}
 
 // Appends the instants that divide the interval from `begin` to `end` into `parts` equal parts.
 void part(sim::Time begin, sim::Time end, int parts, std::vector<sim::Time>& instants) {
@@ -60,6 +83,15 @@ std::vector<sim::Time> instants_between(const std::vector<FailureRate>& samples,
 }
 
 }  // namespace
+
+RateInterval confidence_interval(const FailureRate& sample) {
+  return {100 - upper_bound_percent(sample.continued - sample.failed, sample.continued),
+          upper_bound_percent(sample.failed, sample.continued)};
+}
+
+bool is_significantly_lower(const FailureRate& a, const FailureRate& b) {
+  return confidence_interval(a).high_percent <= confidence_interval(b).low_percent;
+}
 
 std::optional<FailureProbability> find_failure_probability(
     const Scenario& scenario, const protocols::ProtocolSpec& spec, const RunOptions& options,

@@ -5,6 +5,7 @@
 #include "tools/crash/watchdog.hpp"
 #include "tools/deploy/deployment_protocol.hpp"
 #include "tools/run/regression_conditions.hpp"
+#include "tools/search/explicit_run.hpp"
 
 namespace ordeal::tools {
 
@@ -48,16 +49,6 @@ Scenario with_more_clients(Scenario scenario, int before, int after) {
     if (step.client.size() < 2 || step.client == kOperator) continue;
     step.client = "c" + std::to_string(std::stoi(step.client.substr(1)) + before);
   }
-  return scenario;
-}
-
-Scenario without_faults(Scenario scenario) {
-  scenario.faults.clear();
-  scenario.random_faults.clear();
-  scenario.each_fault.reset();
-  std::erase_if(scenario.steps, [](const Step& step) {
-    return step.kind == StepKind::fault || step.kind == StepKind::end;
-  });
   return scenario;
 }
 

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "tools/search/explicit_run.hpp"
+
 namespace ordeal::tools {
 namespace {
 
@@ -19,7 +21,9 @@ void for_each_time_value(Scenario& scenario, const Look& look) {
     time = sim::Time{} + since;
   };
   look(scenario.run_time, Way::down);
-  look(scenario.recovery_time, Way::down);
+  Span recovery = scenario.recovery_time;
+  look(recovery, Way::down);
+  if (recovery != scenario.recovery_time) set_recovery_time(scenario, recovery);
   for (sim::PlannedFault& fault : scenario.faults) {
     if (fault.at) look_at(*fault.at);
     if (fault.lasts) look(*fault.lasts, Way::both);

@@ -65,9 +65,11 @@ std::size_t size_of(const Scenario& scenario) {
 }
 
 bool RunMinimizer::shrink() {
-  drop_decision_kinds();
-  remove_items(Part::overrides);
-  replace_overrides_with_faults();
+  if (scenario_.randomness == sim::Randomness::none) {
+    drop_decision_kinds();
+    remove_items(Part::overrides);
+    replace_overrides_with_faults();
+  }
   while (!runner_.is_over()) {
     bool is_smaller = false;
     for (const Part part : kAllParts) is_smaller = remove_items(part) || is_smaller;

@@ -1,5 +1,5 @@
 #pragma once
-// Minimizes a scenario that has no randomness by removing, step by step, everything that the
+// Minimizes a scenario with explicit faults by removing, step by step, everything that the
 // violation does not need.
 
 #include <vector>
@@ -8,7 +8,7 @@
 
 namespace ordeal::tools {
 
-/// The removable components of a scenario without randomness.
+/// The removable components of a scenario.
 enum class Part : std::uint8_t { faults, steps, overrides };
 
 /// Returns the number of items of that component in `scenario`.

@@ -20,10 +20,7 @@ Scenario with_explicit_faults(Scenario run, const protocols::ProtocolSpec& spec)
   options.seed = run.seeds.first;
   options.list_decisions = true;
   options.part = RunPart::trace;
-  run.faults = effective_faults(run, run_guarded(run, spec, options));
-  run.random_faults.clear();
-  run.each_fault.reset();
-  return run;
+  return with_effective_faults(run, run_guarded(run, spec, options));
 }
 
 // Exchanges two node names in the text of a fault.
@@ -73,19 +70,17 @@ class ServerRunMinimizer {
     const bool has_fewer_clients = remove_clients();
     if (round_fault_times() || is_shorter || has_fewer_clients) remove_items();
     best_->is_minimal = !runner_.is_over();
-    report();
     return best_;
   }
 
   std::optional<ShrinkResult> shrink_under_load(const std::vector<Scenario>& starts) {
     if (!accept(starts)) return std::nullopt;
-    if (std::ranges::count(scenario().checks, Check::Kind::load, &Check::kind) == 0) halve_run();
+    halve_run();
     remove_items();
     const bool has_fewer_bursts = remove_bursts();
     // Coarser rounding could lengthen a fault, and so exaggerate the figure.
     if (round_fault_times(std::chrono::milliseconds(1)) || has_fewer_bursts) remove_items();
     best_->is_minimal = !runner_.is_over();
-    report();
     return best_;
   }
 
@@ -93,8 +88,6 @@ class ServerRunMinimizer {
   const Scenario& scenario() const { return best_->scenario; }
 
   void report() {
-    best_->runs = runner_.runs();
-    best_->events = runner_.events();
     if (options_.on_smaller) options_.on_smaller(*best_);
   }
 
@@ -152,6 +145,9 @@ class ServerRunMinimizer {
     while (scenario().run_time > std::chrono::seconds(1) && scenario().steps.empty()) {
       Scenario shorter = scenario();
       shorter.run_time = std::chrono::ceil<std::chrono::seconds>(shorter.run_time / 2);
+      std::erase_if(shorter.faults, [&](const sim::PlannedFault& fault) {
+        return fault.at && *fault.at >= sim::Time{} + shorter.run_time;
+      });
       if (!accept({shorter})) return;
     }
   }

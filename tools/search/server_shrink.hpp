@@ -16,9 +16,9 @@ inline constexpr std::uint64_t kServerShrinkRunsMax = 80;
 std::optional<ShrinkResult> shrink_server_run(CandidateRunner& runner, const Scenario& run,
                                               const ShrinkOptions& options);
 
-/// Like shrink_server_run(), for a failure that needs the scenario's load. Keeps the seed, the
-/// cluster and the arrival rates, and removes faults, steps and bursts. Shortens the run only if it
-/// has no load check, whose figure would change its meaning.
+/// Like shrink_server_run(), for a failure that needs the scenario's load or exceeds a limit. Keeps
+/// the seed, the cluster and the workload, and removes faults, steps and bursts. Shortens the run
+/// unless that would change the meaning of a figure (see FailureCause::admits()).
 std::optional<ShrinkResult> shrink_under_load(CandidateRunner& runner, const Scenario& run,
                                               const ShrinkOptions& options);
 

@@ -50,37 +50,53 @@ Scenario small_world(const Scenario& run, const protocols::ProtocolSpec& spec) {
   return counterexample;
 }
 
+// Returns the number of operations that remain in a counterexample without being steps.
+std::uint64_t workload_size(const ShrinkResult& result) {
+  return result.scenario.workload.is_script_only() ? 0 : result.record.operations;
+}
+
+std::uint64_t total_size(const ShrinkResult& result) {
+  return size_of(result.scenario) + workload_size(result);
+}
+
 class Search {
  public:
   Search(CandidateRunner& runner, const Scenario& run, const ShrinkOptions& options)
-      : runner_(runner), run_(run), options_(options) {}
+      : runner_(runner), cause_(runner.cause()), run_(run), options_(options) {}
 
   // Tries scenarios from the cheapest up to the original run, until the counterexample is small.
-  void go() {
-    if (options_.known) shrink_explicit({*options_.known});
-    if (is_small()) return;
-    if (run_.steps.empty()) {
-      const Scenario counterexample = small_world(run_, runner_.spec());
-      const Scenario little = small_base_scenario(counterexample);
-      const FaultPool pool = faults_of(with_few_nodes(run_, runner_.spec()));
-      const std::vector<Step> operations = operations_of(little);
-      sweep(kFewTried, [&](std::uint64_t number) {
-        return random_small_scenario(little, runner_.spec(), pool, operations, number + 1);
-      });
-      if (is_small()) return;
-      sweep(kSeedsTried,
-            [&](std::uint64_t number) { return with_seed(counterexample, number + 1); });
-      if (is_small()) return;
-    }
-    if (!best_) shrink(run_);
+  std::optional<ShrinkResult> go() {
+    if (options_.known) minimize({*options_.known});
+    if (!best_ && options_.starts_with_original) reduce_original();
+    if (!is_small() && run_.steps.empty() && !runner_.is_over()) sweep_small_scenarios();
+    if (!is_locally_minimal_) shrink(run_);
+    if (best_ && !is_locally_minimal_) minimize({best_->scenario});
+    if (best_) best_->is_minimal = is_small() || (is_locally_minimal_ && !runner_.is_over());
+    return std::move(best_);
   }
-
-  std::optional<ShrinkResult> best() { return std::move(best_); }
 
  private:
   bool is_small() const {
-    return best_ && best_->scenario.faults.size() <= 2 && best_->scenario.steps.size() <= 8 &&
-           best_->scenario.overrides.size() <= 4;
+    return is_locally_minimal_ && best_->scenario.faults.size() <= 2 &&
+           best_->scenario.steps.size() <= 8 && best_->scenario.overrides.size() <= 4 &&
+           (workload_size(*best_) == 0 || cause_.needs_workload());
+  }
+
+  void sweep_small_scenarios() {
+    const Scenario world = small_world(run_, runner_.spec());
+    Scenario little = small_base_scenario(world);
+    if (cause_.kind() != FailureCause::Kind::safety) {  // Jitter may be what breaks a symmetry.
+      little.network.latency = world.network.latency;
+      little.network.zone_latencies = world.network.zone_latencies;
+      little.disk.sync_latency = world.disk.sync_latency;
+    }
+    const FaultPool pool = faults_of(with_few_nodes(run_, runner_.spec()));
+    const std::vector<Step> operations =
+        cause_.needs_workload() ? std::vector<Step>() : operations_of(little);
+    sweep(kFewTried, [&](std::uint64_t number) {
+      return random_small_scenario(little, runner_.spec(), pool, operations, number + 1);
+    });
+    sweep(kSeedsTried, [&](std::uint64_t number) { return with_seed(world, number + 1); });
   }
 
   std::vector<Step> operations_of(const Scenario& scenario) const {
@@ -108,40 +124,78 @@ class Search {
                                                       const CandidateRunner::Make& make) {
     std::vector<CandidateRunner::Failure> failures;
     const auto from_first = [&](std::uint64_t number) { return make(first + number); };
-    runner_.each(most - first, from_first, [&](const CandidateRunner::Failure& failure) {
+    const auto take = [&](const CandidateRunner::Failure& failure) {
       failures.push_back(failure);
       failures.back().number += first;
       return failures.size() < kFailures;
-    });
+    };
+    const bool reserves = options_.starts_with_original && !is_locally_minimal_;
+    runner_.each(most - first, from_first, take,
+                 reserves ? options_.limits.events_max / 2 : UINT64_MAX);
     return failures;
   }
 
-  void shrink(const Scenario& begin) {
+  RunResult listed_run(const Scenario& scenario) const {
     RunOptions options;
-    options.seed = begin.seeds.first;
+    options.seed = scenario.seeds.first;
     options.list_decisions = true;
-    const RunResult result = run_guarded(begin, runner_.spec(), options);
-    const std::vector<Scenario> written = {explicit_run(begin, result, Recovery::as_steps),
-                                           explicit_run(begin, result, Recovery::unchanged)};
-    shrink_explicit(written);
+    return run_guarded(scenario, runner_.spec(), options);
   }
 
-  // Shrinks the first scenario in `written` that reproduces the violation.
-  void shrink_explicit(const std::vector<Scenario>& written) {
-    const auto broken = runner_.first(written.size(), [&](auto number) { return written[number]; });
+  void reduce_original() {
+    const Scenario start = with_effective_faults(run_, listed_run(run_));
+    const auto broken = runner_.first(1, [&](std::uint64_t) { return start; });
     if (!broken) return;
-    RunMinimizer smaller(runner_, written[broken->number], broken->record);
-    const bool is_minimal = smaller.shrink();
-    if (best_ && size_of(best_->scenario) <= size_of(smaller.scenario())) return;
-    best_ = ShrinkResult{smaller.scenario(), smaller.record(), is_minimal, runner_.runs(),
-                         runner_.events()};
+    RunMinimizer smaller(runner_, start, broken->record);
+    offer(smaller, false);
+    smaller.remove_unnecessary_items();
+    offer(smaller, false);
+  }
+
+  // Shrinks `begin` without randomness if the failure allows that, and otherwise with its seed.
+  void shrink(const Scenario& begin) {
+    if (runner_.is_over()) return;
+    const RunResult result = listed_run(begin);
+    if (cause_.kind() == FailureCause::Kind::safety &&
+        minimize({explicit_run(begin, result, Recovery::as_steps),
+                  explicit_run(begin, result, Recovery::unchanged)})) {
+      return;
+    }
+    const Scenario seeded = with_effective_faults(begin, result);
+    minimize({with_operations_as_steps(seeded, result, Recovery::unchanged), seeded});
+  }
+
+  // Shrinks the first scenario in `starts` that reproduces the failure. Returns false if none does,
+  // or if the result fails only because it has no randomness.
+  bool minimize(const std::vector<Scenario>& starts) {
+    const auto broken = runner_.first(starts.size(), [&](auto number) { return starts[number]; });
+    if (!broken) return false;
+    RunMinimizer smaller(runner_, starts[broken->number], broken->record);
+    const bool is_locally_minimal = smaller.shrink();
+    return offer(smaller, is_locally_minimal);
+  }
+
+  // Keeps the minimizer's scenario if it is the best so far. Returns false if it is implausible.
+  bool offer(const RunMinimizer& smaller, bool is_locally_minimal) {
+    ShrinkResult result{smaller.scenario(), smaller.record()};
+    const auto rank = [](const ShrinkResult& each, bool is_finished) {
+      return std::pair(total_size(each), !is_finished);
+    };
+    if (best_ && rank(*best_, is_locally_minimal_) <= rank(result, is_locally_minimal)) return true;
+    if (!runner_.is_plausible(result.scenario)) return false;
+    result.scenario = cause_.without_liveness_checks(std::move(result.scenario), result.record);
+    best_ = std::move(result);
+    is_locally_minimal_ = is_locally_minimal;
     if (options_.on_smaller) options_.on_smaller(*best_);
+    return true;
   }
 
   CandidateRunner& runner_;
+  const FailureCause& cause_;
   const Scenario& run_;
   const ShrinkOptions& options_;
   std::optional<ShrinkResult> best_;
+  bool is_locally_minimal_ = false;  // No single item of `best_` can be removed.
 };
 
 // Most failures do not need an open loop, and only a closed loop can be written as a short script.
@@ -155,10 +209,20 @@ std::optional<ShrinkResult> shrink_open_loop(CandidateRunner& runner, const Scen
   closed.workload.arrivals.reset();
   closed.workload.operations_per_minute = kClosedLoopPerMinute;
   const ShrinkOptions fresh{options.limits, {}, options.on_smaller};
-  Search search(runner, closed, fresh);
-  search.go();
-  std::optional<ShrinkResult> scripted = search.best();
+  std::optional<ShrinkResult> scripted = Search(runner, closed, fresh).go();
+  if (open && runner.is_over()) open->is_minimal = false;
   return scripted ? scripted : open;
+}
+
+std::optional<ShrinkResult> shrink_by_kind(CandidateRunner& runner, const Scenario& run,
+                                           const ShrinkOptions& options) {
+  const FailureCause& cause = runner.cause();
+  if (run.protocol == kDeployment && !is_load_code(cause.identity().code)) {
+    return shrink_server_run(runner, run, options);
+  }
+  if (cause.kind() == FailureCause::Kind::limit) return shrink_under_load(runner, run, options);
+  if (run.workload.arrivals) return shrink_open_loop(runner, run, options);
+  return Search(runner, run, options).go();
 }
 
 }  // namespace
@@ -173,18 +237,21 @@ std::optional<ShrinkResult> shrink(const Scenario& run, const protocols::Protoco
   if (failure.crash) expecting.expect = {};
   std::string& what = expecting.expect.violation_name;
   if (!what.empty() && what != property.code) what = property.check;
-  const bool has_servers = run.protocol == kDeployment;
+  if (!is_load_code(property.code)) {
+    std::erase_if(expecting.checks,
+                  [](const Check& check) { return check.kind == Check::Kind::load; });
+  }
   CandidateRunner::Limits limits = options.limits;
-  if (has_servers) limits.runs_max = std::min(limits.runs_max, kServerShrinkRunsMax);
-  CandidateRunner runner(spec, property, limits);
-  if (is_load_code(property.code)) return shrink_under_load(runner, expecting, options);
-  std::erase_if(expecting.checks,
-                [](const Check& check) { return check.kind == Check::Kind::load; });
-  if (has_servers) return shrink_server_run(runner, expecting, options);
-  if (run.workload.arrivals) return shrink_open_loop(runner, expecting, options);
-  Search search(runner, expecting, options);
-  search.go();
-  return search.best();
+  if (run.protocol == kDeployment)
+    limits.runs_max = std::min(limits.runs_max, kServerShrinkRunsMax);
+  const FailureCause cause(expecting, spec, failure, options.compares_variant);
+  CandidateRunner runner(cause, limits, options.on_progress);
+  std::optional<ShrinkResult> result = shrink_by_kind(runner, expecting, options);
+  if (!result) return result;
+  result->record.seed = result->scenario.seeds.first;
+  result->runs = runner.runs();
+  result->events = runner.events();
+  return result;
 }
 
 }  // namespace ordeal::tools

@@ -4,6 +4,7 @@
 #include <map>
 
 #include "tools/scenario/topology.hpp"
+#include "tools/search/explicit_run.hpp"
 #include "tools/search/rounding.hpp"
 
 namespace ordeal::tools {
@@ -180,7 +181,9 @@ class ScenarioSimplifier {
   }
 
   void make_shorter() {
-    set(&Scenario::recovery_time, sim::Duration{});
+    if (scenario_.recovery_time != sim::Duration{}) {
+      add([](Scenario& changed) { return set_recovery_time(changed, {}), true; });
+    }
     add([](Scenario& changed) {
       const bool is_long = changed.run_time > std::chrono::seconds(1);
       changed.run_time /= 2;
@@ -222,7 +225,10 @@ class ScenarioSimplifier {
 
   // If all operations come from the script, most workload parameters are irrelevant.
   void make_workload_usual() {
-    if (!scenario_.workload.is_script_only()) return;
+    if (!scenario_.workload.is_script_only()) {
+      add([](Scenario& changed) { return changed.workload.operations_max = 0, true; });
+      return;
+    }
     Workload usual = Workload::default_value(scenario_.workload.kind);
     usual.operations_max = 0;
     usual.mix = scenario_.workload.mix;

@@ -11,7 +11,7 @@ namespace ordeal::tools {
 
 /// Returns copies of `scenario` that each have one simplification, or an empty list if none
 /// applies:
-/// - no recovery phase, no final reads, or half the run time;
+/// - no recovery phase, no final reads, no workload beside the script, or half the run time;
 /// - one node fewer in a group, or one client fewer;
 /// - no zones and racks;
 /// - a fault that is never healed;

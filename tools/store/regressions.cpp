@@ -11,6 +11,7 @@
 #include "tools/scenario/print.hpp"
 #include "tools/store/run_folder.hpp"
 #include "tools/support/atomic_file.hpp"
+#include "tools/support/shell_quote.hpp"
 #include "tools/support/style.hpp"
 
 namespace ordeal::tools {
@@ -87,7 +88,7 @@ SavedRegression save_regression(const fs::path& folder, Scenario regression,
     for (NodeVersion& version : regression.versions) rebase_command(version.settings, folder);
   }
   const std::string head = comment(std::exchange(regression.about, "")) + comment(since) +
-                           comment("Run it: sim run " + kept.file.string());
+                           comment("Run it: " + sim_command("run " + shell_quote(kept.file)));
   kept.error = write_file_atomically(kept.file, head + brief_text(regression, spec));
   return kept;
 }

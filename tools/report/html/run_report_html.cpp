@@ -84,7 +84,7 @@ std::string explanation_section(const RunHtmlInput& run) {
   if (!brief.empty()) out += "<p class=\"brief\">" + escaped(brief) + "</p>\n";
   out += "<div class=\"actions\">";
   if (run.minimal_run != nullptr) {
-    out += "<span>Minimal counterexample with " + size_text(explained.scenario) + "</span> ";
+    out += "<span>" + counterexample_heading(*run.counterexample) + "</span> ";
   }
   out += "<a href=\"#original\">" + std::string(run.minimal_run ? "Original" : "Complete") +
          " run (" + counted(run.space_time.all(), "event") + ")</a> <code class=\"command\">" +
@@ -111,10 +111,7 @@ std::string space_time_of(const RunHtmlInput& run) {
 
 std::string counterexample_section(const RunHtmlInput& run) {
   if (run.counterexample == nullptr) return "";
-  return "<pre class=\"reading\">" +
-         escaped(
-             counterexample_text(run.counterexample->scenario, run.counterexample->is_minimal)) +
-         "</pre>\n";
+  return "<pre class=\"reading\">" + escaped(counterexample_text(*run.counterexample)) + "</pre>\n";
 }
 
 // Returns the log of each program, collapsed. Only the end of a long log is included.
