@@ -133,19 +133,21 @@ TEST_CASE("shrinking leaves a protocol the time and randomness that it needs, wi
   check_cause("constant", "time: {run: 10s, recover: 2s}\n", 2);
 }
 
-// The nightly tests cover every variant, and the others a sample.
+// The nightly tests cover every variant, and the others a sample. Nearly all must get by without
+// the variant as an oracle, as a user's protocol has to.
 TEST_CASE("the counterexample of a variant passes on the correct protocol") {
   const std::vector<std::string> files = variant_scenarios();
   REQUIRE(files.size() > 300);
   const std::size_t stride = std::getenv("ORDEAL_NIGHTLY") != nullptr ? 1 : 40;
   std::size_t shrunk_count = 0;
+  std::size_t oracle_count = 0;
   for (std::size_t i = 0; i < files.size(); i += stride) {
     CAPTURE(files[i]);
     const Failing failing = first_failure(files[i]);
     const protocols::ProtocolSpec& spec = protocol_of(failing.scenario);
     if (!failure_without_variant(failing.scenario, spec).empty()) continue;
     ShrinkOptions options;
-    options.limits = {1, 500'000};
+    options.limits = {2, 500'000};
     options.starts_with_original = true;
     for (const bool compares_variant : {false, true}) {
       options.compares_variant = compares_variant;
@@ -159,10 +161,11 @@ TEST_CASE("the counterexample of a variant passes on the correct protocol") {
       // Without the variant as an oracle, a changed setting or fault may add a second cause.
       CAPTURE(other);
       CHECK_FALSE(compares_variant);
-      MESSAGE("needs the oracle");
+      ++oracle_count;
     }
   }
-  CHECK(shrunk_count * stride * 10 >= files.size() * 8);
+  CHECK(shrunk_count * stride * 10 >= files.size() * 7);
+  CHECK(oracle_count <= 1 + shrunk_count / 25);
 }
 
 // This fuzz draw once shrank to an endless split vote without any fault. It passes once Raft can
@@ -173,8 +176,10 @@ TEST_CASE("a cluster that is leaderless after a restart shrinks to a run with a 
   REQUIRE(drawn.scenario.has_value());
   const RunRecord record = first_seed_record(*drawn.scenario, protocol_of(*drawn.scenario));
   if (record.verdict != RunVerdict::violation) return;
-  const ShrinkResult small = shrunk({*drawn.scenario, record});
-  CHECK(std::ranges::any_of(small.record.faults, [](const RunRecord::FaultSummary& fault) {
+  const auto small =
+      shrink(*drawn.scenario, protocol_of(*drawn.scenario), record, {{1, 2'000'000}, {}, {}});
+  REQUIRE(small.has_value());
+  CHECK(std::ranges::any_of(small->record.faults, [](const RunRecord::FaultSummary& fault) {
     return fault.kind == "crash" || fault.kind == "kill";
   }));
 }

@@ -109,7 +109,7 @@ FailureCause::FailureCause(Scenario run, const protocols::ProtocolSpec& spec,
   };
   classify(run_first_seed(original_, spec_, stacks));
   if (kind_ == Kind::liveness && identity_.code != kLivenessCode) {
-    persists_with_more_time_ = violates_same_check(control(with_more_time(original_)));
+    persists_with_more_time_ = identity_.is_reproduced_by(control(with_more_time(original_)));
     if (!persists_with_more_time_) {
       kind_ = Kind::limit;
       needs_run_time_ = true;
@@ -182,10 +182,9 @@ RunRecord FailureCause::run_with_controls(const Scenario& candidate, sim::StackP
   constexpr sim::Duration kRounding = std::chrono::milliseconds(1);
   const bool has_other_cause =
       (kind_ == Kind::limit && longest_fault_of(record) > longest_fault_ + kRounding) ||
-      (needs_variant_ &&
-       is_shrinkable(control(without_variant(without_liveness_checks(candidate, record))))) ||
+      (needs_variant_ && is_shrinkable(control(without_variant(completed(candidate, record))))) ||
       (needs_faults_ && violates_same_check(control(fault_free_control(candidate)))) ||
-      (persists_with_more_time_ && !violates_same_check(control(with_more_time(candidate))));
+      (persists_with_more_time_ && !identity_.is_reproduced_by(control(with_more_time(candidate))));
   if (has_other_cause) {
     record.verdict = RunVerdict::pass;
     record.crash.reset();
@@ -224,8 +223,8 @@ RunRecord FailureCause::run_with_seeds(const Scenario& candidate, sim::StackPool
   return record;
 }
 
-Scenario FailureCause::without_liveness_checks(Scenario counterexample,
-                                               const RunRecord& record) const {
+Scenario FailureCause::completed(Scenario counterexample, const RunRecord& record) const {
+  if (persists_with_more_time_) return with_more_time(std::move(counterexample));
   if (kind_ != Kind::safety) return counterexample;
   std::vector<Check> kept;
   for (const Check& check : counterexample.checks) {

@@ -68,9 +68,10 @@ class FailureCause {
   /// last. Its `events` include all runs.
   RunRecord run_with_seeds(const Scenario& candidate, sim::StackPool& stacks) const;
 
-  /// Returns `counterexample`, whose record is `record`, without the liveness checks for which it
-  /// may no longer have enough time or randomness.
-  Scenario without_liveness_checks(Scenario counterexample, const RunRecord& record) const;
+  /// Returns `counterexample`, whose record is `record`, in a form that a correct protocol passes.
+  /// A liveness failure gets the longer recovery of its control. A safety failure loses the
+  /// liveness checks, for which it may no longer have enough time or randomness.
+  Scenario completed(Scenario counterexample, const RunRecord& record) const;
 
  private:
   void classify(const RunResult& result);

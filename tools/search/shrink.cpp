@@ -171,6 +171,7 @@ class Search {
     const auto broken = runner_.first(starts.size(), [&](auto number) { return starts[number]; });
     if (!broken) return false;
     RunMinimizer smaller(runner_, starts[broken->number], broken->record);
+    if (!best_ && options_.starts_with_original) offer(smaller, false);
     const bool is_locally_minimal = smaller.shrink();
     return offer(smaller, is_locally_minimal);
   }
@@ -183,7 +184,6 @@ class Search {
     };
     if (best_ && rank(*best_, is_locally_minimal_) <= rank(result, is_locally_minimal)) return true;
     if (!runner_.is_plausible(result.scenario)) return false;
-    result.scenario = cause_.without_liveness_checks(std::move(result.scenario), result.record);
     best_ = std::move(result);
     is_locally_minimal_ = is_locally_minimal;
     if (options_.on_smaller) options_.on_smaller(*best_);
@@ -246,12 +246,19 @@ std::optional<ShrinkResult> shrink(const Scenario& run, const protocols::Protoco
     limits.runs_max = std::min(limits.runs_max, kServerShrinkRunsMax);
   const FailureCause cause(expecting, spec, failure, options.compares_variant);
   CandidateRunner runner(cause, limits, options.on_progress);
-  std::optional<ShrinkResult> result = shrink_by_kind(runner, expecting, options);
-  if (!result) return result;
-  result->record.seed = result->scenario.seeds.first;
-  result->runs = runner.runs();
-  result->events = runner.events();
-  return result;
+  const auto completed = [&](ShrinkResult result) {
+    result.scenario = cause.completed(std::move(result.scenario), result.record);
+    result.record.seed = result.scenario.seeds.first;
+    result.runs = runner.runs();
+    result.events = runner.events();
+    return result;
+  };
+  ShrinkOptions inner = options;
+  inner.on_smaller = [&](const ShrinkResult& smaller) {
+    if (options.on_smaller) options.on_smaller(completed(smaller));
+  };
+  const std::optional<ShrinkResult> result = shrink_by_kind(runner, expecting, inner);
+  return result ? std::optional(completed(*result)) : std::nullopt;
 }
 
 }  // namespace ordeal::tools
