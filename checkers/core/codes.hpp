@@ -57,6 +57,12 @@ namespace ordeal::checkers {
   CODE(kNotSequential, "SEQ001", "not sequential",                                                 \
        "no total order that respects process order explains the reads")                            \
   CODE(kDiverged, "CVG001", "diverged", "after the last update, reads of one key differ")          \
+  CODE(kUnwrittenValue, "CVG002", "unwritten value",                                               \
+       "a read returned a value that no client wrote")                                             \
+  CODE(kAllUpdatesLost, "CVG003", "lost updates",                                                  \
+       "a final read returned nothing, although an update had succeeded")                          \
+  CODE(kOverwrittenValueWins, "CVG004", "overwritten value wins",                                  \
+       "a final read returned a value that a later write had replaced")                            \
   CODE(kBankWrongTotal, "BNK001", "wrong total",                                                   \
        "the balances in a read do not sum to the total (a transfer was partly visible, or money "  \
        "was created or lost)")                                                                     \

@@ -64,7 +64,6 @@ constexpr std::array kAliases = {
     CheckerAlias{"RYW", "read-your-writes"},
     CheckerAlias{"adya-g2", "write-skew"},
     CheckerAlias{"lock", "mutex"},
-    CheckerAlias{"eventual-consistency", "convergence"},
     CheckerAlias{"eventual", "convergence"},
 };
 

@@ -91,6 +91,9 @@ std::vector<std::string_view> rate_limit_models() {
 }
 std::vector<std::string_view> id_order_models() { return {"per-process", "real-time"}; }
 std::vector<std::string_view> replicated_set_models() { return {"add-wins", "remove-wins"}; }
+std::vector<std::string_view> eventual_models() {
+  return {"any-order", "process-order", "real-time", "weak"};
+}
 std::vector<std::string_view> register_model() { return {"register", "cas-register"}; }
 std::vector<std::string_view> causal_models() {
   return {"register", "cas-register", "list-append", "rw-register"};
@@ -222,6 +225,9 @@ constexpr std::array kCheckers = {
                 &fits_queue, &check_queue, " fail failed-adds "},
     CheckerSpec{"convergence", "after the last update, all reads agree", &no_models,
                 &fits_one_convergence, &check_convergence, " nil-read "},
+    CheckerSpec{"eventual-consistency", "reads return written values, and finally the winning one",
+                &eventual_models, &fits_only_by_name, &check_eventual_consistency,
+                " initial fail "},
     CheckerSpec{"semaphore", "at most N permits are held at once", &semaphore_models,
                 &fits_only_by_name, &check_semaphore, " fail permits lease "},
     CheckerSpec{"rate-limit", "at most N permits per window (necessary conditions)",

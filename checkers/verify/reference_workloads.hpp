@@ -44,6 +44,8 @@ bool has_kafka_violation(const History& history, const VerdictClaim& claim, cons
 bool has_watch_violation(const History& history, const VerdictClaim& claim, const Members& members);
 bool has_lock_violation(const History& history, const VerdictClaim& claim, const Members& members);
 bool has_diverged(const History& history, const VerdictClaim& claim, const Members& members);
+bool has_eventual_consistency_violation(const History& history, const VerdictClaim& claim,
+                                        const Members& members);
 
 inline bool is_called(const History& history, const Operation& operation, std::string_view name) {
   return history.function_name(operation.function) == name;

@@ -36,6 +36,7 @@ constexpr ReferenceWorkload kWorkloads[] = {
     {"watch", nullptr, &has_watch_violation},
     {"saga", nullptr, &has_saga_violation},
     {"mutex", nullptr, &has_lock_violation},
+    {"eventual-consistency", nullptr, &has_eventual_consistency_violation},
     {"convergence", nullptr, &has_diverged}};
 
 const ReferenceWorkload* find_reference_workload(std::string_view checker) {

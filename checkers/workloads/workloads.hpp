@@ -127,6 +127,18 @@ bool fits_atomic_commit(const History& history);
 Report check_convergence(const History& history, const CheckOptions& options);
 bool fits_convergence(const History& history);
 
+// Checks a store that may return stale values: registers, sets and lists, with or without
+// transactions. A read may return only values that were written before it ended. The final reads of
+// a key (as for `check_convergence()`, or else its last read) must agree, and must show an update
+// if one succeeded and the key was never deleted. The models differ in the write that may win:
+// - `any-order` (the default): any write.
+// - `process-order`: none that the same process overwrote.
+// - `real-time`: none that returned before another successful write began.
+// - `weak`: only the first rule applies. Updates may be lost, and failed ones may be visible. This
+//   model also accepts counters, whose reads must be a possible sum.
+// Source: S. Burckhardt, Principles of Eventual Consistency, 2014, chapter 5.
+Report check_eventual_consistency(const History& history, const CheckOptions& options);
+
 // Checks Jepsen's kafka workload: logs of messages with offsets. log_table.hpp describes the
 // operation format.
 Report check_kafka(const History& history, const CheckOptions& options);

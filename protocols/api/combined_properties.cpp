@@ -13,8 +13,12 @@ void merge_property(Property& total, const Property& property, const std::string
       (total.violations == 0 || property.first_violation_event < total.first_violation_event);
   total.checks += property.checks;
   total.violations += property.violations;
+  const auto qualified = [&](const std::string& text) {
+    return instance.empty() ? text : instance + ": " + text;
+  };
+  if (property.pending && !total.pending) total.pending = qualified(*property.pending);
   if (!is_first) return;
-  total.first_violation = (instance.empty() ? "" : instance + ": ") + property.first_violation;
+  total.first_violation = qualified(property.first_violation);
   total.first_violation_at = property.first_violation_at;
   total.first_violation_event = property.first_violation_event;
 }
@@ -23,6 +27,21 @@ void merge_property(Property& total, const Property& property, const std::string
 
 void CombinedProperties::add(std::unique_ptr<Properties> properties, std::string instance) {
   parts_.push_back({std::move(properties), std::move(instance)});
+}
+
+void CombinedProperties::check_liveness() {
+  for (const Part& part : parts_) part.properties->check_liveness();
+}
+
+std::vector<std::string> CombinedProperties::unsatisfied_liveness() {
+  std::vector<std::string> all;
+  for (const Part& part : parts_)
+    std::ranges::move(part.properties->unsatisfied_liveness(), std::back_inserter(all));
+  return all;
+}
+
+void CombinedProperties::before_final_reads() {
+  for (const Part& part : parts_) part.properties->before_final_reads();
 }
 
 void CombinedProperties::finish() {

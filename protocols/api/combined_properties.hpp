@@ -17,8 +17,11 @@ class CombinedProperties final : public Properties {
   /// Adds `properties`. `instance` names them in violations, unless it is empty.
   void add(std::unique_ptr<Properties> properties, std::string instance = {});
 
+  void check_liveness() override;
+  std::vector<std::string> unsatisfied_liveness() override;
   void finish() override;
   void before_healing() override;
+  void before_final_reads() override;
   bool had_time_to_converge() const override;
   std::vector<Diagnostic> diagnostics() const override;
   std::vector<std::string> warnings() const override;

@@ -5,6 +5,7 @@
 
 #include <chrono>
 #include <cstddef>
+#include <cstdint>
 #include <map>
 #include <optional>
 #include <string>
@@ -34,17 +35,34 @@ struct FuzzSetting {
 /// A workload, and the checker that its histories must pass under the conditions `when`.
 struct FuzzWorkload {
   std::string kind;
-  std::string checker;  ///< Empty if only the protocol's properties are checked.
+  /// The strongest guarantee that holds; kEventualConsistency serves the weakest stores.
+  /// Empty only if the responses carry no data that a checker could compare.
+  std::string checker;
   FuzzConditions when = {};
   std::string model = {};                 ///< The checker's model; empty for its default.
   std::vector<std::string> without = {};  ///< Operations that are left out of the mix.
+  /// Parameters that the protocol restricts, e.g. {"keys", 1}. They are not drawn.
+  std::map<std::string, std::int64_t> numbers = {};
 };
+
+/// The checker for stores whose reads may be stale. Its models are "weak" (updates may be lost),
+/// "any-order", "process-order" and "real-time".
+inline constexpr const char* kEventualConsistency = "eventual-consistency";
 
 /// An admin command that an operator may issue at any time, and that may fail.
 struct FuzzCommand {
   std::string name;
   /// The values of its text arguments. Nodes and alternatives are drawn from CommandSpec::args.
   std::map<std::string, std::vector<std::string>> args = {};
+  FuzzConditions when = {};
+};
+
+/// Two releases that may run side by side. Nodes start with either, and are upgraded and rolled
+/// back at any time.
+struct FuzzUpgrade {
+  std::string name;                         ///< Identifies it in decisions, e.g. "optional_field".
+  std::map<std::string, std::string> from;  ///< The settings of the old release.
+  std::map<std::string, std::string> to;    ///< The settings that differ in the new release.
   FuzzConditions when = {};
 };
 
@@ -74,24 +92,30 @@ std::vector<FuzzFault> standard_faults();
 struct FuzzSpec {
   /// Cluster sizes. Combinations that ProtocolSpec::validate_settings rejects are drawn again.
   std::vector<std::size_t> nodes = {3, 3, 3, 4, 5};
+  /// Sizes of the other ProtocolSpec::groups, by name. A group that is not listed has a size near
+  /// its default.
+  std::map<std::string, std::vector<std::size_t>> group_sizes;
   /// Settings that are not listed, or whose ProtocolSpec::prerequisites are unmet, keep their
   /// defaults.
   std::vector<FuzzSetting> settings;
   /// If empty, all of ProtocolSpec::workloads are used, with their default checkers.
   std::vector<FuzzWorkload> workloads;
   std::vector<FuzzCommand> commands;
+  /// A run has one of those whose conditions hold.
+  std::vector<FuzzUpgrade> upgrades;
   /// If loss, duplicate or reorder is tolerated, the network may also do that throughout a run.
   std::vector<FuzzFault> faults = standard_faults();
   /// The longest `time.run`. Most faults last less than a third of it, so it should be some ten
   /// times the protocol's longest timeout.
   sim::Duration run_time = std::chrono::seconds(8);
-  /// `time.recover`: the time that the `eventually` properties need after the faults are healed.
+  /// The shortest `time.recover`. Recovery then lasts until liveness is decided.
   sim::Duration recovery_time = std::chrono::seconds(3);
   /// The longest message delay and disk sync in the absence of faults.
   sim::Duration latency_max = std::chrono::milliseconds(12);
   /// The largest error of a wall clock from the start of a run, in either direction.
   sim::Duration clock_offset_max{};
-  /// If set, runs without commands also check liveness, as `available: {served_within: ...}` does.
+  /// Every run checks `progress` after the faults are healed. If this is set, runs without commands
+  /// also check liveness during the faults, as `available: {served_within: ...}` does.
   std::optional<sim::Duration> served_within;
 
   /// Tolerates the faults called `names` only if `condition` holds.

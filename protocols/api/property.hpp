@@ -4,6 +4,7 @@
 // programs directly. The cost of one check must not grow with the length of the run.
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -29,6 +30,9 @@ struct Property {
       first_violation;  ///< Describes the first violation, e.g. "n1 and n3 both lead term 4".
   sim::Time first_violation_at{};
   std::uint64_t first_violation_event = 0;  ///< Trace index of the first violation.
+  /// Set if an `eventually` property was false at the end of the run, but had not had the time that
+  /// it may take. Describes the state, e.g. "n3 still has 4 undelivered hints".
+  std::optional<std::string> pending;
 
   bool is_violated() const { return kind == PropertyKind::sometimes ? false : violations > 0; }
 };
@@ -60,14 +64,22 @@ struct NodeLog {
 class Properties {
  public:
   virtual ~Properties() = default;
-  /// Checks the `eventually` properties at the end of the run. Not called if the run was cut short
-  /// by a limit or another failure.
+  /// Checks the `eventually` properties against the current state. Called repeatedly after the
+  /// faults have been healed, to decide how long recovery lasts; only the results of the last call
+  /// are kept. It must therefore have no effect other than those results. Not called if the run has
+  /// no recovery phase, or was cut short.
+  virtual void check_liveness() {}
+  /// Called once at the end of the run, for checks of the final state that more time would not
+  /// change. Not called if the run was cut short by a limit or another failure.
   virtual void finish() {}
   /// Called just before all faults are healed. It is the last chance to inspect the cluster as the
   /// faults left it.
   virtual void before_healing() {}
+  /// Called just before the clients begin their final reads.
+  virtual void before_final_reads() {}
   /// Returns false if an eventually consistent protocol has had too little time since the faults
-  /// were healed. An update that the final reads missed then makes the run inconclusive.
+  /// were healed. Unless the scenario fixes the recovery time, the final reads wait for this. An
+  /// update that they missed otherwise makes the run inconclusive.
   virtual bool had_time_to_converge() const { return true; }
   /// Returns additional diagnostics after the run. Most protocols have none.
   virtual std::vector<Diagnostic> diagnostics() const { return {}; }
@@ -81,6 +93,8 @@ class Properties {
   virtual std::vector<NodeLog> logs() const { return {}; }
   /// Returns all declared properties with their results so far.
   virtual const std::vector<Property>& all() const { return properties_; }
+  /// Returns the names of the properties that check_liveness() finds false now. Records nothing.
+  virtual std::vector<std::string> unsatisfied_liveness();
 
  protected:
   /// Declares a property and returns its index for held() and violated().
@@ -102,6 +116,11 @@ class Properties {
     entry.first_violation = std::move(description);
     entry.first_violation_at = when;
     entry.first_violation_event = event;
+  }
+  /// Records that an `eventually` property is false, but may still become true in time. Only the
+  /// first description is kept.
+  void pending(std::size_t property, std::string description) {
+    if (!properties_[property].pending) properties_[property].pending = std::move(description);
   }
 
  private:

@@ -40,7 +40,8 @@ struct CommandSpec {
   std::string example;  ///< In script syntax, e.g. "{operator: snapshot, at: n1}".
   std::vector<CommandArgSpec> args = {};  ///< The arguments. If empty, they are not validated.
   /// True if the command changes data visible to clients. Such changes are missing from the
-  /// history, so no checker can check it.
+  /// history, so no checker can check it, unless the command has an argument `key` and no client
+  /// uses that key.
   bool changes_data = false;
 };
 
@@ -148,6 +149,9 @@ struct LeaderCondition {
   std::vector<std::string> roles;
   /// If false, partial connectivity (`one_way`, `ring`) counts as a gray failure.
   bool tolerates_partial_cuts = false;
+  /// If false, a node that returns from any fault may disrupt an election, so a node that keeps
+  /// failing and returning can prevent all of them. The time allowed for service then starts anew.
+  bool tolerates_flapping = true;
 };
 
 struct FuzzSpec;

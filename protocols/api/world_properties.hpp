@@ -26,6 +26,16 @@ class WorldProperties : public Properties {
   void expect(std::size_t property, const std::string& error_message) {
     expect(property, error_message.empty(), [&] { return error_message; });
   }
+  /// Like expect(), for check_liveness(). `is_overdue` is true once the property has had the time
+  /// that it may take. Until then, a false property is pending instead of violated.
+  void expect_eventually(std::size_t property, bool holds, bool is_overdue, const auto& describe) {
+    if (holds || is_overdue) return expect(property, holds, describe);
+    pending(property, describe());
+  }
+  /// As above, given an error message that is empty if the property holds.
+  void expect_eventually(std::size_t property, const std::string& error_message, bool is_overdue) {
+    expect_eventually(property, error_message.empty(), is_overdue, [&] { return error_message; });
+  }
 
   sim::World& world_;
 };

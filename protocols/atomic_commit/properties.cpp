@@ -105,17 +105,21 @@ void CommitProperties::on_outcome(const TransactionId& transaction, bool commit,
   }
 }
 
-void CommitProperties::finish() {
-  if (world_.now() - healed_at_ < kRecoveryTime) return;
+// A transaction that began after the faults were healed may still be in progress.
+void CommitProperties::check_liveness() {
   for (std::uint32_t i = 0; i < world_.node_count(); ++i) {
     const sim::Node& node = world_.node(sim::NodeId{i});
     const Site* site = node.program<Site>();
     if (site == nullptr) continue;
+    held(all_nodes_decide_);
     for (const TransactionId& transaction : site->in_doubt()) {
-      const auto doubt = state_of_transaction(transaction).in_doubt_periods.find(node.id());
-      const bool is_old = doubt != state_of_transaction(transaction).in_doubt_periods.end() &&
-                          world_.now() - doubt->second.since >= kRecoveryTime;
-      expect(all_nodes_decide_, !is_old, [&] {
+      const auto& periods = state_of_transaction(transaction).in_doubt_periods;
+      const auto doubt = periods.find(node.id());
+      if (doubt == periods.end()) continue;
+      const sim::Time since = doubt->second.since;
+      const bool is_overdue = world_.now() - std::max(since, healed_at_) >= kRecoveryTime;
+      if (since > healed_at_ && !is_overdue) continue;
+      expect_eventually(all_nodes_decide_, false, is_overdue, [&] {
         return node.name() + " is still in doubt about " + transaction_name(world_, transaction);
       });
     }

@@ -27,7 +27,7 @@ class CommitProperties final : public WorldProperties {
   /// Watches the nodes of `world`. REQUIRES: the nodes have not started yet.
   explicit CommitProperties(sim::World& world);
   void before_healing() override { healed_at_ = world_.now(); }
-  void finish() override;
+  void check_liveness() override;
   /// Returns the longest in-doubt periods, each with the participant, its locked keys, and the
   /// number of transactions that it rejected as a result.
   std::vector<Diagnostic> diagnostics() const override;

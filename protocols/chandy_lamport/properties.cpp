@@ -135,22 +135,23 @@ void SnapshotProperties::on_assembled(const Assembled& event, sim::Node&) {
 }
 
 // A paused node or a slow link delays markers until it is healed, so the timeout starts then.
-void SnapshotProperties::finish() {
-  if (world_.now() - healed_at_ < options_.snapshot_timeout) return;
+void SnapshotProperties::check_liveness() {
   for (const auto& [snapshot, when] : begun_) {
-    if (world_.now() - when < options_.snapshot_timeout) continue;
-    violated(snapshots_complete_,
-             "snapshot " + std::to_string(snapshot.number) + " of " +
-                 world_.node(snapshot.initiator).name() + ", begun at " +
-                 sim::seconds_text(when.time_since_epoch()) + ", is incomplete",
-             when, 0);
+    const std::string text = "snapshot " + std::to_string(snapshot.number) + " of " +
+                             world_.node(snapshot.initiator).name() + ", begun at " +
+                             sim::seconds_text(when.time_since_epoch()) + ", is incomplete";
+    if (world_.now() - std::max(when, healed_at_) >= options_.snapshot_timeout) {
+      violated(snapshots_complete_, text, when, 0);
+    } else if (when <= healed_at_) {
+      pending(snapshots_complete_, text);
+    }
   }
   held(snapshots_complete_);
   if (!options_.app.is_served) return;
+  const bool is_overdue = world_.now() - healed_at_ >= options_.snapshot_timeout;
   for (const sim::NodeId node : options_.nodes) {
-    const bool is_served = served_.contains(options_.process_of(node));
-    expect(no_starvation_,
-           is_served ? "" : world_.node(node).name() + " was never served (starvation)");
+    expect_eventually(no_starvation_, served_.contains(options_.process_of(node)), is_overdue,
+                      [&] { return world_.node(node).name() + " was never served (starvation)"; });
   }
 }
 

@@ -16,7 +16,7 @@ class SnapshotProperties final : public WorldProperties {
  public:
   SnapshotProperties(const Cluster& cluster, const Options& options);
   void before_healing() override { healed_at_ = world_.now(); }
-  void finish() override;
+  void check_liveness() override;
 
  private:
   void watch_application();

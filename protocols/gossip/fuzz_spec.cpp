@@ -13,12 +13,15 @@ FuzzSpec fuzz_spec() {
       {"indirect_probes", {"2", "0"}},
       {"suspicion", {"500ms", "300ms"}},
   };
-  fuzz.workloads = {{"counter", "counter", {}, "eventual"}, {"set", "set"}, {"register", ""}};
+  fuzz.workloads = {{"counter", "counter", {}, "eventual"},
+                    {"set", "set"},
+                    {"register", kEventualConsistency, {}, "process-order"}};
   const std::vector<std::string> elements = {"1", "2"};
+  // The history lacks the commands, so they use a key that no client does.
   fuzz.commands = {
-      {"remove", {{"key", {"x"}}, {"element", elements}}, {{"type", "set|sequence"}}},
+      {"remove", {{"key", {"cart"}}, {"element", elements}}, {{"type", "set|sequence"}}},
       {"insert",
-       {{"key", {"x"}}, {"element", elements}, {"position", {"0", "1", "2"}}},
+       {{"key", {"cart"}}, {"element", elements}, {"position", {"0", "1", "2"}}},
        {{"type", "set|sequence"}}},
   };
   fuzz.recovery_time = std::chrono::seconds(8);

@@ -89,28 +89,29 @@ void GossipProperties::check_insert(const Delta& delta, const sim::Node& node) {
   });
 }
 
-void GossipProperties::finish() {
-  if (!had_time_to_converge()) return;
-  const bool is_quiet = world_.now() - last_change_ >= kConvergenceTimeout;
+void GossipProperties::check_liveness() {
+  const bool is_overdue = is_overdue_since(last_change_);
   const Store* first = nullptr;
   for (const sim::NodeId id : options_.nodes) {
     const sim::Node& node = world_.node(id);
     if (peer(id) == nullptr) continue;
     for (const auto& [other, member] : peer(id)->members().members()) {
-      const bool is_mistaken = member.status.state == MemberState::dead && peer(other) != nullptr &&
-                               world_.now() - statuses_[{id, other}].second >= kConvergenceTimeout;
-      expect(detector_accuracy_, !is_mistaken, [&, member_id = other] {
-        return node.name() + " still considers " + world_.node(member_id).name() +
-               " dead, although it is up";
-      });
+      const bool is_mistaken = member.status.state == MemberState::dead && peer(other) != nullptr;
+      const sim::Time since = is_mistaken ? statuses_[{id, other}].second : sim::Time{};
+      // On a lossy network, new mistakes are made and corrected all the time.
+      if (since > healed_at_ && !is_overdue_since(since)) continue;
+      expect_eventually(detector_accuracy_, !is_mistaken, is_overdue_since(since),
+                        [&, member_id = other] {
+                          return node.name() + " still considers " + world_.node(member_id).name() +
+                                 " dead, although it is up";
+                        });
     }
-    if (!is_quiet) continue;
     const Store& store = peer(id)->replica().store();
     check_store(node, store);
     if (first == nullptr) first = &store;
     for (const auto& [key, value] : attempted_) {
       const bool is_same = format_value(*first, key) == format_value(store, key);
-      expect(nodes_converge_, is_same, [&, name = key] {
+      expect_eventually(nodes_converge_, is_same, is_overdue, [&, name = key] {
         return node.name() + " has " + name + " = " + format_value(store, name) +
                ", where another has " + format_value(*first, name);
       });
@@ -122,10 +123,12 @@ void GossipProperties::finish() {
 // and the merge of all attempted updates.
 void GossipProperties::check_store(const sim::Node& node, const Store& store) {
   Store with_acknowledged = store;
-  expect(acknowledged_writes_survive_, !merge(with_acknowledged, acknowledged_), [&] {
-    return node.name() + " lacks an acknowledged change: " +
-           describe_difference(store, with_acknowledged, " (a removed element is back)");
-  });
+  expect_eventually(acknowledged_writes_survive_, !merge(with_acknowledged, acknowledged_),
+                    is_overdue_since(last_change_), [&] {
+                      return node.name() + " lacks an acknowledged change: " +
+                             describe_difference(store, with_acknowledged,
+                                                 " (a removed element is back)");
+                    });
   Store with_stored = attempted_;
   expect(no_spurious_updates_, !merge(with_stored, store), [&] {
     return node.name() + " has a change that no client made: " +

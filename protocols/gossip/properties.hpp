@@ -6,6 +6,7 @@
 // are detected (completeness), and live nodes are not considered dead forever (accuracy). Temporary
 // false positives are counted.
 
+#include <algorithm>
 #include <map>
 #include <set>
 #include <utility>
@@ -23,10 +24,8 @@ class GossipProperties final : public WorldProperties {
   /// REQUIRES: the nodes have not started yet.
   GossipProperties(const Cluster& cluster, const Options& options);
   void before_healing() override;
-  void finish() override;
-  bool had_time_to_converge() const override {
-    return world_.now() - healed_at_ >= kConvergenceTimeout;
-  }
+  void check_liveness() override;
+  bool had_time_to_converge() const override { return is_overdue_since(healed_at_); }
   /// Reports crash detection times, and how often live nodes were suspected or declared dead.
   std::vector<Diagnostic> diagnostics() const override;
 
@@ -43,6 +42,9 @@ class GossipProperties final : public WorldProperties {
     void add(sim::Duration span);
   };
 
+  bool is_overdue_since(sim::Time time) const {
+    return world_.now() - std::max(time, healed_at_) >= kConvergenceTimeout;
+  }
   void watch_data();
   void watch_members();
   void on_update(const Record& record, const sim::Node& node);

@@ -22,7 +22,8 @@ FuzzSpec fuzz_spec() {
                            {kind, "read-committed", {{"isolation", "read_committed"}}}});
   }
   // A dirty read may return a value from an aborted attempt, which the history does not record.
-  fuzz.workloads.push_back({"list-append", "", {{"isolation", "read_uncommitted"}}});
+  fuzz.workloads.push_back(
+      {"list-append", kEventualConsistency, {{"isolation", "read_uncommitted"}}, "weak"});
   // Repeatable read allows phantoms (Berenson et al. 1995), and an appended element is one.
   const FuzzCondition repeatable = {"isolation", "repeatable_read"};
   fuzz.workloads.push_back({"rw-register", "repeatable-read", {repeatable}});

@@ -134,13 +134,14 @@ void IsolationProperties::finish() {
   const sim::Node& node = world_.node(sim::NodeId{0});
   if (node.program<Store>() == nullptr) return;
   const sim::Duration now = node.clock().monotonic();
+  if (store(node).active().empty()) held(idle_transactions_abort_);
   for (const auto& [id, transaction] : store(node).active()) {
-    expect(idle_transactions_abort_, now - transaction.last_request_at < 2 * options_.idle_timeout,
-           [&, &id = id] {
-             return name(id) +
-                    " is still active, although its client has been silent for more than twice "
-                    "idle_timeout";
-           });
+    if (now - transaction.last_request_at < 2 * options_.idle_timeout) continue;
+    expect(idle_transactions_abort_, false, [&, &id = id] {
+      return name(id) +
+             " is still active, although its client has been silent for more than twice "
+             "idle_timeout";
+    });
   }
 }
 

@@ -15,9 +15,14 @@ FuzzSpec fuzz_spec() {
       {"handoff", {"200ms", "0s"}},
       {"grace", {"10s", "10s", "2s"}},
   };
-  // The store is eventually consistent; its properties state what each `order` guarantees.
-  fuzz.workloads = {{"register", ""}, {"register", ""}, {"set", ""}};
-  fuzz.commands = {{"delete", {{"key", {"x", "y"}}}}};
+  // Only version vectors keep concurrent adds to a set; with timestamps, one of them wins.
+  fuzz.workloads = {{"set", "set", {{"order", "siblings|clients"}}},
+                    {"set", kEventualConsistency, {{"order", "wall|lamport"}}, "process-order"}};
+  for (int weight = 0; weight < 2; ++weight) {
+    fuzz.workloads.push_back({"register", kEventualConsistency, {{"order", "wall"}}, "real-time"});
+    fuzz.workloads.push_back(
+        {"register", kEventualConsistency, {{"order", "!wall"}}, "process-order"});
+  }
   // Last-writer-wins by wall clock respects causality only if the clocks agree.
   fuzz.restrict_faults({"clock_step", "clock_drift", "frozen_pause"}, {"order", "!wall"});
   // Tombstones must be kept for longer than any message is delayed.

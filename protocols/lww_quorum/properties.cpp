@@ -324,32 +324,39 @@ void StoreProperties::check_convergence(const std::string& name) {
     live_ids.push_back(std::move(ids));
   }
   for (std::size_t i = 1; i < live_ids.size(); ++i) {
-    expect(replicas_converge_, live_ids[i] == live_ids[0], [&] {
-      return world_.node(replicas[0]).name() + " and " + world_.node(replicas[i]).name() +
-             " differ in " + name;
-    });
+    expect_eventually(replicas_converge_, live_ids[i] == live_ids[0],
+                      is_overdue(options_.anti_entropy), [&] {
+                        return world_.node(replicas[0]).name() + " and " +
+                               world_.node(replicas[i]).name() + " differ in " + name;
+                      });
   }
 }
 
-// Checks convergence and hint delivery only if there were no writes during the last several rounds
-// of anti-entropy or handoff. A scenario that wants these checks must leave time for recovery.
-void StoreProperties::finish() {
-  const sim::Duration quiet = world_.now() - std::max(last_write_at_, healed_at_);
-  const auto has_time = [&](sim::Duration round) {
-    return round > sim::Duration::zero() && quiet >= 6 * round + std::chrono::seconds(1);
-  };
-  for (const auto& entry : keys_) {
-    for (const sim::NodeId node : ring_.replicas_of(entry.first)) check_promises(entry.first, node);
-    if (has_time(options_.anti_entropy)) check_convergence(entry.first);
+// Returns true if there were no writes or faults during the last several rounds of this length.
+bool StoreProperties::is_overdue(sim::Duration round) const {
+  return world_.now() - std::max(last_write_at_, healed_at_) >= 6 * round + std::chrono::seconds(1);
+}
+
+// Without anti-entropy or handoff, the store does not promise the corresponding property.
+void StoreProperties::check_liveness() {
+  if (options_.anti_entropy > sim::Duration::zero()) {
+    for (const auto& entry : keys_) check_convergence(entry.first);
   }
-  if (!has_time(options_.handoff)) return;
+  if (options_.handoff == sim::Duration::zero()) return;
   for (const sim::NodeId node : options_.nodes) {
     const Peer* peer = world_.node(node).program<Peer>();
     if (peer == nullptr) continue;
-    expect(hints_are_handed_off_, peer->hint_count() == 0, [&] {
-      return world_.node(node).name() + " still has " + std::to_string(peer->hint_count()) +
-             " undelivered hints";
-    });
+    expect_eventually(hints_are_handed_off_, peer->hint_count() == 0, is_overdue(options_.handoff),
+                      [&] {
+                        return world_.node(node).name() + " still has " +
+                               std::to_string(peer->hint_count()) + " undelivered hints";
+                      });
+  }
+}
+
+void StoreProperties::finish() {
+  for (const auto& entry : keys_) {
+    for (const sim::NodeId node : ring_.replicas_of(entry.first)) check_promises(entry.first, node);
   }
 }
 

@@ -23,6 +23,7 @@ class StoreProperties final : public WorldProperties {
   StoreProperties(const Cluster& cluster, const Options& options);
 
   void before_healing() override { healed_at_ = world_.now(); }
+  void check_liveness() override;
   void finish() override;
 
  private:
@@ -57,6 +58,7 @@ class StoreProperties final : public WorldProperties {
   void on_tombstones_purged(const TombstonesPurged& event, const sim::Node& replica);
   void check_dot(const Key& key, std::size_t index);
   void check_promises(const std::string& name, sim::NodeId replica);
+  bool is_overdue(sim::Duration round) const;
   void check_convergence(const std::string& name);
   void watch_sometimes();
 

@@ -170,17 +170,16 @@ void PaxosProperties::before_healing() {
   chosen_when_healed_ = last_chosen_;
 }
 
-// Checks that every running server has caught up. Skipped unless the run leaves enough time to
-// elect a leader after the faults are healed.
-void PaxosProperties::finish() {
-  if (world_.now() - healed_at_ < kCatchUpTimeout) return;
+// Checks that every running server has caught up, which may take an election.
+void PaxosProperties::check_liveness() {
+  const bool is_overdue = world_.now() - healed_at_ >= kCatchUpTimeout;
   for (const sim::NodeId id : servers_) {
     const sim::Node& node = world_.node(id);
     const sim::Node* component = node.find_component(component_);
     const Paxos* paxos = component != nullptr ? component->program<Paxos>() : nullptr;
     if (paxos == nullptr) continue;
     const Instance applied = paxos->learner().applied();
-    expect(all_nodes_learn_, applied >= chosen_when_healed_, [&] {
+    expect_eventually(all_nodes_learn_, applied >= chosen_when_healed_, is_overdue, [&] {
       return node.name() + " has applied the instances up to " + std::to_string(applied) +
              ", and those up to " + std::to_string(chosen_when_healed_) +
              " were chosen before the faults were healed";

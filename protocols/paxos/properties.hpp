@@ -22,7 +22,7 @@ class PaxosProperties final : public WorldProperties {
   /// REQUIRES: the servers have not started yet.
   PaxosProperties(sim::World& world, const Options& options, std::string component = {});
   void before_healing() override;
-  void finish() override;
+  void check_liveness() override;
 
  private:
   /// After this long without faults, every server must have learned all earlier chosen values.

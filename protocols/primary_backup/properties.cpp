@@ -103,11 +103,9 @@ void PrimaryBackupProperties::before_healing() {
   was_healthy_ = installed_.members.size() == servers_;
 }
 
-// Checks liveness, but only if the run continued for at least `kCatchUpTimeout` after faults were
-// healed.
-void PrimaryBackupProperties::finish() {
-  if (world_.now() - healed_at_ < kCatchUpTimeout) return;
-  expect(all_servers_rejoin_, was_healthy_, [&] {
+void PrimaryBackupProperties::check_liveness() {
+  const bool is_overdue = world_.now() - healed_at_ >= kCatchUpTimeout;
+  expect_eventually(all_servers_rejoin_, was_healthy_, is_overdue, [&] {
     return "since the faults were healed no view had all " + std::to_string(servers_) +
            " servers; now there are " + std::to_string(installed_.members.size());
   });

@@ -28,7 +28,7 @@ class PrimaryBackupProperties final : public WorldProperties {
   PrimaryBackupProperties(sim::World& world, const std::vector<sim::NodeId>& servers);
 
   void before_healing() override;
-  void finish() override;
+  void check_liveness() override;
 
  private:
   /// One update as a primary applied it, linked to its predecessor.

@@ -322,19 +322,19 @@ sim::Duration RaftProperties::extend_run() {
   return {};
 }
 
-// Checks that every running server has caught up. Skipped unless the run leaves enough time for an
-// election after the faults are healed.
-void RaftProperties::finish() {
-  if (world_.now() - healed_at_ < kCatchUpTimeout) return;
+// Checks that every running server has caught up, which may take an election.
+void RaftProperties::check_liveness() {
+  const bool is_overdue = world_.now() - healed_at_ >= kCatchUpTimeout;
   for (const sim::NodeId id : servers_) {
     const sim::Node& node = world_.node(id);
     const Raft* server = server_on(id);
     if (server == nullptr) continue;
-    expect(replicas_catch_up_, server->commit_index() >= committed_when_healed_, [&] {
-      return node.name() + " has applied entries up to index " + number(server->commit_index()) +
-             ", and those up to index " + number(committed_when_healed_) +
-             " were committed before the faults were healed";
-    });
+    expect_eventually(
+        replicas_catch_up_, server->commit_index() >= committed_when_healed_, is_overdue, [&] {
+          return node.name() + " has applied entries up to index " +
+                 number(server->commit_index()) + ", and those up to index " +
+                 number(committed_when_healed_) + " were committed before the faults were healed";
+        });
   }
 }
 

@@ -25,7 +25,7 @@ class RaftProperties final : public WorldProperties {
   RaftProperties(sim::World& world, const Options& options, std::string component = {});
   void before_healing() override;
   sim::Duration extend_run() override;
-  void finish() override;
+  void check_liveness() override;
 
  private:
   /// After this long without faults, every server must have applied all earlier commits.

@@ -246,19 +246,23 @@ const Value& CommitProperties::now(const std::string& key) const {
 
 // Checks AC5: once all failures are repaired, no participant remains in doubt. Transactions that
 // have not prepared may still be running.
-void CommitProperties::finish() {
-  if (healed_at_ && world_.now() - *healed_at_ < kRecoveryTime) return;
+void CommitProperties::check_liveness() {
   for (const auto& [transaction, state] : transactions_) {
     for (const sim::NodeId node : state.in_doubt) {
-      expect(all_nodes_decide_, false, [&, subject = node, id = transaction] {
-        return world_.node(subject).name() + " is still in doubt about " + name(id);
-      });
+      expect_eventually(
+          all_nodes_decide_, false, is_overdue(), [&, subject = node, id = transaction] {
+            return world_.node(subject).name() + " is still in doubt about " + name(id);
+          });
     }
   }
   held(all_nodes_decide_);
   compare_stores();
   check_no_lasting_deadlock();
   check_sites();
+}
+
+bool CommitProperties::is_overdue() const {
+  return world_.now() - healed_at_.value() >= kRecoveryTime;
 }
 
 void CommitProperties::before_healing() {
@@ -277,12 +281,14 @@ void CommitProperties::check_sites() {
     if (site == nullptr) continue;
     for (const TransactionId& transaction : committed_when_healed_) {
       if (transaction.coordinator != node.id()) continue;
-      expect(commits_are_forgotten_, !site->is_announcing(transaction), [&, id = transaction] {
-        return node.name() + " is still announcing that " + name(id) + " is committed";
-      });
+      expect_eventually(commits_are_forgotten_, !site->is_announcing(transaction), is_overdue(),
+                        [&, id = transaction] {
+                          return node.name() + " is still announcing that " + name(id) +
+                                 " is committed";
+                        });
     }
     if (!options_.rules.space_is_reserved) continue;
-    expect(log_space_is_released_, site->reservations_are_exact(), [&] {
+    expect_eventually(log_space_is_released_, site->reservations_are_exact(), is_overdue(), [&] {
       return node.name() +
              " has reserved a different amount of log space than its pending records need";
     });
@@ -296,10 +302,11 @@ void CommitProperties::compare_stores() {
     if (site == nullptr) continue;
     const auto found = site->store().find(key);
     const Value has = found == site->store().end() ? Value{} : found->second;
-    expect(stores_match_commits_, has == value, [&, what = key, want = value] {
-      return owner.name() + " has " + what + " = " + text(has) + ", and " + text(want) +
-             " was committed";
-    });
+    expect_eventually(stores_match_commits_, has == value, is_overdue(),
+                      [&, what = key, want = value] {
+                        return owner.name() + " has " + what + " = " + text(has) + ", and " +
+                               text(want) + " was committed";
+                      });
   }
 }
 
@@ -312,9 +319,11 @@ void CommitProperties::check_no_lasting_deadlock() {
     }
   }
   for (const auto& [waiter, holder] : edges) {
-    expect(deadlocks_are_resolved_, !is_deadlock_victim(edges, waiter), [&, subject = waiter] {
-      return name(subject) + " waits for itself: a deadlock that is never resolved";
-    });
+    expect_eventually(deadlocks_are_resolved_, !is_deadlock_victim(edges, waiter), is_overdue(),
+                      [&, subject = waiter] {
+                        return name(subject) +
+                               " waits for itself: a deadlock that is never resolved";
+                      });
   }
   held(deadlocks_are_resolved_);
 }

@@ -25,7 +25,7 @@ class CommitProperties final : public WorldProperties {
   /// Watches the nodes of `cluster`. REQUIRES: the nodes have not started yet.
   CommitProperties(const Cluster& cluster, const Options& options);
   void before_healing() override;
-  void finish() override;
+  void check_liveness() override;
   /// Returns the longest in-doubt periods, with the locked keys and the blocked transactions.
   std::vector<Diagnostic> diagnostics() const override;
 
@@ -58,6 +58,7 @@ class CommitProperties final : public WorldProperties {
   void on_unlocked(const Unlocked& event, const sim::Node& node);
   void check_no_lasting_deadlock();
   void check_sites();
+  bool is_overdue() const;
   void compare_stores();
   const Value& now(const std::string& key) const;
   std::string name(const TransactionId& transaction) const;

@@ -19,7 +19,7 @@ FuzzSpec fuzz_spec() {
   }
   // A lock holder is part of the protocol, so its failures matter as much as those of a server.
   fuzz.favor_faults({"client_pause", "client_frozen_pause"}, 4);
-  // `served_within` is not set: a server that keeps crashing can win every election by its id.
+  fuzz.served_within = std::chrono::seconds(4);
   return fuzz;
 }
 

@@ -155,8 +155,23 @@ void ZabProperties::before_healing() {
   delivered_when_healed_ = order_.size() - 1;
 }
 
-// Checks that the servers' trees agree. Checks liveness only if the run continued long enough after
-// faults were healed to elect a new leader.
+// Checks that every running server has caught up, which may take an election.
+void ZabProperties::check_liveness() {
+  const bool is_overdue = world_.now() - healed_at_ >= kCatchUpTimeout;
+  for (std::uint32_t i = 0; i < world_.node_count(); ++i) {
+    const sim::Node& node = world_.node(sim::NodeId{i});
+    const Server* server = node.program<Server>();
+    if (server == nullptr) continue;
+    expect_eventually(
+        all_servers_deliver_, server->delivered() >= delivered_when_healed_, is_overdue, [&] {
+          return node.name() + " has delivered " + std::to_string(server->delivered()) +
+                 " transactions, and " + std::to_string(delivered_when_healed_) +
+                 " were delivered before the faults were healed";
+        });
+  }
+}
+
+// Checks that the servers' trees agree.
 void ZabProperties::finish() {
   std::map<std::uint64_t, std::uint64_t> trees;  // expected tree hash by delivered count
   for (std::uint32_t i = 0; i < world_.node_count(); ++i) {
@@ -167,12 +182,6 @@ void ZabProperties::finish() {
     expect(trees_agree_, trees.try_emplace(server->delivered(), tree).first->second == tree, [&] {
       return node.name() +
              " has different znodes than a server that delivered the same transactions";
-    });
-    if (world_.now() - healed_at_ < kCatchUpTimeout) continue;
-    expect(all_servers_deliver_, server->delivered() >= delivered_when_healed_, [&] {
-      return node.name() + " has delivered " + std::to_string(server->delivered()) +
-             " transactions, and " + std::to_string(delivered_when_healed_) +
-             " were delivered before the faults were healed";
     });
   }
 }

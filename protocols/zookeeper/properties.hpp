@@ -20,6 +20,7 @@ class ZabProperties final : public WorldProperties {
   /// REQUIRES: the servers have not started yet.
   explicit ZabProperties(sim::World& world);
   void before_healing() override;
+  void check_liveness() override;
   void finish() override;
 
  private:

@@ -154,10 +154,12 @@ ProtocolSpec spec() {
   spec.role_number = "epoch";
   spec.validate_settings = validate_settings;
   spec.min_healthy_nodes = [](const Settings&, std::size_t nodes) { return nodes / 2 + 1; };
-  // A looking server with the newest history attracts the votes, however bad its links are.
+  // A looking server with the newest history attracts the votes, however bad its links are,
+  // and even if it fails again before it can lead.
   spec.leader_condition = [](const Settings&) {
     return LeaderCondition{.roles = {"looking", "prospective", "leader"},
-                           .tolerates_partial_cuts = true};
+                           .tolerates_partial_cuts = true,
+                           .tolerates_flapping = false};
   };
   spec.fuzz = fuzz_spec;
   spec.boot = [](const Cluster& cluster,

@@ -7,7 +7,10 @@
 #include <set>
 #include <vector>
 
+#include "checkers/registry/certify.hpp"
+#include "checkers/registry/registry.hpp"
 #include "tests/checkers/counted_anomalies.hpp"
+#include "tests/checkers/history_text.hpp"
 #include "tests/checkers/interleave.hpp"
 
 namespace ordeal::checkers::testing {
@@ -122,6 +125,52 @@ TEST_CASE("convergence: divergent keys match the definition") {
     }
     check_all_seen(seen);
   }
+}
+
+TEST_CASE("eventual-consistency: the verifier agrees with every verdict") {
+  std::set<std::string> codes;
+  for (const char* model : {"any-order", "process-order", "real-time", "weak"}) {
+    for (std::uint64_t seed = 0; seed < histories_wanted(3'000); ++seed) {
+      const History history = RandomReplicas(seed, static_cast<Kind>(seed % 3)).history();
+      CheckOptions options;
+      options.model = model;
+      HistoryChecker checker(history, options);
+      const Report report = checker.check(*find_checker("eventual-consistency"));
+      if (report.verdict == Verdict::kUnknown) continue;
+      INFO(std::string(model), ", seed ", seed);
+      CHECK(certify(checker, report).verification.outcome == Verification::Outcome::kVerified);
+      codes.insert(report.code);
+    }
+  }
+  CHECK(codes.size() >= 4);
+}
+
+TEST_CASE("eventual-consistency: the models differ in the write that may win") {
+  const auto verdicts = [](const std::string& text) {
+    const History history = history_of(text);
+    std::string all;
+    for (const char* model : {"weak", "any-order", "process-order", "real-time"}) {
+      CheckOptions options;
+      options.model = model;
+      const Report report =
+          HistoryChecker(history, options).check(*find_checker("eventual-consistency"));
+      all += (report.code.empty() ? std::string(verdict_name(report.verdict)) : report.code) + ' ';
+    }
+    return all;
+  };
+  const std::string first = "1 write 1 0 1\n";
+  CHECK(verdicts(first + "2 read nil 2 3\n2 read 1 4 5\n") == "valid valid valid valid ");
+  CHECK(verdicts(first + "2 read 7 2 3\n") == "CVG002 CVG002 CVG002 CVG002 ");
+  CHECK(verdicts("2 read 1 0 1\n1 write 1 2 3\n") == "CVG002 CVG002 CVG002 CVG002 ");
+  CHECK(verdicts("1 write 1 0 1 fail\n2 read 1 2 3\n") == "valid CVG002 CVG002 CVG002 ");
+  CHECK(verdicts(first + "2 read nil 2 3\n") == "unknown CVG003 CVG003 CVG003 ");
+  CHECK(verdicts(first + "2 write 2 2 3\n3 read 1 4 5\n") == "valid valid valid CVG004 ");
+  CHECK(verdicts(first + "1 write 2 2 3\n3 read 1 4 5\n") == "valid valid CVG004 CVG004 ");
+  CHECK(verdicts(first + "2 write 2 2 3 info\n3 read 1 4 5\n") == "valid valid valid valid ");
+  CHECK(verdicts(first + "1 write nil 2 3\n3 read nil 4 5\n") == "unknown valid valid valid ");
+  CHECK(verdicts("1 write nil 0 1\n1 write 1 2 3\n3 read nil 4 5\n") ==
+        "unknown valid CVG004 CVG004 ");
+  CHECK(verdicts("1 add 2 0 1\n2 read 3 2 3\n") == "CVG002 unknown unknown unknown ");
 }
 
 }  // namespace ordeal::checkers::testing

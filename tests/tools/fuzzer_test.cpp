@@ -7,22 +7,12 @@
 
 #include "protocols/registry.hpp"
 #include "sim/faults/registry.hpp"
+#include "tests/tools/fuzz_fixtures.hpp"
 #include "tools/run/run.hpp"
 #include "tools/scenario/load.hpp"
 
 namespace ordeal::tools {
 namespace {
-
-// Returns the base for `spec` as if the user had named only the protocol.
-FuzzTemplate fuzz_template_for(const protocols::ProtocolSpec& spec,
-                               const std::string& variant = "none") {
-  const std::string count = spec.name == "isolation" ? "1" : spec.name == "pbft" ? "4" : "3";
-  const std::string text =
-      "sim: 1\nnodes: {count: " + count + ", run: " + spec.name + ", variant: " + variant + "}\n";
-  FuzzTemplate base{load_scenario_text("base.yaml", text, {spec}).scenario.value(), &spec};
-  prepare_for_fuzzing(base, {});
-  return base;
-}
 
 void check_drawn_scenarios_load(const protocols::ProtocolSpec& spec, std::uint64_t seeds) {
   const Fuzzer fuzzer(fuzz_template_for(spec));
@@ -48,6 +38,20 @@ TEST_CASE("every drawn scenario passes lint and runs as its text does") {
     protocols::ProtocolSpec undeclared = spec;
     undeclared.fuzz = nullptr;
     check_drawn_scenarios_load(undeclared, 2);
+  }
+}
+
+TEST_CASE("every draw checks progress, and the history if its responses carry data") {
+  for (const protocols::ProtocolSpec& spec : protocols::registry()) {
+    const Fuzzer fuzzer(fuzz_template_for(spec));
+    for (std::uint64_t seed = 1; seed <= 60 && spec.client; ++seed) {
+      const Scenario drawn = fuzzer.draw(seed).scenario;
+      INFO(drawn.resolved);
+      CHECK(has_check(drawn, Check::Kind::progress));
+      CHECK(longest_recovery(drawn) == kRecoveryTimeMax);
+      const bool has_data = !find_workload(drawn.workload.kind)->checkers.empty();
+      CHECK(has_check(drawn, Check::Kind::checker) == has_data);
+    }
   }
 }
 

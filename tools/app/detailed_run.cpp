@@ -38,6 +38,7 @@ CheckResult check_of(const RegressionResult& replay) {
   const std::string reached = grouped(replay.reached) + " of " + counted(replay.runs, "run");
   if (replay.regression_status == RegressionStatus::fixed) {
     check.summary = "reached by " + reached;
+    check.evidence = replay.reached;
     return check;
   }
   check.verdict = RunVerdict::inconclusive;

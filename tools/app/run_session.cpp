@@ -169,11 +169,11 @@ void RunSession::close(const ValidatedScenario& validated, const SweepSummary& s
   using Status = TestCase::Status;
   Status status = summary.has_violation() ? Status::failed : Status::error;
   if (summary.failed() == 0 && is_interrupted()) status = Status::skipped;
-  if (summary.failed() + summary.skipped() + summary.stale() + summary.vacuous() == 0 &&
-      !summary.has_inconclusive())
+  if (summary.failed() + summary.skipped() + summary.stale() == 0 && !summary.has_inconclusive())
     status = Status::passed;
   TestCase& test = add_case(validated, status);
   test.seeds = summary.run();
+  test.checks = summary.checks();
   for (const SweepSummary::Kind& kind : summary.failures()) {
     test.failures.push_back({kind, rerun_command(validated, {kind.first_seed, kind.first_seed})});
   }
@@ -181,7 +181,7 @@ void RunSession::close(const ValidatedScenario& validated, const SweepSummary& s
   failed_ += summary.failed();
   skipped_ += std::min(summary.skipped(), UINT64_MAX - skipped_);
   stale_ += summary.stale();
-  vacuous_ += summary.vacuous() + summary.set_aside();
+  inconclusive_ += summary.set_aside();
   if (summary.has_violation()) end_with(ExitCode::violation);
   if (summary.has_broken()) end_with(ExitCode::broken);
   if (summary.has_inconclusive()) end_with(ExitCode::inconclusive);
@@ -245,7 +245,7 @@ ExitCode RunSession::finish() {
   const bool is_lesser = worse(exit_, ExitCode::violation) != exit_;
   const ExitCode exit = is_interrupted() && is_lesser ? interrupted_by(interrupted_by_) : exit_;
   if (is_human()) {
-    env_.out << counts_line(passed_, failed_, skipped_, stale_, vacuous_) << std::flush;
+    env_.out << counts_line(passed_, failed_, skipped_, stale_, inconclusive_) << std::flush;
   } else if (flags_.format == Format::json) {
     Json document = {{"format", "sim-run"}, {"version", 1}, {"sim", sim_version()}};
     document["runs"] = std::move(runs_);
@@ -253,7 +253,7 @@ ExitCode RunSession::finish() {
     document["passed"] = passed_;
     document["failed"] = failed_;
     document["skipped"] = skipped_;
-    if (vacuous_ != 0) document["inconclusive"] = vacuous_;
+    if (inconclusive_ != 0) document["inconclusive"] = inconclusive_;
     if (stale_ != 0) document["stale"] = stale_;
     if (scenarios_.size() == 1) {
       document["digest_of_digests"] = scenarios_[0]["digest_of_digests"];

@@ -108,7 +108,7 @@ class RunSession {
   std::uint64_t failed_ = 0;
   std::uint64_t skipped_ = 0;
   std::uint64_t stale_ = 0;
-  std::uint64_t vacuous_ = 0;
+  std::uint64_t inconclusive_ = 0;
   ExitCode exit_ = ExitCode::ok;
   int interrupted_by_ = 0;
   Json runs_ = Json::array();

@@ -91,11 +91,12 @@ std::vector<NextCommand> keep_cluster_run(const std::filesystem::path& folder,
 }
 
 // Runs and reports one seed. Returns its record, or nullopt if it was interrupted without a result.
-std::optional<RunRecord> run_cluster_seed(const Scenario& scenario,
-                                          const protocols::ProtocolSpec& spec,
+std::optional<RunRecord> run_cluster_seed(const ValidatedScenario& validated,
+                                          const Scenario& scenario,
                                           const std::vector<std::string>& warnings,
                                           const ClusterArgs& args, std::uint64_t seed, int& signal,
                                           Environment& env) {
+  const protocols::ProtocolSpec& spec = *validated.spec;
   ClusterRunOptions options{
       seed,
       args.server ? Args{*args.server}
@@ -103,6 +104,7 @@ std::optional<RunRecord> run_cluster_seed(const Scenario& scenario,
       make_cluster_folder(runs_folder(args.runs_dir, env) + "/cluster", scenario)};
   ClusterRun run = run_cluster(scenario, spec, options);
   RunResult& result = run.result;
+  account_for_omissions(validated.scenario, scenario, result);
   signal = run.stop_signal;
   const bool has_result = signal == 0 || result.verdict == RunVerdict::violation;
   std::vector<NextCommand> commands;
@@ -149,7 +151,7 @@ ExitCode run_cluster_seeds(const ValidatedScenario& validated, const ClusterArgs
   for (std::uint64_t seed = seeds.first;; ++seed) {
     int signal = 0;
     const std::optional<RunRecord> record =
-        run_cluster_seed(scenario, *validated.spec, warnings, args, seed, signal, env);
+        run_cluster_seed(validated, scenario, warnings, args, seed, signal, env);
     if (!record) {
       env.err << "interrupted; all processes have been stopped\n";
       return interrupted_by(signal);

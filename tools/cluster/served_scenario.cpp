@@ -8,6 +8,7 @@
 #include "sim/faults/registry.hpp"
 #include "tools/deploy/deployment_protocol.hpp"
 #include "tools/run/check_availability.hpp"
+#include "tools/run/evidence.hpp"
 #include "tools/scenario/load_checks.hpp"
 #include "tools/scenario/service_graph.hpp"
 #include "tools/scenario/topology.hpp"
@@ -50,7 +51,8 @@ std::set<std::string> remove_simulated_faults(Scenario& scenario, std::set<std::
 
 bool needs_only_clients(const Check& check) {
   if (check.kind == Check::Kind::load) return check.load.figure != LoadLimit::Figure::amplification;
-  return check.kind == Check::Kind::checker || check.kind == Check::Kind::available;
+  return check.kind == Check::Kind::checker || check.kind == Check::Kind::available ||
+         check.kind == Check::Kind::progress;
 }
 
 // REQUIRES: only the checks that satisfy needs_only_clients() remain.
@@ -59,6 +61,7 @@ bool expects_removed_check(const Scenario& scenario) {
   const auto can_report_it = [&](const Check& check) {
     if (name == check.name) return true;
     if (check.kind == Check::Kind::available) return name == kOutageCode || name == kLivenessCode;
+    if (check.kind == Check::Kind::progress) return name == kNoProgressCode;
     if (check.kind == Check::Kind::load)
       return name == load_check_of(check).code || check.name.starts_with(name);
     return std::ranges::count(checkers::violation_codes(), name, &checkers::CodeSpec::code) > 0;
@@ -158,6 +161,28 @@ std::vector<std::string> restrict_to_real_processes(Scenario& scenario) {
                          "checker or `available` under `check`");
   }
   return warnings;
+}
+
+void account_for_omissions(const Scenario& requested, const Scenario& restricted,
+                           RunResult& result) {
+  const auto has_faults = [](const Scenario& scenario) {
+    return !scenario.faults.empty() || !scenario.random_faults.empty();
+  };
+  if (has_faults(requested) && !has_faults(restricted)) {
+    add_inconclusive_reason(kNoFaultCode, "none of the requested faults can act on real processes",
+                            result);
+  }
+  for (const Check& check : requested.checks) {
+    if (needs_only_clients(check) || check.kind == Check::Kind::cost_report) continue;
+    CheckResult& omitted = result.checks.emplace_back();
+    omitted.check = check;
+    omitted.name = check.name;
+    if (check.kind == Check::Kind::properties) continue;
+    omitted.verdict = RunVerdict::inconclusive;
+    omitted.code = kNotEvaluatedCode;
+    omitted.title = "only the simulator can check it; remove it with --set check=...";
+    result.verdict = std::max(result.verdict, omitted.verdict);
+  }
 }
 
 }  // namespace ordeal::tools

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "protocols/runtime/cluster_config.hpp"
+#include "tools/run/run.hpp"
 #include "tools/scenario/scenario.hpp"
 
 namespace ordeal::tools {
@@ -26,5 +27,10 @@ void read_addresses(const std::string& path, const protocols::ProtocolSpec& spec
 /// each part that is not applied. Throws SetupError if the scenario has a script, or if no check
 /// would remain.
 std::vector<std::string> restrict_to_real_processes(Scenario& scenario);
+
+/// Records in `result` the checks and faults of `requested` that restrict_to_real_processes() has
+/// removed from `restricted`. The run is inconclusive if that was a named check, or all faults.
+void account_for_omissions(const Scenario& requested, const Scenario& restricted,
+                           RunResult& result);
 
 }  // namespace ordeal::tools

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/faults/crash.hpp"
 #include "tools/deploy/deployment_protocol.hpp"
 #include "tools/exec/exec_protocol.hpp"
 #include "tools/scenario/topology.hpp"
@@ -17,6 +18,11 @@ void draw_nodes(const Chooser& choose, const protocols::ProtocolSpec& spec,
   for (const protocols::NodeGroupSpec& kind : spec.groups) {
     if (scenario.groups.empty()) {
       scenario.groups.push_back({kind.name, kind.name, scenario.nodes});
+    } else if (const auto sizes = fuzz.group_sizes.find(kind.name);
+               sizes != fuzz.group_sizes.end()) {
+      const auto size = static_cast<std::size_t>(
+          choose.number("nodes/" + kind.name, {sizes->second.begin(), sizes->second.end()}));
+      scenario.groups.push_back({kind.name, kind.name, default_node_names(kind.name, size)});
     } else if (kind.min_healthy_nodes != nullptr && kind.default_count > 1) {
       const auto usual = static_cast<std::int64_t>(kind.default_count);
       const auto larger = std::min(usual + 2, static_cast<std::int64_t>(kind.count_max));
@@ -26,6 +32,33 @@ void draw_nodes(const Chooser& choose, const protocols::ProtocolSpec& spec,
     }
   }
   add_default_groups(scenario, spec);
+}
+
+void draw_releases(const Chooser& choose, const protocols::FuzzUpgrade& upgrade,
+                   Scenario& scenario) {
+  for (const auto& [name, value] : upgrade.from) scenario.settings[name] = value;
+  scenario.versions = {{"old", {}, {}, {}},
+                       {"new", {}, {upgrade.to.begin(), upgrade.to.end()}, {}}};
+  for (const std::string& node : scenario.nodes) {
+    if (choose.chance(node, 40)) scenario.versions.back().nodes.push_back(node);
+  }
+}
+
+void draw_rollout(const Chooser& choose, Scenario& scenario) {
+  const std::int64_t count = choose.number("restarts", {2, 5, 12});
+  const sim::Duration gap = scenario.run_time / count;
+  for (std::int64_t k = 1; k <= count; ++k) {
+    const Chooser own = choose / std::to_string(k);
+    const std::string node = own.text("node", scenario.nodes);
+    const std::string version = own.text("version", {"new", "new", "old"});
+    sim::PlannedFault& restart = scenario.faults.emplace_back();
+    restart.id = "rollout/" + std::to_string(k);
+    restart.at = sim::Time{own.between("at", (k - 1) * gap, k * gap)};
+    restart.lasts = own.between("lasts", gap / 50, gap / 5);
+    restart.fault =
+        std::make_shared<sim::Crash>(sim::Target::of_node(node), sim::UnsyncedWrites::random,
+                                     sim::CrashOptions{.version = version});
+  }
 }
 
 std::vector<sim::Target> domain_targets(const Scenario& scenario) {

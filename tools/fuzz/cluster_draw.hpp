@@ -27,4 +27,12 @@ void draw_client_count(const Chooser& choose, const Scenario& base, Scenario& sc
 /// causes.
 void remove_unsound_liveness_check(Scenario& scenario);
 
+/// Adds the two releases of `upgrade` as the versions "old" and "new", and draws the nodes that
+/// start with the new one. REQUIRES: the nodes have been drawn, and the scenario has no versions.
+void draw_releases(const Chooser& choose, const protocols::FuzzUpgrade& upgrade,
+                   Scenario& scenario);
+
+/// Adds faults that restart nodes with either release. REQUIRES: draw_releases() was called.
+void draw_rollout(const Chooser& choose, Scenario& scenario);
+
 }  // namespace ordeal::tools

@@ -9,7 +9,9 @@
 #include "tools/deploy/deployment_protocol.hpp"
 #include "tools/exec/exec_protocol.hpp"
 #include "tools/scenario/parsers.hpp"
+#include "tools/scenario/settings.hpp"
 #include "tools/scenario/values.hpp"
+#include "tools/support/numbers.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -82,7 +84,7 @@ FuzzSpec derived_spec(const FuzzTemplate& base) {
   const std::size_t count = main_nodes(scenario).size();
   fuzz.nodes = count < 3 ? std::vector{count} : std::vector<std::size_t>{count, count, 3, 4, 5};
   fuzz.run_time = scenario.run_time;
-  fuzz.recovery_time = scenario.recovery_time;
+  if (scenario.recovery_time > sim::Duration::zero()) fuzz.recovery_time = scenario.recovery_time;
   fuzz.latency_max = 4 * scenario.network.latency.middle();
   if (runs_external_programs(scenario.protocol)) {
     restrict_to_external_programs(base, fuzz);
@@ -117,6 +119,7 @@ std::optional<std::string> find_setting_mismatch(const FuzzSpec& fuzz,
   add_conditions(fuzz.settings);
   add_conditions(fuzz.workloads);
   add_conditions(fuzz.commands);
+  add_conditions(fuzz.upgrades);
   add_conditions(fuzz.faults);
   for (const protocols::FuzzCondition& condition : conditions) {
     if (condition.key == protocols::kNeedsWorkload) continue;
@@ -124,7 +127,13 @@ std::optional<std::string> find_setting_mismatch(const FuzzSpec& fuzz,
       return "a condition names the unknown setting " + condition.key;
     }
   }
-  for (const protocols::FuzzSetting& setting : fuzz.settings) {
+  std::vector<protocols::FuzzSetting> settings = fuzz.settings;
+  for (const protocols::FuzzUpgrade& upgrade : fuzz.upgrades) {
+    for (const auto* release : {&upgrade.from, &upgrade.to}) {
+      for (const auto& [name, value] : *release) settings.push_back({name, {value}});
+    }
+  }
+  for (const protocols::FuzzSetting& setting : settings) {
     const auto known =
         std::ranges::find(spec.settings, setting.name, &protocols::SettingSpec::name);
     if (known == spec.settings.end()) return "there is no setting " + setting.name;
@@ -155,8 +164,7 @@ void fix_guarantee(FuzzTemplate& base) {
   }
 }
 
-// Removes the script and the limits on outages and cost, which hold only under the scenario's own
-// faults.
+// Removes the script, whose results hold only under the scenario's own faults.
 Names remove_scripted_parts(FuzzTemplate& base) {
   Scenario& scenario = base.scenario;
   Names warnings;
@@ -181,30 +189,28 @@ Names remove_scripted_parts(FuzzTemplate& base) {
     scenario.workload.operations_max.reset();
     scenario.workload.final_reads = FinalReads::one;
   }
-  const auto limits_outages = [](const Check& check) {
-    return check.kind == Check::Kind::available &&
-           (check.outage_at_most || check.at_least_percent > 0 || !check.served_within);
-  };
-  if (!base.is_fixed("check") && std::erase_if(scenario.checks, limits_outages) != 0) {
-    warnings.emplace_back(
-        "fuzzing does not check `at_least` and `outage_at_most`, which depend on the faults");
-  }
-  const auto is_cost = [](const Check& check) {
-    return check.kind == Check::Kind::cost || check.kind == Check::Kind::cost_report;
-  };
-  if (!base.is_fixed("check") && std::erase_if(scenario.checks, is_cost) != 0) {
-    warnings.emplace_back("fuzzing does not check `cost`, which depends on the faults");
-  }
   return warnings;
 }
 
-// The fuzzer draws a closed loop with few operations, so that each run is cheap.
-void remove_load(FuzzTemplate& base, Names& warnings) {
-  const auto is_load = [](const Check& check) { return check.kind == Check::Kind::load; };
-  if (!base.is_fixed("check") && std::erase_if(base.scenario.checks, is_load) != 0) {
-    warnings.emplace_back(
-        "fuzzing does not check `goodput`, `latency`, `amplification` and `recovery`, which depend "
-        "on the faults");
+bool is_performance_limit(const Check& check) {
+  if (check.kind == Check::Kind::available)
+    return check.outage_at_most || check.at_least_percent > 0;
+  return check.kind == Check::Kind::cost || check.kind == Check::Kind::load;
+}
+
+// A limit on outages, cost or latency is stated for one cluster under one load, so only the faults
+// are drawn. Otherwise the fuzzer draws a closed loop with few operations, which is cheap.
+void fix_load(FuzzTemplate& base, Names& warnings) {
+  Names limits;
+  for (const Check& check : base.scenario.checks) {
+    if (is_performance_limit(check) && !contains(limits, check.name)) limits.push_back(check.name);
+  }
+  if (!limits.empty()) {
+    base.fixed.insert(base.fixed.end(),
+                      {"nodes", "clients", "workload", "network", "disk", "time.run"});
+    warnings.push_back("fuzzing draws only faults, and reports any that break the limits of " +
+                       enumerated(limits) +
+                       "; choose the kinds with --faults, or other checks with --set check=...");
   }
   if (!base.is_fixed("workload.arrivals") && std::exchange(base.scenario.workload.arrivals, {})) {
     warnings.emplace_back(
@@ -219,7 +225,7 @@ Names prepare_for_fuzzing(FuzzTemplate& base, const StatedKeys& stated) {
   Scenario& scenario = base.scenario;
   base.fixed = stated.set_paths;
   Names warnings = remove_scripted_parts(base);
-  remove_load(base, warnings);
+  fix_load(base, warnings);
   scenario.name = scenario.name.substr(0, kNameLengthMax - 5) + "-fuzz";
   scenario.about.clear();
   scenario.expect = {};
@@ -233,11 +239,20 @@ Names prepare_for_fuzzing(FuzzTemplate& base, const StatedKeys& stated) {
     return path.starts_with("workload.") && path != "workload.rate";
   });
   if (stated.is_file || keeps_checks || sets_parameter) base.fixed.emplace_back("workload.kind");
+  const bool has_clients = scenario.clients.count > 0;
+  if (has_clients && !base.is_fixed("check") && !has_check(scenario, Check::Kind::progress) &&
+      !(base.is_fixed("time.recover") && scenario.recovery_time == sim::Duration::zero())) {
+    Check& progress = scenario.checks.emplace_back();
+    progress.kind = Check::Kind::progress;
+    progress.name = "progress";
+  }
   if (keeps_checks) {
+    if (has_clients && !has_check(scenario, Check::Kind::checker) &&
+        !find_workload(scenario.workload.kind)->checkers.empty()) {
+      warnings.emplace_back("the scenario's `check` has no checker, so fuzzing checks no history");
+    }
     base.fixed.emplace_back("check");
     fix_guarantee(base);
-  } else if (scenario.checks.empty() && base.spec->properties) {
-    scenario.checks.emplace_back().kind = Check::Kind::properties;
   }
   const Names nodes = main_nodes(scenario);
   if (stated.has_groups || nodes.back() != 'n' + std::to_string(nodes.size())) {
@@ -269,6 +284,13 @@ FuzzSpec fuzz_spec_of(const FuzzTemplate& base) {
   return fuzz;
 }
 
+bool conditions_hold(const protocols::FuzzConditions& conditions, const Scenario& scenario,
+                     const protocols::ProtocolSpec& spec) {
+  return std::ranges::all_of(conditions, [&](const protocols::FuzzCondition& condition) {
+    return can_be(scenario, spec, condition.key, condition.values);
+  });
+}
+
 std::optional<std::string> find_mismatch(const FuzzSpec& fuzz,
                                          const protocols::ProtocolSpec& spec) {
   if (fuzz.nodes.empty() || std::ranges::count(fuzz.nodes, 0U) != 0) {
@@ -290,6 +312,11 @@ std::optional<std::string> find_mismatch(const FuzzSpec& fuzz,
       if (has_values || arg.kind != "text" || !arg.is_required) continue;
       return "the command " + command.name + " needs values for its argument " + arg.name;
     }
+  }
+  for (const auto& [name, sizes] : fuzz.group_sizes) {
+    if (std::ranges::count(spec.groups, name, &protocols::NodeGroupSpec::name) == 0)
+      return "there is no group " + name;
+    if (sizes.empty()) return "the group " + name + " has no sizes";
   }
   for (const FuzzFault& form : fuzz.faults) {
     if (sim::find_fault_draw(form.kind) == nullptr) return "there is no fault " + form.kind;

@@ -44,6 +44,10 @@ std::vector<std::string> prepare_for_fuzzing(FuzzTemplate& base, const StatedKey
 /// and from `base.scenario`. Either is then adapted to `base.fault_kinds`.
 protocols::FuzzSpec fuzz_spec_of(const FuzzTemplate& base);
 
+/// Returns true if the settings and the workload of `scenario` meet all `conditions`.
+bool conditions_hold(const protocols::FuzzConditions& conditions, const Scenario& scenario,
+                     const protocols::ProtocolSpec& spec);
+
 /// Returns a message about the first entry of `fuzz` that does not fit `spec`, such as an unknown
 /// setting, or nullopt if all fit.
 std::optional<std::string> find_mismatch(const protocols::FuzzSpec& fuzz,

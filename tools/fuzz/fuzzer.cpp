@@ -7,6 +7,7 @@
 #include "sim/faults/fault_text.hpp"
 #include "tools/deploy/deployment_protocol.hpp"
 #include "tools/fuzz/cluster_draw.hpp"
+#include "tools/fuzz/environment_draw.hpp"
 #include "tools/fuzz/workload_draw.hpp"
 #include "tools/scenario/parsers.hpp"
 #include "tools/scenario/print.hpp"
@@ -48,6 +49,7 @@ class ScenarioDraw {
                      choose_.chance("keeps_faults", 25));
     draw_size_and_time();
     draw_settings();
+    draw_upgrade();
     if (!draw_workload_kind()) return false;
     draw_commands();
     reset_ineffective_settings();
@@ -56,8 +58,8 @@ class ScenarioDraw {
 
   Scenario draw_rest() {
     draw_clients();
-    draw_workload(choose_ / "workload", base_, left_out_, is_mix_valid_, scenario_);
-    draw_environment();
+    draw_workload(choose_ / "workload", base_, *workload_, is_mix_valid_, scenario_);
+    draw_environment(choose_, base_, fuzz_, scenario_);
     draw_faults();
     limit_searches();
     add_liveness_check();
@@ -67,9 +69,7 @@ class ScenarioDraw {
 
  private:
   bool hold(const protocols::FuzzConditions& conditions) const {
-    return std::ranges::all_of(conditions, [&](const protocols::FuzzCondition& condition) {
-      return can_be(scenario_, spec_, condition.key, condition.values);
-    });
+    return conditions_hold(conditions, scenario_, spec_);
   }
 
   // Returns true if a part of the base scenario that is kept may refer to nodes, clients or times.
@@ -83,7 +83,10 @@ class ScenarioDraw {
         scenario_.versions.empty() && scenario_.protocol != kDeployment) {
       draw_nodes(choose_, spec_, fuzz_, scenario_);
     }
-    if (!base_.is_fixed("time.recover")) scenario_.recovery_time = fuzz_.recovery_time;
+    if (!base_.is_fixed("time.recover")) {
+      scenario_.recovery_time = fuzz_.recovery_time;
+      scenario_.recovery_time_max = std::max(scenario_.recovery_time_max, kRecoveryTimeMax);
+    }
     if (keeps_faults_ || base_.is_fixed("steps") || base_.is_fixed("time.run")) return;
     const sim::Duration longest = fuzz_.run_time;
     // Servers spend much of a short run starting.
@@ -103,6 +106,24 @@ class ScenarioDraw {
     for (const auto& [name, values] : std::exchange(scenario_.randomized_settings, {})) {
       scenario_.settings[name] = (choose_ / "settings").text(name, values);
     }
+  }
+
+  void draw_upgrade() {
+    std::vector<const protocols::FuzzUpgrade*> fitting;
+    std::vector<std::string> names;
+    const auto is_fixed = [&](const auto& setting) {
+      return base_.is_fixed("nodes.settings." + setting.first);
+    };
+    for (const protocols::FuzzUpgrade& upgrade : fuzz_.upgrades) {
+      if (!hold(upgrade.when) || std::ranges::any_of(upgrade.from, is_fixed) ||
+          std::ranges::any_of(upgrade.to, is_fixed))
+        continue;
+      fitting.push_back(&upgrade);
+      names.push_back(upgrade.name);
+    }
+    has_drawn_upgrade_ = !fitting.empty() && scenario_.versions.empty();
+    if (has_drawn_upgrade_)
+      draw_releases(choose_ / "releases", *fitting[choose_.index("upgrade", names)], scenario_);
   }
 
   void reset_ineffective_settings() {
@@ -142,7 +163,7 @@ class ScenarioDraw {
              are_prerequisites_met(scenario_, spec_, "workload " + scenario_.workload.kind);
     }
     const protocols::FuzzWorkload& workload = *fitting[choose_.index("workload", kinds)];
-    left_out_ = workload.without;
+    workload_ = &workload;
     if (workload.kind != scenario_.workload.kind) {
       const auto old = std::exchange(scenario_.workload, Workload::default_value(workload.kind));
       scenario_.workload.operations_per_minute = old.operations_per_minute;
@@ -157,6 +178,10 @@ class ScenarioDraw {
     check.model = workload.model;
     check.location = {scenario_.location.file, 0, 0};
     scenario_.checks.insert(scenario_.checks.begin(), check);
+    // If there is a winning write, every client must see the same one.
+    const bool has_winner = check.model == "process-order" || check.model == "real-time";
+    if (has_winner && !base_.is_fixed("workload.final_reads"))
+      scenario_.workload.final_reads = FinalReads::all;
     return true;
   }
 
@@ -208,7 +233,7 @@ class ScenarioDraw {
       if (nodes.size() > 1) std::erase(nodes, value);
     }
     // The history lacks the command, so no checker could explain it.
-    if (spec_of(command).changes_data) remove_checkers();
+    if (changes_client_data(scenario_, spec_, step.command)) remove_checkers();
     return step;
   }
 
@@ -257,51 +282,6 @@ class ScenarioDraw {
     }
     if (!is_external_ && !base_.is_fixed("clients.retries") && clients.retries) {
       clients.retries = choose.chance("retries", 85);
-    }
-  }
-
-  sim::Distribution draw_delay(const std::string& purpose, const sim::Distribution& usual) const {
-    using sim::Distribution;
-    const sim::Duration most = fuzz_.latency_max;
-    const std::vector<Distribution> choices = {
-        usual, Distribution::uniform(most / 12, most / 3), Distribution::uniform(most / 12, most),
-        Distribution::uniform(most / 2, most), Distribution::constant(most / 4)};
-    std::vector<std::string> texts;
-    for (const Distribution& choice : choices) texts.push_back(sim::distribution_text(choice));
-    return choices[choose_.index(purpose, texts)];
-  }
-
-  void draw_environment() {
-    sim::NetworkOptions& network = scenario_.network;
-    const Chooser choose = choose_ / "network";
-    if (!base_.is_fixed("network.latency")) {
-      network.latency = draw_delay("network/latency", network.latency);
-    }
-    for (const auto& [kind, share] : {std::pair{"loss", &network.loss},
-                                      {"duplicate", &network.duplicate},
-                                      {"reorder", &network.reorder}}) {
-      if (base_.is_fixed(std::string("network.") + kind)) continue;
-      const bool is_tolerated =
-          std::ranges::any_of(fuzz_.faults, [&, name = kind](const protocols::FuzzFault& form) {
-            return form.kind == name && !form.count_max && hold(form.when);
-          });
-      const auto percent = is_tolerated ? choose.number(kind, {0, 0, 0, 1, 4}) : 0;
-      *share = sim::Probability::per_million(static_cast<std::uint32_t>(percent * 10'000));
-    }
-    if (!base_.is_fixed("network.in_flight")) {
-      const bool are_lost = choose.text("in_flight", {"lost", "lost", "arrives"}) == "lost";
-      network.in_flight = are_lost ? sim::InFlightAtCut::lost : sim::InFlightAtCut::arrives;
-    }
-    if (!is_external_ && !base_.is_fixed("disk.sync")) {
-      scenario_.disk.sync_latency = draw_delay("disk/sync", scenario_.disk.sync_latency);
-    }
-    const sim::Duration most = fuzz_.clock_offset_max;
-    if (most == sim::Duration::zero() || !scenario_.clocks.empty()) return;
-    std::vector<std::string> machines = scenario_.nodes;
-    add_missing(client_names(scenario_), machines);
-    for (const std::string& machine : machines) {
-      const sim::Duration offset = (choose_ / "clocks").duration(machine, {-most, {}, most});
-      if (offset != sim::Duration::zero()) scenario_.clocks.push_back({machine, 0, offset});
     }
   }
 
@@ -358,6 +338,8 @@ class ScenarioDraw {
     }
     std::ranges::move(draw_fault_patterns(choose_ / "faults", std::move(space)),
                       std::back_inserter(scenario_.faults));
+    if (has_drawn_upgrade_ && base_.fault_kinds.empty())
+      draw_rollout(choose_ / "rollout", scenario_);
   }
 
   const FuzzTemplate& base_;
@@ -366,9 +348,11 @@ class ScenarioDraw {
   const Chooser choose_;
   Scenario scenario_;
   const bool is_external_;
-  bool keeps_faults_ = false;          // the base scenario's own
-  bool is_mix_valid_ = true;           // false if it may contain unsupported operations
-  std::vector<std::string> left_out_;  // see FuzzWorkload::without
+  bool keeps_faults_ = false;  // the base scenario's own
+  bool is_mix_valid_ = true;   // false if it may contain unsupported operations
+  bool has_drawn_upgrade_ = false;
+  const protocols::FuzzWorkload undeclared_workload_ = {};
+  const protocols::FuzzWorkload* workload_ = &undeclared_workload_;
 };
 
 }  // namespace
@@ -381,6 +365,11 @@ Fuzzer::Fuzzer(FuzzTemplate base, sim::Overrides overrides)
   for (const protocols::FuzzSetting& setting : fuzz_.settings) {
     if (base_.is_fixed("nodes.settings." + setting.name)) continue;
     add_missing(setting.values, varied_settings_[setting.name]);
+  }
+  for (const protocols::FuzzUpgrade& upgrade : fuzz_.upgrades) {
+    for (const auto& [name, value] : upgrade.from) {
+      if (!base_.is_fixed("nodes.settings." + name)) add_missing({value}, varied_settings_[name]);
+    }
   }
 }
 

@@ -50,16 +50,19 @@ void draw_mix(const Chooser& choose, const FuzzTemplate& base,
 }  // namespace
 
 void draw_workload(const Chooser& choose, const FuzzTemplate& base,
-                   const std::vector<std::string>& left_out, bool is_mix_valid,
-                   Scenario& scenario) {
+                   const protocols::FuzzWorkload& declared, bool is_mix_valid, Scenario& scenario) {
   if (scenario.clients.count == 0) return;
   const WorkloadSpec& row = *find_workload(scenario.workload.kind);
   if (!base.is_fixed("workload.rate") && !scenario.workload.arrivals) draw_rate(choose, scenario);
   if (!base.is_fixed("workload.mix"))
-    draw_mix(choose / "mix", base, left_out, is_mix_valid, scenario);
+    draw_mix(choose / "mix", base, declared.without, is_mix_valid, scenario);
   for (const WorkloadParameterSpec& parameter : row.numbers) {
     const std::string name(parameter.name);
     std::int64_t& value = scenario.workload.numbers[name];
+    if (declared.numbers.contains(name)) {
+      if (!base.is_fixed("workload." + name)) value = declared.numbers.at(name);
+      continue;
+    }
     // A program that is tested with one key may ignore the key.
     if (base.is_fixed("workload." + name) || (value == 1 && base.spec->fuzz == nullptr)) continue;
     const std::vector<std::int64_t> usual = {value, value, value / 10, value / 2, 2 * value};

@@ -10,11 +10,11 @@
 
 namespace ordeal::tools {
 
-/// Changes the parts of `scenario.workload` that `base` does not fix. The operations in `left_out`
-/// get no share. The current mix may be kept only if `is_mix_valid` is set.
+/// Changes the parts of `scenario.workload` that `base` does not fix, within the restrictions of
+/// `declared`. The current mix may be kept only if `is_mix_valid` is set.
 /// REQUIRES: the workload's kind, the clients and the run time have been drawn.
 void draw_workload(const Chooser& choose, const FuzzTemplate& base,
-                   const std::vector<std::string>& left_out, bool is_mix_valid, Scenario& scenario);
+                   const protocols::FuzzWorkload& declared, bool is_mix_valid, Scenario& scenario);
 
 /// Replaces `scenario.steps`, the operator's requests to external programs, with a random series of
 /// them. REQUIRES: there is at least one, and the run time has been drawn.

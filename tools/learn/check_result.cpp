@@ -9,6 +9,7 @@
 #include "tools/learn/orphan_reaper.hpp"
 #include "tools/report/sweep_summary.hpp"
 #include "tools/report/violation_summary.hpp"
+#include "tools/run/evidence.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -46,23 +47,30 @@ void describe_failure(const FinishedRun& run, const std::string& file, ExerciseC
 
 }  // namespace
 
-// Fuzzing draws some scenarios in which no operation can succeed. They count against a solution
-// only if they are the majority, as in `sim fuzz`.
+// A run may lack evidence by chance, for example if no fault happens to act. It is replaced by a
+// further seed, unless that happens in a third of the runs, as in any sweep. Only a fuzzed scenario
+// may be so harsh that the clients get no service.
 ExerciseCheckResult run_check(const ValidatedScenario& ready, const ExerciseCheck& check) {
+  constexpr std::uint64_t kSampleMin = 12;  // One run in three is not yet a rate.
   ExerciseCheckResult part;
   part.check = &check;
   sim::StackPool stacks(ready.scenario.stack_size);
   const std::uint64_t count = seed_count(ready.scenario.seeds);
   std::uint64_t inconclusive = 0;
   while (part.runs < count) {
-    const std::uint64_t seed = ready.scenario.seeds.first + part.runs;
+    const std::uint64_t seed = ready.scenario.seeds.first + part.runs + inconclusive;
     const OrphanReaper reaper;
     const FinishedRun run = execute_run(ready.for_seed(seed), {seed, {}, false, false}, stacks);
     if (Watchdog::interrupted()) return part;
+    const bool may_be_chance = !run.record.expected &&
+                               run.record.verdict == RunVerdict::inconclusive &&
+                               (ready.fuzzer || run.record.code == kNoFaultCode);
+    inconclusive += may_be_chance;
+    if (may_be_chance &&
+        !are_too_many_inconclusive(inconclusive, std::max(count + inconclusive, kSampleMin)))
+      continue;
     ++part.runs;
     if (run.record.expected) continue;
-    const bool may_be_chance = ready.fuzzer && run.record.verdict == RunVerdict::inconclusive;
-    if (may_be_chance && ++inconclusive <= count / 2) continue;
     part.failed_seed = seed;
     describe_failure(run, ready.file, part);
     return part;

@@ -33,6 +33,7 @@ void copy_environment(const Scenario& from, Scenario& to) {
   to.workload = from.workload;
   to.run_time = from.run_time;
   to.recovery_time = from.recovery_time;
+  to.recovery_time_max = from.recovery_time_max;
   to.faults = from.faults;
   to.random_faults = from.random_faults;
   to.steps = from.steps;

@@ -2,6 +2,7 @@
 
 #include "tools/report/test_case.hpp"
 #include "tools/support/markup.hpp"
+#include "tools/support/numbers.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -24,10 +25,24 @@ std::string verdict_element(const TestCase& test) {
          '>' + escaped(test.report_text) + "</" + element + '>';
 }
 
+// Lists the outcome of each check, with its evidence.
+std::string output_element(const TestCase& test) {
+  std::string text;
+  for (const auto& [name, tally] : test.checks) {
+    text += name + ": " + evaluation_text(tally.evaluation());
+    if (tally.evaluation() == Evaluation::held) {
+      text += " in " + std::to_string(tally.held) + " of " + counted(test.seeds, "run") + " (" +
+              counted(tally.evidence, "observation") + ')';
+    }
+    text += '\n';
+  }
+  return text.empty() ? text : "<system-out>" + escaped(text) + "</system-out>";
+}
+
 std::string testcase_element(const TestCase& test) {
   return "<testcase" + attribute("classname", test.folder) + attribute("name", test.name) +
          attribute("time", decimal_seconds(test.wall_ns)) + '>' + verdict_element(test) +
-         "</testcase>\n";
+         output_element(test) + "</testcase>\n";
 }
 
 }  // namespace

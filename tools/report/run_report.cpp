@@ -12,6 +12,7 @@
 #include "tools/report/witness_table.hpp"
 #include "tools/run/crash_codes.hpp"
 #include "tools/scenario/service_graph.hpp"
+#include "tools/support/comma_list.hpp"
 #include "tools/support/numbers.hpp"
 
 namespace ordeal::tools {
@@ -79,24 +80,24 @@ std::string error_line(const Style& style, const std::string& code, const std::s
   return hanging(style.painted(Tint::bad, lead) + ' ', title);
 }
 
-// Returns the status of every check, such as "linearizable ✓ 3 keys   election-safety ✓".
-std::string checks_line(const Style& style, const RunResult& result) {
-  std::vector<std::string> facts;
+// Returns the checks that held, such as "linearizable ✓ 3 keys   election-safety ✓", and a line
+// with those that were not evaluated.
+std::string checks_lines(const Style& style, const RunResult& result) {
+  std::vector<std::string> held;
+  std::vector<std::string> unevaluated;
   for (const CheckResult& check : result.checks) {
-    const bool passed = check.verdict == RunVerdict::pass;
-    const std::string sign = passed ? style.painted(Tint::good, style.tick())
-                                    : style.painted(Tint::doubt, run_verdict_text(check.verdict));
+    if (check.is_about_run) continue;
+    if (check.evaluation() != Evaluation::held) {
+      unevaluated.push_back(check.name);
+      continue;
+    }
     const bool is_plain = check.property || check.summary.empty();
-    const bool is_idle = passed && check.check.kind == Check::Kind::property && check.property &&
-                         check.property->checks == 0;
-    facts.push_back(check.name + ' ' + sign +
-                    (is_idle    ? " never evaluated"
-                     : is_plain ? ""
-                                : ' ' + check.summary));
+    held.push_back(check.name + ' ' + style.painted(Tint::good, style.tick()) +
+                   (is_plain ? "" : ' ' + check.summary));
   }
-  if (facts.empty()) return "";
-  facts.front().insert(0, 2, ' ');
-  return facts_line(facts, 2);
+  if (held.empty()) return not_evaluated_line(style, unevaluated);
+  held.front().insert(0, 2, ' ');
+  return facts_line(held, 2) + not_evaluated_line(style, unevaluated);
 }
 
 std::string also_violated(const RunReportInput& input, const CheckResult& leading) {
@@ -185,14 +186,14 @@ std::string spin_text(const RunReportInput& input) {
                            "example by turning off the program's busy polling.");
 }
 
+// Returns every reason why the run is inconclusive.
 std::string inconclusive_text(const RunReportInput& input) {
-  const CheckResult* check = input.result.leading_check();
-  if (check == nullptr) return {};
   std::string out;
-  if (!check->report || !check->report->exhausted) {
-    out = hanging("  " + check->name + ": ", check->title);
-  } else {
-    out = hanging("  " + check->name + ": ", exhaustion_text(*check->report->exhausted) + '.');
+  for (const CheckResult& check : input.result.checks) {
+    if (check.verdict != RunVerdict::inconclusive) continue;
+    const bool is_exhausted = check.report && check.report->exhausted;
+    out += hanging("  " + check.name + ": ",
+                   is_exhausted ? exhaustion_text(*check.report->exhausted) + '.' : check.title);
   }
   return out;
 }
@@ -307,6 +308,11 @@ std::string header_text(const Style& style, const Scenario& scenario, const RunR
   return facts_line(facts, 2);
 }
 
+std::string not_evaluated_line(const Style& style, const std::vector<std::string>& names) {
+  if (names.empty()) return "";
+  return hanging("  " + style.painted(Tint::doubt, "not evaluated:") + ' ', comma_list(names));
+}
+
 std::string warnings_text(const Style& style, const RunRecord& record) {
   std::string out;
   for (const std::string& warning : record.warnings) {
@@ -330,14 +336,14 @@ std::string run_report(const RunReportInput& input) {
   std::string out = header_text(input.style, input.scenario, input.record);
   switch (input.record.verdict) {
     case RunVerdict::pass:
-      out += checks_line(input.style, input.result);
+      out += checks_lines(input.style, input.result);
       break;
     case RunVerdict::inconclusive:
       if (input.result.failure && input.result.failure->kind == sim::FailureKind::spin) {
         out += spin_text(input);
         break;
       }
-      out += inconclusive_text(input) + checks_line(input.style, input.result);
+      out += inconclusive_text(input) + checks_lines(input.style, input.result);
       break;
     case RunVerdict::broken:
       out += broken_text(input);

@@ -24,6 +24,7 @@ std::uint64_t clean_seeds_needed(std::uint64_t failed, std::uint64_t run) {
 void SweepCoverage::add(const RunRecord& record) {
   failpoints_.insert(record.failpoints.begin(), record.failpoints.end());
   merge_effects(record.fault_effects, effects_);
+  merge_tallies(record.tallies, checks_);
 }
 
 std::vector<std::string> SweepCoverage::never_reached(
@@ -46,9 +47,12 @@ std::vector<std::string> SweepCoverage::without_effect() const {
   return kinds;
 }
 
-bool SweepCoverage::is_vacuous() const {
-  return !without_effect().empty() &&
-         std::ranges::none_of(effects_, tested_the_protocol, &FaultEffect::outcome);
+std::vector<std::string> SweepCoverage::never_evaluated() const {
+  std::vector<std::string> names;
+  for (const auto& [name, tally] : checks_) {
+    if (tally.evaluation() == Evaluation::not_evaluated) names.push_back(name);
+  }
+  return names;
 }
 
 }  // namespace ordeal::tools

@@ -23,7 +23,7 @@ double failure_bound(std::uint64_t clean_seeds);
 /// REQUIRES: 0 < failed <= run.
 std::uint64_t clean_seeds_needed(std::uint64_t failed, std::uint64_t run);
 
-/// Tracks the failpoint and fault coverage of a sweep.
+/// Tracks the failpoint, fault and check coverage of a sweep.
 class SweepCoverage {
  public:
   void add(const RunRecord& record);
@@ -34,12 +34,14 @@ class SweepCoverage {
   const std::vector<FaultEffect>& fault_effects() const { return effects_; }
   /// Returns the requested kinds of fault that took effect in no run, in alphabetical order.
   std::vector<std::string> without_effect() const;
-  /// Returns true if faults were requested and none of them tested the protocol in any run.
-  bool is_vacuous() const;
+  const CheckTallies& checks() const { return checks_; }
+  /// Returns the checks that no run evaluated, in alphabetical order.
+  std::vector<std::string> never_evaluated() const;
 
  private:
   std::set<std::string> failpoints_;
   std::vector<FaultEffect> effects_;
+  CheckTallies checks_;
 };
 
 }  // namespace ordeal::tools

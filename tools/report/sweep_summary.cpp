@@ -11,6 +11,7 @@
 #include "sim/core/hash.hpp"
 #include "sim/trace/trace.hpp"
 #include "tools/report/run_report.hpp"
+#include "tools/run/evidence.hpp"
 #include "tools/support/numbers.hpp"
 
 namespace ordeal::tools {
@@ -18,9 +19,6 @@ namespace {
 
 constexpr std::size_t kKindsMax = 20;  // Broken runs may have a different message per seed.
 
-constexpr const char* kVacuousSweepCode = "EVD010";
-constexpr const char* kVacuousSweepTitle =
-    "no requested fault took effect in any seed, so the sweep says nothing about fault tolerance";
 constexpr const char* kLittleEvidenceCode = "EVD015";
 
 // Formats a percentage with two significant digits: 0.0597 -> "6%", 0.00597 -> "0.6%".
@@ -53,7 +51,8 @@ SweepSummary::SweepSummary(const Scenario& scenario, std::uint64_t first, std::u
     : scenario_(scenario),
       first_(first),
       last_(last),
-      is_search_(scenario.expect.violation && last > first),
+      is_sweep_(last > first),
+      is_search_(scenario.expect.violation && is_sweep_),
       last_run_(first) {}
 
 void SweepSummary::replan(SeedRange seeds) {
@@ -72,24 +71,40 @@ SweepSummary::Kind& SweepSummary::kind_of(const RunRecord& record) {
   if (known != kinds_.end()) return *known;
   if (kinds_.size() == kKindsMax) return kinds_.back();
   const bool passed = record.verdict == RunVerdict::pass;
-  const std::string title =
+  std::string title =
       passed ? expectation_text(scenario_.expect) + ", and the run passed" : record.title;
+  if (record.verdict == RunVerdict::inconclusive && record.tallies.contains(record.failure_name))
+    title.insert(0, record.failure_name + ": ");
   return kinds_.emplace_back(Kind{record.verdict, record.expected, record.code, record.failure_name,
                                   record.line, title, 0, record.seed});
 }
 
 // An inconclusive run whose thread spins is a finding.
-bool SweepSummary::sets_aside(const RunRecord& record) const {
-  return fuzzed_ && record.verdict == RunVerdict::inconclusive && record.code != "EVD023";
+bool SweepSummary::sets_aside(RunVerdict verdict, const std::string& code) const {
+  const bool expects_passes = !scenario_.expect.violation && !scenario_.expect.inconclusive;
+  return expects_passes && is_sweep_ && verdict == RunVerdict::inconclusive && code != "EVD023";
 }
 
-void SweepSummary::add_set_aside(const RunRecord& record) {
-  if (set_aside_ == 0) {
-    const std::string title = "most runs gave no evidence, such as seed " +
-                              std::to_string(record.seed) + ": " + record.title;
-    little_evidence_ = {record.verdict, false, kLittleEvidenceCode, "", 0, title, 0, record.seed};
+bool SweepSummary::sets_aside(const RunRecord& record) const {
+  return sets_aside(record.verdict, record.code);
+}
+
+// An enumeration is exhaustive, so it is no weaker if some of its combinations cannot occur.
+bool SweepSummary::lacks_evidence() const {
+  if (set_aside_ == run_) return run_ > 0;
+  return are_too_many_inconclusive(set_aside_ - impossible_, run_ - impossible_);
+}
+
+SweepSummary::Kind SweepSummary::little_evidence() const {
+  const Kind* commonest = nullptr;
+  for (const Kind& kind : kinds_) {
+    if (!sets_aside(kind.verdict, kind.code)) continue;
+    if (commonest == nullptr || kind.seeds > commonest->seeds) commonest = &kind;
   }
-  little_evidence_.seeds = ++set_aside_;
+  std::string title = grouped(set_aside_) + " of " + counted(run_, "run") + " gave no evidence";
+  if (commonest != nullptr) title += ", most often because of " + commonest->label();
+  return {RunVerdict::inconclusive, false, kLittleEvidenceCode, "", 0, title, set_aside_,
+          *first_set_aside_};
 }
 
 std::uint64_t SweepSummary::add(const RunRecord& record) {
@@ -111,8 +126,9 @@ std::uint64_t SweepSummary::add(const RunRecord& record) {
   if (record.determinism == protocols::Determinism::nondeterministic) ++nondeterministic_;
   if (fuzzed_) merge_coverage(record.coverage, *fuzzed_);
   if (sets_aside(record)) {
-    add_set_aside(record);
-    return 0;
+    if (set_aside_++ == 0) first_set_aside_ = record.seed;
+    impossible_ += scenario_.each_fault && record.code == kNoFaultCode;
+    return ++kind_of(record).seeds;
   }
   if (record.expected) ++expectations_met_;
   if (record.regression_status == RegressionStatus::stale) ++stale_;
@@ -138,20 +154,15 @@ void SweepSummary::stop() {
 std::optional<std::uint64_t> SweepSummary::reported_seed() const {
   if (unexpected_) return unexpected_;
   if (found_) return found_;
-  return first_failed_;
+  return first_failed_ || !lacks_evidence() ? first_failed_ : first_set_aside_;
 }
 
 std::uint64_t SweepSummary::with(RunVerdict verdict) const {
   return counts_[static_cast<std::size_t>(verdict)];
 }
 
-std::uint64_t SweepSummary::vacuous() const {
-  const bool is_complete = run_ == planned() && expectations_met_ == run_;
-  return is_complete && is_clean() && coverage_.is_vacuous() ? run_ : 0;
-}
-
 std::uint64_t SweepSummary::passed() const {
-  if (!is_search_) return expectations_met_ - vacuous();
+  if (!is_search_) return expectations_met_;
   return found_ && !unexpected_ && !has_broken() ? 1 : 0;
 }
 
@@ -177,7 +188,7 @@ bool SweepSummary::has_violation() const {
 
 bool SweepSummary::has_inconclusive() const {
   if (is_search_) return skipped() != 0;
-  if (vacuous() != 0 || lacks_evidence()) return true;
+  if (lacks_evidence()) return true;
   return !scenario_.expect.inconclusive && with(RunVerdict::inconclusive) > set_aside_;
 }
 
@@ -185,21 +196,18 @@ std::vector<SweepSummary::Kind> SweepSummary::failures() const {
   std::vector<Kind> failures;
   for (const Kind& kind : kinds_) {
     const bool is_on_the_way = is_search_ && kind.verdict < RunVerdict::broken;
-    if (!kind.expected && !is_on_the_way) failures.push_back(kind);
+    if (!kind.expected && !is_on_the_way && !sets_aside(kind.verdict, kind.code))
+      failures.push_back(kind);
   }
   if (is_search_ && !found_ && failures.empty()) {
     failures.push_back({RunVerdict::pass, false, "", "", 0, search_text(), run_, first_});
   }
-  if (vacuous() != 0) {
-    failures.push_back({RunVerdict::inconclusive, false, kVacuousSweepCode, "", 0,
-                        kVacuousSweepTitle, run_, first_});
-  }
-  if (lacks_evidence()) failures.push_back(little_evidence_);
+  if (lacks_evidence()) failures.push_back(little_evidence());
   return failures;
 }
 
 std::string SweepSummary::headline(const Style& style, std::int64_t wall_ns) const {
-  const bool good = failed() + skipped() + vacuous() == 0 && !lacks_evidence();
+  const bool good = failed() + skipped() == 0 && !lacks_evidence();
   const Tint tint = good ? Tint::good : failed() != 0 ? Tint::bad : Tint::doubt;
   const std::string sign = good ? style.tick() : failed() != 0 ? style.cross() : "?";
   std::vector<std::string> facts = {
@@ -263,13 +271,10 @@ std::string SweepSummary::warnings_summary(const Style& style) const {
   for (const std::string& sentence : ineffective) {
     out += hanging(lead("warning[" + std::string(kNoEffectCode) + "]:") + ' ', sentence);
   }
-  if (lacks_evidence()) {
-    out +=
-        hanging(lead("inconclusive[" + little_evidence_.code + "]:") + ' ', little_evidence_.title);
-  }
-  if (vacuous() == 0) return out;
-  return out + hanging(lead("inconclusive[" + std::string(kVacuousSweepCode) + "]:") + ' ',
-                       kVacuousSweepTitle);
+  if (!is_search_ && failed() == 0) out += not_evaluated_line(style, coverage_.never_evaluated());
+  if (!lacks_evidence()) return out;
+  const Kind kind = little_evidence();
+  return out + hanging(lead("inconclusive[" + kind.code + "]:") + ' ', kind.title);
 }
 
 std::string SweepSummary::text(const Style& style, std::int64_t wall_ns, bool interrupted) const {
@@ -299,6 +304,7 @@ std::uint64_t SweepSummary::clean_seeds_needed() const {
   if (is_search_) return 0;
   std::uint64_t rarest = 0;
   for (const Kind& kind : failures()) {
+    if (kind.code == kLittleEvidenceCode) continue;
     if (rarest == 0 || kind.seeds < rarest) rarest = kind.seeds;
   }
   return rarest == 0 ? 0 : tools::clean_seeds_needed(rarest, run_);
@@ -308,7 +314,7 @@ std::string SweepSummary::confidence_text(const std::vector<std::string>& failpo
   if (const std::uint64_t needed = clean_seeds_needed(); needed > 1) {
     return "  to confirm a fix, run " + counted(needed, "clean seed") + " in a row (95%)\n";
   }
-  if (!is_clean() || vacuous() != 0) return "";
+  if (!is_clean()) return "";
   const std::string reached = listed("never reached", coverage_.never_reached(failpoints));
   const std::string bound =
       "  at most " + share_text(failure_bound(run_ - set_aside_)) + " of all seeds fail (95%)\n";
@@ -322,12 +328,19 @@ void SweepSummary::add_confidence(const std::vector<std::string>& failpoints, Js
     json["fault_warnings"] = describe_ineffective(scenario_, effects);
   }
   if (fuzzed_) json["coverage"] = *fuzzed_;
-  if (!is_clean()) return;
-  if (vacuous() != 0) {
-    json["inconclusive"] = {{"code", kVacuousSweepCode}, {"title", kVacuousSweepTitle}};
-  } else {
-    json["failure_bound"] = failure_bound(run_ - set_aside_);
+  json["checks"] = tallies_json(coverage_.checks());
+  for (const Kind& kind : kinds_) {
+    if (!sets_aside(kind.verdict, kind.code)) continue;
+    json["inconclusive_runs"].push_back({{"code", kind.code},
+                                         {"title", kind.title},
+                                         {"seeds", kind.seeds},
+                                         {"first_seed", kind.first_seed}});
   }
+  if (lacks_evidence()) {
+    json["inconclusive"] = {{"code", kLittleEvidenceCode}, {"title", little_evidence().title}};
+  }
+  if (!is_clean()) return;
+  json["failure_bound"] = failure_bound(run_ - set_aside_);
   json["never_reached"] = coverage_.never_reached(failpoints);
   json["without_effect"] = coverage_.without_effect();
 }

@@ -40,11 +40,11 @@ class SweepSummary {
   /// there are several seeds, the sweep is a search: at least one seed must produce the violation.
   SweepSummary(const Scenario& scenario, std::uint64_t first, std::uint64_t last);
 
-  /// Prepares for seeds that each draw their own scenario. Some of those are bound to give no
-  /// evidence, so inconclusive runs are set aside unless they are the majority. `reachable` lists
-  /// the items that the runs could reach.
+  /// Prepares for seeds that each draw their own scenario. `reachable` lists the items that the
+  /// runs could reach.
   void expect_fuzzing(Coverage reachable) { fuzzed_ = std::move(reachable); }
-  /// Returns true if add() counts `record` neither as passed nor as failed.
+  /// Returns true if add() counts `record` neither as passed nor as failed. Among many seeds, some
+  /// are bound to give no evidence. The sweep is inconclusive if a third of them do.
   bool sets_aside(const RunRecord& record) const;
   /// Returns the number of such records.
   std::uint64_t set_aside() const { return set_aside_; }
@@ -68,7 +68,7 @@ class SweepSummary {
   bool is_settled() const { return is_search_ && (found_ || unexpected_); }
   bool is_search() const { return is_search_; }
   /// Returns the seed whose report should be shown: the seed found by a search, or else the first
-  /// failing seed. Empty if there is neither.
+  /// failing seed, or else the first inconclusive seed of an inconclusive sweep.
   std::optional<std::uint64_t> reported_seed() const;
 
   SeedRange range() const { return {first_, last_}; }
@@ -82,10 +82,6 @@ class SweepSummary {
   /// Returns the number of stale regression runs, which no longer test anything. They do not count
   /// as failures.
   std::uint64_t stale() const { return stale_; }
-  /// Returns the number of runs if the sweep is complete and all of them passed, but no requested
-  /// fault tested the protocol; otherwise 0. Such a sweep is inconclusive, and its runs count
-  /// neither as passed nor as failed.
-  std::uint64_t vacuous() const;
   /// Returns the number of seeds with the given verdict.
   std::uint64_t with(RunVerdict verdict) const;
   /// These three predicates determine the exit code. An expected violation does not count.
@@ -97,6 +93,8 @@ class SweepSummary {
   /// identical traces.
   std::uint64_t digest_of_digests() const { return digests_; }
   std::int64_t simulated_ns() const { return simulated_ns_; }
+  /// Returns the outcomes of each check over all runs.
+  const CheckTallies& checks() const { return coverage_.checks(); }
   /// Returns the groups, ordered by their first seed.
   const std::vector<Kind>& kinds() const { return kinds_; }
   /// Returns the unexpected groups. A search that found nothing yields a single group that says so.
@@ -121,12 +119,13 @@ class SweepSummary {
   };
 
   Kind& kind_of(const RunRecord& record);
-  void add_set_aside(const RunRecord& record);
+  bool sets_aside(RunVerdict verdict, const std::string& code) const;
+  Kind little_evidence() const;
   bool is_clean() const {
     return !is_search_ && run_ > 1 && run_ == with(RunVerdict::pass) + set_aside_ &&
            !lacks_evidence();
   }
-  bool lacks_evidence() const { return 2 * set_aside_ > run_; }
+  bool lacks_evidence() const;
   std::uint64_t clean_seeds_needed() const;
   std::string headline(const Style& style, std::int64_t wall_ns) const;
   std::string search_text() const;
@@ -136,6 +135,7 @@ class SweepSummary {
   const Scenario& scenario_;
   std::uint64_t first_;
   std::uint64_t last_;
+  bool is_sweep_;
   bool is_search_;
   bool is_stopped_ = false;
   std::uint64_t last_run_;  // the seed of the last record
@@ -154,7 +154,8 @@ class SweepSummary {
   SweepCoverage coverage_;
   std::optional<Coverage> fuzzed_;
   std::uint64_t set_aside_ = 0;
-  Kind little_evidence_;  // describes the runs that were set aside
+  std::uint64_t impossible_ = 0;  // of those, combinations of `each` that cannot occur
+  std::optional<std::uint64_t> first_set_aside_;
   std::vector<Kind> kinds_;
   std::map<std::string, Warning> warnings_;  // Keyed by warning code.
 };

@@ -27,7 +27,8 @@ struct TestCase {
   std::uint64_t seeds = 0;  ///< Number of seeds run.
   std::int64_t wall_ns = 0;
   std::vector<Failure> failures;  ///< Ordered by first failing seed.
-  std::string report_text;        ///< Full report, for a monospaced font.
+  CheckTallies checks;
+  std::string report_text;  ///< Full report, for a monospaced font.
 };
 
 using TestCases = std::vector<TestCase>;

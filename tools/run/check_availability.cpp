@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "tools/run/evidence.hpp"
 #include "tools/run/healthy_nodes.hpp"
 #include "tools/support/numbers.hpp"
 
@@ -208,6 +209,31 @@ void check_liveness(const Scenario& scenario, sim::Duration within, const RunRes
 
 }  // namespace
 
+CheckResult check_progress(const Check& check, const RunResult& result) {
+  constexpr sim::Duration kTimeout = std::chrono::seconds(20);
+  const RecoveryService& service = result.recovery;
+  CheckResult outcome;
+  outcome.check = check;
+  outcome.name = check.name;
+  outcome.evidence = service.served;
+  if (!service.is_stalled()) return outcome;
+  const Outage outage{service.waiting_since, sim::Time{} + result.simulated};
+  outcome.title = std::string(service.is_update_pending ? "no update" : "no final read") +
+                  " was served for " + sim::seconds_text(outage.length()) + ", from " +
+                  instant_text(outage.began) + " on, although all faults were healed";
+  if (!service.last_error.empty()) outcome.title += " (last error: " + service.last_error + ')';
+  if (outage.length() < kTimeout) {
+    outcome.verdict = RunVerdict::inconclusive;
+    outcome.code = kUndecidedCode;
+    outcome.title += kLongerRecoveryAdvice;
+    return outcome;
+  }
+  outcome.verdict = RunVerdict::violation;
+  outcome.code = kNoProgressCode;
+  outcome.outage = outage;
+  return outcome;
+}
+
 CheckResult check_availability(const Scenario& scenario, const Check& check,
                                const RunResult& result) {
   CheckResult outcome;
@@ -222,6 +248,8 @@ CheckResult check_availability(const Scenario& scenario, const Check& check,
   const sim::Time end = sim::Time{} + std::min(scenario.run_time, result.simulated);
   const Availability found = availability_of(result.waits, end, check.outage_at_most);
   outcome.outage = found.longest();
+  outcome.evidence =
+      static_cast<std::uint64_t>(std::ranges::count_if(result.waits, &ClientWait::is_served));
   // The share applies to all of time.run, so it is unknown if the run ended earlier.
   Check applicable = check;
   if (result.simulated < scenario.run_time) applicable.at_least_percent = 0;

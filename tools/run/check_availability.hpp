@@ -14,6 +14,12 @@ namespace ordeal::tools {
 inline constexpr const char* kNoEvidenceCode = "EVD003";  ///< the run is vacuous
 inline constexpr const char* kOutageCode = "AVL001";      ///< too much downtime
 inline constexpr const char* kLivenessCode = "AVL002";    ///< liveness violation
+inline constexpr const char* kNoProgressCode = "AVL003";  ///< no service after the healing
+
+/// Evaluates the check `progress`: once all faults are healed, an update and the final reads must
+/// be served. The result is inconclusive if the run ended before they had waited for 20 s.
+/// REQUIRES: `check` has kind `progress`, and the run was not cut short.
+CheckResult check_progress(const Check& check, const RunResult& result);
 
 /// Evaluates `check` on a finished run. The result is inconclusive if no client issued a request.
 /// REQUIRES: `check` has kind `available`, and `result` comes from a run of `scenario`.

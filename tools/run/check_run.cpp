@@ -18,6 +18,7 @@
 #include "tools/run/check_cost.hpp"
 #include "tools/run/check_load.hpp"
 #include "tools/run/early_end.hpp"
+#include "tools/run/evidence.hpp"
 #include "tools/run/load_metrics.hpp"
 #include "tools/run/refused_cas.hpp"
 #include "tools/scenario/sample.hpp"
@@ -26,8 +27,6 @@
 namespace ordeal::tools {
 namespace {
 
-constexpr const char* kVacuousCode = "EVD002";
-constexpr const char* kNoFinalStateCode = "EVD012";
 constexpr const char* kEndedEarlyCode = "EVD031";
 constexpr const char* kNoHistoryCode = "EVD032";
 constexpr const char* kUncheckedRefusalsCode = "EVD040";
@@ -55,18 +54,13 @@ void certify_verdict(checkers::HistoryChecker& history_checker, const checkers::
   outcome.title = outcome.name + ": " + outcome.certificate;
 }
 
-// Returns true if the checker takes the last reads of the history for the final state.
-bool relies_on_final_reads(const checkers::Report& report) {
-  constexpr std::array<std::string_view, 3> kCheckers = {"set", "total-queue", "convergence"};
-  return report.model == "eventual" || std::ranges::count(kCheckers, report.checker) != 0;
-}
-
 // Returns true if the history is invalid only because of missing updates, which a later read might
 // have seen.
 bool finds_only_missing_updates(const checkers::Report& report) {
-  constexpr std::array<std::string_view, 5> kCodes = {
-      checkers::kSetLostElement, checkers::kQueueLostElement, checkers::kDiverged,
-      checkers::kCounterTooLow, checkers::kCounterNoSum};
+  constexpr std::array<std::string_view, 7> kCodes = {
+      checkers::kSetLostElement,      checkers::kQueueLostElement, checkers::kDiverged,
+      checkers::kCounterTooLow,       checkers::kCounterNoSum,     checkers::kAllUpdatesLost,
+      checkers::kOverwrittenValueWins};
   if (report.verdict != checkers::Verdict::kInvalid) return false;
   return std::ranges::all_of(report.anomalies, [&](const checkers::AnomalyReport& anomaly) {
     return !anomaly.is_forbidden || std::ranges::count(kCodes, anomaly.code) != 0;
@@ -74,8 +68,8 @@ bool finds_only_missing_updates(const checkers::Report& report) {
 }
 
 // Returns true if the verdict holds only for a run that has reached its final state.
-bool needs_end_of_run(const checkers::Report& report) {
-  return relies_on_final_reads(report) &&
+bool needs_end_of_run(const Check& check, const checkers::Report& report) {
+  return relies_on_final_reads(check) &&
          (report.verdict != checkers::Verdict::kInvalid || finds_only_missing_updates(report));
 }
 
@@ -83,7 +77,7 @@ bool needs_end_of_run(const checkers::Report& report) {
 // scenario chooses its last reads itself.
 bool lacks_final_state(const Scenario& scenario, const RunResult& result) {
   if (scenario.workload.final_reads == FinalReads::none) return result.failure.has_value();
-  return !result.has_final_reads || !result.had_time_to_converge;
+  return !result.recovery.has_final_reads || !result.had_time_to_converge;
 }
 
 // Returns an inconclusive result that says why the final state is unknown.
@@ -99,10 +93,10 @@ CheckResult unknown_final_state(const Check& check, const Scenario& scenario,
     outcome.title += "the run was cut short";
     return outcome;
   }
-  outcome.title += result.has_final_reads ? "the cluster had no time to converge"
-                                          : "the final reads did not succeed";
+  outcome.title += result.recovery.has_final_reads ? "the cluster had no time to converge"
+                                                   : "the final reads did not succeed";
   outcome.title +=
-      " within time.recover (" + sim::duration_text(scenario.recovery_time) + "); increase it";
+      " within time.recover (" + sim::duration_text(longest_recovery(scenario)) + "); increase it";
   return outcome;
 }
 
@@ -115,6 +109,22 @@ CheckResult not_checked(const Check& check, const std::string& name) {
   outcome.code = kEndedEarlyCode;
   outcome.title = "not checked, because the run was ended early";
   return outcome;
+}
+
+// Returns an inconclusive result if `report` depends on a final state that the run did not read.
+std::optional<CheckResult> without_final_state(const Check& check, const checkers::Report& report,
+                                               const Scenario& scenario, RunResult& result) {
+  if (!result.ended_by.empty() && needs_end_of_run(check, report))
+    return not_checked(check, check.name);
+  if (!relies_on_final_reads(check) || !lacks_final_state(scenario, result)) return std::nullopt;
+  const CheckResult unknown = unknown_final_state(check, scenario, result);
+  if (finds_only_missing_updates(report)) return unknown;
+  const bool is_valid_so_far = report.verdict == checkers::Verdict::kValid && !result.failure;
+  if (!is_valid_so_far || result.recovery.has_final_reads) return std::nullopt;
+  if (result.recovery.final_readers > 0) return unknown;
+  // Without a recovery phase, the last reads of the workload are all that the scenario asks for.
+  result.warnings.push_back(unknown.code + ": " + unknown.title);
+  return std::nullopt;
 }
 
 // Returns the number of keys that the checker looked at. A checker of transactions or logs reports
@@ -160,7 +170,7 @@ bool check_refusals(checkers::HistoryChecker& history_checker, const checkers::C
 // Explains an inconclusive verdict that has no reason yet, and adds the checker's warnings.
 void note_weak_evidence(const checkers::Report& report, CheckResult& outcome, RunResult& result) {
   const bool lacks_reason = outcome.verdict == RunVerdict::inconclusive && outcome.title.empty();
-  // If no operation succeeded, nothing_succeeded() reports that once for the whole run.
+  // If no operation succeeded, require_evidence() reports that once for the whole run.
   if (result.operations_ok == 0) {
     if (lacks_reason) outcome.verdict = RunVerdict::pass;
     return;
@@ -192,16 +202,8 @@ CheckResult run_checker(const Check& check, const Scenario& scenario, RunResult&
     refusal_checker.emplace(refusals->history, refusals->options);
     if (!check_refusals(*refusal_checker, *row, report, result)) refusal_checker.reset();
   }
-  if (!result.ended_by.empty() && needs_end_of_run(report)) {
-    return not_checked(check, check.name);
-  }
-  if (relies_on_final_reads(report) && lacks_final_state(scenario, result)) {
-    if (finds_only_missing_updates(report)) return unknown_final_state(check, scenario, result);
-    if (!result.has_final_reads && !result.failure && report.verdict == checkers::Verdict::kValid) {
-      const CheckResult unknown = unknown_final_state(check, scenario, result);
-      result.warnings.push_back(unknown.code + ": " + unknown.title);
-    }
-  }
+  if (auto unknown = without_final_state(check, report, scenario, result)) return *unknown;
+  outcome.evidence = result.operations_ok;
   outcome.verdict = run_verdict(report.verdict);
   outcome.code = report.code;
   outcome.title = title_of(report);
@@ -224,17 +226,23 @@ CheckResult check_property(const Check& check, const protocols::Property& proper
   outcome.check = check;
   outcome.name = property.name;
   outcome.property = property;
+  outcome.evidence = property.checks;
   if (property.kind == protocols::PropertyKind::sometimes) {
     // The scenario names this `sometimes` property explicitly, so a run in which it never held is
     // vacuous and counts as inconclusive.
     outcome.verdict = property.checks == 0 ? RunVerdict::inconclusive : RunVerdict::pass;
-    outcome.code = property.checks == 0 ? kVacuousCode : "";
+    outcome.code = property.checks == 0 ? kNotEvaluatedCode : "";
     outcome.title = property.checks == 0 ? property.name + " never came true in this run" : "";
     outcome.summary = "came true " + std::to_string(property.checks) + " times";
   } else if (property.is_violated()) {
     outcome.verdict = RunVerdict::violation;
     outcome.code = kPropertyCode;
     outcome.title = property.name + ": " + property.first_violation;
+  } else if (property.pending) {
+    outcome.verdict = RunVerdict::inconclusive;
+    outcome.code = kUndecidedCode;
+    outcome.title =
+        "it was still false when the run ended: " + *property.pending + kLongerRecoveryAdvice;
   } else {
     outcome.summary = "checked " + std::to_string(property.checks) + " times";
   }
@@ -244,43 +252,20 @@ CheckResult check_property(const Check& check, const protocols::Property& proper
 // Adds a result for each property that `check` selects.
 void check_properties(const Check& check, bool ended_early, RunResult& result) {
   for (const protocols::Property& property : result.properties) {
-    const bool is_requested = check.kind == Check::Kind::property
-                                  ? property.name == check.name
-                                  : property.kind != protocols::PropertyKind::sometimes;
-    if (is_requested) result.checks.push_back(check_property(check, property, ended_early));
+    if (selects_property(check, property))
+      result.checks.push_back(check_property(check, property, ended_early));
   }
-}
-
-// Returns true if the run is vacuous: clients were meant to issue operations and none succeeded. An
-// operation that failed exactly as the script specified counts as evidence too.
-bool is_vacuous(const Scenario& scenario, const RunResult& result) {
-  const bool has_clients = scenario.clients.count > 0;
-  const bool has_request_step = std::ranges::any_of(scenario.steps, [](const Step& step) {
-    return step.kind == StepKind::perform || step.kind == StepKind::begin;
-  });
-  const bool expects_requests =
-      result.has_requests || has_request_step || !scenario.workload.is_script_only();
-  return has_clients && expects_requests &&
-         result.operations_ok + result.operations_as_scripted == 0;
-}
-
-CheckResult nothing_succeeded(const RunResult& result) {
-  CheckResult outcome;
-  outcome.name = "evidence";
-  outcome.verdict = RunVerdict::inconclusive;
-  outcome.code = kNoEvidenceCode;
-  const std::string what =
-      result.operations == 0 ? "no operation was performed"
-      : result.operations == 1
-          ? "the only operation did not succeed"
-          : "none of " + std::to_string(result.operations) + " operations succeeded";
-  outcome.title = what + ": the run is inconclusive";
-  return outcome;
 }
 
 CheckResult check_limit(const Scenario& scenario, const Check& check, const RunResult& result) {
   if (!result.ended_by.empty() || result.failure) return not_checked(check, check.name);
-  return (check.kind == Check::Kind::cost ? check_cost : check_load)(scenario, check, result);
+  if (check.kind == Check::Kind::progress) return check_progress(check, result);
+  CheckResult outcome =
+      (check.kind == Check::Kind::cost ? check_cost : check_load)(scenario, check, result);
+  // These checks are inconclusive if they have no sample.
+  if (outcome.verdict != RunVerdict::inconclusive)
+    outcome.evidence = result.request_log.requests.size();
+  return outcome;
 }
 
 // Records that the run discarded its history or was ended early.
@@ -312,6 +297,7 @@ void check_run(const Scenario& scenario, RunResult& result) {
         result.checks.push_back(ended_early ? not_checked(check, "available")
                                             : check_availability(scenario, check, result));
         break;
+      case Check::Kind::progress:
       case Check::Kind::cost:
       case Check::Kind::load:
         result.checks.push_back(check_limit(scenario, check, result));
@@ -325,7 +311,7 @@ void check_run(const Scenario& scenario, RunResult& result) {
         break;
     }
   }
-  if (is_vacuous(scenario, result)) result.checks.push_back(nothing_succeeded(result));
+  require_evidence(scenario, result);
   explain_load(scenario, result);
   note_long_run(result);
   if (result.failure) {

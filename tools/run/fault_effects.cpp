@@ -226,14 +226,14 @@ std::vector<std::string> describe_ineffective(const Scenario& scenario,
 }
 
 std::vector<std::string> no_effect_warnings(const Scenario& scenario,
-                                            std::vector<FaultEffect> effects, bool passed) {
+                                            std::vector<FaultEffect> effects, bool has_failed) {
   std::set<std::string> working;
   for (const FaultEffect& effect : effects) {
     if (effect.count > 0 || effect.outcome == FaultOutcome::disabled) working.insert(effect.id);
   }
   std::erase_if(effects, [&](const FaultEffect& effect) {
     using enum FaultOutcome;
-    if (!passed) return effect.outcome != no_matching_message;
+    if (has_failed) return effect.outcome != no_matching_message;
     const bool is_impossible = effect.outcome == too_few_nodes || effect.outcome == no_minority;
     return working.contains(effect.id) && !is_impossible;
   });

@@ -72,9 +72,9 @@ std::vector<std::string> describe_ineffective(const Scenario& scenario,
                                               const std::vector<FaultEffect>& effects);
 
 /// Returns the kNoEffectCode warnings of a single run. There is no warning about a kind that an
-/// otherwise working generator did not inject by chance. If the run did not pass, the warnings
+/// otherwise working generator did not inject by chance. If the run has failed, the warnings
 /// cover only `hold` and `drop` faults, which may explain why a script failed.
 std::vector<std::string> no_effect_warnings(const Scenario& scenario,
-                                            std::vector<FaultEffect> effects, bool passed);
+                                            std::vector<FaultEffect> effects, bool has_failed);
 
 }  // namespace ordeal::tools

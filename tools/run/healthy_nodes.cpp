@@ -89,9 +89,12 @@ const sim::FaultRecord* gray_failure_of_leader(const RunResult& result, sim::Tim
                                                sim::Time end) {
   const std::size_t machines = result.node_names.size();
   for (const sim::FaultRecord& fault : result.faults) {
+    const bool is_flapping = !result.leader_condition.tolerates_flapping && fault.ended &&
+                             begin < *fault.ended && *fault.ended < end;
     const sim::Time from = std::max(begin, fault.began);
-    const sim::Time until = std::min(end, fault.ended.value_or(end));
-    if (from >= until || !is_gray_failure(fault, result.leader_condition)) continue;
+    const sim::Time until = is_flapping ? end : std::min(end, fault.ended.value_or(end));
+    if (from >= until || !(is_flapping || is_gray_failure(fault, result.leader_condition)))
+      continue;
     for (std::size_t node = 0; node < machines; ++node) {
       if (affects_node(fault, id_of(node), machines) &&
           has_role_between(result, result.node_names[node], result.leader_condition.roles, from,

@@ -49,4 +49,12 @@ void place_machines(const Scenario& scenario, sim::World& world) {
   }
 }
 
+void set_clocks(const Scenario& scenario, sim::World& world) {
+  for (const Scenario::ClockSetting& setting : scenario.clocks) {
+    sim::Clock& clock = world.find(setting.node)->clock();
+    clock.set_drift(setting.drift_ppm);
+    clock.step_wall(setting.wall_offset);
+  }
+}
+
 }  // namespace ordeal::tools

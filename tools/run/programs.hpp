@@ -22,4 +22,7 @@ protocols::Settings draw_settings(const Scenario& scenario, sim::Decisions& deci
 /// Gives the nodes and clients of `world` their zones and racks.
 void place_machines(const Scenario& scenario, sim::World& world);
 
+/// Applies the drift and the offsets of the scenario's `clocks`. REQUIRES: those nodes exist.
+void set_clocks(const Scenario& scenario, sim::World& world);
+
 }  // namespace ordeal::tools

@@ -1,7 +1,6 @@
 #include "tools/run/run.hpp"
 
 #include <algorithm>
-#include <array>
 #include <iterator>
 #include <memory>
 #include <optional>
@@ -42,25 +41,6 @@ sim::WorldOptions world_options(const Scenario& scenario, const RunOptions& opti
   world.stacks = options.stacks;
   world.stack_size = scenario.stack_size;
   return world;
-}
-
-void set_clocks(const Scenario& scenario, sim::World& world) {
-  for (const Scenario::ClockSetting& setting : scenario.clocks) {
-    sim::Clock& clock = world.find(setting.node)->clock();
-    clock.set_drift(setting.drift_ppm);
-    clock.step_wall(setting.wall_offset);
-  }
-}
-
-// Ends the fault phase: heals all faults, resumes paused nodes and restarts crashed nodes.
-void heal_all_faults(sim::World& world, sim::FaultDriver& faults,
-                     const std::vector<sim::NodeId>& nodes) {
-  faults.end_all();
-  world.disable_buggify();
-  for (const sim::NodeId node : nodes) {
-    world.resume(node);
-    world.start(node);
-  }
 }
 
 }  // namespace
@@ -123,19 +103,12 @@ class OngoingRun::Run {
 
   // Advances up to and including `instant`, or to the end of the run if that comes first.
   void advance_to(sim::Time instant) {
-    const std::array<Phase, 4> phases = {
-        {{std::min(scenario_.run_time / 4, kPrefixMax), &Run::end_prefix},
-         {scenario_.run_time, &Run::end_faults},
-         {scenario_.run_time + scenario_.recovery_time / 2, &Run::start_final_reads},
-         {scenario_.run_time + scenario_.recovery_time, &Run::end}}};
-    while (phases_done_ < phases.size()) {
-      const Phase& next = phases[phases_done_];
-      const sim::Time at = sim::Time{} + next.at;
+    while (next_phase_) {
+      const auto [at, take] = *next_phase_;
       const bool continues =
           pass_checkpoints(std::min(at, instant)) && run_until(std::min(at, instant));
       if (continues && instant < at) return;
-      ++phases_done_;
-      if (!continues || !(this->*next.take)()) phases_done_ = phases.size();
+      next_phase_ = continues ? (this->*take)() : std::nullopt;
     }
   }
 
@@ -181,7 +154,7 @@ class OngoingRun::Run {
     result.operations = workload_->operation_count();
     result.operations_ok = workload_->ok_count();
     result.has_requests = workload_->has_requests();
-    result.has_final_reads = workload_->has_final_reads();
+    result.recovery = workload_->recovery();
     result.waits = workload_->waits();
     result.requests = workload_->requests();
     result.request_log = workload_->take_request_log();
@@ -193,7 +166,10 @@ class OngoingRun::Run {
 
   // Copies the properties into `result`. End-of-run checks are skipped if the run was cut short.
   void finish_properties(RunResult& result) {
-    if (!world_.failure() && ended_by_.empty()) properties_->finish();
+    if (!world_.failure() && ended_by_.empty()) {
+      if (is_healed_) properties_->check_liveness();
+      properties_->finish();
+    }
     result.had_time_to_converge = properties_->had_time_to_converge();
     result.properties = properties_->all();
     result.findings = properties_->diagnostics();
@@ -227,34 +203,52 @@ class OngoingRun::Run {
   sim::World& world() { return world_; }
 
  private:
-  // A phase transition at a fixed time. `take` returns false to end the run.
+  // A phase transition. `take` returns the next one, or nullopt to end the run.
+  struct Phase;
+  using NextPhase = std::optional<Phase>;
   struct Phase {
-    sim::Duration at;
-    bool (Run::*take)();
+    sim::Time at;
+    NextPhase (Run::*take)();
   };
-  bool end_prefix() {
+  NextPhase end_prefix() {
     prefix_digest_ = world_.trace().digest();
-    return options_.part != RunPart::beginning;
+    if (options_.part == RunPart::beginning) return std::nullopt;
+    return Phase{healing_time(), &Run::end_faults};
   }
-  bool end_faults() {
+  NextPhase end_faults() {
     if (script_) script_->finish();
     if (properties_ && !world_.failure()) properties_->before_healing();
-    if (world_.failure() || scenario_.recovery_time == sim::Duration::zero()) return false;
+    if (world_.failure() || scenario_.recovery_time == sim::Duration::zero()) return std::nullopt;
     heal_all_faults(world_, *faults_, cluster_.all_nodes());
+    is_healed_ = true;
     if (workload_) workload_->stop_new_operations();
-    return true;
+    return Phase{healing_time() + scenario_.recovery_time / 2, &Run::start_final_reads};
   }
-  bool start_final_reads() {
+  NextPhase start_final_reads() {
+    const auto later = recovery_step(longest_recovery(scenario_) / 2);
+    if (later && is_settling(scenario_, service(), properties_.get()))
+      return Phase{*later, &Run::start_final_reads};
+    if (properties_) properties_->before_final_reads();
     if (workload_) workload_->start_final_reads();
-    return true;
+    const sim::Duration second_half = scenario_.recovery_time - scenario_.recovery_time / 2;
+    return Phase{world_.now() + second_half, &Run::end_recovery};
   }
-  bool end() {
-    while (properties_) {
-      const sim::Duration extension = properties_->extend_run();
-      if (extension == sim::Duration::zero() || !run_until(world_.now() + extension)) break;
-    }
-    return false;
+  NextPhase end_recovery() {
+    const auto later = recovery_step(longest_recovery(scenario_));
+    if (later && is_liveness_undecided(scenario_, service(), properties_.get()))
+      return Phase{*later, &Run::end_recovery};
+    return extend();
   }
+  NextPhase extend() {
+    const sim::Duration extension = properties_ ? properties_->extend_run() : sim::Duration{};
+    if (extension == sim::Duration::zero()) return std::nullopt;
+    return Phase{world_.now() + extension, &Run::extend};
+  }
+  sim::Time healing_time() const { return sim::Time{} + scenario_.run_time; }
+  std::optional<sim::Time> recovery_step(sim::Duration limit) const {
+    return next_recovery_step(healing_time(), world_.now(), healing_time() + limit);
+  }
+  RecoveryService service() const { return workload_ ? workload_->recovery() : RecoveryService{}; }
 
   // Advances through the checkpoints of the fault phase up to `end`. At each of them, ends the run
   // if a violation calls for that, or draws the random faults up to the next checkpoint. Their
@@ -360,7 +354,9 @@ class OngoingRun::Run {
   std::vector<std::uint64_t> message_counts_;
   std::vector<std::string> node_names_;
   std::optional<std::uint64_t> prefix_digest_;
-  std::size_t phases_done_ = 0;
+  NextPhase next_phase_ =
+      Phase{sim::Time{} + std::min(scenario_.run_time / 4, kPrefixMax), &Run::end_prefix};
+  bool is_healed_ = false;
 
   sim::Duration batch_span_ = std::chrono::milliseconds(1);
   std::vector<sim::TraceEvent> new_events_;  // the batch of events being processed
@@ -398,8 +394,8 @@ RunResult OngoingRun::finish() {
   RunResult result = run_->result();
   if (options_.part != RunPart::all) return result;
   check_run(scenario_, result);
-  const bool passed = result.verdict == RunVerdict::pass;
-  std::ranges::move(no_effect_warnings(scenario_, result.fault_effects, passed),
+  const bool has_failed = result.verdict > RunVerdict::inconclusive || result.failure;
+  std::ranges::move(no_effect_warnings(scenario_, result.fault_effects, has_failed),
                     std::back_inserter(result.warnings));
   if (result.has_crashed()) result.warnings.clear();  // They would only note that the run is short.
   return result;

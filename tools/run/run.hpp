@@ -24,6 +24,7 @@
 #include "sim/trace/trace.hpp"
 #include "tools/run/availability.hpp"
 #include "tools/run/fault_effects.hpp"
+#include "tools/run/recovery.hpp"
 #include "tools/run/request_log.hpp"
 #include "tools/scenario/scenario.hpp"
 
@@ -35,6 +36,12 @@ enum class RunVerdict : std::uint8_t { pass, inconclusive, broken, violation };
 
 /// Returns "pass", "inconclusive", "broken" or "violation".
 const char* run_verdict_text(RunVerdict verdict);
+
+/// What one run showed about one check. Only evidence makes a check `held`.
+enum class Evaluation : std::uint8_t { held, violated, not_evaluated };
+
+/// Returns "held", "violated" or "not evaluated".
+const char* evaluation_text(Evaluation evaluation);
 
 /// The status of a regression scenario:
 /// - `fails`: the failure still occurs.
@@ -89,6 +96,13 @@ struct CheckResult {
   /// The measured figure of a load check: nanoseconds, or hundredths of its unit.
   std::optional<std::int64_t> figure = {};
   bool is_lower_bound = false;  ///< the window ended before the service had recovered
+  /// The number of observations that could have violated the check: operations for a checker, and
+  /// evaluations for a property.
+  std::uint64_t evidence = 0;
+  /// True if this is no check of the scenario, but a reason why the run as a whole is inconclusive.
+  bool is_about_run = false;
+
+  Evaluation evaluation() const;
 };
 
 /// A node's change of role, for the report section "what the nodes were doing".
@@ -144,8 +158,8 @@ struct RunResult {
   std::uint64_t operations_ok = 0;
   std::uint64_t operations_as_scripted = 0;  ///< ended with the result stated in the script
   bool has_requests = false;                 ///< true if any client issued a request
-  bool has_final_reads = false;              ///< some client completed its final reads
-  bool had_time_to_converge = true;          ///< see Properties::had_time_to_converge()
+  RecoveryService recovery;
+  bool had_time_to_converge = true;  ///< see Properties::had_time_to_converge()
   std::vector<ClientWait> waits;
   Traffic traffic;                            ///< only if the scenario has a `cost` check
   RequestLog request_log;                     ///< only with open-loop load, a load check or `cost`

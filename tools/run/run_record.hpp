@@ -28,6 +28,27 @@ using Coverage = std::map<std::string, std::map<std::string, bool>>;
 /// Adds the items of `coverage` to `total`. An item that either has reached counts as reached.
 void merge_coverage(const Coverage& coverage, Coverage& total);
 
+/// The results of one check, summed over runs.
+struct CheckTally {
+  std::uint64_t held = 0;  ///< The number of runs, as are the next two.
+  std::uint64_t violated = 0;
+  std::uint64_t not_evaluated = 0;
+  std::uint64_t evidence = 0;  ///< See CheckResult::evidence.
+
+  Evaluation evaluation() const {
+    return violated > 0 ? Evaluation::violated
+           : held > 0   ? Evaluation::held
+                        : Evaluation::not_evaluated;
+  }
+};
+/// By the name of the check.
+using CheckTallies = std::map<std::string, CheckTally>;
+
+/// Adds `tallies` to `total`.
+void merge_tallies(const CheckTallies& tallies, CheckTallies& total);
+/// Returns an object with a member for each check.
+Json tallies_json(const CheckTallies& tallies);
+
 /// The serializable summary of one run.
 struct RunRecord {
   /// One operation of a witness, worded as in the run's report.
@@ -42,7 +63,7 @@ struct RunRecord {
   /// The result of one checker or property.
   struct CheckSummary {
     std::string name;
-    std::string verdict;  ///< "pass", "violation" or "inconclusive".
+    std::string verdict;  ///< A RunVerdict, or "not evaluated" if it does not affect the run's.
     std::string code;
     std::string title;
     std::string summary;
@@ -53,6 +74,8 @@ struct RunRecord {
     /// run that was examined in detail, and only if the check failed or requested them
     /// (`classify`).
     std::vector<std::string> models_violated, models_satisfied, models_undecided;
+    std::string evaluation = {};  ///< See evaluation_text(); empty unless it is a scenario's check.
+    std::uint64_t evidence = 0;   ///< See CheckResult::evidence.
   };
   /// One injected fault. Times are in virtual nanoseconds.
   struct FaultSummary {
@@ -100,6 +123,7 @@ struct RunRecord {
   std::uint64_t operations = 0;
   std::uint64_t ok = 0;
   std::vector<CheckSummary> checks;
+  CheckTallies tallies;  ///< Sums up `checks`, which a sweep drops for a run that passes.
   std::vector<FaultSummary> faults;
   std::vector<FaultEffect> fault_effects;
   std::vector<std::string> failpoints;  ///< Failpoints that were reached.
@@ -117,6 +141,9 @@ struct RunRecord {
   std::vector<BadOverride> bad_overrides;
 };
 
+/// Returns the tallies of the one run that has these `checks`.
+CheckTallies tallies_of(const std::vector<RunRecord::CheckSummary>& checks);
+
 /// Returns the record of a finished run. The caller must set `wall_ns`.
 RunRecord record_of(const Scenario& scenario, const RunResult& result);
 
@@ -128,7 +155,8 @@ RunRecord record_of_crash(const Scenario& scenario, std::uint64_t seed,
 /// Returns true if the run ended in a violation or a crash, which shrinking can preserve.
 bool is_shrinkable(const RunRecord& record);
 
-/// Adds the fields of `record` that a sweep only sums up (failpoints, fault effects) to `total`.
+/// Adds the fields of `record` that a sweep only sums up (failpoints, fault effects, tallies) to
+/// `total`.
 void add_coverage(const RunRecord& record, RunRecord& total);
 
 /// Copies the model lists computed by `classify_histories()` from `result` into `record`.

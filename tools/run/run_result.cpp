@@ -1,6 +1,7 @@
 // Implements the functions of run.hpp that describe the result of a run.
 
 #include <algorithm>
+#include <array>
 #include <map>
 
 #include "tools/run/crash_codes.hpp"
@@ -20,6 +21,16 @@ const char* run_verdict_text(RunVerdict verdict) {
       return "violation";
   }
   return "?";
+}
+
+const char* evaluation_text(Evaluation evaluation) {
+  constexpr std::array kTexts = {"held", "violated", "not evaluated"};
+  return kTexts[static_cast<std::size_t>(evaluation)];
+}
+
+Evaluation CheckResult::evaluation() const {
+  if (verdict == RunVerdict::violation) return Evaluation::violated;
+  return verdict == RunVerdict::pass && evidence > 0 ? Evaluation::held : Evaluation::not_evaluated;
 }
 
 std::string component_of_role(const std::string& role) {

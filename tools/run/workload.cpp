@@ -4,6 +4,7 @@
 #include <optional>
 #include <utility>
 
+#include "protocols/api/fuzz_spec.hpp"
 #include "tools/run/refused_cas.hpp"
 #include "tools/scenario/arrivals.hpp"
 #include "tools/scenario/cost.hpp"
@@ -27,13 +28,25 @@ void require_recorded(const std::optional<checkers::HistoryProblem>& problem) {
 // convergence and no `counter` check constrains every read.
 bool flags_final_reads(const Scenario& scenario) {
   const auto is_of_the_end = [](const Check& check) {
-    return check.model == "eventual" || check.name == "convergence";
+    return check.model == "eventual" || check.name == "convergence" ||
+           check.name == protocols::kEventualConsistency;
   };
   const auto counts_every_read = [](const Check& check) {
     return check.name == "counter" && check.model != "eventual";
   };
   return std::ranges::any_of(scenario.checks, is_of_the_end) &&
          std::ranges::none_of(scenario.checks, counts_every_read);
+}
+
+constexpr sim::Duration kRetryDelay = std::chrono::milliseconds(100);
+
+bool only_reads(const Operation& operation) {
+  using protocols::Function;
+  if (operation.function != Function::transaction)
+    return operation.function == Function::read || operation.function == Function::poll;
+  return std::ranges::all_of(operation.parts, [](const protocols::MicroOperation& part) {
+    return part.function == protocols::MicroFunction::read;
+  });
 }
 
 }  // namespace
@@ -144,7 +157,7 @@ void WorkloadDriver::resume(std::size_t client) {
 }
 
 void WorkloadDriver::set_up_and_run() {
-  while (!is_stopping_) {
+  while (!is_stopping_ || recovery_.is_update_pending) {
     const Operation opening = *generator_->setup_operation(++setup_attempts_);
     Process& first = processes_.front();
     first.busy = true;
@@ -161,13 +174,58 @@ void WorkloadDriver::set_up_and_run() {
   for (std::size_t client = 0; client < client_count(); ++client) resume(client);
 }
 
+void WorkloadDriver::stop_new_operations() {
+  is_stopping_ = true;
+  if (!has_check(scenario_, Check::Kind::progress) || scenario_.workload.is_script_only()) return;
+  recovery_.is_update_pending = true;
+  recovery_.waiting_since = world_.now();
+  machine(0).spawn("progress", [this] { perform_until_updated(); });
+}
+
+void WorkloadDriver::await_idle(std::size_t client) {
+  while (is_busy(client) || pools_[client].outstanding != 0) {
+    machine(client).sleep(std::chrono::milliseconds(10));
+  }
+}
+
+void WorkloadDriver::note_recovery(const Outcome& outcome, bool is_served) {
+  recovery_.served += is_served;
+  recovery_.last_error = is_served ? "" : outcome.error;
+}
+
+// A workload that has few updates, or none, is given a limited number of reads instead.
+void WorkloadDriver::perform_until_updated() {
+  constexpr int kReadsMax = 30;
+  Process& process = processes_.front();
+  for (int reads_in_a_row = 0; reads_in_a_row < kReadsMax;) {
+    await_idle(0);
+    if (scenario_.workload.arrivals) process.request_count = pools_.front().started++;
+    const Operation operation = next_operation(process);
+    process.was_blocked = false;
+    const Outcome outcome = perform(process, operation);
+    const bool is_served =
+        outcome.type == OutcomeType::ok || outcome.is_refusal || process.was_blocked;
+    note_recovery(outcome, is_served);
+    if (is_served && !only_reads(operation)) break;
+    reads_in_a_row = is_served ? reads_in_a_row + 1 : 0;
+    if (!is_served) process.machine->sleep(kRetryDelay);
+  }
+  recovery_.is_update_pending = false;
+  recovery_.waiting_since = world_.now();
+}
+
 void WorkloadDriver::start_final_reads() {
-  if (!is_set_up_ && !scenario_.workload.is_script_only()) return;  // setup never succeeded
+  const bool has_failed_setup = !is_set_up_ && !scenario_.workload.is_script_only();
+  if (has_failed_setup && !recovery_.is_update_pending) return;
   const FinalReads readers = scenario_.workload.final_reads;
-  // A request that started after a final read would make that read stale.
-  if (readers != FinalReads::none && !generator_->final_reads().empty()) backlog_.clear();
-  for (std::size_t client = 0; client < client_count(); ++client) {
-    if (readers == FinalReads::none || (readers == FinalReads::one && client > 0)) return;
+  if (readers == FinalReads::none) return;
+  const std::size_t count = std::min(readers == FinalReads::one ? 1 : SIZE_MAX, client_count());
+  if (!generator_->final_reads().empty()) {
+    backlog_.clear();  // A request that started after a final read would make that read stale.
+    recovery_.final_readers = count;
+    if (!recovery_.is_update_pending) recovery_.waiting_since = world_.now();
+  }
+  for (std::size_t client = 0; client < count; ++client) {
     machine(client).spawn("final reads", [this, client] { perform_final_reads(client); });
   }
 }
@@ -175,22 +233,24 @@ void WorkloadDriver::start_final_reads() {
 // Repeats each read until it succeeds or the run ends. Without a final read, a checker would take
 // an earlier read for the final state.
 void WorkloadDriver::perform_final_reads(std::size_t client) {
-  constexpr sim::Duration kRetryDelay = std::chrono::milliseconds(100);
-  while (is_busy(client) || pools_[client].outstanding != 0) {
-    machine(client).sleep(std::chrono::milliseconds(10));
-  }
+  while (recovery_.is_update_pending) machine(client).sleep(std::chrono::milliseconds(10));
+  await_idle(client);
   processes_[client].is_at_final_reads = true;
   for (const Operation& read : generator_->final_reads()) {
     while (true) {
       const Outcome outcome = perform(client, read);
-      if (outcome.type != OutcomeType::ok) {
+      const bool is_ok = recovery_.was_last_final_read_served = outcome.type == OutcomeType::ok;
+      note_recovery(outcome, is_ok);
+      if (!is_ok) {
         machine(client).sleep(kRetryDelay);
-      } else if (!generator_->has_more_to_read(outcome)) {
-        break;
+        continue;
       }
+      recovery_.waiting_since = world_.now();
+      if (!generator_->has_more_to_read(outcome)) break;
     }
   }
-  has_final_reads_ = true;
+  if (recovery_.final_readers > 0) --recovery_.final_readers;
+  recovery_.has_final_reads = true;
 }
 
 void WorkloadDriver::run(std::size_t client) {
@@ -206,7 +266,7 @@ void WorkloadDriver::run(std::size_t client) {
       process.machine->sleep(std::chrono::milliseconds(1));
     }
     if (is_stopping_ || (most && operations_ >= static_cast<std::uint64_t>(*most))) return;
-    perform_next(process);
+    perform(process, next_operation(process));
     instant_operations = world_.now() == began ? instant_operations + 1 : 0;
   }
   world_.kernel().fail(sim::FailureKind::livelock,
@@ -223,10 +283,8 @@ void WorkloadDriver::pace(Process& process) {
   process.machine->sleep(process.machine->draw("pause", sim::Distribution::uniform({}, 2 * mean)));
 }
 
-void WorkloadDriver::perform_next(Process& process) {
-  Operation operation = generator_->next({*process.machine, process.index, process.request_count});
-  ++process.request_count;
-  perform(process, std::move(operation));
+Operation WorkloadDriver::next_operation(Process& process) {
+  return generator_->next({*process.machine, process.index, process.request_count++});
 }
 
 Outcome WorkloadDriver::perform(Process& process, Operation requested) {
@@ -274,8 +332,7 @@ void WorkloadDriver::record_request(const Process& process, const Operation& ope
 
 void WorkloadDriver::discard_history() {
   history_.discard_operations();
-  is_recording_waits_ =
-      std::ranges::count(scenario_.checks, Check::Kind::available, &Check::kind) != 0;
+  is_recording_waits_ = has_check(scenario_, Check::Kind::available);
 }
 
 std::vector<ClientWait> WorkloadDriver::waits() const {
@@ -344,6 +401,7 @@ void WorkloadDriver::renew(Process& process) {
   generator_->on_new_process(process.index);
   process.has_seen_setup = false;
   const auto on_blocked = [this, &process] {
+    process.was_blocked = true;
     if (!process.waits_since) return;
     if (is_recording_waits_) waits_.push_back({*process.waits_since, world_.now(), true});
     process.waits_since = world_.now();

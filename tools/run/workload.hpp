@@ -15,6 +15,7 @@
 #include "protocols/api/shared_client_node.hpp"
 #include "sim/world.hpp"
 #include "tools/run/availability.hpp"
+#include "tools/run/recovery.hpp"
 #include "tools/run/request_log.hpp"
 #include "tools/scenario/scenario.hpp"
 #include "tools/workload/workload_spec.hpp"
@@ -49,13 +50,13 @@ class WorkloadDriver {
 
   /// Starts every process.
   void start();
-  /// Stops processes from starting new operations. Pending operations continue.
-  void stop_new_operations() { is_stopping_ = true; }
+  /// Stops processes from starting new operations. Pending operations continue. If the scenario
+  /// checks `progress`, the first client continues until one of its updates is served.
+  void stop_new_operations();
   /// Starts the final reads selected by `Workload::final_reads`. Each client first finishes its
   /// pending operation. The reads test that the last writes are visible to the clients.
   void start_final_reads();
-  /// Returns true once some client has completed all of its final reads successfully.
-  bool has_final_reads() const { return has_final_reads_; }
+  const RecoveryService& recovery() const { return recovery_; }
 
   std::size_t client_count() const { return pools_.size(); }
   sim::Node& machine(std::size_t client) { return *processes_[client].machine; }
@@ -104,6 +105,7 @@ class WorkloadDriver {
     bool is_serving = false;  // a fiber for arrivals runs on it, or is about to
     bool is_suspended = false;
     bool is_at_final_reads = false;
+    bool was_blocked = false;     // see ClientOptions::on_blocked
     bool has_seen_setup = false;  // an operation of this session has succeeded
     // start of the pending operation; cleared if the node pauses or crashes
     std::optional<sim::Time> waits_since;
@@ -122,14 +124,17 @@ class WorkloadDriver {
 
   Process& add_process(sim::Node& node, std::size_t client);
   void abandon_requests(Pool& pool);
-  void perform_next(Process& process);
+  protocols::Operation next_operation(Process& process);
   protocols::Outcome perform(Process& process, protocols::Operation requested);
   void end_request(Process& process, LoggedRequest::State state);
   void on_lifecycle_change(sim::NodeId id);
   void resume(std::size_t client);
   void set_up_and_run();
   void run(std::size_t client);
+  void await_idle(std::size_t client);
+  void perform_until_updated();
   void perform_final_reads(std::size_t client);
+  void note_recovery(const protocols::Outcome& outcome, bool is_served);
   void pace(Process& process);
   void record_invocation(Process& process, const protocols::Operation& operation);
   void record_completion(Process& process, const protocols::Operation& operation,
@@ -162,7 +167,7 @@ class WorkloadDriver {
   int setup_attempts_ = 0;
   bool is_set_up_ = false;
   bool is_stopping_ = false;
-  bool has_final_reads_ = false;
+  RecoveryService recovery_;
   bool is_recording_requests_ = false;
   bool is_recording_waits_ = true;
   std::vector<Step> requests_;

@@ -27,6 +27,8 @@ std::vector<KeySpec> checks_without_value() {
          std::string(checker.about)});
   }
   keys.push_back({"invariants", types::null(), "checks all properties of the protocol"});
+  keys.push_back({"progress", types::null(),
+                  "checks that updates and reads are served after the faults are healed"});
   return keys;
 }
 

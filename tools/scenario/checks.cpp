@@ -111,6 +111,30 @@ void read_available(ParseContext& context, const Value& value, Check& check) {
     check.at_least_percent = read_percent(context.document, *minimum).value_or(0);
 }
 
+void read_progress(ParseContext& context, const Value* options, const YamlLocation& location,
+                   Check& check) {
+  check.kind = Check::Kind::progress;
+  check.name = "progress";
+  if (options != nullptr) {
+    context.document.error(codes::kWrongShape, options->location, "\"progress\" takes no value",
+                           "to limit the length of an outage, use available: {served_within: 2s}");
+  } else if (context.scenario.recovery_time == sim::Duration::zero()) {
+    context.document.error(codes::kNothingToCheck, location,
+                           "without a recovery phase there is no progress to check",
+                           "remove time.recover, or raise it");
+  }
+}
+
+// Returns true if some operation may succeed, so that a checker has something to check.
+bool may_have_results(const Scenario& scenario) {
+  const auto may_succeed = [](const Step& step) {
+    const bool is_ok = step.result.is_any || step.result.type == protocols::OutcomeType::ok;
+    return step.kind == StepKind::begin || (step.kind == StepKind::perform && is_ok);
+  };
+  return !scenario.workload.is_script_only() || scenario.workload.final_reads != FinalReads::none ||
+         std::ranges::any_of(scenario.steps, may_succeed);
+}
+
 // Returns the name of an operator command that modifies data after clients may have written it, or
 // an empty string if there is none. Such changes do not appear in the history.
 std::string unrecorded_command(const ParseContext& context) {
@@ -119,9 +143,8 @@ std::string unrecorded_command(const ParseContext& context) {
     const bool is_operation = step.kind == StepKind::perform || step.kind == StepKind::begin;
     if (is_operation && step.operation.function != protocols::Function::read) has_written = true;
     if (step.kind != StepKind::operate || !has_written) continue;
-    for (const protocols::CommandSpec& row : context.spec->commands) {
-      if (row.changes_data && row.name == step.command.name) return row.name;
-    }
+    if (changes_client_data(context.scenario, *context.spec, step.command))
+      return step.command.name;
   }
   return "";
 }
@@ -183,8 +206,7 @@ std::vector<Check> read_check(ParseContext& context, const Value& item) {
   check.location = document.source_location(location);
   const bool is_checker = std::find(checkers.begin(), checkers.end(), name) != checkers.end();
   const LoadCheckSpec* load = find_load_check(name);
-  if ((is_checker || load != nullptr || name == "available" || name == "cost") &&
-      !has_clients(context)) {
+  if (name != "invariant" && name != "invariants" && !has_clients(context)) {
     document.error(codes::kNothingToCheck, location, "without clients there is no history to check",
                    "give the scenario clients, or check invariants");
   }
@@ -200,6 +222,8 @@ std::vector<Check> read_check(ParseContext& context, const Value& item) {
                      "\"invariants\" takes no value: it checks all properties",
                      "to check one property, write invariant: NAME");
     }
+  } else if (name == "progress") {
+    read_progress(context, options, location, check);
   } else if ((name == "invariant" || name == "available") && options == nullptr) {
     document.error(codes::kNoValue, location, "\"" + name + "\" needs a value",
                    name == "invariant" ? "for example - invariant: election-safety"
@@ -265,7 +289,7 @@ void default_checks(ParseContext& context) {
   if (context.spec == nullptr) return;
   const std::string checker = default_checker(context);
   const SourceLocation file{context.document.source().name(), 0, 0};
-  if (has_clients(context) && !checker.empty()) {
+  if (has_clients(context) && !checker.empty() && may_have_results(context.scenario)) {
     Check check;
     check.kind = Check::Kind::checker;
     check.name = checker;
@@ -313,7 +337,8 @@ std::optional<std::string> read_violation(ParseContext& context, const Value& va
   if (!subject || context.spec == nullptr || !context.nodes_are_known) return subject;
   Strings known = checker_names();
   for (const checkers::CodeSpec& row : checkers::violation_codes()) known.emplace_back(row.code);
-  known.insert(known.end(), {"PRP001", "AVL001", "AVL002", "available", "CST001"});
+  known.insert(known.end(),
+               {"PRP001", "AVL001", "AVL002", "available", "AVL003", "progress", "CST001"});
   for (const LoadCheckSpec& spec : load_check_table()) {
     known.emplace_back(spec.code);
     if (spec.figure != LoadLimit::Figure::latency) known.emplace_back(spec.name);

@@ -87,8 +87,16 @@ void read_time(ParseContext& context, const Value& value) {
   take(fields, "run", context.scenario.run_time, [&](const Value& run) {
     return read_duration(document, run, std::chrono::milliseconds(1));
   });
-  take(fields, "recover", context.scenario.recovery_time,
-       [&](const Value& recover) { return read_duration(document, recover); });
+  const Value* recover = fields.find("recover");
+  const auto range = recover != nullptr ? read_duration_range(document, *recover) : std::nullopt;
+  if (!range) return;
+  if (range->min == sim::Duration::zero() && range->max != range->min) {
+    document.error(codes::kBadRange, recover->location,
+                   "a range of recovery times cannot start at 0s",
+                   "0s means that the faults are never healed; write for example 1s..60s");
+  }
+  context.scenario.recovery_time = range->min;
+  context.scenario.recovery_time_max = range->max;
 }
 
 void read_limits(ParseContext& context, const Value& value) {

@@ -309,6 +309,8 @@ std::string check_text(const Check& check) {
       return "invariant: " + check.name;
     case Check::Kind::available:
       return available_text(check);
+    case Check::Kind::progress:
+      return "progress";
     case Check::Kind::cost:
       return cost_text(check);
     case Check::Kind::load:
@@ -372,7 +374,9 @@ std::string resolved_text(const Scenario& scenario) {
   if (!scenario.about.empty()) text += "about: " + yaml_quoted(scenario.about) + "\n";
   text += nodes_section(scenario) + environment_sections(scenario) + workload_section(scenario);
   text += "time: {run: " + duration_text(scenario.run_time) +
-          ", recover: " + duration_text(scenario.recovery_time) + "}\n";
+          ", recover: " + duration_text(scenario.recovery_time);
+  const sim::Duration longest = longest_recovery(scenario);
+  text += (longest == scenario.recovery_time ? "" : ".." + duration_text(longest)) + "}\n";
   text += faults_section(scenario) + steps_section(scenario);
   if (!scenario.checks.empty()) text += "check:\n";
   for (const Check& check : scenario.checks) text += "  - " + check_text(check) + "\n";

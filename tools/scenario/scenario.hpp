@@ -56,6 +56,7 @@ struct Check {
     properties,
     property,
     available,
+    progress,
     cost,
     cost_report,
     load
@@ -147,6 +148,9 @@ struct Placement {
   std::string rack;
 };
 
+/// The default bound on the recovery phase.
+inline constexpr sim::Duration kRecoveryTimeMax = std::chrono::seconds(60);
+
 /// A complete description of a simulation: cluster, environment, workload, faults and checks.
 struct Scenario {
   std::string name;
@@ -174,8 +178,11 @@ struct Scenario {
   Workload workload = Workload::default_value("register");
   /// faults and new operations stop at this time
   sim::Duration run_time = std::chrono::seconds(30);
-  sim::Duration recovery_time =
-      std::chrono::seconds(10);  ///< after `run_time`: faults are healed, pending operations end
+  /// The shortest recovery phase. It follows `run_time`: faults are healed, and pending operations
+  /// end. If it is zero, there is no such phase.
+  sim::Duration recovery_time = std::chrono::seconds(10);
+  /// Recovery continues until liveness is decided, but no longer than this.
+  sim::Duration recovery_time_max = kRecoveryTimeMax;
   std::vector<sim::PlannedFault> faults;
   std::vector<sim::RandomFaults> random_faults;
   std::optional<sim::FaultEnumeration> each_fault;  ///< the seed selects one of its combinations
@@ -201,6 +208,17 @@ void add_default_groups(Scenario& scenario, const protocols::ProtocolSpec& spec)
 
 /// Sets the nodes and groups of `cluster` to those of the scenario.
 void assign_node_ids(const Scenario& scenario, protocols::Cluster& cluster);
+
+/// Returns the longest that the recovery phase may last, apart from Properties::extend_run().
+sim::Duration longest_recovery(const Scenario& scenario);
+
+/// Returns true if the scenario has a check of this kind.
+bool has_check(const Scenario& scenario, Check::Kind kind);
+
+/// Returns true if `command` may change data that the scenario's clients read. The history does not
+/// record such a change.
+bool changes_client_data(const Scenario& scenario, const protocols::ProtocolSpec& spec,
+                         const protocols::Command& command);
 
 /// Returns the ids of the explicitly listed faults, followed by those of fault steps.
 std::vector<std::string> fault_ids(const Scenario& scenario);

@@ -94,7 +94,9 @@ KeySet ScenarioKeys::clock() {
 
 KeySet ScenarioKeys::time() {
   return {{"run", types::duration(), "the phase in which clients work and faults are injected"},
-          {"recover", types::duration(), "the following phase, in which all faults are healed"}};
+          {"recover", types::duration_range(),
+           "the following phase, in which all faults are healed; within a range, it lasts until "
+           "liveness is decided"}};
 }
 
 KeySet ScenarioKeys::limits() {

@@ -104,12 +104,10 @@ sim::Duration CalvinProperties::extend_run() {
   return is_checked && is_advancing && is_behind ? kCatchUpTimeout : sim::Duration{};
 }
 
-// Checks liveness, but only if the run continued for at least `kCatchUpTimeout` after faults were
-// healed.
-void CalvinProperties::finish() {
-  if (world_.now() - healed_at_ < kCatchUpTimeout) return;
+void CalvinProperties::check_liveness() {
+  const bool is_overdue = world_.now() - healed_at_ >= kCatchUpTimeout;
   for (const sim::NodeId id : schedulers_) {
-    expect(catch_up_, finished_at(id) >= backlog_end_, [&] {
+    expect_eventually(catch_up_, finished_at(id) >= backlog_end_, is_overdue, [&] {
       return world_.node(id).name() + " has executed the log up to position " +
              std::to_string(finished_at(id)) + ", but it reached position " +
              std::to_string(backlog_end_) + " before the faults were healed";

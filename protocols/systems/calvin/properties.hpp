@@ -28,7 +28,7 @@ class CalvinProperties final : public WorldProperties {
   CalvinProperties(sim::World& world, const Options& options);
   void before_healing() override;
   sim::Duration extend_run() override;
-  void finish() override;
+  void check_liveness() override;
 
  private:
   /// Liveness bound: after faults are healed, the schedulers may go this long without executing a

@@ -16,9 +16,16 @@ FuzzSpec fuzz_spec() {
       {"view", {"off", "off", "on"}},
       {"repair", {"500ms", "500ms", "0s"}},
   };
-  fuzz.workloads = {{"register", "linearizable", {{"write", "serial"}, {"read", "serial"}}},
-                    {"register", "", {{"write", "!serial"}}},
-                    {"rw-register", "", {{"write", "!serial"}}}};
+  fuzz.workloads = {{"register", "linearizable", {{"write", "serial"}, {"read", "serial"}}}};
+  // Timestamps come from clocks that may be wrong, so any write may win. The only replica of a
+  // write at ONE may be removed.
+  for (const char* kind : {"register", "rw-register"}) {
+    fuzz.workloads.push_back(
+        {kind, kEventualConsistency, {{"write", "quorum|all"}, {"repair", "!0s"}}});
+    fuzz.workloads.push_back(
+        {kind, kEventualConsistency, {{"write", "quorum|all"}, {"repair", "0s"}}, "weak"});
+    fuzz.workloads.push_back({kind, kEventualConsistency, {{"write", "one"}}, "weak"});
+  }
   fuzz.commands = {{"join"},
                    {"decommission"},
                    {"remove_node"},

@@ -115,13 +115,12 @@ sim::Duration ClusterProperties::extend_run() {
   return options_.repair + options_.replay + options_.gossip + 2 * options_.rpc_timeout;
 }
 
-void ClusterProperties::finish() {
-  if (!is_healed_) return;
+void ClusterProperties::check_liveness() {
   const std::string unsettled = find_unsettled_node();
-  if (!unsettled.empty()) return expect(converge_, unsettled);
-  expect(converge_, find_divergence());
-  expect(atomic_, find_partial_batch());
-  if (view_) expect(*view_, find_wrong_view_row());
+  if (!unsettled.empty()) return expect_eventually(converge_, unsettled, is_healed_);
+  expect_eventually(converge_, find_divergence(), is_healed_);
+  expect_eventually(atomic_, find_partial_batch(), is_healed_);
+  if (view_) expect_eventually(*view_, find_wrong_view_row(), is_healed_);
 }
 
 std::string ClusterProperties::find_unsettled_node() const {

@@ -28,7 +28,7 @@ class ClusterProperties final : public WorldProperties {
   /// Extends the run until the `eventually` properties hold, up to a limit that follows from the
   /// intervals of the background work. A short `time.recover` therefore causes no false alarm.
   sim::Duration extend_run() override;
-  void finish() override;
+  void check_liveness() override;
 
  private:
   struct Batch {

@@ -110,7 +110,7 @@ void CellProperties::on_acquired(const LockAcquired& acquired, const sim::Node& 
 
 // A session without KeepAlives ends after one lease, and after another if a client that caches its
 // ephemeral files is dead too. The limit also allows for an election and a slow clock.
-void CellProperties::finish() {
+void CellProperties::check_liveness() {
   const rsm::Replica<Database>* latest = nullptr;
   for (const sim::NodeId id : cell_.group.servers) {
     const sim::Node* node = world_.node(id).find_component(cell_.group.component);
@@ -121,11 +121,13 @@ void CellProperties::finish() {
   if (latest == nullptr) return;
   const sim::Duration limit = 3 * cell_.session_lease + 2 * cell_.lock_delay +
                               2 * cell_.group.options.election_timeout.high;
+  held(dead_sessions_end_);
   for (const auto& entry : latest->machine().state.sessions) {
     const sim::Time granted_at = sessions_[entry.first].granted_at;
     if (granted_at == sim::Time{}) continue;  // it is being opened
     const sim::Duration idle = world_.now() - std::max(granted_at, healed_at_);
-    expect(dead_sessions_end_, idle <= limit, [&] {
+    const bool is_alive = granted_at > healed_at_ && idle <= limit;
+    expect_eventually(dead_sessions_end_, is_alive, idle > limit, [&] {
       return session_text(entry.first) + " is still open or holds locks after " +
              sim::duration_text(idle) + " without a KeepAlive or a fault";
     });

@@ -16,7 +16,7 @@ class CellProperties final : public WorldProperties {
  public:
   CellProperties(sim::World& world, Cell cell);
   void before_healing() override { healed_at_ = world_.now(); }
-  void finish() override;
+  void check_liveness() override;
 
  private:
   struct SessionHistory {

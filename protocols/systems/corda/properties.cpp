@@ -110,8 +110,8 @@ sim::Duration LedgerProperties::extend_run() {
   return has_stalled || !find_unsettled() ? sim::Duration::zero() : kExtensionStep;
 }
 
-void LedgerProperties::finish() {
-  if (progress_at_) expect(settles_, find_unsettled().value_or(""));
+void LedgerProperties::check_liveness() {
+  expect_eventually(settles_, find_unsettled().value_or(""), progress_at_.has_value());
 }
 
 }  // namespace ordeal::protocols::corda

@@ -27,7 +27,7 @@ class LedgerProperties final : public WorldProperties {
   /// Extends the run while the ledger has not settled and parties still record transactions, so
   /// that a backlog of flows causes no false alarm.
   sim::Duration extend_run() override;
-  void finish() override;
+  void check_liveness() override;
 
  private:
   void on_recorded(const Transaction& transaction, const sim::Node& party);

@@ -29,7 +29,7 @@ FuzzSpec fuzz_spec() {
   };
   const FuzzConditions has_sessions = {{"session_tokens", "on"}};
   fuzz.workloads = {
-      {"register", ""},
+      {"register", kEventualConsistency, {}, "real-time"},
       {"register", "linearizable", {has_database, {"reads", "database"}}},
       {"register", "read-your-writes", has_sessions, {}, {"cas", "delete"}},
       {"register", "monotonic-reads", has_sessions, {}, {"cas", "delete"}},

@@ -195,16 +195,14 @@ sim::Duration SyncProperties::extend_run() {
   return has_stalled || world_.now() - *recovered_at_ >= 200 * quiet_max ? 0ms : 100ms;
 }
 
-void SyncProperties::finish() {
-  if (!recovered_at_) return;
-  if (published_) expect(*published_, find_unpublished());
-  expect(converge_, find_divergence());
+void SyncProperties::check_liveness() {
+  const bool is_overdue = recovered_at_.has_value();
+  if (published_) expect_eventually(*published_, find_unpublished(), is_overdue);
+  expect_eventually(converge_, find_divergence(), is_overdue);
 }
 
-// The final reads begin halfway through `time.recover`.
 bool SyncProperties::had_time_to_converge() const {
-  return recovered_at_ &&
-         progress_at_ + options_.cache_ttl <= healed_at_ + (*recovered_at_ - healed_at_) / 2;
+  return progress_at_ + options_.cache_ttl <= final_reads_at_.value_or(world_.now());
 }
 
 std::vector<Diagnostic> SyncProperties::diagnostics() const {

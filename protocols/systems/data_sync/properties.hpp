@@ -36,7 +36,8 @@ class SyncProperties final : public WorldProperties {
   SyncProperties(sim::World& world, Options options);
   void before_healing() override { healed_at_ = progress_at_ = world_.now(); }
   sim::Duration extend_run() override;
-  void finish() override;
+  void before_final_reads() override { final_reads_at_ = world_.now(); }
+  void check_liveness() override;
   bool had_time_to_converge() const override;
   std::vector<Diagnostic> diagnostics() const override;
   std::vector<std::string> warnings() const override;
@@ -94,6 +95,7 @@ class SyncProperties final : public WorldProperties {
   std::uint64_t stale_reads_ = 0;
   sim::Duration staleness_{};  // the largest of any read
   sim::Time healed_at_{};
+  std::optional<sim::Time> final_reads_at_;
   sim::Time progress_at_{};                // when the faults ended, or a log or a view last changed
   std::optional<sim::Time> recovered_at_;  // the end of `time.recover`, unless that is 0s
 };

@@ -132,11 +132,13 @@ void EtcdProperties::check_duration(LeaseId id, const LeaseRecord& lease) {
   });
 }
 
-void EtcdProperties::finish() {
+void EtcdProperties::check_liveness() {
   for (const auto& [id, lease] : leases_) {
     const sim::Duration idle = world_.now() - std::max(undisturbed_since_, lease.last_sent.time);
     const sim::Duration allowed = lease.ttl + group_.options.election_timeout.low + kExpiryDelayMax;
-    expect(leases_expire_, lease.has_ended || idle <= allowed, [&, number = id] {
+    const bool is_kept_alive = lease.last_sent.time > undisturbed_since_ && idle <= allowed;
+    if (is_kept_alive && !lease.has_ended) continue;
+    expect_eventually(leases_expire_, lease.has_ended, idle > allowed, [&, number = id] {
       return "lease " + std::to_string(number) + " still exists after " + sim::duration_text(idle) +
              " without a keep-alive, a fault or an election";
     });

@@ -25,7 +25,7 @@ class EtcdProperties final : public WorldProperties {
   EtcdProperties(sim::World& world, consensus::Group group);
 
   void before_healing() override { undisturbed_since_ = world_.now(); }
-  void finish() override;
+  void check_liveness() override;
 
  private:
   struct ClockReading {

@@ -29,7 +29,7 @@ FuzzSpec fuzz_spec() {
                                            {"window_by", "event_time"},
                                            {"idle_timeout", "!0s"},
                                            {"late", "side_output"}};
-  fuzz.workloads = {{"set", "set", outputs_all_once}, {"set", ""}};
+  fuzz.workloads = {{"set", "set", outputs_all_once}, {"set", kEventualConsistency, {}, "weak"}};
   fuzz.recovery_time = std::chrono::seconds(7);
   fuzz.remove_faults({"duplicate"});  // see spec.hpp
   return fuzz;

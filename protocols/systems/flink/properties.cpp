@@ -159,14 +159,29 @@ sim::Duration JobProperties::extend_run() {
   return options_.checkpoint_timeout + options_.worker_timeout;
 }
 
+void JobProperties::check_liveness() {
+  for (std::uint64_t source = 0; source < inputs_.size(); ++source) {
+    const kafka::Offset end = offset_in(checkpoint_, source);
+    expect_eventually(catches_up_, end >= inputs_[source].end_when_healed, has_stalled(), [&] {
+      return "no checkpoint covers " + record_text({source, end}) +
+             ", which was produced before the faults ended";
+    });
+  }
+  held(ends_);
+  const bool is_overdue = world_.now() - recovered_at_ >= kKafkaRecovery;
+  for (const auto& entry : open_) {
+    const Attempt attempt = entry.second.front().attempt;
+    expect_eventually(ends_, attempt >= checkpoint_.attempt, is_overdue, [&] {
+      return "a transaction of attempt " + std::to_string(attempt) + " is still open in attempt " +
+             std::to_string(checkpoint_.attempt) + ", and hides all later output from consumers";
+    });
+  }
+}
+
 void JobProperties::finish() {
   const std::set<RecordId> in_progress = records_in_progress();
   for (std::uint64_t source = 0; source < inputs_.size(); ++source) {
     const kafka::Offset end = offset_in(checkpoint_, source);
-    expect(catches_up_, end >= inputs_[source].end_when_healed || !has_stalled(), [&] {
-      return "no checkpoint covers " + record_text({source, end}) +
-             ", which was produced before the faults ended";
-    });
     for (RecordId id{source, 0}; id.second < end; ++id.second) {
       const bool is_kept = output_by_.contains(id) || in_progress.contains(id);
       expect(at_least_once_, is_kept || dropped_.contains(id), [&] {
@@ -174,15 +189,6 @@ void JobProperties::finish() {
                " has passed it, and it is neither in a window nor in the output";
       });
     }
-  }
-  if (world_.now() - recovered_at_ < kKafkaRecovery) return;
-  held(ends_);
-  for (const auto& entry : open_) {
-    const Attempt attempt = entry.second.front().attempt;
-    expect(ends_, attempt >= checkpoint_.attempt, [&] {
-      return "a transaction of attempt " + std::to_string(attempt) + " is still open in attempt " +
-             std::to_string(checkpoint_.attempt) + ", and hides all later output from consumers";
-    });
   }
 }
 

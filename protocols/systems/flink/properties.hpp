@@ -31,6 +31,7 @@ class JobProperties final : public WorldProperties {
   JobProperties(sim::World& world, const Options& options);
   void before_healing() override;
   sim::Duration extend_run() override;
+  void check_liveness() override;
   void finish() override;
   /// Returns true if all input has been output, and clients have read all output.
   bool had_time_to_converge() const override;

@@ -17,7 +17,7 @@ FuzzSpec fuzz_spec() {
   // In GFS, a reader may see a failed append that later readers miss, so only the final read
   // counts.
   fuzz.workloads = {{"set", "set", {{"mode", "gfs"}}},
-                    {"register", "", {{"mode", "gfs"}}, "", {"cas"}},
+                    {"register", kEventualConsistency, {{"mode", "gfs"}}, "", {"cas"}},
                     {"set", "set-full", {{"mode", "hdfs"}}}};
   fuzz.favor_faults({"client_crash", "client_pause", "client_isolate"}, 2);
   fuzz.recovery_time = std::chrono::seconds(7);

@@ -211,9 +211,7 @@ sim::Duration FileProperties::extend_run() {
   return config_.heartbeat;
 }
 
-void FileProperties::finish() {
-  report_regions();
-  if (!had_time_to_converge()) return;
+void FileProperties::check_liveness() {
   for (const auto& [handle, chunk] : chunks_) {
     if (chunk.record.version != 0 && !chunk.record.is_removed) check_placement(handle);
   }
@@ -229,12 +227,12 @@ void FileProperties::check_placement(Handle handle) {
   Servers servers;
   for (const auto& replica : current_replicas(handle)) servers.push_back(replica.first);
   const std::size_t wanted = wanted_replicas();
-  expect(is_replicated_, servers.size() >= wanted, [&] {
+  expect_eventually(is_replicated_, servers.size() >= wanted, had_time_to_converge(), [&] {
     return chunk_text(handle) + " has " + std::to_string(servers.size()) + " of " +
            std::to_string(wanted) + " replicas";
   });
   if (servers.size() < 2 || rack_count(config_.chunkservers) < 2) return;
-  expect(spans_racks_, rack_count(servers) >= 2, [&] {
+  expect_eventually(spans_racks_, rack_count(servers) >= 2, had_time_to_converge(), [&] {
     return "all replicas of " + chunk_text(handle) + " are in rack " +
            world_.kernel().machine(servers.front()).rack;
   });

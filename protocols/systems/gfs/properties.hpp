@@ -16,7 +16,8 @@ class FileProperties final : public WorldProperties {
   void before_healing() override { healed_at_ = world_.now(); }
   /// Gives a chunk that lacks a replica up to 30 more heartbeats to get it.
   sim::Duration extend_run() override;
-  void finish() override;
+  void check_liveness() override;
+  void finish() override { report_regions(); }
   bool had_time_to_converge() const override;
   /// Lists the regions at the end of the run.
   std::vector<Diagnostic> diagnostics() const override { return diagnostics_; }

@@ -13,7 +13,7 @@ FuzzSpec fuzz_spec() {
   };
   // With local reads, a server that has lost its regions returns stale values.
   fuzz.workloads = {{"register", "linearizable", {{"reads", "sync"}}},
-                    {"register", "", {{"reads", "local"}}}};
+                    {"register", kEventualConsistency, {{"reads", "local"}}, "real-time"}};
   fuzz.commands = {{"move", {{"key", {"x", "y", "z"}}}}};
   // An append to the log takes some ten message delays and syncs.
   fuzz.latency_max = std::chrono::milliseconds(5);

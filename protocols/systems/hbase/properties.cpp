@@ -140,10 +140,9 @@ sim::Duration RegionProperties::extend_run() {
                                                                      : kPollInterval;
 }
 
-void RegionProperties::finish() {
-  if (!is_healed_) return;
-  expect(is_online_, check_online());
-  expect(one_master_, check_masters());
+void RegionProperties::check_liveness() {
+  expect_eventually(is_online_, check_online(), is_healed_);
+  expect_eventually(one_master_, check_masters(), is_healed_);
 }
 
 }  // namespace ordeal::protocols::hbase

@@ -15,7 +15,7 @@ class RegionProperties final : public WorldProperties {
   RegionProperties(sim::World& world, Config config, std::vector<sim::NodeId> masters);
   void before_healing() override { healed_at_ = world_.now(); }
   sim::Duration extend_run() override;
-  void finish() override;
+  void check_liveness() override;
 
  private:
   struct RegionHistory {

@@ -45,7 +45,8 @@ FuzzSpec consumer_group_fuzz_spec() {
       {"consensus", {"raft", "raft", "paxos"}},
   };
   fuzz.workloads = {{"set", "set", {{"commit", "with_output"}}},
-                    {"set", "", {{"commit", "!with_output"}}}};
+                    {"set", kEventualConsistency, {{"commit", "after"}}},
+                    {"set", kEventualConsistency, {{"commit", "before"}}, "weak"}};
   fuzz.recovery_time = std::chrono::seconds(8);
   return fuzz;
 }

@@ -107,13 +107,19 @@ bool ProcessorProperties::had_time_to_converge() const {
   return is_idle ? unread_.empty() : has_stalled();
 }
 
-void ProcessorProperties::finish() {
+void ProcessorProperties::check_liveness() {
   for (Partition i = 0; i < inputs_.size(); ++i) {
     const Input& input = inputs_[i];
-    expect(catches_up_, input.committed >= input.end_when_healed || !has_stalled(), [&] {
+    expect_eventually(catches_up_, input.committed >= input.end_when_healed, has_stalled(), [&] {
       return "the group has not committed past " + record_text({i, input.committed}) +
              ", which was produced before the faults ended";
     });
+  }
+}
+
+void ProcessorProperties::finish() {
+  for (Partition i = 0; i < inputs_.size(); ++i) {
+    const Input& input = inputs_[i];
     // The coordinator may write the marker for the offsets before that for the output.
     if (is_output_open()) continue;
     for (Offset offset = 0; offset < std::min(input.committed, input.end_when_healed); ++offset) {

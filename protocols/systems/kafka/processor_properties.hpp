@@ -27,6 +27,7 @@ class ProcessorProperties final : public WorldProperties {
  public:
   ProcessorProperties(sim::World& world, const ProcessorOptions& options);
   void before_healing() override;
+  void check_liveness() override;
   void finish() override;
   /// Returns true if a client has read the complete output, or the group has stalled.
   bool had_time_to_converge() const override;

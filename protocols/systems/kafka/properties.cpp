@@ -121,12 +121,10 @@ void KafkaProperties::before_healing() {
   }
 }
 
-// Checks liveness, but only if the run continued for at least `kCatchUpTimeout` after faults were
-// healed.
-void KafkaProperties::finish() {
-  if (world_.now() - healed_at_ < kCatchUpTimeout) return;
+void KafkaProperties::check_liveness() {
+  const bool is_overdue = world_.now() - healed_at_ >= kCatchUpTimeout;
   for (std::uint64_t i = 0; i < partitions_.size(); ++i) {
-    expect(all_replicas_in_sync_, partitions_[i].was_healthy, [&] {
+    expect_eventually(all_replicas_in_sync_, partitions_[i].was_healthy, is_overdue, [&] {
       return "since the faults were healed the replicas of " + text(i) +
              " were never all in sync; now " + std::to_string(partitions_[i].in_sync) + " are";
     });

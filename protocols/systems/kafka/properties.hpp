@@ -29,7 +29,7 @@ class KafkaProperties final : public WorldProperties {
   KafkaProperties(sim::World& world, const Options& options);
 
   void before_healing() override;
-  void finish() override;
+  void check_liveness() override;
 
  private:
   /// The observed state of a partition. Records are represented by their hashes.

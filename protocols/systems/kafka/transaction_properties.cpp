@@ -78,12 +78,12 @@ void TransactionProperties::before_healing() {
   }
 }
 
-void TransactionProperties::finish() {
-  if (world_.now() - healed_at_ < time_to_end_) return;
+void TransactionProperties::check_liveness() {
+  const bool is_overdue = world_.now() - healed_at_ >= time_to_end_;
   held(end_);
   for (const RecordId& id : open_when_healed_) {
     const Transactional& record = records_.at(id);
-    expect(end_, record.marker.has_value(), [&] {
+    expect_eventually(end_, record.marker.has_value(), is_overdue, [&] {
       return transaction_text(record.producer) + " is still open, and blocks consumers at " +
              position_text(id.first, id.second);
     });

@@ -24,7 +24,7 @@ class TransactionProperties final : public WorldProperties {
  public:
   TransactionProperties(sim::World& world, const Options& options);
   void before_healing() override;
-  void finish() override;
+  void check_liveness() override;
 
  private:
   using RecordId = std::pair<Partition, Offset>;

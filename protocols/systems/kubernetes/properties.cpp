@@ -143,8 +143,8 @@ sim::Duration ClusterProperties::extend_run() {
   return kExtensionStep;
 }
 
-void ClusterProperties::finish() {
-  if (is_healed_) expect(converges_, find_divergence().value_or(""));
+void ClusterProperties::check_liveness() {
+  expect_eventually(converges_, find_divergence().value_or(""), is_healed_);
 }
 
 }  // namespace ordeal::protocols::kubernetes

@@ -31,7 +31,7 @@ class ClusterProperties final : public WorldProperties {
   /// Extends the run until the cluster has converged, up to a limit that follows from the timeouts
   /// and the number of replicas. A short `time.recover` therefore causes no false alarm.
   sim::Duration extend_run() override;
-  void finish() override;
+  void check_liveness() override;
 
  private:
   struct Container {

@@ -149,10 +149,8 @@ sim::Duration JobProperties::extend_run() {
   return is_extended ? step : sim::Duration{};
 }
 
-void JobProperties::finish() {
-  check_deferred();
-  if (!is_liveness_checked()) return;
-  expect(jobs_finish_, running_.empty(), [&] {
+void JobProperties::check_liveness() {
+  expect_eventually(jobs_finish_, running_.empty(), is_liveness_checked(), [&] {
     return "job " + std::to_string(running_.begin()->first) +
            " is still running, although all faults have been healed";
   });

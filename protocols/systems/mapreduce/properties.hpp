@@ -23,7 +23,8 @@ class JobProperties final : public WorldProperties {
   JobProperties(sim::World& world, const Options& options);
   void before_healing() override { healed_at_ = progressed_at_ = world_.now(); }
   sim::Duration extend_run() override;
-  void finish() override;
+  void check_liveness() override;
+  void finish() override { check_deferred(); }
   /// Returns the numbers of jobs, attempts and fetched records.
   std::vector<Diagnostic> diagnostics() const override;
 

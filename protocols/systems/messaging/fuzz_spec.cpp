@@ -47,8 +47,15 @@ FuzzSpec fuzz_spec() {
       {"counter", "counter", {exactly_once, direct}},
       {"register", "linearizable", {exactly_once, direct}},
       {"counter", "counter", {exactly_once, {"max_deliveries", "1000000000"}}, "eventual"},
-      {"counter", ""},
-      {"register", ""},
+      {"counter", kEventualConsistency, {{"guarantee", "!at_least_once"}}, "weak"},
+      {"register",
+       kEventualConsistency,
+       {{"guarantee", "!at_most_once"}, {"max_deliveries", "1000000000"}}},
+      {"register",
+       kEventualConsistency,
+       {{"guarantee", "!at_most_once"}, {"max_deliveries", "2"}},
+       "weak"},
+      {"register", kEventualConsistency, {at_most_once}, "weak"},
   };
   fuzz.commands = {{"flip_bit", {}, {{"checksum", "end_to_end"}, {"error_correction", "on"}}}};
   fuzz.faults.push_back({.name = "unchecked_corrupt",

@@ -102,7 +102,6 @@ void DeliveryProperties::on_processed(const Record& record) {
 void DeliveryProperties::finish() {
   const Broker* broker = world_.node(options_.broker).program<Broker>();
   const Database* database = world_.node(options_.database).program<Database>();
-  if (drains_ && broker != nullptr) check_queues_drain(*broker);
   if (!at_least_once_ || database == nullptr || (broker == nullptr && !options_.is_direct)) return;
   std::set<CopyId> kept;
   for (const Record& record : database->journal().records()) {
@@ -121,15 +120,19 @@ void DeliveryProperties::finish() {
   check_nothing_is_lost(kept);
 }
 
-void DeliveryProperties::check_queues_drain(const Broker& broker) {
+void DeliveryProperties::check_liveness() {
+  const Broker* broker = world_.node(options_.broker).program<Broker>();
+  if (!drains_ || broker == nullptr) return;
   // A fault may have cost one attempt, and the network may lose further ones.
   const sim::Duration attempt =
       options_.visibility_timeout + options_.work + kLongPoll + options_.request_timeout;
-  for (std::uint64_t index = 0; index < std::min(broker.queues().size(), deleted_at_.size());
+  for (std::uint64_t index = 0; index < std::min(broker->queues().size(), deleted_at_.size());
        ++index) {
-    const auto& entries = broker.queues()[index].entries();
+    const auto& entries = broker->queues()[index].entries();
     const sim::Time since = std::max(healed_at_, deleted_at_[index]);
-    expect(*drains_, entries.empty() || world_.now() - since < 4 * attempt, [&] {
+    const bool has_stalled = world_.now() - since >= 4 * attempt;
+    expect_eventually(*drains_, entries.empty(), has_stalled, [&] {
+      if (!has_stalled) return std::to_string(entries.size()) + " messages are still queued";
       const Queue::Entry& oldest = entries.begin()->second;
       return text(messages_[index_of(oldest.message)], index) + " is still queued after " +
              std::to_string(oldest.deliveries) + " deliveries, and no message has left its queue " +
@@ -169,7 +172,7 @@ std::string DeliveryProperties::cause_of_loss(const Copy& copy) const {
 bool DeliveryProperties::had_time_to_converge() const {
   const Broker* broker = world_.node(options_.broker).program<Broker>();
   const auto is_empty = [](const Queue& queue) { return queue.entries().empty(); };
-  return processed_at_ < healed_at_ + (world_.now() - healed_at_) / 2 &&
+  return processed_at_ < final_reads_at_.value_or(world_.now()) &&
          (options_.is_direct || (broker && std::ranges::all_of(broker->queues(), is_empty)));
 }
 

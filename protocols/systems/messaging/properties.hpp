@@ -27,6 +27,8 @@ class DeliveryProperties final : public WorldProperties {
  public:
   DeliveryProperties(sim::World& world, const Options& options);
   void before_healing() override { healed_at_ = world_.now(); }
+  void before_final_reads() override { final_reads_at_ = world_.now(); }
+  void check_liveness() override;
   void finish() override;
   /// Returns true if the queues were empty, and all effects applied, before the final reads began.
   bool had_time_to_converge() const override;
@@ -55,7 +57,6 @@ class DeliveryProperties final : public WorldProperties {
   void check_new_records(const sim::Node& node);
   void on_enqueued(const Record& record);
   void on_processed(const Record& record);
-  void check_queues_drain(const Broker& broker);
   void check_nothing_is_lost(const std::set<CopyId>& kept);
   std::string cause_of_loss(const Copy& copy) const;
   std::string text(const Tracked& tracked, std::uint64_t subscription) const;
@@ -82,6 +83,7 @@ class DeliveryProperties final : public WorldProperties {
   std::vector<sim::Time> deleted_at_;  // by subscription: the latest deletion from its queue
   sim::Time processed_at_{};           // the latest effect
   sim::Time healed_at_{};
+  std::optional<sim::Time> final_reads_at_;
 };
 
 }  // namespace ordeal::protocols::messaging

@@ -10,6 +10,8 @@ FuzzSpec fuzz_spec() {
                    {"confirmations", {"1", "2", "3", "6"}},
                    {"attacker", {"none", "none", "10%", "30%"}},
                    {"head_start", {"mined", "expected"}}};
+  // The ledger is a single set, and any confirmation can be undone.
+  fuzz.workloads = {{.kind = "set", .checker = kEventualConsistency, .numbers = {{"keys", 1}}}};
   fuzz.recovery_time = std::chrono::seconds(1);
   return fuzz;
 }

@@ -87,10 +87,9 @@ sim::Duration ChainProperties::extend_run() {
   return ++extensions_ <= kExtensionsMax ? options_.block_interval : sim::Duration{};
 }
 
-void ChainProperties::finish() {
-  if (!is_healed_) return;
-  expect(converge_, find_fork());
-  expect(remain_, find_missing_payment());
+void ChainProperties::check_liveness() {
+  expect_eventually(converge_, find_fork(), is_healed_);
+  expect_eventually(remain_, find_missing_payment(), is_healed_);
 }
 
 std::vector<Diagnostic> ChainProperties::diagnostics() const {

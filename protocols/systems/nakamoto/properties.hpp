@@ -17,7 +17,7 @@ class ChainProperties final : public WorldProperties {
  public:
   ChainProperties(sim::World& world, Options options);
   sim::Duration extend_run() override;
-  void finish() override;
+  void check_liveness() override;
   std::vector<Diagnostic> diagnostics() const override;
 
  private:

@@ -74,14 +74,16 @@ void PartitionProperties::before_healing() {
   epoch_at_healing_ = begun_epoch_;
 }
 
-void PartitionProperties::finish() {
+void PartitionProperties::check_liveness() {
   // A rebalance makes three calls to each server, each of which may take almost a timeout.
   const auto calls = static_cast<std::int64_t>(3 * options_.servers.size() + 3);
-  if (healed_at_ && world_.now() - *healed_at_ >= calls * options_.request_timeout) {
-    expect(rebalance_ends_, completed_.epoch() >= epoch_at_healing_, [&] {
-      return "the rebalance to epoch " + std::to_string(epoch_at_healing_) + " has not finished";
-    });
-  }
+  const bool is_overdue = world_.now() - healed_at_.value() >= calls * options_.request_timeout;
+  expect_eventually(rebalance_ends_, completed_.epoch() >= epoch_at_healing_, is_overdue, [&] {
+    return "the rebalance to epoch " + std::to_string(epoch_at_healing_) + " has not finished";
+  });
+}
+
+void PartitionProperties::finish() {
   measure({});  // in case the controller has never run
   if (!requests_.empty()) figures_.push_back({"Requests in this run", {shares_text(requests_)}});
 }

@@ -13,6 +13,7 @@ class PartitionProperties final : public WorldProperties {
   /// REQUIRES: the nodes have not started yet.
   PartitionProperties(sim::World& world, const Options& options);
   void before_healing() override;
+  void check_liveness() override;
   void finish() override;
   std::vector<Diagnostic> diagnostics() const override { return figures_; }
 

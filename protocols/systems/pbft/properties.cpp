@@ -57,18 +57,18 @@ void PbftProperties::before_healing() {
 }
 
 // The final reads may still be in progress, so the replicas need not be idle.
-void PbftProperties::finish() {
+void PbftProperties::check_liveness() {
   const sim::Duration needed = 8 * std::max(options_.view_timeout, 2 * options_.retransmit);
-  if (!healed_at_ || world_.now() - *healed_at_ < needed) return;
+  const bool is_overdue = world_.now() - healed_at_.value() >= needed;
   for (const sim::NodeId id : options_.replicas) {
     const sim::Node& node = world_.node(id);
     const Replica* replica = node.program<Replica>();
     if (replica == nullptr || !byzantine_->is_correct(id)) continue;
-    expect(converge_, replica->executed() >= executed_before_healing_, [&] {
+    expect_eventually(converge_, replica->executed() >= executed_before_healing_, is_overdue, [&] {
       return node.name() + " has executed only " + std::to_string(replica->executed()) + " of " +
              std::to_string(executed_before_healing_) + " requests";
     });
-    expect(converge_, replica->longest_wait() < needed / 2, [&] {
+    expect_eventually(converge_, replica->longest_wait() < needed / 2, is_overdue, [&] {
       return "a request has waited at " + node.name() + " for " +
              sim::duration_text(
                  std::chrono::ceil<std::chrono::milliseconds>(replica->longest_wait()));

@@ -26,7 +26,7 @@ class PbftProperties final : public WorldProperties {
   /// REQUIRES: the replicas have not started yet.
   PbftProperties(sim::World& world, Options options);
   void before_healing() override;
-  void finish() override;
+  void check_liveness() override;
   /// Points out a run with more than f Byzantine replicas.
   std::vector<Diagnostic> diagnostics() const override;
 

@@ -22,9 +22,11 @@ FuzzSpec fuzz_spec() {
   };
   // Without semantic locks, a read may include an add that fails later. If the first step is
   // optional, a read may lack an add that succeeded.
+  const FuzzConditions dirty_reads = {{"semantic_lock", "off"}, {"optional_step", "!1"}};
   fuzz.workloads = {{"counter", "counter", {{"semantic_lock", "on"}, {"optional_step", "!1"}}},
-                    {"counter", "", {{"semantic_lock", "off"}}},
-                    {"counter", "", {{"semantic_lock", "on"}, {"optional_step", "1"}}}};
+                    {"counter", "counter", dirty_reads, "eventual", {"read"}},
+                    {"counter", kEventualConsistency, dirty_reads, "weak"},
+                    {"counter", kEventualConsistency, {{"optional_step", "1"}}, "weak"}};
   fuzz.served_within = std::chrono::seconds(5);
   return fuzz;
 }

@@ -167,9 +167,8 @@ sim::Duration SagaProperties::extend_run() {
   return unfinished_ == 0 || is_stuck ? sim::Duration::zero() : retry;
 }
 
-void SagaProperties::finish() {
-  if (!is_healed_) return;
-  expect(ends_, unfinished_ == 0, [&] {
+void SagaProperties::check_liveness() {
+  expect_eventually(ends_, unfinished_ == 0, is_healed_, [&] {
     const auto stuck =
         std::ranges::find_if(sagas_, [](const auto& entry) { return !entry.second.result; });
     return stuck->first + " is stuck with " + steps_text(stuck->second);

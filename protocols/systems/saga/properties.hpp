@@ -34,7 +34,7 @@ class SagaProperties final : public WorldProperties {
   /// Extends the run while unfinished sagas make progress, so that a short `time.recover` causes no
   /// false alarm.
   sim::Duration extend_run() override;
-  void finish() override;
+  void check_liveness() override;
 
  private:
   enum class StepState : std::uint8_t { not_applied, rejected, applied, compensated };

@@ -90,33 +90,36 @@ void StoreProperties::before_healing() {
 }
 
 // Transactions and moves that began after the faults were healed may still be in progress.
-void StoreProperties::finish() {
-  if (!healed_at_ || world_.now() - *healed_at_ < kCatchUpTimeout) return;
+void StoreProperties::check_liveness() {
+  const bool is_overdue = world_.now() - healed_at_.value() >= kCatchUpTimeout;
+  held(in_doubt_resolved_);
   for (const auto& entry : in_doubt_) {
     const Shard* shard = latest<Shard>(world_, layout_.shards[entry.first]);
-    expect(in_doubt_resolved_, shard == nullptr || !shard->state.prepared.contains(entry.second),
-           [&] {
-             return shard_name(entry.first) + " is still in doubt about " + name_of(entry.second);
-           });
+    expect_eventually(
+        in_doubt_resolved_, shard == nullptr || !shard->state.prepared.contains(entry.second),
+        is_overdue, [&] {
+          return shard_name(entry.first) + " is still in doubt about " + name_of(entry.second);
+        });
   }
   const auto* directory = latest<Directory>(world_, layout_.map);
   if (directory == nullptr) return;
   const std::optional<Move>& move = directory->state.moving;
-  expect(moves_complete_, !move || move->number > moves_begun_, [&] {
+  expect_eventually(moves_complete_, !move || move->number > moves_begun_, is_overdue, [&] {
     return "the range that starts at \"" + move->range.first + "\" is still moving from " +
            shard_name(move->from) + " to " + shard_name(move->to);
   });
-  check_ranges(directory->state);
+  check_ranges(directory->state, is_overdue);
 }
 
-void StoreProperties::check_ranges(const ShardMap& map) {
+void StoreProperties::check_ranges(const ShardMap& map, bool is_overdue) {
   for (const auto& range : map.ranges.owners) {
     if (map.moving && map.moving->range.contains(range.first)) continue;
     const Shard* shard = latest<Shard>(world_, layout_.shards[range.second]);
-    expect(ranges_served_, shard == nullptr || shard->owns(range.first), [&] {
-      return "the map gives the range that starts at \"" + range.first + "\" to " +
-             shard_name(range.second) + ", which does not have it";
-    });
+    expect_eventually(ranges_served_, shard == nullptr || shard->owns(range.first), is_overdue,
+                      [&] {
+                        return "the map gives the range that starts at \"" + range.first +
+                               "\" to " + shard_name(range.second) + ", which does not have it";
+                      });
   }
 }
 

@@ -17,7 +17,7 @@ class StoreProperties final : public WorldProperties {
   /// REQUIRES: the nodes have not started yet.
   StoreProperties(sim::World& world, const Layout& layout);
   void before_healing() override;
-  void finish() override;
+  void check_liveness() override;
 
  private:
   /// Liveness bound: the time for elections, an inquiry and the rest of a move.
@@ -26,7 +26,7 @@ class StoreProperties final : public WorldProperties {
   std::optional<ShardIndex> first_to_apply(const sim::Node& component);
   void on_ended(const Ended& event, ShardIndex shard);
   void on_move_advanced(const MoveAdvanced& event, const sim::Node& component);
-  void check_ranges(const ShardMap& map);
+  void check_ranges(const ShardMap& map, bool is_overdue);
 
   const Layout layout_;
   RangeMap owners_;                  // changes when a target first applies Install

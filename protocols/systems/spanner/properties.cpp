@@ -135,18 +135,22 @@ void SpannerProperties::on(const SnapshotRead& event, const sim::Node& node) {
   });
 }
 
-void SpannerProperties::finish() {
+// A transaction that began after the faults were healed may still be in progress.
+void SpannerProperties::check_liveness() {
   for (const consensus::Group& shard : options_.shards) {
     for (const sim::NodeId id : shard.servers) {
       const sim::Node* node = world_.node(id).find_component(shard.component);
       const auto* replica = node != nullptr ? rsm::replica_on<Store>(*node) : nullptr;
-      if (replica == nullptr || world_.now() - healed_at_ < kCatchUpTimeout) continue;
-      const auto& prepared = replica->machine().state.prepared;
-      const auto overdue = std::ranges::find_if(prepared, [&](const auto& entry) {
-        return world_.now() - transactions_[entry.first].started_at >= kCatchUpTimeout;
-      });
-      expect(in_doubt_resolved_, overdue == prepared.end(),
-             [&] { return name(*node) + " is still in doubt about " + name(overdue->first); });
+      if (replica == nullptr) continue;
+      held(in_doubt_resolved_);
+      for (const auto& entry : replica->machine().state.prepared) {
+        const sim::Time started_at = transactions_[entry.first].started_at;
+        const bool is_overdue = world_.now() - std::max(started_at, healed_at_) >= kCatchUpTimeout;
+        if (started_at > healed_at_ && !is_overdue) continue;
+        expect_eventually(in_doubt_resolved_, false, is_overdue, [&] {
+          return name(*node) + " is still in doubt about " + name(entry.first);
+        });
+      }
     }
   }
 }

@@ -20,7 +20,7 @@ class SpannerProperties final : public WorldProperties {
   /// REQUIRES: the nodes have not started yet.
   SpannerProperties(sim::World& world, const Options& options);
   void before_healing() override { healed_at_ = world_.now(); }
-  void finish() override;
+  void check_liveness() override;
 
  private:
   /// Liveness bound: no participant may be in doubt for this long after faults are healed.

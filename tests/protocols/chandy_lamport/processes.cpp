@@ -58,7 +58,10 @@ void Processes::run_with_faults(const sim::RandomFaults& faults, sim::Duration s
 }
 
 std::string Processes::error_message() {
-  if (!std::exchange(finished_, true)) properties_->finish();
+  if (!std::exchange(finished_, true)) {
+    properties_->check_liveness();
+    properties_->finish();
+  }
   return violation_message_of(world, *properties_);
 }
 

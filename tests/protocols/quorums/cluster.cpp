@@ -139,7 +139,10 @@ void Cluster::run_with_faults(const sim::RandomFaults& faults, const Next& next,
 }
 
 std::string Cluster::error_message() {
-  if (!std::exchange(finished_, true)) properties_->finish();
+  if (!std::exchange(finished_, true)) {
+    properties_->check_liveness();
+    properties_->finish();
+  }
   return violation_message_of(world, *properties_);
 }
 

@@ -196,22 +196,25 @@ TEST_CASE("every server catches up") {
   SUBCASE("the fault is healed") {
     cluster.heal(cut);
     cluster.world.run_for(2s);
-    cluster.properties().finish();
+    cluster.properties().check_liveness();
     CHECK(cluster.error_message() == "");
     CHECK(cluster.checks("replicas-catch-up") == 3);
   }
   SUBCASE("the fault is not healed") {
     cluster.world.run_for(2s);
-    cluster.properties().finish();
+    cluster.properties().check_liveness();
     CHECK(cluster.error_message() ==
           "replicas-catch-up: n" + std::to_string(fixture.follower) +
               " has applied entries up to index 2, and those up to index 3 were committed before "
               "the faults were healed");
   }
-  SUBCASE("checked only when there was time to recover") {
+  SUBCASE("pending until there was time to recover") {
     cluster.world.run_for(1s);
-    cluster.properties().finish();
+    CHECK(cluster.properties().unsatisfied_liveness() ==
+          std::vector<std::string>{"replicas-catch-up"});
     CHECK(cluster.checks("replicas-catch-up") == 0);
+    cluster.properties().check_liveness();
+    CHECK(cluster.error_message() == "");
   }
 }
 TEST_CASE("coverage properties count only the events that occurred") {

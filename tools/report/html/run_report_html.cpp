@@ -53,6 +53,19 @@ std::string facts_of(const RunHtmlInput& run) {
   return "<p class=\"facts\">" + out + "</p>\n";
 }
 
+// Returns the outcome of each check, with its evidence.
+std::string checks_of(const RunResult& result) {
+  std::string out;
+  for (const CheckResult& check : result.checks) {
+    if (check.is_about_run) continue;
+    out += "<span>" + escaped(check.name) + ": " + evaluation_text(check.evaluation());
+    if (check.evaluation() == Evaluation::held)
+      out += " (" + counted(check.evidence, "observation") + ')';
+    out += "</span> ";
+  }
+  return out.empty() ? out : "<p class=\"facts\" aria-label=\"checks\">" + out + "</p>\n";
+}
+
 constexpr std::string_view kSpaceTime = R"html(<div class="live">
 <div class="tools"><button data-key="m">the moment that matters <b>m</b></button>
 <button data-key="p" aria-label="previous event">&#8592; <b>p</b></button>
@@ -100,7 +113,8 @@ std::string summary_section(const RunHtmlInput& run) {
   }
   const std::string brief = violation_summary(run.record);
   if (!brief.empty()) out += "<p class=\"brief\">" + escaped(brief) + "</p>\n";
-  return out + "<p class=\"command\">" + escaped(run.replay) + "</p>\n" + facts_of(run);
+  return out + "<p class=\"command\">" + escaped(run.replay) + "</p>\n" + facts_of(run) +
+         checks_of(run.result);
 }
 
 std::string space_time_of(const RunHtmlInput& run) {

@@ -35,6 +35,7 @@ void run_gfs_client(Mode mode, const std::function<void(sim::Node&, FileSystem&)
   });
   CHECK(world.run_for(std::chrono::seconds(10)));
   CHECK(has_finished);
+  properties.check_liveness();
   properties.finish();
   for (const Property& property : properties.all()) CHECK(property.first_violation == "");
   world.end();
