@@ -25,7 +25,7 @@ endif()
 # Boost 1.81 is the first packaged version with Describe, PFR and Context. Boost and yaml-cpp differ in
 # each release of Debian and Ubuntu, so both are linked statically and one binary runs on all releases.
 set(Boost_USE_STATIC_LIBS ON)
-find_package(Boost 1.81 REQUIRED COMPONENTS context)
+find_package(Boost 1.81 REQUIRED CONFIG COMPONENTS context)
 find_package(yaml-cpp REQUIRED)
 set(yaml_cpp yaml-cpp)
 if(TARGET yaml-cpp::yaml-cpp)  # since 0.8

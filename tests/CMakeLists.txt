@@ -7,10 +7,14 @@ add_library(ordeal_doctest OBJECT main.cpp)
 target_link_libraries(ordeal_doctest PRIVATE ordeal_flags)
 
 # ordeal_test(NAME LABEL COMMAND...): adds a ctest that may use `sim` and may report itself as skipped.
-# Expected failures inside a test are not reported to GitHub.
+# Expected failures inside a test are not reported to GitHub. Tests that compile code or trace programs depend
+# on the host's compiler, C library and interpreters. They get the label `host`, and CI repeats them on Debian 13.
 function(ordeal_test name label)
+  if(name MATCHES "^(sim/process|redirect|templates|installed_program|golden_digests|test_setup|tools/(crash|exec/|learn/sandbox/)|exercises/0[17])")
+    list(APPEND label host)
+  endif()
   add_test(NAME ${name} COMMAND ${ARGN} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
-  set_tests_properties(${name} PROPERTIES LABELS ${label} SKIP_REGULAR_EXPRESSION "SKIPPED: "
+  set_tests_properties(${name} PROPERTIES LABELS "${label}" SKIP_REGULAR_EXPRESSION "SKIPPED: "
     ENVIRONMENT_MODIFICATION "PATH=path_list_prepend:${PROJECT_BINARY_DIR}/bin;GITHUB_ACTIONS=unset:")
 endfunction()
 
@@ -185,7 +189,8 @@ if(NOT ORDEAL_SANITIZE)
       -DCMAKE_BUILD_TYPE=Release -UCMAKE_MAKE_PROGRAM -UCMAKE_AR -UCMAKE_RANLIB  # PATH differs in each run
     --test-command ${CMAKE_CTEST_COMMAND} --output-on-failure)
   set_tests_properties(templates/install templates/install_shared PROPERTIES FIXTURES_SETUP installed)
-  set_tests_properties(templates PROPERTIES FIXTURES_REQUIRED installed FIXTURES_SETUP templates)
+  set_tests_properties(templates PROPERTIES FIXTURES_REQUIRED installed FIXTURES_SETUP templates
+    FAIL_REGULAR_EXPRESSION "CMake Warning [(]dev[)]")
   foreach(program keeper service lock tickets)  # each prints the schema of its own protocol
     ordeal_test(templates/schema/${program} unit env SIM=${PROJECT_BINARY_DIR}/templates/${program}
       ${schema_check} valid tools/templates/${program})

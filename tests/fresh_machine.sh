@@ -1,20 +1,25 @@
 #!/usr/bin/env bash
-# fresh_machine.sh [--working-tree] [SUITE [COMMAND...]]: checks that each command of the README works by
-# itself on a minimal installation of Debian or Ubuntu.
+# fresh_machine.sh [--working-tree] [--share-cache] [SUITE [COMMAND...]]: checks that each command of the
+# README works by itself on a minimal installation of Debian or Ubuntu.
 #
 # SUITE is a release: bookworm (the default), trixie, noble. Each command gets a new root file system with
 # a clean clone of the last commit (--working-tree: the files as they are) in /root/ordeal. It runs in its
 # own mount and process namespaces, with /proc, /sys and /dev mounted as on a real machine, so no mount or
 # process outlives it. The host's settings for apt, name resolution and proxies are copied.
+# With --share-cache, the machine also gets ccache and uses the cache of this one, if this one has ccache.
 # Requires root and debootstrap.
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)
 
-working_tree=no
-if [[ ${1-} == --working-tree ]]; then
-  working_tree=yes
+working_tree=no cache=''
+while [[ ${1-} == --* ]]; do
+  case $1 in
+    --working-tree) working_tree=yes ;;
+    --share-cache) ! command -v ccache >/dev/null || cache=$(ccache --get-config cache_dir) ;;
+    *) echo "unknown flag $1; the flags are --working-tree and --share-cache" && exit 64 ;;
+  esac
   shift
-fi
+done
 suite=${1:-bookworm}
 commands=("${@:2}")
 if ((${#commands[@]} == 0)); then
@@ -36,8 +41,8 @@ case $suite in
     head -n 1) || true ;;
 esac
 echo "== debootstrap $suite"
-debootstrap --variant=minbase --components="$components" "$suite" "$work/base" ${mirror:+"$mirror"} \
-  >"$work/debootstrap.log" 2>&1 || { tail -n 20 "$work/debootstrap.log"; exit 1; }
+debootstrap --variant=minbase --components="$components" ${cache:+--include=ccache} \
+  "$suite" "$work/base" ${mirror:+"$mirror"} >"$work/debootstrap.log" 2>&1 || { tail -n 20 "$work/debootstrap.log"; exit 1; }
 cp -r /etc/apt/apt.conf.d/. "$work/base/etc/apt/apt.conf.d/"
 cp -L /etc/resolv.conf /etc/hosts "$work/base/etc/"
 
@@ -59,6 +64,10 @@ boot() {
   mount --rbind /sys sys
   mount --rbind /dev dev
   mount -t tmpfs tmpfs dev/shm
+  if [[ -n $cache ]]; then
+    mkdir -p "$cache" root/.cache/ccache
+    mount --bind "$cache" root/.cache/ccache
+  fi
   pivot_root . mnt
   hash -r
   umount --lazy /mnt
@@ -66,6 +75,7 @@ boot() {
   exit
 }
 export -f boot
+export cache
 
 mapfile -t proxies < <(env | grep -iE '^(https?|no|all|ftp)_proxy=' || true)
 passed=0 failed=0

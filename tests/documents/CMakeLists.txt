@@ -24,6 +24,11 @@ foreach(document IN LISTS documents)
   elseif(commands)
     ordeal_test(${document} document ${CMAKE_CURRENT_SOURCE_DIR}/run_document ${document})
   endif()
+  file(STRINGS ${PROJECT_SOURCE_DIR}/${document} uses_host LIMIT_COUNT 1
+    REGEX "^<!-- requires tracing -->|^[$] .*(cmake|g[+][+]|gcc|cc) ")
+  if(commands AND uses_host)
+    set_property(TEST ${document} APPEND PROPERTY LABELS host)
+  endif()
   if(library)  # documents that compile code take longest, so they start first
     set_tests_properties(${document} PROPERTIES FIXTURES_REQUIRED installed COST 300
       ENVIRONMENT "CMAKE_PREFIX_PATH=${PROJECT_BINARY_DIR}/installed")
