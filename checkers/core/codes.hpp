@@ -57,7 +57,7 @@ namespace ordeal::checkers {
   CODE(kNotSequential, "SEQ001", "not sequential",                                                 \
        "no total order that respects process order explains the reads")                            \
   CODE(kDiverged, "CVG001", "diverged", "after the last update, reads of one key differ")          \
-  CODE(kUnwrittenValue, "CVG002", "unwritten value",                                               \
+  CODE(kValueNeverWritten, "CVG002", "value never written",                                        \
        "a read returned a value that no client wrote")                                             \
   CODE(kAllUpdatesLost, "CVG003", "lost updates",                                                  \
        "a final read returned nothing, although an update had succeeded")                          \

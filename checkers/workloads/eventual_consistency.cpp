@@ -34,7 +34,7 @@ class EventualConsistencyCheck : WorkloadCheck {
                        "written values",
                        &reads_or_stores,
                        "this model has reads, writes, adds and appends",
-                       {kUnwrittenValue, kAllUpdatesLost, kOverwrittenValueWins, kDiverged},
+                       {kValueNeverWritten, kAllUpdatesLost, kOverwrittenValueWins, kDiverged},
                        "the final reads cannot be identified"}) {}
 
   Report run() {
@@ -136,7 +136,7 @@ class EventualConsistencyCheck : WorkloadCheck {
       if (value == key.initial) continue;
       ++values_read_;
       if (!sources_of(key, read, value).empty()) continue;
-      found(kUnwrittenValue, {read.id},
+      found(kValueNeverWritten, {read.id},
             {returned(read), "No update that may have taken effect by then wrote " +
                                  history_.value_text(value) + '.'});
     }
@@ -155,7 +155,7 @@ class EventualConsistencyCheck : WorkloadCheck {
     const WideInteger sum = Counter::number_of(read.value);
     values_read_ += sum != initial;
     if (read.value.is_integer() && lower <= sum && sum <= upper) return;
-    found(kUnwrittenValue, {read.id},
+    found(kValueNeverWritten, {read.id},
           {returned(read), "The adds that had begun by then allow at least " + decimal_text(lower) +
                                " and at most " + decimal_text(upper) + '.'});
   }
