@@ -9,7 +9,7 @@
 namespace ordeal::checkers {
 namespace {
 
-struct KeyAccess {
+struct ReadOrUpdate {
   OperationId id;
   const Operation* operation;
   Function function;  // kRead, kWrite, kAdd or kAppend
@@ -21,20 +21,20 @@ struct EventualKey {
   const History* history = nullptr;
   const VerdictClaim* claim = nullptr;
   Value initial;
-  std::vector<KeyAccess> reads;
-  std::vector<KeyAccess> updates;
+  std::vector<ReadOrUpdate> reads;
+  std::vector<ReadOrUpdate> updates;
 
-  bool is_possible(const KeyAccess& update) const {
+  bool is_possible(const ReadOrUpdate& update) const {
     return claim->model == "weak" || may_have_happened(*update.operation, *claim);
   }
   bool has_update(const auto& test) const {
     return std::ranges::any_of(updates, [&](auto& one) { return is_possible(one) && test(one); });
   }
   bool was_written(Value value) const {
-    return has_update([&](const KeyAccess& update) { return update.value == value; });
+    return has_update([&](const ReadOrUpdate& update) { return update.value == value; });
   }
 
-  std::multiset<Value> seen(const KeyAccess& read) const {
+  std::multiset<Value> seen(const ReadOrUpdate& read) const {
     std::multiset<Value> values = {read.value};
     if (read.value.is_list() && read.value != initial && !was_written(read.value)) {
       const auto elements = elements_in(*history, read.value);
@@ -47,12 +47,12 @@ struct EventualKey {
   }
 
   bool is_counter() const {
-    return std::ranges::count(updates, Function::kAdd, &KeyAccess::function) != 0 &&
+    return std::ranges::count(updates, Function::kAdd, &ReadOrUpdate::function) != 0 &&
            std::ranges::any_of(reads, [](auto& read) { return read.value.is_integer(); });
   }
 
-  bool is_invented(const KeyAccess& read) const {
-    const auto has_begun = [&](const KeyAccess& update) {
+  bool is_invented(const ReadOrUpdate& read) const {
+    const auto has_begun = [&](const ReadOrUpdate& update) {
       return update.operation->invoke_event < read.operation->complete_event;
     };
     if (!is_counter()) {
@@ -64,7 +64,7 @@ struct EventualKey {
     }
     if (!read.value.is_integer()) return !read.value.is_nil();
     __extension__ __int128 least = initial.is_integer() ? initial.as_integer() : 0, most = least;
-    for (const KeyAccess& add : updates) {
+    for (const ReadOrUpdate& add : updates) {
       if (add.function != Function::kAdd || !has_begun(add)) continue;
       const std::int64_t amount = add.value.is_integer() ? add.value.as_integer() : 1;
       (amount < 0 ? least : most) += amount;
@@ -72,8 +72,8 @@ struct EventualKey {
     return read.value.as_integer() < least || read.value.as_integer() > most;
   }
 
-  bool is_settled_before(const KeyAccess& read) const {
-    return std::ranges::all_of(updates, [&](const KeyAccess& update) {
+  bool is_settled_before(const ReadOrUpdate& read) const {
+    return std::ranges::all_of(updates, [&](const ReadOrUpdate& update) {
       const Operation& one = *update.operation;
       return (one.is_pending() ? one.invoke_event : one.complete_event) <
              read.operation->invoke_event;
@@ -82,7 +82,7 @@ struct EventualKey {
 
   bool is_overwritten(const Operation& earlier) const {
     return claim->model != "any-order" && earlier.is_ok() &&
-           has_update([&](const KeyAccess& update) {
+           has_update([&](const ReadOrUpdate& update) {
              const Operation& later = *update.operation;
              return update.function == Function::kWrite && later.is_ok() &&
                     earlier.complete_event < later.invoke_event &&
@@ -96,15 +96,15 @@ struct EventualKey {
         [&](auto& one) { return one.value == value && !is_overwritten(*one.operation); });
   }
 
-  bool is_loser(const KeyAccess& read) const {
+  bool is_loser(const ReadOrUpdate& read) const {
     const std::multiset<Value> values = seen(read);
     if (values.empty()) return !may_be_final(Value::nil());
     return !std::ranges::all_of(values, [&](Value value) { return may_be_final(value); });
   }
 
-  bool disagree(const KeyAccess& one, const KeyAccess& other) const {
+  bool disagree(const ReadOrUpdate& one, const ReadOrUpdate& other) const {
     const std::multiset<Value> a = seen(one), b = seen(other);
-    return a != b && !has_update([&](const KeyAccess& update) {
+    return a != b && !has_update([&](const ReadOrUpdate& update) {
              return !update.operation->is_ok() &&
                     (update.value.is_nil() || a.count(update.value) != b.count(update.value));
            });
@@ -113,7 +113,7 @@ struct EventualKey {
 
 std::map<Value, EventualKey> eventual_keys(const History& history, const VerdictClaim& claim) {
   std::map<Value, EventualKey> keys;
-  const auto add = [&](Value name, Value initial, const KeyAccess& access) {
+  const auto add = [&](Value name, Value initial, const ReadOrUpdate& access) {
     EventualKey& key =
         keys.try_emplace(name, EventualKey{&history, &claim, initial, {}, {}}).first->second;
     if (access.function != Function::kRead) {
@@ -150,8 +150,8 @@ bool has_eventual_consistency_violation(const History& history, const VerdictCla
                                         const Members& members) {
   const bool has_final = std::ranges::any_of(history.operations(), &Operation::is_final);
   for (const auto& [name, key] : eventual_keys(history, claim)) {
-    const KeyAccess* first = nullptr;
-    for (const KeyAccess& read : key.reads) {
+    const ReadOrUpdate* first = nullptr;
+    for (const ReadOrUpdate& read : key.reads) {
       if (!members[read.id]) continue;
       if (key.is_invented(read)) return true;
       const bool is_final = has_final ? read.operation->is_final : &read == &key.reads.back();
