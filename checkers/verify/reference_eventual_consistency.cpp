@@ -47,7 +47,7 @@ struct EventualKey {
   }
 
   bool is_counter() const {
-    return std::ranges::count(updates, Function::kAdd, &ReadOrUpdate::function) != 0 &&
+    return std::ranges::count(history->operations(), Function::kAdd, &Operation::function) != 0 &&
            std::ranges::any_of(reads, [](auto& read) { return read.value.is_integer(); });
   }
 

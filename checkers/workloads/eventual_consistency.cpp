@@ -41,7 +41,7 @@ class EventualConsistencyCheck : WorkloadCheck {
     choose_model("any-order", {"any-order", "process-order", "real-time", "weak"});
     for (const OperationId id : ids()) add_accesses(id);
     for (const auto& [name, key] : keys_) {
-      if (key.is_counter() && !is_weak())
+      if (is_counter(key) && !is_weak())
         refuse("to check the final value of a counter, use the checker counter");
       for (const Access& read : key.reads) check_origin(key, read);
       if (!is_weak()) check_final_reads(key);
@@ -63,13 +63,11 @@ class EventualConsistencyCheck : WorkloadCheck {
     std::vector<Access> reads;             // only successful ones
     std::multimap<Value, Access> updates;  // those that may have happened, by value
     EventNumber settled = 0;               // the end of the last update, whatever its outcome
-    bool has_adds = false;
     bool has_integer_reads = false;
-
-    bool is_counter() const { return has_adds && has_integer_reads; }
   };
 
   bool is_weak() const { return report_.model == "weak"; }
+  bool is_counter(const Key& key) const { return has_adds_ && key.has_integer_reads; }
 
   void add_accesses(OperationId id) {
     const Operation& one = operation(id);
@@ -77,7 +75,6 @@ class EventualConsistencyCheck : WorkloadCheck {
       Key& key = keys_[history_.key_value(one.key)];
       key.initial = options_.semantics.initial_of(one.key);
       if (one.function == Function::kRead) return add_read(key, {id, one.output});
-      key.has_adds |= one.function == Function::kAdd;
       const bool overwrites = one.function == Function::kWrite || one.function == Function::kCas;
       return add_update(key, {id, one.input, overwrites});
     }
@@ -131,7 +128,7 @@ class EventualConsistencyCheck : WorkloadCheck {
   }
 
   void check_origin(const Key& key, const Access& read) {
-    if (key.is_counter()) return check_sum(key, read);
+    if (is_counter(key)) return check_sum(key, read);
     for (const Value value : values_in(key, read.value)) {
       if (value == key.initial) continue;
       ++values_read_;
@@ -235,6 +232,7 @@ class EventualConsistencyCheck : WorkloadCheck {
   }
 
   const bool marks_final_reads_ = std::ranges::any_of(history_.operations(), &Operation::is_final);
+  const bool has_adds_ = has_any(history_, Function::kAdd);
   std::map<Value, Key> keys_;
   std::uint64_t values_read_ = 0;
   std::uint64_t final_reads_ = 0;

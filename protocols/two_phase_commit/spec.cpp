@@ -213,6 +213,10 @@ ProtocolSpec spec() {
                             {{"Force", "Forced"}, "", ""}};
   spec.roles = {{"coordinator", "participant"}};
   spec.failpoints = {"voted_yes", "all_voted_yes", "decided", "committed"};
+  // The log is never compacted, so with a small `log_max`, no number of nodes guarantees service.
+  spec.min_healthy_nodes = [](const Settings& values, std::size_t nodes) {
+    return parse_settings(settings, values).log_max < Options().log_max ? nodes + 1 : nodes;
+  };
   spec.fuzz = fuzz_spec;
   spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Site>(options_of(cluster));

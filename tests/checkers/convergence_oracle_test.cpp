@@ -171,6 +171,8 @@ TEST_CASE("eventual-consistency: the models differ in the write that may win") {
   CHECK(verdicts("1 write nil 0 1\n1 write 1 2 3\n3 read nil 4 5\n") ==
         "unknown valid CVG004 CVG004 ");
   CHECK(verdicts("1 add 2 0 1\n2 read 3 2 3\n") == "CVG002 unknown unknown unknown ");
+  CHECK(verdicts("1 add 2 0 1\n2 read 2 2 3\n2 read:y 0 4 5\n") ==
+        "valid unknown unknown unknown ");
 }
 
 }  // namespace ordeal::checkers::testing

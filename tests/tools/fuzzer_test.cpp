@@ -47,7 +47,9 @@ TEST_CASE("every draw checks progress, and the history if its responses carry da
     for (std::uint64_t seed = 1; seed <= 60 && spec.client; ++seed) {
       const Scenario drawn = fuzzer.draw(seed).scenario;
       INFO(drawn.resolved);
-      CHECK(has_check(drawn, Check::Kind::progress));
+      const bool fills_disk =
+          drawn.settings.contains("log_max") && drawn.settings.at("log_max") == "61";
+      CHECK(has_check(drawn, Check::Kind::progress) != fills_disk);
       CHECK(longest_recovery(drawn) == kRecoveryTimeMax);
       const bool has_data = !find_workload(drawn.workload.kind)->checkers.empty();
       CHECK(has_check(drawn, Check::Kind::checker) == has_data);

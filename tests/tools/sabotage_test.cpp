@@ -125,7 +125,7 @@ bool is_caught(const protocols::ProtocolSpec& correct, Kind kind) {
     options.seed = seed;
     const RunResult result = run_scenario(scenario, spec, options);
     if (result.verdict == RunVerdict::violation) return true;
-    // Every draw checks progress, whatever else the protocol promises.
+    // Even a draw that promises no progress must not pass.
     CHECK((kind != Kind::service_stops || result.verdict != RunVerdict::pass));
   }
   return !plan.has_applied;

@@ -1,6 +1,7 @@
 #include "tools/fuzz/fault_patterns.hpp"
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <optional>
 
@@ -13,6 +14,8 @@ using protocols::FuzzFault;
 using Names = std::vector<std::string>;
 
 constexpr std::size_t kFaultsPerPatternMax = 40;
+// The kinds that affect almost any node that they hit, the surest first.
+constexpr std::array kSureKinds = {"crash", "kill", "isolate", "partition", "pause"};
 
 // Draws the parameters of one fault. Each parameter is either drawn anew or the same throughout
 // the pattern. Unlike a generator, it lets any number of nodes be unavailable.
@@ -109,6 +112,7 @@ std::optional<sim::Trigger> draw_trigger(const Chooser& choose, const Vocabulary
 struct Plan {
   std::vector<sim::PlannedFault> faults;
   std::map<const FuzzFault*, std::size_t> counts;
+  bool is_sure_to_act = false;  // Some fault needs no trigger, role or particular message.
 };
 
 class Pattern {
@@ -141,6 +145,15 @@ class Pattern {
     if (trigger_) targets_trigger_node_ = choose_.chance("targets_trigger_node", 75);
     if (trigger_ && timing == "chain") return draw_chain(start);
     draw_series(start, timing == "triggers");
+  }
+
+  // Adds one fault of `form` to the second half of the run.
+  void draw_single(const FuzzFault& form) {
+    lasts_max_ = space_.time_scale / 10;
+    sim::PlannedFault planned;
+    planned.id = id_ + "/1";
+    planned.at = sim::Time{choose_.between("at", space_.run_time / 2, space_.run_time * 4 / 5)};
+    add_form(choose_, choose_, form, std::move(planned));
   }
 
  private:
@@ -236,6 +249,8 @@ class Pattern {
     if (!planned.fault) return;
     if (!draw.is_permanent()) planned.lasts = own.between("lasts", lasts_max_ / 5, lasts_max_);
     ++plan_.counts[&form];
+    plan_.is_sure_to_act |= !planned.trigger && target.kind != sim::Target::Kind::role &&
+                            std::ranges::count(kSureKinds, form.kind) != 0;
     plan_.faults.push_back(std::move(planned));
   }
 
@@ -275,6 +290,15 @@ std::vector<sim::PlannedFault> draw_fault_patterns(const Chooser& choose, FaultS
   Plan plan;
   for (std::int64_t i = 1; i <= count; ++i) {
     Pattern(choose, 'f' + std::to_string(i), space, plan).draw();
+  }
+  // A run whose triggers never fire would be inconclusive.
+  for (const char* kind : kSureKinds) {
+    const auto form = std::ranges::find_if(space.faults, [&](const FuzzFault* each) {
+      return each->kind == kind && !each->targets_clients && !each->count_max;
+    });
+    if (plan.faults.empty() || plan.is_sure_to_act || form == space.faults.end()) continue;
+    Pattern(choose, "sure", space, plan).draw_single(**form);
+    break;
   }
   return std::move(plan.faults);
 }

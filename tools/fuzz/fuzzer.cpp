@@ -197,6 +197,12 @@ class ScenarioDraw {
   // A command may change the number of nodes that the protocol needs, and a network that the user
   // has chosen may be too bad for any service.
   void add_liveness_check() {
+    const std::size_t nodes = main_nodes(scenario_).size();
+    if (spec_.min_healthy_nodes && spec_.min_healthy_nodes(scenario_.settings, nodes) > nodes) {
+      std::erase_if(scenario_.checks,
+                    [](auto& check) { return check.kind == Check::Kind::progress; });
+      return;  // The protocol promises no service with these settings.
+    }
     const bool has_zones = !scenario_.network.zone_latencies.empty();
     if (base_.is_fixed("network") || base_.is_fixed("disk") || has_zones) return;
     if (!fuzz_.served_within || *fuzz_.served_within >= scenario_.run_time) return;

@@ -54,7 +54,9 @@ bool selects_property(const Check& check, const protocols::Property& property) {
 bool is_settling(const Scenario& scenario, const RecoveryService& service,
                  protocols::Properties* properties) {
   if (service.is_update_pending) return true;
-  return properties != nullptr && needs_final_state(scenario) &&
+  if (!needs_final_state(scenario)) return false;
+  if (service.open_operations > 0 && !scenario.workload.is_script_only()) return true;
+  return properties != nullptr &&
          (!properties->had_time_to_converge() || has_unsatisfied_property(scenario, properties));
 }
 

@@ -18,9 +18,10 @@ namespace ordeal::tools {
 struct RecoveryService {
   /// The number of operations served among the final reads and the updates of the check `progress`.
   std::uint64_t served = 0;
-  bool is_update_pending = false;   ///< `progress` still waits for an update to be served.
-  std::uint64_t final_readers = 0;  ///< The number of clients that have final reads left to do.
-  bool has_final_reads = false;     ///< Some client has completed all of its final reads.
+  std::uint64_t open_operations = 0;  ///< The number of operations that clients are waiting for.
+  bool is_update_pending = false;     ///< `progress` still waits for its updates.
+  std::uint64_t final_readers = 0;    ///< The number of clients that have final reads left to do.
+  bool has_final_reads = false;       ///< Some client has completed all of its final reads.
   bool was_last_final_read_served = false;  ///< False before the first one has ended.
   sim::Time waiting_since{};  ///< When the clients began to wait for the next of these operations.
   std::string last_error;     ///< Why the last of them was not served; empty if none has failed.

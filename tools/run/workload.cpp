@@ -88,6 +88,7 @@ WorkloadDriver::Process& WorkloadDriver::add_process(sim::Node& node, std::size_
   process.machine = &node;
   process.index = processes_.size() - 1;
   process.home = client;
+  process.timeout = scenario_.clients.timeout;
   pools_[client].members.push_back(&process);
   return process;
 }
@@ -188,16 +189,33 @@ void WorkloadDriver::await_idle(std::size_t client) {
   }
 }
 
-void WorkloadDriver::note_recovery(const Outcome& outcome, bool is_served) {
-  recovery_.served += is_served;
-  recovery_.last_error = is_served ? "" : outcome.error;
+RecoveryService WorkloadDriver::recovery() const {
+  RecoveryService service = recovery_;
+  service.open_operations =
+      static_cast<std::uint64_t>(std::ranges::count_if(processes_, &Process::busy));
+  return service;
 }
 
-// A workload that has few updates, or none, is given a limited number of reads instead.
+// A timeout that is shorter than the normal latency says nothing about progress. With that check,
+// the client therefore doubles its timeout after each attempt that is not served.
+void WorkloadDriver::note_recovery(Process& process, const Outcome& outcome, bool is_served) {
+  constexpr sim::Duration kTimeoutMax = std::chrono::seconds(8);
+  recovery_.served += is_served;
+  recovery_.last_error = is_served ? "" : outcome.error;
+  if (is_served) return;
+  if (process.timeout < kTimeoutMax && has_check(scenario_, Check::Kind::progress)) {
+    process.timeout *= 2;
+    renew(process);
+  }
+  process.machine->sleep(kRetryDelay);
+}
+
+// The second update shows that the first has not blocked the service. A workload that has few
+// updates, or none, is given a limited number of reads instead.
 void WorkloadDriver::perform_until_updated() {
   constexpr int kReadsMax = 30;
   Process& process = processes_.front();
-  for (int reads_in_a_row = 0; reads_in_a_row < kReadsMax;) {
+  for (int updates = 0, reads_in_a_row = 0; updates < 2 && reads_in_a_row < kReadsMax;) {
     await_idle(0);
     if (scenario_.workload.arrivals) process.request_count = pools_.front().started++;
     const Operation operation = next_operation(process);
@@ -205,10 +223,11 @@ void WorkloadDriver::perform_until_updated() {
     const Outcome outcome = perform(process, operation);
     const bool is_served =
         outcome.type == OutcomeType::ok || outcome.is_refusal || process.was_blocked;
-    note_recovery(outcome, is_served);
-    if (is_served && !only_reads(operation)) break;
-    reads_in_a_row = is_served ? reads_in_a_row + 1 : 0;
-    if (!is_served) process.machine->sleep(kRetryDelay);
+    note_recovery(process, outcome, is_served);
+    reads_in_a_row = is_served && only_reads(operation) ? reads_in_a_row + 1 : 0;
+    if (!is_served || only_reads(operation)) continue;
+    ++updates;
+    recovery_.waiting_since = world_.now();
   }
   recovery_.is_update_pending = false;
   recovery_.waiting_since = world_.now();
@@ -240,11 +259,8 @@ void WorkloadDriver::perform_final_reads(std::size_t client) {
     while (true) {
       const Outcome outcome = perform(client, read);
       const bool is_ok = recovery_.was_last_final_read_served = outcome.type == OutcomeType::ok;
-      note_recovery(outcome, is_ok);
-      if (!is_ok) {
-        machine(client).sleep(kRetryDelay);
-        continue;
-      }
+      note_recovery(processes_[client], outcome, is_ok);
+      if (!is_ok) continue;
       recovery_.waiting_since = world_.now();
       if (!generator_->has_more_to_read(outcome)) break;
     }
@@ -406,9 +422,9 @@ void WorkloadDriver::renew(Process& process) {
     if (is_recording_waits_) waits_.push_back({*process.waits_since, world_.now(), true});
     process.waits_since = world_.now();
   };
-  process.client = spec_.client(
-      cluster_, *process.machine, static_cast<int>(process.number),
-      {scenario_.clients.timeout, scenario_.clients.retries, on_blocked, has_text_values_});
+  process.client =
+      spec_.client(cluster_, *process.machine, static_cast<int>(process.number),
+                   {process.timeout, scenario_.clients.retries, on_blocked, has_text_values_});
 }
 
 }  // namespace ordeal::tools

@@ -51,12 +51,12 @@ class WorkloadDriver {
   /// Starts every process.
   void start();
   /// Stops processes from starting new operations. Pending operations continue. If the scenario
-  /// checks `progress`, the first client continues until one of its updates is served.
+  /// checks `progress`, the first client continues until two of its updates are served.
   void stop_new_operations();
   /// Starts the final reads selected by `Workload::final_reads`. Each client first finishes its
   /// pending operation. The reads test that the last writes are visible to the clients.
   void start_final_reads();
-  const RecoveryService& recovery() const { return recovery_; }
+  RecoveryService recovery() const;
 
   std::size_t client_count() const { return pools_.size(); }
   sim::Node& machine(std::size_t client) { return *processes_[client].machine; }
@@ -101,6 +101,7 @@ class WorkloadDriver {
     std::size_t home = 0;     // the index of its client node
     std::int64_t number = 0;  // Jepsen process id; replaced after an `info` operation
     std::uint64_t request_count = 0;
+    sim::Duration timeout{};  // of its next session
     bool busy = false;
     bool is_serving = false;  // a fiber for arrivals runs on it, or is about to
     bool is_suspended = false;
@@ -134,7 +135,7 @@ class WorkloadDriver {
   void await_idle(std::size_t client);
   void perform_until_updated();
   void perform_final_reads(std::size_t client);
-  void note_recovery(const protocols::Outcome& outcome, bool is_served);
+  void note_recovery(Process& process, const protocols::Outcome& outcome, bool is_served);
   void pace(Process& process);
   void record_invocation(Process& process, const protocols::Operation& operation);
   void record_completion(Process& process, const protocols::Operation& operation,

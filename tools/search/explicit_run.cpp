@@ -48,7 +48,9 @@ Scenario with_operations_as_steps(Scenario scenario, const RunResult& result, Re
   scenario.workload.operations_max = 0;
   if (recovery == Recovery::as_steps) {
     scenario.workload.final_reads = FinalReads::none;
-    scenario.run_time += scenario.recovery_time;
+    scenario.run_time +=
+        std::max(scenario.recovery_time,
+                 std::min(longest_recovery(scenario), result.simulated - scenario.run_time));
     set_recovery_time(scenario, {});
   }
   std::erase_if(scenario.steps,
@@ -85,7 +87,7 @@ Scenario without_faults(Scenario scenario) {
 }
 
 void set_recovery_time(Scenario& scenario, sim::Duration recovery_time) {
-  scenario.recovery_time = recovery_time;
+  scenario.recovery_time = scenario.recovery_time_max = recovery_time;
 }
 
 }  // namespace ordeal::tools

@@ -32,14 +32,6 @@ std::set<std::string> symptom_of(const std::string& message) {
   return words;
 }
 
-// Returns true if the checker takes the last reads for the final state, which needs time to settle.
-bool checks_final_state(const CheckResult& check) {
-  if (check.check.kind != Check::Kind::checker) return false;
-  const std::string& model = check.report ? check.report->model : check.check.model;
-  return model == "eventual" || check.name == "set" || check.name == "total-queue" ||
-         check.name == "convergence";
-}
-
 sim::Duration longest_fault_of(const RunRecord& record) {
   std::int64_t longest_ns = 0;
   for (const RunRecord::FaultSummary& fault : record.faults) {
@@ -128,12 +120,13 @@ void FailureCause::classify(const RunResult& result) {
     has_liveness_property_ = true;
   }
   for (const CheckResult& check : result.checks) {
-    if (checks_final_state(check)) liveness_checks_.insert(check.name);
+    if (relies_on_final_reads(check.check) || check.check.kind == Check::Kind::progress)
+      liveness_checks_.insert(check.name);
   }
   const std::string& code = identity_.code;
   const bool is_figure = code == kOutageCode || code == kCostCode || is_load_code(code);
   const auto limits_share = [](const Check& check) { return check.at_least_percent > 0; };
-  needs_workload_ = is_figure || code == kLivenessCode;
+  needs_workload_ = is_figure || code == kLivenessCode || code == kNoProgressCode;
   needs_run_time_ =
       code == kOutageCode ? std::ranges::any_of(original_.checks, limits_share) : is_figure;
   if (is_figure) {
@@ -166,6 +159,7 @@ bool FailureCause::admits(const Scenario& candidate) const {
          !has_lost_jitter(candidate.network.latency, original_.network.latency) &&
          !has_lost_jitter(candidate.disk.sync_latency, original_.disk.sync_latency) &&
          candidate.recovery_time >= original_.recovery_time &&
+         longest_recovery(candidate) >= longest_recovery(original_) &&
          (!needs_run_time_ || candidate.run_time >= original_.run_time) &&
          (!needs_workload_ || workload.operations_max == original_.workload.operations_max) &&
          workload.final_reads == original_.workload.final_reads;

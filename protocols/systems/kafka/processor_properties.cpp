@@ -104,7 +104,7 @@ bool ProcessorProperties::is_output_open() const {
 bool ProcessorProperties::had_time_to_converge() const {
   const auto is_done = [](const Input& input) { return input.committed == input.values.size(); };
   const bool is_idle = std::ranges::all_of(inputs_, is_done) && !is_output_open();
-  return is_idle ? unread_.empty() : has_stalled();
+  return is_idle ? !has_final_reads_ || unread_.empty() : has_stalled();
 }
 
 void ProcessorProperties::check_liveness() {

@@ -27,6 +27,7 @@ class ProcessorProperties final : public WorldProperties {
  public:
   ProcessorProperties(sim::World& world, const ProcessorOptions& options);
   void before_healing() override;
+  void before_final_reads() override { has_final_reads_ = true; }
   void check_liveness() override;
   void finish() override;
   /// Returns true if a client has read the complete output, or the group has stalled.
@@ -50,6 +51,7 @@ class ProcessorProperties final : public WorldProperties {
   std::string record_text(const RecordId& id) const;
 
   const ProcessorOptions options_;
+  bool has_final_reads_ = false;
   const std::size_t one_owner_ = declare("one-owner-per-partition", PropertyKind::always);
   const std::size_t catches_up_ = declare("group-catches-up", PropertyKind::eventually);
   const std::size_t repeated_ = declare("record-repeated", PropertyKind::sometimes);
