@@ -93,7 +93,10 @@ bool RunMinimizer::accept(std::uint64_t count, const CandidateRunner::Make& make
   if (!found) return false;
   scenario_ = make(found->number);
   record_ = found->record;
-  for (const std::string& name : record_.unused_overrides) scenario_.overrides.erase(name);
+  // The record of a crash ends before the step that crashed, whose overrides thus look unused.
+  if (!record_.crash) {
+    for (const std::string& name : record_.unused_overrides) scenario_.overrides.erase(name);
+  }
   if (which != nullptr) *which = found->number;
   return true;
 }

@@ -55,8 +55,10 @@ std::uint64_t workload_size(const ShrinkResult& result) {
   return result.scenario.workload.is_script_only() ? 0 : result.record.operations;
 }
 
+// A seed hides the decisions that matter, so it counts as several items.
 std::uint64_t total_size(const ShrinkResult& result) {
-  return size_of(result.scenario) + workload_size(result);
+  const std::uint64_t seed_size = result.scenario.randomness == sim::Randomness::none ? 0 : 8;
+  return size_of(result.scenario) + workload_size(result) + seed_size;
 }
 
 class Search {
