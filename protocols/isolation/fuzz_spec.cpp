@@ -18,10 +18,12 @@ FuzzSpec fuzz_spec() {
   for (const char* kind : {"list-append", "rw-register"}) {
     fuzz.workloads.insert(fuzz.workloads.end(),
                           {{kind, "strict-serializable", {serializable}},
+                           {kind, "read-uncommitted", {{"isolation", "read_uncommitted"}}},
                            {kind, "strong-snapshot-isolation", {{"isolation", "snapshot"}}},
                            {kind, "read-committed", {{"isolation", "read_committed"}}}});
   }
-  // A dirty read may return a value from an aborted attempt, which the history does not record.
+  // Read uncommitted forbids only write cycles, so another checker looks at the values that are
+  // read.
   fuzz.workloads.push_back(
       {"list-append", kEventualConsistency, {{"isolation", "read_uncommitted"}}, "weak"});
   // Repeatable read allows phantoms (Berenson et al. 1995), and an appended element is one.
