@@ -8,6 +8,29 @@
 #include "checkers/formats/utf8.hpp"
 
 namespace ordeal::checkers {
+namespace {
+
+// Returns the digits of a decimal number without its exponent and its leading and trailing zeros.
+std::string significant_digits(std::string_view number) {
+  std::string digits(number.substr(0, number.find_first_of("eE")));
+  std::erase_if(digits, [](char c) { return c < '0' || c > '9'; });
+  digits.erase(digits.find_last_not_of('0') + 1);
+  return digits.erase(0, digits.find_first_not_of('0'));
+}
+
+// Returns the integer that a number such as 1.0 or 1e3 denotes, unless that requires rounding.
+std::optional<std::int64_t> exact_integer(std::string_view number) {
+  constexpr double kExactMax = 0x1p53;
+  const double real = number_in<double>(number).value_or(kExactMax);
+  if (!(real > -kExactMax && real < kExactMax)) return std::nullopt;
+  const auto integer = static_cast<std::int64_t>(real);
+  if (static_cast<double>(integer) != real ||
+      significant_digits(number) != significant_digits(std::to_string(integer)))
+    return std::nullopt;
+  return integer;
+}
+
+}  // namespace
 
 struct EdnScanner::ByteClasses {
   constexpr explicit ByteClasses(std::uint8_t of_colon) {
@@ -248,11 +271,7 @@ Value EdnScanner::number() {
   const auto other = edn_number(token(), pool_);
   if (!other) start.refuse("a number with a leading 0: Clojure would read it as octal");
   if (spellings_ != nullptr && notation_ == Notation::kJson && other->is_string()) {
-    constexpr double kExactMax = 0x1p53;  // beyond this, a double may be a rounded integer
-    const double real = number_in<double>(pool_.text_of(*other)).value_or(kExactMax);
-    const auto integer =
-        real > -kExactMax && real < kExactMax ? static_cast<std::int64_t>(real) : 0;
-    if (static_cast<double>(integer) == real) return Value::integer(integer);
+    if (const auto integer = exact_integer(pool_.text_of(*other))) return Value::integer(*integer);
   }
   return recorded(*other, NumberSpellings::kNumber, start);
 }

@@ -12,7 +12,9 @@ void Observations::add(const Operation& operation) {
   const bool is_observation = observes(operation);
   succeeded_ += operation.is_ok();
   observed_ += is_observation;
-  if (operation.is_final) final_reads_[operation.key] |= is_observation;
+  // The dequeue that ends a drain fails, because the queue is empty.
+  if (operation.is_final && operation.function != Function::kDequeue)
+    final_reads_[operation.key] |= is_observation;
 }
 
 bool Observations::observes(const Operation& operation) const {

@@ -74,18 +74,17 @@ struct FinalReads {
 };
 
 // Returns false if the operation has another meaning than a counter gives it, so that no verdict
-// can be certified. A read of a word is a violation, but one of digits is a number in quotes.
+// can be certified. A read of a word is a violation, but a string may also hold a number.
 bool is_counter_operation(const History& history, const Operation& operation) {
   using enum Function;
-  const Function function = operation.function;
-  const Value input = operation.input, output = operation.output;
-  if (function != kRead && function != kAdd && function != kIncrement && function != kDecrement &&
-      function != kFetchAdd)
-    return false;
-  if (input.is_nil() ? function == kAdd : !input.is_integer()) return false;
-  if (!output.is_string()) return !output.is_list();
-  const std::string_view text = history.values().text_of(output);
-  return function == kRead && (text.empty() || text.find_first_not_of("0123456789") != text.npos);
+  const Function f = operation.function;
+  if (f != kRead && f != kAdd && f != kIncrement && f != kDecrement && f != kFetchAdd) return false;
+  if (operation.input.is_nil() ? f == kAdd : !operation.input.is_integer()) return false;
+  if (!operation.output.is_string()) return !operation.output.is_list();
+  const std::string_view text = history.values().text_of(operation.output);
+  const bool is_word = text.find_first_of("0123456789") != (text.starts_with('-') ? 1u : 0u) ||
+                       text.find_first_not_of("0123456789.eE+-/M") != text.npos;
+  return f == kRead && (is_word || text.find('.') != text.rfind('.'));
 }
 
 }  // namespace

@@ -90,7 +90,8 @@ CheckOutcome reference_check_set(const History& history, const VerdictClaim& cla
       set.final_reads[operation.invoke_event].insert(elements.begin(), elements.end());
     }
     if (counts(operation)) {
-      const bool is_looked_at = claim.checker == "set-full" || last_read[operation.key] == id;
+      const bool is_looked_at =
+          claim.checker == "set-full" || operation.is_final || last_read[operation.key] == id;
       if (is_looked_at) record_read(history, operation, set);
     } else if (operation.function == Function::kAdd && may_have_added(operation, claim.switches)) {
       Member& member = set.member_of(operation.input);

@@ -81,7 +81,7 @@ class SetCheck : WorkloadCheck {
       if (one.function == Function::kAdd) {
         record_add(id, elements.of(one.input));
       } else if (has_learned(one)) {
-        if (!is_full_) reads.clear();
+        if (!is_full_ && !reads.empty() && !operation(reads.back()).is_final) reads.pop_back();
         reads.push_back(id);
       }
     }

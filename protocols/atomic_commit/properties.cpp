@@ -111,7 +111,7 @@ void CommitProperties::check_liveness() {
     const sim::Node& node = world_.node(sim::NodeId{i});
     const Site* site = node.program<Site>();
     if (site == nullptr) continue;
-    held(all_nodes_decide_);
+    if (!transactions_.empty()) held(all_nodes_decide_);
     for (const TransactionId& transaction : site->in_doubt()) {
       const auto& periods = state_of_transaction(transaction).in_doubt_periods;
       const auto doubt = periods.find(node.id());

@@ -340,6 +340,8 @@ bool Journal::has_unsynced_changes() {
 
 // A mapped file keeps its size, because a program would otherwise get SIGBUS.
 void Journal::roll_back(const Sync& sync) {
+  next_write_back_ = {};
+  write_back_old_changes();
   for (const Extent& extent : sync.extents) {
     notice_mapped_writes({extent.inode});
     const auto entry = dirty_.extract(extent.inode);

@@ -198,10 +198,12 @@ class ScenarioDraw {
   // has chosen may be too bad for any service.
   void add_liveness_check() {
     const std::size_t nodes = main_nodes(scenario_).size();
+    // If the protocol promises no service with these settings, only the user's own check remains.
     if (spec_.min_healthy_nodes && spec_.min_healthy_nodes(scenario_.settings, nodes) > nodes) {
-      std::erase_if(scenario_.checks,
-                    [](auto& check) { return check.kind == Check::Kind::progress; });
-      return;  // The protocol promises no service with these settings.
+      std::erase_if(scenario_.checks, [](auto& check) {
+        return check.kind == Check::Kind::progress && check.location.file.empty();
+      });
+      return;
     }
     const bool has_zones = !scenario_.network.zone_latencies.empty();
     if (base_.is_fixed("network") || base_.is_fixed("disk") || has_zones) return;

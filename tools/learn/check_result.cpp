@@ -62,9 +62,9 @@ ExerciseCheckResult run_check(const ValidatedScenario& ready, const ExerciseChec
     const OrphanReaper reaper;
     const FinishedRun run = execute_run(ready.for_seed(seed), {seed, {}, false, false}, stacks);
     if (Watchdog::interrupted()) return part;
-    const bool may_be_chance = !run.record.expected &&
-                               run.record.verdict == RunVerdict::inconclusive &&
-                               (ready.fuzzer || run.record.code == kNoFaultCode);
+    const bool may_be_chance =
+        !run.record.expected && run.record.verdict == RunVerdict::inconclusive &&
+        !run.result.failure && (ready.fuzzer || run.record.code == kNoFaultCode);
     inconclusive += may_be_chance;
     if (may_be_chance &&
         !are_too_many_inconclusive(inconclusive, std::max(count + inconclusive, kSampleMin)))

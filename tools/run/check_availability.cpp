@@ -210,7 +210,6 @@ void check_liveness(const Scenario& scenario, sim::Duration within, const RunRes
 }  // namespace
 
 CheckResult check_progress(const Check& check, const RunResult& result) {
-  constexpr sim::Duration kTimeout = std::chrono::seconds(20);
   const RecoveryService& service = result.recovery;
   CheckResult outcome;
   outcome.check = check;
@@ -222,7 +221,7 @@ CheckResult check_progress(const Check& check, const RunResult& result) {
                   " was served for " + sim::seconds_text(outage.length()) + ", from " +
                   instant_text(outage.began) + " on, although all faults were healed";
   if (!service.last_error.empty()) outcome.title += " (last error: " + service.last_error + ')';
-  if (outage.length() < kTimeout) {
+  if (outage.length() < kProgressTimeout) {
     outcome.verdict = RunVerdict::inconclusive;
     outcome.code = kUndecidedCode;
     outcome.title += kLongerRecoveryAdvice;

@@ -16,8 +16,11 @@ inline constexpr const char* kOutageCode = "AVL001";      ///< too much downtime
 inline constexpr const char* kLivenessCode = "AVL002";    ///< liveness violation
 inline constexpr const char* kNoProgressCode = "AVL003";  ///< no service after the healing
 
-/// Evaluates the check `progress`: once all faults are healed, an update and the final reads must
-/// be served. The result is inconclusive if the run ended before they had waited for 20 s.
+/// How long the check `progress` lets a client wait after all faults are healed.
+inline constexpr sim::Duration kProgressTimeout = std::chrono::seconds(20);
+
+/// Evaluates the check `progress`: once all faults are healed, the final reads and then two updates
+/// must be served. The result is inconclusive if the run ended before kProgressTimeout had passed.
 /// REQUIRES: `check` has kind `progress`, and the run was not cut short.
 CheckResult check_progress(const Check& check, const RunResult& result);
 

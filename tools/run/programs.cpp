@@ -1,6 +1,24 @@
 #include "tools/run/programs.hpp"
 
+#include "tools/scenario/cost.hpp"
+
 namespace ordeal::tools {
+
+sim::WorldOptions world_options(const Scenario& scenario, const RunOptions& options) {
+  sim::WorldOptions world;
+  world.seed = options.seed;
+  world.overrides = options.overrides;
+  world.overrides.insert(scenario.overrides.begin(), scenario.overrides.end());
+  world.randomness = scenario.randomness;
+  world.input_bytes = options.input_bytes;
+  world.network = scenario.network;
+  world.disk = scenario.disk;
+  world.limits = scenario.limits;
+  world.keep_events = options.keep_events || options.on_event || measures_cost(scenario);
+  world.stacks = options.stacks;
+  world.stack_size = scenario.stack_size;
+  return world;
+}
 
 protocols::Settings draw_settings(const Scenario& scenario, sim::Decisions& decisions) {
   protocols::Settings settings = scenario.settings;

@@ -1,13 +1,17 @@
 #pragma once
-// Sets up the programs that the nodes of a run execute: randomly chosen settings and alternative
-// software versions.
+// Sets up the world of a run and the programs that its nodes execute: randomly chosen settings and
+// alternative software versions.
 
 #include <deque>
 
 #include "protocols/api/protocol_spec.hpp"
+#include "tools/run/run.hpp"
 #include "tools/scenario/scenario.hpp"
 
 namespace ordeal::tools {
+
+/// Returns the options for the world of one run.
+sim::WorldOptions world_options(const Scenario& scenario, const RunOptions& options);
 
 /// Returns the scenario's settings, with one value chosen at random from each list of values.
 protocols::Settings draw_settings(const Scenario& scenario, sim::Decisions& decisions);

@@ -53,7 +53,6 @@ bool selects_property(const Check& check, const protocols::Property& property) {
 
 bool is_settling(const Scenario& scenario, const RecoveryService& service,
                  protocols::Properties* properties) {
-  if (service.is_update_pending) return true;
   if (!needs_final_state(scenario)) return false;
   if (service.open_operations > 0 && !scenario.workload.is_script_only()) return true;
   return properties != nullptr &&
@@ -62,7 +61,8 @@ bool is_settling(const Scenario& scenario, const RecoveryService& service,
 
 bool is_liveness_undecided(const Scenario& scenario, const RecoveryService& service,
                            protocols::Properties* properties) {
-  return service.is_stalled() || (service.final_readers > 0 && needs_final_state(scenario)) ||
+  return service.are_final_reads_stalled() ||
+         (service.final_readers > 0 && needs_final_state(scenario)) ||
          has_unsatisfied_property(scenario, properties);
 }
 

@@ -22,7 +22,7 @@ struct RecoveryService {
   bool is_update_pending = false;     ///< `progress` still waits for its updates.
   std::uint64_t final_readers = 0;    ///< The number of clients that have final reads left to do.
   bool has_final_reads = false;       ///< Some client has completed all of its final reads.
-  bool was_last_final_read_served = false;  ///< False before the first one has ended.
+  bool was_last_final_read_served = false;  ///< For each of these clients; false before its first.
   sim::Time waiting_since{};  ///< When the clients began to wait for the next of these operations.
   std::string last_error;     ///< Why the last of them was not served; empty if none has failed.
 
@@ -41,8 +41,8 @@ bool relies_on_final_reads(const Check& check);
 /// Returns true if `check` covers `property`, by its name or as `invariants`.
 bool selects_property(const Check& check, const protocols::Property& property);
 
-/// Returns true if the final reads should wait: an update is pending, or a checker needs the final
-/// state and the cluster has not converged. `properties` may be null.
+/// Returns true if the final reads should wait, because a checker needs the final state and the
+/// cluster has not converged yet. `properties` may be null.
 bool is_settling(const Scenario& scenario, const RecoveryService& service,
                  protocols::Properties* properties);
 

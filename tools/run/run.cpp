@@ -8,6 +8,7 @@
 
 #include "sim/faults/random_plan.hpp"
 #include "sim/world.hpp"
+#include "tools/run/check_availability.hpp"
 #include "tools/run/check_cost.hpp"
 #include "tools/run/check_load.hpp"
 #include "tools/run/check_run.hpp"
@@ -26,22 +27,6 @@ namespace {
 
 bool has_abandoned_run = false;
 constexpr sim::Duration kPrefixMax = std::chrono::minutes(10);  // see RunPart::beginning
-
-sim::WorldOptions world_options(const Scenario& scenario, const RunOptions& options) {
-  sim::WorldOptions world;
-  world.seed = options.seed;
-  world.overrides = options.overrides;
-  world.overrides.insert(scenario.overrides.begin(), scenario.overrides.end());
-  world.randomness = scenario.randomness;
-  world.input_bytes = options.input_bytes;
-  world.network = scenario.network;
-  world.disk = scenario.disk;
-  world.limits = scenario.limits;
-  world.keep_events = options.keep_events || options.on_event || measures_cost(scenario);
-  world.stacks = options.stacks;
-  world.stack_size = scenario.stack_size;
-  return world;
-}
 
 }  // namespace
 
@@ -164,13 +149,19 @@ class OngoingRun::Run {
     if (is_discarded) streamed_->finish(result);
   }
 
-  // Copies the properties into `result`. End-of-run checks are skipped if the run was cut short.
-  void finish_properties(RunResult& result) {
+  // Runs the properties' end-of-run checks once, unless the run was cut short.
+  void check_final_state() {
+    if (!properties_ || had_time_to_converge_) return;
     if (!world_.failure() && ended_by_.empty()) {
       if (is_healed_) properties_->check_liveness();
       properties_->finish();
     }
-    result.had_time_to_converge = properties_->had_time_to_converge();
+    had_time_to_converge_ = properties_->had_time_to_converge();
+  }
+
+  void finish_properties(RunResult& result) {
+    check_final_state();
+    result.had_time_to_converge = *had_time_to_converge_;
     result.properties = properties_->all();
     result.findings = properties_->diagnostics();
     result.determinism = properties_->determinism();
@@ -241,8 +232,18 @@ class OngoingRun::Run {
   }
   NextPhase extend() {
     const sim::Duration extension = properties_ ? properties_->extend_run() : sim::Duration{};
-    if (extension == sim::Duration::zero()) return std::nullopt;
-    return Phase{world_.now() + extension, &Run::extend};
+    if (extension != sim::Duration::zero()) return Phase{world_.now() + extension, &Run::extend};
+    const bool checks_updates = has_check(scenario_, Check::Kind::progress) &&
+                                !scenario_.workload.is_script_only() && !service().is_stalled();
+    if (!checks_updates) return std::nullopt;
+    check_final_state();
+    workload_->start_progress_updates();
+    return await_progress();
+  }
+  NextPhase await_progress() {
+    const RecoveryService now = service();
+    if (!now.is_update_pending || world_.now() - now.waiting_since >= kProgressTimeout) return {};
+    return Phase{world_.now() + std::chrono::milliseconds(50), &Run::await_progress};
   }
   sim::Time healing_time() const { return sim::Time{} + scenario_.run_time; }
   std::optional<sim::Time> recovery_step(sim::Duration limit) const {
@@ -357,6 +358,7 @@ class OngoingRun::Run {
   NextPhase next_phase_ =
       Phase{sim::Time{} + std::min(scenario_.run_time / 4, kPrefixMax), &Run::end_prefix};
   bool is_healed_ = false;
+  std::optional<bool> had_time_to_converge_;  // set by check_final_state()
 
   sim::Duration batch_span_ = std::chrono::milliseconds(1);
   std::vector<sim::TraceEvent> new_events_;  // the batch of events being processed

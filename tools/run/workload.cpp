@@ -38,17 +38,6 @@ bool flags_final_reads(const Scenario& scenario) {
          std::ranges::none_of(scenario.checks, counts_every_read);
 }
 
-constexpr sim::Duration kRetryDelay = std::chrono::milliseconds(100);
-
-bool only_reads(const Operation& operation) {
-  using protocols::Function;
-  if (operation.function != Function::transaction)
-    return operation.function == Function::read || operation.function == Function::poll;
-  return std::ranges::all_of(operation.parts, [](const protocols::MicroOperation& part) {
-    return part.function == protocols::MicroFunction::read;
-  });
-}
-
 }  // namespace
 
 WorkloadDriver::WorkloadDriver(const protocols::Cluster& cluster,
@@ -157,15 +146,20 @@ void WorkloadDriver::resume(std::size_t client) {
   }
 }
 
+Outcome WorkloadDriver::perform_unrecorded(const Operation& operation) {
+  Process& first = processes_.front();
+  first.busy = true;
+  first.machine->emit(Invoked{first.number, generator_->text(operation)});
+  Outcome outcome = first.client->perform(operation);
+  first.machine->emit(Completed{first.number, outcome_text(outcome)});
+  first.busy = false;
+  return outcome;
+}
+
 void WorkloadDriver::set_up_and_run() {
-  while (!is_stopping_ || recovery_.is_update_pending) {
-    const Operation opening = *generator_->setup_operation(++setup_attempts_);
+  while (!is_stopping_) {
+    const Outcome outcome = perform_unrecorded(*generator_->setup_operation(++setup_attempts_));
     Process& first = processes_.front();
-    first.busy = true;
-    first.machine->emit(Invoked{first.number, generator_->text(opening)});
-    const Outcome outcome = first.client->perform(opening);
-    first.machine->emit(Completed{first.number, outcome_text(outcome)});
-    first.busy = false;
     if (outcome.type == OutcomeType::info) renew(first);
     is_set_up_ = first.has_seen_setup = outcome.type == OutcomeType::ok;
     if (is_set_up_) break;
@@ -173,100 +167,6 @@ void WorkloadDriver::set_up_and_run() {
   }
   if (!is_set_up_) return;
   for (std::size_t client = 0; client < client_count(); ++client) resume(client);
-}
-
-void WorkloadDriver::stop_new_operations() {
-  is_stopping_ = true;
-  if (!has_check(scenario_, Check::Kind::progress) || scenario_.workload.is_script_only()) return;
-  recovery_.is_update_pending = true;
-  recovery_.waiting_since = world_.now();
-  machine(0).spawn("progress", [this] { perform_until_updated(); });
-}
-
-void WorkloadDriver::await_idle(std::size_t client) {
-  while (is_busy(client) || pools_[client].outstanding != 0) {
-    machine(client).sleep(std::chrono::milliseconds(10));
-  }
-}
-
-RecoveryService WorkloadDriver::recovery() const {
-  RecoveryService service = recovery_;
-  service.open_operations =
-      static_cast<std::uint64_t>(std::ranges::count_if(processes_, &Process::busy));
-  return service;
-}
-
-// A timeout that is shorter than the normal latency says nothing about progress. With that check,
-// the client therefore doubles its timeout after each attempt that is not served.
-void WorkloadDriver::note_recovery(Process& process, const Outcome& outcome, bool is_served) {
-  constexpr sim::Duration kTimeoutMax = std::chrono::seconds(8);
-  recovery_.served += is_served;
-  recovery_.last_error = is_served ? "" : outcome.error;
-  if (is_served) return;
-  if (process.timeout < kTimeoutMax && has_check(scenario_, Check::Kind::progress)) {
-    process.timeout *= 2;
-    renew(process);
-  }
-  process.machine->sleep(kRetryDelay);
-}
-
-// The second update shows that the first has not blocked the service. A workload that has few
-// updates, or none, is given a limited number of reads instead.
-void WorkloadDriver::perform_until_updated() {
-  constexpr int kReadsMax = 30;
-  Process& process = processes_.front();
-  for (int updates = 0, reads_in_a_row = 0; updates < 2 && reads_in_a_row < kReadsMax;) {
-    await_idle(0);
-    if (scenario_.workload.arrivals) process.request_count = pools_.front().started++;
-    const Operation operation = next_operation(process);
-    process.was_blocked = false;
-    const Outcome outcome = perform(process, operation);
-    const bool is_served =
-        outcome.type == OutcomeType::ok || outcome.is_refusal || process.was_blocked;
-    note_recovery(process, outcome, is_served);
-    reads_in_a_row = is_served && only_reads(operation) ? reads_in_a_row + 1 : 0;
-    if (!is_served || only_reads(operation)) continue;
-    ++updates;
-    recovery_.waiting_since = world_.now();
-  }
-  recovery_.is_update_pending = false;
-  recovery_.waiting_since = world_.now();
-}
-
-void WorkloadDriver::start_final_reads() {
-  const bool has_failed_setup = !is_set_up_ && !scenario_.workload.is_script_only();
-  if (has_failed_setup && !recovery_.is_update_pending) return;
-  const FinalReads readers = scenario_.workload.final_reads;
-  if (readers == FinalReads::none) return;
-  const std::size_t count = std::min(readers == FinalReads::one ? 1 : SIZE_MAX, client_count());
-  if (!generator_->final_reads().empty()) {
-    backlog_.clear();  // A request that started after a final read would make that read stale.
-    recovery_.final_readers = count;
-    if (!recovery_.is_update_pending) recovery_.waiting_since = world_.now();
-  }
-  for (std::size_t client = 0; client < count; ++client) {
-    machine(client).spawn("final reads", [this, client] { perform_final_reads(client); });
-  }
-}
-
-// Repeats each read until it succeeds or the run ends. Without a final read, a checker would take
-// an earlier read for the final state.
-void WorkloadDriver::perform_final_reads(std::size_t client) {
-  while (recovery_.is_update_pending) machine(client).sleep(std::chrono::milliseconds(10));
-  await_idle(client);
-  processes_[client].is_at_final_reads = true;
-  for (const Operation& read : generator_->final_reads()) {
-    while (true) {
-      const Outcome outcome = perform(client, read);
-      const bool is_ok = recovery_.was_last_final_read_served = outcome.type == OutcomeType::ok;
-      note_recovery(processes_[client], outcome, is_ok);
-      if (!is_ok) continue;
-      recovery_.waiting_since = world_.now();
-      if (!generator_->has_more_to_read(outcome)) break;
-    }
-  }
-  if (recovery_.final_readers > 0) --recovery_.final_readers;
-  recovery_.has_final_reads = true;
 }
 
 void WorkloadDriver::run(std::size_t client) {

@@ -50,12 +50,15 @@ class WorkloadDriver {
 
   /// Starts every process.
   void start();
-  /// Stops processes from starting new operations. Pending operations continue. If the scenario
-  /// checks `progress`, the first client continues until two of its updates are served.
-  void stop_new_operations();
+  /// Stops processes from starting new operations. Pending operations continue.
+  void stop_new_operations() { is_stopping_ = true; }
   /// Starts the final reads selected by `Workload::final_reads`. Each client first finishes its
   /// pending operation. The reads test that the last writes are visible to the clients.
   void start_final_reads();
+  /// Ends the history and the final reads, and lets the first client issue updates until two are
+  /// served. They come last and are not recorded, because they would overwrite the state that the
+  /// checks examine, and would repair replicas that lag.
+  void start_progress_updates();
   RecoveryService recovery() const;
 
   std::size_t client_count() const { return pools_.size(); }
@@ -106,8 +109,9 @@ class WorkloadDriver {
     bool is_serving = false;  // a fiber for arrivals runs on it, or is about to
     bool is_suspended = false;
     bool is_at_final_reads = false;
-    bool was_blocked = false;     // see ClientOptions::on_blocked
-    bool has_seen_setup = false;  // an operation of this session has succeeded
+    bool is_final_read_unserved = false;  // the last one, or none has ended yet
+    bool was_blocked = false;             // see ClientOptions::on_blocked
+    bool has_seen_setup = false;          // an operation of this session has succeeded
     // start of the pending operation; cleared if the node pauses or crashes
     std::optional<sim::Time> waits_since;
     std::optional<std::size_t> request;  // the index of the current request in the log
@@ -130,9 +134,10 @@ class WorkloadDriver {
   void end_request(Process& process, LoggedRequest::State state);
   void on_lifecycle_change(sim::NodeId id);
   void resume(std::size_t client);
+  protocols::Outcome perform_unrecorded(const protocols::Operation& operation);
   void set_up_and_run();
   void run(std::size_t client);
-  void await_idle(std::size_t client);
+  protocols::Operation next_update();
   void perform_until_updated();
   void perform_final_reads(std::size_t client);
   void note_recovery(Process& process, const protocols::Outcome& outcome, bool is_served);
@@ -168,6 +173,7 @@ class WorkloadDriver {
   int setup_attempts_ = 0;
   bool is_set_up_ = false;
   bool is_stopping_ = false;
+  bool is_history_over_ = false;
   RecoveryService recovery_;
   bool is_recording_requests_ = false;
   bool is_recording_waits_ = true;

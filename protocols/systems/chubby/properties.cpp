@@ -121,7 +121,6 @@ void CellProperties::check_liveness() {
   if (latest == nullptr) return;
   const sim::Duration limit = 3 * cell_.session_lease + 2 * cell_.lock_delay +
                               2 * cell_.group.options.election_timeout.high;
-  held(dead_sessions_end_);
   for (const auto& entry : latest->machine().state.sessions) {
     const sim::Time granted_at = sessions_[entry.first].granted_at;
     if (granted_at == sim::Time{}) continue;  // it is being opened

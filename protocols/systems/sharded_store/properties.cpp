@@ -92,7 +92,6 @@ void StoreProperties::before_healing() {
 // Transactions and moves that began after the faults were healed may still be in progress.
 void StoreProperties::check_liveness() {
   const bool is_overdue = world_.now() - healed_at_.value() >= kCatchUpTimeout;
-  held(in_doubt_resolved_);
   for (const auto& entry : in_doubt_) {
     const Shard* shard = latest<Shard>(world_, layout_.shards[entry.first]);
     expect_eventually(
@@ -104,10 +103,11 @@ void StoreProperties::check_liveness() {
   const auto* directory = latest<Directory>(world_, layout_.map);
   if (directory == nullptr) return;
   const std::optional<Move>& move = directory->state.moving;
-  expect_eventually(moves_complete_, !move || move->number > moves_begun_, is_overdue, [&] {
-    return "the range that starts at \"" + move->range.first + "\" is still moving from " +
-           shard_name(move->from) + " to " + shard_name(move->to);
-  });
+  if (moves_begun_ > 0)
+    expect_eventually(moves_complete_, !move || move->number > moves_begun_, is_overdue, [&] {
+      return "the range that starts at \"" + move->range.first + "\" is still moving from " +
+             shard_name(move->from) + " to " + shard_name(move->to);
+    });
   check_ranges(directory->state, is_overdue);
 }
 

@@ -142,7 +142,7 @@ void SpannerProperties::check_liveness() {
       const sim::Node* node = world_.node(id).find_component(shard.component);
       const auto* replica = node != nullptr ? rsm::replica_on<Store>(*node) : nullptr;
       if (replica == nullptr) continue;
-      held(in_doubt_resolved_);
+      if (!transactions_.empty()) held(in_doubt_resolved_);
       for (const auto& entry : replica->machine().state.prepared) {
         const sim::Time started_at = transactions_[entry.first].started_at;
         const bool is_overdue = world_.now() - std::max(started_at, healed_at_) >= kCatchUpTimeout;

@@ -1,0 +1,130 @@
+// The part of WorkloadDriver that runs after the workload: final reads and the updates that test
+// progress.
+
+#include <algorithm>
+
+#include "tools/run/workload.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+using protocols::Operation;
+using protocols::Outcome;
+using protocols::OutcomeType;
+
+constexpr sim::Duration kRetryDelay = std::chrono::milliseconds(100);
+
+bool only_reads(const Operation& operation) {
+  using protocols::Function;
+  if (operation.function != Function::transaction)
+    return operation.function == Function::read || operation.function == Function::poll;
+  return std::ranges::all_of(operation.parts, [](const protocols::MicroOperation& part) {
+    return part.function == protocols::MicroFunction::read;
+  });
+}
+
+}  // namespace
+
+RecoveryService WorkloadDriver::recovery() const {
+  RecoveryService service = recovery_;
+  service.open_operations =
+      static_cast<std::uint64_t>(std::ranges::count_if(processes_, &Process::busy));
+  service.was_last_final_read_served =
+      std::ranges::none_of(processes_, &Process::is_final_read_unserved);
+  return service;
+}
+
+// A timeout that is shorter than the normal latency says nothing about progress. With that check,
+// the client therefore doubles its timeout after each attempt that is not served.
+void WorkloadDriver::note_recovery(Process& process, const Outcome& outcome, bool is_served) {
+  constexpr sim::Duration kTimeoutMax = std::chrono::seconds(8);
+  recovery_.served += is_served;
+  recovery_.last_error = is_served ? "" : outcome.error;
+  if (is_served) {
+    recovery_.waiting_since = world_.now();
+    return;
+  }
+  if (process.timeout < kTimeoutMax && has_check(scenario_, Check::Kind::progress)) {
+    process.timeout *= 2;
+    renew(process);
+  }
+  process.machine->sleep(kRetryDelay);
+}
+
+void WorkloadDriver::start_progress_updates() {
+  is_history_over_ = recovery_.is_update_pending = true;
+  recovery_.waiting_since = world_.now();
+  backlog_.clear();
+  machine(0).spawn("progress", [this] { perform_until_updated(); });
+}
+
+// Returns the next operation that changes data, or any operation if the workload has hardly any.
+Operation WorkloadDriver::next_update() {
+  constexpr int kDrawsMax = 200;
+  Process& first = processes_.front();
+  if (!is_set_up_) return *generator_->setup_operation(++setup_attempts_);
+  first.request_count = std::max(first.request_count, pools_.front().started);
+  Operation operation = next_operation(first);
+  for (int i = 1; i < kDrawsMax && only_reads(operation); ++i) operation = next_operation(first);
+  return generator_->with_client_state({*first.machine, 0, first.request_count}, operation);
+}
+
+// The second update shows that the first has not blocked the service.
+void WorkloadDriver::perform_until_updated() {
+  Process& first = processes_.front();
+  while (recovery().open_operations > 0) first.machine->sleep(std::chrono::milliseconds(10));
+  for (int updates = 0; updates < 2;) {
+    const Operation operation = next_update();
+    first.was_blocked = false;
+    first.client->await_service();
+    const Outcome outcome = perform_unrecorded(operation);
+    if (is_set_up_)
+      generator_->on_completion({*first.machine, 0, first.request_count}, operation, outcome);
+    is_set_up_ |= outcome.type == OutcomeType::ok;
+    const bool is_served =
+        outcome.type == OutcomeType::ok || outcome.is_refusal || first.was_blocked;
+    updates += is_served;
+    if (outcome.type == OutcomeType::info) renew(first);
+    note_recovery(first, outcome, is_served);
+  }
+  recovery_.is_update_pending = false;
+}
+
+void WorkloadDriver::start_final_reads() {
+  if (!is_set_up_ && !scenario_.workload.is_script_only()) return;  // setup never succeeded
+  const FinalReads readers = scenario_.workload.final_reads;
+  if (readers == FinalReads::none) return;
+  const std::size_t count = std::min(readers == FinalReads::one ? 1 : SIZE_MAX, client_count());
+  const bool has_reads = !generator_->final_reads().empty();
+  if (has_reads) backlog_.clear();  // A request that started later would make a final read stale.
+  recovery_.final_readers = has_reads ? count : 0;
+  recovery_.waiting_since = world_.now();
+  for (std::size_t client = 0; client < count; ++client) {
+    processes_[client].is_final_read_unserved = has_reads;
+    machine(client).spawn("final reads", [this, client] { perform_final_reads(client); });
+  }
+}
+
+// Repeats each read until it succeeds or the run ends. Without a final read, a checker would take
+// an earlier read for the final state.
+void WorkloadDriver::perform_final_reads(std::size_t client) {
+  Process& process = processes_[client];
+  while (is_busy(client) || pools_[client].outstanding != 0) {
+    machine(client).sleep(std::chrono::milliseconds(10));
+  }
+  process.is_at_final_reads = true;
+  for (const Operation& read : generator_->final_reads()) {
+    for (bool is_done = false; !is_done;) {
+      if (is_history_over_) return;
+      const Outcome outcome = perform(client, read);
+      if (is_history_over_) return;
+      process.is_final_read_unserved = outcome.type != OutcomeType::ok;
+      note_recovery(process, outcome, outcome.type == OutcomeType::ok);
+      is_done = outcome.type == OutcomeType::ok && !generator_->has_more_to_read(outcome);
+    }
+  }
+  if (recovery_.final_readers > 0) --recovery_.final_readers;
+  recovery_.has_final_reads = true;
+}
+
+}  // namespace ordeal::tools
