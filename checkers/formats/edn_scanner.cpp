@@ -268,10 +268,11 @@ Value EdnScanner::number() {
   // Slow path: a long number, a fraction, a symbol that starts with a sign, or a number at the end
   // of the window.
   const TextPosition start = here();
-  const auto other = edn_number(token(), pool_);
+  const std::string_view text = token();
+  const auto other = edn_number(text, pool_);
   if (!other) start.refuse("a number with a leading 0: Clojure would read it as octal");
   if (spellings_ != nullptr && notation_ == Notation::kJson && other->is_string()) {
-    if (const auto integer = exact_integer(pool_.text_of(*other))) return Value::integer(*integer);
+    if (const auto integer = exact_integer(text)) return Value::integer(*integer);
   }
   return recorded(*other, NumberSpellings::kNumber, start);
 }

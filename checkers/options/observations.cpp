@@ -5,6 +5,7 @@
 
 #include "checkers/core/codes.hpp"
 #include "checkers/history/describe.hpp"
+#include "checkers/options/empty_queue.hpp"
 
 namespace ordeal::checkers {
 
@@ -12,9 +13,7 @@ void Observations::add(const Operation& operation) {
   const bool is_observation = observes(operation);
   succeeded_ += operation.is_ok();
   observed_ += is_observation;
-  // The dequeue that ends a drain fails, because the queue is empty.
-  if (operation.is_final && operation.function != Function::kDequeue)
-    final_reads_[operation.key] |= is_observation;
+  if (operation.is_final) final_reads_[operation.key] |= is_observation;
 }
 
 bool Observations::observes(const Operation& operation) const {
@@ -75,7 +74,10 @@ void Observations::withdraw_unsupported_verdict(Report& report) const {
 Observations observations_of(const History& history, const Semantics& semantics,
                              bool is_model_known) {
   Observations observations(history.values(), semantics, is_model_known);
-  for (const Operation& operation : history.operations()) observations.add(operation);
+  for (const Operation& operation : history.operations()) {
+    // The dequeue that ends a drain is not a final read that failed.
+    if (!found_queue_empty(history, operation)) observations.add(operation);
+  }
   return observations;
 }
 

@@ -11,8 +11,7 @@ namespace ordeal::checkers {
 CheckOutcome reference_check_unique_ids(const History& history, const VerdictClaim&) {
   std::set<Value> given;
   return violated_if(std::ranges::any_of(history.operations(), [&](const Operation& operation) {
-    const bool is_given = operation.is_ok() && !operation.output.is_nil();
-    return is_given && !given.insert(operation.output).second;
+    return operation.is_ok() && !given.insert(operation.output).second;
   }));
 }
 

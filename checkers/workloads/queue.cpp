@@ -1,7 +1,7 @@
 // Checks queues as multisets, ignoring order. An element may be dequeued at most as often as it was
 // enqueued; for `total-queue`, it must also be dequeued eventually.
 
-#include "checkers/history/field_names.hpp"
+#include "checkers/options/empty_queue.hpp"
 #include "checkers/workloads/workload_check.hpp"
 
 namespace ordeal::checkers {
@@ -105,12 +105,7 @@ class QueueCheck : WorkloadCheck {
         continue;
       }
       const bool drains = one.function != Function::kDequeue;
-      // Jepsen's clients report an empty queue as a failed dequeue, with one of these errors.
-      const bool says_empty =
-          !drains && one.is_fail() &&
-          (one.error == TextId::kNone
-               ? !one.is_final
-               : is_one_of(" empty exhausted ", normalized_name(history_.text(one.error))));
+      const bool says_empty = found_queue_empty(history_, one);
       was_emptied |= says_empty || (one.is_ok() && (drains || one.output.is_nil()));
       is_last_unserved = !one.is_ok() && !says_empty;
     }

@@ -26,7 +26,7 @@ Report check_unique_ids(const History& history, const CheckOptions& options) {
   std::vector<OperationId> first;  // by generated id: the first operation that returned it
   for (const OperationId id : check.ids()) {
     const Operation& operation = history.operation(id);
-    if (!operation.is_ok() || operation.output.is_nil()) continue;
+    if (!operation.is_ok()) continue;
     const std::uint32_t at = given.id_of(operation.output);
     if (at == first.size()) first.push_back(id);
     if (first[at] == id) continue;

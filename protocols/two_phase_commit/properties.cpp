@@ -262,7 +262,7 @@ void CommitProperties::check_liveness() {
 }
 
 bool CommitProperties::is_overdue() const {
-  return world_.now() - healed_at_.value() >= kRecoveryTime;
+  return !healed_at_ || world_.now() - *healed_at_ >= kRecoveryTime;
 }
 
 void CommitProperties::before_healing() {

@@ -9,7 +9,7 @@ nodes: {count: 4, run: two_phase_commit}
 clients: {count: 4, timeout: 2s}
 network: {latency: 1ms..5ms, loss: 1%, duplicate: 2%, reorder: 2%}
 workload: {kind: list-append, rate: 20/s, keys: 4}
-time: {run: 10s, recover: 3s}
+time: {run: 10s, recover: 3s..60s}
 faults:
   - every: 300ms..1500ms
     random: [partition, isolate, one_way, crash, pause, clock, slow, loss, duplicate, reorder]

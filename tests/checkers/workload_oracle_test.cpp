@@ -89,7 +89,7 @@ Counts id_oracle(const History& history) {
   const auto all = history.operations();
   for (auto a = all.begin(); a != all.end(); ++a) {
     const bool again = std::any_of(all.begin(), a, [&](const Operation& before) {
-      return before.is_ok() && a->is_ok() && !a->output.is_nil() && before.output == a->output;
+      return before.is_ok() && a->is_ok() && before.output == a->output;
     });
     found["UID001"] += again;
   }

@@ -44,8 +44,8 @@ TEST_CASE("a folder of Cobra logs is one history with its own report") {
   CHECK(directory.sim({"check", "run", "--diagram", "run.html"}).exit == 0);
   CHECK(contains(directory.sim({"check", "run", "--diagram", "run/T0.log"}).err,
                  "would overwrite the history"));
-  // A single log is checked as a single session.
-  CHECK(directory.sim({"check", "run/T0.log"}).exit == 0);
+  // A single log is checked as a single session. The first one only writes.
+  CHECK(directory.sim({"check", "run/T0.log"}).exit == 2);
   CHECK(directory.sim({"check", "run/T1.log"}).exit == 1);
 }
 
@@ -68,10 +68,12 @@ TEST_CASE("each nested log folder is one history; other files are checked as usu
   write_logs(directory, "kept/a", kGood);
   write_logs(directory, "kept/b", {kGood[1], {}});  // the writer's session is missing
   directory.write("kept/a/notes.txt", "nothing of interest");
-  directory.write("kept/b/good.hist", "[x:=1]\n");
+  directory.write("kept/b/good.hist", "[x:=1] [x==1]\n");
   directory.write("kept/c/etcd.log",
                   "INFO  jepsen.util - 0\t:invoke\t:write\t12\n"
-                  "INFO  jepsen.util - 0\t:ok\t:write\t12\n");
+                  "INFO  jepsen.util - 0\t:ok\t:write\t12\n"
+                  "INFO  jepsen.util - 0\t:invoke\t:read\tnil\n"
+                  "INFO  jepsen.util - 0\t:ok\t:read\t12\n");
   const Result lines = directory.sim({"check", "kept"});
   CHECK(lines.exit == 1);
   CHECK(contains(lines.out, "kept/a   strong-session-serializable: valid"));

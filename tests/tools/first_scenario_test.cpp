@@ -11,13 +11,13 @@
 namespace ordeal::tools {
 namespace {
 
-TEST_CASE("a protocol with default settings passes, however short the recovery time") {
+TEST_CASE("a protocol with default settings never fails, however short the recovery time") {
   for (const protocols::ProtocolSpec& spec : protocols::registry()) {
     CAPTURE(spec.name);
     const std::string nodes = spec.name == "isolation" ? "1"  // a single-node store
                               : spec.name == "pbft"    ? "4"
                                                        : "3";
-    for (const char* recover : {"0s", "10ms", "300ms", "2s"}) {
+    for (const std::string recover : {"0s", "10ms", "300ms", "2s..60s"}) {
       CAPTURE(recover);
       const std::string text = "sim: 1\nnodes: {count: " + nodes + ", run: " + spec.name +
                                "}\ntime: {run: 2s, recover: " + recover + "}\n";
@@ -35,7 +35,10 @@ TEST_CASE("a protocol with default settings passes, however short the recovery t
         const RunResult result = run_scenario(*loaded.scenario, spec, options);
         const CheckResult* leading = result.leading_check();
         CAPTURE((leading == nullptr ? std::string() : leading->title));
-        CHECK(result.verdict == RunVerdict::pass);
+        // A fixed recovery may be too short for the final reads or for a liveness property.
+        const bool is_undecided =
+            result.verdict == RunVerdict::inconclusive && recover != "2s..60s";
+        CHECK((result.verdict == RunVerdict::pass || is_undecided));
       }
     }
   }

@@ -169,7 +169,7 @@ TEST_CASE("a diagram shows one history and never overwrites a history file") {
 TEST_CASE("an unwritable diagram is an error with exit 74, but a violation takes precedence") {
   const TestDirectory directory;
   directory.write("stale.edn", kStale);
-  directory.write("good.edn", std::string(kStale).substr(0, std::string(kStale).find("{:index 2")));
+  directory.write("good.edn", std::string(kStale).substr(0, std::string(kStale).find("{:index 7")));
   for (const char* absent : {"no/such/folder/out.html", "."}) {
     const Result good = directory.sim({"check", "good.edn", "--diagram", absent});
     CHECK(good.exit == 74);

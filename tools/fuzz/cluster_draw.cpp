@@ -39,8 +39,10 @@ void draw_releases(const Chooser& choose, const protocols::FuzzUpgrade& upgrade,
   for (const auto& [name, value] : upgrade.from) scenario.settings[name] = value;
   scenario.versions = {{"old", {}, {}, {}},
                        {"new", {}, {upgrade.to.begin(), upgrade.to.end()}, {}}};
-  for (const std::string& node : scenario.nodes) {
-    if (choose.chance(node, 40)) scenario.versions.back().nodes.push_back(node);
+  for (std::size_t i = 0; i < scenario.nodes.size(); ++i) {
+    const std::string& node = scenario.nodes[i];
+    const bool is_new = i == 1 || (i > 1 && choose.chance(node, 40));  // Both releases run.
+    scenario.versions[is_new].nodes.push_back(node);
   }
 }
 

@@ -2,6 +2,7 @@
 
 #include <filesystem>
 
+#include "checkers/core/codes.hpp"
 #include "sim/core/failure.hpp"
 #include "tools/app/execute_run.hpp"
 #include "tools/crash/watchdog.hpp"
@@ -45,6 +46,14 @@ void describe_failure(const FinishedRun& run, const std::string& file, ExerciseC
   part.details = without_folder(part.details, file);
 }
 
+// A script states the results that it requires. Where it allows any result, a solution may refuse
+// every read, and it need not send a message for a fault to act on.
+bool is_allowed_by_script(const Scenario& scenario, const FinishedRun& run) {
+  return scenario.workload.is_script_only() && run.record.verdict == RunVerdict::inconclusive &&
+         !run.result.failure && run.result.operations_ok > 0 &&
+         (run.record.code == kNoFaultCode || run.record.code == checkers::kTooLittleEvidence);
+}
+
 }  // namespace
 
 // A run may lack evidence by chance, for example if no fault happens to act. It is replaced by a
@@ -62,15 +71,16 @@ ExerciseCheckResult run_check(const ValidatedScenario& ready, const ExerciseChec
     const OrphanReaper reaper;
     const FinishedRun run = execute_run(ready.for_seed(seed), {seed, {}, false, false}, stacks);
     if (Watchdog::interrupted()) return part;
-    const bool may_be_chance =
-        !run.record.expected && run.record.verdict == RunVerdict::inconclusive &&
-        !run.result.failure && (ready.fuzzer || run.record.code == kNoFaultCode);
+    const bool has_passed = run.record.expected || is_allowed_by_script(ready.scenario, run);
+    const bool may_be_chance = !has_passed && run.record.verdict == RunVerdict::inconclusive &&
+                               !run.result.failure &&
+                               (ready.fuzzer || run.record.code == kNoFaultCode);
     inconclusive += may_be_chance;
     if (may_be_chance &&
         !are_too_many_inconclusive(inconclusive, std::max(count + inconclusive, kSampleMin)))
       continue;
     ++part.runs;
-    if (run.record.expected) continue;
+    if (has_passed) continue;
     part.failed_seed = seed;
     describe_failure(run, ready.file, part);
     return part;

@@ -57,10 +57,10 @@ void certify_verdict(checkers::HistoryChecker& history_checker, const checkers::
 // Returns true if the history is invalid only because of missing updates, which a later read might
 // have seen.
 bool finds_only_missing_updates(const checkers::Report& report) {
-  constexpr std::array<std::string_view, 7> kCodes = {
-      checkers::kSetLostElement,      checkers::kQueueLostElement, checkers::kDiverged,
-      checkers::kCounterTooLow,       checkers::kCounterNoSum,     checkers::kAllUpdatesLost,
-      checkers::kOverwrittenValueWins};
+  constexpr std::array<std::string_view, 8> kCodes = {
+      checkers::kSetLostElement,       checkers::kQueueLostElement, checkers::kDiverged,
+      checkers::kCounterTooLow,        checkers::kCounterNoSum,     checkers::kAllUpdatesLost,
+      checkers::kOverwrittenValueWins, checkers::kKafkaUnseen};
   if (report.verdict != checkers::Verdict::kInvalid) return false;
   return std::ranges::all_of(report.anomalies, [&](const checkers::AnomalyReport& anomaly) {
     return !anomaly.is_forbidden || std::ranges::count(kCodes, anomaly.code) != 0;
@@ -194,9 +194,11 @@ CheckResult run_checker(const Check& check, const Scenario& scenario, RunResult&
                                            check_options_of(check, scenario.workload));
   checkers::Report report =
       result.streamed_report ? *result.streamed_report : history_checker.check(*row);
-  const bool is_valid = !result.streamed_report && report.verdict == checkers::Verdict::kValid;
+  // The refusals may be the only observations, without which the verdict is unknown.
+  const bool is_unrefuted =
+      !result.streamed_report && report.verdict != checkers::Verdict::kInvalid && !report.exhausted;
   const auto refusals =
-      is_valid ? with_refusals_as_evidence(scenario, check, result.history) : std::nullopt;
+      is_unrefuted ? with_refusals_as_evidence(scenario, check, result.history) : std::nullopt;
   std::optional<checkers::HistoryChecker> refusal_checker;
   if (refusals) {
     refusal_checker.emplace(refusals->history, refusals->options);

@@ -37,8 +37,8 @@ void heal_all_faults(sim::World& world, sim::FaultDriver& faults,
 }
 
 bool relies_on_final_reads(const Check& check) {
-  constexpr std::array<std::string_view, 4> kCheckers = {"set", "total-queue", "convergence",
-                                                         protocols::kEventualConsistency};
+  constexpr std::array<std::string_view, 5> kCheckers = {
+      "set", "total-queue", "kafka", "convergence", protocols::kEventualConsistency};
   if (check.kind != Check::Kind::checker || check.model == "weak") return false;
   const bool is_eventual =
       check.model == "eventual" || (check.name == "set-full" && check.model.empty());

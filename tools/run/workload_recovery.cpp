@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "tools/exec/exec_protocol.hpp"
 #include "tools/run/workload.hpp"
 
 namespace ordeal::tools {
@@ -21,6 +22,14 @@ bool only_reads(const Operation& operation) {
   return std::ranges::all_of(operation.parts, [](const protocols::MicroOperation& part) {
     return part.function == protocols::MicroFunction::read;
   });
+}
+
+// A client of an `exec` program calls only its own node, which need not be the one that serves.
+// After a failure, it therefore tries the nodes in turn.
+Operation with_node_after(std::size_t failures, const Scenario& scenario, Operation operation) {
+  if (failures > 0 && scenario.protocol == kExec)
+    operation.through = scenario.nodes[failures % scenario.nodes.size()];
+  return operation;
 }
 
 }  // namespace
@@ -73,8 +82,8 @@ Operation WorkloadDriver::next_update() {
 void WorkloadDriver::perform_until_updated() {
   Process& first = processes_.front();
   while (recovery().open_operations > 0) first.machine->sleep(std::chrono::milliseconds(10));
-  for (int updates = 0; updates < 2;) {
-    const Operation operation = next_update();
+  for (std::size_t updates = 0, failures = 0; updates < 2;) {
+    const Operation operation = with_node_after(failures, scenario_, next_update());
     first.was_blocked = false;
     first.client->await_service();
     const Outcome outcome = perform_unrecorded(operation);
@@ -83,7 +92,7 @@ void WorkloadDriver::perform_until_updated() {
     is_set_up_ |= outcome.type == OutcomeType::ok;
     const bool is_served =
         outcome.type == OutcomeType::ok || outcome.is_refusal || first.was_blocked;
-    updates += is_served;
+    ++(is_served ? updates : failures);
     if (outcome.type == OutcomeType::info) renew(first);
     note_recovery(first, outcome, is_served);
   }
@@ -113,12 +122,15 @@ void WorkloadDriver::perform_final_reads(std::size_t client) {
     machine(client).sleep(std::chrono::milliseconds(10));
   }
   process.is_at_final_reads = true;
+  const bool needs_own_node = scenario_.workload.final_reads == FinalReads::all;
+  std::size_t failures = 0;
   for (const Operation& read : generator_->final_reads()) {
     for (bool is_done = false; !is_done;) {
       if (is_history_over_) return;
-      const Outcome outcome = perform(client, read);
+      const Outcome outcome = perform(client, with_node_after(failures, scenario_, read));
       if (is_history_over_) return;
       process.is_final_read_unserved = outcome.type != OutcomeType::ok;
+      failures += process.is_final_read_unserved && !needs_own_node;
       note_recovery(process, outcome, outcome.type == OutcomeType::ok);
       is_done = outcome.type == OutcomeType::ok && !generator_->has_more_to_read(outcome);
     }

@@ -225,6 +225,9 @@ checkers::CheckOptions check_options_of(const Check& check, const Workload& work
   if (workload.kind == "bank") {
     options.total = workload.number("accounts") * workload.number("balance");
   }
+  // The final reads poll each log to its end.
+  if (workload.final_reads != FinalReads::none && !workload.is_script_only())
+    options.semantics.unseen_messages = checkers::UnseenMessages::kForbidden;
   return options;
 }
 

@@ -22,7 +22,10 @@ std::string instant_text(sim::Time time) { return sim::seconds_text(time.time_si
 
 UpgradeProperties::UpgradeProperties(sim::World& world) : WorldProperties(world) {
   world.watch<Decoded>([this](const Decoded& event, sim::Node& node) { on_decoded(event, node); });
-  world.watch<Stored>([this](const Stored& event, sim::Node&) { on_stored(event); });
+  world.watch<Stored>([this](const Stored& event, sim::Node&) {
+    held(accepted_);
+    on_stored(event);
+  });
   world.watch<Backfill>([this](const Backfill& event, sim::Node&) { on_backfill(event); });
   world.watch<Suspected>(
       [this](const Suspected& event, sim::Node& node) { on_suspected(event.peer, node); });

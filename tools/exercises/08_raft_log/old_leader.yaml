@@ -21,6 +21,7 @@ steps:
   - {wait: 100ms}
   - {perform: write x = 2, client: c2, through: n2}
   - {perform: read x, client: c1, through: n1, result: any}
+  - {perform: read x, client: c2, through: n2, result: any}
 check:
   - linearizable
 limits: {events: 100000}

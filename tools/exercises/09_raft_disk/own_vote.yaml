@@ -17,6 +17,9 @@ steps:
   - {perform: write x = 1, client: c1, through: n1, result: any}
   - {perform: write x = 2, client: c1, through: n2, result: any}
   - {perform: write x = 3, client: c1, through: n3, result: any}
+  - {perform: read x, client: c1, through: n1, result: any}
+  - {perform: read x, client: c1, through: n2, result: any}
+  - {perform: read x, client: c1, through: n3, result: any}
 check:
   - linearizable
 seeds: 1..2

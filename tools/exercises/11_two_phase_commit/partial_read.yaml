@@ -13,5 +13,7 @@ steps:
   - {wait: 10ms}
   - {perform: [read y, read z], client: c2, through: n2, result: any}
   - {end: detour}
+  - {wait: 100ms}
+  - {perform: [read y, read z], client: c2, through: n2, result: any}
 check:
   - strict-serializable

@@ -3,8 +3,8 @@ sim: 1
 nodes: {count: 5, exec: [python3, server.py], settings: {services: none, properties: paxos}}
 clients: {count: 5, timeout: 3s}
 network: {latency: 10ms}
-workload: {kind: write-once, operations: 50, operations_per_key: 5, mix: {write: 100%}, final_reads: none}
-time: {run: 12s, recover: 0s}
+workload: {kind: write-once, operations: 50, operations_per_key: 5, mix: {write: 100%}}
+time: {run: 12s, recover: 1s..20s}
 check:
   - linearizable
   - invariants

@@ -11,4 +11,5 @@ steps:
   - {wait: 1300ms}
   - {end: outage}
   - {await: c1}
+  - {perform: read x, client: c1, through: n1, result: any}
 check: [linearizable]
