@@ -178,6 +178,7 @@ void note_weak_evidence(const checkers::Report& report, CheckResult& outcome, Ru
   if (lacks_reason) {
     outcome.title = report.warnings.empty() ? "the history gives too little evidence"
                                             : report.warnings.front().text;
+    if (outcome.code.empty()) outcome.code = checkers::kTooLittleEvidence;
   }
   for (const checkers::Warning& warning : report.warnings) {
     result.warnings.push_back(warning.code + ": " + warning.text);
