@@ -113,8 +113,7 @@ std::string summary_section(const RunHtmlInput& run) {
   }
   const std::string brief = violation_summary(run.record);
   if (!brief.empty()) out += "<p class=\"brief\">" + escaped(brief) + "</p>\n";
-  return out + "<p class=\"command\">" + escaped(run.replay) + "</p>\n" + facts_of(run) +
-         checks_of(run.result);
+  return out + "<p class=\"command\">" + escaped(run.replay) + "</p>\n" + facts_of(run);
 }
 
 std::string space_time_of(const RunHtmlInput& run) {
@@ -191,7 +190,7 @@ std::string run_report_html(const RunHtmlInput& run) {
            attribute("class", heading.css) + " id=\"original\">\n<h2>" +
            (run.minimal_run != nullptr ? "Original" : "Complete") + " run</h2>\n";
   }
-  out += summary_section(run) + space_time_of(run) + "</section>\n";
+  out += summary_section(run) + space_time_of(run) + checks_of(run.result) + "</section>\n";
   out += operations_of(run) + charts_section({{"", run.scenario, run.result, run.counts}});
   if (!run.result.logs.empty()) out += logs_section(run.result);
   out += "<section><h2>Text report</h2>\n<pre class=\"reading\">" + escaped(run.report) +
