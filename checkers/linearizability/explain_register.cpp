@@ -23,7 +23,7 @@ class RefutationReasons {
         found_{refutation.code, culprit_, {}, ObjectExplanation::Naming::kOneRead} {}
 
   ObjectExplanation find() {
-    if (refutation_.kind == RefutationKind::kValueNeverWritten) explain_never_written();
+    if (refutation_.kind == RefutationKind::kNeverWritten) explain_never_written();
     if (refutation_.kind == RefutationKind::kOverwritten)
       explain_overwritten(*refutation_.overwriter);
     if (refutation_.kind == RefutationKind::kExcessCas) explain_excess_cas();

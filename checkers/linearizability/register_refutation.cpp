@@ -121,7 +121,7 @@ class RegisterFacts {
       return task_.operations[observer.id].function == Function::kCas ? kImpossibleCas : of_read;
     };
     if (sources == 0 && observer.value != kInitial) {
-      return Refutation{RefutationKind::kValueNeverWritten, code(kUnwrittenValue), observer.id};
+      return Refutation{RefutationKind::kNeverWritten, code(kUnwrittenValue), observer.id};
     }
     if (const auto by = overwriter(observer, sources == 0 ? 0 : std::prev(end)->completed)) {
       return Refutation{RefutationKind::kOverwritten, code(kStaleRead), observer.id, by};

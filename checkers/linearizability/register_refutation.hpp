@@ -15,18 +15,18 @@ namespace ordeal::checkers {
 // the observed value and were invoked before the observer completed. Each kind is sound for any
 // history:
 //
-// - kValueNeverWritten: The observer has no source, and the value is not the initial value.
+// - kNeverWritten: The observer has no source, and the value is not the initial value.
 // - kOverwritten: `overwriter` wrote or observed a different value and completed before the
 //   observer was invoked. Every source took effect before `overwriter` was invoked: either the
 //   source had completed, or it is the only source and `sighting`, which observed its value, had
 //   completed.
 // - kExcessCas: More ok cas operations replaced a value than there were writes of it (plus one for
 //   the initial value). `replacers` lists these cas operations, excluding the culprit.
-enum class RefutationKind : std::uint8_t { kValueNeverWritten, kOverwritten, kExcessCas };
+enum class RefutationKind : std::uint8_t { kNeverWritten, kOverwritten, kExcessCas };
 
 // A proof that a register history is not linearizable; see RefutationKind.
 struct Refutation {
-  RefutationKind kind = RefutationKind::kValueNeverWritten;
+  RefutationKind kind = RefutationKind::kNeverWritten;
   std::string_view code;    // LIN001 to LIN004, see codes.hpp
   OperationId culprit = 0;  // the observer; for kExcessCas, the first excess cas
   std::optional<OperationId> overwriter = {};
