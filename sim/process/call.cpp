@@ -89,6 +89,11 @@ std::vector<sock_filter> seccomp_filter() {
     const auto number = static_cast<std::uint32_t>(spec->number);
     filter.insert(filter.end(), {BPF_JUMP(BPF_JMP | BPF_JEQ, number, 0, 1), kAllow});
   }
+  // Allocators call madvise(2) frequently, and only MADV_REMOVE changes a file.
+  filter.insert(filter.end(), {BPF_JUMP(BPF_JMP | BPF_JEQ, SYS_madvise, 0, 4),
+                               load(offsetof(seccomp_data, args) + 2 * sizeof(std::uint64_t)),
+                               BPF_JUMP(BPF_JMP | BPF_JEQ, MADV_REMOVE, 1, 0), kAllow,
+                               BPF_STMT(BPF_RET, SECCOMP_RET_TRACE)});
   // Private mappings are frequent and need no handler.
   filter.insert(filter.end(), {BPF_JUMP(BPF_JMP | BPF_JEQ, SYS_mmap, 0, 3),
                                load(offsetof(seccomp_data, args) + 3 * sizeof(std::uint64_t)),

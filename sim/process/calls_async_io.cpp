@@ -71,7 +71,7 @@ Result transfer_async(Call& call, const iocb& request, DiskFile* file) {
 void submit_async(Call& call, const std::shared_ptr<AsyncContext>& context, Address address) {
   const auto request = call.tracee.get<iocb>(address);
   const auto descriptor = static_cast<int>(request.aio_fildes);
-  if (!call.is_open(descriptor)) throw CallError{EBADF};
+  if (!call.file(descriptor) && !is_open_for_io(call, descriptor)) throw CallError{EBADF};
   if (request.aio_rw_flags & ~(RWF_HIPRI | RWF_DSYNC | RWF_SYNC | RWF_NOWAIT)) {
     call.refuse("AIO flags " + std::to_string(request.aio_rw_flags), EOPNOTSUPP);
     throw CallError{EOPNOTSUPP};

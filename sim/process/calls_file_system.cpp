@@ -114,6 +114,7 @@ Result open_path(Call& call, PathArgument path, std::uint64_t flags, std::uint64
     const auto found = damaged.find(name_on_disk(resolved(call, path)).value_or(""));
     if (found != damaged.end()) ++found->second;
   }
+  if (flags & O_PATH) return kNative;  // Linux then ignores the access mode, O_CREAT and O_TRUNC.
   if ((flags & (O_ACCMODE | O_CREAT | O_DIRECT | O_TRUNC)) == O_RDONLY) return kNative;
   return open_for_writing(call, path, flags, mode);
 }
@@ -238,13 +239,14 @@ Result sys_fsync(Call& call) {
     return sync_to_disk(call, file->whole_file());
   const ino_t inode = inode_on_disk(call, call.integer(0));
   if (inode == 0) return kNative;
+  if (const Result error = call.tracee.execute()) return error;  // For O_PATH or a FIFO.
   return sync_to_disk(call, {{{inode}}, name_of_descriptor(call, call.integer(0))});
 }
 
 Result sys_syncfs(Call& call) {
-  if (call.wait.has_started || inode_on_disk(call, call.integer(0)) != 0)
-    return sync_to_disk(call, {});
-  return call.is_open(call.integer(0)) ? 0 : -EBADF;
+  if (call.wait.has_started) return sync_to_disk(call, {});
+  if (!is_open_for_io(call, call.integer(0))) return -EBADF;
+  return inode_on_disk(call, call.integer(0)) != 0 ? sync_to_disk(call, {}) : 0;
 }
 
 constexpr CallSpec kFileSystemCalls[] = {

@@ -134,7 +134,6 @@ constexpr CallSpec kMachineCalls[] = {
     {SYS_splice, lack_feature},
     {SYS_statx, lack_feature},
     {SYS_brk, nullptr},
-    {SYS_madvise, nullptr},
     {SYS_mincore, nullptr},
     {SYS_mlock, nullptr},
     {SYS_mlock2, nullptr},

@@ -100,7 +100,9 @@ Result sys_mmap(Call& call) {
   return address;
 }
 
-Result sys_mprotect(Call& call) {
+// Handles mprotect(2) with PROT_WRITE, and madvise(2) with MADV_REMOVE, which zeroes a range of the
+// file. Recent kernels permit the latter even while the mapping is read-only.
+Result watch_mapped_range(Call& call) {
   for (const SharedMapping& mapping : shared_mappings(call.system, call.tracee, call[0], call[1])) {
     const auto inode = call.system.journal().find(call.system.sandbox().outside_path(mapping.path));
     if (inode) watch_mapped_file(call.system, inode);
@@ -122,8 +124,12 @@ Result sys_msync(Call& call) {
 }
 
 constexpr CallSpec kMappingCalls[] = {
-    {SYS_mmap, sys_mmap},   {SYS_mprotect, sys_mprotect}, {SYS_mremap, nullptr},
-    {SYS_msync, sys_msync}, {SYS_munmap, nullptr},
+    {SYS_madvise, watch_mapped_range},
+    {SYS_mmap, sys_mmap},
+    {SYS_mprotect, watch_mapped_range},
+    {SYS_mremap, nullptr},
+    {SYS_msync, sys_msync},
+    {SYS_munmap, nullptr},
 };
 
 }  // namespace

@@ -56,6 +56,12 @@ Result sync_to_disk(Call& call, const SyncRequest& request) {
   return kBlock;
 }
 
+bool is_open_for_io(Call& call, int descriptor) {
+  const Result flags =
+      call.tracee.execute(SYS_fcntl, {static_cast<std::uint64_t>(descriptor), F_GETFL});
+  return flags >= 0 && (flags & O_PATH) == 0;
+}
+
 std::optional<std::string> name_on_disk(const std::string& path) {
   const std::string prefix = std::string(kDataFolder) + '/';
   if (!path.starts_with(prefix)) return std::nullopt;

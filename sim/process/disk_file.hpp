@@ -58,6 +58,10 @@ void start_sync(System& system, const SyncRequest& request,
 /// needs to pass the request.
 Result sync_to_disk(Call& call, const SyncRequest& request);
 
+/// Returns true if `descriptor` is open, and not with O_PATH, which permits neither transfers nor
+/// syncs. The handler must not return kNative afterwards.
+bool is_open_for_io(Call& call, int descriptor);
+
 /// Returns `path` relative to /data, or nothing if it is not below that folder.
 std::optional<std::string> name_on_disk(const std::string& path);
 

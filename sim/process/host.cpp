@@ -20,8 +20,11 @@ std::string ExitStatus::text() const {
   return "signal " + (name != nullptr ? std::string("SIG") + name : std::to_string(signal));
 }
 
+// These are the signals whose default action dumps core, except SIGQUIT. That one is a request to
+// stop: it can be a server's stop signal, and servers send it to their workers.
 bool ExitStatus::is_crash() const {
-  constexpr int kSignals[] = {SIGSEGV, SIGBUS, SIGILL, SIGFPE, SIGTRAP, SIGABRT};
+  constexpr int kSignals[] = {SIGSEGV, SIGBUS, SIGILL,  SIGFPE, SIGTRAP,
+                              SIGABRT, SIGSYS, SIGXCPU, SIGXFSZ};
   return std::ranges::count(kSignals, signal) != 0;
 }
 

@@ -36,7 +36,7 @@ struct ExitStatus {
   int signal = 0;  ///< The signal that killed it, or 0.
 
   bool is_success() const { return code == 0 && signal == 0; }
-  /// Returns true for SIGSEGV, SIGBUS, SIGILL, SIGFPE, SIGTRAP and SIGABRT.
+  /// Returns true for the signals that dump core, except SIGQUIT.
   bool is_crash() const;
   /// Returns e.g. "exit code 1" or "signal SIGSEGV".
   std::string text() const;

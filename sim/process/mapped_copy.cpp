@@ -8,13 +8,28 @@ std::string& MappedCopy::page_at(std::uint64_t offset) {
   return pages_.try_emplace(offset / kCachePage, kCachePage, '\0').first->second;
 }
 
+// Forgets the pages that begin in `hole`, and reports those that held more than zeros.
+void MappedCopy::update_hole(ByteRange hole, std::uint64_t file_size, const OnChange& on_change) {
+  auto page = pages_.lower_bound(hole.begin / kCachePage);
+  for (; page != pages_.end() && page->first * kCachePage < hole.end; page = pages_.erase(page)) {
+    const std::uint64_t offset = page->first * kCachePage;
+    std::string old_bytes = page->second.substr(0, file_size - offset);
+    if (on_change && old_bytes.find_first_not_of('\0') != std::string::npos)
+      on_change(offset, std::move(old_bytes));
+  }
+}
+
 void MappedCopy::update(const Descriptor& file, ByteRange range, const OnChange& on_change) {
   constexpr std::uint64_t kPagesPerRead = 32;
+  const auto size = static_cast<std::uint64_t>(
+      checked(::lseek(file.number(), 0, SEEK_END), "find the size of a node's file"));
   std::string buffer;
   for (std::uint64_t at = range.begin - range.begin % kCachePage; at < range.end;) {
     const off_t found = ::lseek(file.number(), static_cast<off_t>(at), SEEK_DATA);
-    if (found < 0 || static_cast<std::uint64_t>(found) >= range.end) return;
-    at = static_cast<std::uint64_t>(found);  // A multiple of the page size.
+    const std::uint64_t hole_end = found < 0 ? size : static_cast<std::uint64_t>(found);
+    update_hole({at, std::min(hole_end, range.end)}, size, on_change);  // See MADV_REMOVE.
+    if (found < 0 || hole_end >= range.end) return;
+    at = hole_end;  // A multiple of the page size.
     buffer.resize(std::min((range.end - at - 1) / kCachePage + 1, kPagesPerRead) * kCachePage);
     const ssize_t count =
         checked(::pread(file.number(), buffer.data(), buffer.size(), found), "read a node's file");

@@ -30,6 +30,7 @@ class MappedCopy {
 
  private:
   std::string& page_at(std::uint64_t offset);
+  void update_hole(ByteRange hole, std::uint64_t file_size, const OnChange& on_change);
 
   std::map<std::uint64_t, std::string> pages_;  // By index. A missing page holds zeros.
 };
