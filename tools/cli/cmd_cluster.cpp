@@ -21,7 +21,8 @@ namespace {
 struct ClusterArgs {
   Args files;
   Args sets;
-  std::optional<std::string> seed, seeds, server, runs_dir;
+  std::optional<std::string> seed, seeds, server, start_timeout_text, runs_dir;
+  sim::Duration start_timeout = kDefaultStartTimeout;
   bool keep = false;
   bool json = false;
 };
@@ -43,6 +44,10 @@ CommandLine cluster_command_line(ClusterArgs& args) {
   line.add({"--set", "PATH=VALUE", "set a key of the scenario; repeatable"}, args.sets);
   line.add({"--server", "PROGRAM", "a program that calls server_main(); default: this one"},
            args.server);
+  line.add({"--start-timeout", "DURATION",
+            "the time that each start of a server may take; default: " +
+                sim::duration_text(kDefaultStartTimeout)},
+           args.start_timeout_text);
   line.add({"--runs-dir", "DIR", "the nodes' files go below DIR/cluster; default: runs"},
            args.runs_dir);
   line.add({"--keep", "", "keep the history, logs and files of a run that passes too"}, args.keep);
@@ -101,7 +106,8 @@ std::optional<RunRecord> run_cluster_seed(const ValidatedScenario& validated,
       seed,
       args.server ? Args{*args.server}
                   : Args{std::filesystem::read_symlink("/proc/self/exe"), kServerFlag, spec.name},
-      make_cluster_folder(runs_folder(args.runs_dir, env) + "/cluster", scenario)};
+      make_cluster_folder(runs_folder(args.runs_dir, env) + "/cluster", scenario),
+      args.start_timeout, &env.err};
   ClusterRun run = run_cluster(scenario, spec, options);
   RunResult& result = run.result;
   account_for_omissions(validated.scenario, scenario, result);
@@ -170,6 +176,14 @@ ExitCode cmd_cluster(const Args& arguments, const ProtocolSpecs& specs, Environm
   CommandLine line = cluster_command_line(args);
   ExitCode exit = ExitCode::ok;
   if (!read_arguments(line, arguments, env, exit)) return exit;
+  if (const auto& text = args.start_timeout_text;
+      text &&
+      (!sim::parse_duration(*text, args.start_timeout) || args.start_timeout <= sim::Duration{})) {
+    const UsageError error{
+        "CLI006",
+        "--start-timeout takes a positive duration such as 1s or 500ms, not \"" + *text + '"'};
+    return report_usage_error(error, "", style_for(env, "auto", env.err_is_terminal), env);
+  }
   return with_real_scenario(args.files[0], args.sets, specs, env, [&](const auto& validated) {
     return run_cluster_seeds(validated, args, env);
   });

@@ -16,7 +16,8 @@ namespace {
 
 using sim::process::checked;
 
-constexpr sim::Duration kStartTimeout = std::chrono::seconds(60);
+// A longer gap between two turns of the event loop means that this process did not run.
+constexpr sim::Duration kStall = std::chrono::seconds(1);
 
 // Binds a free port without listening on it. A server can bind it too, but no outgoing connection
 // gets it while that server is down.
@@ -49,8 +50,9 @@ class LocalCluster {
     if (!problem.empty()) throw sim::real::SetupError(sim::real::kBadDataDirectory, problem);
     proxy_spec_.properties = nullptr;
     proxy_spec_.boot = [this](const protocols::Cluster& version, sim::NodeId) {
-      return sim::runs<ServerProcess>(
-          ServerProcess::Options{command_of(version), options_.folder, &reactor_});
+      return sim::runs<ServerProcess>(ServerProcess::Options{command_of(version), options_.folder,
+                                                             &reactor_, options_.start_timeout,
+                                                             options_.notices});
     };
   }
 
@@ -62,13 +64,18 @@ class LocalCluster {
     sim::World& world = reactor_->world();
     run.advance_to(sim::Time{});
     await_servers();
+    start_clocks();
     for (sim::Time now{}; world.now() == now && reactor_->stop_signal() == 0;) {
       reactor_->wait();
       now = reactor_->now();
       longest_stall_ = std::max(longest_stall_, now - world.now());
+      for (const ServerProcess* server : servers()) {
+        if (!server->is_paused()) server->count_start_time(std::min(now - world.now(), kStall));
+      }
       run.advance_to(now);  // Stops short at the end of the run.
       for (const ServerProcess* server : servers()) server->update_cuts();
     }
+    await_servers();  // A restart must succeed even if the workload ended first.
     world.kernel().stop();
     RunResult result = run.finish();
     account_for_stall(result);
@@ -79,7 +86,7 @@ class LocalCluster {
   // While this process does not run, its clients look unserved. That cannot cause a violation of
   // consistency, but it can cause one of availability or latency.
   void account_for_stall(RunResult& result) const {
-    if (longest_stall_ < std::chrono::seconds(1)) return;
+    if (longest_stall_ < kStall) return;
     result.warnings.push_back(kNotAppliedCode + (": the clients were suspended or starved for " +
                                                  sim::seconds_text(longest_stall_) +
                                                  ", so checks of timing prove nothing"));
@@ -126,17 +133,28 @@ class LocalCluster {
     return running;
   }
 
-  // The scenario's time begins when all servers listen. Their clocks and the clients' then agree.
+  // Waits until all running servers listen, or the World fails. Pauses are lifted meanwhile.
   void await_servers() {
-    sim::World& world = reactor_->world();
-    while (!world.failure() && reactor_->stop_signal() == 0 &&
-           !std::ranges::all_of(servers(), &ServerProcess::is_ready)) {
+    const std::vector<const ServerProcess*> running = servers();
+    const auto signal_paused = [&](int signal) {
+      for (const ServerProcess* server : running) {
+        if (server->is_paused()) server->signal(signal);
+      }
+    };
+    signal_paused(SIGCONT);
+    while (!reactor_->world().failure() && reactor_->stop_signal() == 0 &&
+           std::ranges::any_of(running, &ServerProcess::is_starting)) {
+      const sim::Time before = reactor_->now();
       reactor_->wait_for(std::chrono::milliseconds(100));
-      if (reactor_->now() < sim::Time{kStartTimeout}) continue;
-      world.kernel().fail(sim::FailureKind::program,
-                          kServerExitedCode + std::string(": a server was not ready after 60 s; "
-                                                          "its program must call server_main()"));
+      const sim::Duration elapsed = std::min(reactor_->now() - before, kStall);
+      for (const ServerProcess* server : running) server->count_start_time(elapsed);
     }
+    signal_paused(SIGSTOP);
+  }
+
+  // The scenario's time begins when all servers listen. Their clocks and the clients' then agree.
+  void start_clocks() {
+    const sim::World& world = reactor_->world();
     reactor_->restart_clock();
     for (auto id = config_.peers.size(); id < world.node_count(); ++id)
       reactor_->correct_wall_clock({static_cast<std::uint32_t>(id)});

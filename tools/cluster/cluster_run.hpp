@@ -4,6 +4,7 @@
 // time follows the real clock and whose network leads to the processes.
 
 #include <filesystem>
+#include <ostream>
 #include <string>
 #include <vector>
 
@@ -14,11 +15,16 @@ namespace ordeal::tools {
 /// `sim --server PROTOCOL FLAG...` calls protocols::runtime::server_main() with the flags.
 inline constexpr const char* kServerFlag = "--server";
 
+inline constexpr sim::Duration kDefaultStartTimeout = std::chrono::seconds(20);
+
 struct ClusterRunOptions {
   std::uint64_t seed = 1;  ///< Determines the faults and the clients' choices, but not the timing.
   /// The program that calls server_main(), and its first arguments.
   std::vector<std::string> server_command;
   std::filesystem::path folder;  ///< An empty directory for the peers file, logs and data.
+  /// The time that each incarnation of a server has to become ready, not counting pauses.
+  sim::Duration start_timeout = kDefaultStartTimeout;
+  std::ostream* notices = nullptr;  ///< Gets a line when a start takes long. May be null.
 };
 
 struct ClusterRun {

@@ -35,7 +35,11 @@ std::string last_log_lines(const std::filesystem::path& log) {
 }  // namespace
 
 ServerProcess::ServerProcess(sim::Node& node, const Options& options)
-    : node_(node), reactor_(**options.reactor), log_(options.folder / (node.name() + ".log")) {
+    : node_(node),
+      reactor_(**options.reactor),
+      log_(options.folder / (node.name() + ".log")),
+      start_timeout_(options.start_timeout),
+      notices_(options.notices) {
   const std::filesystem::path directory = options.folder / node.name();
   // Only a crash with `disk: wipe` removes this file from the simulated disk.
   if (!node.disk().exists("in_use")) std::filesystem::remove_all(directory);
@@ -73,6 +77,26 @@ ServerProcess::~ServerProcess() {
 
 void ServerProcess::signal(int number) const {
   if (pid_ > 0) ::kill(-pid_, number);
+}
+
+void ServerProcess::count_start_time(sim::Duration elapsed) const {
+  if (!is_starting() || node_.world().failure()) return;
+  start_time_ += elapsed;
+  if (notices_ != nullptr && start_time_ >= start_timeout_ / 4) {
+    *std::exchange(notices_, nullptr)
+        << "waiting up to " << sim::seconds_text(start_timeout_) << " for " << node_.name()
+        << " to become ready; its log is " << log_.string() << std::endl;
+  }
+  if (start_time_ < start_timeout_) return;
+  const std::string log = last_log_lines(log_);
+  const bool is_restart = node_.kernel().now() > sim::Time{};
+  node_.kernel().fail(
+      sim::FailureKind::program,
+      kServerExitedCode +
+          (": " + node_.name() + " was not ready " + sim::seconds_text(start_timeout_) +
+           " after its " + (is_restart ? "restart" : "start") +
+           "; its program must call server_main(), and a slow one needs a longer --start-timeout" +
+           (log.empty() ? "" : "; its log ends with:" + log)));
 }
 
 void ServerProcess::update_cuts() const {

@@ -7,6 +7,7 @@
 
 #include <filesystem>
 #include <optional>
+#include <ostream>
 #include <string>
 #include <vector>
 
@@ -15,7 +16,7 @@
 
 namespace ordeal::tools {
 
-/// The code of a run in which a server exited unasked.
+/// The code of a run in which a server did not become ready, or exited unasked.
 inline constexpr const char* kServerExitedCode = "SRV005";
 
 class ServerProcess {
@@ -26,6 +27,8 @@ class ServerProcess {
     std::filesystem::path folder;  ///< Gets the directory NODE and the file NODE.log.
     /// Holds the reactor by the time the node starts.
     std::optional<sim::real::Reactor>* reactor = nullptr;
+    sim::Duration start_timeout{};    ///< The time that each incarnation has to become ready.
+    std::ostream* notices = nullptr;  ///< Gets a line when a start takes long. May be null.
   };
 
   /// Starts the process. If that fails or the process exits unasked, the World fails.
@@ -35,8 +38,13 @@ class ServerProcess {
   /// Kills the process with SIGKILL, and reaps it.
   ~ServerProcess();
 
-  /// Returns true once the server is listening.
-  bool is_ready() const { return is_ready_; }
+  /// Returns true while the process exists and is not listening yet.
+  bool is_starting() const { return pid_ > 0 && !is_ready_; }
+  /// Returns true if a fault has paused the node.
+  bool is_paused() const { return node_.world().is_paused(node_.id()); }
+  /// Adds `elapsed` to the duration of the start, if that is still in progress. Prints a notice
+  /// after a quarter of the start timeout, and fails the World after all of it.
+  void count_start_time(sim::Duration elapsed) const;
   /// Sends a signal to the process and its descendants.
   void signal(int number) const;
   /// Sends the server the links that the World's faults have cut, if they have changed.
@@ -50,6 +58,9 @@ class ServerProcess {
   sim::Node& node_;
   sim::real::Reactor& reactor_;
   std::filesystem::path log_;
+  sim::Duration start_timeout_;
+  mutable std::ostream* notices_;  // Null once the notice has been printed.
+  mutable sim::Duration start_time_{};
   pid_t pid_ = -1;
   Descriptor control_;
   std::optional<sim::real::LineReader> reader_;

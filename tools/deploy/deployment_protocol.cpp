@@ -43,6 +43,17 @@ class DeploymentProperties final : public protocols::Properties {
 
   void before_healing() override { supervised_.before_healing(); }
 
+  // Only the recovery check resumes a replica that it holds back, so recovery does not wait for
+  // one.
+  void check_liveness() override {
+    if (!state_->has_started()) return;
+    for (const UnreadyNode& node :
+         supervised_.unready_nodes().value_or(std::vector<UnreadyNode>())) {
+      if (node.is_start_pending && !world_.is_paused(node.id))
+        pending(servers_ready_, node.description);
+    }
+  }
+
   // The recovery check comes first, because it restarts the servers.
   sim::Duration extend_run() override {
     const sim::Duration step = recovery_.advance();
@@ -109,7 +120,7 @@ class DeploymentProperties final : public protocols::Properties {
     const std::optional<std::vector<UnreadyNode>> unready = supervised_.unready_nodes();
     if (!unready || !state_->has_started()) return;
     const auto is_up = [this](sim::NodeId id) { return world_.is_up(id); };
-    if (unready->empty() && std::ranges::any_of(servers_, is_up)) held(servers_ready_);
+    if (unready->empty() && std::ranges::all_of(servers_, is_up)) held(servers_ready_);
     for (const UnreadyNode& node : *unready) {
       sim::Node& server = world_.node(node.id);
       if (node.is_overdue) {
@@ -118,7 +129,7 @@ class DeploymentProperties final : public protocols::Properties {
       } else if (node.is_late) {
         state_->fail_to_start(server, node.description,
                               {"Set time.recover, so that faults heal and the run waits for it."});
-      } else {
+      } else if (!all()[servers_ready_].pending) {
         supervised_.warn_of(node);
       }
     }

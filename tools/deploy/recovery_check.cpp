@@ -157,11 +157,13 @@ sim::Duration RecoveryCheck::conclude() {
   return then(&RecoveryCheck::start_when_down, kRecoveryTick);
 }
 
-// The wait is bounded, because the supervisor kills a server that does not stop.
+// The wait is bounded, because the supervisor kills a server that does not stop. A server may be
+// up again already, if a fault had begun its shutdown.
 sim::Duration RecoveryCheck::start_when_down() {
   for (const Group& group : groups_) {
     for (const Replica& replica : group.replicas) {
-      if (world_.is_up(replica.node->id())) return kRecoveryTick;
+      const sim::NodeId id = replica.node->id();
+      if (world_.is_up(id) && state_->supervision.nodes[id].is_shutting_down) return kRecoveryTick;
     }
   }
   for (const sim::NodeId node : servers_) world_.start(node);

@@ -5,6 +5,12 @@
 #include "tools/support/numbers.hpp"
 
 namespace ordeal::tools {
+namespace {
+
+// An incarnation that becomes ready late is watched for this long, because it may crash at once.
+constexpr sim::Duration kObservationTime = std::chrono::seconds(1);
+
+}  // namespace
 
 SupervisionCheck::SupervisionCheck(sim::World& world, const Supervision& supervision,
                                    std::function<std::string(sim::NodeId)> unmet_condition)
@@ -30,37 +36,60 @@ bool SupervisionCheck::has_any_failed() const {
                              [](const auto& entry) { return entry.second.has_failed; });
 }
 
-// Programs that keep exiting and restarting need not be ready at the same time.
+// Returns true if the program has become ready during the extension of the run.
+bool SupervisionCheck::has_recovered(const SupervisedNode& node) const {
+  return waiting_since_ && node.last_ready && *node.last_ready >= *waiting_since_;
+}
+
+// Programs that keep exiting may never be ready at the same time, so the wait for them is bounded.
 bool SupervisionCheck::is_awaited(sim::NodeId id) const {
   const SupervisedNode& node = supervision_.nodes.at(id);
-  const bool was_ready = waiting_since_ && node.last_ready && *node.last_ready >= *waiting_since_;
-  return world_.is_up(id) && node.unready_since && !was_ready;
+  const sim::Time last_start = *waiting_since_ + kReadyTimeout;
+  if (!world_.is_up(id)) return false;
+  if (node.is_shutting_down) return world_.now() <= last_start;
+  if (node.unready_since)
+    return !is_overdue(id) && (*node.unready_since <= last_start || !has_recovered(node));
+  if (node.restarts_at) return std::max(world_.now(), *node.restarts_at) <= last_start;
+  return node.first_ready && *node.first_ready > healed_at_ &&
+         world_.now() - *node.first_ready < kObservationTime;
 }
 
 bool SupervisionCheck::is_overdue(sim::NodeId id) const {
-  const sim::Time since = std::max(calm_since_, *supervision_.nodes.at(id).unready_since);
-  return waiting_since_ && world_.now() - since >= kReadyTimeout;
+  const SupervisedNode& node = supervision_.nodes.at(id);
+  return waiting_since_ && node.unready_since && !node.is_shutting_down &&
+         world_.now() - std::max(calm_since_, *node.unready_since) >= kReadyTimeout;
 }
 
 sim::Duration SupervisionCheck::extend_run() {
   if (!waiting_since_) waiting_since_ = world_.now();
-  const bool waits = std::ranges::any_of(supervision_.nodes, [this](const auto& entry) {
-    return is_awaited(entry.first) && !is_overdue(entry.first);
-  });
+  const bool waits = std::ranges::any_of(
+      supervision_.nodes, [this](const auto& entry) { return is_awaited(entry.first); });
   return waits && !has_any_failed() ? std::chrono::milliseconds(100) : sim::Duration::zero();
+}
+
+std::string SupervisionCheck::describe(sim::NodeId id) const {
+  const SupervisedNode& node = supervision_.nodes.at(id);
+  const std::string& name = world_.node(id).name();
+  if (node.unready_since) {
+    return name + " never became ready" + (node.last_ready ? " after its restart: " : ": ") +
+           unmet_condition_(id);
+  }
+  if (node.is_shutting_down) return name + " is still shutting down";
+  return name + " is down until its restart at " +
+         sim::seconds_text(node.restarts_at->time_since_epoch());
 }
 
 std::optional<std::vector<UnreadyNode>> SupervisionCheck::unready_nodes() const {
   if (has_any_failed()) return std::nullopt;
   std::vector<UnreadyNode> unready;
   for (const auto& [id, node] : supervision_.nodes) {
-    if (!is_awaited(id)) continue;
+    const bool is_stopped = node.is_shutting_down || (node.restarts_at && !node.unready_since);
+    if (!world_.is_up(id) || (!is_stopped && !node.unready_since)) continue;
     const sim::Duration usual = 2 * node.first_startup + std::chrono::seconds(1);
-    unready.push_back({id,
-                       world_.node(id).name() + " never became ready" +
-                           (node.last_ready ? " after its restart: " : ": ") + unmet_condition_(id),
-                       is_overdue(id),
-                       !world_.is_paused(id) && world_.now() - *node.unready_since > usual});
+    const bool is_late = !waiting_since_ && node.unready_since && !world_.is_paused(id) &&
+                         world_.now() - *node.unready_since > usual;
+    unready.push_back(
+        {id, describe(id), is_overdue(id), is_late, is_stopped && !has_recovered(node)});
   }
   return unready;
 }

@@ -15,12 +15,15 @@ namespace ordeal::tools {
 
 /// The state of a node's program. It outlives the incarnations of the node.
 struct SupervisedNode {
-  /// The first start that has not been followed by readiness. Unset while the program is ready.
+  /// The first start that has not been followed by readiness. Unset if there is none.
   std::optional<sim::Time> unready_since;
-  std::optional<sim::Time> last_ready;  ///< When it last became ready, if ever.
-  sim::Duration first_startup{};        ///< The time that it took to become ready the first time.
-  bool is_launched = false;             ///< False until this incarnation has started a process.
-  bool has_failed = false;              ///< It has ended without an excuse, and not started again.
+  std::optional<sim::Time> restarts_at;  ///< Set from an exit until the next start.
+  std::optional<sim::Time> first_ready;  ///< When this incarnation first became ready.
+  std::optional<sim::Time> last_ready;   ///< When it last became ready, if ever.
+  sim::Duration first_startup{};         ///< The time that it took to become ready the first time.
+  bool is_launched = false;              ///< False until this incarnation has started a process.
+  bool is_shutting_down = false;         ///< This incarnation has been asked to stop.
+  bool has_failed = false;               ///< It has ended without an excuse, and not started again.
 };
 
 struct Supervision {
@@ -41,6 +44,8 @@ struct UnreadyNode {
   bool is_overdue = false;
   /// It has had far longer than at its first start, although perhaps under faults.
   bool is_late = false;
+  /// It is shutting down or waiting for its restart, and has yet to show that it starts again.
+  bool is_start_pending = false;
 };
 
 /// The part of a protocol's Properties that concerns supervised programs.
@@ -55,8 +60,9 @@ class SupervisionCheck {
   SupervisionCheck(const SupervisionCheck&) = delete;
   SupervisionCheck& operator=(const SupervisionCheck&) = delete;
 
-  void before_healing() { calm_since_ = world_.now(); }
-  /// Returns how much longer to run: zero once every node has been ready or is overdue.
+  void before_healing() { healed_at_ = calm_since_ = world_.now(); }
+  /// Returns how much longer to run: zero once every node is ready or overdue. Waits for
+  /// shutdowns, and for the restarts that are due within kReadyTimeout of the first call.
   /// REQUIRES: all faults have been healed.
   sim::Duration extend_run();
   /// Returns the nodes that are up but not ready. Returns nothing if a program has failed, because
@@ -75,10 +81,13 @@ class SupervisionCheck {
   bool has_any_failed() const;
   bool is_awaited(sim::NodeId id) const;
   bool is_overdue(sim::NodeId id) const;
+  bool has_recovered(const SupervisedNode& node) const;
+  std::string describe(sim::NodeId id) const;
 
   sim::World& world_;
   const Supervision& supervision_;
   std::function<std::string(sim::NodeId)> unmet_condition_;
+  sim::Time healed_at_{};
   sim::Time calm_since_{};  // The healing, or a later start or resumption of a node.
   std::optional<sim::Time> waiting_since_;  // The first call of extend_run().
   std::vector<std::string> warnings_;

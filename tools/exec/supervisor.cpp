@@ -29,7 +29,8 @@ Supervisor::Supervisor(sim::Node& node, Supervision& supervision, Options option
       state_(supervision.nodes[node.id()]),
       options_(std::move(options)) {
   state_.unready_since = node.kernel().now();
-  state_.is_launched = state_.has_failed = false;
+  state_.restarts_at = state_.first_ready = std::nullopt;
+  state_.is_launched = state_.is_shutting_down = state_.has_failed = false;
 }
 
 sim::process::JobId Supervisor::launch(sim::process::Host& host, sim::process::Command command) {
@@ -40,6 +41,7 @@ sim::process::JobId Supervisor::launch(sim::process::Host& host, sim::process::C
   launched_at_ = node_.kernel().now();
   has_had_disk_error_ = false;
   if (!state_.unready_since) state_.unready_since = launched_at_;
+  state_.restarts_at.reset();
   state_.is_launched = true;
   state_.has_failed = false;
   return job_ = host.start(std::move(command));
@@ -49,6 +51,7 @@ bool Supervisor::set_ready() {
   if (!std::exchange(state_.unready_since, std::nullopt)) return false;
   if (!state_.last_ready) state_.first_startup = node_.kernel().now() - launched_at_;
   state_.last_ready = node_.kernel().now();
+  if (!state_.first_ready) state_.first_ready = state_.last_ready;
   return true;
 }
 
@@ -58,14 +61,12 @@ void Supervisor::on_main_exit(ExitStatus status) {
   const bool may_be_daemon = has_orphans && status.is_success();
   const std::string event = "ended with " + status.text();
   std::optional<sim::Duration> delay = options_.restart;
-  if (is_shutting_down_ && !status.is_crash()) {
+  if (state_.is_shutting_down && !status.is_crash()) {
     options_.log(event);
   } else if (is_excused_by_disk(status, options_.restart.has_value())) {
     ++supervision_.disk_error_exits;
     excuse(event + " after a disk error");
     delay = delay.value_or(kRestartAfterDiskError);
-    // The run must not end before the program has shown that it recovers.
-    if (!state_.unready_since) state_.unready_since = node_.kernel().now() + *delay;
   } else if (options_.restart && !status.is_crash() && !(may_be_daemon && state_.unready_since)) {
     excuse(event + ", which \"restart\" allows" +
            (has_orphans ? "; its other processes were killed" : ""));
@@ -75,8 +76,10 @@ void Supervisor::on_main_exit(ExitStatus status) {
     if (may_be_daemon) failure.advice.assign(kDaemonAdvice.begin(), kDaemonAdvice.end());
     fail(std::move(failure));
   }
-  if (is_shutting_down_) return finish_shutdown();
-  if (delay) node_.after(*delay, [this] { options_.start(); });
+  if (state_.is_shutting_down) return finish_shutdown();
+  if (!delay) return;
+  state_.restarts_at = node_.kernel().now() + *delay;
+  node_.after(*delay, [this] { options_.start(); });
 }
 
 void Supervisor::on_child_crash(ExitStatus status) {
@@ -111,7 +114,7 @@ void Supervisor::fail(ProcessFailure failure) {
 }
 
 void Supervisor::shut_down(sim::process::Host& host, int signal) {
-  is_shutting_down_ = true;
+  state_.is_shutting_down = true;
   host_ = &host;
   if (host.is_running(job_)) {
     host.send_signal(job_, signal);

@@ -73,7 +73,6 @@ class Supervisor {
   sim::Time launched_at_{};
   bool has_had_disk_error_ = false;  // Since the last launch.
   int excuse_steps_left_ = 0;        // Until the last disk error is no excuse any more.
-  bool is_shutting_down_ = false;
 };
 
 }  // namespace ordeal::tools
