@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "tools/search/explicit_run.hpp"
-
 namespace ordeal::tools {
 namespace {
 
@@ -21,9 +19,10 @@ void for_each_time_value(Scenario& scenario, const Look& look) {
     time = sim::Time{} + since;
   };
   look(scenario.run_time, Way::down);
-  Span recovery = scenario.recovery_time;
-  look(recovery, Way::down);
-  if (recovery != scenario.recovery_time) set_recovery_time(scenario, recovery);
+  // A range keeps its upper bound, and a fixed recovery time stays fixed.
+  const bool is_recovery_fixed = scenario.recovery_time_max <= scenario.recovery_time;
+  look(scenario.recovery_time, Way::down);
+  if (is_recovery_fixed) scenario.recovery_time_max = scenario.recovery_time;
   for (sim::PlannedFault& fault : scenario.faults) {
     if (fault.at) look_at(*fault.at);
     if (fault.lasts) look(*fault.lasts, Way::both);
