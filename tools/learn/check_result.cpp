@@ -1,5 +1,6 @@
 #include "tools/learn/check_result.hpp"
 
+#include <algorithm>
 #include <filesystem>
 
 #include "checkers/core/codes.hpp"
@@ -46,12 +47,18 @@ void describe_failure(const FinishedRun& run, const std::string& file, ExerciseC
   part.details = without_folder(part.details, file);
 }
 
-// A script states the results that it requires. Where it allows any result, a solution may refuse
-// every read, and it need not send a message for a fault to act on.
+// Returns true if the run followed its script, some operation succeeded, and the run is
+// inconclusive only because a checker had too few observations or no fault acted. A script states
+// the results that it requires, so a solution may refuse the other reads, and it need not send a
+// message for a fault to act on.
 bool is_allowed_by_script(const Scenario& scenario, const FinishedRun& run) {
+  const auto is_excused = [](const CheckResult& check) {
+    return check.verdict != RunVerdict::inconclusive || check.code == kNoFaultCode ||
+           check.code == checkers::kTooLittleEvidence;
+  };
   return scenario.workload.is_script_only() && run.record.verdict == RunVerdict::inconclusive &&
          !run.result.failure && run.result.operations_ok > 0 &&
-         (run.record.code == kNoFaultCode || run.record.code == checkers::kTooLittleEvidence);
+         std::ranges::all_of(run.result.checks, is_excused);
 }
 
 }  // namespace
