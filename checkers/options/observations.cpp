@@ -1,6 +1,7 @@
 #include "checkers/options/observations.hpp"
 
 #include <algorithm>
+#include <array>
 #include <string>
 
 #include "checkers/core/codes.hpp"
@@ -13,7 +14,53 @@ void Observations::add(const Operation& operation) {
   const bool is_observation = observes(operation);
   succeeded_ += operation.is_ok();
   observed_ += is_observation;
+  if (!has_data_) {
+    updates_ += !operation.is_pending() && is_update(operation);
+    has_data_ = operation.is_ok() && (!is_model_known_ || shows_data(operation));
+  }
   if (operation.is_final) final_reads_[operation.key] |= is_observation;
+}
+
+bool Observations::is_write(Value micro_operation) const {
+  if (!micro_operation.is_list()) return false;
+  const auto words = values_.elements_of(micro_operation);
+  const std::string_view word =
+      !words.empty() && words[0].is_string() ? values_.text_of(words[0]) : "";
+  return word == "w" || word == "write" || word == "append";
+}
+
+bool Observations::is_update(const Operation& operation) const {
+  using enum Function;
+  if (operation.function == kTxn) {
+    return operation.input.is_list() &&
+           std::ranges::any_of(values_.elements_of(operation.input),
+                               [&](Value part) { return is_write(part); });
+  }
+  constexpr std::array kUpdates = {kWrite, kAppend,    kAdd,       kEnqueue,
+                                   kPush,  kIncrement, kDecrement, kFetchAdd};
+  return std::ranges::count(kUpdates, operation.function) != 0;
+}
+
+// REQUIRES: `operation` succeeded.
+bool Observations::shows_data(const Operation& operation) const {
+  const auto is_data = [&](Value value) {
+    if (value.is_list()) return !values_.elements_of(value).empty();
+    return !value.is_nil() && value != Value::integer(0);
+  };
+  switch (operation.function) {
+    case Function::kRead:
+    case Function::kDequeue:
+    case Function::kPop:
+      return is_data(operation.output);
+    case Function::kTxn:
+      return !operation.output.is_list() ||
+             std::ranges::any_of(values_.elements_of(operation.output), [&](Value part) {
+               return !part.is_list() || is_write(part) || values_.elements_of(part).empty() ||
+                      is_data(values_.elements_of(part).back());
+             });
+    default:
+      return true;
+  }
 }
 
 bool Observations::observes(const Operation& operation) const {
@@ -22,18 +69,13 @@ bool Observations::observes(const Operation& operation) const {
            semantics_.fail == FailMeaning::kNeverHappened;
   }
   if (!operation.is_ok() || !is_model_known_) return operation.is_ok();
-  const auto is_write = [&](Value part) {
-    const auto words = part.is_list() ? values_.elements_of(part) : std::span<const Value>();
-    const std::string_view word =
-        !words.empty() && words[0].is_string() ? values_.text_of(words[0]) : "";
-    return word == "w" || word == "write" || word == "append";
-  };
   switch (operation.function) {
     case Function::kRead:
       return !operation.output.is_nil() || semantics_.nil_read == NilRead::kValueWasNil;
     case Function::kTxn:
       return operation.output.is_list() &&
-             !std::ranges::all_of(values_.elements_of(operation.output), is_write);
+             !std::ranges::all_of(values_.elements_of(operation.output),
+                                  [&](Value part) { return is_write(part); });
     case Function::kAdd:
     case Function::kRemove:
     case Function::kIncrement:
@@ -54,11 +96,16 @@ bool Observations::observes(const Operation& operation) const {
 void Observations::withdraw_unsupported_verdict(Report& report) const {
   if (report.verdict != Verdict::kValid) return;
   const auto unread = std::ranges::count_if(final_reads_, [](auto key) { return !key.second; });
-  if (succeeded_ > 0 && unread == 0 && !is_empty()) return;
+  constexpr std::uint64_t kUpdatesMin = 10;
+  const bool has_stayed_empty = !has_data_ && updates_ >= kUpdatesMin;
+  if (succeeded_ > 0 && unread == 0 && !is_empty() && !has_stayed_empty) return;
   std::string reason;
   if (succeeded_ > 0 && is_empty()) {
     reason = count_text(succeeded_, "operation") +
              " succeeded, but none observed the state, as a read does: there is nothing to check";
+  } else if (succeeded_ > 0 && has_stayed_empty) {
+    reason = "none of " + count_text(updates_, "update") +
+             " succeeded or was read: there is nothing to check";
   } else if (succeeded_ > 0) {
     reason = "the final state is unknown: no final read succeeded for " + std::to_string(unread) +
              " of " + count_text(final_reads_.size(), "key");

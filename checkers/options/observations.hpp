@@ -25,18 +25,24 @@ class Observations {
   void add(const Operation& operation);
   bool is_empty() const { return observed_ == 0; }
 
-  // Makes a valid report unknown if nothing was observed, or if all final reads of some key failed.
-  // The reason becomes the first warning (EVD001).
+  // Makes a valid report unknown if nothing was observed, if all final reads of some key failed, or
+  // if ten or more updates were attempted and the state stayed empty. (A shorter history may be a
+  // test of a failed update.) The reason becomes the first warning (EVD001).
   void withdraw_unsupported_verdict(Report& report) const;
 
  private:
   bool observes(const Operation& operation) const;
+  bool is_write(Value micro_operation) const;
+  bool is_update(const Operation& operation) const;
+  bool shows_data(const Operation& operation) const;
 
   const ValuePool& values_;
   Semantics semantics_;
   bool is_model_known_;
   std::uint64_t succeeded_ = 0;
   std::uint64_t observed_ = 0;
+  std::uint64_t updates_ = 0;          // those that have ended, with any outcome
+  bool has_data_ = false;              // an update succeeded, or a read returned something
   std::map<KeyId, bool> final_reads_;  // by key that has any: whether one succeeded
 };
 

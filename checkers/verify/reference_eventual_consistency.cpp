@@ -23,6 +23,7 @@ struct EventualKey {
   Value initial;
   std::vector<ReadOrUpdate> reads;
   std::vector<ReadOrUpdate> updates;
+  bool is_counter = false;
 
   bool is_possible(const ReadOrUpdate& update) const {
     return claim->model == "weak" || may_have_happened(*update.operation, *claim);
@@ -46,16 +47,11 @@ struct EventualKey {
     return values;
   }
 
-  bool is_counter() const {
-    return std::ranges::count(history->operations(), Function::kAdd, &Operation::function) != 0 &&
-           std::ranges::any_of(reads, [](auto& read) { return read.value.is_integer(); });
-  }
-
   bool is_invented(const ReadOrUpdate& read) const {
     const auto has_begun = [&](const ReadOrUpdate& update) {
       return update.operation->invoke_event < read.operation->complete_event;
     };
-    if (!is_counter()) {
+    if (!is_counter) {
       return std::ranges::any_of(seen(read), [&](Value value) {
         return value != initial && !has_update([&](auto& update) {
                  return update.value == value && has_begun(update);
@@ -140,6 +136,14 @@ std::map<Value, EventualKey> eventual_keys(const History& history, const Verdict
                                               : Function::kAppend;
       add(triple[1], claim.switches.initial_of(triple[1]), {id, &one, function, triple[2]});
     }
+  }
+  const bool has_adds =
+      std::ranges::count(history.operations(), Function::kAdd, &Operation::function) != 0;
+  for (auto& [name, key] : keys) {
+    key.is_counter =
+        has_adds &&
+        std::ranges::count(key.updates, Function::kWrite, &ReadOrUpdate::function) == 0 &&
+        std::ranges::any_of(key.reads, [](auto& read) { return read.value.is_integer(); });
   }
   return keys;
 }

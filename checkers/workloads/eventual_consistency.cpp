@@ -43,6 +43,8 @@ class EventualConsistencyCheck : WorkloadCheck {
     for (const auto& [name, key] : keys_) {
       if (is_counter(key) && !is_weak())
         refuse("to check the final value of a counter, use the checker counter");
+      if (key.has_adds && key.has_overwrites && key.has_integer_reads)
+        refuse("a key has both adds and writes, so it is neither a counter nor a register");
       for (const Access& read : key.reads) check_origin(key, read);
       if (!is_weak()) check_final_reads(key);
     }
@@ -64,10 +66,14 @@ class EventualConsistencyCheck : WorkloadCheck {
     std::multimap<Value, Access> updates;  // those that may have happened, by value
     EventNumber settled = 0;               // the end of the last update, whatever its outcome
     bool has_integer_reads = false;
+    bool has_adds = false;
+    bool has_overwrites = false;
   };
 
   bool is_weak() const { return report_.model == "weak"; }
-  bool is_counter(const Key& key) const { return has_adds_ && key.has_integer_reads; }
+  bool is_counter(const Key& key) const {
+    return has_adds_ && key.has_integer_reads && !key.has_overwrites;
+  }
 
   void add_accesses(OperationId id) {
     const Operation& one = operation(id);
@@ -99,6 +105,8 @@ class EventualConsistencyCheck : WorkloadCheck {
 
   void add_update(Key& key, const Access& update) const {
     const Operation& one = operation(update.id);
+    key.has_adds |= one.function == Function::kAdd;
+    key.has_overwrites |= update.overwrites;
     key.settled = std::max(key.settled, one.is_pending() ? one.invoke_event : one.complete_event);
     if (is_weak() || may_have_happened(one)) key.updates.emplace(update.value, update);
   }

@@ -55,8 +55,8 @@ class KafkaCheck : WorkloadCheck {
     if (lacks_final_polls_) {
       return finish(
           "acknowledged messages were never polled, but no consumer polled their log to its end "
-          "after the last send, so they may only be unread. End the workload with final polls, or "
-          "pass --unseen-messages allowed");
+          "after the last send, so they may only be unread. End the workload with final polls, and "
+          "give them time to succeed");
     }
     return finish(table_.polls().empty() ? "nothing was polled" : "");
   }

@@ -8,6 +8,8 @@ FuzzSpec fuzz_spec() {
   fuzz.nodes = {2, 3, 3, 4, 5};
   fuzz.settings = {{"round_timeout", {"100ms", "50ms", "400ms"}}};
   fuzz.recovery_time = std::chrono::seconds(1);
+  // These cut only the links between replicas, which are unused.
+  fuzz.remove_faults({"isolate", "ring"});
   return fuzz;
 }
 

@@ -255,7 +255,7 @@ void CommitProperties::check_liveness() {
           });
     }
   }
-  held(all_nodes_decide_);
+  if (!transactions_.empty()) held(all_nodes_decide_);
   compare_stores();
   check_no_lasting_deadlock();
   check_sites();

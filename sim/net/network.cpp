@@ -119,7 +119,7 @@ void Network::send(NodeId from, NodeId to, Payload&& message, CallTag call) {
   if (external_ != nullptr && external_->send(from, to, message, call)) return;
   // Evaluate the decision even at zero probability if there are overrides, because `blame` uses
   // them to drop individual messages.
-  if ((!options_.loss.is_never() || decisions.has_overrides()) &&
+  if ((!options_.loss.is_never() || decisions.has_overrides()) && !has_loss_stopped_ &&
       decisions.chance(name / kLost, options_.loss, [&] { return text("lost"); })) {
     return drop(from, to, message, cause, "lost");
   }

@@ -106,6 +106,9 @@ class Network {
   /// message.
   bool rule_has_acted(std::uint32_t handle) const;
 
+  /// Stops the random loss of NetworkOptions::loss for the rest of the run.
+  void stop_loss() { has_loss_stopped_ = true; }
+
   /// Returns true if the link is currently cut. Intended for harnesses.
   bool is_cut(NodeId from, NodeId to) const;
 
@@ -195,6 +198,7 @@ class Network {
   std::uint32_t released_count_ = 0;  // Number of messages released so far; orders their arrival.
   std::vector<MessageWatch> watches_;
   bool interrupts_senders_ = false;
+  bool has_loss_stopped_ = false;
 };
 
 }  // namespace ordeal::sim

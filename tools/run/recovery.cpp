@@ -36,6 +36,12 @@ void heal_all_faults(sim::World& world, sim::FaultDriver& faults,
   }
 }
 
+sim::Duration longest_prolongation(const Scenario& scenario) {
+  if (!has_check(scenario, Check::Kind::progress)) return {};
+  return std::min<sim::Duration>(longest_recovery(scenario) - scenario.recovery_time,
+                                 std::chrono::seconds(20));
+}
+
 bool relies_on_final_reads(const Check& check) {
   constexpr std::array<std::string_view, 5> kCheckers = {
       "set", "total-queue", "kafka", "convergence", protocols::kEventualConsistency};

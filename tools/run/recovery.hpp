@@ -22,7 +22,8 @@ struct RecoveryService {
   bool is_update_pending = false;     ///< `progress` still waits for its updates.
   std::uint64_t final_readers = 0;    ///< The number of clients that have final reads left to do.
   bool has_final_reads = false;       ///< Some client has completed all of its final reads.
-  bool was_last_final_read_served = false;  ///< For each of these clients; false before its first.
+  /// True if every client that does final reads had its last one served.
+  bool was_last_final_read_served = false;
   sim::Time waiting_since{};  ///< When the clients began to wait for the next of these operations.
   std::string last_error;     ///< Why the last of them was not served; empty if none has failed.
 
@@ -34,6 +35,10 @@ struct RecoveryService {
 /// Ends the fault phase: heals all faults, resumes paused nodes and restarts crashed nodes.
 void heal_all_faults(sim::World& world, sim::FaultDriver& faults,
                      const std::vector<sim::NodeId>& nodes);
+
+/// Returns how long the workload may continue after the faults are healed. That is zero unless the
+/// scenario checks progress and leaves the recovery time open.
+sim::Duration longest_prolongation(const Scenario& scenario);
 
 /// Returns true if `check` takes the last reads of the history for the final state.
 bool relies_on_final_reads(const Check& check);

@@ -12,6 +12,7 @@
 #include "tools/run/check_cost.hpp"
 #include "tools/run/check_load.hpp"
 #include "tools/run/check_run.hpp"
+#include "tools/run/collect_result.hpp"
 #include "tools/run/early_end.hpp"
 #include "tools/run/healthy_nodes.hpp"
 #include "tools/run/programs.hpp"
@@ -115,18 +116,21 @@ class OngoingRun::Run {
     result.ended_by = ended_by_;
     if (workload_) add_workload(result);
     if (script_) result.operations_as_scripted = script_->stated_count();
-    add_faults(result);
+    faults_->update_effects();
+    result.faults = faults_->records();
+    result.fault_effects = fault_effects(scenario_, *faults_, generators_->skipped(), world_.now());
     result.roles = std::move(roles_);
     result.traffic = std::move(traffic_);
     result.failpoints.insert(world_.failpoints().begin(), world_.failpoints().end());
     result.role_number = role_number_;
     result.nodes_needed = nodes_needed_;
     result.leader_condition = leader_condition_;
-    if (properties_) finish_properties(result);
+    check_final_state();
+    if (properties_) collect_properties(*properties_, *had_time_to_converge_, result);
     result.failure = world_.failure();
     if (result.failure) storm_detector_.explain_livelock(*result.failure);
     result.node_names = node_names_;
-    warn_of_unhandled(result);
+    warn_of_unhandled(world_, result);
     result.events = std::move(events_);
     result.decisions = world_.decisions().records();
     result.plan = std::move(plan_);
@@ -136,16 +140,9 @@ class OngoingRun::Run {
   }
 
   void add_workload(RunResult& result) {
-    result.operations = workload_->operation_count();
-    result.operations_ok = workload_->ok_count();
-    result.has_requests = workload_->has_requests();
-    result.recovery = workload_->recovery();
-    result.waits = workload_->waits();
-    result.requests = workload_->requests();
-    result.request_log = workload_->take_request_log();
-    result.message_counts = message_counts_;
     const bool is_discarded = workload_->history().discards_operations();
-    result.history = workload_->take_history();
+    collect_workload(*workload_, result);
+    result.message_counts = message_counts_;
     if (is_discarded) streamed_->finish(result);
   }
 
@@ -157,31 +154,6 @@ class OngoingRun::Run {
       properties_->finish();
     }
     had_time_to_converge_ = properties_->had_time_to_converge();
-  }
-
-  void finish_properties(RunResult& result) {
-    check_final_state();
-    result.had_time_to_converge = *had_time_to_converge_;
-    result.properties = properties_->all();
-    result.findings = properties_->diagnostics();
-    result.determinism = properties_->determinism();
-    result.logs = properties_->logs();
-    result.warnings = properties_->warnings();
-  }
-
-  void add_faults(RunResult& result) {
-    faults_->update_effects();
-    result.faults = faults_->records();
-    result.fault_effects = fault_effects(scenario_, *faults_, generators_->skipped(), world_.now());
-  }
-
-  // Adds a warning for each message type that a node received but has no handler for.
-  void warn_of_unhandled(RunResult& result) const {
-    for (const sim::World::UnhandledMessage& one : world_.unhandled()) {
-      result.warnings.push_back("EVD007: " + node_names_[one.node.value] + " got " +
-                                std::string(one.message) +
-                                ", but its program has no handler for it: add it to sim::Handles");
-    }
   }
 
   bool is_violated(std::string_view name) const {
@@ -212,8 +184,19 @@ class OngoingRun::Run {
     if (world_.failure() || scenario_.recovery_time == sim::Duration::zero()) return std::nullopt;
     heal_all_faults(world_, *faults_, cluster_.all_nodes());
     is_healed_ = true;
+    return end_workload();
+  }
+  // Faults can be so dense that nothing is served. The healed cluster then supplies the history.
+  NextPhase end_workload() {
+    const auto later = next_recovery_step(healing_time(), world_.now(),
+                                          healing_time() + longest_prolongation(scenario_));
+    if (later && workload_ && workload_->needs_more_updates()) {
+      workload_->start_backoff();
+      return Phase{*later, &Run::end_workload};
+    }
     if (workload_) workload_->stop_new_operations();
-    return Phase{healing_time() + scenario_.recovery_time / 2, &Run::start_final_reads};
+    workload_end_ = world_.now();
+    return Phase{workload_end_ + scenario_.recovery_time / 2, &Run::start_final_reads};
   }
   NextPhase start_final_reads() {
     const auto later = recovery_step(longest_recovery(scenario_) / 2);
@@ -247,7 +230,7 @@ class OngoingRun::Run {
   }
   sim::Time healing_time() const { return sim::Time{} + scenario_.run_time; }
   std::optional<sim::Time> recovery_step(sim::Duration limit) const {
-    return next_recovery_step(healing_time(), world_.now(), healing_time() + limit);
+    return next_recovery_step(workload_end_, world_.now(), workload_end_ + limit);
   }
   RecoveryService service() const { return workload_ ? workload_->recovery() : RecoveryService{}; }
 
@@ -358,6 +341,7 @@ class OngoingRun::Run {
   NextPhase next_phase_ =
       Phase{sim::Time{} + std::min(scenario_.run_time / 4, kPrefixMax), &Run::end_prefix};
   bool is_healed_ = false;
+  sim::Time workload_end_{};
   std::optional<bool> had_time_to_converge_;  // set by check_final_state()
 
   sim::Duration batch_span_ = std::chrono::milliseconds(1);

@@ -160,7 +160,7 @@ void WorkloadDriver::set_up_and_run() {
   while (!is_stopping_) {
     const Outcome outcome = perform_unrecorded(*generator_->setup_operation(++setup_attempts_));
     Process& first = processes_.front();
-    if (outcome.type == OutcomeType::info) renew(first);
+    if (outcome.type == OutcomeType::info) replace_after_timeout(first);
     is_set_up_ = first.has_seen_setup = outcome.type == OutcomeType::ok;
     if (is_set_up_) break;
     first.machine->sleep(std::chrono::milliseconds(10));
@@ -232,8 +232,8 @@ Outcome WorkloadDriver::perform(Process& process, Operation requested) {
     waits_.push_back({process.waits_since.value_or(world_.now()), world_.now(), is_served});
   }
   process.waits_since.reset();
-  if (outcome.type == OutcomeType::ok) ++operations_ok_;
-  if (outcome.type == OutcomeType::info) renew(process);
+  if (outcome.type == OutcomeType::ok) count_success(operation);
+  if (outcome.type == OutcomeType::info) replace_after_timeout(process);
   return outcome;
 }
 

@@ -50,6 +50,11 @@ class WorkloadDriver {
 
   /// Starts every process.
   void start();
+  /// Returns true if so few updates have succeeded that the history would say little, and a longer
+  /// workload could change that.
+  bool needs_more_updates() const;
+  /// From now on, a process doubles its timeout after each indeterminate operation.
+  void start_backoff() { is_backing_off_ = true; }
   /// Stops processes from starting new operations. Pending operations continue.
   void stop_new_operations() { is_stopping_ = true; }
   /// Starts the final reads selected by `Workload::final_reads`. Each client first finishes its
@@ -141,6 +146,9 @@ class WorkloadDriver {
   void perform_until_updated();
   void perform_final_reads(std::size_t client);
   void note_recovery(Process& process, const protocols::Outcome& outcome, bool is_served);
+  bool double_timeout(Process& process);
+  void replace_after_timeout(Process& process);
+  void count_success(const protocols::Operation& operation);
   void pace(Process& process);
   void record_invocation(Process& process, const protocols::Operation& operation);
   void record_completion(Process& process, const protocols::Operation& operation,
@@ -169,10 +177,12 @@ class WorkloadDriver {
   std::vector<Pool> pools_;
   std::uint64_t operations_ = 0;
   std::uint64_t operations_ok_ = 0;
+  std::uint64_t updates_ok_ = 0;
   std::vector<ClientWait> waits_;
   int setup_attempts_ = 0;
   bool is_set_up_ = false;
   bool is_stopping_ = false;
+  bool is_backing_off_ = false;
   bool is_history_over_ = false;
   RecoveryService recovery_;
   bool is_recording_requests_ = false;

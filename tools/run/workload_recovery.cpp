@@ -1,5 +1,5 @@
-// The part of WorkloadDriver that runs after the workload: final reads and the updates that test
-// progress.
+// The part of WorkloadDriver that concerns the recovery phase: the prolonged workload, the final
+// reads and the updates that test progress.
 
 #include <algorithm>
 
@@ -43,20 +43,40 @@ RecoveryService WorkloadDriver::recovery() const {
   return service;
 }
 
-// A timeout that is shorter than the normal latency says nothing about progress. With that check,
-// the client therefore doubles its timeout after each attempt that is not served.
-void WorkloadDriver::note_recovery(Process& process, const Outcome& outcome, bool is_served) {
+void WorkloadDriver::count_success(const Operation& operation) {
+  ++operations_ok_;
+  updates_ok_ += !only_reads(operation);
+}
+
+bool WorkloadDriver::needs_more_updates() const {
+  constexpr std::uint64_t kUpdatesMin = 3;
+  const Workload& workload = scenario_.workload;
+  return updates_ok_ < kUpdatesMin && !workload.is_script_only() && !workload.arrivals &&
+         !workload.operations_max;
+}
+
+// A timeout that is shorter than the normal latency says nothing about progress. Returns false if
+// the timeout is at its limit. The new value applies from the next session on.
+bool WorkloadDriver::double_timeout(Process& process) {
   constexpr sim::Duration kTimeoutMax = std::chrono::seconds(8);
+  if (process.timeout >= kTimeoutMax) return false;
+  process.timeout *= 2;
+  return true;
+}
+
+void WorkloadDriver::replace_after_timeout(Process& process) {
+  if (is_backing_off_ && !is_stopping_) double_timeout(process);
+  renew(process);
+}
+
+void WorkloadDriver::note_recovery(Process& process, const Outcome& outcome, bool is_served) {
   recovery_.served += is_served;
   recovery_.last_error = is_served ? "" : outcome.error;
   if (is_served) {
     recovery_.waiting_since = world_.now();
     return;
   }
-  if (process.timeout < kTimeoutMax && has_check(scenario_, Check::Kind::progress)) {
-    process.timeout *= 2;
-    renew(process);
-  }
+  if (has_check(scenario_, Check::Kind::progress) && double_timeout(process)) renew(process);
   process.machine->sleep(kRetryDelay);
 }
 
@@ -64,6 +84,7 @@ void WorkloadDriver::start_progress_updates() {
   is_history_over_ = recovery_.is_update_pending = true;
   recovery_.waiting_since = world_.now();
   backlog_.clear();
+  world_.network().stop_loss();  // No deadline can be promised while messages are being lost.
   machine(0).spawn("progress", [this] { perform_until_updated(); });
 }
 
@@ -81,7 +102,13 @@ Operation WorkloadDriver::next_update() {
 // The second update shows that the first has not blocked the service.
 void WorkloadDriver::perform_until_updated() {
   Process& first = processes_.front();
-  while (recovery().open_operations > 0) first.machine->sleep(std::chrono::milliseconds(10));
+  // A recorded operation must not observe the updates. Its timeout is not a lack of progress.
+  const sim::Time timed_out_at =
+      world_.now() + std::ranges::max_element(processes_, {}, &Process::timeout)->timeout;
+  while (recovery().open_operations > 0) {
+    first.machine->sleep(std::chrono::milliseconds(10));
+    recovery_.waiting_since = std::min(world_.now(), timed_out_at);
+  }
   for (std::size_t updates = 0, failures = 0; updates < 2;) {
     const Operation operation = with_node_after(failures, scenario_, next_update());
     first.was_blocked = false;

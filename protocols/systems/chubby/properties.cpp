@@ -121,7 +121,11 @@ void CellProperties::check_liveness() {
   if (latest == nullptr) return;
   const sim::Duration limit = 3 * cell_.session_lease + 2 * cell_.lock_delay +
                               2 * cell_.group.options.election_timeout.high;
-  for (const auto& entry : latest->machine().state.sessions) {
+  const auto& open = latest->machine().state.sessions;
+  for (const auto& [id, session] : sessions_) {
+    if (session.ended_at && !open.contains(id)) held(dead_sessions_end_);
+  }
+  for (const auto& entry : open) {
     const sim::Time granted_at = sessions_[entry.first].granted_at;
     if (granted_at == sim::Time{}) continue;  // it is being opened
     const sim::Duration idle = world_.now() - std::max(granted_at, healed_at_);

@@ -97,4 +97,8 @@ Offset Log::stable_end(Offset high_watermark) {
   return high_watermark;
 }
 
+bool Log::has_open_transaction() const {
+  return std::ranges::any_of(unstable_, [](const auto& entry) { return !entry.second; });
+}
+
 }  // namespace ordeal::protocols::kafka

@@ -57,6 +57,8 @@ class Log {
   /// `high_watermark`, or else `high_watermark`.
   /// REQUIRES: `high_watermark` decreases between calls only if the log was truncated.
   Offset stable_end(Offset high_watermark);
+  /// Returns true if some transaction has records in this log, but no marker yet.
+  bool has_open_transaction() const;
 
   void append(const std::vector<Record>& records);
   /// Discards the records from offset `end` onward.

@@ -51,6 +51,9 @@ KafkaProperties::KafkaProperties(sim::World& world, const Options& options)
   world.watch<CoordinatorLoaded>([this](const CoordinatorLoaded& event, sim::Node&) {
     if (event.epoch > 1) held(coordinator_changed_);
   });
+  world.watch<Appended>([this](const Appended& event, sim::Node&) {
+    note_watermark_lag(event.partition);  // a send may still be in flight during the final reads
+  });
   world.watch<Truncated>([this](const Truncated&, sim::Node&) { held(log_truncated_); });
   world.watch<RetryDetected>([this](const RetryDetected&, sim::Node&) { held(retry_detected_); });
 }
@@ -69,6 +72,7 @@ void KafkaProperties::on_partition_changed(const PartitionChanged& event) {
 }
 
 void KafkaProperties::on_became_leader(const BecameLeader& event, const sim::Node& node) {
+  note_watermark_lag(event.partition);  // it starts with the watermark that it had as a follower
   const auto [entry, is_first] = leaders_.try_emplace({event.partition, event.epoch}, node.id());
   expect(one_leader_per_epoch_, is_first, [&, first = entry->second] {
     return node.name() + " leads " + text(event.partition) + " in epoch " +
@@ -119,6 +123,45 @@ void KafkaProperties::before_healing() {
   for (std::uint64_t i = 0; i < partitions_.size(); ++i) {
     partitions_[i].was_healthy = partitions_[i].in_sync == replicas_of(options_, i).size();
   }
+}
+
+// Returns true if the partition has a leader, and each broker that believes that it leads has
+// current metadata, and a high watermark and last stable offset at the end of its log.
+bool KafkaProperties::is_readable_to_end(Partition partition) const {
+  bool has_leader = false;
+  for (const sim::NodeId id : replicas_of(options_, partition)) {
+    const Broker* broker = world_.node(id).program<Broker>();
+    const Replica* replica = broker != nullptr ? broker->replica(partition) : nullptr;
+    if (replica == nullptr || replica->state().leader != id) continue;
+    if (replica->state().partition_epoch < partitions_[partition].partition_epoch ||
+        replica->high_watermark() < replica->log().end() || replica->log().has_open_transaction())
+      return false;
+    has_leader = true;
+  }
+  return has_leader;
+}
+
+bool KafkaProperties::is_watermark_overdue() const {
+  sim::Duration limit = kWatermarkTimeout + options_.session + options_.lag_max;
+  if (options_.has_transactions) limit += options_.transaction_timeout;
+  return world_.now() - healed_at_ >= limit;
+}
+
+// One empty poll ends the final reads of a log, so it does not help if the watermark catches up
+// afterwards.
+void KafkaProperties::note_watermark_lag(Partition partition) {
+  if (partition >= options_.partitions) return;  // an internal partition, which no client polls
+  if (were_final_reads_in_time_ && !is_watermark_overdue()) were_final_reads_in_time_ = false;
+}
+
+void KafkaProperties::before_final_reads() { were_final_reads_in_time_ = had_time_to_converge(); }
+
+bool KafkaProperties::had_time_to_converge() const {
+  if (were_final_reads_in_time_) return *were_final_reads_in_time_;
+  for (Partition i = 0; i < options_.partitions; ++i) {
+    if (!is_readable_to_end(i)) return is_watermark_overdue();
+  }
+  return true;
 }
 
 void KafkaProperties::check_liveness() {

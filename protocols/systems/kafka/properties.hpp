@@ -15,6 +15,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -29,7 +30,11 @@ class KafkaProperties final : public WorldProperties {
   KafkaProperties(sim::World& world, const Options& options);
 
   void before_healing() override;
+  void before_final_reads() override;
   void check_liveness() override;
+  /// Returns true if the final reads can see every log to its end, or could when they began. Also
+  /// returns true once that is overdue, so that records behind a stuck watermark are a violation.
+  bool had_time_to_converge() const override;
 
  private:
   /// The observed state of a partition. Records are represented by their hashes.
@@ -47,8 +52,13 @@ class KafkaProperties final : public WorldProperties {
   void on_became_leader(const BecameLeader& event, const sim::Node& node);
   void on_committed(const Committed& event, const sim::Node& node);
   void on_acknowledged(const Acknowledged& event, const sim::Node& node);
+  bool is_readable_to_end(Partition partition) const;
+  bool is_watermark_overdue() const;
+  void note_watermark_lag(Partition partition);
 
   static constexpr sim::Duration kCatchUpTimeout = std::chrono::seconds(2);
+  /// The time for elections, fetches and markers, in addition to the configured timeouts.
+  static constexpr sim::Duration kWatermarkTimeout = std::chrono::seconds(3);
 
   const Options options_;
   std::size_t acknowledged_writes_survive_;
@@ -69,6 +79,7 @@ class KafkaProperties final : public WorldProperties {
   std::map<std::pair<std::uint64_t, Epoch>, sim::NodeId> leaders_;  // by (partition, leader epoch)
   std::optional<sim::NodeId> active_controller_;
   sim::Time healed_at_{};
+  std::optional<bool> were_final_reads_in_time_;  // unset until they begin
 };
 
 }  // namespace ordeal::protocols::kafka

@@ -80,7 +80,7 @@ void TransactionProperties::before_healing() {
 
 void TransactionProperties::check_liveness() {
   const bool is_overdue = world_.now() - healed_at_ >= time_to_end_;
-  held(end_);
+  if (!records_.empty()) held(end_);
   for (const RecordId& id : open_when_healed_) {
     const Transactional& record = records_.at(id);
     expect_eventually(end_, record.marker.has_value(), is_overdue, [&] {
