@@ -10,14 +10,16 @@
 
 namespace ordeal::checkers {
 
-void Observations::add(const Operation& operation) {
+void Observations::add_invocation(const Operation& operation) {
+  if (!has_data_) updates_ += is_update(operation);
+  if (operation.is_final) final_reads_.try_emplace(operation.key, false);
+}
+
+void Observations::add_completion(const Operation& operation) {
   const bool is_observation = observes(operation);
   succeeded_ += operation.is_ok();
   observed_ += is_observation;
-  if (!has_data_) {
-    updates_ += !operation.is_pending() && is_update(operation);
-    has_data_ = operation.is_ok() && (!is_model_known_ || shows_data(operation));
-  }
+  if (!has_data_) has_data_ = operation.is_ok() && (!is_model_known_ || shows_data(operation));
   if (operation.is_final) final_reads_[operation.key] |= is_observation;
 }
 
@@ -36,7 +38,7 @@ bool Observations::is_update(const Operation& operation) const {
            std::ranges::any_of(values_.elements_of(operation.input),
                                [&](Value part) { return is_write(part); });
   }
-  constexpr std::array kUpdates = {kWrite, kAppend,    kAdd,       kEnqueue,
+  constexpr std::array kUpdates = {kWrite, kCas,       kAppend,    kAdd,     kEnqueue,
                                    kPush,  kIncrement, kDecrement, kFetchAdd};
   return std::ranges::count(kUpdates, operation.function) != 0;
 }
@@ -45,10 +47,12 @@ bool Observations::is_update(const Operation& operation) const {
 bool Observations::shows_data(const Operation& operation) const {
   const auto is_data = [&](Value value) {
     if (value.is_list()) return !values_.elements_of(value).empty();
+    if (value.is_string()) return !values_.text_of(value).empty();
     return !value.is_nil() && value != Value::integer(0);
   };
   switch (operation.function) {
     case Function::kRead:
+      return is_data(operation.output) && operation.output != semantics_.initial_of(operation.key);
     case Function::kDequeue:
     case Function::kPop:
       return is_data(operation.output);
@@ -123,7 +127,9 @@ Observations observations_of(const History& history, const Semantics& semantics,
   Observations observations(history.values(), semantics, is_model_known);
   for (const Operation& operation : history.operations()) {
     // The dequeue that ends a drain is not a final read that failed.
-    if (!found_queue_empty(history, operation)) observations.add(operation);
+    if (found_queue_empty(history, operation)) continue;
+    observations.add_invocation(operation);
+    observations.add_completion(operation);
   }
   return observations;
 }

@@ -21,8 +21,9 @@ class Observations {
   Observations(const ValuePool& values, const Semantics& semantics, bool is_model_known = true)
       : values_(values), semantics_(semantics), is_model_known_(is_model_known) {}
 
-  // Adds an operation. A final read may be added both when it is invoked and when it completes.
-  void add(const Operation& operation);
+  // Every operation is added when it is invoked, and again if it completes.
+  void add_invocation(const Operation& operation);
+  void add_completion(const Operation& operation);
   bool is_empty() const { return observed_ == 0; }
 
   // Makes a valid report unknown if nothing was observed, if all final reads of some key failed, or
@@ -41,8 +42,8 @@ class Observations {
   bool is_model_known_;
   std::uint64_t succeeded_ = 0;
   std::uint64_t observed_ = 0;
-  std::uint64_t updates_ = 0;          // those that have ended, with any outcome
-  bool has_data_ = false;              // an update succeeded, or a read returned something
+  std::uint64_t updates_ = 0;          // with any outcome
+  bool has_data_ = false;              // an update succeeded, or a read saw a changed state
   std::map<KeyId, bool> final_reads_;  // by key that has any: whether one succeeded
 };
 

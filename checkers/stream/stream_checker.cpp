@@ -136,7 +136,7 @@ void StreamChecker::invoke(Key& key, const Operation& operation) {
     key.window = RegisterWindow(state_->options.semantics.initial_of(operation.key));
   }
   ++state_->count(operation.function, Completion::kInfo);
-  state_->observations.add(operation);
+  state_->observations.add_invocation(operation);
   ++key.operations;
   ++key.pending;
   key.latest_event = operation.invoke_event;
@@ -148,7 +148,7 @@ void StreamChecker::complete(Key& key, const Operation& operation) {
   State& state = *state_;
   --state.count(operation.function, Completion::kInfo);
   ++state.count(operation.function, operation.completion);
-  state.observations.add(operation);
+  state.observations.add_completion(operation);
   key.determinate += !operation.is_info();
   const bool overlaps_none = --key.pending == 0 && key.latest_event == operation.invoke_event;
   key.latest_event = operation.complete_event;

@@ -150,12 +150,11 @@ std::optional<LivenessViolation> find_liveness_violation(const std::vector<Outag
 // between the workload's last response and the first final read, also adds a successful wait of
 // zero length at the start of the final reads. It ends any outage at that instant, because no
 // request was made in the idle period that could show that the cluster was still unavailable.
-std::vector<ClientWait> waits_split_at_final_reads(const Scenario& scenario,
-                                                   const RunResult& result) {
+std::vector<ClientWait> waits_split_at_final_reads(const RunResult& result) {
   sim::Time final_reads = sim::kEndOfTime;
   sim::Time workload_ended{};
   for (const ClientWait& wait : result.waits) {
-    if (wait.began >= sim::Time{} + scenario.run_time) {
+    if (wait.began >= result.recovery.workload_end) {
       final_reads = std::min(final_reads, wait.began);
     } else {
       workload_ended = std::max(workload_ended, wait.ended);
@@ -172,8 +171,7 @@ void check_liveness(const Scenario& scenario, sim::Duration within, const RunRes
                     CheckResult& outcome) {
   const ClusterSize machines{scenario.nodes.size(), result.node_names.size()};
   const sim::Time end = sim::Time{} + result.simulated;
-  const Availability found =
-      availability_of(waits_split_at_final_reads(scenario, result), end, within);
+  const Availability found = availability_of(waits_split_at_final_reads(result), end, within);
   std::vector<std::string> requirements;
   for (const NodesNeeded& group : result.nodes_needed) {
     requirements.push_back(

@@ -232,7 +232,7 @@ Outcome WorkloadDriver::perform(Process& process, Operation requested) {
     waits_.push_back({process.waits_since.value_or(world_.now()), world_.now(), is_served});
   }
   process.waits_since.reset();
-  if (outcome.type == OutcomeType::ok) count_success(operation);
+  count_outcome(operation, outcome);
   if (outcome.type == OutcomeType::info) replace_after_timeout(process);
   return outcome;
 }

@@ -50,13 +50,13 @@ class WorkloadDriver {
 
   /// Starts every process.
   void start();
-  /// Returns true if so few updates have succeeded that the history would say little, and a longer
-  /// workload could change that.
+  /// Returns true if the faults let no update succeed, so that the history would say nothing, and a
+  /// longer workload has not yet made up for that.
   bool needs_more_updates() const;
   /// From now on, a process doubles its timeout after each indeterminate operation.
   void start_backoff() { is_backing_off_ = true; }
   /// Stops processes from starting new operations. Pending operations continue.
-  void stop_new_operations() { is_stopping_ = true; }
+  void stop_new_operations();
   /// Starts the final reads selected by `Workload::final_reads`. Each client first finishes its
   /// pending operation. The reads test that the last writes are visible to the clients.
   void start_final_reads();
@@ -148,7 +148,7 @@ class WorkloadDriver {
   void note_recovery(Process& process, const protocols::Outcome& outcome, bool is_served);
   bool double_timeout(Process& process);
   void replace_after_timeout(Process& process);
-  void count_success(const protocols::Operation& operation);
+  void count_outcome(const protocols::Operation& operation, const protocols::Outcome& outcome);
   void pace(Process& process);
   void record_invocation(Process& process, const protocols::Operation& operation);
   void record_completion(Process& process, const protocols::Operation& operation,
@@ -183,6 +183,8 @@ class WorkloadDriver {
   bool is_set_up_ = false;
   bool is_stopping_ = false;
   bool is_backing_off_ = false;
+  bool has_tried_update_ = false;
+  bool has_data_at_risk_ = false;  // an update was acknowledged or read before the healing
   bool is_history_over_ = false;
   RecoveryService recovery_;
   bool is_recording_requests_ = false;

@@ -24,6 +24,11 @@ bool only_reads(const Operation& operation) {
   });
 }
 
+bool returns_data(const Outcome& outcome) {
+  return outcome.value.value_or(0) != 0 || !outcome.values.empty() || !outcome.result.is_nil() ||
+         std::ranges::any_of(outcome.parts, [](const auto& part) { return !part.empty(); });
+}
+
 // A client of an `exec` program calls only its own node, which need not be the one that serves.
 // After a failure, it therefore tries the nodes in turn.
 Operation with_node_after(std::size_t failures, const Scenario& scenario, Operation operation) {
@@ -43,16 +48,28 @@ RecoveryService WorkloadDriver::recovery() const {
   return service;
 }
 
-void WorkloadDriver::count_success(const Operation& operation) {
+void WorkloadDriver::count_outcome(const Operation& operation, const Outcome& outcome) {
+  const bool is_update = !only_reads(operation);
+  has_tried_update_ |= is_update;
+  if (outcome.type != OutcomeType::ok) return;
   ++operations_ok_;
-  updates_ok_ += !only_reads(operation);
+  updates_ok_ += is_update;
+  if (!is_backing_off_) has_data_at_risk_ |= is_update || returns_data(outcome);
 }
 
 bool WorkloadDriver::needs_more_updates() const {
   constexpr std::uint64_t kUpdatesMin = 3;
+  constexpr std::uint64_t kReadOnlyAfter = 10;
   const Workload& workload = scenario_.workload;
-  return updates_ok_ < kUpdatesMin && !workload.is_script_only() && !workload.arrivals &&
-         !workload.operations_max;
+  if (workload.is_script_only() || workload.arrivals || workload.operations_max) return false;
+  // New updates could overwrite the evidence that a fault has destroyed data.
+  if (has_data_at_risk_) return false;
+  return updates_ok_ < kUpdatesMin && (has_tried_update_ || operations_ok_ < kReadOnlyAfter);
+}
+
+void WorkloadDriver::stop_new_operations() {
+  is_stopping_ = true;
+  recovery_.workload_end = world_.now();
 }
 
 // A timeout that is shorter than the normal latency says nothing about progress. Returns false if

@@ -4,6 +4,8 @@
 #include <map>
 #include <string_view>
 
+#include "tools/run/recovery.hpp"
+
 namespace ordeal::tools {
 namespace {
 
@@ -48,10 +50,12 @@ Scenario with_operations_as_steps(Scenario scenario, const RunResult& result, Re
   scenario.workload.operations_max = 0;
   if (recovery == Recovery::as_steps) {
     scenario.workload.final_reads = FinalReads::none;
+    const sim::Duration longest = longest_prolongation(scenario) + longest_recovery(scenario);
     scenario.run_time +=
-        std::max(scenario.recovery_time,
-                 std::min(longest_recovery(scenario), result.simulated - scenario.run_time));
+        std::max(scenario.recovery_time, std::min(longest, result.simulated - scenario.run_time));
     set_recovery_time(scenario, {});
+  } else if (result.recovery.workload_end != sim::kEndOfTime) {  // It may have been prolonged.
+    scenario.run_time = std::max(scenario.run_time, result.recovery.workload_end - sim::Time{});
   }
   std::erase_if(scenario.steps,
                 [&](const Step& step) { return *step.at >= sim::Time{} + scenario.run_time; });
