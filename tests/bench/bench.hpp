@@ -70,9 +70,6 @@ double reset_peak_bytes();
 double peak_bytes();
 /// Returns the CPU time used by this process so far, in seconds.
 double processor_seconds();
-/// Returns true if ORDEAL_NIGHTLY is set, which enables benchmarks that take minutes or many
-/// gigabytes.
-bool is_nightly();
 /// Returns the sorted paths of the recorded histories in $ORDEAL_SHARED_DATA/`folder`, or an empty
 /// vector if the directory is unavailable. Skips verdict tables (.tsv).
 std::vector<std::string> recorded_files(const std::string& folder);

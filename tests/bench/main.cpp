@@ -117,8 +117,6 @@ double peak_bytes() {
 
 double processor_seconds() { return static_cast<double>(std::clock()) / CLOCKS_PER_SEC; }
 
-bool is_nightly() { return std::getenv("ORDEAL_NIGHTLY") != nullptr; }
-
 std::vector<std::string> recorded_files(const std::string& folder) {
   namespace fs = std::filesystem;
   const char* shared = std::getenv("ORDEAL_SHARED_DATA");

@@ -1,10 +1,9 @@
-// Exhaustively tests all histories of up to three operations (four nightly) for each single-object
-// model. Varies the operations, their results, their outcomes, their processes and their overlap.
-// The oracle tries all orders on the verifier's reference objects.
+// Exhaustively tests all histories of up to three operations (four at large scale) for each
+// single-object model. Varies the operations, their results, their outcomes, their processes and
+// their overlap. The oracle tries all orders on the verifier's reference objects.
 
 #include <doctest/doctest.h>
 
-#include <cstdlib>
 #include <map>
 #include <string>
 #include <string_view>
@@ -14,6 +13,7 @@
 #include "checkers/sessions/sequential_objects.hpp"
 #include "checkers/verify/reference_model.hpp"
 #include "tests/checkers/interleave.hpp"
+#include "tests/scale.hpp"
 
 namespace ordeal::checkers::testing {
 namespace {
@@ -295,7 +295,7 @@ std::size_t operations_max() {
 #ifdef ORDEAL_SANITIZED
   return 2;
 #else
-  return std::getenv("ORDEAL_NIGHTLY") == nullptr ? 3 : 4;
+  return is_large_scale() ? 4 : 3;
 #endif
 }
 

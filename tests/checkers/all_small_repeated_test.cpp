@@ -1,12 +1,11 @@
 // Compares each session model with its definition on all small histories of one register, with up
 // to three processes and two repeatedly written values. Histories of up to four operations include
 // reads of either value or nil, failed and indeterminate writes, and CAS. Histories of five
-// operations only read and write the two values, except in nightly runs, which include everything.
+// operations only read and write the two values, except at large scale.
 
 #include <doctest/doctest.h>
 
 #include <algorithm>
-#include <cstdlib>
 #include <span>
 #include <string>
 #include <vector>
@@ -14,6 +13,7 @@
 #include "checkers/registry/registry.hpp"
 #include "tests/checkers/interleave.hpp"
 #include "tests/checkers/repeated_values.hpp"
+#include "tests/scale.hpp"
 
 namespace ordeal::checkers::testing {
 namespace {
@@ -112,8 +112,6 @@ class AllRepeated {
   std::uint64_t evaluated_ = 0;
 };
 
-bool is_nightly() { return std::getenv("ORDEAL_NIGHTLY") != nullptr; }
-
 }  // namespace
 
 TEST_CASE("verdicts on all small histories with repeated values match the definitions") {
@@ -126,7 +124,7 @@ TEST_CASE("verdicts on all small histories with repeated values match the defini
   for (std::size_t count = 1; count <= most; ++count) {
     CHECK(AllRepeated(count, all).run() >= 9 * count);
   }
-  if (most == 4) AllRepeated(5, is_nightly() ? all : all.first(4)).run();
+  if (most == 4) AllRepeated(5, is_large_scale() ? all : all.first(4)).run();
 }
 
 }  // namespace ordeal::checkers::testing

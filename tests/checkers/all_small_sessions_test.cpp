@@ -1,16 +1,16 @@
 // Compares each session model with its definition on all histories of up to four operations (five
-// nightly), two registers and three processes. A read returns nil or any value ever written to its
-// key. Writes may also fail or be indeterminate.
+// at large scale), two registers and three processes. A read returns nil or any value ever written
+// to its key. Writes may also fail or be indeterminate.
 
 #include <doctest/doctest.h>
 
-#include <cstdlib>
 #include <string>
 #include <vector>
 
 #include "checkers/registry/registry.hpp"
 #include "tests/checkers/interleave.hpp"
 #include "tests/checkers/session_oracle.hpp"
+#include "tests/scale.hpp"
 
 namespace ordeal::checkers::testing {
 namespace {
@@ -123,7 +123,7 @@ std::size_t steps_max() {
 #ifdef ORDEAL_SANITIZED
   return 2;
 #else
-  return std::getenv("ORDEAL_NIGHTLY") == nullptr ? 4 : 5;
+  return is_large_scale() ? 5 : 4;
 #endif
 }
 

@@ -1,11 +1,10 @@
 // Compares each isolation level with its definition on all small histories over two keys: two
-// transactions of up to two micro-operations, and three transactions of one (up to two nightly).
+// transactions of up to two micro-operations, and three transactions of one (two at large scale).
 // Varies order, overlap, processes, outcomes and every possible read result.
 
 #include <doctest/doctest.h>
 
 #include <algorithm>
-#include <cstdlib>
 #include <string>
 #include <vector>
 
@@ -13,6 +12,7 @@
 #include "tests/checkers/interleave.hpp"
 #include "tests/checkers/transaction_oracle.hpp"
 #include "tests/checkers/weak_list_oracle.hpp"
+#include "tests/scale.hpp"
 
 namespace ordeal::checkers::testing {
 namespace {
@@ -234,7 +234,7 @@ class AllTransactions {
 #ifndef ORDEAL_SANITIZED
 // Returns the maximum number of micro-operations per transaction in histories of three
 // transactions.
-std::size_t steps_of_three() { return std::getenv("ORDEAL_NIGHTLY") == nullptr ? 1 : 2; }
+std::size_t steps_of_three() { return is_large_scale() ? 2 : 1; }
 #endif
 
 }  // namespace

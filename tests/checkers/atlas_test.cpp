@@ -8,7 +8,6 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <cstdlib>
 #include <map>
 #include <set>
 #include <string>
@@ -18,6 +17,7 @@
 #include "checkers/registry/history_checker.hpp"
 #include "checkers/transactions/lattice.hpp"
 #include "tests/checkers/small_lanes.hpp"
+#include "tests/scale.hpp"
 
 namespace ordeal::checkers::testing {
 namespace {
@@ -112,7 +112,7 @@ std::size_t size_wanted(std::size_t usual, [[maybe_unused]] std::size_t nightly)
 #ifdef ORDEAL_SANITIZED
   return usual - 1;
 #else
-  return std::getenv("ORDEAL_NIGHTLY") == nullptr ? usual : nightly;
+  return test_scale() == 1 ? usual : nightly;
 #endif
 }
 

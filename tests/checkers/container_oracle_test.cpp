@@ -4,7 +4,6 @@
 #include <doctest/doctest.h>
 
 #include <algorithm>
-#include <cstdlib>
 #include <sstream>
 #include <vector>
 
@@ -13,14 +12,12 @@
 #include "checkers/models/container.hpp"
 #include "tests/checkers/certified.hpp"
 #include "tests/checkers/splitmix.hpp"
+#include "tests/scale.hpp"
 
 namespace ordeal::checkers::testing {
 namespace {
 
-std::uint64_t round_count() {
-  const char* nightly = std::getenv("ORDEAL_NIGHTLY");
-  return nightly != nullptr && std::string(nightly) == "1" ? 5'000'000 : 30'000;
-}
+std::uint64_t round_count() { return 30'000 * test_scale(); }
 
 // Tries every order that respects real time. Shares no code with the search or the models.
 bool try_orders(std::span<const Operation> operations, std::string_view kind,

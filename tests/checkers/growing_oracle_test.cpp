@@ -5,7 +5,6 @@
 #include <doctest/doctest.h>
 
 #include <algorithm>
-#include <cstdlib>
 #include <sstream>
 #include <vector>
 
@@ -13,6 +12,7 @@
 #include "checkers/linearizability/linearizable.hpp"
 #include "tests/checkers/certified.hpp"
 #include "tests/checkers/splitmix.hpp"
+#include "tests/scale.hpp"
 
 namespace ordeal::checkers::testing {
 namespace {
@@ -26,12 +26,10 @@ const char* model_of(Kind kind) {
 }
 
 std::uint64_t round_count() {
-  const char* nightly = std::getenv("ORDEAL_NIGHTLY");
-  if (nightly != nullptr && std::string(nightly) == "1") return 3'000'000;
 #ifdef ORDEAL_SANITIZED
   return 2'000;
 #else
-  return 15'000;
+  return 15'000 * test_scale();
 #endif
 }
 

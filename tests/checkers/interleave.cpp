@@ -1,7 +1,6 @@
 #include "tests/checkers/interleave.hpp"
 
 #include <algorithm>
-#include <cstdlib>
 #include <sstream>
 
 #include "checkers/formats/write_jsonl.hpp"
@@ -9,6 +8,7 @@
 #include "checkers/registry/registry.hpp"
 #include "checkers/verify/verify.hpp"
 #include "tests/checkers/read_text.hpp"
+#include "tests/scale.hpp"
 
 namespace ordeal::checkers::testing {
 
@@ -71,7 +71,7 @@ std::uint64_t histories_wanted(std::uint64_t usual) {
 #ifdef ORDEAL_SANITIZED
   usual /= 10;
 #endif
-  return std::getenv("ORDEAL_NIGHTLY") == nullptr ? usual : usual * 50;
+  return usual * test_scale();
 }
 
 const AnomalyReport* anomaly_of(const Report& report, const std::string& code) {

@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <array>
-#include <cstdlib>
 #include <sstream>
 #include <vector>
 
@@ -16,6 +15,7 @@
 #include "tests/checkers/brute_force.hpp"
 #include "tests/checkers/certified.hpp"
 #include "tests/checkers/splitmix.hpp"
+#include "tests/scale.hpp"
 
 namespace ordeal::checkers::testing {
 namespace {
@@ -26,7 +26,7 @@ std::uint64_t round_count() {
 #else
   constexpr std::uint64_t kUsual = 200'000;
 #endif
-  return std::getenv("ORDEAL_NIGHTLY") == nullptr ? kUsual : 10'000'000;
+  return kUsual * test_scale();
 }
 
 Semantics draw_semantics(Splitmix& random) {

@@ -6,7 +6,6 @@
 #include <doctest/doctest.h>
 
 #include <algorithm>
-#include <cstdlib>
 #include <string>
 #include <vector>
 
@@ -16,6 +15,7 @@
 #include "tests/checkers/reader_invariants.hpp"
 #include "tests/checkers/sample_files.hpp"
 #include "tests/checkers/splitmix.hpp"
+#include "tests/scale.hpp"
 
 namespace ordeal::checkers::testing {
 namespace {
@@ -90,7 +90,7 @@ std::string spoiled(const SampleFile& sample, const std::string& other, Splitmix
   return text;
 }
 
-std::uint64_t rounds() { return std::getenv("ORDEAL_NIGHTLY") != nullptr ? 500'000 : 4'000; }
+std::uint64_t rounds() { return 4'000 * test_scale(); }
 
 }  // namespace
 

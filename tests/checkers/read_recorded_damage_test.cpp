@@ -3,7 +3,6 @@
 
 #include <doctest/doctest.h>
 
-#include <cstdlib>
 #include <string>
 #include <vector>
 
@@ -11,6 +10,7 @@
 #include "tests/checkers/read_text.hpp"
 #include "tests/checkers/reader_invariants.hpp"
 #include "tests/checkers/recorded_sessions.hpp"
+#include "tests/scale.hpp"
 
 namespace ordeal::checkers::testing {
 namespace {
@@ -33,7 +33,7 @@ void check_if_read(const HistoryFile& file) {
 // the values by position. Returns the percentage of mutations rejected.
 template <class Read>
 std::uint64_t percent_refused(const std::string& good, Read read) {
-  const std::size_t step = std::getenv("ORDEAL_NIGHTLY") != nullptr ? 1 : 7;
+  const std::size_t step = test_scale() > 1 ? 1 : 7;
   std::uint64_t refused = 0;
   std::uint64_t tried = 0;
   for (std::size_t at = 0; at < good.size(); ++at) {

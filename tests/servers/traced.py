@@ -1,10 +1,12 @@
 #!/usr/bin/env python3
-"""traced.py SCENARIO [--all]: tests a scenario that runs unmodified servers in the simulator.
+"""traced.py SCENARIO [SEEDS]: tests a scenario that runs unmodified servers in the simulator.
 
 Runs the first seed twice. Both runs must have the same digest, the expected verdict and no warning
 about a feature that is not simulated. A seed's outcome depends on the installed binaries, so an
-expected violation may also come from a later seed. With --all, every seed runs, and so does the
-control: the options after "# Control:" in the scenario's header, with which it must pass.
+expected violation may also come from a later seed.
+
+With a range of SEEDS, runs instead each configuration that must pass on all of them: the scenario, unless
+it expects a violation, and the options after each "# Control:" in its header.
 
 "# Model: FILE" in the header names a scenario that runs Ordeal's model of the same system. Apart from
 the nodes and the client program, its text must be the same, and so must its verdict and violation.
@@ -71,11 +73,16 @@ def compare_with_model(model, text, real):
         sys.exit(f"the model and the real system disagree:\n{ours}\n{real}")
 
 
-def main(scenario, *flags):
+def main(scenario, seeds=None):
     with open(scenario, encoding="utf-8") as file:
         text = file.read()
     skip_unless_installed(text)
     verdict = "violation" if re.search(r"^expect:.*violation", text, re.MULTILINE) else "pass"
+    if seeds:
+        controls = re.findall(r"^# Control: (.*)", text, re.MULTILINE)
+        for options in controls + [""] * (verdict == "pass"):
+            run(scenario, *shlex.split(options), "--seeds", seeds)
+        return
     for seed in range(1, SEEDS_MAX + 1):
         first = run_once(scenario, seed)
         if first["verdict"] != "pass" or verdict == "pass":
@@ -87,9 +94,6 @@ def main(scenario, *flags):
         sys.exit(f"seed {seed} gave the digests {first['digest']} and {second['digest']}")
     for model in re.findall(r"^# Model: (.*)", text, re.MULTILINE):
         compare_with_model(Path(scenario).parent / model, text, first)
-    if "--all" in flags:
-        for options in ["", *re.findall(r"^# Control: (.*)", text, re.MULTILINE)]:
-            run(scenario, *shlex.split(options))
 
 
 if __name__ == "__main__":

@@ -4,11 +4,11 @@
 
 #include <doctest/doctest.h>
 
-#include <cstdlib>
 #include <string>
 #include <vector>
 
 #include "protocols/registry.hpp"
+#include "tests/scale.hpp"
 #include "tools/report/trace_text.hpp"
 #include "tools/run/run.hpp"
 #include "tools/scenario/load.hpp"
@@ -196,7 +196,7 @@ TEST_CASE("happened-before by vector clocks matches the causes in any trace") {
                             {"scenarios/abd/all_faults.yaml", "300ms"},
                             {"scenarios/lww_quorum/all_faults.yaml", "200ms"},
                             {"scenarios/chandy_lamport/all_faults.yaml", "150ms"}};
-  const std::uint64_t seeds = std::getenv("ORDEAL_NIGHTLY") != nullptr ? 200 : 3;
+  const std::uint64_t seeds = 3 * test_scale();
   for (const Sample& sample : samples) {
     for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
       CAPTURE(sample.file);

@@ -1,5 +1,4 @@
-// Tests that after `kill -9` during a sweep, all finished runs are stored intact. Nightly runs try
-// fifty kill times.
+// Tests that after `kill -9` during a sweep, all finished runs are stored intact.
 
 #include <doctest/doctest.h>
 #include <poll.h>
@@ -10,13 +9,13 @@
 #include <chrono>
 #include <cmath>
 #include <csignal>
-#include <cstdlib>
 #include <fstream>
 #include <iostream>
 #include <nlohmann/json.hpp>
 #include <set>
 #include <sstream>
 
+#include "tests/scale.hpp"
 #include "tests/tools/cli_fixtures.hpp"
 #include "tools/cli/cli.hpp"
 #include "tools/support/environment.hpp"
@@ -127,7 +126,7 @@ void check_folders(const fs::path& runs) {
 }
 
 TEST_CASE("a killed sweep loses at most its last second and leaves no partial run") {
-  const int moments = std::getenv("ORDEAL_NIGHTLY") != nullptr ? 50 : 4;
+  const int moments = 4 * static_cast<int>(ordeal::test_scale());
   for (int i = 1; i <= moments; ++i) {
     TestDirectory place;
     const std::string file = place.scenario("swept", "stale");

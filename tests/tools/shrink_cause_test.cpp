@@ -1,10 +1,10 @@
 // Tests that a counterexample has the cause of the original failure: a correct protocol passes it.
 
 #include <algorithm>
-#include <cstdlib>
 #include <filesystem>
 
 #include "protocols/api/world_properties.hpp"
+#include "tests/scale.hpp"
 #include "tests/tools/shrink_fixtures.hpp"
 #include "tools/scenario/print.hpp"
 
@@ -138,7 +138,7 @@ TEST_CASE("shrinking leaves a protocol the time and randomness that it needs, wi
 TEST_CASE("the counterexample of a variant passes on the correct protocol") {
   const std::vector<std::string> files = variant_scenarios();
   REQUIRE(files.size() > 300);
-  const std::size_t stride = std::getenv("ORDEAL_NIGHTLY") != nullptr ? 1 : 40;
+  const std::size_t stride = test_scale() > 1 ? 1 : 40;
   std::size_t shrunk_count = 0;
   std::size_t oracle_count = 0;
   for (std::size_t i = 0; i < files.size(); i += stride) {

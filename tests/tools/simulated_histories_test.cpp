@@ -7,7 +7,6 @@
 #include <doctest/doctest.h>
 
 #include <algorithm>
-#include <cstdlib>
 
 #include "checkers/registry/registry.hpp"
 #include "tests/checkers/canonical_histories.hpp"
@@ -16,6 +15,7 @@
 #include "tests/checkers/interleave.hpp"
 #include "tests/checkers/plant.hpp"
 #include "tests/checkers/transaction_text.hpp"
+#include "tests/scale.hpp"
 
 namespace ordeal::tools::simulated {
 namespace {
@@ -23,13 +23,12 @@ namespace {
 using checkers::Report;
 using checkers::Verdict;
 
-// Returns the number of runs per source. Nightly runs total 100,000 across all sources.
+// Returns the number of runs per source.
 std::uint64_t runs_of_each() {
-  if (std::getenv("ORDEAL_NIGHTLY") != nullptr) return 100'000 / sources().size() + 1;
 #ifdef ORDEAL_SANITIZED
   return 3;
 #else
-  return 40;
+  return 40 * test_scale();
 #endif
 }
 

@@ -4,6 +4,7 @@
 #include "protocols/abd/replica.hpp"
 #include "protocols/abd/spec.hpp"
 #include "tests/protocols/quorums/cluster.hpp"
+#include "tests/scale.hpp"
 
 namespace ordeal::tests::abd {
 namespace {
@@ -93,7 +94,7 @@ Setup setup_for(std::uint64_t seed) {
 TEST_CASE("ABD keeps its properties under random faults") {
   std::size_t ok = 0;
   std::uint64_t ties = 0;
-  for (std::uint64_t seed = 1; seed <= seeds(300, 20'000); ++seed) {
+  for (std::uint64_t seed = 1; seed <= 300 * test_scale(); ++seed) {
     CAPTURE(seed);
     Cluster cluster(kSpec, setup_for(seed));
     cluster.run_with_faults(many_faults(), read_or_write, 5s, 2s);

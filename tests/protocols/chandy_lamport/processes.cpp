@@ -1,6 +1,5 @@
 #include "tests/protocols/chandy_lamport/processes.hpp"
 
-#include <cstdlib>
 #include <stdexcept>
 #include <utility>
 
@@ -78,10 +77,6 @@ sim::NetworkOptions links(sim::Duration least, sim::Duration greatest, bool fifo
   network.latency = sim::Distribution::uniform(least, greatest);
   network.fifo = fifo;
   return network;
-}
-
-std::uint64_t seeds(std::uint64_t usual, std::uint64_t nightly) {
-  return std::getenv("ORDEAL_NIGHTLY") != nullptr ? nightly : usual;
 }
 
 }  // namespace ordeal::tests::chandy_lamport

@@ -72,7 +72,4 @@ class Processes {
 /// algorithm requires, unless `fifo` is false.
 sim::NetworkOptions links(sim::Duration least, sim::Duration greatest, bool fifo = true);
 
-/// Returns the number of seeds to run: `nightly` if `ORDEAL_NIGHTLY` is set, otherwise `usual`.
-std::uint64_t seeds(std::uint64_t usual, std::uint64_t nightly);
-
 }  // namespace ordeal::tests::chandy_lamport

@@ -3,6 +3,7 @@
 #include <doctest/doctest.h>
 
 #include "tests/protocols/chandy_lamport/processes.hpp"
+#include "tests/scale.hpp"
 
 namespace ordeal::tests::chandy_lamport {
 namespace {
@@ -177,7 +178,7 @@ sim::RandomFaults tolerated_faults() {
 TEST_CASE("Chandy-Lamport keeps its properties over many seeds") {
   std::map<std::string, std::uint64_t> looks;
   const char* const programs[] = {"transfers", "token", "work", "locks", "mutex"};
-  for (std::uint64_t seed = 1; seed <= seeds(60, 20'000); ++seed) {
+  for (std::uint64_t seed = 1; seed <= 60 * test_scale(); ++seed) {
     CAPTURE(seed);
     Processes processes(random_setup(seed, programs[seed % 5]));
     processes.run_with_faults(tolerated_faults(), 1s, 2s);
@@ -199,7 +200,7 @@ TEST_CASE("a cut is consistent by the messages exactly if it is by vector clocks
                                   "channels_not_recorded"};
   std::uint64_t looks = 0;
   std::uint64_t inconsistent = 0;
-  for (std::uint64_t seed = 1; seed <= seeds(100, 10'000); ++seed) {
+  for (std::uint64_t seed = 1; seed <= 100 * test_scale(); ++seed) {
     CAPTURE(seed);
     Setup setup = random_setup(seed, programs[seed % 5]);
     setup.network.fifo = seed / 5 % 2 == 0;

@@ -6,6 +6,7 @@
 #include "protocols/isolation/store.hpp"
 #include "tests/protocols/quorums/cluster.hpp"
 #include "tests/protocols/quorums/transactions.hpp"
+#include "tests/scale.hpp"
 
 namespace ordeal::tests::isolation {
 namespace {
@@ -74,7 +75,7 @@ TEST_CASE("every concurrency control method keeps its properties under random fa
   sim::RandomFaults faults = many_faults();
   std::erase(faults.kinds, "partition");  // a single node cannot be partitioned
   faults.minority_down = false;
-  for (std::uint64_t seed = 1; seed <= seeds(200, 20'000); ++seed) {
+  for (std::uint64_t seed = 1; seed <= 200 * test_scale(); ++seed) {
     CAPTURE(seed);
     Cluster cluster(kSpec, setup_for(seed));
     cluster.run_with_faults(faults, random_transaction, 5s, 3s);

@@ -4,6 +4,7 @@
 
 #include "protocols/lww_quorum/spec.hpp"
 #include "tests/protocols/quorums/cluster.hpp"
+#include "tests/scale.hpp"
 
 namespace ordeal::tests::lww_quorum {
 namespace {
@@ -41,7 +42,7 @@ Setup setup_for(std::uint64_t seed) {
 TEST_CASE("the store keeps its properties under random faults") {
   std::size_t ok = 0;
   std::uint64_t met = 0;
-  for (std::uint64_t seed = 1; seed <= seeds(200, 20'000); ++seed) {
+  for (std::uint64_t seed = 1; seed <= 200 * test_scale(); ++seed) {
     CAPTURE(seed);
     Cluster cluster(kStore, setup_for(seed));
     cluster.run_with_faults(many_faults(), read_write_or_add, 4s, 7s);
@@ -58,7 +59,7 @@ TEST_CASE("the store keeps its properties under random faults") {
 // grace period only slightly exceeds the longest message delay or pause.
 TEST_CASE("deleted keys stay deleted under any faults") {
   std::uint64_t forgotten = 0;
-  for (std::uint64_t seed = 1; seed <= seeds(100, 20'000); ++seed) {
+  for (std::uint64_t seed = 1; seed <= 100 * test_scale(); ++seed) {
     CAPTURE(seed);
     Setup setup = setup_for(seed);
     setup.settings["grace"] = "4s";

@@ -3,6 +3,7 @@
 
 #include "protocols/primary_backup/spec.hpp"
 #include "tests/protocols/quorums/cluster.hpp"
+#include "tests/scale.hpp"
 
 namespace ordeal::tests::primary_backup {
 namespace {
@@ -80,7 +81,7 @@ TEST_CASE("primary-backup and chain replication keep their properties under rand
   std::size_t ok = 0;
   std::uint64_t replaced = 0;
   std::uint64_t rejoined = 0;
-  for (std::uint64_t seed = 1; seed <= seeds(100, 10'000); ++seed) {
+  for (std::uint64_t seed = 1; seed <= 100 * test_scale(); ++seed) {
     CAPTURE(seed);
     Cluster cluster(kSpec, setup_for(seed));
     cluster.run_with_faults(many_faults(), read_write_or_cas, 5s, 3s);

@@ -2,7 +2,6 @@
 
 #include <doctest/doctest.h>
 
-#include <cstdlib>
 #include <utility>
 
 #include "tests/protocols/violation_message.hpp"
@@ -159,10 +158,6 @@ std::uint64_t Cluster::broken(const std::string& name) {
     if (property.name == name) return property.violations;
   }
   return 0;
-}
-
-std::uint64_t seeds(std::uint64_t usual, std::uint64_t nightly) {
-  return std::getenv("ORDEAL_NIGHTLY") != nullptr ? nightly : usual;
 }
 
 sim::RandomFaults many_faults() {

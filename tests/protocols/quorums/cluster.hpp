@@ -93,8 +93,6 @@ class Cluster {
   bool finished_ = false;
 };
 
-/// Returns the number of seeds to run: `nightly` if `ORDEAL_NIGHTLY` is set, otherwise `usual`.
-std::uint64_t seeds(std::uint64_t usual, std::uint64_t nightly);
 /// Returns a configuration that frequently injects every kind of fault that applies to symmetric
 /// peers.
 sim::RandomFaults many_faults();

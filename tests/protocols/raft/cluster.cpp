@@ -1,7 +1,6 @@
 #include "tests/protocols/raft/cluster.hpp"
 
 #include <algorithm>
-#include <cstdlib>
 #include <map>
 
 #include "tests/protocols/violation_message.hpp"
@@ -244,11 +243,6 @@ std::vector<protocols::raft::Term> terms(const protocols::raft::Log& log) {
   std::vector<protocols::raft::Term> terms;
   for (protocols::raft::LogIndex i = 1; i <= log.last_index(); ++i) terms.push_back(log.term_at(i));
   return terms;
-}
-
-std::uint64_t seeds(std::uint64_t usual, std::uint64_t nightly) {
-  const char* setting = std::getenv("ORDEAL_NIGHTLY");
-  return setting != nullptr && *setting == '1' ? nightly : usual;
 }
 
 }  // namespace ordeal::tests::raft

@@ -114,9 +114,6 @@ class Cluster {
 /// are ordered in real time.
 std::string find_stale_read(const std::vector<ObservedOperation>& history);
 
-/// Returns the number of seeds to run: `nightly` if `ORDEAL_NIGHTLY` is set, otherwise `usual`.
-std::uint64_t seeds(std::uint64_t usual, std::uint64_t nightly);
-
 /// Returns the command of a log entry that writes `value` to x.
 sim::Payload write_command(std::int64_t value, protocols::rsm::RequestId id);
 /// Returns the codec of the key-value store's commands.

@@ -5,6 +5,8 @@
 
 #include <algorithm>
 
+#include "tests/scale.hpp"
+
 namespace ordeal::tests::raft {
 namespace {
 
@@ -47,7 +49,7 @@ FaultMix fault_mix_for(std::uint64_t seed) {
 
 TEST_CASE("Raft keeps its properties under random faults") {
   std::size_t ok = 0;
-  for (std::uint64_t seed = 1; seed <= seeds(300, 20'000); ++seed) {
+  for (std::uint64_t seed = 1; seed <= 300 * test_scale(); ++seed) {
     CAPTURE(seed);
     const RunResult result = run_with_faults(setup_for(seed), fault_mix_for(seed));
     REQUIRE(result.error_message == "");
@@ -60,7 +62,7 @@ TEST_CASE("Raft keeps its properties under random faults") {
 // Runs combinations of all optional features, with leadership transfers and membership changes.
 TEST_CASE("Raft with its extensions keeps its properties under random faults") {
   std::size_t ok = 0;
-  for (std::uint64_t seed = 1; seed <= seeds(200, 20'000); ++seed) {
+  for (std::uint64_t seed = 1; seed <= 200 * test_scale(); ++seed) {
     CAPTURE(seed);
     Setup setup = setup_for(seed);
     setup.servers = 5;

@@ -7,6 +7,7 @@
 #include "protocols/two_phase_commit/site.hpp"
 #include "protocols/two_phase_commit/spec.hpp"
 #include "tests/protocols/quorums/cluster.hpp"
+#include "tests/scale.hpp"
 
 namespace ordeal::tests::two_phase_commit {
 namespace {
@@ -350,7 +351,7 @@ Operation random_transaction(sim::Node& machine, std::int64_t fresh) {
 TEST_CASE("two-phase commit keeps its properties under random faults") {
   std::size_t ok = 0;
   std::uint64_t learned = 0;
-  for (std::uint64_t seed = 1; seed <= seeds(150, 20'000); ++seed) {
+  for (std::uint64_t seed = 1; seed <= 150 * test_scale(); ++seed) {
     CAPTURE(seed);
     Setup setup{.seed = seed, .nodes = 2 + seed % 3};
     if (seed % 2 == 0) setup.network = bad_network();

@@ -4,6 +4,7 @@
 
 #include "protocols/zookeeper/spec.hpp"
 #include "tests/protocols/quorums/cluster.hpp"
+#include "tests/scale.hpp"
 
 namespace ordeal::tests::zookeeper {
 namespace {
@@ -80,7 +81,7 @@ Setup setup_for(std::uint64_t seed) {
 TEST_CASE("Zab keeps its properties under random faults") {
   std::size_t ok = 0;
   std::uint64_t cut = 0;
-  for (std::uint64_t seed = 1; seed <= seeds(200, 20'000); ++seed) {
+  for (std::uint64_t seed = 1; seed <= 200 * test_scale(); ++seed) {
     CAPTURE(seed);
     Cluster cluster(kSpec, setup_for(seed));
     cluster.run_with_faults(many_faults(), read_write_or_cas, 5s, 3s);

@@ -5,6 +5,7 @@
 #include "protocols/systems/calvin/transaction.hpp"
 #include "tests/protocols/quorums/cluster.hpp"
 #include "tests/protocols/quorums/transactions.hpp"
+#include "tests/scale.hpp"
 
 namespace ordeal::tests::calvin {
 namespace {
@@ -73,7 +74,7 @@ TEST_CASE("Calvin keeps its properties under random faults") {
   std::uint64_t reordered = 0;
   sim::RandomFaults faults = many_faults();
   faults.minority_down = false;
-  for (std::uint64_t seed = 1; seed <= seeds(100, 10'000); ++seed) {
+  for (std::uint64_t seed = 1; seed <= 100 * test_scale(); ++seed) {
     CAPTURE(seed);
     Setup setup{.seed = seed, .nodes = 1 + seed % 3};
     if (seed % 2 == 0) setup.network = bad_network();

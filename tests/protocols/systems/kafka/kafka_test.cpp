@@ -6,6 +6,7 @@
 #include "protocols/systems/kafka/events.hpp"
 #include "protocols/systems/kafka/spec.hpp"
 #include "tests/protocols/quorums/cluster.hpp"
+#include "tests/scale.hpp"
 
 namespace ordeal::tests::kafka {
 namespace {
@@ -168,7 +169,7 @@ TEST_CASE("Kafka keeps its properties under random faults") {
   std::size_t ok = 0;
   std::uint64_t truncated = 0;
   std::uint64_t eligible = 0;
-  for (std::uint64_t seed = 1; seed <= seeds(100, 20'000); ++seed) {
+  for (std::uint64_t seed = 1; seed <= 100 * test_scale(); ++seed) {
     CAPTURE(seed);
     Setup setup;
     setup.seed = seed;
