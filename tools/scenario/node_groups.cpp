@@ -30,7 +30,7 @@ class GroupReader {
   };
 
   GroupReader(ParseContext& context, std::vector<NodeGroup> groups)
-      : context_(context), document_(context.document), groups_(std::move(groups)) {}
+      : document_(context.document), groups_(std::move(groups)) {}
 
   // Adds the keys of `fields` that are among `specs` to `object`.
   void add_keys(const Fields& fields, const std::vector<KeyParser>& specs, Json& object) {
@@ -198,7 +198,6 @@ class GroupReader {
     }
   }
 
-  ParseContext& context_;
   Document& document_;
   std::vector<NodeGroup> groups_;  // Only the names.
 };

@@ -34,7 +34,8 @@ void Scheduler::reconcile() {
     ObjectRefs nodes = all_of_kind(loop_.objects(), Kind::node);
     std::erase_if(nodes, [](const Object* node) { return node->ready == 0; });
     if (nodes.empty()) return;
-    std::ranges::rotate(nodes, nodes.begin() + static_cast<int>(bindings_++ % nodes.size()));
+    std::rotate(nodes.begin(), nodes.begin() + static_cast<int>(bindings_++ % nodes.size()),
+                nodes.end());
     const auto load = [&](const Object* node) {
       return std::ranges::count_if(pods, [&](const Object* other) {
         return other->node == node->name && other->phase != Phase::succeeded;

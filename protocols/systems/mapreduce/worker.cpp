@@ -101,7 +101,8 @@ std::optional<Records> Worker::read_input(const RunTask& request, TaskDone& done
     return reply ? reply->records : std::nullopt;
   }
   std::vector<Location> blocks = request.blocks;
-  std::ranges::rotate(blocks, std::ranges::find(blocks, node_.id(), &Location::worker));
+  std::rotate(blocks.begin(), std::ranges::find(blocks, node_.id(), &Location::worker),
+              blocks.end());
   const bool is_wide = request.stage.dependency == Dependency::wide;
   Records records;
   Fetched fetched;

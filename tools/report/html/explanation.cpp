@@ -93,8 +93,8 @@ Explanation explanation_of(const FailedRun& run) {
     out.rows.push_back(std::move(each.row));
   }
   out.lanes.assign(lanes.begin(), lanes.end());
-  std::ranges::stable_partition(
-      out.lanes, [&](sim::NodeId lane) { return lane.value >= run.scenario.nodes.size(); });
+  std::stable_partition(out.lanes.begin(), out.lanes.end(),
+                        [&](sim::NodeId lane) { return lane.value >= run.scenario.nodes.size(); });
   for (const sim::NodeId lane : out.lanes) {
     out.lane_names.push_back(run.result.node_names[lane.value]);
     NodeSnapshot& snapshot = candidates.snapshots[lane];

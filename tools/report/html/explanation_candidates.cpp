@@ -61,7 +61,8 @@ class CandidateSearch : FailedRunEvents {
     };
     for (std::size_t i = 0; i < faults.size(); ++i) {
       const sim::FaultRecord& fault = *faults[i];
-      const auto& summary = run_.record.faults[faults[i] - result_.faults.data()];
+      const auto index = static_cast<std::size_t>(faults[i] - result_.faults.data());
+      const auto& summary = run_.record.faults[index];
       const std::size_t rank =
           summary.needed.value_or(false) ? kCause : kCause + (faults.size() - 1 - i) / 2 * 2;
       const bool has_ended = fault.ended && *fault.ended <= end_time_ && *fault.ended > fault.began;
