@@ -139,9 +139,13 @@ std::map<Value, EventualKey> eventual_keys(const History& history, const Verdict
   }
   const bool has_adds =
       std::ranges::count(history.operations(), Function::kAdd, &Operation::function) != 0;
+  const bool only_reads_zero = std::ranges::none_of(history.operations(), [](const Operation& one) {
+    return one.function != Function::kRead ||
+           (one.is_ok() && !one.output.is_nil() && one.output != Value::integer(0));
+  });
   for (auto& [name, key] : keys) {
     key.is_counter =
-        has_adds &&
+        (has_adds || (claim.model == "weak" && only_reads_zero)) &&
         std::ranges::count(key.updates, Function::kWrite, &ReadOrUpdate::function) == 0 &&
         std::ranges::any_of(key.reads, [](auto& read) { return read.value.is_integer(); });
   }

@@ -26,6 +26,14 @@ bool reads_or_stores(const History& history, const Operation& operation) {
   });
 }
 
+// Returns true if the history consists of reads of 0 or nil, as that of an idle counter does.
+bool only_reads_zero(const History& history) {
+  return std::ranges::all_of(history.operations(), [](const Operation& one) {
+    return one.function == Function::kRead &&
+           (!one.is_ok() || one.output.is_nil() || one.output == Value::integer(0));
+  });
+}
+
 class EventualConsistencyCheck : WorkloadCheck {
  public:
   EventualConsistencyCheck(const History& history, const CheckOptions& options)
@@ -72,7 +80,8 @@ class EventualConsistencyCheck : WorkloadCheck {
 
   bool is_weak() const { return report_.model == "weak"; }
   bool is_counter(const Key& key) const {
-    return has_adds_ && key.has_integer_reads && !key.has_overwrites;
+    return (has_adds_ || (is_weak() && only_reads_zero_)) && key.has_integer_reads &&
+           !key.has_overwrites;
   }
 
   void add_accesses(OperationId id) {
@@ -241,6 +250,7 @@ class EventualConsistencyCheck : WorkloadCheck {
 
   const bool marks_final_reads_ = std::ranges::any_of(history_.operations(), &Operation::is_final);
   const bool has_adds_ = has_any(history_, Function::kAdd);
+  const bool only_reads_zero_ = only_reads_zero(history_);
   std::map<Value, Key> keys_;
   std::uint64_t values_read_ = 0;
   std::uint64_t final_reads_ = 0;

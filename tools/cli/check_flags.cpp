@@ -196,7 +196,9 @@ std::optional<UsageError> check_names(const CheckArgs& args) {
     if (!is_alias && !models.empty()) {
       if (auto error = check_choice("--model", *args.model, models)) return error;
     }
-    if (!args.initial.empty() && !accepts_initial_values(*args.model)) {
+    // The models of this checker are orders of updates, not data types.
+    const bool is_order = std::ranges::count(args.checkers, "eventual-consistency") != 0;
+    if (!args.initial.empty() && !is_order && !accepts_initial_values(*args.model)) {
       return UsageError{"CLI006", "--initial is for registers and counters; a " + *args.model +
                                       " begins empty (a mutex free)"};
     }
