@@ -207,7 +207,7 @@ void check_liveness(const Scenario& scenario, sim::Duration within, const RunRes
 
 }  // namespace
 
-CheckResult check_progress(const Check& check, const Scenario& scenario, const RunResult& result) {
+CheckResult check_progress(const Check& check, const RunResult& result) {
   const RecoveryService& service = result.recovery;
   CheckResult outcome;
   outcome.check = check;
@@ -219,8 +219,6 @@ CheckResult check_progress(const Check& check, const Scenario& scenario, const R
                   " was served for " + sim::seconds_text(outage.length()) + ", from " +
                   instant_text(outage.began) + " on, although all faults were healed";
   if (!service.last_error.empty()) outcome.title += " (last error: " + service.last_error + ')';
-  if (!service.is_update_pending && !scenario.network.loss.is_never())
-    outcome.title += "; the network still lost messages, as network.loss specifies";
   if (outage.length() < kProgressTimeout) {
     outcome.verdict = RunVerdict::inconclusive;
     outcome.code = kUndecidedCode;

@@ -262,7 +262,7 @@ void check_properties(const Check& check, bool ended_early, RunResult& result) {
 
 CheckResult check_limit(const Scenario& scenario, const Check& check, const RunResult& result) {
   if (!result.ended_by.empty() || result.failure) return not_checked(check, check.name);
-  if (check.kind == Check::Kind::progress) return check_progress(check, scenario, result);
+  if (check.kind == Check::Kind::progress) return check_progress(check, result);
   CheckResult outcome =
       (check.kind == Check::Kind::cost ? check_cost : check_load)(scenario, check, result);
   // These checks are inconclusive if they have no sample.

@@ -66,6 +66,17 @@ void require_final_reads(RunResult& result) {
       result);
 }
 
+// The loss of messages may end with the final reads, which alone say nothing about a lossy network.
+void require_service_under_loss(const Scenario& scenario, RunResult& result) {
+  const auto was_served_in_time = [&](const ClientWait& wait) {
+    return wait.is_served && wait.ended <= result.recovery.workload_end;
+  };
+  if (scenario.network.loss.is_never() || scenario.workload.is_script_only()) return;
+  if (result.waits.empty() || std::ranges::any_of(result.waits, was_served_in_time)) return;
+  add_inconclusive_reason(kNoEvidenceCode,
+                          "no client was served during the workload; lower network.loss", result);
+}
+
 // Returns true if `generator` never chooses one of `count` nodes of a kind, because a minority of
 // them is none. If no kind has three nodes, it injects no outage at all, which is reported as such.
 bool spares(const sim::RandomFaults& generator, std::size_t count) {
@@ -141,6 +152,7 @@ void require_evidence(const Scenario& scenario, RunResult& result) {
   if (has_failed) return;
   require_evaluated_checks(scenario, result);
   require_final_reads(result);
+  require_service_under_loss(scenario, result);
   require_fault_effect(scenario, result);
 }
 

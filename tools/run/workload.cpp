@@ -178,6 +178,7 @@ void WorkloadDriver::run(std::size_t client) {
   for (int instant_operations = 0; instant_operations < kInstantOperationsMax;) {
     const sim::Time began = world_.now();
     pace(process);
+    while (must_hold_new_operations()) process.machine->sleep(std::chrono::milliseconds(10));
     while ((process.busy || process.is_suspended) && !is_stopping_) {  // in use by the script
       process.machine->sleep(std::chrono::milliseconds(1));
     }
@@ -212,6 +213,7 @@ Outcome WorkloadDriver::perform(Process& process, Operation requested) {
                "set ProtocolSpec::accepts_text_values");
   ++operations_;
   process.busy = true;
+  process.began_before_healing = !is_backing_off_;
   process.client->await_service();
   process.waits_since = world_.now();
   record_request(process, operation);
@@ -232,7 +234,7 @@ Outcome WorkloadDriver::perform(Process& process, Operation requested) {
     waits_.push_back({process.waits_since.value_or(world_.now()), world_.now(), is_served});
   }
   process.waits_since.reset();
-  count_outcome(operation, outcome);
+  count_outcome(process, operation, outcome);
   if (outcome.type == OutcomeType::info) replace_after_timeout(process);
   return outcome;
 }

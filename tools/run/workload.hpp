@@ -116,6 +116,7 @@ class WorkloadDriver {
     bool is_at_final_reads = false;
     bool is_final_read_unserved = false;  // the last one, or none has ended yet
     bool was_blocked = false;             // see ClientOptions::on_blocked
+    bool began_before_healing = false;    // its latest operation did
     bool has_seen_setup = false;          // an operation of this session has succeeded
     // start of the pending operation; cleared if the node pauses or crashes
     std::optional<sim::Time> waits_since;
@@ -148,7 +149,9 @@ class WorkloadDriver {
   void note_recovery(Process& process, const protocols::Outcome& outcome, bool is_served);
   bool double_timeout(Process& process);
   void replace_after_timeout(Process& process);
-  void count_outcome(const protocols::Operation& operation, const protocols::Outcome& outcome);
+  void count_outcome(const Process& process, const protocols::Operation& operation,
+                     const protocols::Outcome& outcome);
+  bool must_hold_new_operations() const;
   void pace(Process& process);
   void record_invocation(Process& process, const protocols::Operation& operation);
   void record_completion(Process& process, const protocols::Operation& operation,
@@ -184,7 +187,7 @@ class WorkloadDriver {
   bool is_stopping_ = false;
   bool is_backing_off_ = false;
   bool has_tried_update_ = false;
-  bool has_data_at_risk_ = false;  // an update was acknowledged or read before the healing
+  bool has_data_at_risk_ = false;  // an operation from before the healing wrote or read data
   bool is_history_over_ = false;
   RecoveryService recovery_;
   bool is_recording_requests_ = false;

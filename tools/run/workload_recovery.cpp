@@ -37,6 +37,12 @@ Operation with_node_after(std::size_t failures, const Scenario& scenario, Operat
   return operation;
 }
 
+bool checks_service_after_healing(const Scenario& scenario) {
+  return std::ranges::any_of(scenario.checks, [](const Check& check) {
+    return check.kind == Check::Kind::progress || check.served_within.has_value();
+  });
+}
+
 }  // namespace
 
 RecoveryService WorkloadDriver::recovery() const {
@@ -48,18 +54,29 @@ RecoveryService WorkloadDriver::recovery() const {
   return service;
 }
 
-void WorkloadDriver::count_outcome(const Operation& operation, const Outcome& outcome) {
+void WorkloadDriver::count_outcome(const Process& process, const Operation& operation,
+                                   const Outcome& outcome) {
   const bool is_update = !only_reads(operation);
   has_tried_update_ |= is_update;
   if (outcome.type != OutcomeType::ok) return;
   ++operations_ok_;
   updates_ok_ += is_update;
-  if (!is_backing_off_) has_data_at_risk_ |= is_update || returns_data(outcome);
+  if (scenario_.workload.final_reads == FinalReads::none) return;  // nothing would show a loss
+  if (process.began_before_healing) has_data_at_risk_ |= is_update || returns_data(outcome);
+}
+
+// An acknowledgment may be in flight when the faults are healed, so a prolonged workload first
+// waits for the pending operations.
+bool WorkloadDriver::must_hold_new_operations() const {
+  if (!is_backing_off_ || is_stopping_) return false;
+  return has_data_at_risk_ || std::ranges::any_of(processes_, [](const Process& process) {
+           return process.busy && process.began_before_healing;
+         });
 }
 
 bool WorkloadDriver::needs_more_updates() const {
   constexpr std::uint64_t kUpdatesMin = 3;
-  constexpr std::uint64_t kReadOnlyAfter = 10;
+  constexpr std::uint64_t kReadOnlyAfter = 10;  // successful operations without any update
   const Workload& workload = scenario_.workload;
   if (workload.is_script_only() || workload.arrivals || workload.operations_max) return false;
   // New updates could overwrite the evidence that a fault has destroyed data.
@@ -101,7 +118,6 @@ void WorkloadDriver::start_progress_updates() {
   is_history_over_ = recovery_.is_update_pending = true;
   recovery_.waiting_since = world_.now();
   backlog_.clear();
-  world_.network().stop_loss();  // No deadline can be promised while messages are being lost.
   machine(0).spawn("progress", [this] { perform_until_updated(); });
 }
 
@@ -144,6 +160,8 @@ void WorkloadDriver::perform_until_updated() {
 }
 
 void WorkloadDriver::start_final_reads() {
+  // No deadline can be promised to a single client while its messages are being lost.
+  if (checks_service_after_healing(scenario_)) world_.network().stop_loss();
   if (!is_set_up_ && !scenario_.workload.is_script_only()) return;  // setup never succeeded
   const FinalReads readers = scenario_.workload.final_reads;
   if (readers == FinalReads::none) return;
