@@ -96,7 +96,8 @@ if(NOT ORDEAL_SANITIZE)  # documents and sources do not depend on the build, and
     ordeal_test(tools/learn/sandbox/${mode} unit ${learn}/sandbox_isolation.sh ${mode})
   endforeach()
   ordeal_test(tools/learn/lockstep_search nightly  # for the salt, see sandbox_isolation.sh
-    sh -c "sim learn 7 --grade plain --seeds 1..1 --salt /bin/true --folder tools/exercises/07_*/solution")
+    sh -c "sim learn 7 --grade plain --seeds 1..1 --salt /bin/true --folder tools/exercises/07_*/solution |
+      grep '4 of 4  search'")
   ordeal_test(tools/learn/endless_loop nightly ${learn}/endless_loop.sh)
 endif()
 set(schema_check ${CMAKE_CURRENT_SOURCE_DIR}/tools/schema/fixtures/schema_check.py)

@@ -80,6 +80,8 @@ def main(scenario, seeds=None):
     verdict = "violation" if re.search(r"^expect:.*violation", text, re.MULTILINE) else "pass"
     if seeds:
         controls = re.findall(r"^# Control: (.*)", text, re.MULTILINE)
+        if verdict != "pass" and not controls:
+            print("SKIPPED: the scenario expects a violation, and has no control")
         for options in controls + [""] * (verdict == "pass"):
             run(scenario, *shlex.split(options), "--seeds", seeds)
         return

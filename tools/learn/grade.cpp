@@ -25,7 +25,8 @@ std::string plain_text(const Exercise& exercise, const std::vector<ExerciseCheck
     points += points_of(part);
     most += part.check->points;
     text += "  " + std::to_string(points_of(part)) + " of " + std::to_string(part.check->points) +
-            "  " + (part.is_passed ? part.check->name : padded(part.check->name, 12) + part.title) +
+            "  " +
+            (part.is_passed ? part.check->name : padded(part.check->name + "  ", 12) + part.title) +
             '\n';
   }
   return text + std::to_string(points) + " of " + std::to_string(most) + " points\n";

@@ -4,7 +4,7 @@ nodes: {count: 5, run: raft, settings: {batch_max: 1, election_timeout: 50ms..10
 clients: {count: 10, timeout: 200ms}
 network: {latency: 2ms..10ms, loss: 5%}
 workload: {kind: register, rate: 60/s, keys: 1, mix: {read: 60%, write: 40%, cas: 0%}}
-time: {run: 8s, recover: 1s}
+time: {run: 8s}
 faults:
   - {every: 20ms..150ms, random: [isolate, partition, crash], lasts: 30ms..300ms, max_down: minority}
   - {at: 600ms, isolate: leader, heal_after: 600ms}

@@ -4,4 +4,4 @@ nodes: {count: 3, run: raft, settings: {batch_max: 1, election_timeout: 50ms..10
 clients: {count: 5, timeout: 3s}
 network: {loss: 2%}
 workload: {kind: register, rate: 20/s, keys: 1}
-time: {run: 10s, recover: 1s}
+time: {run: 10s}

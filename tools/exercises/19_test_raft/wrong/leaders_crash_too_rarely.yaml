@@ -4,7 +4,7 @@ nodes: {count: 5, run: raft, settings: {batch_max: 1, election_timeout: 50ms..10
 clients: {count: 5, timeout: 1s}
 network: {latency: 1ms..10ms, loss: 5%}
 workload: {kind: register, rate: 40/s, keys: 1}
-time: {run: 10s, recover: 1s}
+time: {run: 10s}
 faults:
   - {every: 50ms..300ms, random: [crash], lasts: 10ms..100ms, max_down: minority}
   - {at: 1s, isolate: leader, heal_after: 1s}
