@@ -10,8 +10,10 @@ FuzzSpec fuzz_spec() {
                    {"confirmations", {"1", "2", "3", "6"}},
                    {"attacker", {"none", "none", "10%", "30%"}},
                    {"head_start", {"mined", "expected"}}};
-  // The ledger is a single set, and any confirmation can be undone.
-  fuzz.workloads = {{.kind = "set", .checker = kEventualConsistency, .numbers = {{"keys", 1}}}};
+  // The ledger is a single set, and any confirmation can be undone. An attacker may undo all.
+  fuzz.workloads = {{"set", kEventualConsistency, {{"attacker", "none"}}},
+                    {"set", kEventualConsistency, {}, "weak"}};
+  for (auto& workload : fuzz.workloads) workload.numbers = {{"keys", 1}};
   fuzz.recovery_time = std::chrono::seconds(1);
   return fuzz;
 }
