@@ -21,7 +21,9 @@ FuzzSpec fuzz_spec() {
         {kind, "strong-session-serializable", {true_time, {"staleness", "!0s"}}});
     fuzz.workloads.push_back({kind, "strong-session-serializable", {hybrid}});
   }
-  fuzz.workloads.push_back({"bank", "bank"});
+  // After a clock step, a hybrid clock lets a new session read from before the accounts were
+  // opened.
+  fuzz.workloads.push_back({"bank", "bank", {true_time}});
   fuzz.run_time = std::chrono::seconds(6);
   fuzz.served_within = std::chrono::seconds(4);
   // A transaction takes some ten message delays and syncs, and must fit the shortest client
