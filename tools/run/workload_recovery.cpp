@@ -61,15 +61,21 @@ void WorkloadDriver::count_outcome(const Process& process, const Operation& oper
   if (outcome.type != OutcomeType::ok) return;
   ++operations_ok_;
   updates_ok_ += is_update;
-  if (scenario_.workload.final_reads == FinalReads::none) return;  // nothing would show a loss
-  if (process.began_before_healing) has_data_at_risk_ |= is_update || returns_data(outcome);
+  const bool can_show_loss = scenario_.workload.final_reads != FinalReads::none ||
+                             has_check(scenario_, Check::Kind::properties);
+  if (can_show_loss && process.began_before_healing)
+    has_data_at_risk_ |= is_update || returns_data(outcome);
 }
 
 // An acknowledgment may be in flight when the faults are healed, so a prolonged workload first
-// waits for the pending operations.
+// waits for the pending operations. A wait for a lost request would count as an outage, so the time
+// is bounded.
 bool WorkloadDriver::must_hold_new_operations() const {
+  constexpr sim::Duration kHoldMax = std::chrono::milliseconds(500);
   if (!is_backing_off_ || is_stopping_) return false;
-  return has_data_at_risk_ || std::ranges::any_of(processes_, [](const Process& process) {
+  if (has_data_at_risk_) return true;
+  const sim::Duration since_healing = world_.now().time_since_epoch() - scenario_.run_time;
+  return since_healing < kHoldMax && std::ranges::any_of(processes_, [](const Process& process) {
            return process.busy && process.began_before_healing;
          });
 }
