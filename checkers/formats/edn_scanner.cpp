@@ -226,14 +226,14 @@ Value EdnScanner::value() {
   return form();
 }
 
-Field EdnScanner::data_field(NumberSpellings& spellings) {
+Field EdnScanner::data_field(ValueSpellings& spellings) {
   spellings_ = &spellings;
   const Field parsed = field();
   spellings_ = nullptr;
   return parsed;
 }
 
-Value EdnScanner::recorded(Value value, NumberSpellings::Spelling spelling, TextPosition position) {
+Value EdnScanner::recorded(Value value, ValueSpellings::Spelling spelling, TextPosition position) {
   if (spellings_ != nullptr) spellings_->record(value, spelling, pool_, position);
   return value;
 }
@@ -245,7 +245,7 @@ Value EdnScanner::form(bool is_head) {
   if (c == '{') return map();
   if (c == '"') {
     const TextPosition start = here();
-    return recorded(string(), NumberSpellings::kQuoted, start);
+    return recorded(string(), ValueSpellings::kQuoted, start);
   }
   if (c == '\\') return character();
   if (c != '#' && is(kInToken, c)) return word(is_head);
@@ -274,7 +274,7 @@ Value EdnScanner::number() {
   if (spellings_ != nullptr && notation_ == Notation::kJson && other->is_string()) {
     if (const auto integer = exact_integer(text)) return Value::integer(*integer);
   }
-  return recorded(*other, NumberSpellings::kNumber, start);
+  return recorded(*other, ValueSpellings::kUnquoted, start);
 }
 
 // Parses a string. A raw string (a regular expression) keeps its backslashes.
@@ -322,12 +322,17 @@ Value EdnScanner::character() {
 Value EdnScanner::word(bool is_head) {
   constexpr std::string_view kHeads[] = {":r",     ":w",    ":append", ":read",
                                          ":write", ":send", ":poll"};
+  const TextPosition start = here();
   const std::string_view text = token();
   if (text.empty()) refuse_next("a name");
   if (text == "nil" || (notation_ != Notation::kEdn && text == "null")) return Value::nil();
   const bool is_operation =
       is_head && depth_ - value_depth_ == 2 && std::ranges::find(kHeads, text) != std::end(kHeads);
-  return pool_.string(text.substr(is_operation ? 1 : 0));
+  if (is_operation) return pool_.string(text.substr(1));
+  // Logs print strings without quotes, so a symbol may well mean the string.
+  const bool is_symbol = text[0] != ':' && text != "true" && text != "false";
+  const Value value = pool_.string(text);
+  return is_symbol ? value : recorded(value, ValueSpellings::kUnquoted, start);
 }
 
 // Parses a set #{}, a regular expression #"", a var #'name, ##NaN, or a namespaced map (#:ns{:a 1}

@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "checkers/formats/micro_operations.hpp"
-#include "checkers/formats/number_spellings.hpp"
 #include "checkers/formats/reading.hpp"
+#include "checkers/formats/value_spellings.hpp"
 
 namespace ordeal::checkers {
 
@@ -98,7 +98,7 @@ class EdnScanner {
   }
   // Like field(), for the key, input or output of an operation. Records its numbers and strings in
   // `spellings`. JSON has only one type of number, so there 3.0 is read as the integer 3.
-  Field data_field(NumberSpellings& spellings);
+  Field data_field(ValueSpellings& spellings);
   // Returns true if the last value() was a list consisting only of micro-operations.
   bool is_transaction() const { return is_transaction_; }
 
@@ -133,7 +133,7 @@ class EdnScanner {
   std::string_view token();
   Value form(bool is_head = false);
   Value number();
-  Value recorded(Value value, NumberSpellings::Spelling spelling, TextPosition position);
+  Value recorded(Value value, ValueSpellings::Spelling spelling, TextPosition position);
   Value string(bool is_raw = false);
   Value character();
   Value word(bool is_head = false);
@@ -153,7 +153,7 @@ class EdnScanner {
   ValuePool& pool_;
   MicroOperations micro_;
   Notation notation_;
-  NumberSpellings* spellings_ = nullptr;  // set during data_field()
+  ValueSpellings* spellings_ = nullptr;  // set during data_field()
   const std::uint8_t* classes_;
   const char* begin_ = nullptr;  // start of the buffered input
   const char* at_ = nullptr;

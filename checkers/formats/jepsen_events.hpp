@@ -100,7 +100,7 @@ class JepsenEvents {
 
   HistoryBuilder builder;
   RecordedTimes times{builder};
-  NumberSpellings spellings;
+  ValueSpellings spellings;
 
  private:
   enum class Keying : std::uint8_t { kUndecided, kNone, kPairs };

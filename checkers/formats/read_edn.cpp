@@ -102,11 +102,13 @@ class EdnReader {
     return field == &JepsenEvent::key || field == &JepsenEvent::value;
   }
 
-  // A plain event has no numbers other than integers, and no lists within lists.
-  void record_strings(const Field& field) {
+  // A plain event has no numbers other than integers, and no lists or keywords within lists.
+  void record_strings(const Field& field, PlainEvent::Kind kind) {
+    const auto spelling =
+        kind == PlainEvent::Kind::kKeyword ? ValueSpellings::kUnquoted : ValueSpellings::kQuoted;
     for (const Value value :
          field.value.is_list() ? accessor_.parts(field.value) : std::span(&field.value, 1)) {
-      events_.spellings.record(value, NumberSpellings::kQuoted, accessor_.pool, field.position);
+      events_.spellings.record(value, spelling, accessor_.pool, field.position);
     }
   }
 
@@ -132,7 +134,8 @@ class EdnReader {
         (event.*field).present = true;
         (event.*field).value = plain->value_of(token, text.data(), accessor_.pool);
         (event.*field).position = position;
-        if (token.kind >= PlainEvent::Kind::kString && is_data(field)) record_strings(event.*field);
+        if (token.kind >= PlainEvent::Kind::kString && is_data(field))
+          record_strings(event.*field, token.kind);
       } else if (token.name == PlainEvent::kType) {
         const auto type = event_type_of(token.word(text.data()));
         if (!type) return false;

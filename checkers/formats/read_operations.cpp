@@ -89,7 +89,7 @@ class OperationFiles : public LogFiles {
   std::vector<Value> names_;             // member names seen in this object
   std::map<Value, FieldName> meanings_;  // cache of field_named()
   std::optional<TrailingToken> last_word_;
-  NumberSpellings spellings_;
+  ValueSpellings spellings_;
 };
 
 // Returns the members of the object at the start of the text, each as its name and a cursor at its

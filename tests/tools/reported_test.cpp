@@ -83,7 +83,7 @@ TEST_CASE("histories that were reported get the right verdict") {
         {"--checker", "set-full", "--verify"},
         1,
         "certificate verified"},
-       {"big_integer.jsonl", {}, 65, "both the number 18446744073709551617 and the string"},
+       {"big_integer.jsonl", {}, 65, "both the value 18446744073709551617 and the string"},
        {"set_final_read_failed.edn", {"--checker", "set"}, 2, "no final read succeeded"},
        {"counters_in_order.edn", {"--checker", "counter", "--verify"}, 2, "64-bit integers"},
        {"monotonic_counters.edn", {"--checker", "counter", "--verify"}, 2, "64-bit integers"},
