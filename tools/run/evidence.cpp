@@ -68,13 +68,10 @@ void require_final_reads(RunResult& result) {
 
 // The loss of messages may end with the final reads, which alone say nothing about a lossy network.
 void require_service_under_loss(const Scenario& scenario, RunResult& result) {
-  const auto was_served_in_time = [&](const ClientWait& wait) {
-    return wait.is_served && wait.ended <= result.recovery.workload_end;
-  };
-  if (scenario.network.loss.is_never() || scenario.workload.is_script_only()) return;
-  if (result.waits.empty() || std::ranges::any_of(result.waits, was_served_in_time)) return;
+  if (!result.recovery.has_loss_ended_unserved || scenario.workload.is_script_only()) return;
   add_inconclusive_reason(kNoEvidenceCode,
-                          "no client was served during the workload; lower network.loss", result);
+                          "no operation succeeded while messages were lost; lower network.loss",
+                          result);
 }
 
 // Returns true if `generator` never chooses one of `count` nodes of a kind, because a minority of

@@ -17,6 +17,8 @@ namespace ordeal::tools {
 /// The service that the clients have received since the faults were healed.
 struct RecoveryService {
   sim::Time workload_end = sim::kEndOfTime;  ///< When the clients stopped issuing new operations.
+  /// True if `network.loss` was ended for the final reads before any operation had succeeded.
+  bool has_loss_ended_unserved = false;
   /// The number of operations served among the final reads and the updates of the check `progress`.
   std::uint64_t served = 0;
   std::uint64_t open_operations = 0;  ///< The number of operations that clients are waiting for.

@@ -152,6 +152,7 @@ class WorkloadDriver {
   void count_outcome(const Process& process, const protocols::Operation& operation,
                      const protocols::Outcome& outcome);
   bool must_hold_new_operations() const;
+  bool must_preserve_data() const;
   void pace(Process& process);
   void record_invocation(Process& process, const protocols::Operation& operation);
   void record_completion(Process& process, const protocols::Operation& operation,

@@ -61,10 +61,14 @@ void WorkloadDriver::count_outcome(const Process& process, const Operation& oper
   if (outcome.type != OutcomeType::ok) return;
   ++operations_ok_;
   updates_ok_ += is_update;
-  const bool can_show_loss = scenario_.workload.final_reads != FinalReads::none ||
-                             has_check(scenario_, Check::Kind::properties);
-  if (can_show_loss && process.began_before_healing)
-    has_data_at_risk_ |= is_update || returns_data(outcome);
+  if (process.began_before_healing) has_data_at_risk_ |= is_update || returns_data(outcome);
+}
+
+// New updates could overwrite the evidence that a fault has destroyed data.
+bool WorkloadDriver::must_preserve_data() const {
+  return has_data_at_risk_ && (scenario_.workload.final_reads != FinalReads::none ||
+                               has_check(scenario_, Check::Kind::properties) ||
+                               has_check(scenario_, Check::Kind::property));
 }
 
 // An acknowledgment may be in flight when the faults are healed, so a prolonged workload first
@@ -73,7 +77,7 @@ void WorkloadDriver::count_outcome(const Process& process, const Operation& oper
 bool WorkloadDriver::must_hold_new_operations() const {
   constexpr sim::Duration kHoldMax = std::chrono::milliseconds(500);
   if (!is_backing_off_ || is_stopping_) return false;
-  if (has_data_at_risk_) return true;
+  if (must_preserve_data()) return true;
   const sim::Duration since_healing = world_.now().time_since_epoch() - scenario_.run_time;
   return since_healing < kHoldMax && std::ranges::any_of(processes_, [](const Process& process) {
            return process.busy && process.began_before_healing;
@@ -85,8 +89,7 @@ bool WorkloadDriver::needs_more_updates() const {
   constexpr std::uint64_t kReadOnlyAfter = 10;  // successful operations without any update
   const Workload& workload = scenario_.workload;
   if (workload.is_script_only() || workload.arrivals || workload.operations_max) return false;
-  // New updates could overwrite the evidence that a fault has destroyed data.
-  if (has_data_at_risk_) return false;
+  if (must_preserve_data()) return false;
   return updates_ok_ < kUpdatesMin && (has_tried_update_ || operations_ok_ < kReadOnlyAfter);
 }
 
@@ -167,7 +170,10 @@ void WorkloadDriver::perform_until_updated() {
 
 void WorkloadDriver::start_final_reads() {
   // No deadline can be promised to a single client while its messages are being lost.
-  if (checks_service_after_healing(scenario_)) world_.network().stop_loss();
+  if (checks_service_after_healing(scenario_) && !scenario_.network.loss.is_never()) {
+    recovery_.has_loss_ended_unserved = operations_ok_ == 0;
+    world_.network().stop_loss();
+  }
   if (!is_set_up_ && !scenario_.workload.is_script_only()) return;  // setup never succeeded
   const FinalReads readers = scenario_.workload.final_reads;
   if (readers == FinalReads::none) return;
