@@ -31,7 +31,13 @@ FuzzSpec fuzz_spec() {
                                            {"window_by", "event_time"},
                                            {"idle_timeout", "!0s"},
                                            {"late", "side_output"}};
-  fuzz.workloads = {{"set", "set", outputs_all_once}, {"set", kEventualConsistency, {}, "weak"}};
+  fuzz.workloads = {{"set", "set", outputs_all_once}};
+  for (const FuzzCondition& otherwise : FuzzConditions{{"checkpoints", "at_least_once"},
+                                                       {"window_by", "!event_time"},
+                                                       {"idle_timeout", "0s"},
+                                                       {"late", "!side_output"}}) {
+    fuzz.workloads.push_back({"set", kEventualConsistency, {otherwise}, "weak"});
+  }
   fuzz.recovery_time = std::chrono::seconds(7);
   fuzz.remove_faults({"duplicate"});  // see spec.hpp
   return fuzz;

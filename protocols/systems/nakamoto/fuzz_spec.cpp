@@ -12,7 +12,7 @@ FuzzSpec fuzz_spec() {
                    {"head_start", {"mined", "expected"}}};
   // The ledger is a single set, and any confirmation can be undone. An attacker may undo all.
   fuzz.workloads = {{"set", kEventualConsistency, {{"attacker", "none"}}},
-                    {"set", kEventualConsistency, {}, "weak"}};
+                    {"set", kEventualConsistency, {{"attacker", "!none"}}, "weak"}};
   for (auto& workload : fuzz.workloads) workload.numbers = {{"keys", 1}};
   fuzz.recovery_time = std::chrono::seconds(1);
   return fuzz;
