@@ -7,7 +7,7 @@ workload: {kind: register, rate: 20/s, keys: 40}
 time: {run: 10s, recover: 1s}
 faults:
   - every: 500ms..2s
-    random: [crash, partition, isolate, pause, loss]  # partition and isolate need two nodes
+    random: [crash, pause, loss]  # with several nodes, add partition and isolate
     lasts: 500ms..3s
     max_down: all  # safety must not depend on a majority being up
     timing: triggers  # at messages and role changes; each run draws a subset of the kinds
