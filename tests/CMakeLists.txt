@@ -120,6 +120,7 @@ ordeal_test(detect nightly ${CMAKE_CURRENT_SOURCE_DIR}/bench/detect --check)
 # The protocols whose equivalent mutants are listed.
 ordeal_test(mutants nightly ${CMAKE_CURRENT_SOURCE_DIR}/mutants/run --count 10
   abd atomic_commit chandy_lamport gossip isolation lww_quorum paxos raft two_phase_commit zookeeper)
+ordeal_test(regressions/kept unit ${CMAKE_CURRENT_SOURCE_DIR}/regressions/kept.sh)
 ordeal_test(regressions nightly ${CMAKE_CURRENT_SOURCE_DIR}/regressions/run)
 if(NOT ORDEAL_SANITIZE)
   add_subdirectory(documents)  # the tests of each command cover the same code

@@ -75,8 +75,12 @@ std::string describe_unmet(const FailureCondition& condition, const RunResult& r
 std::string describe_unmet_conditions(const Scenario& scenario, const RunResult& result) {
   if (result.failure) return result.failure->message;
   for (const CheckResult& check : result.checks) {
-    const bool is_unknown = check.verdict == RunVerdict::inconclusive;
-    if (is_unknown && check.name == scenario.guards->breaks) return check.title;
+    if (check.name != scenario.guards->breaks) continue;
+    if (check.evidence == 0 && check.check.kind != Check::Kind::properties) {
+      return check.name + " was never evaluated (set time.recover if the faults now block it" +
+             (check.property ? ", or check `invariants` if the fix removed what it checks)" : ")");
+    }
+    if (check.verdict == RunVerdict::inconclusive) return check.title;
   }
   for (const FailureCondition& condition : scenario.guards->reached) {
     if (std::string failure_name = describe_unmet(condition, result); !failure_name.empty())

@@ -7,7 +7,7 @@ nodes:
   ids: [n1, n2]
   run: abd
   variant: quorum_of_half
-time: {run: 1s, recover: 0s}
+time: {run: 1s, recover: 2s}
 faults:
   - {id: f1, at: 500ms, hold: Update, to: n1, nth: all}
 steps:

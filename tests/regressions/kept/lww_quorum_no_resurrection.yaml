@@ -17,7 +17,7 @@ steps:
   - {isolate: n3, id: away}
   - {operator: delete, key: "x", through: "n1", await: true, result: any}
 check:
-  - invariant: no-resurrection
+  - invariants
 guards:
   breaks: no-resurrection
   reached:

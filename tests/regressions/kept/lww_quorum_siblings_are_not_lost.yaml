@@ -16,7 +16,7 @@ steps:
   - {perform: write x = 1, client: c1, through: n1, result: any}
   - {perform: write x = 2, client: c2, through: n1, result: any}
 check:
-  - invariant: siblings-are-not-lost
+  - invariants
 guards:
   breaks: siblings-are-not-lost
   runs: 20

@@ -17,7 +17,7 @@ steps:
   - {at: 1s, begin: write x = 1, client: c1}
   - {at: 1s, begin: write x = 2, client: c1}
 check:
-  - invariant: siblings-are-not-lost
+  - invariants
 guards:
   breaks: siblings-are-not-lost
   reached:

@@ -10,7 +10,7 @@ nodes:
   settings:
     roles: separate
 clients: {count: 1, timeout: 1s, retries: true}
-time: {run: 2s, recover: 0s}
+time: {run: 2s, recover: 2s}
 faults:
   - {id: f1, at: {failpoint: "decided", count: 1}, isolate: {role: participant}}
 steps:

@@ -14,7 +14,7 @@ workload:
   mix: {read: 20%, append: 80%}
   final_reads: none
   operations: 0
-time: {run: 2s, recover: 0s}
+time: {run: 2s, recover: 2s}
 faults:
   - {id: f1, at: {failpoint: "decided", count: 3}, isolate: n1}
 steps:

@@ -8,7 +8,7 @@ nodes:
   run: two_phase_commit
   variant: timeout_is_yes
 clients: {count: 1, timeout: 2s, retries: true}
-time: {run: 2s, recover: 0s}
+time: {run: 2s, recover: 2s}
 faults:
   - {id: f1, at: 1s, drop: Prepare, nth: all}
 steps:

@@ -1,0 +1,21 @@
+#!/usr/bin/env bash
+# kept.sh: checks that every regression in kept/ fails with its broken variant and is fixed without it, and
+# that a regression whose check is never evaluated is stale.
+set -euo pipefail
+kept=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)/kept
+total=$(find "$kept" -name '*.yaml' | wc -l)
+
+# expect COUNT TEXT SIM_ARGS...: TEXT must occur COUNT times in the report.
+expect() {
+  local report
+  report=$(sim run --keep none --progress none "${@:3}" 2>&1) || true
+  (($(tr -s ' \n' ' ' <<<"$report" | grep -oF "$2" | wc -l) == $1)) ||
+    { echo "$report" && echo "expected $1 times \"$2\" from: sim run ${*:3}" && exit 1; }
+}
+
+expect "$total" ' FAILS' -q "$kept"
+expect "$total" ' FIXED' -q "$kept" --set nodes.variant=none
+expect 1 'failure: linearizable was never evaluated' "$kept/abd_stale_read_2.yaml" --set nodes.variant=none \
+  --set time.recover=0s
+expect 1 'failure: agreement was never evaluated' "$kept/two_phase_commit_agreement_7.yaml" \
+  --set nodes.variant=none --set time.recover=0s
