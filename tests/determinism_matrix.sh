@@ -44,7 +44,8 @@ if [[ ! -s $work/pairs ]]; then
 fi
 
 # digest_of SIM SCENARIO SEED: prints one line in the format of the golden file. The run may end in a
-# violation.
+# violation. It must not be inconclusive unless that is expected or its faults had no effect (EVD010): a
+# shipped scenario that checks nothing is a mistake.
 cat >"$work/digest_of" <<END
 #!/usr/bin/env bash
 document=\$(SIM_RUNS_DIR=$work/runs "\$1" run "$root/\$2" --seed "\$3" --keep none --json 2>"$work/stderr.\$\$")
@@ -52,6 +53,9 @@ code=\$?
 digest=\$(grep -o '"digest" *: *"[^"]*"' <<<"\$document" | head -n 1)
 if [[ -z \$digest ]]; then
   echo "\$2 \$3: exit \$code, no digest: \$(head -n 3 "$work/stderr.\$\$")" >&2
+fi
+if ((code == 2)) && ! grep -q EVD010 <<<"\$document" && ! grep -q '^expect:.*violation' "$root/\$2"; then
+  digest=inconclusive
 fi
 digest=\${digest%\\"}
 echo "\$2 \$3 \${digest##*\\"}"

@@ -5,7 +5,7 @@ about: >-
   The event limit is set to the expected number of events, so extra work fails the run.
 nodes: {count: 5, run: gossip}
 clients: {count: 0}
-time: {run: 5s, recover: 0s}
+time: {run: 2s, recover: 3s}
 limits: {events: 2500}
 check:
   - invariants
