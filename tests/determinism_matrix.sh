@@ -70,6 +70,10 @@ all_digests() {
 
 if [[ $mode == accept ]]; then
   all_digests "${binaries[0]}" >"$work/now"
+  if grep -vE ' [0-9a-f]{16}$' "$work/now"; then
+    echo 'error: these runs have no digest or check nothing'
+    exit 1
+  fi
   { grep '^#' "$golden" || true; cat "$work/now"; } >"$work/new"
   cp "$work/new" "$golden"
   exit

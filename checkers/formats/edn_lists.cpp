@@ -152,7 +152,9 @@ Value EdnScanner::map(std::string_view name_space) {
   const auto forms = std::span(stack_).subspan(first);
   if (forms.size() % 2 != 0) here().refuse("the last key of this map has no value");
   for (std::size_t i = 0; i < forms.size() / 2; ++i) {
-    if (!name_space.empty()) forms[i * 2] = in_namespace(micro_, forms[i * 2], name_space);
+    const Value key =
+        name_space.empty() ? forms[i * 2] : in_namespace(micro_, forms[i * 2], name_space);
+    if (key != forms[i * 2]) forms[i * 2] = recorded(key, ValueSpellings::kUnquoted, opening);
     forms[i] = pool_.list(forms.subspan(i * 2, 2));
   }
   stack_.resize(first + forms.size() / 2);

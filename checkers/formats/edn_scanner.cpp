@@ -226,7 +226,7 @@ Value EdnScanner::value() {
   return form();
 }
 
-Field EdnScanner::data_field(ValueSpellings& spellings) {
+Field EdnScanner::data_field(ValueSpellings::Occurrences& spellings) {
   spellings_ = &spellings;
   const Field parsed = field();
   spellings_ = nullptr;
@@ -234,7 +234,8 @@ Field EdnScanner::data_field(ValueSpellings& spellings) {
 }
 
 Value EdnScanner::recorded(Value value, ValueSpellings::Spelling spelling, TextPosition position) {
-  if (spellings_ != nullptr) spellings_->record(value, spelling, pool_, position);
+  if (spellings_ != nullptr && value.is_string())
+    spellings_->push_back({value, spelling, position});
   return value;
 }
 
@@ -350,7 +351,8 @@ Value EdnScanner::hash_form() {
     start.refuse("an EDN form cannot begin with ", excerpt_of({at_, end_}));
   }
   const std::string text(token());
-  if (text == "##NaN" || text == "##Inf" || text == "##-Inf") return pool_.string(text);
+  if (text == "##NaN" || text == "##Inf" || text == "##-Inf")
+    return recorded(pool_.string(text), ValueSpellings::kUnquoted, start);
   if (kind == '#') start.refuse("only ##NaN, ##Inf and ##-Inf may begin with ##");
   if (text.size() <= 2 || text[2] == ':' || *at_ != '{') {
     start.refuse("#: must begin a namespaced map, #:name{...}");

@@ -96,9 +96,10 @@ class EdnScanner {
     const TextPosition start = position();
     return {true, value(), start};
   }
-  // Like field(), for the key, input or output of an operation. Records its numbers and strings in
-  // `spellings`. JSON has only one type of number, so there 3.0 is read as the integer 3.
-  Field data_field(ValueSpellings& spellings);
+  // Like field(), for the key, input or output of an operation. Appends the values that are
+  // stored as strings to `spellings`. JSON has only one type of number, so there 3.0 is read as the
+  // integer 3.
+  Field data_field(ValueSpellings::Occurrences& spellings);
   // Returns true if the last value() was a list consisting only of micro-operations.
   bool is_transaction() const { return is_transaction_; }
 
@@ -153,7 +154,7 @@ class EdnScanner {
   ValuePool& pool_;
   MicroOperations micro_;
   Notation notation_;
-  ValueSpellings* spellings_ = nullptr;  // set during data_field()
+  ValueSpellings::Occurrences* spellings_ = nullptr;  // set during data_field()
   const std::uint8_t* classes_;
   const char* begin_ = nullptr;  // start of the buffered input
   const char* at_ = nullptr;

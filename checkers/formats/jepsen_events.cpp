@@ -91,7 +91,8 @@ void JepsenEvents::add(JepsenEvent& event) {
   Field& process = event.process;
   if (!process.present) process = {false, Value::integer(0), event.position};
   process.value = latest_name(process.value);
-  if (is_nemesis_event(event)) return;
+  if (is_nemesis_event(event)) return spellings.clear();
+  known_spellings_.record(spellings, pool_);
   if (process.present != has_processes_.value_or(process.present)) {
     event.position.refuse(process.present ? "this event has a :process, those before have none"
                                           : "this event has no :process, those before it have");

@@ -100,7 +100,7 @@ class JepsenEvents {
 
   HistoryBuilder builder;
   RecordedTimes times{builder};
-  ValueSpellings spellings;
+  ValueSpellings::Occurrences spellings;  // in the key and the value of the next event
 
  private:
   enum class Keying : std::uint8_t { kUndecided, kNone, kPairs };
@@ -132,6 +132,7 @@ class JepsenEvents {
   std::map<std::string, Function, std::less<>> functions_;  // keyed by name in the file
   Keying keying_ = Keying::kUndecided;
   std::uint64_t decided_at_ = 0;  // line of the event that determined keying_
+  ValueSpellings known_spellings_;
   std::optional<bool> has_processes_;
   std::optional<bool> has_invocations_;
   std::optional<std::int64_t> latest_index_;

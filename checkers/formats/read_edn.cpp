@@ -108,7 +108,7 @@ class EdnReader {
         kind == PlainEvent::Kind::kKeyword ? ValueSpellings::kUnquoted : ValueSpellings::kQuoted;
     for (const Value value :
          field.value.is_list() ? accessor_.parts(field.value) : std::span(&field.value, 1)) {
-      events_.spellings.record(value, spelling, accessor_.pool, field.position);
+      if (value.is_string()) events_.spellings.push_back({value, spelling, field.position});
     }
   }
 

@@ -71,17 +71,31 @@ class OperationFiles : public LogFiles {
       }
       const auto [known, is_new] = meanings_.try_emplace(name.value);
       if (is_new) known->second = field_named(accessor_.text(name.value));
-      const Field member =
-          holds_data(known->second.field_id) ? json.data_field(spellings_) : json.field();
+      const bool is_output = known->second.field_id == OperationField::kOutput;
+      const Field member = holds_data(known->second.field_id)
+                               ? json.data_field(is_output ? outputs_ : inputs_)
+                               : json.field();
       if (known->second.field_id == OperationField::kInput &&
           is_etcd_request(accessor_, member.value))
         request = member.value;
-      if (known->second.field_id == OperationField::kOutput) response = member.value;
+      if (is_output) response = member.value;
       operation.set_field(known->second, member.value, member.position, first == '{');
     }
     if (is_wrapper) return;
     request.is_nil() ? operations_.end()
                      : add_etcd_request(operations_, operation, request, response);
+    record_spellings(operation.function);
+  }
+
+  // A boolean in the output of an update reports its success, and is not compared with data.
+  void record_spellings(std::string_view function) {
+    const auto is_flag = [&](const ValueSpellings::Occurrence& output) {
+      return is_one_of(" true false ", accessor_.text(output.value));
+    };
+    if (!function.empty() && !is_one_of(" read dequeue pop txn ", function))
+      std::erase_if(outputs_, is_flag);
+    spellings_.record(inputs_, accessor_.pool);
+    spellings_.record(outputs_, accessor_.pool);
   }
 
   OperationRecordBuilder operations_;
@@ -90,6 +104,7 @@ class OperationFiles : public LogFiles {
   std::map<Value, FieldName> meanings_;  // cache of field_named()
   std::optional<TrailingToken> last_word_;
   ValueSpellings spellings_;
+  ValueSpellings::Occurrences inputs_, outputs_;  // of the current operation
 };
 
 // Returns the members of the object at the start of the text, each as its name and a cursor at its

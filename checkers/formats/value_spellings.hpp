@@ -13,17 +13,26 @@ namespace ordeal::checkers {
 class ValueSpellings {
  public:
   enum Spelling : std::uint8_t { kUnquoted = 1, kQuoted = 2 };
+  struct Occurrence {
+    Value value;  // a string
+    Spelling spelling;
+    TextPosition position;
+  };
+  // The occurrences in one record. Only the complete record shows whether they are data.
+  using Occurrences = std::vector<Occurrence>;
 
-  // Records how `value` was written at `position`, and ignores it if it is not a string. Throws a
-  // ReadError if it was written in the other way before.
-  void record(Value value, Spelling spelling, const ValuePool& pool, TextPosition position) {
-    if (!value.is_string()) return;
-    if (value.pool_id() >= spellings_.size()) spellings_.resize(value.pool_id() + std::size_t{1});
-    if ((spellings_[value.pool_id()] |= spelling) != (kUnquoted | kQuoted)) return;
-    position.refuse("the history has both the value ", pool.plain(value), " and the string ",
-                    pool.text(value),
-                    ", which the checkers cannot tell apart; record them in the same way if they "
-                    "are the same value, or else as different strings");
+  // Records `occurrences` and clears them. Throws a ReadError if a value has been written in both
+  // ways.
+  void record(Occurrences& occurrences, const ValuePool& pool) {
+    for (const auto& [value, spelling, position] : occurrences) {
+      if (value.pool_id() >= spellings_.size()) spellings_.resize(value.pool_id() + std::size_t{1});
+      if ((spellings_[value.pool_id()] |= spelling) != (kUnquoted | kQuoted)) continue;
+      position.refuse("the history has both the value ", pool.plain(value), " and the string ",
+                      pool.text(value),
+                      ", which the checkers cannot tell apart; record them in the same way if they "
+                      "are the same value, or else as different strings");
+    }
+    occurrences.clear();
   }
 
  private:

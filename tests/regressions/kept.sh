@@ -17,5 +17,7 @@ expect "$total" ' FAILS' -q "$kept"
 expect "$total" ' FIXED' -q "$kept" --set nodes.variant=none
 expect 1 'failure: linearizable was never evaluated' "$kept/abd_stale_read_2.yaml" --set nodes.variant=none \
   --set time.recover=0s
+expect 1 'failure: no check was evaluated' "$kept/abd_stale_read_2.yaml" --set nodes.variant=none \
+  --set time.recover=0s --set guards.breaks=LIN001
 expect 1 'failure: agreement was never evaluated' "$kept/two_phase_commit_agreement_7.yaml" \
   --set nodes.variant=none --set time.recover=0s

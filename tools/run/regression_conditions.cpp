@@ -78,10 +78,16 @@ std::string describe_unmet_conditions(const Scenario& scenario, const RunResult&
     if (check.name != scenario.guards->breaks) continue;
     if (check.evidence == 0 && check.check.kind != Check::Kind::properties) {
       return check.name + " was never evaluated (set time.recover if the faults now block it" +
-             (check.property ? ", or check `invariants` if the fix removed what it checks)" : ")");
+             (check.property ? ", or replace the check by `invariants` if the fix removed the "
+                               "action that the property checks)"
+                             : ")");
     }
     if (check.verdict == RunVerdict::inconclusive) return check.title;
   }
+  const auto has_evidence = [](const CheckResult& check) { return check.evidence > 0; };
+  // This also covers a `breaks` that is a code, which does not tell which check must be evaluated.
+  if (std::ranges::none_of(result.checks, has_evidence) && scenario.guards->breaks != kBrokenRun)
+    return "no check was evaluated";
   for (const FailureCondition& condition : scenario.guards->reached) {
     if (std::string failure_name = describe_unmet(condition, result); !failure_name.empty())
       return failure_name;
