@@ -10,14 +10,9 @@ add_executable(ordeal_fuzz_history EXCLUDE_FROM_ALL
 target_link_libraries(ordeal_fuzz_history PRIVATE ordeal::checkers ordeal_flags)
 target_link_options(ordeal_fuzz_history PRIVATE -fsanitize=fuzzer)
 
-# The scenario parser without the rest of the tools, which the fuzzers do not need.
-file(GLOB scenario_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tools/scenario/*.cpp
-  ${PROJECT_SOURCE_DIR}/tools/workload/*.cpp ${PROJECT_SOURCE_DIR}/tools/workload/recording.cpp)
-add_executable(ordeal_fuzz_scenario EXCLUDE_FROM_ALL fuzz_scenario.cpp ${scenario_sources})
-target_link_libraries(ordeal_fuzz_scenario PRIVATE
-  ordeal::protocols ordeal::checkers yaml-cpp ordeal_flags)
+add_executable(ordeal_fuzz_scenario EXCLUDE_FROM_ALL fuzz_scenario.cpp)
+target_link_libraries(ordeal_fuzz_scenario PRIVATE ordeal::tools ordeal_flags)
 target_link_options(ordeal_fuzz_scenario PRIVATE -fsanitize=fuzzer)
-precompile(ordeal_fuzz_scenario)
 
 add_executable(ordeal_fuzz_wire EXCLUDE_FROM_ALL fuzz_wire.cpp ${PROJECT_SOURCE_DIR}/sim/real/codec.cpp)
 target_link_libraries(ordeal_fuzz_wire PRIVATE ordeal::protocols ordeal_flags)
