@@ -12,6 +12,7 @@
 #include "tests/checkers/counted_anomalies.hpp"
 #include "tests/checkers/history_text.hpp"
 #include "tests/checkers/interleave.hpp"
+#include "tests/scale.hpp"
 
 namespace ordeal::checkers::testing {
 namespace {
@@ -130,7 +131,7 @@ TEST_CASE("convergence: divergent keys match the definition") {
 TEST_CASE("eventual-consistency: the verifier agrees with every verdict") {
   std::set<std::string> codes;
   for (const char* model : {"any-order", "process-order", "real-time", "weak"}) {
-    for (std::uint64_t seed = 0; seed < histories_wanted(3'000); ++seed) {
+    for (std::uint64_t seed = 0; seed < 3'000 * test_scale(); ++seed) {
       const History history = RandomReplicas(seed, static_cast<Kind>(seed % 3)).history();
       CheckOptions options;
       options.model = model;

@@ -10,6 +10,7 @@
 
 #include "checkers/registry/registry.hpp"
 #include "tests/checkers/interleave.hpp"
+#include "tests/scale.hpp"
 
 namespace ordeal::checkers::testing {
 namespace services {
@@ -247,7 +248,7 @@ TEST_CASE("rate-limit: a history is invalid only if no choice of instants respec
   for (const std::string model : {"sliding-window", "fixed-window", "token-bucket"}) {
     CAPTURE(model);
     Comparison comparison;
-    for (std::uint64_t i = 0; i < histories_wanted(600); ++i) {
+    for (std::uint64_t i = 0; i < 600 * test_scale(); ++i) {
       const History history = random_permit_history(rng, 6, 0);
       CheckOptions options;
       options.model = model;
@@ -297,7 +298,7 @@ TEST_CASE("replicated-set: a history is invalid only if no visibility relation e
   for (const std::string model : {"add-wins", "remove-wins"}) {
     CAPTURE(model);
     Comparison comparison;
-    for (std::uint64_t i = 0; i < histories_wanted(1000); ++i) {
+    for (std::uint64_t i = 0; i < 1000 * test_scale(); ++i) {
       const History history = random_set_history(rng);
       CheckOptions options;
       options.model = model;

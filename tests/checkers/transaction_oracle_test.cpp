@@ -107,7 +107,7 @@ TEST_CASE("read uncommitted agrees with its definition when reads observe interm
           report.verdict == Verdict::kValid &&
           std::ranges::count(report.anomalies, "G1b", &AnomalyReport::name) > 0;
     }
-    CHECK(valid_with_intermediate_reads > 100);
+    CHECK(valid_with_intermediate_reads > histories_wanted(100));
     CHECK(tally.invalid > 100);
   }
 }

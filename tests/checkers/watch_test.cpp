@@ -8,6 +8,7 @@
 
 #include "checkers/registry/registry.hpp"
 #include "tests/checkers/interleave.hpp"
+#include "tests/scale.hpp"
 
 namespace ordeal::checkers::testing {
 namespace {
@@ -90,7 +91,7 @@ TEST_CASE("watch: a history without events has no verdict") {
 TEST_CASE("watch: the checker agrees with the reference implementation") {
   Splitmix rng(38);
   std::set<std::string> results;
-  for (std::uint64_t i = 0; i < histories_wanted(2000); ++i)
+  for (std::uint64_t i = 0; i < 2000 * test_scale(); ++i)
     results.insert(watch_result(random_watch_history(rng)));
   results.erase("unknown");
   CHECK(results == std::set<std::string>{"WCH001", "WCH002", "WCH003", "WCH004", "WCH005", "WCH006",

@@ -58,6 +58,8 @@ TEST_CASE("no line is wider than the terminal, and nothing is cut off") {
       std::istringstream lines(result.out + result.err);
       for (std::string line; std::getline(lines, line);) {
         CAPTURE(words);
+        // With debug information, a stack frame ends in a source location, which is never wrapped.
+        if (contains(line, "cli_fixtures.cpp:")) continue;
         CHECK_MESSAGE(ordeal::tools::columns_of(line) <= columns, line);
         CHECK_MESSAGE(!line.ends_with("..."), line);
       }
