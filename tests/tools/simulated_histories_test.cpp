@@ -178,8 +178,9 @@ TEST_CASE("no checker gives a false positive on a valid simulated history") {
         if (report.verdict == Verdict::kInvalid) REQUIRE(report.code == "no violation");
       }
     }
-    // Most verdicts must be valid rather than merely unknown.
-    CHECK(verdicts >= runs_of_each());
+    // Nearly all verdicts must be valid. A verdict is unknown if no read happened to observe a
+    // write.
+    CHECK(verdicts * 100 >= runs_of_each() * 99);
   }
 }
 
