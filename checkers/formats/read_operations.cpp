@@ -84,15 +84,18 @@ class OperationFiles : public LogFiles {
     if (is_wrapper) return;
     request.is_nil() ? operations_.end()
                      : add_etcd_request(operations_, operation, request, response);
-    record_spellings(operation.function);
+    record_spellings(operation);
   }
 
   // A boolean in the output of an update reports its success, and is not compared with data.
-  void record_spellings(std::string_view function) {
+  void record_spellings(const ParsedOperation& operation) {
+    const std::string_view function = operation.function;
     const auto is_flag = [&](const ValueSpellings::Occurrence& output) {
       return is_one_of(" true false ", accessor_.text(output.value));
     };
-    if (!function.empty() && !is_one_of(" read dequeue pop txn ", function))
+    // Other functions may return data. Without an input, `remove` takes the head of a queue.
+    constexpr std::string_view kUpdates = " write cas append add enqueue push acquire release ";
+    if (is_one_of(kUpdates, function) || (function == "remove" && !operation.input.is_nil()))
       std::erase_if(outputs_, is_flag);
     spellings_.record(inputs_, accessor_.pool);
     spellings_.record(outputs_, accessor_.pool);
