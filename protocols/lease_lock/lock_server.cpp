@@ -1,12 +1,15 @@
 #include "protocols/lease_lock/lock_server.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace ordeal::protocols::lease_lock {
 
+// Pitfall: concurrent proposals may be committed in any order, so tokens may arrive out of order.
 Grant LeaseTable::apply(const RecordLease& lease) {
-  state.leases[lease.request.lock] = lease;
-  state.last_token = lease.token;
+  RecordLease& latest = state.leases[lease.request.lock];
+  if (lease.token > latest.token) latest = lease;
+  state.last_token = std::max(state.last_token, lease.token);
   return {lease.token};
 }
 
@@ -65,10 +68,15 @@ rsm::Result<Grant> LockServer::acquire(const Acquire& request) {
 // Also, if the commit is slow, the lease may expire and pass to another client.
 rsm::Result<Grant> LockServer::make_grant(const std::string& lock, Token token) {
   const rsm::Epoch epoch = replica_.epoch();
-  if (options_.rules.token_is_synced) {
-    replica_.changed().wait(
-        [&] { return !replica_.leads(epoch) || replica_.machine().state.last_token >= token; });
-  }
+  // A higher committed token of another lock does not imply that this lease is committed.
+  const auto is_pending = [&] {
+    const Lease& current = leases_[lock];
+    if (current.record.token != token || !current.is_new) return false;
+    const auto& committed = replica_.machine().state.leases;
+    return !committed.contains(lock) || committed.at(lock).token < token;
+  };
+  if (options_.rules.token_is_synced)
+    replica_.changed().wait([&] { return !replica_.leads(epoch) || !is_pending(); });
   if (!replica_.leads(epoch)) return rsm::Status::unknown;
   Lease& lease = leases_[lock];
   if (lease.record.token != token) return Grant{};

@@ -17,6 +17,7 @@ LockProperties::LockProperties(sim::World& world, std::vector<sim::NodeId> serve
   world_.watch<Granted>(
       [this](const Granted& event, sim::Node& server) { on_granted(event, server.id()); });
   world_.watch<LockReleased>([this](const LockReleased& event, sim::Node&) {
+    released_.insert({event.lock, event.token});
     Lease& last = last_granted_[event.lock];
     if (event.token >= last.grant.token) last.duration = {};
   });
@@ -40,6 +41,8 @@ void LockProperties::on_granted(const Granted& event, sim::NodeId server) {
   if (last.token != 0 && last.holder != event.holder) held(lock_changed_hands_);
   lease.grant = event;
   previous = lease;
+  // The holder may already have obtained the token from the next leader, and released it there.
+  if (released_.contains({event.lock, event.token})) previous.duration = {};
 }
 
 }  // namespace ordeal::protocols::lease_lock

@@ -3,6 +3,7 @@
 // overlap on the clock of the server that grants the later one, and tokens increase.
 
 #include <map>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -33,6 +34,7 @@ class LockProperties final : public WorldProperties {
   const std::vector<sim::NodeId> servers_;
   std::map<std::pair<sim::NodeId, std::string>, Lease> last_started_;  // by server and lock
   std::map<std::string, Lease> last_granted_;                          // by lock
+  std::set<std::pair<std::string, Token>> released_;                   // lock and token
 };
 
 }  // namespace ordeal::protocols::lease_lock
