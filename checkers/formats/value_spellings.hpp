@@ -27,10 +27,11 @@ class ValueSpellings {
     for (const auto& [value, spelling, position] : occurrences) {
       if (value.pool_id() >= spellings_.size()) spellings_.resize(value.pool_id() + std::size_t{1});
       if ((spellings_[value.pool_id()] |= spelling) != (kUnquoted | kQuoted)) continue;
-      position.refuse("the history has both the value ", pool.plain(value), " and the string ",
-                      pool.text(value),
-                      ", which the checkers cannot tell apart; record them in the same way if they "
-                      "are the same value, or else as different strings");
+      position.refuse(
+          "the history has both the value ", pool.plain(value), " and the string ",
+          pool.text(value),
+          ", which the checkers cannot distinguish; record them in the same way if they "
+          "are the same value, or else as different strings");
     }
     occurrences.clear();
   }

@@ -85,7 +85,7 @@ std::string describe_unmet_conditions(const Scenario& scenario, const RunResult&
     if (check.verdict == RunVerdict::inconclusive) return check.title;
   }
   const auto has_evidence = [](const CheckResult& check) { return check.evidence > 0; };
-  // This also covers a `breaks` that is a code, which does not tell which check must be evaluated.
+  // This also covers a `breaks` that is an error code, which does not identify a check.
   if (std::ranges::none_of(result.checks, has_evidence) && scenario.guards->breaks != kBrokenRun)
     return "no check was evaluated";
   for (const FailureCondition& condition : scenario.guards->reached) {
