@@ -75,6 +75,21 @@ TEST_CASE("a running program is distinguished from a sleeping one") {
   CHECK(shell("exec sleep 100").settle(10s) == Activity::sleeping);
 }
 
+// A truncated list would omit the last child, and could end in the id of an unrelated process.
+TEST_CASE("a long list of child processes is observed exactly") {
+  const std::string idle_children = "exec 3<&0; for i in $(seq 150); do cat <&3 & done; ";
+  CHECK(shell(idle_children + "cat; exit").settle(10s) == Activity::idle);
+  CHECK(shell(idle_children + "sleep 100; exit").settle(10s) == Activity::sleeping);
+}
+
+TEST_CASE("a child process that a second thread started is observed") {
+  ChildProcess child({"python3", "-c",
+                      "import subprocess, threading\n"
+                      "threading.Thread(target=subprocess.run, args=[['sleep', '100']]).start()"},
+                     {}, STDERR_FILENO);
+  CHECK(child.settle(10s) == Activity::sleeping);
+}
+
 // The script measures its own CPU time, in hundredths of a second, because a counting loop can be
 // ten times slower on one machine than on another.
 TEST_CASE("a program that is slow to write becomes idle soon after writing") {

@@ -33,9 +33,13 @@ Descriptor opened(const std::string& path, int flags = 0) {
 }
 
 std::string content_of(const Descriptor& file) {
-  std::array<char, 512> text{};
-  const ssize_t size = ::pread(file.number(), text.data(), text.size(), 0);
-  return {text.data(), static_cast<std::size_t>(std::max<ssize_t>(size, 0))};
+  std::string content;
+  for (std::array<char, 512> block{};;) {
+    const ssize_t size =
+        ::pread(file.number(), block.data(), block.size(), static_cast<off_t>(content.size()));
+    content.append(block.data(), static_cast<std::size_t>(std::max<ssize_t>(size, 0)));
+    if (size < std::ssize(block)) return content;
+  }
 }
 
 nlink_t links_of(const Descriptor& folder) {
@@ -148,18 +152,18 @@ ThreadMonitor::ThreadMonitor(pid_t program) : program_(program) { list(); }
 
 ThreadMonitor::Process ThreadMonitor::process_of(pid_t id) {
   const std::string path = "/proc/" + std::to_string(id) + "/task";
-  Process process{
-      id, opened(path, O_DIRECTORY), opened(path + '/' + std::to_string(id) + "/children"), 0, {},
-      {}};
+  Process process{id, opened(path, O_DIRECTORY), 0, {}};
   process.links = links_of(process.folder);
-  process.known_children = content_of(process.children);
   DIR* folder = ::opendir(path.c_str());
   if (folder == nullptr) return process;  // the process has exited
   while (const dirent* entry = ::readdir(folder)) {
     if (entry->d_name[0] == '.') continue;
     const std::string thread = path + '/' + entry->d_name;
+    Descriptor children = opened(thread + "/children");
+    std::string known_children = content_of(children);
     process.threads.push_back({std::atoi(entry->d_name), opened(thread + "/syscall"),
-                               opened(thread + "/schedstat"), opened(thread + "/comm")});
+                               opened(thread + "/schedstat"), opened(thread + "/comm"),
+                               std::move(children), std::move(known_children)});
   }
   ::closedir(folder);
   return process;
@@ -170,14 +174,18 @@ void ThreadMonitor::list() {
   std::vector<pid_t> found = {program_};
   for (std::size_t i = 0; i < found.size(); ++i) {
     processes_.push_back(process_of(found[i]));
-    std::istringstream children(processes_.back().known_children);
-    for (pid_t child = 0; children >> child;) found.push_back(child);
+    for (const Thread& thread : processes_.back().threads) {
+      std::istringstream children(thread.known_children);
+      for (pid_t child = 0; children >> child;) found.push_back(child);
+    }
   }
 }
 
 bool ThreadMonitor::has_changed(const Process& process) {
   return links_of(process.folder) != process.links ||
-         content_of(process.children) != process.known_children;
+         std::ranges::any_of(process.threads, [](const Thread& thread) {
+           return content_of(thread.children) != thread.known_children;
+         });
 }
 
 // Fast path for a single-threaded program that is running or reading stdin. Returns nullopt in any

@@ -39,15 +39,15 @@ class ThreadMonitor {
     Descriptor call;       // /proc file with the current system call
     Descriptor schedstat;  // /proc file with the CPU time
     Descriptor name;
+    Descriptor children;  // /proc list of the processes that this thread started
+    std::string known_children;
     bool is_monitor = false;
     std::chrono::steady_clock::time_point collector_wakes{};
   };
   struct Process {
     pid_t id;
-    Descriptor folder;    // /proc/PID/task, with one entry per thread
-    Descriptor children;  // /proc list of the main thread's children
+    Descriptor folder;  // /proc/PID/task, with one entry per thread
     nlink_t links = 0;
-    std::string known_children;
     std::vector<Thread> threads;
   };
 

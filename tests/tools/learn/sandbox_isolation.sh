@@ -44,12 +44,8 @@ END
 chmod -R go-rwx "$work"  # the grader must copy the submission before it gives up root
 # The salt is covered in the sandbox. Without /bin/true, the tracer's self-test fails, but bubblewrap works.
 [[ $1 == traced ]] && salt=$work/salt || salt=/bin/true
-# On a loaded machine, lockstep mode may end the submission as busy while it forks, before it has reported.
-for _ in 1 2 3 4 5; do
-  HOME=$work/home TEACHER=secret sim learn 1 --grade gradescope --folder "$work/in/ada" --salt "$salt" \
-    >"$work/output" 2>"$work/warnings" || true
-  ! grep -qF 'escapes: [' "$work/output" || break
-done
+HOME=$work/home TEACHER=secret sim learn 1 --grade gradescope --folder "$work/in/ada" --salt "$salt" \
+  >"$work/output" 2>"$work/warnings" || true
 cat "$work/output" "$work/warnings"
 if grep -q 'without a sandbox' "$work/warnings"; then
   echo 'SKIPPED: bubblewrap does not work here'
