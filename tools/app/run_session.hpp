@@ -43,7 +43,7 @@ class RunSession {
   /// Reports the outcome of writing the `--diagram` file. `problem` is empty on success. An error
   /// is printed as a warning and does not change the verdict.
   void report_diagram(const std::string& problem);
-  /// Prints a warning to stderr, suppressing duplicates.
+  /// Prints a warning to stderr and adds it to the current test case, suppressing duplicates.
   void warn(const std::string& text);
   /// Returns the command that reruns `seeds` with this session's settings, e.g. "sim run FILE
   /// --seed N".
@@ -115,7 +115,8 @@ class RunSession {
   Json scenarios_ = Json::array();
   std::vector<std::string> empty_folders_;
   TestCases cases_;
-  std::string report_;  // text for the next test case
+  std::string report_;    // text for the next test case
+  std::string warnings_;  // likewise
   std::chrono::steady_clock::time_point opened_ = std::chrono::steady_clock::now();
 };
 

@@ -40,9 +40,11 @@ std::string output_element(const TestCase& test) {
 }
 
 std::string testcase_element(const TestCase& test) {
+  const std::string warnings =
+      test.warnings.empty() ? "" : "<system-err>" + escaped(test.warnings) + "</system-err>";
   return "<testcase" + attribute("classname", test.folder) + attribute("name", test.name) +
          attribute("time", decimal_seconds(test.wall_ns)) + '>' + verdict_element(test) +
-         output_element(test) + "</testcase>\n";
+         output_element(test) + warnings + "</testcase>\n";
 }
 
 }  // namespace

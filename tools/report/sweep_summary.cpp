@@ -249,8 +249,6 @@ std::string SweepSummary::kinds_table(const Style& style) const {
   return out;
 }
 
-// Returns the warnings that most seeds share, nondeterminism in any seed, and the faults that took
-// effect in no seed.
 std::string SweepSummary::warnings_summary(const Style& style) const {
   if (is_settled()) return "";
   const auto lead = [&](const std::string& text) {

@@ -103,6 +103,9 @@ class SweepSummary {
   /// Returns the summary, which ends in a newline. `wall_ns` is the duration of the whole sweep.
   /// `interrupted` is true if the user stopped it.
   std::string text(const Style& style, std::int64_t wall_ns, bool interrupted) const;
+  /// Returns the part of `text()` that lists the warnings that most seeds share, nondeterminism in
+  /// any seed, the faults that took effect in no seed, and the checks that no seed evaluated.
+  std::string warnings_summary(const Style& style) const;
   /// Returns the statistical note printed below the summary. If all seeds passed, it gives an upper
   /// bound on the failure rate and the gaps in coverage. If some failed, it gives the number of
   /// passing seeds needed to confirm a fix. `failpoints` lists the protocol's failpoints. Returns
@@ -129,7 +132,6 @@ class SweepSummary {
   std::uint64_t clean_seeds_needed() const;
   std::string headline(const Style& style, std::int64_t wall_ns) const;
   std::string search_text() const;
-  std::string warnings_summary(const Style& style) const;
   std::string kinds_table(const Style& style) const;
 
   const Scenario& scenario_;

@@ -29,6 +29,7 @@ struct TestCase {
   std::vector<Failure> failures;  ///< Ordered by first failing seed.
   CheckTallies checks;
   std::string report_text;  ///< Full report, for a monospaced font.
+  std::string warnings;     ///< Empty, or lines that each end in a newline.
 };
 
 using TestCases = std::vector<TestCase>;
