@@ -3,6 +3,7 @@
 #include "tools/support/child_process.hpp"
 
 #include <doctest/doctest.h>
+#include <sys/resource.h>
 #include <unistd.h>
 
 #include <chrono>
@@ -79,7 +80,15 @@ TEST_CASE("a running program is distinguished from a sleeping one") {
 TEST_CASE("a long list of child processes is observed exactly") {
   const std::string idle_children = "exec 3<&0; for i in $(seq 150); do cat <&3 & done; ";
   CHECK(shell(idle_children + "cat; exit").settle(10s) == Activity::idle);
-  CHECK(shell(idle_children + "sleep 100; exit").settle(10s) == Activity::sleeping);
+  const std::string last_sleeps = idle_children + "sleep 100; exit";
+  CHECK(shell(last_sleeps).settle(10s) == Activity::sleeping);
+
+  rlimit original{};
+  REQUIRE(::getrlimit(RLIMIT_NOFILE, &original) == 0);
+  const rlimit low = {100, original.rlim_max};
+  REQUIRE(::setrlimit(RLIMIT_NOFILE, &low) == 0);
+  CHECK(shell(last_sleeps).settle(10s) == Activity::sleeping);
+  ::setrlimit(RLIMIT_NOFILE, &original);
 }
 
 TEST_CASE("a child process that a second thread started is observed") {

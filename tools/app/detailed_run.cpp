@@ -338,9 +338,12 @@ void warn_about_unused_overrides(RunSession& session, const ValidatedScenario& v
     asked.push_back(decision.name);
   for (const std::string& name : unused) {
     const std::string meant = nearest_or_completion(name, asked);
-    session.warn("the override \"" + name + "\" matched no decision in " + validated.scenario.name +
-                 (meant.empty() ? "; " + sim_command("run --decisions") + " lists the names"
-                                : did_you_mean(meant)));
+    const std::string text =
+        "the override \"" + name + "\" matched no decision in " + validated.scenario.name +
+        (meant.empty() ? "; " + sim_command("run --decisions") + " lists the names"
+                       : did_you_mean(meant));
+    session.warn(text);
+    session.record_warnings("  warning: " + text + '\n');
   }
 }
 

@@ -220,6 +220,7 @@ class SweepRunner {
     };
     if (session_.is_human()) session_.show(summary(session_.style()));
     session_.explain(summary(session_.plain_style()));
+    session_.record_warnings(summary_.warnings_summary(session_.plain_style()));
     show_failures();
     if (session_.flags().keep == Keep::all && !summary_.reported_seed()) point_at_last_run();
     if (!interrupted) {

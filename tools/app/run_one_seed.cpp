@@ -57,6 +57,7 @@ void run_one_seed(RunSession& session, const ValidatedScenario& validated, std::
   }
   run.print_outcome(is_news);
   session.add_run(validated, run.record(), flags.decisions ? decisions_json(run.result()) : Json());
+  session.record_warnings(warnings_text(session.plain_style(), run.record()));
   warn_about_unused_overrides(session, validated, seed, run.record().unused_overrides, stacks);
   session.close(validated, summary);
   if (const int signal = Watchdog::interrupted()) session.interrupt(signal);

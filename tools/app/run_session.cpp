@@ -49,7 +49,6 @@ void RunSession::explain(const std::string& report_text) {
 
 void RunSession::warn(const std::string& text) {
   if (!warned_.insert(text).second) return;
-  warnings_ += list_item_line("warning: ", text);
   const Style style = style_for(env_, flags_.color, env_.err_is_terminal);
   env_.err << list_item_line(style.painted(Tint::doubt, "warning:") + ' ', text);
 }
@@ -176,7 +175,6 @@ void RunSession::close(const ValidatedScenario& validated, const SweepSummary& s
   TestCase& test = add_case(validated, status);
   test.seeds = summary.run();
   test.checks = summary.checks();
-  test.warnings += summary.warnings_summary(plain_style());
   for (const SweepSummary::Kind& kind : summary.failures()) {
     test.failures.push_back({kind, rerun_command(validated, {kind.first_seed, kind.first_seed})});
   }
@@ -209,7 +207,6 @@ void RunSession::report_empty(const std::string& folder) {
   test.folder = test.name = test.file = folder;
   test.status = TestCase::Status::error;
   test.report_text = text;
-  test.warnings = std::exchange(warnings_, {});
   const SweepSummary::Kind kind = {RunVerdict::inconclusive, false, "", "", 0, text, 0, 0};
   test.failures.push_back({kind, sim_command("run " + shell_quote(folder))});
 }

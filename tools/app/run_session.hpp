@@ -40,10 +40,12 @@ class RunSession {
   void show(const std::string& report_text);
   /// Appends `report_text` to the current scenario's text for JUnit and CI output; see `TestCase`.
   void explain(const std::string& report_text);
+  /// Appends `lines` to the current scenario's warnings for JUnit output. Prints nothing.
+  void record_warnings(const std::string& lines) { warnings_ += lines; }
   /// Reports the outcome of writing the `--diagram` file. `problem` is empty on success. An error
   /// is printed as a warning and does not change the verdict.
   void report_diagram(const std::string& problem);
-  /// Prints a warning to stderr and adds it to the current test case, suppressing duplicates.
+  /// Prints a warning to stderr, suppressing duplicates.
   void warn(const std::string& text);
   /// Returns the command that reruns `seeds` with this session's settings, e.g. "sim run FILE
   /// --seed N".
@@ -116,7 +118,7 @@ class RunSession {
   std::vector<std::string> empty_folders_;
   TestCases cases_;
   std::string report_;    // text for the next test case
-  std::string warnings_;  // likewise
+  std::string warnings_;  // warnings for the next test case
   std::chrono::steady_clock::time_point opened_ = std::chrono::steady_clock::now();
 };
 

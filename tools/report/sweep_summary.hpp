@@ -104,7 +104,8 @@ class SweepSummary {
   /// `interrupted` is true if the user stopped it.
   std::string text(const Style& style, std::int64_t wall_ns, bool interrupted) const;
   /// Returns the part of `text()` that lists the warnings that most seeds share, nondeterminism in
-  /// any seed, the faults that took effect in no seed, and the checks that no seed evaluated.
+  /// any seed, the faults that took effect in no seed, the checks that no seed evaluated, and
+  /// whether the sweep lacks evidence.
   std::string warnings_summary(const Style& style) const;
   /// Returns the statistical note printed below the summary. If all seeds passed, it gives an upper
   /// bound on the failure rate and the gaps in coverage. If some failed, it gives the number of

@@ -3,6 +3,7 @@
 #include <dirent.h>
 #include <fcntl.h>
 #include <linux/futex.h>
+#include <sys/resource.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
 #include <sys/uio.h>
@@ -10,10 +11,12 @@
 
 #include <algorithm>
 #include <array>
+#include <cerrno>
 #include <cstdlib>
 #include <ctime>
 #include <sstream>
 #include <string_view>
+#include <system_error>
 #include <utility>
 
 namespace ordeal::tools {
@@ -28,8 +31,21 @@ struct Call {
   std::array<unsigned long, 6> arguments{};
 };
 
+// Returns true if opening a file failed at the soft limit on open files, which is then raised.
+// Throws at the hard limit, because a thread that cannot be observed would appear idle.
+bool should_open_again() {
+  const int error = errno;
+  if (error != EMFILE && error != ENFILE) return false;
+  rlimit limit{};
+  ::getrlimit(RLIMIT_NOFILE, &limit);
+  const bool is_below = std::exchange(limit.rlim_cur, limit.rlim_max) != limit.rlim_max;
+  if (is_below && ::setrlimit(RLIMIT_NOFILE, &limit) == 0) return true;
+  throw std::system_error(error, std::generic_category(), "observing a program's threads");
+}
+
 Descriptor opened(const std::string& path, int flags = 0) {
-  return Descriptor(::open(path.c_str(), O_RDONLY | O_CLOEXEC | flags));
+  const int number = ::open(path.c_str(), O_RDONLY | O_CLOEXEC | flags);
+  return number < 0 && should_open_again() ? opened(path, flags) : Descriptor(number);
 }
 
 std::string content_of(const Descriptor& file) {
@@ -155,6 +171,7 @@ ThreadMonitor::Process ThreadMonitor::process_of(pid_t id) {
   Process process{id, opened(path, O_DIRECTORY), 0, {}};
   process.links = links_of(process.folder);
   DIR* folder = ::opendir(path.c_str());
+  if (folder == nullptr && should_open_again()) return process_of(id);
   if (folder == nullptr) return process;  // the process has exited
   while (const dirent* entry = ::readdir(folder)) {
     if (entry->d_name[0] == '.') continue;
@@ -259,7 +276,9 @@ Activity ThreadMonitor::sample_activity() {
       if (all == Activity::busy) return all;
     }
   }
-  return cpu_time() == before ? all : Activity::busy;
+  // A thread or process that started after the list was made has not been sampled.
+  const bool is_complete = std::ranges::none_of(processes_, &ThreadMonitor::has_changed);
+  return is_complete && cpu_time() == before ? all : Activity::busy;
 }
 
 }  // namespace ordeal::tools

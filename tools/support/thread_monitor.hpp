@@ -28,7 +28,8 @@ class ThreadMonitor {
   explicit ThreadMonitor(pid_t program);
 
   /// Samples the program's activity. A result of `idle` or `sleeping` means that there was an
-  /// instant at which all threads were blocked.
+  /// instant at which all threads were blocked. Throws `std::system_error` if the program has more
+  /// threads than the hard limit on open files allows to observe.
   Activity sample_activity();
   /// Returns the CPU time used by all threads except the monitor threads of language runtimes.
   std::chrono::nanoseconds cpu_time() const;
