@@ -32,12 +32,16 @@ bool Membership::is_majority(const Members& servers) const {
   return is_majority_of(members(), servers) && (!is_joint() || is_majority_of(outgoing(), servers));
 }
 
-bool Membership::may_campaign(sim::NodeId server, LogIndex commit_index) const {
+bool Membership::may_campaign(sim::NodeId server, LogIndex committed_index) const {
   // Pitfall: if the committed configuration is joint, its outgoing members are still needed. One of
   // them may be the only server with the C_new entry, and would refuse to vote for any other.
-  const Configuration& committed = configuration_at(commit_index);
+  const Configuration& committed = configuration_at(committed_index);
   return has(server) || holds(outgoing(), server) || holds(committed.members, server) ||
          holds(committed.outgoing, server);
+}
+
+LogIndex Membership::committed_through() const {
+  return configurations_[std::max<std::size_t>(configurations_.size(), 2) - 2].since;
 }
 
 void Membership::change(LogIndex index, const Entry& entry, bool use_joint_consensus) {

@@ -32,7 +32,11 @@ class Membership {
   bool is_majority(const Members& servers) const;
   /// Returns true if `server` may start an election. A server that is being removed may do so until
   /// its removal is committed, because the cluster may still need it. A learner may not.
-  bool may_campaign(sim::NodeId server, LogIndex commit_index) const;
+  /// The configuration at `committed_index` is taken as the latest committed one.
+  bool may_campaign(sim::NodeId server, LogIndex committed_index) const;
+  /// Returns the log index of the last configuration but one, or of the only one. That entry is
+  /// committed, because a leader starts a change only after the previous change is committed.
+  LogIndex committed_through() const;
   /// Returns the log index of the latest configuration.
   LogIndex changed_at() const { return configurations_.back().since; }
 

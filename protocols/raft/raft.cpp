@@ -176,7 +176,12 @@ void Raft::wait_for_election(sim::Duration span) {
 void Raft::on_election_timeout() {
   const sim::Duration left = election_timer_start_ + election_timeout_ - node_.clock().monotonic();
   if (left > sim::Duration::zero()) return wait_for_election(left);
-  if (!members_.may_campaign(node_.id(), commit_index_)) return restart_election_timer();
+  // Pitfall: the commit index is volatile. After a restart it may precede the entry that added this
+  // server, which would then take itself for a learner although its removal is not committed.
+  const LogIndex inferred =
+      options_.rules.removed_server_campaigns ? members_.committed_through() : 0;
+  if (!members_.may_campaign(node_.id(), std::max(commit_index_, inferred)))
+    return restart_election_timer();
   if (options_.pre_vote) return run_pre_vote();
   become_candidate(ElectionReason::by_timeout);
 }

@@ -75,8 +75,10 @@ struct Rules {
   bool change_needs_own_commit = true;
   bool replacement_is_joint = true;  ///< Replacing a member goes through a joint configuration.
   bool joint_change_is_committed = true;  ///< C_old,new is committed before C_new is appended.
-  bool lease_ends_with_transfer = true;   ///< A leader gives up its lease when it sends TimeoutNow.
-  bool entry_is_synced = true;            ///< A follower syncs entries before it acknowledges them.
+  /// A server whose removal is not known to be committed starts elections, even after a restart.
+  bool removed_server_campaigns = true;
+  bool lease_ends_with_transfer = true;  ///< A leader gives up its lease when it sends TimeoutNow.
+  bool entry_is_synced = true;           ///< A follower syncs entries before it acknowledges them.
   /// A position in the compacted prefix passes the AppendEntries consistency check.
   bool compacted_entries_match = true;
   bool write_error_is_fatal = true;  ///< A leader does not continue after a disk write error.

@@ -159,6 +159,7 @@ std::vector<Prerequisite> prerequisites() {
        "on"},
       {{"lease_kept_in_transfer"}, kNeedsCommand, "transfer"},
       {{"members_change_before_own_commit"}, kNeedsCommand, "add|remove|replace"},
+      {{"restart_forgets_membership"}, kNeedsCommand, "remove|replace"},
       {{"replacement", "replace_without_joint_consensus", "joint_change_ends_uncommitted"},
        kNeedsCommand,
        "replace"},

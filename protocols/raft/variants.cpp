@@ -86,6 +86,10 @@ std::vector<Variant<Rules>> membership_variants() {
         "a leader leaves the joint configuration before it is committed: a server that missed it "
         "can be elected by the old members alone"},
        &Rules::joint_change_is_committed},
+      {{"restart_forgets_membership",
+        "a server that restarts before its own removal is committed does not start elections: no "
+        "other server may be able to win one"},
+       &Rules::removed_server_campaigns},
   };
 }
 

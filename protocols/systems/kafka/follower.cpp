@@ -51,6 +51,9 @@ void Replica::follow(Epoch epoch) {
   // they may also have been acknowledged.
   if (!options_.rules.truncate_by_leader_epoch)
     log_.truncate(std::min(high_watermark_, log_.end()));
+  // Pitfall: a fetch acknowledges the whole log. Records from an earlier epoch may not be durable
+  // yet, either because their sync is still running or because this broker appended them as leader.
+  if (options_.rules.new_follower_flushes) log_.flush();
   while (follows(epoch)) {
     const ReplicaState self{log_.last_epoch(), epoch, broker_epoch_};
     const Fetch request{partition_, log_.end(), self};

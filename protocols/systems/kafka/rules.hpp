@@ -32,6 +32,7 @@ struct Rules {
 
   // Log
   bool truncate_by_leader_epoch = true;  ///< followers truncate by leader epoch (KIP-101)
+  bool new_follower_flushes = true;      ///< the log is flushed before the first fetch of an epoch
   bool poll_ends_at_watermark = true;    ///< consumers read only below the high watermark
   bool sequence_is_checked = true;       ///< producer retries are not appended twice
 

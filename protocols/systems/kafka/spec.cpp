@@ -51,6 +51,10 @@ const std::vector<Variant<Rules>>& variants() {
         "a follower truncates to its high watermark on every leader change: it may drop "
         "acknowledged records (before KIP-101)"},
        &Rules::truncate_by_leader_epoch},
+      {{"fetch_before_flush",
+        "a new follower reports records of an earlier epoch that it has not synced: it joins the "
+        "ISR and may lose committed records, even with flush: always"},
+       &Rules::new_follower_flushes},
       {{"poll_beyond_watermark",
         "consumers read beyond the high watermark: such a record may be lost and its offset "
         "reused"},
@@ -148,6 +152,7 @@ ProtocolSpec spec() {
   spec.variants = variant_specs(variants());
   spec.prerequisites = {
       {{"ignore_min_insync"}, "min_insync", "!1"},
+      {{"fetch_before_flush"}, "flush", "always"},
       {{"workload log-transactions"}, "transactions", "on"},
       {{"transactions", "isolation", "abort_every", "markers_before_decision",
         "forget_prepared_transactions", "no_transaction_timeout", "ignore_producer_epoch",
