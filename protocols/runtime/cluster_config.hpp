@@ -6,12 +6,14 @@
 //   n2      7002            # a port on 127.0.0.1
 //   zk1     db7:7003        group=zookeeper
 
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "protocols/api/protocol_spec.hpp"
 #include "sim/real/address.hpp"
 #include "sim/real/setup_error.hpp"
+#include "sim/real/tls.hpp"
 
 /// Runs a protocol on real sockets, files and clocks. Functions report errors by throwing
 /// SetupError. See docs/guide/52_run_on_real_machines.md.
@@ -19,6 +21,7 @@ namespace ordeal::protocols::runtime {
 
 using sim::real::Address;
 using sim::real::SetupError;
+using sim::real::TlsFiles;
 
 /// The clients of a real cluster are c1 to c1000. Their ids follow those of the servers.
 inline constexpr std::uint32_t kClientsMax = 1'000;
@@ -39,6 +42,8 @@ struct ClusterConfig {
   std::string variant = {};            ///< Empty for the correct protocol.
   Settings settings = {};              ///< Those that are missing have their defaults.
   std::size_t stack_size = 256 << 10;  ///< Of each fiber, in bytes.
+  /// This process's credentials for mutual TLS. All processes use TLS, or none.
+  std::optional<TlsFiles> tls = {};
 };
 
 /// Returns the servers in the peers file `path`, ordered by their groups in `spec`. An error names

@@ -30,12 +30,10 @@ sim::Node& find_node(sim::World& world, const ClusterConfig& config, Host::Role 
                                    std::to_string(kClientsMax));
 }
 
-Address default_listen_address(const Peer& peer) {
-  if (peer.address.is_loopback()) return peer.address;
-  throw SetupError(sim::real::kCannotListen,
-                   "the address of " + peer.name + " is not on loopback, and peers are not " +
-                       "authenticated; if the network is trusted, add --listen " +
-                       peer.address.text());
+std::optional<sim::real::TlsCredentials> credentials_of(const ClusterConfig& config,
+                                                        Host::Role role) {
+  if (!config.tls) return std::nullopt;
+  return sim::real::TlsCredentials(*config.tls, role == Host::Role::server);
 }
 
 std::vector<Address> addresses_of(const ClusterConfig& config) {
@@ -51,13 +49,11 @@ Host::Host(const ProtocolSpec& spec, const ClusterConfig& config, Role role,
     : world_(real_world_options(config)),
       cluster_(add_cluster(world_, spec, config)),
       node_(find_node(world_, config, role, name)),
-      listen_(role == Role::server && !listen
-                  ? default_listen_address(config.peers[node_.id().value])
-                  : listen),
+      listen_(role == Role::server && !listen ? config.peers[node_.id().value].address : listen),
       // The monotonic clock is the time since boot, so it does not go back at a restart.
       reactor_(world_, sim::Duration::zero()),
-      gateway_(reactor_,
-               {spec.name, addresses_of(config), node_.id(), 1, listen_, role == Role::server}) {
+      gateway_(reactor_, {spec.name, addresses_of(config), node_.id(), 1, listen_,
+                          role == Role::server, credentials_of(config, role)}) {
   world_.disable_buggify();
   world_.run_until(reactor_.now());
   reactor_.correct_wall_clock(node_.id());

@@ -16,7 +16,7 @@ class Host {
   enum class Role { server, client };
 
   /// Prepares to run the server or client `name`, which is down until it is started in world().
-  /// A server listens on `listen` or, by default, on its own address if that is on loopback.
+  /// A server listens on `listen` or, by default, on its own address.
   /// REQUIRES: `spec` outlives this object.
   Host(const ProtocolSpec& spec, const ClusterConfig& config, Role role, const std::string& name,
        std::optional<Address> listen = {});

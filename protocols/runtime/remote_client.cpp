@@ -1,12 +1,21 @@
 #include "protocols/runtime/remote_client.hpp"
 
 namespace ordeal::protocols::runtime {
+namespace {
+
+std::string default_name(const ClusterConfig& config) {
+  if (!config.tls) return "";
+  const sim::real::TlsCredentials credentials(*config.tls, /*is_server=*/false);
+  return credentials.names().empty() ? "" : credentials.names().front();
+}
+
+}  // namespace
 
 RemoteClient::RemoteClient(const ProtocolSpec& spec, const ClusterConfig& config,
                            const std::string& name, ClientOptions options)
     : spec_(spec),
       options_(std::move(options)),
-      identity_(name),
+      identity_(name.empty() ? default_name(config) : name),
       host_(spec, config, Host::Role::client, identity_.name()) {
   if (options_.timeout <= sim::Duration::zero())
     throw SetupError(sim::real::kBadFlag, "a client needs a positive ClientOptions::timeout");

@@ -12,9 +12,9 @@ namespace ordeal::protocols::runtime {
 /// A blocking client. Must be used from one thread.
 class RemoteClient {
  public:
-  /// `name` is one of c1 to c1000, or empty for any free one; see ClientIdentity. Clients on
-  /// different machines must be given different names. `options.timeout` must be positive.
-  /// REQUIRES: `spec` outlives this object.
+  /// `name` is one of c1 to c1000, or empty for any free one; see ClientIdentity. With TLS,
+  /// empty means the first name in the certificate. Clients on different machines must be given
+  /// different names. `options.timeout` must be positive. REQUIRES: `spec` outlives this object.
   RemoteClient(const ProtocolSpec& spec, const ClusterConfig& config, const std::string& name,
                ClientOptions options);
   ~RemoteClient();

@@ -2,6 +2,7 @@
 
 #include <sys/resource.h>
 
+#include <algorithm>
 #include <csignal>
 
 #include "protocols/runtime/host.hpp"
@@ -36,6 +37,37 @@ std::string owner_of(const ProtocolSpec& spec, const ClusterConfig& config,
   return owner;
 }
 
+// Throws unless only authenticated peers or local processes can connect, or the user has opted out.
+void check_exposure(const ClusterConfig& config, const ServerOptions& options) {
+  if (config.tls && options.is_insecure)
+    throw SetupError(sim::real::kBadFlag, "--insecure has no effect with TLS; remove it");
+  const auto peer = std::ranges::find(config.peers, options.node, &Peer::name);
+  if (config.tls || peer == config.peers.end()) return;  // Host reports an unknown name.
+  const Address address = options.listen.value_or(peer->address);
+  if (address.is_loopback()) {
+    if (options.is_insecure) write_log(Severity::warning, "--insecure has no effect on loopback");
+  } else if (options.is_insecure) {
+    write_log(Severity::warning, "without TLS, anyone who can connect to " + address.text() +
+                                     " can read and change all data");
+  } else {
+    throw SetupError(sim::real::kCannotListen,
+                     address.text() + " is not on loopback, and peers are not authenticated; add " +
+                         "--cert, --key and --cacert or, on a trusted network, --insecure");
+  }
+}
+
+void warn_about_variant(const ProtocolSpec& spec, const std::string& name) {
+  const auto variant = std::ranges::find(spec.variants, name, &VariantSpec::name);
+  if (variant == spec.variants.end()) return;
+  const std::string rule(72, '*');
+  for (const std::string& line :
+       {rule,
+        "DO NOT USE THIS SERVER FOR REAL DATA: it runs the deliberately broken variant " + name,
+        variant->about, rule}) {
+    write_log(Severity::warning, line);
+  }
+}
+
 class Server {
  public:
   Server(const ProtocolSpec& spec, const ClusterConfig& config, const ServerOptions& options)
@@ -51,10 +83,9 @@ class Server {
                     (unit.empty() ? "" : unit + std::to_string(node.role_number())));
     });
     write_log(Severity::info, options.node + " of " + spec.name + " is listening on " +
-                                  host_.address()->text() + ", with its files in " +
-                                  options.data_directory);
-    if (!config.variant.empty())
-      write_log(Severity::warning, "this is the deliberately broken variant " + config.variant);
+                                  host_.address()->text() + (config.tls ? " with TLS" : "") +
+                                  ", with its files in " + options.data_directory);
+    warn_about_variant(spec, config.variant);
     if (options.is_supervised) supervisor_.emplace(host_);
   }
   // The program's destructor may use the directory and the gateway.
@@ -116,6 +147,7 @@ int serve(const ProtocolSpec& spec, const ClusterConfig& config, const ServerOpt
   std::signal(SIGPIPE, SIG_IGN);  // The reader of the log may go away.
   sim::real::log_fatal_signals();
   raise_descriptor_limit();
+  check_exposure(config, options);
   try {
     return Server(spec, config, options).run();
   } catch (const std::system_error& error) {

@@ -15,12 +15,13 @@
 namespace ordeal::protocols::runtime {
 
 struct ServerOptions {
-  std::string node;            ///< The name of this server.
-  std::string data_directory;  ///< Created if it does not exist.
-  /// Default: the server's own address, which must then be on loopback.
-  std::optional<Address> listen = {};
+  std::string node;                    ///< The name of this server.
+  std::string data_directory;          ///< Created if it does not exist.
+  std::optional<Address> listen = {};  ///< Default: the server's own address.
   /// If true, the server obeys `sim cluster` on standard input; see supervision.hpp.
   bool is_supervised = false;
+  /// Must be true to listen beyond loopback without TLS, and false with TLS.
+  bool is_insecure = false;
 };
 
 /// Serves until SIGTERM, SIGINT or SIGHUP arrives, and logs to standard error. Returns 0 after a

@@ -15,8 +15,11 @@ constexpr const char* kUsage = R"( --node NAME --peers FILE --data DIR [flags]
   --node NAME           the server to run
   --peers FILE          one line for each server, such as "n1 127.0.0.1:7001"
   --data DIR            the directory of this server's files; created if necessary
-  --listen HOST:PORT    default: the server's address, if it is on loopback. Peers are not
-                        authenticated, so use only a trusted network
+  --listen HOST:PORT    default: the server's address in the peers file
+  --cert FILE           for mutual TLS: the certificate for the server's name, in PEM format
+  --key FILE            the private key of that certificate
+  --cacert FILE         the certificate authority of all servers and clients
+  --insecure            listen beyond loopback without TLS; only for a trusted network
   --setting NAME=VALUE  change a setting; repeatable
   --variant NAME        run a deliberately broken variant
   --stack BYTES         the size of each fiber's stack
@@ -28,6 +31,8 @@ constexpr option kFlags[] = {
     {"data", required_argument, nullptr, 0},    {"listen", required_argument, nullptr, 0},
     {"setting", required_argument, nullptr, 0}, {"variant", required_argument, nullptr, 0},
     {"stack", required_argument, nullptr, 0},   {"supervised", no_argument, nullptr, 0},
+    {"cert", required_argument, nullptr, 0},    {"key", required_argument, nullptr, 0},
+    {"cacert", required_argument, nullptr, 0},  {"insecure", no_argument, nullptr, 0},
     {"help", no_argument, nullptr, 0},          {}};
 
 using Flags = std::map<std::string, std::string>;
@@ -70,13 +75,19 @@ int parse_and_serve(int argc, char** argv, const ProtocolSpec& spec) {
     check_usage(!flags[name].empty(), "--" + name + " is required");
   config.peers = read_peers(flags["peers"], spec);
   config.variant = flags["variant"];
+  if (flags.contains("cert") || flags.contains("key") || flags.contains("cacert")) {
+    for (const std::string name : {"cert", "key", "cacert"})
+      check_usage(!flags[name].empty(), "for TLS, --" + name + " is required");
+    config.tls = {flags["cert"], flags["key"], flags["cacert"]};
+  }
   if (flags.contains("stack")) {
     const std::optional<Value> bytes = Value::parse(flags["stack"]);
     const auto* size = bytes ? bytes->get_if<std::int64_t>() : nullptr;
     check_usage(size != nullptr && *size > 0 && *size <= 1 << 30, "--stack takes up to 2^30 bytes");
     config.stack_size = static_cast<std::size_t>(*size);
   }
-  ServerOptions options{flags["node"], flags["data"], {}, flags.contains("supervised")};
+  ServerOptions options{
+      flags["node"], flags["data"], {}, flags.contains("supervised"), flags.contains("insecure")};
   if (flags.contains("listen")) options.listen = parse_listen_address(flags["listen"]);
   return serve(spec, config, options);
 }

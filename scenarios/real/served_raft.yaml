@@ -8,7 +8,7 @@ nodes:
   - name: server
     count: 3
     command: ["{sim}", serve, raft.yaml, --node, "n{index}", --peers, peers, --data, state,
-              --listen, "{address}:7000"]
+              --listen, "{address}:7000", --insecure]
     files:
       raft.yaml: |
         sim: 1

@@ -4,6 +4,7 @@
 
 #include <boost/asio/connect.hpp>
 #include <boost/asio/post.hpp>
+#include <boost/asio/ssl/error.hpp>
 #include <boost/asio/write.hpp>
 
 #include "sim/real/codec.hpp"
@@ -15,6 +16,16 @@ using boost::system::error_code;
 
 constexpr auto kHandshakeTimeout = std::chrono::seconds(2);
 constexpr std::size_t kIncompleteBytesMax = 256 << 20;
+
+// A TLS record with the fatal alert "handshake failure" (RFC 8446, sections 5.1 and 6). OpenSSL
+// sends nothing to a peer that does not use TLS, which could then not report the reason.
+constexpr std::array<char, 7> kTlsAlert = {21, 3, 3, 0, 2, 2, 40};
+
+// Returns true if `bytes` begins with a TLS alert or handshake record. No handshake frame has a
+// length that begins with these bytes, unless the name of its protocol has over 700 characters.
+bool is_tls_record(std::string_view bytes) {
+  return bytes.starts_with("\x15\x03") || bytes.starts_with("\x16\x03");
+}
 
 // The bytes of incomplete frames in all connections of this thread.
 thread_local std::size_t incomplete_bytes = 0;
@@ -33,19 +44,22 @@ void set_socket_options(int socket) {
 
 }  // namespace
 
-FrameStream::FrameStream(Socket socket, OnFrame on_frame, OnClose on_close)
+FrameStream::FrameStream(Socket socket, const TlsCredentials* credentials, OnFrame on_frame,
+                         OnClose on_close)
     : socket_(std::move(socket)),
       resolver_(socket_.get_executor()),
       deadline_(socket_.get_executor()),
       on_frame_(std::move(on_frame)),
-      on_close_(std::move(on_close)) {}
+      on_close_(std::move(on_close)) {
+  if (credentials != nullptr) tls_.emplace(socket_, credentials->context());
+}
 
 FrameStream::~FrameStream() { incomplete_bytes -= received_.size(); }
 
 void FrameStream::dial(const Address& address, std::string handshake) {
   limit_handshake();
   const auto on_connect = [self = shared_from_this(), handshake](error_code error, auto&&...) {
-    error || self->is_closed_ ? self->close(error.message()) : self->start(handshake);
+    error || self->is_closed_ ? self->close(error.message()) : self->start(Side::client, handshake);
   };
   error_code is_name;
   const auto numeric = boost::asio::ip::make_address(address.host, is_name);
@@ -58,13 +72,43 @@ void FrameStream::dial(const Address& address, std::string handshake) {
       });
 }
 
-void FrameStream::start(std::string_view handshake) {
+void FrameStream::accept(std::string handshake) { start(Side::server, std::move(handshake)); }
+
+void FrameStream::start(Side side, std::string handshake) {
   error_code ignored;
   remote_host = socket_.remote_endpoint(ignored).address().to_string();
   set_socket_options(socket_.native_handle());
   limit_handshake();
-  send(handshake);
-  read();
+  const auto begin = [self = shared_from_this(), side, handshake](error_code error) {
+    if (self->is_closed_) return;
+    if (error && side == Side::server) {
+      ::send(self->socket_.native_handle(), kTlsAlert.data(), kTlsAlert.size(),
+             MSG_DONTWAIT | MSG_NOSIGNAL);
+    }
+    if (error) return self->fail(error);
+    self->send(handshake);
+    self->read();
+  };
+  tls_ ? tls_->async_handshake(side, begin) : begin({});
+}
+
+std::vector<std::string> FrameStream::peer_names() {
+  return certified_names(SSL_get0_peer_certificate(tls_->native_handle()));
+}
+
+void FrameStream::fail(error_code error) {
+  if (error == boost::asio::error::eof || error == boost::asio::ssl::error::stream_truncated)
+    return close("closed by the peer");
+  if (error.category() != boost::asio::error::get_ssl_category()) return close(error.message());
+  if (const long result = SSL_get_verify_result(tls_->native_handle()); result != X509_V_OK) {
+    return close(std::string("the peer's certificate is not trusted: ") +
+                     X509_verify_cert_error_string(result),
+                 true);
+  }
+  const int reason = ERR_GET_REASON(static_cast<unsigned>(error.value()));
+  const bool is_plain =
+      reason == SSL_R_WRONG_VERSION_NUMBER || reason == SSL_R_PACKET_LENGTH_TOO_LONG;
+  close(is_plain ? "the peer does not use TLS" : "TLS failed: " + error.message(), true);
 }
 
 void FrameStream::limit_handshake() {
@@ -75,20 +119,21 @@ void FrameStream::limit_handshake() {
 }
 
 void FrameStream::read() {
-  socket_.async_read_some(boost::asio::buffer(buffer_),
-                          [self = shared_from_this()](error_code error, std::size_t n) {
-                            if (error == boost::asio::error::eof)
-                              return self->close("closed by the peer");
-                            if (error) return self->close(error.message());
-                            self->received_.append(self->buffer_.data(), n);
-                            incomplete_bytes += n;
-                            self->take_frames();
-                            if (!self->is_closed_) self->read();
-                          });
+  const auto on_read = [self = shared_from_this()](error_code error, std::size_t size) {
+    if (error) return self->fail(error);
+    self->received_.append(self->buffer_.data(), size);
+    incomplete_bytes += size;
+    self->take_frames();
+    if (!self->is_closed_) self->read();
+  };
+  const auto buffer = boost::asio::buffer(buffer_);
+  tls_ ? tls_->async_read_some(buffer, on_read) : socket_.async_read_some(buffer, on_read);
 }
 
 void FrameStream::take_frames() {
   std::string_view rest = received_;
+  if (!is_established_ && is_tls_record(rest))
+    return close("the peer uses TLS, but this process has no certificate", true);
   try {
     while (!is_closed_) {
       const auto body = take_frame(rest, is_established_ ? kFrameBytesMax : kHelloBytesMax);
@@ -117,12 +162,13 @@ void FrameStream::send(std::string_view frames) {
 
 void FrameStream::write() {
   writing_.swap(queued_);
-  boost::asio::async_write(socket_, boost::asio::buffer(writing_),
-                           [self = shared_from_this()](error_code error, std::size_t) {
-                             self->writing_.clear();
-                             if (error) return self->close(error.message());
-                             if (!self->queued_.empty()) self->write();
-                           });
+  const auto on_written = [self = shared_from_this()](error_code error, std::size_t) {
+    self->writing_.clear();
+    if (error) return self->fail(error);
+    if (!self->queued_.empty()) self->write();
+  };
+  const auto buffer = boost::asio::buffer(writing_);
+  tls_ ? async_write(*tls_, buffer, on_written) : async_write(socket_, buffer, on_written);
 }
 
 void FrameStream::close(const std::string& reason, bool is_peer_at_fault) {

@@ -67,6 +67,8 @@ Gateway::Gateway(Reactor& reactor, GatewayOptions options)
     hello_.cluster = fold(hello_.cluster, hash_bytes(world_.node({id}).name()));
     links_.emplace_back(new Link{{id}, boost::asio::steady_timer(context)});
   }
+  for (std::uint32_t i = 0; options_.tls && i < options_.local_count; ++i)
+    options_.tls->require_name(world_.node({options_.first_local.value + i}).name());
   world_.network().use_external(*this);
   if (!options_.listen) return;
   try {
@@ -137,7 +139,7 @@ bool Gateway::has_backlog() const {
 
 void Gateway::dial(Link& link) {
   link.stream = std::make_shared<FrameStream>(
-      tcp::socket(reactor_.context()),
+      tcp::socket(reactor_.context()), credentials(),
       [this, &link](FrameStream&, std::string_view body) { on_link_frame(link, body); },
       [this, &link](FrameStream&, const std::string& reason, bool is_peer_at_fault) {
         on_link_close(link, reason, is_peer_at_fault);
@@ -189,10 +191,10 @@ void Gateway::accept() {
       return listener_->retry.async_wait([this](boost::system::error_code) { accept(); });
     }
     ++listener_->connections;
-    std::make_shared<FrameStream>(std::move(socket),
+    std::make_shared<FrameStream>(std::move(socket), credentials(),
                                   std::bind_front(&Gateway::on_accepted_frame, this),
                                   std::bind_front(&Gateway::on_accepted_close, this))
-        ->start(encode_frame(hello_, program_types()));
+        ->accept(encode_frame(hello_, program_types()));
     accept();
   });
 }
@@ -233,6 +235,15 @@ void Gateway::check_handshake(FrameStream& stream, std::string_view body) const 
   if (hello.count == 0 || (is_server && hello.count > 1) || is_local({hello.first}) ||
       std::uint64_t{hello.first} + hello.count > world_.node_count()) {
     throw MalformedInput("the peer has an invalid node id, or ours");
+  }
+  if (options_.tls) {
+    const std::vector<std::string> certified = stream.peer_names();
+    for (std::uint32_t id = hello.first; id < hello.first + hello.count; ++id) {
+      const std::string& name = world_.node({id}).name();
+      if (std::ranges::count(certified, name) != 0) continue;
+      throw MalformedInput("the peer claims to be " + name + ", but its certificate is for " +
+                           names_text(certified));
+    }
   }
   stream.first_node = hello.first;
   stream.node_count = hello.count;

@@ -5,7 +5,8 @@
 // A process sends to a server on a connection that it opens on demand. Clients have no address: a
 // server sends to a client on the connection that the client opened. The messages of one link
 // arrive in order and at most once. They are lost if a connection breaks or a queue is full, which
-// protocols must tolerate anyway. Peers are not authenticated, and nothing is encrypted.
+// protocols must tolerate anyway. With TLS, a peer may run only the nodes that its certificate
+// names.
 
 #include <functional>
 #include <memory>
@@ -16,6 +17,7 @@
 #include "sim/real/address.hpp"
 #include "sim/real/codec.hpp"
 #include "sim/real/reactor.hpp"
+#include "sim/real/tls.hpp"
 
 namespace ordeal::sim::real {
 
@@ -29,12 +31,15 @@ struct GatewayOptions {
   std::uint32_t local_count = 1;
   std::optional<Address> listen = {};
   bool logs_connections = true;  ///< If false, only errors of peers are logged.
+  /// If empty, peers are not authenticated and nothing is encrypted.
+  std::optional<TlsCredentials> tls = {};
 };
 
 class Gateway final : public ExternalNetwork {
  public:
-  /// Attaches itself to the network of the reactor's World. Throws SetupError if it cannot listen.
-  /// REQUIRES: the World has all its nodes, and neither it nor `reactor` runs after this object.
+  /// Attaches itself to the network of the reactor's World. Throws SetupError if it cannot listen,
+  /// or if its certificate lacks the name of a local node. REQUIRES: the World has all its nodes,
+  /// and neither it nor `reactor` runs after this object.
   Gateway(Reactor& reactor, GatewayOptions options);
   Gateway(const Gateway&) = delete;
   Gateway& operator=(const Gateway&) = delete;
@@ -52,6 +57,7 @@ class Gateway final : public ExternalNetwork {
   using StreamPointer = std::shared_ptr<FrameStream>;
 
   bool is_local(NodeId node) const;
+  const TlsCredentials* credentials() const { return options_.tls ? &*options_.tls : nullptr; }
   void enqueue(const Envelope& envelope);
   void dial(Link& link);
   void on_link_frame(Link& link, std::string_view body);

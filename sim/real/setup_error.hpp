@@ -19,6 +19,8 @@ inline constexpr ErrorKind kNoPeersFile{"SRV001", 66};
 inline constexpr ErrorKind kCannotListen{"SRV002", 3};
 inline constexpr ErrorKind kBadDataDirectory{"SRV003", 3};
 inline constexpr ErrorKind kOnlySimulated{"SRV004", 65};
+inline constexpr ErrorKind kBadCredentials{"SRV007", 65};
+inline constexpr ErrorKind kNoCredentials{"SRV007", 66};
 
 /// what() returns the complete report, e.g. "error[SRV002]: cannot listen on ...".
 class SetupError : public std::runtime_error {

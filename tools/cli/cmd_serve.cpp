@@ -19,12 +19,19 @@ namespace runtime = protocols::runtime;
 struct RealNodeArgs {
   Args positionals;
   Args sets;
-  std::optional<std::string> node, peers, directory, listen;
+  std::optional<std::string> node, peers, directory, listen, certificate, key, authority;
+  bool is_insecure = false;
 };
 
 void add_cluster_flags(RealNodeArgs& args, CommandLine& line) {
   line.add({"--peers", "FILE", "one line for each node, such as \"n1 127.0.0.1:7001\""},
            args.peers);
+  line.add(
+      {"--cert", "FILE", "for mutual TLS: the certificate for this node's name, in PEM format"},
+      args.certificate);
+  line.add({"--key", "FILE", "the private key of that certificate"}, args.key);
+  line.add({"--cacert", "FILE", "the certificate authority of all servers and clients"},
+           args.authority);
   line.add({"--set", "PATH=VALUE", "set a key of the scenario; repeatable"}, args.sets);
   line.add_no_exec();
 }
@@ -33,13 +40,14 @@ CommandLine serve_command_line(RealNodeArgs& args) {
   CommandLine line("serve", "serve SCENARIO --node NAME --peers FILE --data DIR [flags]",
                    "runs one node of a scenario as a real server, on TCP, real files and real "
                    "clocks, until SIGTERM or Ctrl-C. Only the scenario's `nodes` section is used. "
-                   "Peers are not authenticated.",
+                   "Peers are authenticated only with --cert, --key and --cacert.",
                    {{"serve FILE --node n1 --peers peers.txt --data n1", "in each terminal"}});
   line.add_positionals("SCENARIO", args.positionals, 1, 1);
   line.add({"--node", "NAME", "the node to run"}, args.node);
   line.add({"--data", "DIR", "the directory of its files; created if necessary"}, args.directory);
-  line.add({"--listen", "HOST:PORT", "default: the node's address, if that is on loopback"},
-           args.listen);
+  line.add({"--listen", "HOST:PORT", "default: the node's address in the peers file"}, args.listen);
+  line.add({"--insecure", "", "listen beyond loopback without TLS; only for a trusted network"},
+           args.is_insecure);
   add_cluster_flags(args, line);
   return line;
 }
@@ -54,7 +62,8 @@ CommandLine client_command_line(RealNodeArgs& args) {
       {{"client FILE 'write x 1' 'read x' --peers peers.txt", "two requests"},
        {"client FILE --peers peers.txt", "an interactive client"}});
   line.add_positionals("SCENARIO", args.positionals, 1, 0);
-  line.add({"--node", "NAME", "c1 to c1000, distinct across machines; default: any free name"},
+  line.add({"--node", "NAME",
+            "c1 to c1000, distinct across machines; default: the certificate's, or any"},
            args.node);
   add_cluster_flags(args, line);
   return line;
@@ -70,6 +79,12 @@ runtime::ClusterConfig addressed_config(const ValidatedScenario& validated,
   require_flag(args.peers, "--peers FILE");
   runtime::ClusterConfig config = cluster_config_of(validated.scenario, *args.node);
   read_addresses(*args.peers, *validated.spec, config);
+  if (args.certificate || args.key || args.authority) {
+    require_flag(args.certificate, "for TLS, --cert FILE");
+    require_flag(args.key, "for TLS, --key FILE");
+    require_flag(args.authority, "for TLS, --cacert FILE");
+    config.tls = {*args.certificate, *args.key, *args.authority};
+  }
   for (const auto& [name, values] : validated.scenario.randomized_settings) {
     env.err << "warning[" << kNotAppliedCode << "]: the setting " << name << " is not drawn; it is "
             << config.settings.at(name) << '\n';
@@ -148,6 +163,7 @@ ExitCode cmd_serve(const Args& arguments, const ProtocolSpecs& specs, Environmen
     require_flag(args.node, "--node NAME");
     require_flag(args.directory, "--data DIR");
     runtime::ServerOptions options{*args.node, *args.directory};
+    options.is_insecure = args.is_insecure;
     if (args.listen) options.listen = runtime::parse_listen_address(*args.listen);
     return static_cast<ExitCode>(
         runtime::serve(*validated.spec, addressed_config(validated, args, env), options));

@@ -37,6 +37,7 @@ constexpr std::array kRuns = {
     OwnCodeSpec{"SRV004", "the scenario or protocol works only in simulation"},
     OwnCodeSpec{"SRV005", "a server of a local cluster did not start, or exited unasked"},
     OwnCodeSpec{"SRV006", "a part of the scenario has no effect on real processes"},
+    OwnCodeSpec{"SRV007", "a TLS certificate or key cannot be used"},
     OwnCodeSpec{"EVD002",
                 "a check that the scenario names was not evaluated: the run is inconclusive"},
     OwnCodeSpec{"EVD003", "no operation succeeded: the run is inconclusive"},

@@ -9,6 +9,7 @@ import random
 import resource
 import signal
 import socket
+import ssl
 import struct
 import subprocess
 import tempfile
@@ -31,7 +32,19 @@ def sized(fields):
     return bytes([len(fields)]) + fields
 
 
-class ServeTest(unittest.TestCase):
+def issue(file, name, *extensions, issuer='ca'):
+    """Writes FILE.crt and FILE.key, for the common name `name`. Without an issuer, it is a certificate authority."""
+    signing = ['-CA', f'{issuer}.crt', '-CAkey', f'{issuer}.key', '-addext', 'basicConstraints=CA:FALSE'] if issuer else []
+    subprocess.run(['openssl', 'req', '-x509', '-newkey', 'ed25519', '-noenc', '-subj', f'/CN={name}', *signing,
+                    *(word for extension in extensions for word in ('-addext', extension)),
+                    '-keyout', f'{file}.key', '-out', f'{file}.crt'], check=True, capture_output=True)
+
+
+def credentials(file):
+    return ['--cert', f'{file}.crt', '--key', f'{file}.key', '--cacert', 'ca.crt']
+
+
+class ClusterTest(unittest.TestCase):
     def setUp(self):
         os.chdir(self.enterContext(tempfile.TemporaryDirectory()))
         self.host = f'127.{random.randint(44, 250)}.{random.randrange(256)}.1'  # no other test has it
@@ -42,9 +55,9 @@ class ServeTest(unittest.TestCase):
     def command(self, node, data=None):
         return ['sim', 'serve', 'raft.yaml', '--node', node, '--peers', 'peers', '--data', data or node]
 
-    def start(self, node):
+    def start(self, node, *flags):
         with open(f'{node}.log', 'w') as log:
-            server = subprocess.Popen(self.command(node), stderr=log)
+            server = subprocess.Popen([*self.command(node), *flags], stderr=log)
         self.addCleanup(server.wait)
         self.addCleanup(server.kill)
         self.await_log(node, 'is listening')
@@ -72,6 +85,8 @@ class ServeTest(unittest.TestCase):
         self.assertIn(text, done.stderr)
         self.assertEqual(done.returncode, code)
 
+
+class ServeTest(ClusterTest):
     def test_writes_survive_shutdown_and_kill(self):
         for value, stop in enumerate([signal.SIGTERM, signal.SIGKILL, signal.SIGINT], 1):
             servers = [self.start(node) for node in ('n1', 'n2', 'n3')]
@@ -159,9 +174,114 @@ class ServeTest(unittest.TestCase):
                 ('n1 7001\n\nn2 7001\n', 65, 'peers:3: n1 at 127.0.0.1:7001 is already listed'),
                 ('n1 7001 region=a\n', 65, 'peers:1: expected group=NAME, zone=NAME or rack=NAME'),
                 ('n1 7001\nn2 7002\n', 65, 'no line gives the address of n3'),
-                ('n1 192.0.2.1:7001\nn2 7002\nn3 7003\n', 3, 'add --listen 192.0.2.1:7001')]:
+                ('n1 192.0.2.1:7001\nn2 7002\nn3 7003\n', 3, '192.0.2.1:7001 is not on loopback')]:
             Path('peers').write_text(peers)
             self.fails(self.command('n1'), code, text)
+
+    def test_listening_beyond_loopback_needs_a_flag(self):
+        command = [*self.command('n1'), '--listen', '192.0.2.1:7001']  # no machine has this address
+        self.fails(command, 3, 'on a trusted network, --insecure')
+        self.fails([*command, '--insecure'], 3, 'cannot listen on 192.0.2.1:7001')
+
+    def test_a_variant_is_served_with_a_warning(self):
+        self.start('n1', '--set', 'nodes.variant=vote_without_sync')
+        self.await_log('n1', 'DO NOT USE THIS SERVER FOR REAL DATA')
+        self.await_log('n1', 'a term has two leaders')
+
+
+class TlsTest(ClusterTest):
+    def setUp(self):
+        super().setUp()
+        issue('ca', 'authority', issuer=None)
+        issue('other_ca', 'authority', issuer=None)
+        issue('n1', 'host', 'subjectAltName=DNS:host.example,DNS:n1')
+        for name in ('n2', 'n3', 'c1'):
+            issue(name, name)
+
+    def context(self, side, file):
+        context = ssl.SSLContext(side)
+        context.check_hostname = False
+        context.verify_mode = ssl.CERT_NONE
+        if file:
+            context.load_cert_chain(f'{file}.crt', f'{file}.key')
+        return context
+
+    def connect_with(self, file):
+        connection = self.enterContext(socket.create_connection((self.host, 17041), timeout=120))
+        return self.enterContext(self.context(ssl.PROTOCOL_TLS_CLIENT, file).wrap_socket(connection))
+
+    def hello_of(self, first, count=1):
+        """Returns the handshake of n1, changed to other node ids."""
+        with self.connect_with('c1').makefile('rb') as stream:
+            length, _ = struct.unpack('<II', stream.read(8))
+            return frame(stream.read(length)[:-2] + bytes([first, count]))
+
+    def test_a_cluster_serves_over_tls(self):
+        for node in ('n1', 'n2'):
+            self.start(node, *credentials(node))
+        key = 'x' * 100_000  # several TLS records
+        self.assertEqual(self.client(*credentials('c1'), f'write {key} 1', f'read {key}'), ['ok', 'ok 1'])
+
+    def test_a_peer_without_a_trusted_certificate_gets_no_data(self):
+        self.start('n1', *credentials('n1'))
+        issue('foreign', 'n2', issuer='other_ca')
+        for file, reason in [(None, 'peer did not return a certificate'), ('foreign', 'certificate is not trusted')]:
+            with self.assertRaises((ssl.SSLError, ConnectionError)):
+                self.connect_with(file).recv(1)
+            self.await_log('n1', reason)
+
+    def test_a_peer_runs_only_the_nodes_that_its_certificate_names(self):
+        self.start('n1', *credentials('n1'))
+        issue('wildcard', 'n2', 'subjectAltName=DNS:*,DNS:N2')  # DNS names hide the common name
+        for file, first, count, reason in [
+                ('n3', 1, 1, 'claims to be n2, but its certificate is for "n3"'),
+                ('c1', 2, 1, 'claims to be n3, but its certificate is for "c1"'),
+                ('c1', 3, 2, 'claims to be c2, but its certificate is for "c1"'),
+                ('wildcard', 1, 1, 'claims to be n2, but its certificate is for "*", "N2"')]:
+            hello = self.hello_of(first, count)
+            connection = self.connect_with(file)
+            connection.sendall(hello)
+            while connection.recv(4096):
+                pass
+            self.await_log('n1', reason)
+
+    def test_a_server_with_the_certificate_of_another_gets_no_message(self):
+        self.start('n1', *credentials('n1'))
+        hello = self.hello_of(1)
+        listener = self.enterContext(socket.create_server((self.host, 17042)))
+        listener.settimeout(120)
+        connection = self.context(ssl.PROTOCOL_TLS_SERVER, 'n3').wrap_socket(listener.accept()[0], server_side=True)
+        with connection, connection.makefile('rb') as stream:
+            connection.sendall(hello)
+            self.assertLessEqual(len(stream.read()), len(hello))  # at most its handshake
+        self.await_log('n1', 'claims to be n2, but its certificate is for "n3"')
+
+    def test_both_sides_report_that_only_one_uses_tls(self):
+        self.start('n1', *credentials('n1'))
+        self.start('n2')
+        self.await_log('n1', '17042: the peer does not use TLS')
+        self.await_log('n2', '17041: the peer uses TLS, but this process has no certificate')
+
+    def test_unusable_credentials_are_refused_at_the_start(self):
+        issue('foreign', 'n1', issuer='other_ca')
+        issue('client_only', 'n1', 'extendedKeyUsage=clientAuth')
+        subprocess.run('openssl genpkey -algorithm ed448 -out ed448.key'.split(), check=True)
+        subprocess.run('openssl pkey -in n1.key -aes128 -passout pass:secret -out locked.key'.split(), check=True)
+        with_key = lambda key: ['--cert', 'n1.crt', '--key', key, '--cacert', 'ca.crt']
+        for flags, code, text in [
+                (credentials('n2'), 65, 'n2.crt is a certificate for "n2"'),
+                (credentials('foreign'), 65, 'would refuse this certificate'),
+                (credentials('client_only'), 65, 'purpose'),
+                (credentials('absent'), 66, 'cannot read absent.crt'),
+                (with_key('n2.key'), 65, 'n2.key: expected the unencrypted private key'),
+                (with_key('ed448.key'), 65, 'ed448.key: expected the unencrypted private key'),
+                (with_key('locked.key'), 65, 'locked.key: expected the unencrypted private key'),
+                (credentials('n1')[:4], 64, '--cacert FILE is required'),
+                ([*credentials('n1'), '--insecure'], 64, '--insecure has no effect with TLS')]:
+            self.fails([*self.command('n1'), *flags], code, text)
+        self.assertFalse(Path('n1').exists())
+        self.fails(['sim', 'client', 'raft.yaml', '--peers', 'peers', '--node', 'c2', *credentials('c1'), 'read x'],
+                   65, 'c1.crt is a certificate for "c1"')
 
 
 if __name__ == '__main__':
