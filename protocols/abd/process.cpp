@@ -19,7 +19,7 @@ Outcome served(std::optional<std::int64_t> value = std::nullopt) {
 
 }  // namespace
 
-Process::Process(sim::Node& machine, int number, const Options& options,
+Process::Process(sim::Node& machine, ProcessNumber number, const Options& options,
                  const ClientOptions& client)
     : machine_(machine),
       number_(static_cast<std::uint64_t>(number)),

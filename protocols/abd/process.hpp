@@ -36,7 +36,8 @@ struct Options {
 class Process final : public Client {
  public:
   /// `number` is the writer id in this process's tags and must be unique within the run.
-  Process(sim::Node& machine, int number, const Options& options, const ClientOptions& client);
+  Process(sim::Node& machine, ProcessNumber number, const Options& options,
+          const ClientOptions& client);
 
   /// Performs `operation` and blocks until it completes or times out.
   /// - A read that gets no majority is `fail`: its write-back only propagates an existing write.

@@ -67,7 +67,7 @@ ProtocolSpec spec() {
   spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Replica>(options_of(cluster).rules);
   };
-  spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
+  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
                    const ClientOptions& client) -> std::unique_ptr<Client> {
     return std::make_unique<Process>(machine, process, options_of(cluster), client);
   };

@@ -7,6 +7,10 @@
 
 namespace ordeal::protocols {
 
+/// Identifies one logical client process, and is never reused. A simulation counts from 0. A real
+/// client draws a number between 2^40 and 2^62 at random, so numbers say nothing about order.
+using ProcessNumber = std::int64_t;
+
 class Client {
  public:
   virtual ~Client() = default;

@@ -222,7 +222,7 @@ struct ProtocolSpec {
   std::function<void(const Cluster&)> add_auxiliary_nodes;
   /// Creates the client for the logical process `process`, running on `machine`. Null if the
   /// protocol has no clients.
-  std::function<std::unique_ptr<Client>(const Cluster&, sim::Node& machine, int process,
+  std::function<std::unique_ptr<Client>(const Cluster&, sim::Node& machine, ProcessNumber process,
                                         const ClientOptions&)>
       client;
   /// True if a node can run only one client at a time, because the client reads its responses from

@@ -32,8 +32,8 @@ struct Request {
   const Operation& operation;
   sim::Node& machine;  ///< The client's own node.
   const std::vector<sim::NodeId>& nodes;
-  sim::Duration timeout;  ///< Time limit for the whole operation.
-  int process = 0;        ///< The logical process id, unique within a run.
+  sim::Duration timeout;      ///< Time limit for the whole operation.
+  ProcessNumber process = 0;  ///< The logical process id, unique within a run.
 
   /// Calls the node named by `operation.through`, or the first node by default, and blocks. Returns
   /// the reply, or nullopt if there was none (see Node::call()).
@@ -60,8 +60,8 @@ namespace simple_protocol_detail {
 
 class FunctionClient final : public Client {
  public:
-  FunctionClient(ClientFunction function, const Cluster& cluster, sim::Node& machine, int process,
-                 const ClientOptions& options)
+  FunctionClient(ClientFunction function, const Cluster& cluster, sim::Node& machine,
+                 ProcessNumber process, const ClientOptions& options)
       : perform_(function),
         nodes_(cluster.nodes),
         machine_(machine),
@@ -76,7 +76,7 @@ class FunctionClient final : public Client {
   ClientFunction perform_;
   std::vector<sim::NodeId> nodes_;
   sim::Node& machine_;
-  int process_;
+  ProcessNumber process_;
   sim::Duration timeout_;
 };
 
@@ -120,7 +120,7 @@ ProtocolSpec simple_protocol(std::string name, std::string about,
       return sim::runs<Program>();
     }
   };
-  spec.client = [perform](const Cluster& cluster, sim::Node& machine, int process,
+  spec.client = [perform](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
                           const ClientOptions& options) -> std::unique_ptr<Client> {
     return std::make_unique<simple_protocol_detail::FunctionClient>(perform, cluster, machine,
                                                                     process, options);

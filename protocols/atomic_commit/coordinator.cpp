@@ -30,7 +30,7 @@ AttemptResult aborted(const Round<Prepare>& votes) {
 
 }  // namespace
 
-Coordinator::Coordinator(sim::Node& machine, int process, const ClientOptions& client,
+Coordinator::Coordinator(sim::Node& machine, ProcessNumber process, const ClientOptions& client,
                          const Options& options)
     : machine_(machine),
       client_(client),

@@ -18,7 +18,8 @@ namespace ordeal::protocols::atomic_commit {
 class Coordinator final : public Client {
  public:
   /// `process` must be unique within the run.
-  Coordinator(sim::Node& machine, int process, const ClientOptions& client, const Options& options);
+  Coordinator(sim::Node& machine, ProcessNumber process, const ClientOptions& client,
+              const Options& options);
 
   /// Executes a transaction. An attempt that aborts on a lock conflict or a missing vote may be
   /// retried until the timeout. The result is `fail` for an abort. It is `info` if the outcome is

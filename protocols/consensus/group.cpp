@@ -137,7 +137,7 @@ rsm::RetryPolicy Group::retry_policy() const {
   return {.attempt_timeout = 2 * options.rpc_timeout, .backoff = options.heartbeat};
 }
 
-rsm::ServiceClient Group::client(sim::Node& machine, int process,
+rsm::ServiceClient Group::client(sim::Node& machine, ProcessNumber process,
                                  const ClientOptions& client) const {
   rsm::RetryPolicy policy = retry_policy();
   policy.timeout = client.timeout;

@@ -52,7 +52,8 @@ struct Group {
   /// Returns the retry policy that suits the group's timeouts.
   rsm::RetryPolicy retry_policy() const;
   /// Returns a client of this group for a process of the workload on `machine`.
-  rsm::ServiceClient client(sim::Node& machine, int process, const ClientOptions& client) const;
+  rsm::ServiceClient client(sim::Node& machine, ProcessNumber process,
+                            const ClientOptions& client) const;
   /// Returns a client without a session, for a server that calls this group.
   rsm::ServiceClient client(sim::Node& machine) const;
   /// Adds the algorithm's properties for this group, and `replicas-agree`: at the end of the run,

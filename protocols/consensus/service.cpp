@@ -38,7 +38,7 @@ ProtocolSpec service_spec(std::string name, std::string about, std::vector<std::
   spec.messages = std::move(messages);
   spec.settings = setting_specs(service_settings);
   spec.min_healthy_nodes = majority_of;
-  spec.client = [perform](const Cluster& cluster, sim::Node& machine, int process,
+  spec.client = [perform](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
                           const ClientOptions& options) {
     return std::make_unique<ServiceFunctionClient>(
         group_of(cluster).client(machine, process, options), perform);

@@ -5,7 +5,7 @@
 
 namespace ordeal::protocols::gossip {
 
-GossipClient::GossipClient(const Cluster& cluster, sim::Node& machine, int process,
+GossipClient::GossipClient(const Cluster& cluster, sim::Node& machine, ProcessNumber process,
                            const Options& options, const ClientOptions& client)
     : cluster_(cluster),
       machine_(machine),

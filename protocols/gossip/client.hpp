@@ -15,8 +15,8 @@ class GossipClient final : public Client {
  public:
   /// `process` must be unique within the run. `options.type` selects the CRDT stored under each
   /// key.
-  GossipClient(const Cluster& cluster, sim::Node& machine, int process, const Options& options,
-               const ClientOptions& client);
+  GossipClient(const Cluster& cluster, sim::Node& machine, ProcessNumber process,
+               const Options& options, const ClientOptions& client);
 
   /// Runs one operation, retrying until the node responds or the client's timeout expires. Retries
   /// are safe because the node deduplicates requests. Fails if the data type does not support the

@@ -157,7 +157,7 @@ ProtocolSpec spec() {
   spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Store>(options_of(cluster));
   };
-  spec.client = [](const Cluster& cluster, sim::Node& machine, int,
+  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber,
                    const ClientOptions& client) -> std::unique_ptr<Client> {
     const Options options = options_of(cluster);
     const bool has_dirty_reads = options.isolation.view == ReadView::in_place &&

@@ -7,7 +7,7 @@ constexpr sim::Duration kBackoff = std::chrono::milliseconds(20);  // delay betw
 
 }  // namespace
 
-LockClient::LockClient(sim::Node& machine, int number, const Options& options,
+LockClient::LockClient(sim::Node& machine, ProcessNumber number, const Options& options,
                        const ClientOptions& client)
     : machine_(machine),
       number_(static_cast<std::uint64_t>(number)),

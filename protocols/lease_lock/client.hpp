@@ -16,7 +16,8 @@ namespace ordeal::protocols::lease_lock {
 class LockClient final : public Client {
  public:
   /// `number` identifies the client and must be unique within the run.
-  LockClient(sim::Node& machine, int number, const Options& options, const ClientOptions& client);
+  LockClient(sim::Node& machine, ProcessNumber number, const Options& options,
+             const ClientOptions& client);
 
   /// Performs an acquire, a release or a write. A write first reads, then writes, the file that has
   /// the same name as the lock.

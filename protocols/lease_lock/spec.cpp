@@ -119,7 +119,7 @@ ProtocolSpec spec() {
     return options.group.has(node) ? sim::runs<LockServer>(options)
                                    : sim::runs<fenced_files::FileServer>(options.rules);
   };
-  spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
+  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
                    const ClientOptions& client) -> std::unique_ptr<Client> {
     return std::make_unique<LockClient>(machine, process, options_of(cluster), client);
   };

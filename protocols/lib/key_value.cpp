@@ -39,7 +39,7 @@ Outcome StoreClient::perform(const Operation& operation) {
   } else {
     reply = service_.execute(
         Command{operation.function, operation.key, operation.value, operation.expected});
-    if (!reply) return Outcome::in_doubt("timeout");
+    if (!reply) return Outcome::in_doubt(service_.failure_reason());
   }
   Outcome outcome =
       reply->mismatch ? Outcome::refused("not the expected value") : Outcome::ok(reply->value);

@@ -50,11 +50,10 @@ std::shared_ptr<const sim::ProgramFactory> server(const rsm::ReplicaOptions& opt
 
 /// Performs the operations of the register workload.
 /// - A read that times out is `fail`, because it has no effect.
-/// - A write or cas that times out is `info`. Even if every server rejected it, a copy may still be
-/// in
-///   the network and reach a leader later.
+/// - A write or cas that times out is `info`. Even if every server rejected it, a copy may still
+///   be in the network and reach a leader later. The same holds if its session has expired.
 /// - A cas that reports a mismatch is `fail`. Its serial number is consumed, so it cannot apply
-/// later.
+///   later.
 class StoreClient final : public Client {
  public:
   /// `term_name` is "term" or "ballot". If `reads_from_home` is true, reads go first to the server

@@ -12,6 +12,10 @@ struct EpochBegun {
 };
 BOOST_DESCRIBE_STRUCT(EpochBegun, (), (epoch))
 
+// The log stores a command's position in `commands_`. Replica's own commands come first, so that a
+// service can add commands without changing the meaning of existing logs.
+constexpr std::size_t kOwnCommands = 2;
+
 // The pause before a leader that refuses proposals, e.g. during a transfer, tries to begin an
 // epoch.
 constexpr sim::Duration kEpochRetryDelay = std::chrono::milliseconds(10);
@@ -19,6 +23,7 @@ constexpr sim::Duration kEpochRetryDelay = std::chrono::milliseconds(10);
 // Returns `result` if it is a `reply`. The state machine returns no reply to a fenced command, and
 // that of a later command to a delayed retry.
 Result<sim::Payload> checked_reply(Result<sim::Payload> result, const sim::PayloadType& reply) {
+  if (result && result.reply && result->holds<SessionRefused>()) return Status::session_expired;
   if (result && (!result.reply || result->type().name != reply.name)) return Status::unknown;
   return result;
 }
@@ -26,18 +31,24 @@ Result<sim::Payload> checked_reply(Result<sim::Payload> result, const sim::Paylo
 }  // namespace
 
 AnyReplica::AnyReplica(sim::Node& node, const ReplicaOptions& options,
-                       std::vector<CommandType> commands)
+                       const std::vector<CommandType>& commands)
     : node_(node),
-      retry_applies_once_(options.retry_applies_once),
-      snapshot_holds_sessions_(options.snapshot_holds_sessions),
-      commands_(std::move(commands)),
+      sessions_max_(options.sessions_max),
+      rules_(options.rules),
+      commands_{{&sim::payload_type<BeginEpoch>,
+                 &envelope_type<Request, BeginEpoch>,
+                 nullptr,
+                 kSerializer<BeginEpoch>,
+                 {},
+                 nullptr},
+                {&sim::payload_type<AddSession>,
+                 &envelope_type<Request, AddSession>,
+                 nullptr,
+                 kSerializer<AddSession>,
+                 {},
+                 nullptr}},
       changed_(node) {
-  commands_.push_back({&sim::payload_type<BeginEpoch>,
-                       &envelope_type<Request, BeginEpoch>,
-                       nullptr,
-                       kSerializer<BeginEpoch>,
-                       {},
-                       nullptr});
+  commands_.insert(commands_.end(), commands.begin(), commands.end());
 }
 
 void AnyReplica::start() {
@@ -58,9 +69,22 @@ sim::Payload AnyReplica::on(const Request& request, sim::NodeId from) {
     if (route.body == &request.body.type())
       return respond(route.handler(request.body, {from, request.id}), *route.response);
   }
+  if (request.body.holds<RegisterClient>()) {
+    const Result<Registered> result = register_client(request.body.get<RegisterClient>());
+    return respond(result ? Result(sim::Payload::of(*result)) : Result<sim::Payload>(result.status),
+                   envelope_type<Response, Registered>);
+  }
   const CommandType& type = commands_[command_type_of(request.body)];
   const Result<sim::Payload> result = log_->propose(sim::Payload::of(request, *type.request));
   return respond(checked_reply(result, *type.response), *type.response);
+}
+
+Result<Registered> AnyReplica::register_client(const RegisterClient& request) {
+  const Result<sim::Payload> result = checked_reply(
+      log_->propose(make_request(AddSession{request.process, sessions_max_, node_.id()})),
+      sim::payload_type<Registered>);
+  if (!result) return result.status;
+  return result->get<Registered>();
 }
 
 sim::Payload AnyReplica::respond(const Result<sim::Payload>& result,
@@ -112,7 +136,7 @@ Result<sim::Payload> AnyReplica::propose_in(Epoch epoch, sim::Payload request,
   sim::require(leader_task_ != nullptr, "Replica::propose() needs epochs: call on_leadership()");
   if (!leads(epoch)) return Status::not_leader;
   Result<sim::Payload> result = checked_reply(log_->propose(std::move(request)), reply);
-  if (!result && leads(epoch)) end_epoch();
+  if (!result && result.status != Status::session_expired && leads(epoch)) end_epoch();
   return result;
 }
 
@@ -122,22 +146,28 @@ sim::Payload AnyReplica::apply(Index index, const sim::Payload& command) {
   const Request& request = command.get<Request>();
   applied_ = index;
   changed_.notify_all();
-  switch (table_.admit(index, request, retry_applies_once_)) {
+  switch (table_.admit(index, request, rules_)) {
     case SessionTable::Action::begin_epoch:
       epoch_ = 0;
       return sim::Payload::of(EpochBegun{index});
+    case SessionTable::Action::add_session:
+      return sim::Payload::of(
+          Registered{SessionTable::session_id(index, request.body.get<AddSession>())});
     case SessionTable::Action::reject:
       return {};
+    case SessionTable::Action::refuse_session:
+      node_.emit(SessionRefused{request.id.session});
+      return sim::Payload::of(SessionRefused{request.id.session});
     case SessionTable::Action::repeat_reply:
       node_.emit(Deduplicated{request.id.session, request.id.serial});
-      return table_.session(request.id.session).reply;
+      return table_.find(request.id.session)->reply;
     case SessionTable::Action::execute:
       break;
   }
   const std::size_t type = command_type_of(request.body);
   sim::Payload reply = commands_[type].apply(*this, request.body);
   if (request.id.session != 0) {
-    SessionTable::Session& session = table_.session(request.id.session);
+    SessionTable::Session& session = *table_.find(request.id.session);
     session.command_type = type;
     session.reply = reply;
   }
@@ -146,13 +176,14 @@ sim::Payload AnyReplica::apply(Index index, const sim::Payload& command) {
 
 std::string AnyReplica::snapshot() const {
   std::string bytes;
-  const std::size_t count = snapshot_holds_sessions_ ? table_.sessions.size() : 0;
+  const std::size_t count = rules_.snapshot_holds_sessions ? table_.sessions.size() : 0;
   for (const std::uint64_t word : {applied_, table_.epoch, table_.fingerprint, count})
     sim::encode(bytes, word);
   for (const SessionTable::Session& session : std::span(table_.sessions).first(count)) {
     for (const std::uint64_t word : {session.id, session.serial, session.command_type})
       sim::encode(bytes, word);
-    commands_[session.command_type].reply.encode(bytes, session.reply);
+    if (session.id > kPreassignedSessions) sim::encode(bytes, session.last_used);
+    if (session.serial != 0) commands_[session.command_type].reply.encode(bytes, session.reply);
   }
   return bytes + encoded_state();
 }
@@ -165,7 +196,9 @@ void AnyReplica::restore(std::string_view snapshot) {
   while (is_valid && table_.sessions.size() < count) {
     SessionTable::Session& session = table_.sessions.emplace_back();
     is_valid = read(session.id, session.serial, session.command_type) &&
-               session.command_type + 1 < commands_.size();
+               (session.id <= kPreassignedSessions || read(session.last_used));
+    if (!is_valid || session.serial == 0) continue;
+    is_valid = session.command_type >= kOwnCommands && session.command_type < commands_.size();
     if (is_valid) session.reply = commands_[session.command_type].reply.decode(snapshot);
   }
   sim::require(is_valid && decode_state(snapshot), "a state machine's snapshot must be decodable");

@@ -35,9 +35,8 @@ namespace ordeal::protocols::rsm {
 /// The configuration of a Replica. consensus::Group::replica_options() creates one.
 struct ReplicaOptions {
   LogFactory open_log;
-  /// Only broken variants set these to false.
-  bool retry_applies_once = true;
-  bool snapshot_holds_sessions = true;
+  std::uint64_t sessions_max = kDefaultSessionsMax;  ///< Excludes the preassigned sessions.
+  SessionRules rules = {};
 };
 
 /// The origin of a request.
@@ -60,6 +59,8 @@ class AnyReplica : private StateMachine {
   Leadership leadership() const { return log_->leadership(); }
   /// See ReplicatedLog::read_barrier().
   Status read_barrier() { return log_->read_barrier(); }
+  /// Opens a session, and blocks until it is committed. This is the default handler of the request.
+  Result<Registered> register_client(const RegisterClient& request);
   /// Returns a condition that is notified after each applied command, after a snapshot is restored,
   /// and when an epoch or the leadership begins or ends. Users may notify it too.
   sim::Condition& changed() { return changed_; }
@@ -105,7 +106,8 @@ class AnyReplica : private StateMachine {
   };
   using Handler = std::function<Result<sim::Payload>(const sim::Payload& body, const Caller&)>;
 
-  AnyReplica(sim::Node& node, const ReplicaOptions& options, std::vector<CommandType> commands);
+  AnyReplica(sim::Node& node, const ReplicaOptions& options,
+             const std::vector<CommandType>& commands);
   /// Recovers the log. REQUIRES: the state machine has been constructed.
   void open_log(const LogFactory& factory) { log_ = factory(node_, *this); }
   void add_route(const sim::PayloadType& body, const sim::PayloadType& response, Handler handler);
@@ -132,8 +134,8 @@ class AnyReplica : private StateMachine {
   void end_epoch();
 
   sim::Node& node_;
-  const bool retry_applies_once_;
-  const bool snapshot_holds_sessions_;
+  const std::uint64_t sessions_max_;
+  const SessionRules rules_;
   std::vector<CommandType> commands_;
   std::vector<Route> routes_;
   std::function<void(Epoch)> leader_task_;
@@ -246,6 +248,7 @@ class Replica final : public AnyReplica {
   /// Proposes `command` as the leader of `epoch`, and blocks until it is applied. The command takes
   /// effect before the next epoch begins or never, so it may depend on state that only this leader
   /// keeps. Returns the reply, `not_leader` or `unknown`; after those two, leads(epoch) is false.
+  /// With an `id`, it may also return `session_expired`.
   /// Of concurrent proposals, a later one may take effect although an earlier one does not.
   /// REQUIRES: M is one of Machine::Commands; on_leadership() has been called.
   template <sim::RpcRequest M>

@@ -25,8 +25,10 @@ enum class Status : std::uint8_t {
   ok,
   not_leader,  ///< The request had no effect. It should be sent to the leader.
   unknown,     ///< Leadership was lost in the meantime. A command may still take effect.
+  /// The command's session is unknown. This copy had no effect, but an earlier copy may have had.
+  session_expired,
 };
-BOOST_DESCRIBE_ENUM(Status, ok, not_leader, unknown)
+BOOST_DESCRIBE_ENUM(Status, ok, not_leader, unknown, session_expired)
 
 /// A reply, or the reason why there is none.
 template <class Reply>

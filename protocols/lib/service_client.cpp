@@ -2,47 +2,36 @@
 
 #include <algorithm>
 
-#include "protocols/api/shared_client_node.hpp"
-
 namespace ordeal::protocols::rsm {
-namespace {
-
-// Servers never expire a session, and every snapshot holds all of them. Therefore only the first
-// processes of a run get a session of their own. Later processes share one session per machine and
-// put their number into the upper half of the serial number, like the epoch of a Kafka producer. A
-// command that an earlier process abandoned can then take effect only until the next command does.
-// Processes that run concurrently on one machine cannot share a session in this way.
-constexpr std::uint64_t kOwnSessionsMax = 256;
-
-}  // namespace
 
 ServiceClient::ServiceClient(sim::Node& node, std::vector<sim::NodeId> servers, RetryPolicy policy,
-                             std::optional<int> process)
-    : node_(node), servers_(std::move(servers)), policy_(policy) {
+                             std::optional<ProcessNumber> process)
+    : node_(node),
+      servers_(std::move(servers)),
+      policy_(policy),
+      process_(static_cast<std::uint64_t>(process.value_or(0))) {
   sim::require(!servers_.empty(), "a service must have at least one server");
   target_ = (process ? static_cast<std::size_t>(*process) : node.id().value) % servers_.size();
-  if (!process) return;
-  const std::uint64_t number = static_cast<std::uint64_t>(*process) + 1;
-  if (number <= kOwnSessionsMax) {
-    last_id_ = {number, 0};
-  } else if (is_shared_client_node(node)) {
-    last_id_ = {number << 32, 0};
-  } else {
-    last_id_ = {kOwnSessionsMax + 1 + node.id().value, number << 32};
-  }
+  if (process && process_ < kPreassignedSessions) last_id_.session = process_ + 1;
 }
 
-RequestId ServiceClient::next_id() {
-  sim::require(last_id_.session != 0, "ServiceClient::execute() needs a client with a process");
-  ++last_id_.serial;
-  return last_id_;
+sim::Duration ServiceClient::deadline_after(std::optional<sim::Duration> timeout) const {
+  return node_.clock().monotonic() + timeout.value_or(policy_.timeout);
 }
 
-// Sends `request` until a server handles it, and returns the body of the response. Returns null on
-// timeout, or after an indeterminate attempt if retries are disabled.
-sim::Payload ServiceClient::send(sim::Payload request, std::optional<sim::Duration> timeout) {
+// Returns false on timeout. A repeated registration does no harm, so it is always retried.
+bool ServiceClient::register_session(sim::Duration deadline) {
+  has_expired_ = false;
+  const auto registered = exchange(RegisterClient{process_}, {}, deadline, /*retries=*/true);
+  if (registered) last_id_ = {registered->session, 0};
+  return registered.has_value();
+}
+
+// Sends `request` until a server handles it, and returns the body of the response. Returns null at
+// `deadline`, if the session has expired, or after an indeterminate attempt unless `retries` is
+// set.
+sim::Payload ServiceClient::send(sim::Payload request, sim::Duration deadline, bool retries) {
   request.rename(node_.own_type(request.type()));  // once, so that retries need no copy
-  const sim::Duration deadline = node_.clock().monotonic() + timeout.value_or(policy_.timeout);
   bool redirected = false;
   std::size_t refusals = 0;
   while (true) {
@@ -54,7 +43,7 @@ sim::Payload ServiceClient::send(sim::Payload request, std::optional<sim::Durati
     const Response* response = reply && reply.holds<Response>() ? &reply.get<Response>() : nullptr;
     if (response == nullptr || response->status == Status::unknown) {
       // The request may have taken effect, so sending it again counts as a retry.
-      if (!policy_.retries) return {};
+      if (!retries) return {};
       fail_over(target);
       // A refused connection takes no time if the server is on this machine.
       if (reply && response == nullptr && ++refusals % servers_.size() == 0)
@@ -64,6 +53,12 @@ sim::Payload ServiceClient::send(sim::Payload request, std::optional<sim::Durati
       // believe that the other is the leader.
       redirected = follow_hint(target, *response) && !redirected;
       if (!redirected) node_.sleep(policy_.backoff);
+    } else if (response->status == Status::session_expired) {
+      // Pitfall: the command must not be sent again in a new session. Even if this was the only
+      // attempt, the network may have delivered another copy while the session existed.
+      last_id_ = {};
+      has_expired_ = true;
+      return {};
     } else {
       last_reply_ = {servers_[target], response->term, response->leader == servers_[target]};
       return response->body;

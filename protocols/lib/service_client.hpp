@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "protocols/api/client.hpp"
 #include "protocols/lib/service_messages.hpp"
 
 namespace ordeal::protocols::rsm {
@@ -22,26 +23,32 @@ struct RetryPolicy {
 class ServiceClient {
  public:
   /// Sends through `node`, which must be the handle of the service's component, if it has one.
-  /// `process` identifies the client's session and must be unique within the run. A machine runs
-  /// one process at a time, with increasing numbers. A client without a process cannot use
-  /// execute(). REQUIRES: `servers` is not empty.
+  /// A `process` below kPreassignedSessions has a session from the start, and must be unique among
+  /// the service's clients. Any other client registers a session in its first execute(). REQUIRES:
+  /// `servers` is not empty.
   ServiceClient(sim::Node& node, std::vector<sim::NodeId> servers, RetryPolicy policy,
-                std::optional<int> process = std::nullopt);
+                std::optional<ProcessNumber> process = std::nullopt);
 
   /// Sends a command that takes effect at most once, however often it is retried. Blocks until
-  /// there is a reply, or returns nullopt after `timeout`. The command may then still take effect,
-  /// but not after this client's next command. REQUIRES: no other execute() of this client is in
-  /// progress.
+  /// there is a reply, or returns nullopt after `timeout` or if the session has expired. The
+  /// command may then have taken effect, or may still do so, but not after this client's next
+  /// command. After an expiry, the next command registers a new session. REQUIRES: no other
+  /// execute() of this client is in progress.
   template <class M>
   std::optional<ReplyTo<M>> execute(M command, std::optional<sim::Duration> timeout = {}) {
-    return exchange(std::move(command), next_id(), timeout);
+    const sim::Duration deadline = deadline_after(timeout);
+    if (last_id_.session == 0 && !register_session(deadline)) return std::nullopt;
+    ++last_id_.serial;
+    return exchange(std::move(command), last_id_, deadline, policy_.retries);
   }
   /// Like execute(), for a query or an idempotent request, which may be processed several times.
   /// Several fibers may call it concurrently.
   template <class M>
   std::optional<ReplyTo<M>> call(M request, std::optional<sim::Duration> timeout = {}) {
-    return exchange(std::move(request), {}, timeout);
+    return exchange(std::move(request), {}, deadline_after(timeout), policy_.retries);
   }
+  /// Returns the reason for Outcome::error after execute() has returned nullopt.
+  std::string failure_reason() const { return has_expired_ ? "session expired" : "timeout"; }
 
   /// Sends all further requests only to the server named `name`, as Operation::through demands. Any
   /// other name, such as the empty one, restores failover.
@@ -56,16 +63,17 @@ class ServiceClient {
 
  private:
   template <class M>
-  std::optional<ReplyTo<M>> exchange(M request, RequestId id,
-                                     std::optional<sim::Duration> timeout) {
+  std::optional<ReplyTo<M>> exchange(M request, RequestId id, sim::Duration deadline,
+                                     bool retries) {
     if constexpr (require_request<M>()) {
-      const sim::Payload reply = send(make_request(std::move(request), id), timeout);
+      const sim::Payload reply = send(make_request(std::move(request), id), deadline, retries);
       if (reply) return reply.get<typename M::Reply>();
     }
     return std::nullopt;
   }
-  RequestId next_id();
-  sim::Payload send(sim::Payload request, std::optional<sim::Duration> timeout);
+  sim::Duration deadline_after(std::optional<sim::Duration> timeout) const;
+  bool register_session(sim::Duration deadline);
+  sim::Payload send(sim::Payload request, sim::Duration deadline, bool retries);
   bool follow_hint(std::size_t rejecting, const Response& rejection);
   void fail_over(std::size_t failed);
 
@@ -74,7 +82,9 @@ class ServiceClient {
   RetryPolicy policy_;
   std::size_t target_;  // index of the server to contact next
   bool is_pinned_ = false;
-  RequestId last_id_;
+  std::uint64_t process_;
+  RequestId last_id_;         // Its session is 0 while the client has none.
+  bool has_expired_ = false;  // The latest execute() was refused.
   struct {
     sim::NodeId server;
     std::uint64_t term = 0;

@@ -20,6 +20,35 @@ struct RequestId {
 };
 BOOST_DESCRIBE_STRUCT(RequestId, (), (session, serial))
 
+/// Sessions 1 to this number exist from the start and never expire. They belong to the first
+/// processes of a simulation, whose traces and scripts therefore contain no registration. Real
+/// clients never use them.
+inline constexpr std::uint64_t kPreassignedSessions = 256;
+
+inline constexpr std::uint64_t kDefaultSessionsMax = 1'024;
+
+struct Registered {
+  std::uint64_t session = 0;
+};
+BOOST_DESCRIBE_STRUCT(Registered, (), (session))
+
+/// Asks the service for a new session (Ongaro 2014, section 6.3). A duplicate of this request opens
+/// another session, which is never used and expires.
+struct RegisterClient {
+  using Reply = Registered;
+  std::uint64_t process = 0;  ///< The client's ProcessNumber.
+};
+BOOST_DESCRIBE_STRUCT(RegisterClient, (), (process))
+
+/// The command that the leader proposes for a RegisterClient. It holds the leader's limit, so that
+/// servers with different settings expire the same sessions.
+struct AddSession {
+  std::uint64_t process = 0;
+  std::uint64_t sessions_max = 0;
+  sim::NodeId leader = {};  ///< Keeps a Paxos leader from taking another's command for its own.
+};
+BOOST_DESCRIBE_STRUCT(AddSession, (), (process, sessions_max, leader))
+
 /// Identifies one period of one server's leadership by the log index at which it began. Later
 /// epochs are greater, and no two servers have the same one. 0 means none.
 using Epoch = std::uint64_t;

@@ -20,7 +20,7 @@ std::vector<std::int64_t> merged_elements(const Siblings& siblings) {
 
 }  // namespace
 
-StoreClient::StoreClient(const Cluster& cluster, sim::Node& machine, int process,
+StoreClient::StoreClient(const Cluster& cluster, sim::Node& machine, ProcessNumber process,
                          const Options& options, const ClientOptions& client)
     : cluster_(cluster),
       machine_(machine),

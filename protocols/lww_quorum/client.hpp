@@ -20,8 +20,8 @@ namespace ordeal::protocols::lww_quorum {
 class StoreClient final : public Client {
  public:
   /// `process` is the writer id in this client's writes and must be unique within the run.
-  StoreClient(const Cluster& cluster, sim::Node& machine, int process, const Options& options,
-              const ClientOptions& client);
+  StoreClient(const Cluster& cluster, sim::Node& machine, ProcessNumber process,
+              const Options& options, const ClientOptions& client);
 
   /// Performs `operation`. A register write supersedes every version of the key that this client
   /// has seen. A set add works like Dynamo's shopping cart: it reads the set, merges all siblings,

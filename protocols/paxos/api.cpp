@@ -26,7 +26,7 @@ rsm::ReplicaOptions replica_options(const Options& options) {
   const auto open_log = [options](sim::Node& node, rsm::StateMachine& machine) {
     return std::make_unique<Paxos>(node, options, machine);
   };
-  return {open_log, options.rules.retry_applies_once};
+  return {.open_log = open_log, .rules = {options.rules.retry_applies_once}};
 }
 
 void watch_states(sim::World& world, const StateCallback& report_state) {

@@ -167,7 +167,7 @@ ProtocolSpec spec() {
   spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return key_value::server(replica_options(options_of(cluster)));
   };
-  spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
+  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
                    const ClientOptions& client) -> std::unique_ptr<Client> {
     const rsm::RetryPolicy policy{client.timeout, options_of(cluster).response_timeout,
                                   std::chrono::milliseconds(10), client.retries};

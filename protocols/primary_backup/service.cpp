@@ -9,6 +9,13 @@ bool Server::leads() const { return serves(view_.number) && view_.members.front(
 
 // A rejection redirects the client to the tail if that serves the request, and else to the primary.
 sim::Payload Server::on(const rsm::Request& request, sim::NodeId) {
+  // Sessions never expire here, so the client's unique number can name one without any state.
+  if (request.body.holds<rsm::RegisterClient>()) {
+    const rsm::Registered registered{request.body.get<rsm::RegisterClient>().process + 1};
+    return sim::Payload::of(
+        rsm::Response{rsm::Status::ok, view_.number, {}, sim::Payload::of(registered)},
+        rsm::envelope_type<rsm::Response, rsm::Registered>);
+  }
   const bool is_read = request.body.holds<key_value::Read>();
   const Command command =
       is_read ? Command{request.id, {Function::read, request.body.get<key_value::Read>().key}}

@@ -112,7 +112,7 @@ std::shared_ptr<const sim::ProgramFactory> boot(const Cluster& cluster, sim::Nod
   return sim::runs<Server>(options_of(cluster), view_service);
 }
 
-std::unique_ptr<Client> client(const Cluster& cluster, sim::Node& machine, int process,
+std::unique_ptr<Client> client(const Cluster& cluster, sim::Node& machine, ProcessNumber process,
                                const ClientOptions& client_options) {
   const Options options = options_of(cluster);
   const rsm::RetryPolicy policy{.timeout = client_options.timeout,

@@ -25,7 +25,10 @@ rsm::ReplicaOptions replica_options(const Options& options) {
   const auto open_log = [options](sim::Node& node, rsm::StateMachine& machine) {
     return std::make_unique<Raft>(node, options, machine);
   };
-  return {open_log, options.rules.retry_applies_once, options.rules.snapshot_holds_sessions};
+  return {open_log,
+          options.sessions_max,
+          {options.rules.retry_applies_once, options.rules.snapshot_holds_sessions,
+           options.rules.expired_session_is_refused}};
 }
 
 void watch_states(sim::World& world, const StateCallback& report_state) {

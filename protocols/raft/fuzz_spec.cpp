@@ -20,6 +20,8 @@ FuzzSpec fuzz_spec() {
       {"check_quorum", {"off", "on"}},
       {"follower_reads", {"off", "on"}},
       {"leases", {"off", "on"}},
+      {"sessions", {"preassigned", "preassigned", "preassigned", "registered"}},
+      {"sessions_max", {"1024", "2", "4"}, {{"sessions", "registered"}}},
   };
   fuzz.commands = {{"transfer"}, {"add"}, {"remove"}, {"replace"}};
   fuzz.faults.push_back({"torn_crash", "crash", 1, {{"disk", "tear-unsynced"}}});

@@ -33,6 +33,7 @@
 #include <vector>
 
 #include "protocols/lib/replicated_log.hpp"
+#include "protocols/lib/service_messages.hpp"
 #include "protocols/raft/log.hpp"
 #include "protocols/raft/membership.hpp"
 #include "protocols/raft/messages.hpp"
@@ -57,8 +58,9 @@ struct Rules {
   bool commit_needs_own_term = true;
   /// A server denies its vote to a candidate whose log is less up-to-date.
   bool vote_needs_log_check = true;
-  bool retry_applies_once = true;       ///< The session table deduplicates retried commands.
-  bool snapshot_holds_sessions = true;  ///< A snapshot includes the session table.
+  bool retry_applies_once = true;          ///< The session table deduplicates retried commands.
+  bool snapshot_holds_sessions = true;     ///< A snapshot includes the session table.
+  bool expired_session_is_refused = true;  ///< A command of an unknown session is not executed.
   /// Installing a snapshot that matches the log retains the entries after it.
   bool snapshot_keeps_newer_entries = true;
   /// A server that has recently heard from a leader rejects pre-votes.
@@ -106,6 +108,8 @@ struct Options {
   bool leases = false;             ///< a leader that holds a lease serves reads without heartbeats
   std::uint64_t drift_max = 1000;  ///< assumed bound on clock drift for leases, in ppm
   bool uses_joint_consensus = true;  ///< for the replace command; otherwise two single changes
+  bool preassigns_sessions = true;  ///< otherwise every simulated client registers, as real ones do
+  std::uint64_t sessions_max = rsm::kDefaultSessionsMax;  ///< max registered client sessions
   Rules rules;
 };
 

@@ -49,6 +49,12 @@ std::vector<Setting> settings(Options& options) {
                       "leader exists"),
       Setting::count("drift_max", options.drift_max,
                      "with leases: maximum clock drift in parts per million"),
+      Setting::choice("sessions", options.preassigns_sessions,
+                      {{"preassigned", true}, {"registered", false}},
+                      "the first 256 simulated client processes have a session from the start, or "
+                      "each registers one before its first write, as real clients always do"),
+      Setting::count("sessions_max", options.sessions_max,
+                     "maximum registered sessions; a new one expires the least recently used"),
   };
 }
 
@@ -133,15 +139,17 @@ std::vector<std::string> messages() {
           "InstallSnapshot", "InstallSnapshotReply",
           "ReadIndex",       "ReadIndexReply",
           "Command",         "Read",
-          "ClientReply"};
+          "ClientReply",     "RegisterClient",
+          "Registered"};
 }
 
-std::unique_ptr<Client> client_of(const Cluster& cluster, sim::Node& machine, int process,
+std::unique_ptr<Client> client_of(const Cluster& cluster, sim::Node& machine, ProcessNumber process,
                                   const ClientOptions& client) {
   const Options options = options_of(cluster);
   // A request takes two round trips: client to leader, and leader to followers.
   const rsm::RetryPolicy policy{client.timeout, 2 * options.rpc_timeout, options.heartbeat,
                                 client.retries};
+  if (!options.preassigns_sessions) process += ProcessNumber{rsm::kPreassignedSessions};
   return std::make_unique<key_value::StoreClient>(
       rsm::ServiceClient(machine, cluster.nodes, policy, process), "term", options.follower_reads);
 }
@@ -152,6 +160,7 @@ std::vector<Prerequisite> prerequisites() {
         "compacted_entry_conflicts"},
        "snapshot_every",
        ""},
+      {{"expired_session_is_reopened"}, "sessions", "registered"},
       {{"pre_vote_despite_leader"}, "pre_vote", "on"},
       {{"leader_without_majority"}, "check_quorum", "on"},
       {{"drift_max", "lease_ignores_restart", "lease_by_wall_clock", "lease_kept_in_transfer"},

@@ -42,6 +42,10 @@ std::vector<Variant<Rules>> dissertation_variants() {
         "a snapshot omits the session table: a server that installs it applies a retried command "
         "twice"},
        &Rules::snapshot_holds_sessions},
+      {{"expired_session_is_reopened",
+        "a command of an unknown session opens it again: a retry after the expiry is applied "
+        "twice"},
+       &Rules::expired_session_is_refused},
       {{"snapshot_discards_newer_entries",
         "a server that installs a snapshot discards its whole log: acknowledged entries after the "
         "snapshot are lost"},

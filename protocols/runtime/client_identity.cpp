@@ -3,10 +3,8 @@
 #include <fcntl.h>
 #include <sys/file.h>
 
-#include <algorithm>
 #include <cstdlib>
 #include <filesystem>
-#include <limits>
 
 #include "protocols/runtime/cluster_config.hpp"
 
@@ -48,20 +46,6 @@ bool ClientIdentity::try_lock(std::uint32_t index) {
   throw SetupError(sim::real::kBadDataDirectory, "cannot open " + path.string() + ": " +
                                                      std::generic_category().message(errno) +
                                                      "; set XDG_STATE_HOME");
-}
-
-// The counter never falls behind the hours since 1970, so a name whose file was lost soon gets new
-// numbers again.
-int ClientIdentity::next_process() {
-  using sim::process::checked;
-  std::int64_t counter = 0;
-  checked(::pread(file_.number(), &counter, sizeof counter, 0), "read the client's counter");
-  counter = std::max(counter + 1, sim::real::time_since_1970() / std::chrono::hours(1));
-  sim::require(counter < std::numeric_limits<int>::max() / kClientsMax,
-               "this client name has used up its 1.6 million sessions; choose another name");
-  checked(::pwrite(file_.number(), &counter, sizeof counter, 0), "write the client's counter");
-  checked(::fsync(file_.number()), "sync the client's counter");
-  return static_cast<int>(counter * kClientsMax + index_);
 }
 
 }  // namespace ordeal::protocols::runtime

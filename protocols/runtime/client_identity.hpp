@@ -1,9 +1,9 @@
 #pragma once
-// Gives a real client a name that no other client on this machine uses at the same time, and
-// process numbers that were never used before. Servers deduplicate requests by both, so a client
-// that repeated them would get the replies to another client's requests.
+// Gives a real client a name that no other client on this machine uses at the same time. Servers
+// send replies to the latest connection of a name, so two clients with one name would delay each
+// other.
 //
-// Each name has a locked counter file in $XDG_STATE_HOME/ordeal, by default ~/.local/state/ordeal.
+// Each name has an empty lock file in $XDG_STATE_HOME/ordeal, by default ~/.local/state/ordeal.
 
 #include <cstdint>
 #include <string>
@@ -19,9 +19,6 @@ class ClientIdentity {
   explicit ClientIdentity(const std::string& name);
 
   std::string name() const { return 'c' + std::to_string(index_ + 1); }
-  /// Returns a number that no other name gets, and that exceeds the earlier ones of this name.
-  /// Throws std::system_error if the counter cannot be stored.
-  int next_process();
 
  private:
   bool try_lock(std::uint32_t index);

@@ -3,6 +3,14 @@
 namespace ordeal::protocols::runtime {
 namespace {
 
+// Clients share no state, so only chance can keep their numbers distinct. Among a million
+// processes, two are equal with a probability of about 1 in 10 million.
+ProcessNumber random_process_number() {
+  constexpr std::uint64_t kFirst = 1ULL << 40;
+  constexpr std::uint64_t kEnd = 1ULL << 62;
+  return static_cast<ProcessNumber>(kFirst + sim::real::random_bits() % (kEnd - kFirst));
+}
+
 std::string default_name(const ClusterConfig& config) {
   if (!config.tls) return "";
   const sim::real::TlsCredentials credentials(*config.tls, /*is_server=*/false);
@@ -31,7 +39,7 @@ Outcome RemoteClient::perform(const Operation& operation) {
   world.kernel().at(host_.reactor().now(), [&] {
     host_.node().spawn("client", [&] {
       if (!client_)
-        client_ = spec_.client(host_.cluster(), host_.node(), identity_.next_process(), options_);
+        client_ = spec_.client(host_.cluster(), host_.node(), random_process_number(), options_);
       client_->await_service();
       outcome = client_->perform(operation);
       if (outcome->type == OutcomeType::info) client_.reset();

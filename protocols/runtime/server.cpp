@@ -18,6 +18,8 @@ using sim::real::Severity;
 using sim::real::write_log;
 
 constexpr int kFailureExitCode = 3;
+// Increase this whenever protocols/lib or a built-in protocol changes the meaning of stored bytes.
+constexpr int kDataFormat = 2;
 constexpr sim::Duration kShutdownTimeout = std::chrono::seconds(5);
 constexpr sim::Duration kFlushTimeout = std::chrono::seconds(1);
 
@@ -72,7 +74,8 @@ class Server {
  public:
   Server(const ProtocolSpec& spec, const ClusterConfig& config, const ServerOptions& options)
       : host_(spec, config, Host::Role::server, options.node, options.listen),
-        directory_(host_.reactor(), options.data_directory, owner_of(spec, config, options.node)) {
+        directory_(host_.reactor(), options.data_directory, owner_of(spec, config, options.node),
+                   kDataFormat) {
     host_.reactor().catch_stop_signals();
     node_.disk().mount(directory_);
     node_.set_factory(spec.boot(host_.cluster(), node_.id()));

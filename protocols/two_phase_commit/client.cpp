@@ -24,8 +24,8 @@ const char* why(ExecutionStatus status) {
 
 }  // namespace
 
-TransactionClient::TransactionClient(const Cluster& cluster, sim::Node& machine, int process,
-                                     std::vector<sim::NodeId> coordinators,
+TransactionClient::TransactionClient(const Cluster& cluster, sim::Node& machine,
+                                     ProcessNumber process, std::vector<sim::NodeId> coordinators,
                                      sim::Duration response_timeout, const ClientOptions& options)
     : cluster_(cluster),
       machine_(machine),

@@ -19,7 +19,7 @@ class TransactionClient final : public Client {
  public:
   /// `process` must be unique within the run. If a coordinator does not reply to Begin within
   /// `response_timeout`, the client tries the next one. It never switches after sending Execute.
-  TransactionClient(const Cluster& cluster, sim::Node& machine, int process,
+  TransactionClient(const Cluster& cluster, sim::Node& machine, ProcessNumber process,
                     std::vector<sim::NodeId> coordinators, sim::Duration response_timeout,
                     const ClientOptions& options);
 

@@ -6,7 +6,7 @@
 
 namespace ordeal::protocols::zookeeper {
 
-ZooKeeperClient::ZooKeeperClient(sim::Node& machine, int process, const Options& settings,
+ZooKeeperClient::ZooKeeperClient(sim::Node& machine, ProcessNumber process, const Options& settings,
                                  const ClientOptions& options)
     : machine_(machine),
       settings_(settings),

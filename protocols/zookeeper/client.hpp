@@ -18,7 +18,7 @@ namespace ordeal::protocols::zookeeper {
 class ZooKeeperClient final : public Client {
  public:
   /// `process` must be unique within the run, because the session id is derived from it.
-  ZooKeeperClient(sim::Node& machine, int process, const Options& settings,
+  ZooKeeperClient(sim::Node& machine, ProcessNumber process, const Options& settings,
                   const ClientOptions& options);
   ~ZooKeeperClient() override { end_session(); }
 

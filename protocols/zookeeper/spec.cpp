@@ -169,7 +169,7 @@ ProtocolSpec spec() {
     return sim::runs<fenced_files::FileServer>(
         fenced_files::Rules{.writes_are_fenced = options.rules.writes_are_fenced});
   };
-  spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
+  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
                    const ClientOptions& client) -> std::unique_ptr<Client> {
     Options options = options_of(cluster);
     options.files = cluster.group("files").front();

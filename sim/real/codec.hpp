@@ -17,7 +17,7 @@
 
 namespace ordeal::sim::real {
 
-inline constexpr std::uint64_t kWireVersion = 1;
+inline constexpr std::uint64_t kWireVersion = 2;
 inline constexpr std::size_t kHelloBytesMax = 1 << 10;
 inline constexpr std::size_t kFrameBytesMax = 16 << 20;
 

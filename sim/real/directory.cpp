@@ -18,6 +18,7 @@ namespace fs = std::filesystem;
 using process::checked;
 
 constexpr const char* kOwnerFile = ".owner";
+constexpr std::string_view kFormatSuffix = ", format ";
 constexpr std::size_t kSyncThreads = 4;
 
 // Returns the name of the real file. Slashes, a leading dot and other special bytes become %XX, so
@@ -63,10 +64,10 @@ void create_durably(const fs::path& path) {
 
 }  // namespace
 
-Directory::Directory(Reactor& reactor, const fs::path& path, const std::string& owner)
+Directory::Directory(Reactor& reactor, const fs::path& path, const std::string& owner, int format)
     : reactor_(reactor), kernel_(reactor.world().kernel()), path_(path) {
   try {
-    lock_and_open(owner);
+    lock_and_open(owner, format);
     // A program takes whatever it reads at its start for durable. After `kill -9`, the page cache
     // may hold writes that were never synced.
     sync_all();
@@ -81,7 +82,7 @@ Directory::Directory(Reactor& reactor, const fs::path& path, const std::string& 
 
 Directory::~Directory() = default;
 
-void Directory::lock_and_open(const std::string& owner) {
+void Directory::lock_and_open(const std::string& owner, int format) {
   create_durably(fs::absolute(path_));
   directory_ = std::make_shared<File>(File{open_directory(path_)});
   if (::flock(checked(directory_->descriptor.number(), "open it"), LOCK_EX | LOCK_NB) != 0) {
@@ -93,7 +94,7 @@ void Directory::lock_and_open(const std::string& owner) {
     const std::string name = entry.path().filename();
     if (!name.starts_with('.') && name != "lost+found") paths.push_back(entry.path());
   }
-  claim(owner, paths.empty());
+  claim(owner, format, paths.empty());
   for (const fs::path& each : paths) {
     Descriptor file(checked(::open(each.c_str(), O_RDWR | O_CLOEXEC), "open a file in it"));
     files_[unescaped_name(each.filename().string())] =
@@ -103,12 +104,23 @@ void Directory::lock_and_open(const std::string& owner) {
 
 // Checks or records the owner. A crash may leave an incomplete record, but only in a directory that
 // has no other files.
-void Directory::claim(const std::string& owner, bool is_empty) const {
+void Directory::claim(const std::string& owner, int format, bool is_empty) const {
   const fs::path path = path_ / kOwnerFile;
   std::ifstream in(path);
   std::string recorded;
   const bool is_recorded = std::getline(in, recorded) && !in.eof();
-  if (is_recorded && recorded == owner) return;
+  const std::size_t suffix = recorded.rfind(kFormatSuffix);  // Format 1 recorded no number.
+  const std::string recorded_format =
+      suffix == std::string::npos ? "1" : recorded.substr(suffix + kFormatSuffix.size());
+  recorded = recorded.substr(0, suffix);
+  if (is_recorded && recorded == owner) {
+    if (recorded_format == std::to_string(format)) return;
+    throw SetupError(
+        kBadDataDirectory,
+        "the data directory " + path_.string() + " has format " + recorded_format +
+            ", but this program reads format " + std::to_string(format) +
+            "; run the version that wrote it, or copy the data into a new cluster with a client");
+  }
   if (is_recorded || !is_empty) {
     throw SetupError(kBadDataDirectory,
                      "the data directory " + path_.string() + " holds the files of " +
@@ -116,7 +128,7 @@ void Directory::claim(const std::string& owner, bool is_empty) const {
                          "; name a new or empty directory");
   }
   const Descriptor file(::open(path.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0666));
-  const std::string line = owner + '\n';
+  const std::string line = owner + std::string(kFormatSuffix) + std::to_string(format) + '\n';
   checked(::write(checked(file.number(), "create a file"), line.data(), line.size()), "write");
   checked(::fsync(file.number()), "sync a file");
   ::fsync(open_directory(path_ / "..").number());  // The user may have just created the directory.

@@ -26,8 +26,9 @@ class Directory final : public FileSystem {
  public:
   /// Creates the directory if necessary, locks it, and syncs its files. `owner` describes the node,
   /// e.g. "raft n1". Throws SetupError if another process has locked the directory, or if it holds
-  /// the files of another owner or of another program.
-  Directory(Reactor& reactor, const std::filesystem::path& path, const std::string& owner);
+  /// the files of another owner, of another `format` version or of another program.
+  Directory(Reactor& reactor, const std::filesystem::path& path, const std::string& owner,
+            int format = 1);
   ~Directory() override;
 
   bool exists(const std::string& file) const override { return files_.contains(file); }
@@ -57,8 +58,8 @@ class Directory final : public FileSystem {
   };
   using FilePointer = std::shared_ptr<File>;
 
-  void lock_and_open(const std::string& owner);
-  void claim(const std::string& owner, bool is_empty) const;
+  void lock_and_open(const std::string& owner, int format);
+  void claim(const std::string& owner, int format, bool is_empty) const;
   const FilePointer& open(const std::string& name);
   void await_sync(FilePointer file);
   void start_sync(const FilePointer& file);

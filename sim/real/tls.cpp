@@ -94,6 +94,11 @@ TlsCredentials::TlsCredentials(const TlsFiles& files, bool is_server)
   // OpenSSL loads a key of another algorithm without comparing it with the certificate.
   if (SSL_CTX_check_private_key(native) != 1)
     throw SetupError(kBadCredentials, files.key + ": expected " + own_key);
+  if (X509_check_ca(SSL_CTX_get0_certificate(native)) != 0) {
+    throw SetupError(kBadCredentials, path_ +
+                                          ": its holder could issue certificates for other nodes; "
+                                          "expected a certificate with basicConstraints=CA:FALSE");
+  }
   int error = verify_own_certificate(native, X509_PURPOSE_SSL_CLIENT);
   if (error == X509_V_OK && is_server)
     error = verify_own_certificate(native, X509_PURPOSE_SSL_SERVER);

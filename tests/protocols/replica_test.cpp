@@ -172,6 +172,73 @@ TEST_CASE("a command that is committed after a later epoch has begun has no effe
   CHECK(table.admit(4, of_first) == Action::reject);
 }
 
+TEST_CASE("clients with the same process number get sessions of their own, which snapshots keep") {
+  for (const consensus::Algorithm algorithm : kAlgorithms) {
+    Service service(algorithm);
+    std::vector<rsm::ServiceClient> clients(5,
+                                            service.groups[0].client(*service.client, 1'000, {2s}));
+    std::vector<std::int64_t> totals;
+    const auto increment_all = [&] {
+      for (rsm::ServiceClient& client : clients)
+        totals.push_back(client.execute(Increment{1}).value_or(Total{}).total);
+    };
+    service.run(*service.client, increment_all);
+    for (std::uint32_t id = 0; id < 3; ++id) service.world.crash({id}, sim::UnsyncedWrites::lose);
+    for (std::uint32_t id = 0; id < 3; ++id) service.world.start({id});
+    service.run(*service.client, increment_all);
+    CHECK(totals == std::vector<std::int64_t>{1, 2, 3, 4, 5, 6, 7, 8, 9, 10});
+    CHECK(service.violation() == "");
+  }
+}
+
+TEST_CASE("a command of an expired session has no effect, and the next one registers again") {
+  for (const consensus::Algorithm algorithm : kAlgorithms) {
+    Service service(algorithm);
+    rsm::ServiceClient idle = service.groups[0].client(*service.client, 1'000, {2s});
+    std::vector<std::int64_t> totals;
+    std::string reason;
+    service.run(
+        *service.client,
+        [&] {
+          idle.execute(Increment{1});
+          for (std::uint64_t i = 0; i < rsm::kDefaultSessionsMax; ++i)
+            idle.call(rsm::RegisterClient{});
+          for (const std::int64_t amount : {10, 100}) {
+            totals.push_back(idle.execute(Increment{amount}).value_or(Total{}).total);
+            if (reason.empty()) reason = idle.failure_reason();
+          }
+        },
+        60s);
+    CHECK(totals == std::vector<std::int64_t>{0, 101});
+    CHECK(reason == "session expired");
+    CHECK(service.violation() == "");
+  }
+}
+
+TEST_CASE("the least recently used session expires, and a preassigned one never does") {
+  using Action = rsm::SessionTable::Action;
+  rsm::SessionTable table;
+  rsm::Index index = 0;
+  const auto add = [&] {
+    const rsm::AddSession command{.sessions_max = 2};
+    table.admit(++index, {{}, 0, sim::Payload::of(command)});
+    return rsm::SessionTable::session_id(index, command);
+  };
+  const auto use = [&](std::uint64_t session) {
+    return table.admit(++index, {{session, 1}, 0, sim::Payload::of(Increment{})});
+  };
+  CHECK(use(1) == Action::execute);
+  const std::uint64_t first = add();
+  const std::uint64_t second = add();
+  CHECK(use(first) == Action::execute);
+  const std::uint64_t third = add();
+  CHECK(use(second) == Action::refuse_session);
+  CHECK(use(first) == Action::repeat_reply);
+  CHECK(use(third) == Action::execute);
+  CHECK(use(1) == Action::repeat_reply);
+  CHECK(use(third + 1) == Action::refuse_session);  // never registered
+}
+
 TEST_CASE("a nondeterministic state machine violates replicas-agree in its own group") {
   for (const consensus::Algorithm algorithm : kAlgorithms) {
     Service service(algorithm, false);

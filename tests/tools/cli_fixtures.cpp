@@ -176,7 +176,7 @@ std::vector<protocols::ProtocolSpec> specs() {
   spec.boot = [](const protocols::Cluster& cluster, sim::NodeId) {
     return sim::runs<Shelf>(cluster.variant);
   };
-  spec.client = [](const protocols::Cluster& cluster, sim::Node& machine, int,
+  spec.client = [](const protocols::Cluster& cluster, sim::Node& machine, protocols::ProcessNumber,
                    const protocols::ClientOptions& options) {
     return std::make_unique<ShelfClient>(machine, cluster.nodes.front(), options.timeout);
   };

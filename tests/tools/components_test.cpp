@@ -54,7 +54,7 @@ class Server {
 // Reads the directory before each operation. The key x is in `left`, and the others in `right`.
 class RoutingClient final : public protocols::Client {
  public:
-  RoutingClient(const Cluster& cluster, sim::Node& machine, int process,
+  RoutingClient(const Cluster& cluster, sim::Node& machine, protocols::ProcessNumber process,
                 const protocols::ClientOptions& options) {
     for (const Group& group : groups_of(cluster)) {
       stores_.push_back(std::make_unique<protocols::key_value::StoreClient>(
@@ -80,7 +80,7 @@ protocols::ProtocolSpec make_duo() {
   spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Server>(groups_of(cluster));
   };
-  spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
+  spec.client = [](const Cluster& cluster, sim::Node& machine, protocols::ProcessNumber process,
                    const protocols::ClientOptions& options) {
     return std::make_unique<RoutingClient>(cluster, machine, process, options);
   };

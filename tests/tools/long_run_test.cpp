@@ -143,7 +143,7 @@ TEST_CASE("the elements that a set workload reads grow linearly with the run") {
 TEST_CASE("Raft's snapshots stop growing with the number of client processes") {
   // Every third write is indeterminate and starts a new process.
   const Scenario scenario = long_scenario(
-      "nodes: {count: 1, run: raft, settings: {snapshot_every: 50}}\n"
+      "nodes: {count: 1, run: raft, settings: {snapshot_every: 50, sessions_max: 8}}\n"
       "clients: {count: 4, timeout: 20ms, retries: false}\n"
       "network: {latency: 1ms..2ms, loss: 20%, duplicate: 20%}\n"
       "workload: {rate: 50/s, mix: {read: 20%, write: 80%, cas: 0%}}\n"
@@ -161,7 +161,7 @@ TEST_CASE("Raft's snapshots stop growing with the number of client processes") {
   const RunResult result = long_run(scenario, options);
   CHECK(result.verdict == RunVerdict::pass);
   CHECK(result.history.process_count() > 600);
-  CHECK(sessions <= 260);
+  CHECK(sessions <= protocols::rsm::kPreassignedSessions + 8);
 }
 
 }  // namespace ordeal::tools

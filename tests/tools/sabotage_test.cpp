@@ -112,8 +112,8 @@ bool is_caught(const protocols::ProtocolSpec& correct, Kind kind) {
   constexpr std::uint64_t kSeeds = 12;
   Plan plan{kind};
   protocols::ProtocolSpec spec = correct;
-  spec.client = [&](const protocols::Cluster& cluster, sim::Node& machine, int process,
-                    const protocols::ClientOptions& options) {
+  spec.client = [&](const protocols::Cluster& cluster, sim::Node& machine,
+                    protocols::ProcessNumber process, const protocols::ClientOptions& options) {
     return std::make_unique<Saboteur>(correct.client(cluster, machine, process, options), machine,
                                       options.timeout, plan);
   };

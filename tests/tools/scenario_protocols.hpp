@@ -41,7 +41,7 @@ inline std::vector<ordeal::protocols::ProtocolSpec> specs() {
                     "",
                     "{operator: demote, at: n1, how: gently}",
                     {{"at", "node"}, {"how", "gently|at_once"}, {"by", "text", false}}}};
-  raft.client = [](const protocols::Cluster&, ordeal::sim::Node&, int,
+  raft.client = [](const protocols::Cluster&, ordeal::sim::Node&, protocols::ProcessNumber,
                    const protocols::ClientOptions&) { return nullptr; };
   raft.properties = [](const protocols::Cluster&) { return std::make_unique<StubProperties>(); };
   protocols::ProtocolSpec registers;

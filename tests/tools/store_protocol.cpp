@@ -153,7 +153,8 @@ ProtocolSpec spec() {
   spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Store>(cluster.variant == "silent");
   };
-  spec.client = [](const Cluster& cluster, sim::Node& machine, int, const ClientOptions& options) {
+  spec.client = [](const Cluster& cluster, sim::Node& machine, protocols::ProcessNumber,
+                   const ClientOptions& options) {
     return std::make_unique<StoreClient>(machine, cluster, options.timeout);
   };
   return spec;

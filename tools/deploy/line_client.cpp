@@ -15,8 +15,8 @@ using protocols::Outcome;
 
 class LineClient final : public protocols::Client {
  public:
-  LineClient(const protocols::Cluster& cluster, sim::Node& machine, int process,
-             const protocols::ClientOptions& options)
+  LineClient(const protocols::Cluster& cluster, sim::Node& machine,
+             protocols::ProcessNumber process, const protocols::ClientOptions& options)
       : machine_(machine),
         state_(DeploymentState::of(cluster)),
         timeout_(options.timeout),
@@ -132,7 +132,8 @@ class LineClient final : public protocols::Client {
 }  // namespace
 
 std::unique_ptr<protocols::Client> make_line_client(const protocols::Cluster& cluster,
-                                                    sim::Node& machine, int process,
+                                                    sim::Node& machine,
+                                                    protocols::ProcessNumber process,
                                                     const protocols::ClientOptions& options) {
   return std::make_unique<LineClient>(cluster, machine, process, options);
 }

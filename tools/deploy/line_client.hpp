@@ -11,7 +11,8 @@ namespace ordeal::tools {
 
 /// Returns the client of one logical process; see ProtocolSpec::client.
 std::unique_ptr<protocols::Client> make_line_client(const protocols::Cluster& cluster,
-                                                    sim::Node& machine, int process,
+                                                    sim::Node& machine,
+                                                    protocols::ProcessNumber process,
                                                     const protocols::ClientOptions& options);
 
 }  // namespace ordeal::tools

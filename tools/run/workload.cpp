@@ -64,11 +64,8 @@ WorkloadDriver::WorkloadDriver(const protocols::Cluster& cluster,
       for (const auto& [name, percent] : scenario.workload.mix) history_.function(name);
     }
   }
-  for (std::size_t client = 0; client < client_count(); ++client) {
+  for (std::size_t client = 0; client < client_count(); ++client)
     add_process(world_.add_node("c" + std::to_string(client + 1)), client);
-    if (processes_per_client_ == 1) continue;
-    pools_[client].mark = std::make_unique<protocols::SharedClientNode>(machine(client));
-  }
   world_.watch_lifecycle([this](sim::NodeId id) { on_lifecycle_change(id); });
 }
 

@@ -12,7 +12,6 @@
 #include "checkers/history/history.hpp"
 #include "protocols/api/client.hpp"
 #include "protocols/api/protocol_spec.hpp"
-#include "protocols/api/shared_client_node.hpp"
 #include "sim/world.hpp"
 #include "tools/run/availability.hpp"
 #include "tools/run/recovery.hpp"
@@ -130,7 +129,6 @@ class WorkloadDriver {
     std::uint64_t started = 0;   // the arrivals that it has started
     std::uint64_t outstanding = 0;
     bool is_down = false;
-    std::unique_ptr<protocols::SharedClientNode> mark;  // if it may have several processes
   };
 
   Process& add_process(sim::Node& node, std::size_t client);

@@ -46,7 +46,7 @@ rsm::RetryPolicy submit_policy(const consensus::Group& sequencers, const Options
 
 }  // namespace
 
-CalvinClient::CalvinClient(sim::Node& machine, int process, const ClientOptions& client,
+CalvinClient::CalvinClient(sim::Node& machine, ProcessNumber process, const ClientOptions& client,
                            const Options& options, const consensus::Group& sequencers)
     : machine_(machine),
       timeout_(client.timeout),

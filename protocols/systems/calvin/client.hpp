@@ -29,8 +29,8 @@ namespace ordeal::protocols::calvin {
 class CalvinClient final : public Client {
  public:
   /// `process` must be unique within the run, because the client's session id is derived from it.
-  CalvinClient(sim::Node& machine, int process, const ClientOptions& client, const Options& options,
-               const consensus::Group& sequencers);
+  CalvinClient(sim::Node& machine, ProcessNumber process, const ClientOptions& client,
+               const Options& options, const consensus::Group& sequencers);
 
   /// Runs a transaction. A sequenced transaction executes even if the client stops waiting, so a
   /// timeout returns `info`, or `fail` if the transaction is read-only or was not submitted.

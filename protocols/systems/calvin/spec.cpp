@@ -162,7 +162,7 @@ ProtocolSpec spec() {
   spec.min_healthy_nodes = min_healthy_schedulers;
   spec.fuzz = fuzz_spec;
   spec.boot = boot;
-  spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
+  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
                    const ClientOptions& client) -> std::unique_ptr<Client> {
     return std::make_unique<CalvinClient>(machine, process, client, options_of(cluster),
                                           sequencers_of(cluster));

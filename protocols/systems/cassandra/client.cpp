@@ -10,7 +10,8 @@ Level without_paxos(Level level) { return level == Level::serial ? Level::quorum
 
 class Driver final : public Client {
  public:
-  Driver(sim::Node& machine, int process, const Options& options, const ClientOptions& client)
+  Driver(sim::Node& machine, ProcessNumber process, const Options& options,
+         const ClientOptions& client)
       : machine_(machine),
         options_(options),
         client_(client),
@@ -175,8 +176,8 @@ std::string select_by_digit(sim::Node& admin, const Options& options, const Comm
 
 }  // namespace
 
-std::unique_ptr<Client> make_client(sim::Node& machine, int process, const Options& options,
-                                    const ClientOptions& client) {
+std::unique_ptr<Client> make_client(sim::Node& machine, ProcessNumber process,
+                                    const Options& options, const ClientOptions& client) {
   return std::make_unique<Driver>(machine, process, options, client);
 }
 

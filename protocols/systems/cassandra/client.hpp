@@ -11,8 +11,8 @@
 namespace ordeal::protocols::cassandra {
 
 /// Returns the client of `process`, which must be unique within the run.
-std::unique_ptr<Client> make_client(sim::Node& machine, int process, const Options& options,
-                                    const ClientOptions& client);
+std::unique_ptr<Client> make_client(sim::Node& machine, ProcessNumber process,
+                                    const Options& options, const ClientOptions& client);
 
 std::vector<CommandSpec> command_specs();
 

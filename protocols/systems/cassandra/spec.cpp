@@ -159,7 +159,7 @@ ProtocolSpec spec() {
   spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Server>(options_of(cluster));
   };
-  spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
+  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
                    const ClientOptions& client) {
     return make_client(machine, process, options_of(cluster), client);
   };

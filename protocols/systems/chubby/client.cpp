@@ -23,7 +23,7 @@ Outcome outcome_of(const std::optional<Done>& done) {
 
 }  // namespace
 
-ChubbyClient::ChubbyClient(sim::Node& machine, int process, Cell cell,
+ChubbyClient::ChubbyClient(sim::Node& machine, ProcessNumber process, Cell cell,
                            std::vector<sim::NodeId> file_servers, ClientOptions options)
     : machine_(machine),
       process_(process),

@@ -14,8 +14,8 @@ namespace ordeal::protocols::chubby {
 
 class ChubbyClient final : public Client {
  public:
-  ChubbyClient(sim::Node& machine, int process, Cell cell, std::vector<sim::NodeId> file_servers,
-               ClientOptions options);
+  ChubbyClient(sim::Node& machine, ProcessNumber process, Cell cell,
+               std::vector<sim::NodeId> file_servers, ClientOptions options);
   ~ChubbyClient() override;
   Outcome perform(const Operation& operation) override;
 
@@ -32,7 +32,7 @@ class ChubbyClient final : public Client {
   sim::Duration time_left() const { return deadline_ - machine_.clock().monotonic(); }
 
   sim::Node& machine_;
-  const int process_;
+  const ProcessNumber process_;
   const Cell cell_;
   const std::vector<sim::NodeId> file_servers_;
   const ClientOptions options_;

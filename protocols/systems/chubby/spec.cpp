@@ -166,7 +166,7 @@ ProtocolSpec spec() {
     const Cell cell = cell_of(cluster);
     return cell.group.has(node) ? server(cell) : sim::runs<fenced_files::FileServer>(cell.rules);
   };
-  spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
+  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
                    const ClientOptions& options) -> std::unique_ptr<Client> {
     return std::make_unique<ChubbyClient>(machine, process, cell_of(cluster),
                                           cluster.group("files"), options);

@@ -12,7 +12,7 @@ namespace {
 
 class BankClient final : public Client {
  public:
-  BankClient(sim::Node& machine, int process, Options options, ClientOptions client)
+  BankClient(sim::Node& machine, ProcessNumber process, Options options, ClientOptions client)
       : node_(machine),
         process_(process),
         options_(std::move(options)),
@@ -87,7 +87,7 @@ class BankClient final : public Client {
   }
 
   sim::Node& node_;
-  const int process_;
+  const ProcessNumber process_;
   const Options options_;
   const ClientOptions client_;
   sim::Duration deadline_{};
@@ -98,8 +98,8 @@ class BankClient final : public Client {
 
 }  // namespace
 
-std::unique_ptr<Client> make_client(sim::Node& machine, int process, const Options& options,
-                                    const ClientOptions& client) {
+std::unique_ptr<Client> make_client(sim::Node& machine, ProcessNumber process,
+                                    const Options& options, const ClientOptions& client) {
   return std::make_unique<BankClient>(machine, process, options, client);
 }
 

@@ -14,8 +14,8 @@
 
 namespace ordeal::protocols::corda {
 
-std::unique_ptr<Client> make_client(sim::Node& machine, int process, const Options& options,
-                                    const ClientOptions& client);
+std::unique_ptr<Client> make_client(sim::Node& machine, ProcessNumber process,
+                                    const Options& options, const ClientOptions& client);
 
 CommandSpec cheat_spec();
 /// Acts as a dishonest owner, who has the key and the transactions of the account `from`, and sends

@@ -109,7 +109,7 @@ void add_factories(ProtocolSpec& spec) {
     return cluster.is_in("notary", node) ? sim::runs<NotaryServer>(options_of(cluster))
                                          : sim::runs<Party>(options_of(cluster));
   };
-  spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
+  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
                    const ClientOptions& client) {
     return make_client(machine, process, options_of(cluster), client);
   };

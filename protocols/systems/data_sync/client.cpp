@@ -2,7 +2,7 @@
 
 namespace ordeal::protocols::data_sync {
 
-ApplicationClient::ApplicationClient(sim::Node& machine, int process, Options options,
+ApplicationClient::ApplicationClient(sim::Node& machine, ProcessNumber process, Options options,
                                      const ClientOptions& client)
     : machine_(machine),
       options_(std::move(options)),

@@ -12,7 +12,8 @@ namespace ordeal::protocols::data_sync {
 
 class ApplicationClient final : public Client {
  public:
-  ApplicationClient(sim::Node& machine, int process, Options options, const ClientOptions& client);
+  ApplicationClient(sim::Node& machine, ProcessNumber process, Options options,
+                    const ClientOptions& client);
   Outcome perform(const Operation& operation) override;
 
  private:

@@ -212,7 +212,7 @@ ProtocolSpec spec() {
   spec.min_healthy_nodes = [](const Settings&, std::size_t) -> std::size_t { return 1; };
   spec.fuzz = fuzz_spec;
   spec.boot = boot;
-  spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
+  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
                    const ClientOptions& client) {
     return std::make_unique<ApplicationClient>(machine, process, options_of(cluster), client);
   };

@@ -9,19 +9,15 @@
 namespace ordeal::protocols::etcd {
 namespace {
 
-// Process numbers this large share one session per machine, in which the latest number wins.
-constexpr int kFirstIncarnationProcess = 1'000'000;
-
 rsm::ServiceClient connect(sim::Node& node, const Config& config, const ClientConfig& client) {
   // A request takes up to three round trips, and a follower may need a heartbeat to catch up.
   const consensus::Options& timing = config.group.options;
   const sim::Duration attempt =
       client.retries ? 3 * timing.rpc_timeout + timing.heartbeat : sim::Duration::max();
-  const auto incarnation = static_cast<int>(node.kernel().machine(node.id()).incarnation);
   return {node,
           client.endpoints.empty() ? config.group.servers : client.endpoints,
           {client.timeout, attempt, timing.heartbeat, client.retries},
-          client.process.value_or(kFirstIncarnationProcess + incarnation)};
+          client.process};
 }
 
 // Returns the key that is directly ahead of `lock` in the line, or null if there is none.

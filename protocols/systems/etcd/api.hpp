@@ -41,9 +41,8 @@ struct ClientConfig {
   std::vector<sim::NodeId> endpoints = {};  ///< The members to use; all of them if empty.
   sim::Duration timeout = std::chrono::seconds(1);
   bool retries = true;  ///< If false, a request that may have taken effect is not sent again.
-  /// The number of the workload's process. If empty, the client is identified by the incarnation of
-  /// its machine, which must then have only one client of this cluster.
-  std::optional<int> process = {};
+  /// The number of the workload's process. If empty, the client registers its session.
+  std::optional<ProcessNumber> process = {};
 };
 
 /// A connection to an etcd cluster. It stays with one member until a request to that member fails.

@@ -56,7 +56,7 @@ Outcome outcome_of(const std::optional<WriteResponse>& response) {
                                         : Outcome::failed(error_text(response->error));
 }
 
-ClientConfig client_config(const sim::Node& machine, int process, const Config& config,
+ClientConfig client_config(const sim::Node& machine, ProcessNumber process, const Config& config,
                            const WorkloadOptions& options, const ClientOptions& client) {
   ClientConfig result{{}, client.timeout, client.retries, process};
   // Clients are numbered after the members, so c1 gets the first member.
@@ -67,7 +67,7 @@ ClientConfig client_config(const sim::Node& machine, int process, const Config& 
 
 }  // namespace
 
-WorkloadClient::WorkloadClient(sim::Node& machine, int process, const Config& config,
+WorkloadClient::WorkloadClient(sim::Node& machine, ProcessNumber process, const Config& config,
                                const WorkloadOptions& options, const ClientOptions& client)
     : options_(options),
       client_(client),

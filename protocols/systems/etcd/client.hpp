@@ -25,7 +25,7 @@ struct WorkloadOptions {
 
 class WorkloadClient final : public protocols::Client {
  public:
-  WorkloadClient(sim::Node& machine, int process, const Config& config,
+  WorkloadClient(sim::Node& machine, ProcessNumber process, const Config& config,
                  const WorkloadOptions& options, const ClientOptions& client);
   Outcome perform(const Operation& operation) override;
 

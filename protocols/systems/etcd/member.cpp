@@ -16,6 +16,9 @@ Member::Member(sim::Node& machine, const Config& config)
       config_(config),
       replica_(node_, config.group.replica_options(), node_, config.options) {
   serve_commands(Store::Commands{});
+  replica_.serve<rsm::RegisterClient>([this](const auto& request, const rsm::Caller& caller) {
+    return register_client(request, caller.node);
+  });
   replica_.serve<Range>([this](const Range& range, const rsm::Caller&) { return read(range); });
   replica_.serve<GetReadIndex>([this](const auto&, const rsm::Caller&) { return read_index(); });
   replica_.serve<Watch>(
@@ -74,6 +77,15 @@ rsm::Result<typename M::Reply> Member::forward(sim::NodeId leader, const M& requ
   if (status == rsm::Status::ok) return reply.get<rsm::Response>().body.get<typename M::Reply>();
   node_.sleep(config_.group.options.heartbeat);
   return status;
+}
+
+rsm::Result<rsm::Registered> Member::register_client(const rsm::RegisterClient& request,
+                                                     sim::NodeId caller) {
+  const sim::Duration deadline = now() + config_.options.request_timeout;
+  const std::optional<sim::NodeId> leader = await_leader(caller, deadline);
+  if (!leader) return rsm::Status::not_leader;
+  if (leader == node_.id()) return replica_.register_client(request);
+  return forward(*leader, request, deadline - now());
 }
 
 // As in etcd, a forwarded command is lost with the leader that it was sent to, and a member replies

@@ -32,6 +32,8 @@ class Member {
   template <class M>
   rsm::Result<typename M::Reply> forward(sim::NodeId leader, const M& request,
                                          sim::Duration timeout, rsm::RequestId id = {});
+  rsm::Result<rsm::Registered> register_client(const rsm::RegisterClient& request,
+                                               sim::NodeId caller);
   std::optional<sim::NodeId> await_leader(sim::NodeId caller, sim::Duration deadline);
 
   rsm::Result<RangeResponse> read(const Range& request);

@@ -171,7 +171,7 @@ ProtocolSpec spec() {
   spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return member_program(config_of(cluster));
   };
-  spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
+  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
                    const ClientOptions& client) {
     const WorkloadOptions options = parse_settings(settings, cluster.settings).workload;
     return std::make_unique<WorkloadClient>(machine, process, config_of(cluster), options, client);

@@ -2,7 +2,7 @@
 
 namespace ordeal::protocols::flink {
 
-JobClient::JobClient(sim::Node& machine, int process, const Options& options,
+JobClient::JobClient(sim::Node& machine, ProcessNumber process, const Options& options,
                      const ClientOptions& client)
     : machine_(machine),
       options_(options),

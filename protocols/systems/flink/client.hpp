@@ -8,7 +8,8 @@ namespace ordeal::protocols::flink {
 
 class JobClient final : public Client {
  public:
-  JobClient(sim::Node& machine, int process, const Options& options, const ClientOptions& client);
+  JobClient(sim::Node& machine, ProcessNumber process, const Options& options,
+            const ClientOptions& client);
   Outcome perform(const Operation& operation) override;
 
  private:

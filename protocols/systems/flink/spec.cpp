@@ -182,7 +182,7 @@ ProtocolSpec spec() {
     if (options.job_managers.has(node)) return sim::runs<JobMaster>(options);
     return kafka::server_program(options.kafka, node);
   };
-  spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
+  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
                    const ClientOptions& client) {
     return std::make_unique<JobClient>(machine, process, options_of(cluster), client);
   };

@@ -206,7 +206,7 @@ ProtocolSpec spec() {
     return cluster.is_in("master", node) ? master(config_of(cluster))
                                          : chunkserver(config_of(cluster));
   };
-  spec.client = [](const Cluster& cluster, sim::Node& machine, int,
+  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber,
                    const ClientOptions& options) -> std::unique_ptr<Client> {
     return std::make_unique<WorkloadClient>(machine, config_of(cluster), options);
   };

@@ -12,7 +12,8 @@ namespace ordeal::protocols::hbase {
 
 class WorkloadClient final : public Client {
  public:
-  WorkloadClient(sim::Node& machine, Config config, int process, const ClientOptions& options)
+  WorkloadClient(sim::Node& machine, Config config, ProcessNumber process,
+                 const ClientOptions& options)
       : machine_(machine),
         config_(std::move(config)),
         timeout_(options.timeout),

@@ -71,11 +71,12 @@ BOOST_DESCRIBE_STRUCT(Get, (), (region, keys))
 struct Mutate {
   using Reply = Result;
   RegionId region = 0;
-  std::int64_t nonce = 0;  ///< Increases with each mutation from the same machine.
+  std::int64_t nonce_group = 0;  ///< Distinguishes the clients that one machine has run.
+  std::int64_t nonce = 0;        ///< Increases with each mutation of the same client.
   Cells cells;
   Cells expected;
 };
-BOOST_DESCRIBE_STRUCT(Mutate, (), (region, nonce, cells, expected))
+BOOST_DESCRIBE_STRUCT(Mutate, (), (region, nonce_group, nonce, cells, expected))
 
 /// Opens a region, or closes it for good in this epoch. The reply is its state: `ok` if it is open.
 struct Transition {

@@ -84,10 +84,11 @@ Result RegionServer::on(const Get& request) {
   return result;
 }
 
-// The region remembers each machine's last nonce and its outcome in a hidden row, which the same
+// The region remembers each client's last nonce and its outcome in a hidden row, which the same
 // edit changes. A retry is therefore recognized even by the region's next server.
 Result RegionServer::on(const Mutate& request, sim::NodeId from) {
-  const std::string nonce_key = kNoncePrefix + std::to_string(from.value);
+  const std::string nonce_key =
+      kNoncePrefix + std::to_string(from.value) + '.' + std::to_string(request.nonce_group);
   std::vector<std::pair<RegionId, std::string>> locks = {{request.region, nonce_key}};
   if (config_.rules.rows_are_locked)
     locks.emplace_back(request.region, row_of(request.cells.begin()->first));

@@ -185,7 +185,7 @@ ProtocolSpec spec() {
   spec.validate_settings = validate_settings;
   spec.fuzz = fuzz_spec;
   spec.boot = boot;
-  spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
+  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
                    const ClientOptions& options) -> std::unique_ptr<Client> {
     return std::make_unique<WorkloadClient>(machine, config_of(cluster), process, options);
   };

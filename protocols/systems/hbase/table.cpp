@@ -55,7 +55,8 @@ Result Table::get(RegionId region, std::vector<std::string> keys, sim::Duration 
 }
 
 Code Table::mutate(RegionId region, Cells cells, Cells expected, sim::Duration deadline) {
-  return call(Mutate{region, ++nonce_, std::move(cells), std::move(expected)}, retries_, deadline)
+  return call(Mutate{region, nonce_group_, ++nonce_, std::move(cells), std::move(expected)},
+              retries_, deadline)
       .code;
 }
 

@@ -38,14 +38,14 @@ struct Assignment {
 class Table {
  public:
   /// If `retries` is false, a mutation that got no response is not repeated.
-  /// REQUIRES: `generation` exceeds that of all earlier Tables that made mutations on this machine.
+  /// REQUIRES: no other Table of this machine has ever made mutations with the same `nonce_group`.
   Table(sim::Node& machine, const Config& config, zookeeper::Session& session,
-        std::int64_t generation, bool retries = true)
+        std::int64_t nonce_group, bool retries = true)
       : node_(machine),
         config_(config),
         session_(session),
         retries_(retries),
-        nonce_(generation << 32) {}
+        nonce_group_(nonce_group) {}
 
   /// Reads cells atomically. REQUIRES: `keys` are in one row of `region`.
   Result get(RegionId region, std::vector<std::string> keys, sim::Duration deadline);
@@ -70,7 +70,8 @@ class Table {
   const Config& config_;
   zookeeper::Session& session_;
   const bool retries_;
-  std::int64_t nonce_;
+  const std::int64_t nonce_group_;
+  std::int64_t nonce_ = 0;
   std::map<RegionId, sim::NodeId> cache_;
 };
 

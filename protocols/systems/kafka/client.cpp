@@ -4,7 +4,7 @@
 
 namespace ordeal::protocols::kafka {
 
-KafkaClient::KafkaClient(sim::Node& machine, int process, const Options& options,
+KafkaClient::KafkaClient(sim::Node& machine, ProcessNumber process, const Options& options,
                          const ClientOptions& client, const WorkloadOptions& workload)
     : connection_(machine, options, client.retries),
       timeout_(client.timeout),

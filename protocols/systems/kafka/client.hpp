@@ -21,8 +21,8 @@ struct WorkloadOptions {
 class KafkaClient final : public Client {
  public:
   /// `process` must be unique within the run.
-  KafkaClient(sim::Node& machine, int process, const Options& options, const ClientOptions& client,
-              const WorkloadOptions& workload);
+  KafkaClient(sim::Node& machine, ProcessNumber process, const Options& options,
+              const ClientOptions& client, const WorkloadOptions& workload);
 
   /// Runs a send, a poll or a transaction of sends. On timeout, a send or a commit returns `info`
   /// because it may have taken effect. If the operation names a broker in `through`, records are

@@ -83,7 +83,7 @@ ProcessorOptions located_options(const Cluster& cluster) {
 // Produces the group's input and reads its output, so a read returns the processed records.
 class SetClient final : public Client {
  public:
-  SetClient(sim::Node& machine, int process, const ProcessorOptions& options,
+  SetClient(sim::Node& machine, ProcessNumber process, const ProcessorOptions& options,
             const ClientOptions& client)
       : connection_(machine, options.kafka, client.retries),
         producer_(connection_, static_cast<std::uint64_t>(process) + 1),
@@ -168,7 +168,7 @@ ProtocolSpec consumer_group_spec() {
     return cluster.is_in("member", node) ? sim::runs<StreamTask>(options)
                                          : server_program(options.kafka, node);
   };
-  spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
+  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
                    const ClientOptions& client) {
     return std::make_unique<SetClient>(machine, process, located_options(cluster), client);
   };

@@ -170,7 +170,7 @@ ProtocolSpec spec() {
   spec.boot = [=](const Cluster& cluster, sim::NodeId node) {
     return server_program(located(cluster), node);
   };
-  spec.client = [=](const Cluster& cluster, sim::Node& machine, int process,
+  spec.client = [=](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
                     const ClientOptions& client) {
     return std::make_unique<KafkaClient>(machine, process, located(cluster), client,
                                          parse_settings(settings, cluster.settings).workload);

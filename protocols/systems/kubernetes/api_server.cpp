@@ -7,10 +7,15 @@ namespace ordeal::protocols::kubernetes {
 namespace {
 
 template <class Reply>
-sim::Payload respond(std::optional<Reply> reply) {
-  rsm::Response response{reply ? rsm::Status::ok : rsm::Status::unknown, 0, {}, {}};
-  if (reply) response.body = sim::Payload::of(std::move(*reply));
+sim::Payload respond(rsm::Result<Reply> result) {
+  rsm::Response response{result.status, 0, {}, {}};
+  if (result) response.body = sim::Payload::of(std::move(result.reply));
   return sim::Payload::of(std::move(response), rsm::envelope_type<rsm::Response, Reply>);
+}
+
+template <class Reply>
+sim::Payload respond(std::optional<Reply> reply) {
+  return respond(reply ? rsm::Result(std::move(*reply)) : rsm::Result<Reply>(rsm::Status::unknown));
 }
 
 etcd::Compare has_version(const Object& object) {
@@ -33,6 +38,8 @@ ApiServer::ApiServer(sim::Node& node, const Options& options)
 
 sim::Payload ApiServer::on(const rsm::Request& request, sim::NodeId) {
   const sim::Payload& body = request.body;
+  if (body.holds<rsm::RegisterClient>())
+    return respond(etcd_.service().call(body.get<rsm::RegisterClient>()));
   if (body.holds<List>()) return respond(list(body.get<List>()));
   if (body.holds<WatchObjects>()) return respond(watch(body.get<WatchObjects>()));
   if (body.holds<Create>()) return respond(store(body.get<Create>().object, request.id));
@@ -131,13 +138,13 @@ std::optional<WatchEvents> ApiServer::watch(const WatchObjects& request) {
 // Writes
 
 // etcd gives a missing key the revision 0, so one comparison serves both creations and updates.
-std::optional<WriteResult> ApiServer::store(const Object& object, rsm::RequestId id) {
+rsm::Result<WriteResult> ApiServer::store(const Object& object, rsm::RequestId id) {
   const bool compares = object.version == 0 || options_.rules.update_checks_version;
   return commit(compares ? has_version(object) : exists(object.key()),
                 {.put = etcd::Put{object.key(), encode_object(object)}}, id);
 }
 
-std::optional<WriteResult> ApiServer::remove(const Delete& request, rsm::RequestId id) {
+rsm::Result<WriteResult> ApiServer::remove(const Delete& request, rsm::RequestId id) {
   const etcd::Compare has_uid{request.key, etcd::Target::create_revision, etcd::Relation::equal,
                               request.uid};
   return commit(request.uid != 0 ? has_uid : exists(request.key),
@@ -146,11 +153,11 @@ std::optional<WriteResult> ApiServer::remove(const Delete& request, rsm::Request
 
 // An unbound pod has no kubelet to confirm its deletion, and is removed at once. That must fail if
 // the scheduler binds the pod in the meantime.
-std::optional<WriteResult> ApiServer::remove_gracefully(const Delete& request) {
+rsm::Result<WriteResult> ApiServer::remove_gracefully(const Delete& request) {
   const auto stored = etcd_.get({{request.key}});
-  if (!stored) return std::nullopt;
-  std::optional<WriteResult> result = WriteResult{false, stored->revision};
-  if (!stored->kvs.empty()) result->object = decode_object(stored->kvs.front());
+  if (!stored) return rsm::Status::unknown;
+  rsm::Result<WriteResult> result = WriteResult{false, stored->revision};
+  if (!stored->kvs.empty()) result.reply.object = decode_object(stored->kvs.front());
   while (result && !result->succeeded && result->object) {
     Object pod = *result->object;
     if (request.uid != 0 && request.uid != pod.uid) break;
@@ -164,20 +171,23 @@ std::optional<WriteResult> ApiServer::remove_gracefully(const Delete& request) {
 
 // Makes one attempt, in the caller's session if it has one, so that etcd recognizes a retry through
 // another API server. etcd::Client::txn() would use this server's session, one write at a time.
-std::optional<WriteResult> ApiServer::commit(const etcd::Compare& condition, etcd::RequestOp write,
-                                             rsm::RequestId id) {
+rsm::Result<WriteResult> ApiServer::commit(const etcd::Compare& condition, etcd::RequestOp write,
+                                           rsm::RequestId id) {
   const etcd::RequestOp read{.range = etcd::Range{{condition.key}}};
   const sim::NodeId member = etcd_.service().server();
   const sim::Payload reply = etcd_.node().call_payload(
       member, rsm::make_request(etcd::Txn{{condition}, {std::move(write), read}, {read}}, id),
       options_.server_timeout());
-  if (!reply || !reply.holds<rsm::Response>() ||
-      reply.get<rsm::Response>().status != rsm::Status::ok) {
+  const rsm::Status status = reply && reply.holds<rsm::Response>()
+                                 ? reply.get<rsm::Response>().status
+                                 : rsm::Status::unknown;
+  if (status == rsm::Status::session_expired) return status;
+  if (status != rsm::Status::ok) {
     const std::vector<sim::NodeId>& members = options_.etcd.group.servers;
     const auto next = std::ranges::find(members, member) + 1;
     if (etcd_.service().server() == member)
       etcd_.service().prefer(next == members.end() ? members.front() : *next);
-    return std::nullopt;
+    return rsm::Status::unknown;
   }
   const auto& response = reply.get<rsm::Response>().body.get<etcd::TxnResponse>();
   WriteResult result{response.succeeded, response.revision};

@@ -30,11 +30,11 @@ class ApiServer {
 
   std::optional<ObjectList> list(const List& request);
   std::optional<WatchEvents> watch(const WatchObjects& request);
-  std::optional<WriteResult> store(const Object& object, rsm::RequestId id = {});
-  std::optional<WriteResult> remove(const Delete& request, rsm::RequestId id);
-  std::optional<WriteResult> remove_gracefully(const Delete& request);
-  std::optional<WriteResult> commit(const etcd::Compare& condition, etcd::RequestOp write,
-                                    rsm::RequestId id = {});
+  rsm::Result<WriteResult> store(const Object& object, rsm::RequestId id = {});
+  rsm::Result<WriteResult> remove(const Delete& request, rsm::RequestId id);
+  rsm::Result<WriteResult> remove_gracefully(const Delete& request);
+  rsm::Result<WriteResult> commit(const etcd::Compare& condition, etcd::RequestOp write,
+                                  rsm::RequestId id = {});
 
   sim::Node& node_;
   const Options options_;

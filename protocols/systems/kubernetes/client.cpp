@@ -12,7 +12,7 @@ namespace {
 // Sends its writes in a session, so that a conflict always means that the write had no effect.
 class WorkloadClient final : public Client {
  public:
-  WorkloadClient(sim::Node& machine, int process, const Options& options,
+  WorkloadClient(sim::Node& machine, ProcessNumber process, const Options& options,
                  const ClientOptions& client)
       : node_(machine),
         options_(options),
@@ -166,8 +166,8 @@ const std::vector<KubectlCommand>& kubectl_commands() {
 
 }  // namespace
 
-std::unique_ptr<Client> make_client(sim::Node& machine, int process, const Options& options,
-                                    const ClientOptions& client) {
+std::unique_ptr<Client> make_client(sim::Node& machine, ProcessNumber process,
+                                    const Options& options, const ClientOptions& client) {
   return std::make_unique<WorkloadClient>(machine, process, options, client);
 }
 

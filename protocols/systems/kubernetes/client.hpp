@@ -14,8 +14,8 @@
 
 namespace ordeal::protocols::kubernetes {
 
-std::unique_ptr<Client> make_client(sim::Node& machine, int process, const Options& options,
-                                    const ClientOptions& client);
+std::unique_ptr<Client> make_client(sim::Node& machine, ProcessNumber process,
+                                    const Options& options, const ClientOptions& client);
 
 /// Returns the admin commands `scale`, `delete_pod` and `rollout_status`.
 std::vector<CommandSpec> command_specs();

@@ -14,7 +14,7 @@ Files input_files(const Options& options, const std::string& directory);
 class JobClient final : public Client {
  public:
   /// `process` must be unique within the run, because it names the inputs.
-  JobClient(sim::Node& machine, int process, const ClientOptions& client, Options options)
+  JobClient(sim::Node& machine, ProcessNumber process, const ClientOptions& client, Options options)
       : machine_(machine), process_(process), client_(client), options_(std::move(options)) {}
 
   /// Returns `fail` if the job was aborted or never submitted, and `info` if it has not ended
@@ -23,7 +23,7 @@ class JobClient final : public Client {
 
  private:
   sim::Node& machine_;
-  const int process_;
+  const ProcessNumber process_;
   const ClientOptions client_;
   const Options options_;
   std::uint64_t inputs_ = 0;

@@ -183,7 +183,7 @@ void add_engine(ProtocolSpec& spec, SettingsTable<Options> settings,
     if (cluster.is_in("files", node)) return sim::runs<FileServer>(options.rules);
     return node == options.master ? sim::runs<Master>(options) : sim::runs<Worker>(options);
   };
-  spec.client = [options_of](const Cluster& cluster, sim::Node& machine, int process,
+  spec.client = [options_of](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
                              const ClientOptions& client) -> std::unique_ptr<Client> {
     return std::make_unique<JobClient>(machine, process, client, options_of(cluster));
   };

@@ -10,7 +10,8 @@ namespace ordeal::protocols::messaging {
 
 class Producer final : public Client {
  public:
-  Producer(sim::Node& machine, int process, const Options& options, const ClientOptions& client)
+  Producer(sim::Node& machine, ProcessNumber process, const Options& options,
+           const ClientOptions& client)
       : machine_(machine), process_(process), options_(options), client_(client) {}
   Outcome perform(const Operation& operation) override;
 
@@ -20,7 +21,7 @@ class Producer final : public Client {
   bool retry(const std::function<bool(sim::Duration timeout)>& attempt);
 
   sim::Node& machine_;
-  const int process_;
+  const ProcessNumber process_;
   const Options options_;
   const ClientOptions client_;
   std::uint64_t sequence_ = 0;

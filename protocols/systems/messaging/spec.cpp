@@ -269,7 +269,7 @@ ProtocolSpec spec() {
     if (node == options.broker) return sim::runs<Broker>(options);
     return node == options.database ? sim::runs<Database>(options) : sim::runs<Consumer>(options);
   };
-  spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
+  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
                    const ClientOptions& client) {
     return std::make_unique<Producer>(machine, process, options_of(cluster), client);
   };

@@ -67,7 +67,7 @@ std::string validate(const Settings& values, std::size_t nodes) {
 // `add x 7` pays with coin 7 and waits for the confirmation. `read x` lists the confirmed payments.
 class Wallet final : public Client {
  public:
-  Wallet(sim::Node& machine, int process, Options options, sim::Duration timeout)
+  Wallet(sim::Node& machine, ProcessNumber process, Options options, sim::Duration timeout)
       : machine_(machine),
         options_(std::move(options)),
         timeout_(timeout),
@@ -140,7 +140,7 @@ ProtocolSpec spec() {
   spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Miner>(options_of(cluster));
   };
-  spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
+  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
                    const ClientOptions& client) -> std::unique_ptr<Client> {
     return std::make_unique<Wallet>(machine, process, options_of(cluster), client.timeout);
   };

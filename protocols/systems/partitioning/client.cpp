@@ -20,7 +20,8 @@ std::optional<sim::NodeId> find_named(const Options& options, const std::vector<
 
 class TenantClient final : public Client {
  public:
-  TenantClient(sim::Node& machine, int process, const Options& options, const ClientOptions& client)
+  TenantClient(sim::Node& machine, ProcessNumber process, const Options& options,
+               const ClientOptions& client)
       : machine_(machine),
         options_(options),
         client_(client),
@@ -68,7 +69,7 @@ class TenantClient final : public Client {
   sim::Node& machine_;
   const Options options_;
   const ClientOptions client_;
-  const int process_;
+  const ProcessNumber process_;
   std::size_t next_router_;
   std::uint64_t serial_ = 0;
 };
@@ -105,8 +106,8 @@ std::string change_members(sim::Node& admin, const Options& options, const Chang
 
 }  // namespace
 
-std::unique_ptr<Client> make_client(sim::Node& machine, int process, const Options& options,
-                                    const ClientOptions& client) {
+std::unique_ptr<Client> make_client(sim::Node& machine, ProcessNumber process,
+                                    const Options& options, const ClientOptions& client) {
   return std::make_unique<TenantClient>(machine, process, options, client);
 }
 

@@ -183,7 +183,7 @@ ProtocolSpec spec() {
     if (cluster.is_in("router", node)) return sim::runs<Router>(options);
     return node == options.controller ? sim::runs<Controller>(options) : sim::runs<Server>(options);
   };
-  spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
+  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
                    const ClientOptions& client) {
     return make_client(machine, process, options_of(cluster), client);
   };

@@ -123,7 +123,7 @@ ProtocolSpec spec() {
   spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Replica>(options_of(cluster), sim::ByzantineNodes::watch(cluster.world));
   };
-  spec.client = [](const Cluster& cluster, sim::Node& machine, int,
+  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber,
                    const ClientOptions& client) -> std::unique_ptr<Client> {
     return std::make_unique<QuorumClient>(machine, options_of(cluster), client);
   };

@@ -18,7 +18,7 @@ std::optional<sim::NodeId> find_service(sim::Node& machine, const Options& optio
 
 class OrderClient final : public Client {
  public:
-  OrderClient(sim::Node& machine, int process, Options options, ClientOptions client)
+  OrderClient(sim::Node& machine, ProcessNumber process, Options options, ClientOptions client)
       : node_(machine),
         process_(process),
         options_(std::move(options)),
@@ -72,7 +72,7 @@ class OrderClient final : public Client {
   }
 
   sim::Node& node_;
-  const int process_;
+  const ProcessNumber process_;
   const Options options_;
   const ClientOptions client_;
   std::uint64_t orders_ = 0;
@@ -80,8 +80,8 @@ class OrderClient final : public Client {
 
 }  // namespace
 
-std::unique_ptr<Client> make_client(sim::Node& machine, int process, const Options& options,
-                                    const ClientOptions& client) {
+std::unique_ptr<Client> make_client(sim::Node& machine, ProcessNumber process,
+                                    const Options& options, const ClientOptions& client) {
   return std::make_unique<OrderClient>(machine, process, options, client);
 }
 

@@ -14,8 +14,8 @@
 namespace ordeal::protocols::saga {
 
 /// Returns the client for the logical process `process`.
-std::unique_ptr<Client> make_client(sim::Node& machine, int process, const Options& options,
-                                    const ClientOptions& client);
+std::unique_ptr<Client> make_client(sim::Node& machine, ProcessNumber process,
+                                    const Options& options, const ClientOptions& client);
 
 /// Makes the service named by the argument `at` reject its next step. Returns an error message, or
 /// an empty string on success.

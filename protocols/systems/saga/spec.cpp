@@ -201,7 +201,7 @@ ProtocolSpec spec() {
     return cluster.is_in("orchestrator", node) ? sim::runs<Orchestrator>(options_of(cluster))
                                                : sim::runs<Service>(options_of(cluster));
   };
-  spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
+  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
                    const ClientOptions& client) {
     return make_client(machine, process, options_of(cluster), client);
   };

@@ -93,7 +93,8 @@ ProtocolSpec spec() {
   };
   spec.fuzz = fuzz_spec;
   spec.boot = boot;
-  spec.client = [](const Cluster& cluster, sim::Node& machine, int, const ClientOptions&) {
+  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber,
+                   const ClientOptions&) {
     RunState& state = *state_of(cluster);
     return std::make_unique<RequestClient>(machine, state.model, state.clients[machine.id()]);
   };

@@ -46,7 +46,7 @@ Outcome outcome_of(const Operation& operation, const RangeMap& ranges,
 
 }  // namespace
 
-RoutingClient::RoutingClient(sim::Node& machine, int process, const ClientOptions& client,
+RoutingClient::RoutingClient(sim::Node& machine, ProcessNumber process, const ClientOptions& client,
                              const Layout& layout, const Options& options)
     : machine_(machine),
       client_(client),

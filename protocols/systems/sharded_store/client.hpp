@@ -18,8 +18,8 @@ namespace ordeal::protocols::sharded_store {
 /// replica of the first shard that the operation involves.
 class RoutingClient final : public Client {
  public:
-  RoutingClient(sim::Node& machine, int process, const ClientOptions& client, const Layout& layout,
-                const Options& options);
+  RoutingClient(sim::Node& machine, ProcessNumber process, const ClientOptions& client,
+                const Layout& layout, const Options& options);
   Outcome perform(const Operation& operation) override;
 
  private:

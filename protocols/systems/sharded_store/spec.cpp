@@ -166,7 +166,7 @@ void add_factories(ProtocolSpec& spec) {
                ? sim::runs<MapServer>(layout_of(cluster), options_of(cluster))
                : sim::runs<Server>(layout_of(cluster), options_of(cluster));
   };
-  spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
+  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
                    const ClientOptions& client) -> std::unique_ptr<Client> {
     return std::make_unique<RoutingClient>(machine, process, client, layout_of(cluster),
                                            options_of(cluster));

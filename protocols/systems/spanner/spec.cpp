@@ -210,7 +210,7 @@ ProtocolSpec spec() {
     return cluster.is_in(kTimeMasters, node) ? sim::runs<TimeMaster>(options_of(cluster))
                                              : sim::runs<Spanserver>(options_of(cluster));
   };
-  spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
+  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
                    const ClientOptions& client) -> std::unique_ptr<Client> {
     const std::uint64_t session = static_cast<std::uint64_t>(process) + 1;
     return std::make_unique<SpannerClient>(machine, session, client, options_of(cluster));

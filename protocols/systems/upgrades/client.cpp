@@ -35,7 +35,8 @@ Response send_request(sim::Node& machine, const std::vector<sim::NodeId>& nodes,
 
 class RecordClient final : public Client {
  public:
-  RecordClient(sim::Node& machine, int process, Options options, const ClientOptions& client)
+  RecordClient(sim::Node& machine, ProcessNumber process, Options options,
+               const ClientOptions& client)
       : machine_(machine), options_(std::move(options)), client_(client), last_write_{process} {}
 
   Outcome perform(const Operation& operation) override {
@@ -103,7 +104,7 @@ std::string backfill(sim::Node& admin, const Options& options) {
 
 }  // namespace
 
-std::unique_ptr<Client> make_client(sim::Node& machine, int process, Options options,
+std::unique_ptr<Client> make_client(sim::Node& machine, ProcessNumber process, Options options,
                                     const ClientOptions& client) {
   return std::make_unique<RecordClient>(machine, process, std::move(options), client);
 }

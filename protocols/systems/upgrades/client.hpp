@@ -13,7 +13,7 @@ namespace ordeal::protocols::upgrades {
 /// Returns a client that picks a random node for each operation, as a load balancer would. Writes
 /// go to the producers and reads to the callers. Without producers, writes go where reads go, and
 /// without callers, reads go to the servers.
-std::unique_ptr<Client> make_client(sim::Node& machine, int process, Options options,
+std::unique_ptr<Client> make_client(sim::Node& machine, ProcessNumber process, Options options,
                                     const ClientOptions& client);
 
 std::vector<CommandSpec> command_specs();

@@ -208,7 +208,7 @@ ProtocolSpec spec() {
   spec.min_healthy_nodes = any_one;
   spec.fuzz = fuzz_spec;
   spec.boot = boot;
-  spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
+  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
                    const ClientOptions& client) {
     return make_client(machine, process, options_of(cluster), client);
   };

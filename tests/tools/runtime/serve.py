@@ -7,6 +7,7 @@ import contextlib
 import os
 import random
 import resource
+import shutil
 import signal
 import socket
 import ssl
@@ -104,7 +105,7 @@ class ServeTest(ClusterTest):
         for sent, reason in [
                 (b'GET / HTTP/1.1\r\n\r\n', 'a frame is longer than 1024 bytes'),
                 (frame(hello)[:-1] + b'x', 'wrong checksum'),
-                (frame(hello.replace(b'ordeal\1', b'ordeal\2')), 'version 2 of the wire format'),
+                (frame(hello.replace(b'ordeal\2', b'ordeal\1')), 'version 1 of the wire format'),
                 (frame(hello.replace(b'raft', b'mail')), 'the peer runs "mail", not raft'),
                 (frame(hello) + frame(unknown) + frame(b'\5\1'), 'truncated')]:
             connection = self.connect()[0]
@@ -147,6 +148,38 @@ class ServeTest(ClusterTest):
             self.assertEqual(first.stdout.readline().split()[:2], ['ok', '6'])
             self.fails([*command, '--node', 'c1', 'read x'], 64, 'another client is running as c1')
 
+    def test_clients_on_other_machines_may_have_the_same_name(self):
+        Path('peers').write_text(f'n1 {self.host}:17041\n')
+        for protocol, workload, update, total in [('raft', 'register', 'write x {}', 4), ('gossip', 'counter', 'add x {}', 10)]:
+            Path('raft.yaml').write_text(
+                f'sim: 1\nnodes: {{count: 1, run: {protocol}}}\nworkload: {{kind: {workload}}}\nclients: {{timeout: 60s}}\n')
+            server = self.start('n1')
+            for value in range(1, 5):
+                os.environ['XDG_STATE_HOME'] = os.path.abspath(f'{protocol}{value}')
+                self.assertEqual(self.client('--node', 'c1', update.format(value)), ['ok'])
+            self.assertEqual(self.client('read x'), [f'ok {total}'])
+            server.terminate()
+            server.wait()
+            shutil.rmtree('n1')
+
+    def test_a_session_of_an_earlier_cluster_is_refused(self):
+        Path('raft.yaml').write_text('sim: 1\nnodes: {count: 1, run: raft}\nclients: {timeout: 60s}\n')
+        Path('peers').write_text(f'n1 {self.host}:17041\n')
+        server = self.start('n1')
+        with subprocess.Popen(['sim', 'client', 'raft.yaml', '--peers', 'peers'],
+                              stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as old:
+            def ask(request):
+                print(request, file=old.stdin, flush=True)
+                return old.stdout.readline().split(' @')[0].strip()
+
+            self.assertEqual(ask('write x 1'), 'ok')
+            server.terminate()
+            server.wait()
+            shutil.rmtree('n1')
+            self.start('n1')
+            self.assertEqual(self.client('write y 1', 'write y 2'), ['ok', 'ok'])  # registers at the same index
+            self.assertEqual([ask('write x 2'), ask('write x 3'), ask('read x')], ['unknown session expired', 'ok', 'ok 3'])
+
     def test_an_io_error_stops_the_server(self):
         def limit_file_size():
             signal.signal(signal.SIGXFSZ, signal.SIG_IGN)
@@ -168,6 +201,8 @@ class ServeTest(ClusterTest):
         Path('alone').write_text(f'n1 {self.host}:17041\n')
         self.fails('sim serve raft.yaml --set nodes.count=1 --node n1 --peers alone --data n1'.split(), 3,
                    'of the servers n1 n2 n3')
+        Path('n1/.owner').write_text('raft node n1 of the servers n1 n2 n3\n')  # as the first format recorded it
+        self.fails(self.command('n1'), 3, 'has format 1, but this program reads format')
         self.fails(self.command('n4'), 64, 'there is no server n4; the servers are n1, n2, n3')
         for peers, code, text in [
                 ('n1 7001\nn2 seven\n', 65, 'peers:2: expected a name and an address'),
@@ -264,6 +299,7 @@ class TlsTest(ClusterTest):
 
     def test_unusable_credentials_are_refused_at_the_start(self):
         issue('foreign', 'n1', issuer='other_ca')
+        issue('can_sign', 'n1', issuer=None)
         issue('client_only', 'n1', 'extendedKeyUsage=clientAuth')
         subprocess.run('openssl genpkey -algorithm ed448 -out ed448.key'.split(), check=True)
         subprocess.run('openssl pkey -in n1.key -aes128 -passout pass:secret -out locked.key'.split(), check=True)
@@ -272,6 +308,7 @@ class TlsTest(ClusterTest):
                 (credentials('n2'), 65, 'n2.crt is a certificate for "n2"'),
                 (credentials('foreign'), 65, 'would refuse this certificate'),
                 (credentials('client_only'), 65, 'purpose'),
+                (credentials('can_sign'), 65, 'could issue certificates for other nodes'),
                 (credentials('absent'), 66, 'cannot read absent.crt'),
                 (with_key('n2.key'), 65, 'n2.key: expected the unencrypted private key'),
                 (with_key('ed448.key'), 65, 'ed448.key: expected the unencrypted private key'),

@@ -146,7 +146,7 @@ int main(int argc, char** argv) {
   spec.boot = [](const Cluster& cluster, sim::NodeId) {
     return sim::runs<Server>(groups_of(cluster), cluster.variant);
   };
-  spec.client = [](const Cluster& cluster, sim::Node& machine, int process,
+  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
                    const ClientOptions& options) {
     const consensus::Group shard = groups_of(cluster)[process % 2 == 1 ? 1 : 2];
     return std::make_unique<IdClient>(shard.client(machine, process, options));

@@ -41,7 +41,8 @@ struct Result {
 BOOST_DESCRIBE_STRUCT(Result, (), (is_applied, value))
 struct Command {
   using Reply = Result;
-  std::pair<int, sim::Duration> id;  // The same in every retry, so that it takes effect only once.
+  // The same in every retry, so that it takes effect only once.
+  std::pair<protocols::ProcessNumber, sim::Duration> id;
   std::string key;
   std::optional<std::int64_t> write;  // Empty for a read.
 };
@@ -216,7 +217,7 @@ class Server {
   Vote vote_;
   raft_index last_index_ = 0;
   std::map<std::string, std::optional<std::int64_t>> values_;
-  std::map<std::pair<int, sim::Duration>, Result> results_;
+  std::map<std::pair<protocols::ProcessNumber, sim::Duration>, Result> results_;
   raft raft_{};
   raft_io_recv_cb receive_ = nullptr;
   raft_fsm fsm_{.version = 1, .data = this, .apply = apply};

@@ -19,14 +19,14 @@ BOOST_DESCRIBE_STRUCT(Done, (), (succeeded))
 struct Acquire {
   using Reply = Done;
   std::string lock;
-  int holder = 0;
+  protocols::ProcessNumber holder = 0;
 };
 BOOST_DESCRIBE_STRUCT(Acquire, (), (lock, holder))
 
 struct Release {
   using Reply = Done;
   std::string lock;
-  int holder = 0;
+  protocols::ProcessNumber holder = 0;
 };
 BOOST_DESCRIBE_STRUCT(Release, (), (lock, holder))
 
@@ -51,7 +51,7 @@ class LockService {
 
  private:
   struct Lease {
-    int holder = 0;
+    protocols::ProcessNumber holder = 0;
     sim::Duration until{};
   };
 
