@@ -11,7 +11,7 @@
 namespace ordeal::protocols::raft {
 namespace {
 
-std::vector<Setting> settings(Options& options) {
+std::vector<Setting> consensus_settings(Options& options) {
   return {
       Setting::timeout_range("election_timeout", options.election_timeout,
                              "a server starts an election after this long without hearing from a "
@@ -49,13 +49,20 @@ std::vector<Setting> settings(Options& options) {
                       "leader exists"),
       Setting::count("drift_max", options.drift_max,
                      "with leases: maximum clock drift in parts per million"),
-      Setting::choice("sessions", options.preassigns_sessions,
-                      {{"preassigned", true}, {"registered", false}},
-                      "the first 256 simulated client processes have a session from the start, or "
-                      "each registers one before its first write, as real clients always do"),
-      Setting::count("sessions_max", options.sessions_max,
-                     "maximum registered sessions; a new one expires the least recently used"),
   };
+}
+
+std::vector<Setting> settings(Options& options) {
+  std::vector<Setting> all = consensus_settings(options);
+  all.insert(
+      all.end(),
+      {Setting::choice("sessions", options.preassigns_sessions,
+                       {{"preassigned", true}, {"registered", false}},
+                       "the first 256 simulated client processes have a session from the start, or "
+                       "each registers one before its first write, as real clients always do"),
+       Setting::count("sessions_max", options.sessions_max,
+                      "maximum registered sessions; a new one expires the least recently used")});
+  return all;
 }
 
 // Sends the admin request `admin_request` to each server in turn, since the leader is unknown.

@@ -2,9 +2,9 @@
 sim: 1
 scenario: restarted_server_completes_its_removal
 about: >-
-  n2 joins, becomes leader, logs its own removal, and restarts before n1 has that entry. n1 needs the
-  vote of n2 and has the shorter log, so only n2 can be elected. The restart has reset its commit
-  index to a time when it was not a member yet.
+  n2 joins, becomes leader, logs its own removal, and restarts before n1 has that entry. n1 needs
+  the vote of n2 and has the shorter log, so only n2 can be elected. The restart has reset its
+  commit index to a time when it was not a member yet.
 nodes:
   count: 2
   run: raft

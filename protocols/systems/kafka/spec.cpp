@@ -10,8 +10,8 @@
 namespace ordeal::protocols::kafka {
 namespace {
 
-const std::vector<Variant<Rules>>& variants() {
-  static const std::vector<Variant<Rules>> rows = {
+std::vector<Variant<Rules>> replication_variants() {
+  return {
       {{"shrink_before_recorded",
         "a leader stops waiting for a lagging follower before the controller removes it from the "
         "ISR: it may be elected without acknowledged records"},
@@ -62,6 +62,11 @@ const std::vector<Variant<Rules>>& variants() {
       {{"retry_appends_twice",
         "a record that a producer resends is appended again (enable.idempotence=false)"},
        &Rules::sequence_is_checked},
+  };
+}
+
+std::vector<Variant<Rules>> transaction_variants() {
+  return {
       {{"markers_before_decision",
         "markers are written before the decision is committed: after a failover, the other "
         "partitions may get the opposite marker"},
@@ -82,6 +87,14 @@ const std::vector<Variant<Rules>>& variants() {
         "later"},
        &Rules::poll_ends_at_stable_offset},
   };
+}
+
+const std::vector<Variant<Rules>>& variants() {
+  static const std::vector<Variant<Rules>> rows = [] {
+    std::vector<Variant<Rules>> all = replication_variants();
+    for (Variant<Rules>& variant : transaction_variants()) all.push_back(std::move(variant));
+    return all;
+  }();
   return rows;
 }
 
