@@ -55,8 +55,8 @@ Host::Host(const ProtocolSpec& spec, const ClusterConfig& config, Role role,
       gateway_(reactor_, {spec.name, addresses_of(config), node_.id(), 1, listen_,
                           role == Role::server, credentials_of(config, role)}) {
   world_.disable_buggify();
-  // Protocols build ids from the incarnation number, in up to 20 bits. It must differ from that of
-  // the previous process, which left no record of it.
+  // Protocols build ids from the incarnation number, in up to 20 bits. Earlier processes left no
+  // record of theirs, so a random one makes a repetition unlikely.
   world_.kernel().machine(node_.id()).incarnation =
       static_cast<std::uint32_t>(sim::real::random_bits() % ((1 << 20) - 1));
   world_.run_until(reactor_.now());

@@ -15,7 +15,7 @@
 //   master keeps no procedure log, and splits logs itself.
 // - A marker file and trailers replace renames in HDFS (files.hpp).
 // - A server rolls its log as soon as the NameNode refuses to renew the log's lease.
-// - Every mutation has a nonce, which never expires.
+// - Every mutation has a nonce, which never expires: a region keeps one row per client process.
 // - Store files are wholly cached in memory. Every compaction is major, and every log roll flushes
 //   all regions.
 // Not implemented: region splits and merges, the balancer, scanners, old versions of cells,

@@ -31,7 +31,7 @@ std::string RegionProperties::cell_text(const std::string& key,
   if (!value) return "no " + key;
   if (!key.starts_with(kNoncePrefix)) return key + " = " + std::to_string(*value);
   const sim::NodeId client{static_cast<std::uint32_t>(std::stoul(key.substr(1)))};
-  return "mutation " + std::to_string(std::max(*value, -*value) & 0xffff'ffff) + " of " +
+  return "mutation " + std::to_string(std::max(*value, -*value)) + " of " +
          world_.node(client).name();
 }
 
