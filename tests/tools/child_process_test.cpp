@@ -94,7 +94,8 @@ TEST_CASE("a long list of child processes is observed exactly") {
 TEST_CASE("a child process that a second thread started is observed") {
   ChildProcess child({"python3", "-c",
                       "import subprocess, threading\n"
-                      "threading.Thread(target=subprocess.run, args=[['sleep', '100']]).start()"},
+                      "t = threading.Thread(target=subprocess.run, args=[['sleep', '100']])\n"
+                      "t.start(); t.join()"},
                      {}, STDERR_FILENO);
   CHECK(child.settle(10s) == Activity::sleeping);
 }

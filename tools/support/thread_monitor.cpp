@@ -232,8 +232,12 @@ Activity ThreadMonitor::activity_of(const Process& process, Thread& thread) {
   if (!call) return thread.is_monitor ? Activity::idle : Activity::busy;
   std::optional<milliseconds> wait = event_wait(*call);
   if (!wait) wait = wake_wait(*call, process.id);
-  if (wait && is_collector(thread, *wait)) return Activity::idle;
   const Activity activity = activity_in(*call, process.id);
+  // The thread may have left the call while its arguments were inspected, and may have closed the
+  // file that it was reading. Its CPU time would not show that before the next scheduler tick.
+  const bool was_inspected = wait || call->number == SYS_read;
+  if (was_inspected && content_of(thread.call) != text) return Activity::busy;
+  if (wait && is_collector(thread, *wait)) return Activity::idle;
   if (activity != Activity::sleeping) return activity;
   return is_runtime_thread(content_of(thread.name)) ? Activity::idle : activity;
 }
