@@ -49,8 +49,8 @@ void check_exposure(const ClusterConfig& config, const ServerOptions& options) {
   if (address.is_loopback()) {
     if (options.is_insecure) write_log(Severity::warning, "--insecure has no effect on loopback");
   } else if (options.is_insecure) {
-    write_log(Severity::warning, "without TLS, anyone who can connect to " + address.text() +
-                                     " can read and change all data");
+    write_log(Severity::warning, "without TLS, any process with network access to " +
+                                     address.text() + " can read and change all data");
   } else {
     throw SetupError(sim::real::kCannotListen,
                      address.text() + " is not on loopback, and peers are not authenticated; add " +
