@@ -83,7 +83,7 @@ std::vector<std::string> names_enabled_by(const ProtocolSpec& spec, const Settin
                                           std::vector<std::string> names) {
   const auto is_enabled = [&](const ConditionalNames& conditional) {
     const auto setting = std::ranges::find(spec.settings, conditional.setting, &SettingSpec::name);
-    if (setting == spec.settings.end()) return false;  // Enabled only by an admin command.
+    if (setting == spec.settings.end()) return false;  // Needs an admin command or damage.
     const auto found = settings.find(conditional.setting);
     const std::string& value = found == settings.end() ? setting->default_value : found->second;
     return conditional.value.empty() ? value != setting->default_value : value == conditional.value;

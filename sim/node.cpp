@@ -230,6 +230,12 @@ Disk& Node::disk() {
   return *disk_;
 }
 
+void Node::report_damage(const std::string& file, Damage damage, DamageResponse response) {
+  if (kernel_.is_ending()) return;
+  world_.report_damage(id_, {qualified(file), std::move(damage), response});
+  if (response == DamageResponse::stop) world_.kill(id_);
+}
+
 std::uint64_t Node::next(std::uint64_t purpose) {
   for (Counter& counter : counters_) {
     if (counter.purpose == purpose) return ++counter.count;

@@ -22,6 +22,7 @@
 #include "sim/clock/clock.hpp"
 #include "sim/core/kernel.hpp"
 #include "sim/core/payload.hpp"
+#include "sim/disk/damage.hpp"
 #include "sim/disk/disk.hpp"
 #include "sim/program.hpp"
 
@@ -161,6 +162,9 @@ class Node {
 
   // Disk and randomness
   Disk& disk();
+  /// Reports that synced data in `file` is damaged; see World::damaged_files(). With the response
+  /// `stop`, kills the program, so the call does not return on one of its fibers.
+  void report_damage(const std::string& file, Damage damage, DamageResponse response);
   /// Returns a random duration from `distribution`. The k-th draw for a purpose is the decision
   /// `<node>/random/<purpose>/<k>`.
   Duration draw(NamePart purpose, const Distribution& distribution);

@@ -264,6 +264,11 @@ const std::string& World::intern(std::string_view name) {
   return found != interned_.end() ? *found : *interned_.emplace(name).first;
 }
 
+void World::report_damage(NodeId node, DamagedFile file) {
+  std::pair report{node, std::move(file)};
+  if (std::ranges::count(damaged_, report) == 0) damaged_.push_back(std::move(report));
+}
+
 void World::report_unhandled(const Node& node, const PayloadType& message) {
   const auto is_known = [&](const UnhandledMessage& one) {
     return one.node == node.id() && one.message == message.name;

@@ -98,6 +98,8 @@ class World {
     std::string_view message;
   };
   const std::vector<UnhandledMessage>& unhandled() const { return unhandled_; }
+  /// Returns the distinct reports of Node::report_damage(), in order.
+  const std::vector<std::pair<NodeId, DamagedFile>>& damaged_files() const { return damaged_; }
   /// Returns the failpoints reached by any node, in the order in which they were first reached. A
   /// failpoint of a component is listed both with and without the component's name.
   const std::vector<std::string_view>& failpoints() const { return failpoints_; }
@@ -190,6 +192,7 @@ class World {
   void notify_event_watchers(const PayloadType& type, const void* emitted, Node& node);
   void notify_failpoint_watchers(std::string_view failpoint, NodeId node);
   void report_unhandled(const Node& node, const PayloadType& message);
+  void report_damage(NodeId node, DamagedFile file);
   bool allows_buggify() const { return allows_buggify_; }
   /// Returns a copy of `name` that lives as long as this World.
   const std::string& intern(std::string_view name);
@@ -229,6 +232,7 @@ class World {
   std::vector<Watcher> watchers_;
   std::vector<std::function<void(std::string_view, Node&)>> all_event_watchers_;
   std::vector<UnhandledMessage> unhandled_;
+  std::vector<std::pair<NodeId, DamagedFile>> damaged_;
   std::vector<std::string_view> failpoints_;
   std::vector<std::function<void(std::string_view, NodeId)>> failpoint_watchers_;
   std::vector<std::function<void(Node&)>> role_watchers_;

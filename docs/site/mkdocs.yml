@@ -97,6 +97,7 @@ nav:
       - design/unmodified_programs.md
       - design/durability.md
       - design/runtime.md
+      - design/storage.md
       - design/scripts.md
       - design/triggered_faults.md
       - design/shrinking.md

@@ -17,8 +17,11 @@ namespace ordeal::protocols {
 
 /// A condition on the configuration of a run, such as {"leases", "off"}.
 struct FuzzCondition {
-  std::string key;     ///< The name of a setting, or kNeedsWorkload.
-  std::string values;  ///< As in Prerequisite::values: "on", "set|sequence" or "!0s".
+  /// The name of a setting, or kNeedsWorkload. A condition of a fault may also use kNeedsCommand.
+  std::string key;
+  /// As in Prerequisite::values: "on", "set|sequence" or "!0s". For kNeedsCommand, "!add|remove"
+  /// means that the run issues neither command.
+  std::string values;
 };
 /// Conditions that must all hold.
 using FuzzConditions = std::vector<FuzzCondition>;
@@ -77,6 +80,7 @@ struct FuzzFault {
   /// If set, a run has at most this many of these faults, each on one node.
   std::optional<std::size_t> count_max = {};
   FuzzConditions when = {};
+  std::size_t nodes_min = 1;  ///< Smaller clusters do not tolerate it.
 };
 
 /// Returns the faults of the asynchronous crash-recovery model with stable storage. Any number of

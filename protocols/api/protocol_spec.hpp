@@ -56,10 +56,12 @@ struct Command {
 /// command.
 struct ConditionalNames {
   std::vector<std::string> names;
-  /// The enabling setting, e.g. "pre_vote"; empty if an admin command is needed.
+  /// The enabling setting, e.g. "pre_vote", or kNeedsDamage; empty if an admin command is needed.
   std::string setting;
   std::string value;  ///< The enabling value, e.g. "on"; empty means any non-default value.
 };
+/// ConditionalNames::setting for names that occur only after damage to a file.
+inline constexpr const char* kNeedsDamage = "damaged file";
 
 /// A condition without which some settings or variants have no effect. If a name appears in several
 /// prerequisites, all of them must hold.

@@ -2,12 +2,11 @@
 // Implements an append-only file of checksummed records, for use as a write-ahead log that a node
 // replays after a restart.
 
-#include <cstdint>
 #include <string>
 #include <string_view>
 #include <utility>
 
-#include "protocols/lib/stable_file.hpp"
+#include "protocols/lib/frame_file.hpp"
 #include "sim/core/bytes.hpp"
 
 namespace ordeal::protocols {
@@ -16,50 +15,40 @@ namespace ordeal::protocols {
 template <sim::Described Record>
 class RecordFile {
  public:
-  /// May block; see StableFile.
-  RecordFile(sim::Node& node, const char* name) : file_(node, name) {}
+  /// Reads the file and removes a torn tail. By default, stops the node if synced records are
+  /// damaged. May block, so construct it before the program starts any fiber that needs it.
+  RecordFile(sim::Node& node, const char* name, OnDamage on_damage = OnDamage::stop)
+      : file_(node, name), recovered_(file_.recover(on_damage)) {}
 
-  /// Calls `on_record` for each record written by earlier incarnations, up to the first torn or
-  /// missing one, and truncates the file there. The discarded records were never acknowledged,
-  /// provided that callers acknowledge only after sync().
+  /// Calls `on_record` for each record written by earlier incarnations. These include all synced
+  /// records. Stops the node if one is not an encoding of `Record`.
   /// REQUIRES: called once, before the first append().
-  ///
-  /// Each checksum also covers the previous checksum, because independent per-record checksums are
-  /// not enough. Suppose that recovery truncates some records, new records of the same size are
-  /// appended, and the node crashes again. If the disk keeps the new bytes but not the truncation,
-  /// the truncated records reappear after the new ones, each with a valid checksum.
   template <class Callback>
   void recover(Callback on_record) {
-    const std::string bytes = file_.read();
-    std::string_view rest = bytes;
-    std::uint64_t valid_size = 0;
-    while (true) {
+    const FrameScan scan = std::move(recovered_);
+    for (const FrameScan::Frame& frame : scan.frames) {
+      std::string_view payload = scan.payload(frame);
       Record record;
-      std::uint64_t checksum = 0;
-      if (!sim::decode(rest, record) || !sim::decode(rest, checksum)) break;
-      if (checksum != sim::fold(checksum_, sim::hash_of(record))) break;
-      checksum_ = checksum;
-      valid_size = bytes.size() - rest.size();
+      if (!sim::decode(payload, record) || !payload.empty()) return file_.reject(frame);
       on_record(std::move(record));
     }
-    if (valid_size < bytes.size()) file_.truncate(valid_size);
   }
 
   /// Appends a record. It is not guaranteed to be durable until sync() returns.
   void append(const Record& record) {
-    checksum_ = sim::fold(checksum_, sim::hash_of(record));
-    std::string bytes;
-    sim::encode(bytes, record);
-    sim::encode(bytes, checksum_);
-    file_.append(bytes);
+    payload_.clear();
+    sim::encode(payload_, record);
+    file_.add(payload_);
+    file_.flush();
   }
   /// Blocks until all records appended before the call are durable. Returns immediately if they
   /// already are.
   void sync() { file_.sync(); }
 
  private:
-  StableFile file_;
-  std::uint64_t checksum_ = 0;  // Checksum of the last record.
+  FrameFile file_;
+  FrameScan recovered_;  // Until recover().
+  std::string payload_;  // Scratch buffer.
 };
 
 }  // namespace ordeal::protocols

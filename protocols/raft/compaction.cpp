@@ -28,12 +28,18 @@ void Raft::take_snapshot() {
     return;
   }
   const LogIndex before = snapshot_file_.covers().last.index;
-  snapshot_file_.save(
-      {log_.prefix(last_applied_), members_.at(last_applied_), machine_.snapshot()});
+  save_snapshot({log_.prefix(last_applied_), members_.at(last_applied_), machine_.snapshot()});
   log_.compact_through(before);
   node_.emit(Compacted{log_.before_first()});
   node_.reached("snapshot_taken");
   is_taking_snapshot_ = false;
+}
+
+// Pitfall: the term must be durable first. After a crash, this server could otherwise follow a
+// deposed leader whose log conflicts with the snapshot.
+void Raft::save_snapshot(const Snapshot& snapshot) {
+  sync_vote();
+  snapshot_file_.save(snapshot);
 }
 
 // Sending snapshots (leader)
@@ -89,7 +95,7 @@ InstallSnapshotReply Raft::on(const InstallSnapshot& request, sim::NodeId) {
 // has. If the log contains the snapshot's last entry, it contains the whole prefix. The entries
 // after it may already have been acknowledged, so they must be retained.
 void Raft::install(const Snapshot& snapshot) {
-  snapshot_file_.save(snapshot);
+  save_snapshot(snapshot);
   const Position last = snapshot.covers.last;
   if (options_.rules.snapshot_keeps_newer_entries && log_.has(last)) {
     if (last.index > commit_index_) commit_and_apply(last.index);

@@ -59,4 +59,10 @@ struct SnapshotInstalled {
 };
 BOOST_DESCRIBE_STRUCT(SnapshotInstalled, (), (through))
 
+/// The server has restored every entry that it may have acknowledged before its files were damaged.
+struct Repaired {
+  LogIndex last_index = 0;
+};
+BOOST_DESCRIBE_STRUCT(Repaired, (), (last_index))
+
 }  // namespace ordeal::protocols::raft

@@ -1,6 +1,8 @@
 // Declares the configurations and faults under which `sim fuzz` expects the protocol to be correct.
 #include "protocols/api/fuzz_spec.hpp"
 
+#include "protocols/api/protocol_spec.hpp"
+
 namespace ordeal::protocols::raft {
 
 FuzzSpec fuzz_spec() {
@@ -25,6 +27,11 @@ FuzzSpec fuzz_spec() {
   };
   fuzz.commands = {{"transfer"}, {"add"}, {"remove"}, {"replace"}};
   fuzz.faults.push_back({"torn_crash", "crash", 1, {{"disk", "tear-unsynced"}}});
+  // A damaged server may deny every vote until it is repaired, so the other voters must be a
+  // majority.
+  const FuzzConditions has_three_voters = {{"members", "1000|3"},
+                                           {kNeedsCommand, "!remove|replace"}};
+  fuzz.faults.push_back({"bit_flip", "bit_flip", 8, {}, false, 1, has_three_voters, 3});
   // Leases assume bounded clock drift (Ongaro 2014, section 6.4.1).
   fuzz.restrict_faults({"clock_drift", "frozen_pause"}, {"leases", "off"});
   fuzz.recovery_time = std::chrono::seconds(4);

@@ -37,7 +37,8 @@ void Raft::run_pre_vote() {
 
 Vote Raft::on(const RequestPreVote& request, sim::NodeId) {
   const bool is_needed = !has_recent_leader() || !options_.rules.pre_vote_needs_no_leader;
-  const bool could_win = request.vote.term > current_term() && request.vote.last >= log_.last();
+  const bool could_win =
+      request.vote.term > current_term() && request.vote.last >= vote_threshold();
   sync_vote();
   return {current_term(), is_needed && could_win};
 }

@@ -11,20 +11,6 @@ std::uint64_t checksum_after(std::uint64_t base, const Entry& entry) {
   return sim::fold(base, sim::hash_of(entry));
 }
 
-// Encodes the file header: a zero byte, which cannot be an entry's term, followed by the prefix
-// that precedes the file's records. The file that starts at index 1 has no header.
-void encode_header(std::string& out, const Prefix& header) {
-  if (header == Prefix{}) return;
-  out += '\0';
-  sim::encode(out, header);
-}
-bool decode_header(std::string_view& in, Prefix& header) {
-  header = {};
-  if (in.empty() || in.front() != '\0') return !in.empty();
-  in.remove_prefix(1);
-  return sim::decode(in, header);
-}
-
 enum class EntryKind : std::uint8_t { no_op, command, configuration_change };
 
 void encode_entry(std::string& out, const Entry& entry, const rsm::CommandCodec& codec) {
@@ -50,19 +36,28 @@ bool decode_entry(std::string_view& in, Entry& entry, const rsm::CommandCodec& c
 
 }  // namespace
 
-Log::Log(sim::Node& node, const rsm::CommandCodec& codec, const Prefix& snapshot)
-    : codec_(codec), files_{StableFile(node, "log"), StableFile(node, "log.2")} {
-  std::array<FileContents, 2> rows = {recover(files_[0]), recover(files_[1])};
+std::optional<LogRecord> LogRecord::decode(std::string_view payload,
+                                           const rsm::CommandCodec& codec) {
+  LogRecord record;
+  const bool is_valid = sim::decode(payload, record.previous) &&
+                        decode_entry(payload, record.entry, codec) && payload.empty();
+  return is_valid ? std::optional(std::move(record)) : std::nullopt;
+}
+
+Log::Log(sim::Node& node, const rsm::CommandCodec& codec, const Prefix& snapshot,
+         OnDamage on_damage)
+    : codec_(codec), files_{FrameFile(node, kFileNames[0]), FrameFile(node, kFileNames[1])} {
+  std::array<FileContents, 2> rows = {recover(files_[0], on_damage), recover(files_[1], on_damage)};
   const auto is_older = [&](std::size_t a, std::size_t b) {
     return !rows[a].records.empty() &&
            (rows[b].records.empty() || rows[a].base.last.index < rows[b].base.last.index);
   };
   std::size_t older = is_older(1, 0) ? 1 : 0;
-  // Pitfall: a crash while the other file was being emptied and reused may leave a mix of its old
-  // and new contents. If the later file starts within the snapshot, the other file is not needed.
+  // Pitfall: a crash may bring back a deleted file, which need not lead up to the later one. If the
+  // later file starts within the snapshot, the other file is not needed.
   const FileContents& later = rows[1 - older];
   if (!later.records.empty() && later.base.last.index <= snapshot.last.index) {
-    files_[older].truncate(0);
+    files_[older].remove();
     rows[older] = {};
     older = 1 - older;
   }
@@ -71,12 +66,12 @@ Log::Log(sim::Node& node, const rsm::CommandCodec& codec, const Prefix& snapshot
   records_.reset(first.last.index, {{first.last.term, {}}, first.checksum});
   adopt_file(older, rows[older]);
   // Pitfall: the newer file may be stale. It may predate a truncation of the older file, if the
-  // crash lost its own truncation.
+  // crash lost its own deletion.
   if (!rows[newer].records.empty()) {
     if (rows[newer].base == prefix(last_index())) {
       adopt_file(newer, rows[newer]);
     } else {
-      files_[newer].truncate(0);
+      files_[newer].remove();
     }
   }
   const LogIndex covered = snapshot.last.index;
@@ -85,28 +80,22 @@ Log::Log(sim::Node& node, const rsm::CommandCodec& codec, const Prefix& snapshot
   if (!holds_snapshot) reset_to_snapshot(snapshot);
 }
 
-// Reads the valid records of `file` and truncates the file after the last one.
-//
-// Pitfall: independent per-entry checksums are not enough. Suppose a follower truncates its log,
-// appends records of the same size and crashes, and the disk persists the appended bytes but not
-// the truncation. The deleted records then reappear after the new ones, each with a valid checksum.
-Log::FileContents Log::recover(StableFile& file) const {
-  const std::string bytes = file.read();
-  std::string_view rest = bytes;
+// Replays the records of `file`.
+Log::FileContents Log::recover(FrameFile& file, OnDamage on_damage) const {
+  const FrameScan scan = file.recover(on_damage);
   FileContents contents;
-  if (!decode_header(rest, contents.base)) rest = {};
-  std::uint64_t checksum = contents.base.checksum;
-  std::uint64_t valid_bytes = 0;
-  while (true) {
-    Record record;
-    const bool is_complete =
-        decode_entry(rest, record.entry, codec_) && sim::decode(rest, record.checksum);
-    if (!is_complete || record.checksum != checksum_after(checksum, record.entry)) break;
-    checksum = record.checksum;
-    record.end = valid_bytes = bytes.size() - rest.size();
-    contents.records.push_back(std::move(record));
+  for (const FrameScan::Frame& frame : scan.frames) {
+    std::optional<LogRecord> record = LogRecord::decode(scan.payload(frame), codec_);
+    if (record && contents.records.empty()) contents.base = record->previous;
+    const std::uint64_t kept = record ? record->previous.last.index - contents.base.last.index : 0;
+    if (!record || kept > contents.records.size()) {
+      file.reject(frame);
+      break;
+    }
+    contents.records.resize(kept);
+    const std::uint64_t checksum = checksum_after(record->previous.checksum, record->entry);
+    contents.records.push_back({std::move(record->entry), checksum});
   }
-  if (valid_bytes < bytes.size()) file.truncate(valid_bytes);
   return contents;
 }
 
@@ -122,14 +111,12 @@ LogIndex Log::first_of_term_at(LogIndex index) const {
 }
 
 void Log::append(const Entry& entry) {
-  encode_buffer_.clear();
   add_record(entry);
-  files_[newer_].append(encode_buffer_);
+  files_[newer_].flush();
 }
 
 Log::StoreResult Log::store(LogIndex previous, const std::vector<Entry>& entries) {
   StoreResult stored;
-  encode_buffer_.clear();
   for (std::size_t i = 0; i < entries.size(); ++i) {
     const LogIndex index = previous + 1 + i;
     if (has({entries[i].term, index})) continue;
@@ -140,34 +127,33 @@ Log::StoreResult Log::store(LogIndex previous, const std::vector<Entry>& entries
     if (stored.appended_from == 0) stored.appended_from = index;
     add_record(entries[i]);
   }
-  if (stored.appended_from != 0) files_[newer_].append(encode_buffer_);
+  if (stored.appended_from != 0) files_[newer_].flush();
   return stored;
 }
 
+// The caller must flush the newer file.
 void Log::add_record(const Entry& entry) {
-  const bool is_first = last_index() == file_base_index_[newer_];
-  const std::uint64_t begin = is_first ? 0 : records_.back().end;
+  payload_.clear();
+  sim::encode(payload_, prefix(last_index()));
+  encode_entry(payload_, entry, codec_);
+  files_[newer_].add(payload_);
   const std::uint64_t checksum = checksum_after(records_.back().checksum, entry);
-  const std::size_t base = encode_buffer_.size();
-  if (is_first) encode_header(encode_buffer_, prefix(last_index()));
-  encode_entry(encode_buffer_, entry, codec_);
-  sim::encode(encode_buffer_, checksum);
-  const std::uint64_t end = begin + encode_buffer_.size() - base;
-  records_.push_back({entry, checksum, end, files_[newer_].changes() + 1});
+  records_.push_back({entry, checksum, files_[newer_].changes() + 1});
 }
 
+// The next record makes the truncation durable. Pitfall: if the file were truncated instead, a
+// crash could keep later appends but lose the truncation, and the result would look like damage.
 void Log::truncate_from(LogIndex index) {
   records_.resize_to(index - 1);
   if (last_index() < file_base_index_[newer_]) {  // truncating into the older file
-    files_[newer_].truncate(0);
+    files_[newer_].remove();
     newer_ = 1 - newer_;
   }
-  files_[newer_].truncate(last_index() == file_base_index_[newer_] ? 0 : records_.back().end);
 }
 
 bool Log::try_sync() {
   bool is_done = true;
-  for (StableFile& file : files_) is_done = file.try_sync() && is_done;
+  for (FrameFile& file : files_) is_done = file.try_sync() && is_done;
   if (is_done) return true;
   LogIndex last = last_index();
   while (last > before_first() && !is_durable(last)) --last;
@@ -190,7 +176,7 @@ void Log::reset_to_snapshot(const Prefix& snapshot) {
 void Log::begin_file(std::size_t file) {
   newer_ = file;
   file_base_index_[file] = last_index();
-  if (files_[file].size() > 0) files_[file].truncate(0);
+  if (files_[file].size() > 0) files_[file].remove();
 }
 
 }  // namespace ordeal::protocols::raft

@@ -1,31 +1,46 @@
 #pragma once
 // Stores one server's replicated log (Ongaro and Ousterhout 2014, section 5.3) in memory and on
-// disk. A log file is a sequence of records, each an entry and a checksum. Checksums are chained:
-// each covers its entry and the previous checksum, so a record is valid only after the exact
-// records that preceded it when it was written.
+// disk. A log file is a sequence of frames, each with one LogRecord. Files are only appended to: a
+// record for an index that is in use replaces that entry and removes all later ones.
 //
 // To support compaction (section 7), the log alternates between two files. When a snapshot covers
-// every entry in the older file, that file is emptied and becomes the newer file.
+// every entry in the older file, that file is deleted and becomes the newer file.
 
 #include <array>
 #include <cstdint>
+#include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
+#include "protocols/lib/frame_file.hpp"
 #include "protocols/lib/replicated_log.hpp"
-#include "protocols/lib/stable_file.hpp"
 #include "protocols/raft/indexed_deque.hpp"
 #include "protocols/raft/messages.hpp"
 
 namespace ordeal::protocols::raft {
 
+/// An entry as it is stored. It identifies its own position, so it stays useful if the records
+/// before it are damaged.
+struct LogRecord {
+  Prefix previous;
+  Entry entry;
+
+  Position position() const { return {entry.term, previous.last.index + 1}; }
+  /// Returns nullopt if `payload` is not the encoding of a record.
+  static std::optional<LogRecord> decode(std::string_view payload, const rsm::CommandCodec& codec);
+};
+
 class Log {
  public:
-  /// Recovers the log from disk, up to the first torn, missing or misplaced record. No later entry
-  /// can have been acknowledged, because an acknowledgment waits for sync(). If the recovered log
-  /// does not contain the prefix `snapshot`, it is discarded and restarts after the snapshot.
+  static constexpr std::array<const char*, 2> kFileNames = {"log", "log.2"};
+
+  /// Recovers the log from disk, up to a torn tail. No later entry can have been acknowledged,
+  /// because an acknowledgment waits for sync(). If the recovered log does not contain the prefix
+  /// `snapshot`, it is discarded and restarts after the snapshot. May block.
   /// REQUIRES: `codec` outlives the log.
-  Log(sim::Node& node, const rsm::CommandCodec& codec, const Prefix& snapshot = {});
+  Log(sim::Node& node, const rsm::CommandCodec& codec, const Prefix& snapshot = {},
+      OnDamage on_damage = OnDamage::stop);
 
   /// Returns the index just before the first retained entry, or 0 if nothing has been compacted.
   LogIndex before_first() const { return records_.first(); }
@@ -72,7 +87,7 @@ class Log {
 
   /// Blocks until all changes made before the call are durable.
   void sync() {
-    for (StableFile& file : files_) file.sync();
+    for (FrameFile& file : files_) file.sync();
   }
 
   /// Like sync(), but for callers that survive a disk error. On error, removes the entries that are
@@ -89,8 +104,7 @@ class Log {
  private:
   struct Record {
     Entry entry;
-    std::uint64_t checksum = 0;
-    std::uint64_t end = 0;           // end offset in its file
+    std::uint64_t checksum = 0;      // covers the entry and the previous checksum
     std::uint64_t write_number = 0;  // the file's change number; 0 if recovered from disk
   };
 
@@ -100,21 +114,21 @@ class Log {
     std::vector<Record> records;
   };
 
-  FileContents recover(StableFile& file) const;
+  FileContents recover(FrameFile& file, OnDamage on_damage) const;
   void adopt_file(std::size_t file, FileContents& contents);
   void add_record(const Entry& entry);
   void truncate_from(LogIndex index);
   void begin_file(std::size_t file);
-  const StableFile& file_of(LogIndex index) const {
+  const FrameFile& file_of(LogIndex index) const {
     return files_[index > file_base_index_[newer_] ? newer_ : 1 - newer_];
   }
 
   const rsm::CommandCodec& codec_;
-  std::array<StableFile, 2> files_;            // each holds a Prefix, then records
-  std::array<LogIndex, 2> file_base_index_{};  // last index of each file's Prefix
+  std::array<FrameFile, 2> files_;
+  std::array<LogIndex, 2> file_base_index_{};  // the index before each file's first entry
   std::size_t newer_ = 0;                      // the file that receives appends
   IndexedDeque<Record> records_;
-  std::string encode_buffer_;  // scratch buffer for encoded records
+  std::string payload_;  // scratch buffer for one record
 };
 
 }  // namespace ordeal::protocols::raft

@@ -193,4 +193,37 @@ struct InstallSnapshot {
 };
 BOOST_DESCRIBE_STRUCT(InstallSnapshot, (), (term, leader, last, offset, chunk, is_last))
 
+// RPCs with which a server repairs damaged files (see repair.cpp)
+
+struct FetchEntriesReply {
+  Term term = 0;
+  Position previous;            ///< the entry before `entries`
+  std::vector<Entry> entries;   ///< end with the requested entry; empty if the receiver lacks it
+  LogIndex snapshot_index = 0;  ///< the last index that the receiver's snapshot covers
+  std::optional<Position> leader_end;  ///< the receiver's last entry, if it leads `term`
+};
+BOOST_DESCRIBE_STRUCT(FetchEntriesReply, (), (term, previous, entries, snapshot_index, leader_end))
+
+/// Asks any server for the entry at `last` and for a batch of its predecessors.
+struct FetchEntries {
+  using Reply = FetchEntriesReply;
+  Position last;
+};
+BOOST_DESCRIBE_STRUCT(FetchEntries, (), (last))
+
+struct FetchSnapshotReply {
+  Term term = 0;
+  Position last;  ///< identifies the snapshot
+  std::vector<std::uint8_t> chunk;
+  bool is_last = false;
+};
+BOOST_DESCRIBE_STRUCT(FetchSnapshotReply, (), (term, last, chunk, is_last))
+
+/// Asks any server for one chunk of its latest snapshot.
+struct FetchSnapshot {
+  using Reply = FetchSnapshotReply;
+  std::uint64_t offset = 0;  ///< in bytes
+};
+BOOST_DESCRIBE_STRUCT(FetchSnapshot, (), (offset))
+
 }  // namespace ordeal::protocols::raft

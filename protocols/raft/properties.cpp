@@ -68,6 +68,11 @@ const Raft* RaftProperties::server_on(sim::NodeId id) const {
   return node != nullptr ? node->program<Raft>() : nullptr;
 }
 
+bool RaftProperties::has_reported_damage(sim::NodeId id) const {
+  return std::ranges::any_of(world_.damaged_files(),
+                             [&](const auto& report) { return report.first == id; });
+}
+
 // Checks that a server votes for at most one candidate per term, even across crashes. Election
 // Safety depends on this.
 void RaftProperties::on_voted(const Voted& event, sim::Node& node) {
@@ -201,6 +206,9 @@ void RaftProperties::on_truncated(const Truncated& event, sim::Node& node) {
 
 void RaftProperties::on_appended(const Appended& event, sim::Node& node) {
   const Raft& server = raft(node);
+  // Only a known end bounds the repair.
+  if (server.is_repairing() && server.lost_end()->index != kUnknownIndex)
+    catching_up_at_ = world_.now();
   if (server.role() == Role::leader) {
     LogIndex& last_index = leaderships_[server.current_term()].last_index;
     expect(leader_append_only_, event.first == last_index + 1, [&] {
@@ -224,6 +232,7 @@ bool RaftProperties::matches_committed_log(const Log& log, LogIndex index) const
 // Log Matching: if two logs contain an entry with the same index and term, they are identical up to
 // that index.
 void RaftProperties::check_matching(const Log& log, LogIndex index, const sim::Node& node) {
+  if (index < first_seen_.first()) return;  // A server has lost its snapshot to damage.
   const ObservedEntry now{log.term_at(index), log.checksum(index)};
   if (index > first_seen_.last()) first_seen_.resize_to(index);
   ObservedEntry& first = first_seen_[index];
@@ -246,6 +255,7 @@ void RaftProperties::on_committed(const Committed& event, sim::Node& node) {
   held(entry_committed_);
   if (event.through <= committed_when_healed_) catching_up_at_ = world_.now();
   if (event.through < committed_log_.first()) {
+    if (has_reported_damage(node.id())) return;  // It may have lost its snapshot.
     return expect(state_machine_safety_, node.name() + " went back to index " +
                                              number(event.through) +
                                              ", after every server had a snapshot up to index " +
@@ -274,12 +284,13 @@ void RaftProperties::on_committed(const Committed& event, sim::Node& node) {
 }
 
 // Checks that committed entries remain durable on a majority (section 5.3). A server that is down
-// cannot be inspected and is assumed to have them.
+// cannot be inspected and is assumed to have them. A server under repair counts if it withholds its
+// vote from every candidate that lacks them.
 void RaftProperties::check_majority() {
   const LogIndex last = committed_log_.last();
   const auto has_all = [&](sim::NodeId id) {
     const Raft* server = server_on(id);
-    return server == nullptr ||
+    return server == nullptr || server->lost_end() >= Position{committed_log_[last].term, last} ||
            (server->is_durable(last) && matches_committed_log(server->log(), last));
   };
   const auto expect_majority = [&](const std::vector<sim::NodeId>& members) {
@@ -316,7 +327,8 @@ sim::Duration RaftProperties::extend_run() {
   if (now - healed_at_ < kCatchUpTimeout || now - catching_up_at_ >= kCatchUpTimeout) return {};
   for (const sim::NodeId id : servers_) {
     const Raft* server = server_on(id);
-    if (server != nullptr && server->commit_index() < committed_when_healed_)
+    if (server != nullptr &&
+        (server->commit_index() < committed_when_healed_ || server->is_repairing()))
       return kCatchUpTimeout;
   }
   return {};
@@ -329,6 +341,11 @@ void RaftProperties::check_liveness() {
     const sim::Node& node = world_.node(id);
     const Raft* server = server_on(id);
     if (server == nullptr) continue;
+    if (server->is_repairing()) {
+      expect_eventually(replicas_catch_up_, false, is_overdue,
+                        [&] { return node.name() + " has not repaired its damaged files"; });
+      continue;
+    }
     expect_eventually(
         replicas_catch_up_, server->commit_index() >= committed_when_healed_, is_overdue, [&] {
           return node.name() + " has applied entries up to index " +

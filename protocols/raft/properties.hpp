@@ -68,6 +68,7 @@ class RaftProperties final : public WorldProperties {
   void record_commit(const Log& log, const Committed& event, const sim::Node& node);
   static const Raft& raft(const sim::Node& node) { return *node.program<Raft>(); }
   const Raft* server_on(sim::NodeId id) const;
+  bool has_reported_damage(sim::NodeId id) const;
 
   const std::string component_;
   const std::vector<sim::NodeId> servers_;

@@ -11,8 +11,11 @@ Raft::Raft(sim::Node& node, const Options& options, rsm::StateMachine& machine)
       options_(options),
       machine_(machine),
       vote_(node),
+      salvage_(node, machine, vote_,
+               options.rules.damage_is_repaired && options.servers.size() > 1),
       snapshot_file_(node),
-      log_(node, machine, snapshot_file_.covers()),
+      log_(node, machine, snapshot_file_.covers(),
+           options.rules.damage_is_repaired ? OnDamage::stop : OnDamage::truncate),
       members_(0, options.members.empty() ? options.servers : options.members),
       work_(node),
       progress_(node) {
@@ -38,6 +41,7 @@ void Raft::start() {
   last_leader_contact_ =
       lease_clock() - (assumes_recent_leader ? sim::Duration{} : options_.election_timeout.low);
   restart_election_timer();
+  if (vote_.lost_end()) node_.spawn("repair", [this] { repair(); });
 }
 
 void Raft::become_follower(Term term) {
@@ -101,7 +105,7 @@ Vote Raft::on(const RequestVote& request, sim::NodeId) {
 Vote Raft::cast_vote(const RequestVote& request) {
   if (request.term > current_term()) become_follower(request.term);
   const bool has_vote = !vote_.voted_for() || vote_.voted_for() == request.candidate;
-  const bool up_to_date = request.last >= log_.last() || !options_.rules.vote_needs_log_check;
+  const bool up_to_date = request.last >= vote_threshold() || !options_.rules.vote_needs_log_check;
   const bool granted = request.term == current_term() && has_vote && up_to_date;
   if (granted) {
     election_timer_start_ = node_.clock().monotonic();
@@ -180,7 +184,7 @@ void Raft::on_election_timeout() {
   // server, which would then take itself for a learner although its removal is not committed.
   const LogIndex inferred =
       options_.rules.removed_server_campaigns ? members_.committed_through() : 0;
-  if (!members_.may_campaign(node_.id(), std::max(commit_index_, inferred)))
+  if (is_repairing() || !members_.may_campaign(node_.id(), std::max(commit_index_, inferred)))
     return restart_election_timer();
   if (options_.pre_vote) return run_pre_vote();
   become_candidate(ElectionReason::by_timeout);

@@ -7,7 +7,8 @@
 // Fault model: fewer than half of the servers may crash, losing unsynced writes. Messages may be
 // lost, delayed, duplicated or reordered. Clock errors and pauses affect only how soon a leader is
 // elected. With leases, however, clock drift must stay within `drift_max` and clocks must keep
-// running during a pause.
+// running during a pause. A server
+// repairs damaged files from its peers, within the limits in docs/design/storage.md.
 //
 // Not implemented: joint changes of several members at once.
 //
@@ -20,6 +21,7 @@
 //   transfer.cpp            leadership transfer
 //   membership_changes.cpp  single-server membership changes
 //   joint_consensus.cpp     replacing a member by joint consensus
+//   repair.cpp              recovery from damaged files
 //   properties.hpp          safety and liveness properties
 //
 // Other fibers run whenever a fiber blocks. After every wait for the disk or an RPC, code must
@@ -37,6 +39,7 @@
 #include "protocols/raft/log.hpp"
 #include "protocols/raft/membership.hpp"
 #include "protocols/raft/messages.hpp"
+#include "protocols/raft/salvage.hpp"
 #include "protocols/raft/snapshot_file.hpp"
 #include "protocols/raft/vote_file.hpp"
 #include "sim/node.hpp"
@@ -84,6 +87,7 @@ struct Rules {
   /// A position in the compacted prefix passes the AppendEntries consistency check.
   bool compacted_entries_match = true;
   bool write_error_is_fatal = true;  ///< A leader does not continue after a disk write error.
+  bool damage_is_repaired = true;    ///< Damage to the log is not taken for a torn tail.
 };
 
 /// The configuration of a Raft server.
@@ -120,12 +124,12 @@ enum class ElectionReason : std::uint8_t { by_timeout, by_transfer };
 /// One Raft server. Each `on` overload handles one message type and may block its fiber.
 class Raft final : public rsm::ReplicatedLog {
  public:
-  using Handles =
-      sim::Handles<RequestVote, RequestPreVote, RequestVoteByOrder, TimeoutNow, AppendEntries,
-                   InstallSnapshot, ReadIndex, TransferLeadership, ChangeMembers, ReplaceMember>;
+  using Handles = sim::Handles<RequestVote, RequestPreVote, RequestVoteByOrder, TimeoutNow,
+                               AppendEntries, InstallSnapshot, ReadIndex, TransferLeadership,
+                               ChangeMembers, ReplaceMember, FetchEntries, FetchSnapshot>;
 
   /// Recovers the term, vote, snapshot and log from the node's disk, and restores `machine` from
-  /// the snapshot.
+  /// the snapshot. Stops the node if it finds damage that no other server could repair.
   Raft(sim::Node& node, const Options& options, rsm::StateMachine& machine);
   /// Starts as a follower and sets the election timer.
   void start() override;
@@ -145,6 +149,8 @@ class Raft final : public rsm::ReplicatedLog {
   ClientReply on(const TransferLeadership& request, sim::NodeId from);
   ClientReply on(const ChangeMembers& request, sim::NodeId from);
   ClientReply on(const ReplaceMember& request, sim::NodeId from);
+  FetchEntriesReply on(const FetchEntries& request, sim::NodeId from);
+  FetchSnapshotReply on(const FetchSnapshot& request, sim::NodeId from);
 
   // Accessors for properties and tests
   Role role() const { return role_; }
@@ -157,6 +163,10 @@ class Raft final : public rsm::ReplicatedLog {
     return index <= log_.last_index() &&
            (index <= snapshot_file_.covers().last.index || log_.is_durable(index));
   }
+  /// Returns true if damage has removed entries that this server may have acknowledged, and they
+  /// are not restored yet. Such a server starts no elections.
+  bool is_repairing() const { return vote_.lost_end() > log_.last(); }
+  std::optional<Position> lost_end() const { return vote_.lost_end(); }
   const std::vector<sim::NodeId>& servers() const { return options_.servers; }
   const Membership& membership() const { return members_; }
   const Options& options() const { return options_; }
@@ -209,6 +219,8 @@ class Raft final : public rsm::ReplicatedLog {
   bool is_candidate_in(Term term) const {
     return role_ == Role::candidate && current_term() == term;
   }
+  /// Returns the position that the log of a candidate must reach to receive this server's vote.
+  Position vote_threshold() const { return is_repairing() ? *vote_.lost_end() : log_.last(); }
   void become_follower(Term term);
   void become_candidate(ElectionReason reason);
   void become_leader();
@@ -246,6 +258,7 @@ class Raft final : public rsm::ReplicatedLog {
   // Snapshots (compaction.cpp)
   void take_snapshot_when_due();
   void take_snapshot();
+  void save_snapshot(const Snapshot& snapshot);
   void send_snapshot(Follower& follower, Term term);
   void install(const Snapshot& snapshot);
 
@@ -269,6 +282,13 @@ class Raft final : public rsm::ReplicatedLog {
   ClientReply end_joint_change(Term term);
   ClientReply commit_change(sim::Payload change);
 
+  // Recovery from damaged files (repair.cpp)
+  void repair();
+  bool fetch_from(sim::NodeId peer, Position missing);
+  void fetch_snapshot(sim::NodeId peer);
+  void append_salvaged();
+  std::optional<Salvage::Link> find_entry(const Position& position) const;
+
   // Proposals (service.cpp)
   rsm::Result<sim::Payload> append_and_wait(sim::Payload command);
   ClientReply reply(Status status) const;
@@ -279,6 +299,7 @@ class Raft final : public rsm::ReplicatedLog {
 
   // Persistent state on all servers (figure 2)
   VoteFile vote_;
+  Salvage salvage_;  // removes damaged files before the next members read them
   SnapshotFile snapshot_file_;
   Log log_;
   Membership members_;        // derived from the snapshot and the log

@@ -8,7 +8,6 @@
 namespace ordeal::protocols::raft {
 namespace {
 
-constexpr const char* kName = "snapshot";
 constexpr const char* kTemporaryName = "snapshot.new";
 
 }  // namespace
@@ -26,11 +25,15 @@ Snapshot Snapshot::of(const std::string& bytes) {
   return snapshot;
 }
 
-SnapshotFile::SnapshotFile(sim::Node& node) : disk_(node.disk()), saving_(node) {
+SnapshotFile::SnapshotFile(sim::Node& node)
+    : disk_(node.disk()), codec_(node, kName), saving_(node) {
   disk_.sync_inherited();  // A kill may have interrupted save() after the rename.
-  if (!disk_.exists(kName)) return;
-  bytes_ = std::make_shared<const std::string>(disk_.read(kName));
+  const FrameScan scan = scan_complete_file(node, kName);
+  if (scan.damage) node.report_damage(kName, *scan.damage, sim::DamageResponse::stop);
+  if (scan.frames.empty()) return;
+  bytes_ = std::make_shared<const std::string>(scan.payload(scan.frames.front()));
   covers_ = Snapshot::of(*bytes_).covers;
+  record_size(disk_, kName);
 }
 
 void SnapshotFile::save(const Snapshot& snapshot) {
@@ -38,7 +41,9 @@ void SnapshotFile::save(const Snapshot& snapshot) {
   const std::lock_guard alone(saving_);
   if (snapshot.covers.last.index <= covers_.last.index) return;
   disk_.truncate(kTemporaryName, 0);
-  disk_.write(kTemporaryName, 0, *bytes);
+  std::string frame;
+  codec_.encode(frame, *bytes);
+  disk_.write(kTemporaryName, 0, frame);
   disk_.sync(kTemporaryName);
   disk_.rename(kTemporaryName, kName);
   // Make the rename durable. Otherwise a crash could restore the old snapshot after the log entries

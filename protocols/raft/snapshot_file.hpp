@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "protocols/lib/frames.hpp"
 #include "protocols/raft/messages.hpp"
 #include "sim/node.hpp"
 #include "sim/sync.hpp"
@@ -27,7 +28,9 @@ BOOST_DESCRIBE_STRUCT(Snapshot, (), (covers, members, machine))
 /// The snapshot on disk. It is replaced atomically, and never by an older snapshot.
 class SnapshotFile {
  public:
-  /// Loads the snapshot saved by a previous incarnation, if any.
+  static constexpr const char* kName = "snapshot";
+
+  /// Loads the snapshot saved by a previous incarnation, if any. Stops the node if it is damaged.
   explicit SnapshotFile(sim::Node& node);
 
   /// Returns the prefix that the latest durable snapshot covers. Empty if there is no snapshot.
@@ -41,6 +44,7 @@ class SnapshotFile {
 
  private:
   sim::Disk& disk_;
+  FrameCodec codec_;
   sim::Mutex saving_;
   Prefix covers_;
   std::shared_ptr<const std::string> bytes_;

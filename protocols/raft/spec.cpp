@@ -138,16 +138,18 @@ std::vector<CommandSpec> commands() {
 }
 
 std::vector<std::string> messages() {
-  return {"RequestVote",     "Vote",
-          "RequestPreVote",  "RequestVoteByOrder",
-          "TimeoutNow",      "TransferLeadership",
-          "ChangeMembers",   "ReplaceMember",
-          "AppendEntries",   "AppendEntriesReply",
-          "InstallSnapshot", "InstallSnapshotReply",
-          "ReadIndex",       "ReadIndexReply",
-          "Command",         "Read",
-          "ClientReply",     "RegisterClient",
-          "Registered"};
+  return {"RequestVote",       "Vote",
+          "RequestPreVote",    "RequestVoteByOrder",
+          "TimeoutNow",        "TransferLeadership",
+          "ChangeMembers",     "ReplaceMember",
+          "AppendEntries",     "AppendEntriesReply",
+          "InstallSnapshot",   "InstallSnapshotReply",
+          "ReadIndex",         "ReadIndexReply",
+          "Command",           "Read",
+          "ClientReply",       "RegisterClient",
+          "Registered",        "FetchEntries",
+          "FetchEntriesReply", "FetchSnapshot",
+          "FetchSnapshotReply"};
 }
 
 std::unique_ptr<Client> client_of(const Cluster& cluster, sim::Node& machine, ProcessNumber process,
@@ -185,6 +187,20 @@ std::vector<Prerequisite> prerequisites() {
   };
 }
 
+std::vector<ConditionalNames> conditional_names() {
+  return {
+      {{"RequestPreVote"}, "pre_vote", "on"},
+      {{"RegisterClient", "Registered"}, "sessions", "registered"},
+      {{"InstallSnapshot", "InstallSnapshotReply", "snapshot_taken"}, "snapshot_every", ""},
+      {{"ReadIndex", "ReadIndexReply"}, "follower_reads", "on"},
+      {{"RequestVoteByOrder", "TimeoutNow", "TransferLeadership", "leadership_offered"}, "", ""},
+      {{"ChangeMembers", "ReplaceMember"}, "", ""},
+      {{"FetchEntries", "FetchEntriesReply", "FetchSnapshot", "FetchSnapshotReply"},
+       kNeedsDamage,
+       ""},
+  };
+}
+
 }  // namespace
 
 Options options_of(const Cluster& cluster) {
@@ -212,13 +228,7 @@ ProtocolSpec spec() {
   spec.failpoints = {"entry_appended_unsynced", "committed_before_reply",
                      "vote_cast_unsynced",      "vote_granted",
                      "snapshot_taken",          "leadership_offered"};
-  spec.conditional_names = {
-      {{"RequestPreVote"}, "pre_vote", "on"},
-      {{"InstallSnapshot", "InstallSnapshotReply", "snapshot_taken"}, "snapshot_every", ""},
-      {{"ReadIndex", "ReadIndexReply"}, "follower_reads", "on"},
-      {{"RequestVoteByOrder", "TimeoutNow", "TransferLeadership", "leadership_offered"}, "", ""},
-      {{"ChangeMembers", "ReplaceMember"}, "", ""},
-  };
+  spec.conditional_names = conditional_names();
   spec.commands = commands();
   spec.role_number = "term";
   spec.min_healthy_nodes = min_healthy_nodes;

@@ -32,7 +32,7 @@ ClientReply Raft::on(const TransferLeadership& request, sim::NodeId) {
 }
 
 void Raft::on(const TimeoutNow& timeout_now, sim::NodeId) {
-  if (timeout_now.term == current_term() && role_ == Role::follower) {
+  if (timeout_now.term == current_term() && role_ == Role::follower && !is_repairing()) {
     become_candidate(ElectionReason::by_transfer);
   }
 }

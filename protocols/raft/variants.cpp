@@ -33,6 +33,10 @@ std::vector<Variant<Rules>> paper_variants() {
        &Rules::vote_needs_log_check},
       {{"retry_applies_twice", "the session table is ignored: a retried command is applied twice"},
        &Rules::retry_applies_once},
+      {{"damage_taken_for_torn_tail",
+        "a server discards its log from a damaged record on: it forgets acknowledged entries and "
+        "votes for a candidate that lacks them (Alagappan et al. 2018)"},
+       &Rules::damage_is_repaired},
   };
 }
 

@@ -9,6 +9,7 @@
 #include "protocols/runtime/supervision.hpp"
 #include "sim/real/directory.hpp"
 #include "sim/real/fatal_signals.hpp"
+#include "sim/real/generations.hpp"
 #include "sim/real/log.hpp"
 
 namespace ordeal::protocols::runtime {
@@ -19,7 +20,7 @@ using sim::real::write_log;
 
 constexpr int kFailureExitCode = 3;
 // Increase this whenever protocols/lib or a built-in protocol changes the meaning of stored bytes.
-constexpr int kDataFormat = 2;
+constexpr int kDataFormat = 3;
 constexpr sim::Duration kShutdownTimeout = std::chrono::seconds(5);
 constexpr sim::Duration kFlushTimeout = std::chrono::seconds(1);
 
@@ -75,7 +76,9 @@ class Server {
   Server(const ProtocolSpec& spec, const ClusterConfig& config, const ServerOptions& options)
       : host_(spec, config, Host::Role::server, options.node, options.listen),
         directory_(host_.reactor(), options.data_directory, owner_of(spec, config, options.node),
-                   kDataFormat) {
+                   kDataFormat),
+        path_(options.data_directory),
+        generations_(path_, node_.id(), config.peers.size(), options.is_rejoining) {
     host_.reactor().catch_stop_signals();
     node_.disk().mount(directory_);
     node_.set_factory(spec.boot(host_.cluster(), node_.id()));
@@ -96,7 +99,15 @@ class Server {
 
   int run() {
     world_.start(node_.id());
-    while (!should_stop() && host_.turn() && world_.is_up(node_.id())) log_unhandled();
+    world_.run_until(world_.now());
+    report_damage();  // A directory that is refused must remain unchanged.
+    generations_.begin();
+    host_.gateway().check_directories(generations_);
+    while (!should_stop() && host_.turn() && world_.is_up(node_.id())) {
+      log_unhandled();
+      report_damage();
+    }
+    report_damage();
     if (!world_.failure()) shut_down();
     if (const auto& failure = world_.failure()) {
       write_log(Severity::error, failure->kind == sim::FailureKind::program
@@ -136,12 +147,32 @@ class Server {
     }
   }
 
+  // Logs the files that the program repairs. Throws SetupError if a file has stopped it.
+  void report_damage() {
+    for (; damaged_ < world_.damaged_files().size(); ++damaged_) {
+      const sim::DamagedFile& file = world_.damaged_files()[damaged_].second;
+      const std::string text = "data directory " + path_ + ": " + file.text();
+      if (file.response == sim::DamageResponse::stop) {
+        throw SetupError(sim::real::kBadDataDirectory,
+                         text +
+                             ". The file is unchanged. Restore it from a copy that has all "
+                             "writes of this node, or keep the node down and move the data to a "
+                             "new cluster; an older or empty directory can lose acknowledged "
+                             "writes");
+      }
+      write_log(Severity::warning, text + "; repairing it from another copy");
+    }
+  }
+
   Host host_;
   sim::World& world_ = host_.world();
   sim::Node& node_ = host_.node();
   sim::real::Directory directory_;
+  std::string path_;  // of the data directory
+  sim::real::Generations generations_;
   std::optional<Supervisor> supervisor_;
   std::size_t unhandled_ = 0;  // The number that have been logged.
+  std::size_t damaged_ = 0;    // Likewise.
 };
 
 }  // namespace

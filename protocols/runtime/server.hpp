@@ -22,6 +22,8 @@ struct ServerOptions {
   bool is_supervised = false;
   /// Must be true to listen beyond loopback without TLS, and false with TLS.
   bool is_insecure = false;
+  /// If true, the server joins its peers even if its directory was emptied or replaced.
+  bool is_rejoining = false;
 };
 
 /// Serves until SIGTERM, SIGINT or SIGHUP arrives, and logs to standard error. Returns 0 after a

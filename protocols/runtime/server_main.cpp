@@ -20,20 +20,28 @@ constexpr const char* kUsage = R"( --node NAME --peers FILE --data DIR [flags]
   --key FILE            the private key of that certificate
   --cacert FILE         the certificate authority of all servers and clients
   --insecure            listen beyond loopback without TLS; only for a trusted network
+  --rejoin              accept an emptied or replaced directory; can lose acknowledged writes
   --setting NAME=VALUE  change a setting; repeatable
   --variant NAME        run a deliberately broken variant
   --stack BYTES         the size of each fiber's stack
   --supervised          for `sim cluster`, which controls the server through standard input
 )";
 
-constexpr option kFlags[] = {
-    {"node", required_argument, nullptr, 0},    {"peers", required_argument, nullptr, 0},
-    {"data", required_argument, nullptr, 0},    {"listen", required_argument, nullptr, 0},
-    {"setting", required_argument, nullptr, 0}, {"variant", required_argument, nullptr, 0},
-    {"stack", required_argument, nullptr, 0},   {"supervised", no_argument, nullptr, 0},
-    {"cert", required_argument, nullptr, 0},    {"key", required_argument, nullptr, 0},
-    {"cacert", required_argument, nullptr, 0},  {"insecure", no_argument, nullptr, 0},
-    {"help", no_argument, nullptr, 0},          {}};
+constexpr option kFlags[] = {{"node", required_argument, nullptr, 0},
+                             {"peers", required_argument, nullptr, 0},
+                             {"data", required_argument, nullptr, 0},
+                             {"listen", required_argument, nullptr, 0},
+                             {"setting", required_argument, nullptr, 0},
+                             {"variant", required_argument, nullptr, 0},
+                             {"stack", required_argument, nullptr, 0},
+                             {"supervised", no_argument, nullptr, 0},
+                             {"cert", required_argument, nullptr, 0},
+                             {"key", required_argument, nullptr, 0},
+                             {"cacert", required_argument, nullptr, 0},
+                             {"insecure", no_argument, nullptr, 0},
+                             {"rejoin", no_argument, nullptr, 0},
+                             {"help", no_argument, nullptr, 0},
+                             {}};
 
 using Flags = std::map<std::string, std::string>;
 
@@ -88,6 +96,7 @@ int parse_and_serve(int argc, char** argv, const ProtocolSpec& spec) {
   }
   ServerOptions options{
       flags["node"], flags["data"], {}, flags.contains("supervised"), flags.contains("insecure")};
+  options.is_rejoining = flags.contains("rejoin");
   if (flags.contains("listen")) options.listen = parse_listen_address(flags["listen"]);
   return serve(spec, config, options);
 }

@@ -1,5 +1,5 @@
 # A bit flips in one copy of the broker's log, and later in the other. Each restart repairs the
-# corrupt copy. With `disk_copies: 1`, the message is lost.
+# corrupt copy. With `disk_copies: 1`, the broker refuses to start.
 sim: 1
 scenario: second_disk_repairs_first
 nodes:

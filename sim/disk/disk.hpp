@@ -78,6 +78,7 @@ class FileSystem {
   virtual ~FileSystem() = default;
   virtual bool exists(const std::string& file) const = 0;
   virtual std::uint64_t size(const std::string& file) const = 0;
+  virtual std::optional<std::uint64_t> recorded_size(const std::string& file) const = 0;
   virtual std::string read(const std::string& file, std::uint64_t offset,
                            std::uint64_t length) const = 0;
   virtual std::vector<std::string> list(std::string_view prefix) const = 0;
@@ -107,6 +108,12 @@ class Disk final : public FileSystem {
   bool exists(const std::string& file) const override;
   /// Returns the file's size in bytes, or 0 if it does not exist.
   std::uint64_t size(const std::string& file) const override;
+  /// Returns a lower bound on the file's synced size in bytes, which is recorded outside the file.
+  /// A file that is smaller, or missing, is damaged. Only a real directory keeps such a record; no
+  /// fault shortens a simulated file.
+  std::optional<std::uint64_t> recorded_size(const std::string& file) const override {
+    return viewed_ != nullptr ? viewed_->recorded_size(prefix_ + file) : std::nullopt;
+  }
   /// Returns the file's contents, including unsynced writes. Empty if the file does not exist.
   std::string read(const std::string& file) const;
   /// Returns `length` bytes from `offset` on, or fewer if the file ends before that.

@@ -74,6 +74,7 @@ FaultSpec bit_flip_spec() {
       .is_drawn_by_default = false,
       .facility = Facility::disk,
       .idle_reason = IdleReason::file_not_read,
+      .leaves_damage = true,
   };
 }
 

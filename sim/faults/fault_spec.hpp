@@ -163,6 +163,8 @@ struct FaultSpec {
   IdleReason idle_reason = IdleReason::no_traffic;
   GrayFailure gray_failure = GrayFailure::no;
   Substitute substitute = Substitute::isolate;
+  /// If true, the victim does not count as healthy after the fault either.
+  bool leaves_damage = false;
 };
 
 }  // namespace ordeal::sim

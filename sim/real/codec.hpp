@@ -12,13 +12,14 @@
 #include <string>
 #include <string_view>
 #include <tuple>
+#include <vector>
 
 #include "sim/core/payload_field.hpp"
 
 namespace ordeal::sim::real {
 
-inline constexpr std::uint64_t kWireVersion = 2;
-inline constexpr std::size_t kHelloBytesMax = 1 << 10;
+inline constexpr std::uint64_t kWireVersion = 3;
+inline constexpr std::size_t kHelloBytesMax = 16 << 10;
 inline constexpr std::size_t kFrameBytesMax = 16 << 20;
 
 /// The first frame in each direction.
@@ -30,8 +31,14 @@ struct Hello {
   /// The sending process runs the nodes with `count` consecutive ids.
   std::uint32_t first = 0;
   std::uint32_t count = 0;
+  /// Only servers set these; see generations.hpp.
+  std::vector<std::uint32_t> history = {};
+  std::vector<std::uint32_t> peer_generations = {};  ///< By node id.
+  bool is_rejoining = false;
 };
-BOOST_DESCRIBE_STRUCT(Hello, (), (magic, version, protocol, cluster, first, count))
+BOOST_DESCRIBE_STRUCT(Hello, (),
+                      (magic, version, protocol, cluster, first, count, history, peer_generations,
+                       is_rejoining))
 
 struct Envelope {
   NodeId from;

@@ -51,6 +51,10 @@ std::string unescaped_name(std::string_view escaped) {
   return name;
 }
 
+std::string owner_line(const std::string& owner, int format) {
+  return owner + std::string(kFormatSuffix) + std::to_string(format);
+}
+
 Descriptor open_directory(const fs::path& path) {
   return Descriptor(::open(path.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
 }
@@ -94,19 +98,20 @@ void Directory::lock_and_open(const std::string& owner, int format) {
     const std::string name = entry.path().filename();
     if (!name.starts_with('.') && name != "lost+found") paths.push_back(entry.path());
   }
-  claim(owner, format, paths.empty());
+  const bool is_new = !is_claimed(owner, format, paths.empty());
+  manifest_.emplace(path_, is_new);
+  if (is_new) claim(owner, format);
   for (const fs::path& each : paths) {
     Descriptor file(checked(::open(each.c_str(), O_RDWR | O_CLOEXEC), "open a file in it"));
     files_[unescaped_name(each.filename().string())] =
-        std::make_shared<File>(File{std::move(file), fs::file_size(each)});
+        std::make_shared<File>(File{std::move(file), fs::file_size(each), each.filename()});
   }
 }
 
-// Checks or records the owner. A crash may leave an incomplete record, but only in a directory that
-// has no other files.
-void Directory::claim(const std::string& owner, int format, bool is_empty) const {
-  const fs::path path = path_ / kOwnerFile;
-  std::ifstream in(path);
+// Checks the recorded owner, and returns false if the directory is new. A crash may leave an
+// incomplete record, but only in a directory that has no other files.
+bool Directory::is_claimed(const std::string& owner, int format, bool is_empty) const {
+  std::ifstream in(path_ / kOwnerFile);
   std::string recorded;
   const bool is_recorded = std::getline(in, recorded) && !in.eof();
   const std::size_t suffix = recorded.rfind(kFormatSuffix);  // Format 1 recorded no number.
@@ -114,21 +119,34 @@ void Directory::claim(const std::string& owner, int format, bool is_empty) const
       suffix == std::string::npos ? "1" : recorded.substr(suffix + kFormatSuffix.size());
   recorded = recorded.substr(0, suffix);
   if (is_recorded && recorded == owner) {
-    if (recorded_format == std::to_string(format)) return;
+    if (recorded_format == std::to_string(format)) return true;
     throw SetupError(
         kBadDataDirectory,
         "the data directory " + path_.string() + " has format " + recorded_format +
             ", but this program reads format " + std::to_string(format) +
             "; run the version that wrote it, or copy the data into a new cluster with a client");
   }
+  if (!is_recorded && Manifest::lists_files(path_)) {
+    throw SetupError(kBadDataDirectory,
+                     (path_ / kOwnerFile).string() +
+                         " is missing or incomplete; if the directory belongs to "
+                         "this node, write this line into it: " +
+                         owner_line(owner, format));
+  }
   if (is_recorded || !is_empty) {
     throw SetupError(kBadDataDirectory,
                      "the data directory " + path_.string() + " holds the files of " +
                          (is_recorded ? recorded : "another program") + ", but this is " + owner +
-                         "; name a new or empty directory");
+                         "; name this node's directory, or an empty one for a new cluster");
   }
+  return false;
+}
+
+void Directory::claim(const std::string& owner, int format) const {
+  checked(::fsync(directory_->descriptor.number()), "sync");  // An owner implies a manifest.
+  const fs::path path = path_ / kOwnerFile;
   const Descriptor file(::open(path.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0666));
-  const std::string line = owner + std::string(kFormatSuffix) + std::to_string(format) + '\n';
+  const std::string line = owner_line(owner, format) + '\n';
   checked(::write(checked(file.number(), "create a file"), line.data(), line.size()), "write");
   checked(::fsync(file.number()), "sync a file");
   ::fsync(open_directory(path_ / "..").number());  // The user may have just created the directory.
@@ -136,6 +154,7 @@ void Directory::claim(const std::string& owner, int format, bool is_empty) const
 
 void Directory::sync_all() const {
   for (const auto& [name, file] : files_) checked(::fsync(file->descriptor.number()), "sync");
+  manifest_->sync();
   checked(::fsync(directory_->descriptor.number()), "sync");
 }
 
@@ -153,12 +172,24 @@ const Directory::FilePointer& Directory::open(const std::string& name) {
   Descriptor created(
       ::openat(directory, escaped_name(name).c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0666));
   check(created && ::fsync(directory) == 0, "create", name);
-  return files_[name] = std::make_shared<File>(File{std::move(created)});
+  return files_[name] = std::make_shared<File>(File{std::move(created), 0, escaped_name(name)});
 }
 
 std::uint64_t Directory::size(const std::string& file) const {
   const auto found = files_.find(file);
   return found == files_.end() ? 0 : found->second->size;
+}
+
+std::optional<std::uint64_t> Directory::recorded_size(const std::string& file) const {
+  return manifest_->size(escaped_name(file));
+}
+
+// Must precede any change that leaves fewer than the synced bytes under `name`.
+void Directory::lower_recorded_size(const std::string& name, std::uint64_t size) {
+  if (const auto found = files_.find(name); found != files_.end())
+    found->second->syncing_size = std::min(found->second->syncing_size, size);
+  if (size < recorded_size(name))
+    check(manifest_->set(escaped_name(name), size), "write the manifest of", "");
 }
 
 std::string Directory::read(const std::string& file, std::uint64_t offset,
@@ -201,6 +232,7 @@ void Directory::write(const std::string& name, std::uint64_t offset, std::string
 
 void Directory::truncate(const std::string& name, std::uint64_t size) {
   if (kernel_.is_ending()) return;
+  lower_recorded_size(name, size);
   File& file = *open(name);
   check(::ftruncate(file.descriptor.number(), static_cast<off_t>(size)) == 0, "truncate", name);
   file.size = size;
@@ -209,16 +241,22 @@ void Directory::truncate(const std::string& name, std::uint64_t size) {
 void Directory::rename(const std::string& from, const std::string& to) {
   if (kernel_.is_ending()) return;
   require(exists(from), "a file must exist to be renamed");
+  if (from == to) return;
+  lower_recorded_size(to, manifest_->size(escaped_name(from)));  // A crash may leave either file.
+  lower_recorded_size(from, 0);
   const int directory = directory_->descriptor.number();
   check(::renameat(directory, escaped_name(from).c_str(), directory, escaped_name(to).c_str()) == 0,
         "rename", from);
   FilePointer moved = std::move(files_.extract(from).mapped());
+  moved->name = escaped_name(to);
   files_[to] = std::move(moved);
   ++renames_;
 }
 
 bool Directory::remove(const std::string& name) {
-  if (kernel_.is_ending() || !exists(name)) return false;
+  if (kernel_.is_ending()) return false;
+  lower_recorded_size(name, 0);
+  if (!exists(name)) return false;
   check(::unlinkat(directory_->descriptor.number(), escaped_name(name).c_str(), 0) == 0, "delete",
         name);
   files_.erase(name);
@@ -249,11 +287,15 @@ void Directory::await_sync(FilePointer file) {
 }
 
 void Directory::start_sync(const FilePointer& file) {
+  const auto current = files_.find(unescaped_name(file->name));
+  file->syncing_size = current != files_.end() && current->second == file ? file->size : 0;
   const auto finish = [this, file, renames = renames_,
                        waiters = std::exchange(file->waiting, {})](int error) {
     errno = error;
     check(error == 0, "sync a file in", "");
     if (error != 0) return;
+    if (file->syncing_size > manifest_->size(file->name))
+      check(manifest_->set(file->name, file->syncing_size), "write the manifest of", "");
     durable_renames_ = std::max(durable_renames_, renames);
     kernel_.at(reactor_.now(), [this, waiters] {
       for (const Waiter& waiter : waiters) kernel_.wake_soon(waiter);

@@ -10,9 +10,11 @@
 #include <filesystem>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
+#include "sim/real/manifest.hpp"
 #include "sim/real/reactor.hpp"
 
 namespace boost::asio {
@@ -26,13 +28,15 @@ class Directory final : public FileSystem {
  public:
   /// Creates the directory if necessary, locks it, and syncs its files. `owner` describes the node,
   /// e.g. "raft n1". Throws SetupError if another process has locked the directory, or if it holds
-  /// the files of another owner, of another `format` version or of another program.
+  /// the files of another owner, of another `format` version or of another program, or if its
+  /// Manifest is missing or damaged.
   Directory(Reactor& reactor, const std::filesystem::path& path, const std::string& owner,
             int format = 1);
   ~Directory() override;
 
   bool exists(const std::string& file) const override { return files_.contains(file); }
   std::uint64_t size(const std::string& file) const override;
+  std::optional<std::uint64_t> recorded_size(const std::string& file) const override;
   std::string read(const std::string& file, std::uint64_t offset,
                    std::uint64_t length) const override;
   std::vector<std::string> list(std::string_view prefix) const override;
@@ -53,13 +57,17 @@ class Directory final : public FileSystem {
   struct File {
     Descriptor descriptor;
     std::uint64_t size = 0;
+    std::string name = {};           // The latest name of the real file.
+    std::uint64_t syncing_size = 0;  // The size to record when the current sync ends.
     bool is_syncing = false;
     std::vector<Waiter> waiting = {};  // For the next sync to begin.
   };
   using FilePointer = std::shared_ptr<File>;
 
   void lock_and_open(const std::string& owner, int format);
-  void claim(const std::string& owner, int format, bool is_empty) const;
+  bool is_claimed(const std::string& owner, int format, bool is_empty) const;
+  void claim(const std::string& owner, int format) const;
+  void lower_recorded_size(const std::string& name, std::uint64_t size);
   const FilePointer& open(const std::string& name);
   void await_sync(FilePointer file);
   void start_sync(const FilePointer& file);
@@ -69,6 +77,7 @@ class Directory final : public FileSystem {
   Kernel& kernel_;
   std::filesystem::path path_;
   FilePointer directory_;
+  std::optional<Manifest> manifest_;
   std::map<std::string, FilePointer> files_;
   std::uint64_t renames_ = 0;  // Deletions count too.
   std::uint64_t durable_renames_ = 0;

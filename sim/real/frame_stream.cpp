@@ -21,10 +21,12 @@ constexpr std::size_t kIncompleteBytesMax = 256 << 20;
 // sends nothing to a peer that does not use TLS, which could then not report the reason.
 constexpr std::array<char, 7> kTlsAlert = {21, 3, 3, 0, 2, 2, 40};
 
-// Returns true if `bytes` begins with a TLS alert or handshake record. No handshake frame has a
-// length that begins with these bytes, unless the name of its protocol has over 700 characters.
+// Returns true if `bytes` begins with a TLS alert or handshake record. The third byte is a minor
+// version of TLS, but is 0 in the length of a handshake frame.
 bool is_tls_record(std::string_view bytes) {
-  return bytes.starts_with("\x15\x03") || bytes.starts_with("\x16\x03");
+  static_assert(kHelloBytesMax < 1 << 16);
+  return (bytes.starts_with("\x15\x03") || bytes.starts_with("\x16\x03")) && bytes.size() > 2 &&
+         bytes[2] != 0;
 }
 
 // The bytes of incomplete frames in all connections of this thread.

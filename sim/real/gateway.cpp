@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/real/frame_stream.hpp"
+#include "sim/real/generations.hpp"
 #include "sim/real/log.hpp"
 #include "sim/real/setup_error.hpp"
 
@@ -45,6 +46,7 @@ struct Gateway::Link {
   std::string queued = {};
   std::vector<std::pair<NodeId, CallTag>> queued_calls = {};
   std::string last_status = {};
+  bool awaits_handshake = false;  // If true, it is dialed even without messages.
 };
 
 struct Gateway::Listener {
@@ -90,6 +92,21 @@ bool Gateway::is_local(NodeId node) const {
   return node.value - options_.first_local.value < options_.local_count;
 }
 
+// Servers that never exchange messages, such as two followers, must still learn of each other.
+void Gateway::check_directories(Generations& generations) {
+  generations_ = &generations;
+  for (const auto& link : links_) {
+    link->awaits_handshake = !is_local(link->server);
+    if (link->awaits_handshake) schedule_dial(*link);
+  }
+}
+
+std::string Gateway::handshake() const {
+  Hello hello = hello_;
+  if (generations_ != nullptr) generations_->describe(hello);
+  return encode_frame(hello, program_types());
+}
+
 // Logs `text`, unless it was logged recently.
 void Gateway::warn(const std::string& text) {
   const Time now = reactor_.now();
@@ -124,9 +141,13 @@ void Gateway::enqueue(const Envelope& envelope) {
   link->queued += frame;
   if (envelope.call != 0 && !CallTag{envelope.call}.is_reply())
     link->queued_calls.emplace_back(envelope.from, CallTag{envelope.call ^ call_mask_});
-  if (std::exchange(link->is_dialing, true)) return;
-  link->redial.expires_after(link->delay);
-  link->redial.async_wait([this, link](boost::system::error_code) { dial(*link); });
+  schedule_dial(*link);
+}
+
+void Gateway::schedule_dial(Link& link) {
+  if (std::exchange(link.is_dialing, true)) return;
+  link.redial.expires_after(link.delay);
+  link.redial.async_wait([this, &link](boost::system::error_code) { dial(link); });
 }
 
 bool Gateway::has_backlog() const {
@@ -144,7 +165,7 @@ void Gateway::dial(Link& link) {
       [this, &link](FrameStream&, const std::string& reason, bool is_peer_at_fault) {
         on_link_close(link, reason, is_peer_at_fault);
       });
-  link.stream->dial(options_.servers[link.server.value], encode_frame(hello_, program_types()));
+  link.stream->dial(options_.servers[link.server.value], handshake());
 }
 
 void Gateway::on_link_frame(Link& link, std::string_view body) {
@@ -160,7 +181,7 @@ void Gateway::on_link_frame(Link& link, std::string_view body) {
   stream.send(std::exchange(link.queued, {}));
   link.queued_calls.clear();
   link.last_status.clear();
-  link.is_dialing = false;
+  link.is_dialing = link.awaits_handshake = false;
   link.delay = kRedialDelayMin;
 }
 
@@ -179,6 +200,7 @@ void Gateway::on_link_close(Link& link, const std::string& reason, bool is_peer_
   link.stream.reset();
   link.is_dialing = false;
   link.delay = std::clamp(2 * link.delay, kRedialDelayMin, kRedialDelayMax);
+  if (link.awaits_handshake) schedule_dial(link);
 }
 
 // Receiving
@@ -194,7 +216,7 @@ void Gateway::accept() {
     std::make_shared<FrameStream>(std::move(socket), credentials(),
                                   std::bind_front(&Gateway::on_accepted_frame, this),
                                   std::bind_front(&Gateway::on_accepted_close, this))
-        ->accept(encode_frame(hello_, program_types()));
+        ->accept(handshake());
     accept();
   });
 }
@@ -245,6 +267,8 @@ void Gateway::check_handshake(FrameStream& stream, std::string_view body) const 
                            names_text(certified));
     }
   }
+  if (is_server && generations_ != nullptr)
+    generations_->check(hello, world_.node({hello.first}).name());
   stream.first_node = hello.first;
   stream.node_count = hello.count;
 }

@@ -22,6 +22,7 @@
 namespace ordeal::sim::real {
 
 class FrameStream;
+class Generations;
 
 struct GatewayOptions {
   std::string protocol;          ///< Peers must run a protocol of the same name.
@@ -46,6 +47,10 @@ class Gateway final : public ExternalNetwork {
   ~Gateway();
 
   bool send(NodeId from, NodeId to, const Payload& message, CallTag call) override;
+  /// Checks the data directories of this server and its peers at each handshake, and connects to
+  /// every peer. Reactor::wait() then throws as Generations::check() does for this server.
+  /// REQUIRES: the reactor has not waited yet, and does not after `generations` is destroyed.
+  void check_directories(Generations& generations);
   /// Drops each outgoing message for whose receiver `drops` returns true.
   void filter(std::function<bool(NodeId to)> drops) { drops_ = std::move(drops); }
   /// Returns true if messages wait for a connection, or have not been written to one yet.
@@ -59,7 +64,9 @@ class Gateway final : public ExternalNetwork {
   bool is_local(NodeId node) const;
   const TlsCredentials* credentials() const { return options_.tls ? &*options_.tls : nullptr; }
   void enqueue(const Envelope& envelope);
+  void schedule_dial(Link& link);
   void dial(Link& link);
+  std::string handshake() const;
   void on_link_frame(Link& link, std::string_view body);
   void on_link_close(Link& link, const std::string& reason, bool is_peer_at_fault);
   void accept();
@@ -74,6 +81,7 @@ class Gateway final : public ExternalNetwork {
   World& world_;
   GatewayOptions options_;
   Hello hello_;
+  Generations* generations_ = nullptr;
   // Masks the tags of our calls. A restarted process numbers its calls from the beginning again,
   // and must not mistake a late reply to its predecessor for a reply to one of them.
   std::uint64_t call_mask_;

@@ -122,7 +122,8 @@ TEST_CASE("conditional names refer to declared names and settings of their proto
   for (const ProtocolSpec& spec : registry()) {
     for (const ConditionalNames& conditional : spec.conditional_names) {
       const auto row = std::ranges::find(spec.settings, conditional.setting, &SettingSpec::name);
-      CHECK((conditional.setting.empty() || row != spec.settings.end()));
+      CHECK((conditional.setting.empty() || conditional.setting == protocols::kNeedsDamage ||
+             row != spec.settings.end()));
       CHECK((conditional.value.empty() || row->accepts(conditional.value)));
       for (const std::string& word : conditional.names) {
         CAPTURE(word);

@@ -40,7 +40,9 @@ TEST_CASE("a power cut cannot undo what a node has recovered after a kill") {
 TEST_CASE("a power cut cannot undo the rename of a snapshot that Raft has recovered") {
   OneNode one;
   one.run([&] {
-    one.node.disk().append("snapshot.new", protocols::raft::Snapshot{}.bytes());
+    std::string frame;
+    protocols::FrameCodec(one.node, "snapshot").encode(frame, protocols::raft::Snapshot{}.bytes());
+    one.node.disk().append("snapshot.new", frame);
     one.node.disk().sync("snapshot.new");
     one.node.disk().rename("snapshot.new", "snapshot");
   });

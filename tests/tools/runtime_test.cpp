@@ -42,8 +42,8 @@ TEST_CASE("wire: every kind of field arrives as it was sent") {
 TEST_CASE("wire: the bytes of a frame are those of the specification") {
   const std::string frame =
       encode_frame(sim::real::Hello{.protocol = "p", .count = 3}, TypeTable());
-  CHECK(frame.substr(0, 4) == std::string("\x0e\0\0\0", 4));
-  CHECK(frame.substr(8) == std::string("\x0d\x06ordeal\x02\x01p\0\0\x03", 14));
+  CHECK(frame.substr(0, 4) == std::string("\x11\0\0\0", 4));
+  CHECK(frame.substr(8) == std::string("\x10\x06ordeal\x03\x01p\0\0\x03\0\0\0", 17));
 }
 
 TEST_CASE("wire: fields can be added at the end of a struct") {

@@ -21,6 +21,7 @@ struct RealNodeArgs {
   Args sets;
   std::optional<std::string> node, peers, directory, listen, certificate, key, authority;
   bool is_insecure = false;
+  bool is_rejoining = false;
 };
 
 void add_cluster_flags(RealNodeArgs& args, CommandLine& line) {
@@ -48,6 +49,9 @@ CommandLine serve_command_line(RealNodeArgs& args) {
   line.add({"--listen", "HOST:PORT", "default: the node's address in the peers file"}, args.listen);
   line.add({"--insecure", "", "listen beyond loopback without TLS; only for a trusted network"},
            args.is_insecure);
+  line.add(
+      {"--rejoin", "", "accept an emptied or replaced directory; can lose acknowledged writes"},
+      args.is_rejoining);
   add_cluster_flags(args, line);
   return line;
 }
@@ -164,6 +168,7 @@ ExitCode cmd_serve(const Args& arguments, const ProtocolSpecs& specs, Environmen
     require_flag(args.directory, "--data DIR");
     runtime::ServerOptions options{*args.node, *args.directory};
     options.is_insecure = args.is_insecure;
+    options.is_rejoining = args.is_rejoining;
     if (args.listen) options.listen = runtime::parse_listen_address(*args.listen);
     return static_cast<ExitCode>(
         runtime::serve(*validated.spec, addressed_config(validated, args, env), options));

@@ -42,7 +42,8 @@ ServerProcess::ServerProcess(sim::Node& node, const Options& options)
       notices_(options.notices) {
   const std::filesystem::path directory = options.folder / node.name();
   // Only a crash with `disk: wipe` removes this file from the simulated disk.
-  if (!node.disk().exists("in_use")) std::filesystem::remove_all(directory);
+  if (!node.disk().exists("in_use") && std::filesystem::remove_all(directory) != 0)
+    node.disk().truncate("was_wiped", 0);
   node.disk().truncate("in_use", 0);
   int ends[2];
   sim::process::checked(::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends), "make sockets");
@@ -56,6 +57,7 @@ ServerProcess::ServerProcess(sim::Node& node, const Options& options)
                             .dies_with_parent = true};
   process.argv.insert(process.argv.end(),
                       {"--node", node.name(), "--data", directory, "--supervised"});
+  if (node.disk().exists("was_wiped")) process.argv.emplace_back("--rejoin");
   log_info("starting ", command_for_log(process.argv));
   pid_ = start_subprocess(process);
   if (pid_ < 0) {

@@ -122,7 +122,8 @@ std::optional<std::string> find_setting_mismatch(const FuzzSpec& fuzz,
   add_conditions(fuzz.upgrades);
   add_conditions(fuzz.faults);
   for (const protocols::FuzzCondition& condition : conditions) {
-    if (condition.key == protocols::kNeedsWorkload) continue;
+    if (condition.key == protocols::kNeedsWorkload || condition.key == protocols::kNeedsCommand)
+      continue;
     if (std::ranges::count(spec.settings, condition.key, &protocols::SettingSpec::name) == 0) {
       return "a condition names the unknown setting " + condition.key;
     }
@@ -287,6 +288,8 @@ FuzzSpec fuzz_spec_of(const FuzzTemplate& base) {
 bool conditions_hold(const protocols::FuzzConditions& conditions, const Scenario& scenario,
                      const protocols::ProtocolSpec& spec) {
   return std::ranges::all_of(conditions, [&](const protocols::FuzzCondition& condition) {
+    if (condition.key == protocols::kNeedsCommand && condition.values.starts_with('!'))
+      return !can_be(scenario, spec, condition.key, condition.values.substr(1));
     return can_be(scenario, spec, condition.key, condition.values);
   });
 }

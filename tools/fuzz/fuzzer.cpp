@@ -340,7 +340,8 @@ class ScenarioDraw {
         scenario_.protocol == kDeployment};
     space.domains = domain_targets(scenario_);
     for (const protocols::FuzzFault& form : fuzz_.faults) {
-      if (hold(form.when) && !(form.targets_clients && space.clients.empty())) {
+      if (hold(form.when) && scenario_.nodes.size() >= form.nodes_min &&
+          !(form.targets_clients && space.clients.empty())) {
         space.faults.push_back(&form);
       }
     }

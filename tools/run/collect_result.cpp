@@ -31,4 +31,12 @@ void warn_of_unhandled(const sim::World& world, RunResult& result) {
   }
 }
 
+void warn_of_damage(const sim::World& world, RunResult& result) {
+  for (const auto& [node, file] : world.damaged_files()) {
+    if (file.response != sim::DamageResponse::stop) continue;
+    result.warnings.push_back("EVD008: " + result.node_names[node.value] +
+                              " refused to start, because " + file.text());
+  }
+}
+
 }  // namespace ordeal::tools

@@ -17,4 +17,8 @@ void collect_properties(protocols::Properties& properties, bool had_time_to_conv
 /// REQUIRES: `result` has the names of the nodes.
 void warn_of_unhandled(const sim::World& world, RunResult& result);
 
+/// Adds a warning for each damaged file that stopped a node.
+/// REQUIRES: `result.node_names` is set.
+void warn_of_damage(const sim::World& world, RunResult& result);
+
 }  // namespace ordeal::tools

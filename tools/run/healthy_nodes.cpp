@@ -27,6 +27,11 @@ bool is_gray_failure(const sim::FaultRecord& fault, const protocols::LeaderCondi
          (gray == sim::GrayFailure::partial_cut && !condition.tolerates_partial_cuts);
 }
 
+bool leaves_damage(const sim::FaultRecord& fault) {
+  const sim::FaultSpec* spec = sim::find_fault(fault.kind);
+  return spec != nullptr && spec->leaves_damage;
+}
+
 // Returns true if the fault affects the node or one of its links to the other `machines`.
 bool affects_node(const sim::FaultRecord& fault, sim::NodeId node, std::size_t machines) {
   if (std::ranges::count(fault.victims.nodes, node) != 0) return true;
@@ -112,7 +117,7 @@ std::vector<sim::NodeId> healthy_nodes(const std::vector<sim::FaultRecord>& faul
   std::vector<const sim::FaultRecord*> active;
   std::vector<bool> is_victim(machines.all, false);
   for (const sim::FaultRecord& fault : faults) {
-    const bool is_over = fault.ended && *fault.ended <= begin;
+    const bool is_over = fault.ended && *fault.ended <= begin && !leaves_damage(fault);
     if (!fault.affected_any_node || is_over || fault.began >= end) continue;
     if (fault.victims.nodes.empty() && fault.victims.links.empty()) return {};  // affects all
     active.push_back(&fault);

@@ -131,6 +131,7 @@ class OngoingRun::Run {
     if (result.failure) storm_detector_.explain_livelock(*result.failure);
     result.node_names = node_names_;
     warn_of_unhandled(world_, result);
+    warn_of_damage(world_, result);
     result.events = std::move(events_);
     result.decisions = world_.decisions().records();
     result.plan = std::move(plan_);

@@ -2,15 +2,27 @@
 
 #include <algorithm>
 
+#include "protocols/lib/record_file.hpp"
+
 namespace ordeal::protocols::mapreduce {
+namespace {
+
+struct JobReservation {
+  std::uint64_t end = 0;  // Job ids below this may have been used.
+};
+BOOST_DESCRIBE_STRUCT(JobReservation, (), (end))
+
+}  // namespace
 
 // Attempts of an earlier incarnation may still be running. New job ids keep them out of the
 // directories of this incarnation's jobs.
 Master::Master(sim::Node& node, const Options& options)
     : node_(node), options_(options), plan_(plan_of(options)) {
-  next_job_ = node.disk().size("incarnations") * kJobsPerIncarnation + 1;
-  node.disk().append("incarnations", "+");
-  node.disk().sync("incarnations");
+  RecordFile<JobReservation> reservations(node, "incarnations");
+  next_job_ = 1;
+  reservations.recover([&](const JobReservation& reserved) { next_job_ = reserved.end; });
+  reservations.append({next_job_ + kJobsPerIncarnation});
+  reservations.sync();
   for (const sim::NodeId worker : options.workers) slots_.push_back({worker});
 }
 

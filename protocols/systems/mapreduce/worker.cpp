@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "protocols/lib/call_with_retries.hpp"
+#include "protocols/lib/frames.hpp"
 #include "protocols/systems/mapreduce/file_system.hpp"
 
 namespace ordeal::protocols::mapreduce {
@@ -64,8 +65,12 @@ void Worker::on(const Release& request, sim::NodeId /*from*/) {
 Data Worker::on(const Fetch& request, sim::NodeId /*from*/) const {
   const auto cached = cached_.find(request.attempt);
   if (cached != cached_.end()) return {cached->second.at(request.bucket)};
-  const std::string bytes = node_.disk().read(block_file(request.attempt));
-  std::string_view rest = bytes;
+  // A damaged block counts as lost, so its task runs again.
+  const FrameScan scan = scan_file(node_, block_file(request.attempt));
+  if (scan.damage)
+    node_.report_damage(block_file(request.attempt), *scan.damage, sim::DamageResponse::repair);
+  if (scan.frames.empty()) return {};
+  std::string_view rest = scan.payload(scan.frames.front());
   std::vector<Records> buckets;
   if (!sim::decode(rest, buckets) || request.bucket >= buckets.size()) return {};
   return {std::move(buckets[request.bucket])};
@@ -128,8 +133,10 @@ void Worker::store_block(const RunTask& request, std::vector<Records> buckets) {
     cached_[request.attempt] = std::move(buckets);
   } else {
     if (is_to_cache) node_.emit(Spilled{request.attempt});
+    std::string payload;
+    sim::encode(payload, buckets);
     std::string bytes;
-    sim::encode(bytes, buckets);
+    FrameCodec(node_, block_file(request.attempt)).encode(bytes, payload);
     node_.disk().append(block_file(request.attempt), bytes);
     node_.disk().sync(block_file(request.attempt));
   }

@@ -4,9 +4,19 @@ namespace ordeal::protocols::messaging {
 
 Journal::Journal(sim::Node& node, std::uint64_t copies) {
   const auto name = [](std::size_t copy) { return "log" + std::to_string(copy + 1); };
+  std::vector<std::pair<std::string, sim::Damage>> damaged;
+  for (std::size_t copy = 0; copy < copies; ++copy) {
+    if (const auto damage = scan_file(node, name(copy)).damage)
+      damaged.emplace_back(name(copy), *damage);
+  }
+  const OnDamage on_damage = damaged.size() < copies ? OnDamage::truncate : OnDamage::stop;
+  if (on_damage == OnDamage::truncate) {
+    for (const auto& [file, damage] : damaged)
+      node.report_damage(file, damage, sim::DamageResponse::repair);
+  }
   std::vector<std::size_t> lengths(copies);
   for (std::size_t copy = 0; copy < copies; ++copy) {
-    files_.emplace_back(node, name(copy).c_str()).recover([&](Record record) {
+    files_.emplace_back(node, name(copy).c_str(), on_damage).recover([&](Record record) {
       if (++lengths[copy] > records_.size()) records_.push_back(std::move(record));
     });
   }

@@ -29,7 +29,7 @@ inline sim::Duration wall_time(const sim::Node& node) {
 class Journal {
  public:
   /// Reads each copy up to its first corrupt record, and repairs all copies from the longest one.
-  /// Blocks until they are durable.
+  /// Blocks until they are durable. Stops the node if every copy is damaged.
   Journal(sim::Node& node, std::uint64_t copies);
 
   void append(const Record& record);

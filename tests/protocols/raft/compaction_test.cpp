@@ -19,7 +19,7 @@ TEST_CASE("the snapshot interval bounds the log length, in memory and on disk") 
     const protocols::raft::Log& log = cluster.raft(i)->log();
     CHECK(log.last_index() >= 3000);
     CHECK(log.last_index() - log.before_first() < 220);
-    CHECK(cluster.node(i).disk().size("log") + cluster.node(i).disk().size("log.2") < 12'000);
+    CHECK(cluster.node(i).disk().size("log") + cluster.node(i).disk().size("log.2") < 220 * 72);
     CHECK(cluster.value(i, "x") == 3000);
   }
   CHECK(cluster.checks("snapshot-installed") == 0);  // no server fell far behind

@@ -25,6 +25,13 @@ using tests::raft::write_command;
 
 Entry entry(Term term, std::int64_t value = 0) { return {term, write_command(value, {1, 0})}; }
 
+std::vector<Term> terms(const Log& log) {
+  std::vector<Term> terms;
+  for (LogIndex i = log.before_first() + 1; i <= log.last_index(); ++i)
+    terms.push_back(log.term_at(i));
+  return terms;
+}
+
 // A node whose disk the test accesses directly.
 struct Machine {
   explicit Machine(std::uint64_t seed = 1) : world(options(seed)), node(world.add_node("n1")) {
@@ -45,17 +52,15 @@ struct Machine {
     world.crash(node.id(), rule);
     world.start(node.id());
   }
+  std::vector<Term> recovered_terms() {
+    std::vector<Term> found;
+    run([&] { found = terms(Log(node, store_codec())); });
+    return found;
+  }
 
   sim::World world;
   sim::Node& node;
 };
-
-std::vector<Term> terms(const Log& log) {
-  std::vector<Term> terms;
-  for (LogIndex i = log.before_first() + 1; i <= log.last_index(); ++i)
-    terms.push_back(log.term_at(i));
-  return terms;
-}
 
 TEST_CASE("entries that are there already are kept, and a late message shortens nothing") {
   Machine machine;
@@ -109,38 +114,32 @@ TEST_CASE("synced entries survive a crash, and the next incarnation appends afte
     log.sync();
   });
   machine.crash_and_restart(sim::UnsyncedWrites::lose);
-  CHECK(terms(Log(machine.node, store_codec())) == std::vector<Term>{1, 2, 3});
+  CHECK(machine.recovered_terms() == std::vector<Term>{1, 2, 3});
 }
 
-TEST_CASE("recovery stops at a record that is torn or damaged, and cuts off the rest") {
-  for (const std::uint64_t damaged : {0U, 1U, 2U, 3U, 4U, 5U, 6U, 7U}) {
-    CAPTURE(damaged);
-    Machine machine;
-    std::uint64_t second_begins = 0;
-    {
-      Log log(machine.node, store_codec());
-      log.append(entry(1, 10));
-      second_begins = machine.node.disk().size("log");
-      log.append(entry(1, 11));
-      log.append(entry(2, 12));
-    }
-    std::string bytes = machine.node.disk().read("log");
-    SUBCASE("one byte of the second record") {
-      bytes[second_begins + damaged] = static_cast<char>(bytes[second_begins + damaged] ^ 0x10);
-      machine.node.disk().write("log", 0, bytes);
-    }
-    SUBCASE("the end of the second record and all behind it") {
-      machine.node.disk().truncate("log", second_begins + damaged);
-    }
-    Log log(machine.node, store_codec());
-    CHECK(terms(log) == std::vector<Term>{1});
-    CHECK(machine.node.disk().size("log") == second_begins);
+TEST_CASE("recovery removes a torn record, and stops the node at a damaged one") {
+  Machine machine;
+  sim::Disk& disk = machine.node.disk();
+  Log log(machine.node, store_codec());
+  log.append(entry(1, 10));
+  const std::uint64_t second_begins = disk.size("log");
+  log.append(entry(1, 11));
+  log.append(entry(2, 12));
+  SUBCASE("torn") {
+    disk.truncate("log", second_begins + 20);
+    CHECK(machine.recovered_terms() == std::vector<Term>{1});
+    CHECK(disk.size("log") == second_begins);
+  }
+  SUBCASE("damaged") {
+    disk.write("log", second_begins + 12, "damage");
+    const std::string bytes = disk.read("log");
+    machine.run([&] { const Log damaged(machine.node, store_codec()); });
+    CHECK_FALSE(machine.world.is_up(machine.node.id()));
+    CHECK(disk.read("log") == bytes);
   }
 }
 
 TEST_CASE("truncated records do not reappear after new records") {
-  // The disk may persist the last append but lose the preceding truncation. All records have the
-  // same size, so the old third record directly follows the new second one.
   for (std::uint64_t seed = 1; seed <= 64; ++seed) {
     CAPTURE(seed);
     Machine machine(seed);
@@ -148,12 +147,11 @@ TEST_CASE("truncated records do not reappear after new records") {
       Log log(machine.node, store_codec());
       log.store(0, {entry(1, 10), entry(1, 11), entry(1, 12)});
       log.sync();
-      log.store(1, {entry(2, 11)});  // not synced: truncation and append survive independently
+      log.store(1, {entry(2, 11)});  // not synced
     });
     machine.crash_and_restart(sim::UnsyncedWrites::random);
-    const std::vector<Term> found = terms(Log(machine.node, store_codec()));
-    const bool possible = found == std::vector<Term>{1, 1, 1} || found == std::vector<Term>{1, 2} ||
-                          found == std::vector<Term>{1};
+    const std::vector<Term> found = machine.recovered_terms();
+    const bool possible = found == std::vector<Term>{1, 1, 1} || found == std::vector<Term>{1, 2};
     CHECK(possible);
   }
 }
@@ -176,13 +174,24 @@ TEST_CASE("a crash leaves a prefix of the log that includes all synced entries")
         }
       });
       machine.crash_and_restart(sim::UnsyncedWrites::random);
-      const std::vector<Term> found = terms(Log(machine.node, store_codec()));
+      const std::vector<Term> found = machine.recovered_terms();
       REQUIRE(found.size() >= synced);
       REQUIRE(found.size() <= written.size());
       written.resize(found.size());
       REQUIRE(found == written);
       synced = found.size();
     }
+  }
+}
+
+// Checks that `log` has the entries through `synced` as they were `written`, and records the
+// others.
+void check_recovered(const Log& log, LogIndex synced, std::vector<Prefix>& written) {
+  REQUIRE(log.last_index() >= synced);
+  written.resize(log.last_index() + 1);
+  for (LogIndex i = log.before_first(); i <= log.last_index(); ++i) {
+    if (i <= synced) REQUIRE(log.prefix(i) == written[i]);
+    written[i] = log.prefix(i);  // an unsynced entry may revert to an earlier one
   }
 }
 
@@ -197,12 +206,7 @@ TEST_CASE("compaction preserves the remaining entries across any crash") {
       machine.run([&] {
         Log log(machine.node, store_codec(), snapshot);
         REQUIRE(log.before_first() <= snapshot.last.index);
-        REQUIRE(log.last_index() >= synced);
-        written.resize(log.last_index() + 1);
-        for (LogIndex i = log.before_first(); i <= log.last_index(); ++i) {
-          if (i <= synced) REQUIRE(log.prefix(i) == written[i]);
-          written[i] = log.prefix(i);  // an unsynced entry may revert to an earlier one
-        }
+        check_recovered(log, synced, written);
         for (int i = 0; i < 12; ++i) {
           written.resize(log.last_index() + 1);
           const std::uint64_t what = machine.node.draw_below("what", 8);
@@ -222,8 +226,10 @@ TEST_CASE("compaction preserves the remaining entries across any crash") {
           written.back() = log.prefix(log.last_index());
         }
       });
-      machine.crash_and_restart(sim::UnsyncedWrites::random);
+      machine.crash_and_restart(seed % 2 == 0 ? sim::UnsyncedWrites::random
+                                              : sim::UnsyncedWrites::tear);
     }
+    CHECK(machine.world.damaged_files().empty());
   }
 }
 

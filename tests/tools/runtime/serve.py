@@ -6,6 +6,7 @@ The tests wait for events and never for a fixed time, so the load of the machine
 import contextlib
 import os
 import random
+import re
 import resource
 import shutil
 import signal
@@ -31,6 +32,11 @@ def frame(body):
 
 def sized(fields):
     return bytes([len(fields)]) + fields
+
+
+def as_nodes(hello, first, count=1):
+    """Returns the body of a handshake with other node ids, and without the fields that follow them."""
+    return sized(re.search(rb'\x06ordeal.\x04raft[\x80-\xff]*.', hello, re.DOTALL)[0] + bytes([first, count]))
 
 
 def issue(file, name, *extensions, issuer='ca'):
@@ -100,12 +106,12 @@ class ServeTest(ClusterTest):
 
     def test_malformed_input_closes_only_its_connection(self):
         servers = [self.start(node) for node in ('n1', 'n2')]  # both are needed for a majority
-        hello = self.connect()[1][:-2] + bytes([9, 1])  # the server's own handshake, as node 9
+        hello = as_nodes(self.connect()[1], 9)
         unknown = sized(bytes([9, 0, 0]) + sized(b'Future') + bytes([0, 1, 0]))
         for sent, reason in [
-                (b'GET / HTTP/1.1\r\n\r\n', 'a frame is longer than 1024 bytes'),
+                (b'GET / HTTP/1.1\r\n\r\n', 'a frame is longer than 16384 bytes'),
                 (frame(hello)[:-1] + b'x', 'wrong checksum'),
-                (frame(hello.replace(b'ordeal\2', b'ordeal\1')), 'version 1 of the wire format'),
+                (frame(hello.replace(b'ordeal\3', b'ordeal\1')), 'version 1 of the wire format'),
                 (frame(hello.replace(b'raft', b'mail')), 'the peer runs "mail", not raft'),
                 (frame(hello) + frame(unknown) + frame(b'\5\1'), 'truncated')]:
             connection = self.connect()[0]
@@ -113,6 +119,11 @@ class ServeTest(ClusterTest):
             self.assertEqual(connection.recv(1), b'')
             self.await_log('n1', reason)
         self.await_log('n1', 'this program has no type Future')
+        # The length of this handshake, 0x316, begins like a TLS record.
+        fields = hello[1:].ljust(0x316 - 2, b'\0')
+        self.connect()[0].sendall(frame(bytes([len(fields) % 128 + 128, len(fields) // 128]) + fields) +
+                                  frame(unknown.replace(b'Future', b'Longer')))
+        self.await_log('n1', 'this program has no type Longer')
         self.assertEqual(self.client('write x 1', 'read x'), ['ok', 'ok 1'])
         self.assertEqual([server.poll() for server in servers], [None, None])
 
@@ -122,7 +133,7 @@ class ServeTest(ClusterTest):
         for node_id in range(100, 118):
             connection, hello = self.connect()
             with contextlib.suppress(ConnectionError):
-                connection.sendall(frame(hello[:-2] + bytes([node_id, 1])) + struct.pack('<II', 16 << 20, 0) + bytes(15 << 20))
+                connection.sendall(frame(as_nodes(hello, node_id)) + struct.pack('<II', 16 << 20, 0) + bytes(15 << 20))
         self.await_log('n1', 'incomplete frames occupy more than 256 MiB')
         self.assertEqual(self.client('write x 1', 'read x'), ['ok', 'ok 1'])
 
@@ -249,7 +260,7 @@ class TlsTest(ClusterTest):
         """Returns the handshake of n1, changed to other node ids."""
         with self.connect_with('c1').makefile('rb') as stream:
             length, _ = struct.unpack('<II', stream.read(8))
-            return frame(stream.read(length)[:-2] + bytes([first, count]))
+            return frame(as_nodes(stream.read(length), first, count))
 
     def test_a_cluster_serves_over_tls(self):
         for node in ('n1', 'n2'):
@@ -288,7 +299,9 @@ class TlsTest(ClusterTest):
         connection = self.context(ssl.PROTOCOL_TLS_SERVER, 'n3').wrap_socket(listener.accept()[0], server_side=True)
         with connection, connection.makefile('rb') as stream:
             connection.sendall(hello)
-            self.assertLessEqual(len(stream.read()), len(hello))  # at most its handshake
+            received = stream.read()
+            if received:  # at most its handshake
+                self.assertEqual(len(received), 8 + struct.unpack_from('<I', received)[0])
         self.await_log('n1', 'claims to be n2, but its certificate is for "n3"')
 
     def test_both_sides_report_that_only_one_uses_tls(self):
