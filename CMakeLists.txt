@@ -145,6 +145,8 @@ endfunction()
 ordeal_library(sim Boost::context)
 ordeal_library(checkers)
 ordeal_library(protocols ordeal::sim)
+# Using the reply of a call that timed out must abort, instead of reading whatever is on the stack.
+target_compile_definitions(ordeal_protocols PRIVATE _GLIBCXX_ASSERTIONS)
 ordeal_library(runtime ordeal::protocols OpenSSL::SSL)
 ordeal_library(tools ordeal::runtime ordeal::checkers ${yaml_cpp} SQLite::SQLite3 CLI11::CLI11
   nlohmann_json::nlohmann_json backtrace)

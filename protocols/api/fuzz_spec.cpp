@@ -35,7 +35,7 @@ std::vector<FuzzFault> standard_faults() {
       {"ring", "ring", 5},
       {"hold", "hold", 12},
       {"drop", "drop", 8},
-      {"slow", "slow", 4, {}, false, 4},  // Delays add up, and must not outlast the recovery.
+      {"slow", "slow", 8, {}, false, 4},  // Delays add up, and must not outlast the recovery.
       {"loss", "loss", 3},
       {"duplicate", "duplicate"},
       {"reorder", "reorder"},

@@ -16,7 +16,8 @@ FuzzSpec fuzz_spec() {
   fuzz.remove_faults({"crash", "lossy_crash", "kill", "write_error", "stall", "partition",
                       "isolate", "one_way", "ring", "drop", "loss", "duplicate", "throttle",
                       "corrupt"});
-  fuzz.run_time = fuzz.recovery_time = std::chrono::seconds(4);
+  fuzz.run_time = std::chrono::seconds(4);
+  fuzz.recovery_time = std::chrono::seconds(1);
   return fuzz;
 }
 

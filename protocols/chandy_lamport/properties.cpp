@@ -82,6 +82,7 @@ void SnapshotProperties::watch_snapshots() {
 void SnapshotProperties::on_recorded(const Recorded& event, sim::Node& node) {
   const ProcessId process = options_.process_of(node.id());
   begun_.try_emplace(event.snapshot, world_.now());
+  has_begun_any_ = true;
   if (oracle_.in_progress() > 1) held(snapshots_overlapped_);
   const bool is_first = oracle_.on_recorded(process, event.snapshot);
   expect(recorded_once_, is_first ? "" : node.name() + " recorded a second time for one snapshot");
@@ -146,7 +147,10 @@ void SnapshotProperties::check_liveness() {
       pending(snapshots_complete_, text);
     }
   }
-  held(snapshots_complete_);
+  const sim::Duration interval = options_.snapshot_every.high;
+  expect_eventually(snapshots_complete_, has_begun_any_ || interval == sim::Duration::zero(),
+                    world_.now() - healed_at_ >= interval + options_.snapshot_timeout,
+                    [] { return "no initiator has begun a snapshot"; });
   if (!options_.app.is_served) return;
   const bool is_overdue = world_.now() - healed_at_ >= options_.snapshot_timeout;
   for (const sim::NodeId node : options_.nodes) {

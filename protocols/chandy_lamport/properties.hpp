@@ -49,6 +49,7 @@ class SnapshotProperties final : public WorldProperties {
   const std::size_t stable_was_detected_;
 
   sim::Time healed_at_{};
+  bool has_begun_any_ = false;
   std::set<ProcessId> served_;
   std::map<SnapshotId, sim::Time> begun_;  // start times of unassembled snapshots
 };

@@ -13,7 +13,8 @@ FuzzSpec fuzz_spec() {
       {"tokens", {"8", "1"}},
       {"read_repair", {"none", "after", "before"}},
       {"handoff", {"200ms", "0s"}},
-      {"grace", {"10s", "10s", "2s"}},
+      {"anti_entropy", {"500ms", "100ms"}},
+      {"grace", {"10s", "10s", "1s", "300ms"}},
   };
   // Only version vectors keep concurrent adds to a set; with timestamps, one of them wins.
   fuzz.workloads = {{"set", "set", {{"order", "siblings|clients"}}},
@@ -28,7 +29,8 @@ FuzzSpec fuzz_spec() {
   // Tombstones must be kept for longer than any message is delayed.
   fuzz.restrict_faults({"hold", "pause", "frozen_pause", "stall", "slow", "slow_node", "throttle"},
                        {"grace", "10s"});
-  fuzz.recovery_time = std::chrono::seconds(8);
+  fuzz.restrict_faults({"reorder"}, {"grace", "!300ms"});
+  fuzz.recovery_time = std::chrono::seconds(2);
   return fuzz;
 }
 

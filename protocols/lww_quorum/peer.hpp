@@ -14,7 +14,8 @@
 // Fault model: nodes may pause, or crash and lose unsynced writes. Messages may be lost, delayed,
 // duplicated or reordered. Clocks may be arbitrarily wrong, though with wall-clock timestamps they
 // decide which writes are lost. Purging tombstones is safe only if message delays and pauses are
-// shorter than `grace`.
+// shorter than `grace`. With `order: clients`, a client that adds to a set after a purge writes its
+// own earlier elements again.
 //
 // Not implemented: membership changes and gossip, sloppy quorums, and compaction. Hints are lost in
 // a crash; anti-entropy repairs the writes that they covered.
@@ -125,8 +126,7 @@ class Peer {
   Contents contents_of(const std::vector<std::uint64_t>& ranges, sim::NodeId other) const;
   void merge_all(const Contents& contents);
   void tombstone_gc_loop();
-  bool are_expired(const std::string& key, const Siblings& siblings);
-  void purge_tombstones(const std::string& key);
+  void collect_tombstones(const std::string& key);
 
   void observe_version(const Version& version);
 
@@ -153,7 +153,7 @@ class Peer {
     MerkleTree tree;
   };
   std::map<sim::NodeId, CachedTree> trees_;             // per peer, over the keys shared with it
-  std::map<std::string, PendingPurge> pending_purges_;  // keys that hold only tombstones
+  std::map<std::string, PendingPurge> pending_purges_;  // tombstones that all replicas have
 };
 
 }  // namespace ordeal::protocols::lww_quorum

@@ -290,6 +290,9 @@ void StoreProperties::check_promises(const std::string& name, sim::NodeId replic
   const auto promised = key.promised.find(replica);
   if (promised == key.promised.end()) return;
   const Siblings& siblings = peer->store().at(name);
+  if (std::ranges::adjacent_find(siblings, {}, &Version::id) != siblings.end())
+    expect(value_was_written_,
+           world_.node(replica).name() + " has a version of " + name + " twice");
   for (const std::size_t index : promised->second) {
     const bool is_gone = std::ranges::any_of(key.purged, [&](std::size_t tombstone) {
       return tombstone == index || supersedes(key, tombstone, index);

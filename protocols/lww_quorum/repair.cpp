@@ -6,6 +6,17 @@
 #include "protocols/lww_quorum/peer.hpp"
 
 namespace ordeal::protocols::lww_quorum {
+namespace {
+
+bool are_tombstones(const Siblings& siblings) {
+  return !siblings.empty() && std::ranges::all_of(siblings, &Version::deleted);
+}
+
+bool are_equal(const Siblings& a, const Siblings& b) {
+  return sim::hash_of(Fetched{a}) == sim::hash_of(Fetched{b});
+}
+
+}  // namespace
 
 // Hinted handoff
 
@@ -142,44 +153,38 @@ void Peer::merge_all(const Contents& contents) {
 void Peer::tombstone_gc_loop() {
   while (true) {
     node_.sleep(options_.grace / 4);
-    std::vector<std::string> expired;
+    std::erase_if(pending_purges_, [&](const auto& pending) {
+      return !are_equal(pending.second.tombstones, store_.at(pending.first));
+    });
+    std::vector<std::string> keys;
     for (const auto& [key, siblings] : store_.all()) {
-      if (are_expired(key, siblings)) expired.push_back(key);
+      if (are_tombstones(siblings) && ring_.replicas_of(key).front() == node_.id())
+        keys.push_back(key);
     }
-    for (const std::string& key : expired) purge_tombstones(key);
+    for (const std::string& key : keys) collect_tombstones(key);
   }
 }
 
-// Returns true if this node is the key's first replica and the key has held only these tombstones
-// for the whole grace period.
-bool Peer::are_expired(const std::string& key, const Siblings& siblings) {
-  const bool is_own = ring_.replicas_of(key).front() == node_.id();
-  const bool is_dead = std::all_of(siblings.begin(), siblings.end(),
-                                   [](const Version& version) { return version.deleted; });
-  if (!is_own || !is_dead) {
-    pending_purges_.erase(key);
-    return false;
-  }
-  const sim::Duration now = node_.clock().monotonic();
-  PendingPurge& pending =
-      pending_purges_.try_emplace(key, PendingPurge{siblings, now}).first->second;
-  if (sim::hash_of(Fetched{pending.tombstones}) != sim::hash_of(Fetched{siblings})) {
-    pending = {siblings, now};
-  }
-  return now - pending.since >= options_.grace;
-}
-
-void Peer::purge_tombstones(const std::string& key) {
-  const Siblings tombstones = durable(key);
+void Peer::collect_tombstones(const std::string& key) {
   const std::vector<sim::NodeId> others = others_of(key);
+  if (const auto pending = pending_purges_.find(key); pending != pending_purges_.end()) {
+    if (node_.clock().monotonic() - pending->second.since < options_.grace) return;
+    const Forget forget{key, pending->second.tombstones};
+    pending_purges_.erase(pending);
+    for (const sim::NodeId other : others) node_.send(other, forget);
+    return on(forget, node_.id());
+  }
+  const Siblings tombstones = durable(key);
+  // Pitfall: the key may have been written while earlier keys were collected.
+  if (!are_tombstones(tombstones)) return;
   if (options_.rules.purge_waits_for_all) {
     const auto round =
         call_all(node_, others, Keep{key, tombstones, Cause::tombstone_gc}, options_.rpc_timeout);
     if (!round->wait_for(others.size())) return;
   }
-  const Forget forget{key, tombstones};
-  for (const sim::NodeId other : others) node_.send(other, forget);
-  on(forget, node_.id());
+  // Pitfall: the grace period starts only now. Until it acknowledged the tombstones, a replica may
+  // have sent the deleted version, and that message must arrive before the purge.
+  pending_purges_[key] = {tombstones, node_.clock().monotonic()};
 }
 
 }  // namespace ordeal::protocols::lww_quorum

@@ -59,6 +59,14 @@ struct SnapshotInstalled {
 };
 BOOST_DESCRIBE_STRUCT(SnapshotInstalled, (), (through))
 
+/// A server has answered the operator's request for a membership change. Emitted by the operator.
+struct ChangeAnswered {
+  ConfigurationChange change;
+  bool is_done = false;     ///< false if the change was rejected as impossible
+  sim::Duration elapsed{};  ///< simulated time since the request was sent
+};
+BOOST_DESCRIBE_STRUCT(ChangeAnswered, (), (change, is_done, elapsed))
+
 /// The server has restored every entry that it may have acknowledged before its files were damaged.
 struct Repaired {
   LogIndex last_index = 0;

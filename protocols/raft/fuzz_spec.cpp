@@ -10,12 +10,13 @@ FuzzSpec fuzz_spec() {
   fuzz.nodes = {3, 3, 4, 5};
   fuzz.settings = {
       {"election_timeout",
-       {"150ms..300ms", "150ms..300ms", "100ms..200ms", "100ms..200ms", "300ms..600ms"}},
-      {"rpc_timeout", {"50ms", "50ms", "500ms"}},
+       {"150ms..300ms", "100ms..200ms", "100ms..200ms", "300ms..600ms", "60ms..150ms"}},
+      {"heartbeat", {"25ms"}, {{"election_timeout", "60ms..150ms"}}},
+      {"rpc_timeout", {"50ms", "50ms", "500ms", "1s"}},
       {"batch_max", {"64", "1", "2"}},
       {"pipeline", {"1", "4"}},
       {"snapshot_every", {"1000000000", "1000000000", "2", "10"}},
-      {"snapshot_chunk_max", {"65536", "200"}},
+      {"snapshot_chunk_max", {"65536", "200", "40"}},
       {"members", {"1000", "1000", "3", "3", "1"}},
       {"replacement", {"joint", "joint", "one_by_one"}},
       {"pre_vote", {"off", "on"}},
@@ -28,13 +29,13 @@ FuzzSpec fuzz_spec() {
   fuzz.commands = {{"transfer"}, {"add"}, {"remove"}, {"replace"}};
   fuzz.faults.push_back({"torn_crash", "crash", 1, {{"disk", "tear-unsynced"}}});
   // A damaged server may deny every vote until it is repaired, so the other voters must be a
-  // majority.
+  // majority. During a membership change, they may be unable to agree on a candidate.
   const FuzzConditions has_three_voters = {{"members", "1000|3"},
-                                           {kNeedsCommand, "!remove|replace"}};
-  fuzz.faults.push_back({"bit_flip", "bit_flip", 8, {}, false, 1, has_three_voters, 3});
+                                           {kNeedsCommand, "!add|remove|replace"}};
+  fuzz.faults.push_back({"bit_flip", "bit_flip", 20, {}, false, 1, has_three_voters, 3});
   // Leases assume bounded clock drift (Ongaro 2014, section 6.4.1).
   fuzz.restrict_faults({"clock_drift", "frozen_pause"}, {"leases", "off"});
-  fuzz.recovery_time = std::chrono::seconds(4);
+  fuzz.recovery_time = std::chrono::seconds(1);
   fuzz.served_within = std::chrono::seconds(4);
   return fuzz;
 }

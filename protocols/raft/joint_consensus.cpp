@@ -14,8 +14,8 @@ ClientReply Raft::on(const ReplaceMember& request, sim::NodeId) {
   if (!wait_until_change_is_allowed(term, request.replacement)) return reply(Status::deposed);
   const bool is_already_member = members_.has(request.replacement);
   if (is_already_member && !members_.has(request.server))
-    return reply(Status::ok);  // duplicate request
-  if (is_already_member || !members_.has(request.server)) return reply(Status::mismatch);
+    return confirmed_reply(Status::ok);  // a duplicate
+  if (is_already_member || !members_.has(request.server)) return confirmed_reply(Status::mismatch);
   append({term, sim::Payload::of(ConfigurationChange{request.replacement, request.server})});
   return end_joint_change(term);
 }

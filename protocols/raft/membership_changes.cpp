@@ -10,17 +10,24 @@ ClientReply Raft::on(const ChangeMembers& request, sim::NodeId) {
   if (role_ != Role::leader || is_transferring_) return reply(Status::not_leader);
   const Term term = current_term();
   const bool adds = request.adds;
-  if (members_.has(request.server) == adds) return reply(Status::ok);  // duplicate request
-  if (!wait_until_change_is_allowed(term, adds ? request.server : node_.id()))
+  const bool is_new = adds && !members_.has(request.server);
+  if (!wait_until_change_is_allowed(term, is_new ? request.server : node_.id()))
     return reply(Status::deposed);
-  // Pitfall: check again after the wait. With only the earlier check, two concurrent requests could
-  // each remove one of the last two members.
-  if (members_.has(request.server) == adds) return reply(Status::ok);
+  // Pitfall: check only after the wait. Before it, the configuration may be uncommitted, and two
+  // concurrent requests could each remove one of the last two members.
+  if (members_.has(request.server) == adds) return confirmed_reply(Status::ok);  // a duplicate
   // Refuse to remove the last member.
-  if (!adds && members_.members().size() == 1) return reply(Status::mismatch);
+  if (!adds && members_.members().size() == 1) return confirmed_reply(Status::mismatch);
   ConfigurationChange change;
   (adds ? change.added : change.removed) = request.server;
   return commit_change(sim::Payload::of(change));
+}
+
+// Answers a request that changes nothing. Pitfall: this is a read of the configuration, and a
+// deposed leader would report an old one. An operator might then shut down a server that still
+// votes.
+ClientReply Raft::confirmed_reply(Status status) {
+  return reply(read_index().status == Status::ok ? status : Status::deposed);
 }
 
 // Appends a ConfigurationChange and blocks until it is committed or leadership is lost.

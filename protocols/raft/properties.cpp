@@ -28,7 +28,9 @@ RaftProperties::RaftProperties(sim::World& world, const Options& options, std::s
       leadership_changed_(declare("leadership-changed", PropertyKind::sometimes)),
       suffix_truncated_(declare("suffix-truncated", PropertyKind::sometimes)),
       retry_deduplicated_(declare("retry-deduplicated", PropertyKind::sometimes)),
-      snapshot_installed_(declare("snapshot-installed", PropertyKind::sometimes)) {
+      snapshot_installed_(declare("snapshot-installed", PropertyKind::sometimes)),
+      committed_members_(0, options.members.empty() ? options.servers : options.members),
+      configurations_{{{}, committed_members_.members()}} {
   if (options.pre_vote) {
     no_disruptive_election_ = declare("no-disruptive-election", PropertyKind::always);
     world.watch_lifecycle([this](sim::NodeId id) { woke_at_[id] = world_.now(); });
@@ -56,6 +58,12 @@ void RaftProperties::watch_events() {
   watch(&RaftProperties::on_appended);
   watch(&RaftProperties::on_committed);
   watch(&RaftProperties::on_compacted);
+  watch(&RaftProperties::on_change_answered);
+  world_.watch<Repaired>(component_, [this](const auto&, auto& node) { check_retained(node); });
+  world_.watch_roles([this](const sim::Node& node) {
+    const Raft* server = node.program<Raft>();
+    if (server != nullptr && server == server_on(node.id())) check_retained(node);
+  });
   world_.watch<rsm::Deduplicated>(component_,
                                   [this](const auto&, auto&) { held(retry_deduplicated_); });
   world_.watch<SnapshotInstalled>(component_,
@@ -76,6 +84,7 @@ bool RaftProperties::has_reported_damage(sim::NodeId id) const {
 // Checks that a server votes for at most one candidate per term, even across crashes. Election
 // Safety depends on this.
 void RaftProperties::on_voted(const Voted& event, sim::Node& node) {
+  voters_[{event.term, event.candidate}].push_back(node.id());
   Voted& latest = votes_.try_emplace(node.id(), event).first->second;
   // Ignore a vote whose sync finished after that of a later term's vote.
   if (event.term < latest.term) return;
@@ -149,6 +158,7 @@ void RaftProperties::on_became_leader(const BecameLeader& event, sim::Node& node
            number(event.term);
   });
   leadership = {node.id(), event.last_index};
+  check_votes(node, event.term);
   check_completeness(raft(node).log(), event.term, node);
   check_leaders();
   if (lease_excludes_others_) check_leases(node, event.term);
@@ -216,6 +226,10 @@ void RaftProperties::on_appended(const Appended& event, sim::Node& node) {
              ", wrote at index " + number(event.first) + " after " + number(last_index);
     });
     last_index = event.last;
+    check_single_change(node, event.last);
+  } else if (server.role() == Role::candidate) {
+    expect(election_safety_, node.name() + " changes its log while it is a candidate in term " +
+                                 number(server.current_term()));
   }
   for (LogIndex i = event.first; i <= event.last; ++i) check_matching(server.log(), i, node);
 }
@@ -274,6 +288,8 @@ void RaftProperties::on_committed(const Committed& event, sim::Node& node) {
     check_majority();
     check_newest_leader();
   }
+  check_configuration(node, event.through);
+  record_stored(node.id(), log, event.through);
   const auto* replica = node.program<rsm::AnyReplica>();
   if (replica == nullptr) return;  // The state machine is of an unknown kind.
   const std::uint64_t fingerprint = replica->sessions().fingerprint;
@@ -283,15 +299,49 @@ void RaftProperties::on_committed(const Committed& event, sim::Node& node) {
   });
 }
 
+// Returns true if `server` has the committed entries up to `index` on its disk, or is under repair
+// and withholds its vote from every candidate that lacks them.
+bool RaftProperties::keeps_committed(const Raft& server, LogIndex index) const {
+  return server.lost_end() >= Position{committed_log_[index].term, index} ||
+         (server.is_durable(index) && matches_committed_log(server.log(), index));
+}
+
+// Entries that only a snapshot holds are left out. Other servers have committed them, so this one
+// need not notice their loss. REQUIRES: `log` matches the shadow log up to `index`.
+void RaftProperties::record_stored(sim::NodeId id, const Log& log, LogIndex index) {
+  if (index > log.before_first() && log.is_durable(index))
+    stored_through_[id] = std::max(stored_through_[id], index);
+}
+
+// Checks that a server has not forgotten committed entries that were on its disk. Otherwise the
+// fault would show only when the other copies are needed too.
+void RaftProperties::check_retained(const sim::Node& node) {
+  const Raft& server = raft(node);
+  LogIndex& stored = stored_through_[node.id()];
+  if (stored <= committed_log_.first()) return;
+  // A server in an earlier term has not helped to commit the entries, or has lost its whole disk,
+  // which is beyond Raft's fault model.
+  if (server.current_term() < committed_log_[stored].committed_in) {
+    stored = 0;
+    return;
+  }
+  const bool is_follower = server.role() == Role::follower;
+  if (is_follower ? keeps_committed(server, stored) : matches_committed_log(server.log(), stored))
+    return;
+  expect(committed_is_on_majority_, node.name() + " had the committed entries up to index " +
+                                        number(stored) + " on its disk, and has lost some of them");
+}
+
 // Checks that committed entries remain durable on a majority (section 5.3). A server that is down
-// cannot be inspected and is assumed to have them. A server under repair counts if it withholds its
-// vote from every candidate that lacks them.
+// cannot be inspected and is assumed to have them.
 void RaftProperties::check_majority() {
   const LogIndex last = committed_log_.last();
   const auto has_all = [&](sim::NodeId id) {
     const Raft* server = server_on(id);
-    return server == nullptr || server->lost_end() >= Position{committed_log_[last].term, last} ||
-           (server->is_durable(last) && matches_committed_log(server->log(), last));
+    if (server == nullptr) return true;
+    if (!keeps_committed(*server, last)) return false;
+    if (!server->lost_end()) record_stored(id, server->log(), last);
+    return true;
   };
   const auto expect_majority = [&](const std::vector<sim::NodeId>& members) {
     const auto count =
@@ -373,6 +423,11 @@ void RaftProperties::record_commit(const Log& log, const Committed& event, const
   for (LogIndex i = committed_log_.last() + 1; i <= event.through; ++i) {
     const sim::Payload& command = log[i].command;
     if (command && command.holds<rsm::Request>()) reference_.admit(i, command.get<rsm::Request>());
+    if (is_configuration_change(log[i])) {
+      committed_members_.change(i, log[i], raft(node).options().rules.replacement_is_joint);
+      configurations_.push_back(
+          {world_.now(), committed_members_.members(), committed_members_.is_joint()});
+    }
     committed_log_.push_back(
         {log.checksum(i), log.term_at(i), event.term, node.id(), reference_.fingerprint});
   }

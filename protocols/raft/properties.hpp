@@ -49,6 +49,13 @@ class RaftProperties final : public WorldProperties {
     std::uint64_t checksum = 0;
   };
 
+  /// A configuration of the shadow log, and when it was committed.
+  struct CommittedConfiguration {
+    sim::Time since;
+    Membership::Members members;
+    bool is_joint = false;
+  };
+
   void watch_events();
   void on_voted(const Voted& event, sim::Node& node);
   void on_won_pre_vote(const WonPreVote& event, const sim::Node& node);
@@ -57,7 +64,14 @@ class RaftProperties final : public WorldProperties {
   void on_appended(const Appended& event, sim::Node& node);
   void on_committed(const Committed& event, sim::Node& node);
   void on_compacted(const Compacted& event, const sim::Node& node);
+  void on_change_answered(const ChangeAnswered& event, const sim::Node& node);
 
+  bool keeps_committed(const Raft& server, LogIndex index) const;
+  void record_stored(sim::NodeId id, const Log& log, LogIndex index);
+  void check_retained(const sim::Node& node);
+  void check_votes(const sim::Node& elected, Term term);
+  void check_single_change(const sim::Node& leader, LogIndex index);
+  void check_configuration(const sim::Node& node, LogIndex index);
   bool matches_committed_log(const Log& log, LogIndex index) const;
   void check_matching(const Log& log, LogIndex index, const sim::Node& node);
   void check_completeness(const Log& log, Term term, const sim::Node& node);
@@ -91,7 +105,9 @@ class RaftProperties final : public WorldProperties {
   std::size_t retry_deduplicated_;
   std::size_t snapshot_installed_;
 
-  std::map<sim::NodeId, Voted> votes_;  // each server's latest vote
+  std::map<sim::NodeId, Voted> votes_;                                  // each server's latest vote
+  std::map<std::pair<Term, sim::NodeId>, Membership::Members> voters_;  // by term and candidate
+  std::map<sim::NodeId, LogIndex> stored_through_;  // committed entries seen on each server's disk
   // When each leader was first seen without a majority.
   std::map<sim::NodeId, sim::Time> without_majority_since_;
   std::map<sim::NodeId, sim::Time> woke_at_;  // last start or resume from a pause
@@ -104,6 +120,8 @@ class RaftProperties final : public WorldProperties {
   rsm::SessionTable reference_;                 // decides which commands a correct Replica executes
   std::vector<sim::NodeId> members_;            // a majority must store all committed entries
   std::vector<sim::NodeId> outgoing_;           // likewise for C_old during joint consensus
+  Membership committed_members_;                // the configurations of the shadow log
+  std::vector<CommittedConfiguration> configurations_;
   sim::Time healed_at_;
   LogIndex committed_when_healed_ = 0;
   sim::Time catching_up_at_{};  // when a server last applied entries of that backlog

@@ -144,8 +144,9 @@ void Raft::become_leader() {
   const Term term = current_term();
   node_.take_role("leader", term);
   node_.emit(BecameLeader{term, log_.last_index()});
+  // Pitfall: set this first. If the server pauses in append(), other fibers may run before we do.
+  no_op_index_ = log_.last_index() + 1;
   append({term, {}});
-  no_op_index_ = log_.last_index();
   for (Follower& follower : followers_) {
     node_.spawn("replicate", [this, &follower, term] { replicate(follower, term); });
     for (std::uint64_t i = 1; i < options_.pipeline; ++i) {

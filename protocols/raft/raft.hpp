@@ -280,6 +280,7 @@ class Raft final : public rsm::ReplicatedLog {
   void step_down_if_removed();
   bool wait_until_change_is_allowed(Term term, sim::NodeId new_member);
   ClientReply end_joint_change(Term term);
+  ClientReply confirmed_reply(Status status);
   ClientReply commit_change(sim::Payload change);
 
   // Recovery from damaged files (repair.cpp)

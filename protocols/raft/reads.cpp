@@ -52,6 +52,7 @@ ReadIndexReply Raft::read_index() {
 // Records a reply from `follower`. The reply confirms our leadership only as of the time the
 // request was sent. Ignores a reply to an earlier round than the one already confirmed.
 void Raft::record_ack(Follower& follower, const RequestStamp& stamp) {
+  sim::require(stamp.round <= read_round_, "a reply must belong to the current leadership");
   if (stamp.round < follower.confirmed_round) return;
   const bool uses_send_round = options_.rules.reply_confirms_only_earlier_reads;
   follower.confirmed_round = uses_send_round ? stamp.round : read_round_;

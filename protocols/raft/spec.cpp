@@ -66,25 +66,35 @@ std::vector<Setting> settings(Options& options) {
 }
 
 // Sends the admin request `admin_request` to each server in turn, since the leader is unknown.
-// Returns true on the first `ok`, or false after five rounds.
+// Returns true on the first `ok`, or false after five rounds. `change` is its effect, if any.
 template <class AdminRequest>
-bool call_leader(const Cluster& cluster, sim::Node& admin, const AdminRequest& admin_request) {
+bool call_leader(const Cluster& cluster, sim::Node& admin, const AdminRequest& admin_request,
+                 const std::optional<ConfigurationChange>& change = {}) {
   for (int attempt = 0; attempt < 5; ++attempt) {
     for (const sim::NodeId server : cluster.nodes) {
+      const sim::Time sent_at = cluster.world.now();
       const auto reply = admin.call(server, admin_request, std::chrono::seconds(1));
-      if (reply && reply->status == Status::ok) return true;
+      const bool is_done = reply && reply->status == Status::ok;
+      if (change && (is_done || (reply && reply->status == Status::mismatch)))
+        admin.emit(ChangeAnswered{*change, is_done, cluster.world.now() - sent_at});
+      if (is_done) return true;
     }
     admin.sleep(std::chrono::milliseconds(100));
   }
   return false;
 }
 
+bool change_members(const Cluster& cluster, sim::Node& admin, bool adds, sim::NodeId server) {
+  ConfigurationChange change;
+  (adds ? change.added : change.removed) = server;
+  return call_leader(cluster, admin, ChangeMembers{adds, server}, change);
+}
+
 // Replaces `server` with `by`, either by joint consensus or by two single-server changes.
 bool replace(const Cluster& cluster, sim::Node& admin, sim::NodeId server, sim::NodeId by) {
   const bool is_joint = parse_settings(settings, cluster.settings).uses_joint_consensus;
-  if (is_joint) return call_leader(cluster, admin, ReplaceMember{server, by});
-  return call_leader(cluster, admin, ChangeMembers{true, by}) &&
-         call_leader(cluster, admin, ChangeMembers{false, server});
+  if (is_joint) return call_leader(cluster, admin, ReplaceMember{server, by}, {{by, server}});
+  return change_members(cluster, admin, true, by) && change_members(cluster, admin, false, server);
 }
 
 std::string run_command(const Cluster& cluster, sim::Node& admin,
@@ -98,7 +108,7 @@ std::string run_command(const Cluster& cluster, sim::Node& admin,
   } else if (command.name == "replace") {
     is_done = replace(cluster, admin, server("server"), server("by"));
   } else {
-    is_done = call_leader(cluster, admin, ChangeMembers{command.name == "add", server("server")});
+    is_done = change_members(cluster, admin, command.name == "add", server("server"));
   }
   return is_done ? "" : "no leader completed the command: " + command.name;
 }

@@ -11,9 +11,11 @@ FuzzSpec fuzz_spec() {
       {"roles", {"all", "all", "separate"}},
       {"deadlocks", {"detection", "detection", "wound_wait", "ordered"}},
       {"termination", {"cooperative", "coordinator"}},
-      {"inquiry_interval", {"200ms", "100ms"}},
+      {"rpc_timeout", {"100ms", "60ms", "300ms"}},
+      {"inquiry_interval", {"200ms", "100ms", "20ms"}},
       {"log_max", {"1000000000", "1000000000", "1000000000", "61"}},
   };
+  fuzz.recovery_time = std::chrono::seconds(1);
   return fuzz;
 }
 

@@ -180,6 +180,12 @@ void CommitProperties::on_resolved(const Resolved& event, const sim::Node& node)
 
 void CommitProperties::on_recovered(const Recovered& event, const sim::Node& node) {
   locks_.erase(node.id());
+  // A branch of an earlier incarnation could otherwise be taken for a new one with its number.
+  const std::uint64_t before = std::exchange(incarnations_[node.id()], event.incarnation);
+  if (event.incarnation <= before && event.incarnation > 1) {  // 1 also follows a wipe
+    expect(no_reversal_,
+           node.name() + " reuses the incarnation number " + std::to_string(event.incarnation));
+  }
   for (const TransactionId& transaction : event.in_doubt) {
     // The prepare record may have reached the disk before the vote was sent.
     TransactionState& state = transactions_[transaction];

@@ -91,6 +91,7 @@ class CommitProperties final : public WorldProperties {
   std::map<TransactionId, TransactionState> transactions_;
   std::map<std::string, Value> store_;  // committed state, applied in decision order
   std::map<sim::NodeId, Locks> locks_;
+  std::map<sim::NodeId, std::uint64_t> incarnations_;
   std::optional<sim::Time> healed_at_;  // when the faults were healed, if ever
   std::set<TransactionId> committed_when_healed_;
 };

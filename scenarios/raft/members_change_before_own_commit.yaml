@@ -25,7 +25,7 @@ steps:
   - {operator: add, server: n5, await: false}
   - {wait: 20ms}
   - {partition: [[n1], [n2, n3, n4, n5]], id: away}
-  - {wait: 2s}  # until the operator has retried and n1 has reported the change as in progress
+  - {await: operator, result: fail}
   - {end: quiet}
   - {until: {role: leader, node: n2}}
   - {operator: remove, server: n1, await: false}

@@ -7,6 +7,8 @@
 namespace ordeal::sim {
 namespace {
 
+constexpr std::uint64_t kEndBits = 512;
+
 class ActiveBitFlip final : public ActiveFault {
  public:
   ActiveBitFlip(NodeId victim, std::string file, std::uint64_t bit)
@@ -52,7 +54,12 @@ std::unique_ptr<ActiveFault> BitFlip::prepare(FaultContext& context, const std::
   const std::string file = files[decisions.choice(Name::parse(which), files, which)];
   const std::string place = name + "/bit";
   const std::uint64_t bits = victim.disk().durable_size(file) * 8;
-  const std::uint64_t bit = decisions.index(Name::parse(place), bits, [&] { return place; });
+  // Damage at the end of a log is the hardest to tell from a torn write.
+  const std::string region = name + "/region";
+  const bool is_at_end = decisions.choice(Name::parse(region), {"any", "any", "end"}, region) == 2;
+  const std::uint64_t first = is_at_end ? bits - std::min(bits, kEndBits) : 0;
+  const std::uint64_t bit =
+      first + decisions.index(Name::parse(place), bits - first, [&] { return place; });
   text =
       "bit " + std::to_string(bit) + " of " + file + " on the disk of " + victim.name() + " flips";
   return std::make_unique<ActiveBitFlip>(victim.id(), file, bit);
@@ -69,6 +76,7 @@ FaultSpec bit_flip_spec() {
                                          arguments.option<std::string>("file").value_or(""));
       },
       .draw = [](FaultDraw& draw) -> FaultPointer {
+        draw.mark_permanent();
         return std::make_shared<BitFlip>(draw.choose_target());
       },
       .is_drawn_by_default = false,

@@ -4,7 +4,8 @@
 //
 // Each start of a server adds a random *generation* identifier to the history in its directory, as
 // in DRBD. Servers exchange their histories when they connect, and each stores the latest
-// generation of every other. A history that lacks the stored generation has lost data.
+// generation of every other. A history that lacks the stored generation has lost data. A copy that
+// was taken since the last start is not detected.
 
 #include <cstdint>
 #include <filesystem>

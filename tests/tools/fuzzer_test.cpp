@@ -57,6 +57,26 @@ TEST_CASE("every draw checks progress, and the history if its responses carry da
   }
 }
 
+TEST_CASE("a damaged node restarts, and clients that never resend are not timed under loss") {
+  const Fuzzer fuzzer(fuzz_template_for(*protocols::find_protocol(protocols::registry(), "raft")));
+  int damaged = 0;
+  int lossy = 0;
+  for (std::uint64_t seed = 1; seed <= 200; ++seed) {
+    const Scenario drawn = fuzzer.draw(seed).scenario;
+    INFO(drawn.resolved);
+    for (const sim::PlannedFault& fault : drawn.faults) {
+      if (fault.fault->kind() != "bit_flip") continue;
+      ++damaged;
+      CHECK(std::ranges::count(drawn.faults, fault.id + "/restart1", &sim::PlannedFault::id) == 1);
+    }
+    if (drawn.clients.retries || drawn.network.loss.is_never()) continue;
+    ++lossy;
+    CHECK_FALSE(has_check(drawn, Check::Kind::available));
+  }
+  CHECK(damaged > 0);
+  CHECK(lossy > 0);
+}
+
 TEST_CASE("the draw does not depend on the variant") {
   for (const protocols::ProtocolSpec& spec : protocols::registry()) {
     const std::string correct = Fuzzer(fuzz_template_for(spec)).draw(7).scenario.resolved;

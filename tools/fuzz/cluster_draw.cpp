@@ -83,7 +83,8 @@ void draw_client_count(const Chooser& choose, const Scenario& base, Scenario& sc
 }
 
 void remove_unsound_liveness_check(Scenario& scenario) {
-  if (scenario.protocol != kExec || scenario.network.loss.is_never()) return;
+  const bool resends = scenario.protocol != kExec && scenario.clients.retries;
+  if (resends || scenario.network.loss.is_never()) return;
   std::erase_if(scenario.checks,
                 [](const Check& check) { return check.kind == Check::Kind::available; });
 }

@@ -22,8 +22,8 @@ std::vector<sim::Target> domain_targets(const Scenario& scenario);
 /// a client for each node, so has `scenario`.
 void draw_client_count(const Chooser& choose, const Scenario& base, Scenario& scenario);
 
-/// Removes `available` if the nodes are `exec` programs and the network always loses messages.
-/// Their clients send each request once, so a few timeouts in a row are an outage that no server
+/// Removes `available` if the network always loses messages and the clients send each request once,
+/// as those of `exec` programs do. A few timeouts in a row are then an outage that no server
 /// causes.
 void remove_unsound_liveness_check(Scenario& scenario);
 

@@ -5,6 +5,7 @@
 #include <map>
 #include <optional>
 
+#include "sim/faults/crash.hpp"
 #include "sim/faults/registry.hpp"
 
 namespace ordeal::tools {
@@ -46,7 +47,10 @@ class PatternDraw final : public sim::FaultDraw {
   }
   sim::Duration duration(const std::string& purpose, sim::Duration least,
                          sim::Duration greatest) override {
-    return chooser(purpose).between(purpose, least, greatest);
+    // The scale is drawn first. Delays near a timeout reach more states than those far beyond it.
+    const Chooser& choose = chooser(purpose);
+    const std::int64_t divisor = choose.number(purpose + "_divisor", {1, 3, 10});
+    return choose.between(purpose, least, least + (greatest - least) / divisor);
   }
   const Names& nodes() const override { return space_.nodes; }
   const Names& message_types() const override { return space_.vocabulary.messages; }
@@ -98,7 +102,8 @@ std::optional<sim::Trigger> draw_trigger(const Chooser& choose, const Vocabulary
     labels.emplace_back(label);
     events.emplace_back(kind, &names);
   };
-  add("failpoint", Kind::failpoint, vocabulary.failpoints);
+  for (int weight = 0; weight < 2; ++weight)
+    add("failpoint", Kind::failpoint, vocabulary.failpoints);
   add("role", Kind::role, vocabulary.roles);
   add("sent", Kind::sent, vocabulary.messages);
   add("delivered", Kind::delivered, vocabulary.messages);
@@ -242,7 +247,13 @@ class Pattern {
   void add_form(const Chooser& common, const Chooser& own, const FuzzFault& form,
                 sim::PlannedFault planned) {
     if (form.count_max && plan_.counts[&form] >= *form.count_max) return;
-    const sim::Target target = draw_target(common, form);
+    sim::Target target = draw_target(common, form);
+    if (sim::find_fault(form.kind)->leaves_damage) {
+      target = sim::Target::of_node(own.text("damaged", space_.nodes));
+      planned.trigger.reset();
+      planned.trigger_timeout = {};
+      add_restarts(own, target, planned);
+    }
     if (form.targets_clients && planned.trigger) planned.trigger->node = target.name;
     PatternDraw draw(choose_, own, space_, form, target);
     planned.fault = sim::find_fault_draw(form.kind)(draw);
@@ -252,6 +263,26 @@ class Pattern {
     plan_.is_sure_to_act |= !planned.trigger && target.kind != sim::Target::Kind::role &&
                             std::ranges::count(kSureKinds, form.kind) != 0;
     plan_.faults.push_back(std::move(planned));
+  }
+
+  // Damage has an effect only when a restart reads it. Further crashes then hit the repair.
+  void add_restarts(const Chooser& own, const sim::Target& target,
+                    const sim::PlannedFault& damage) {
+    const bool tolerates_crashes = std::ranges::any_of(space_.faults, [](const FuzzFault* form) {
+      return form->kind == "crash" && !form->targets_clients && !form->count_max;
+    });
+    const std::int64_t count = tolerates_crashes ? own.number("restarts", {1, 1, 2, 4}) : 0;
+    const sim::Duration pause = space_.time_scale / own.number("restart_pace", {1000, 300, 30});
+    sim::Time at = *damage.at + std::chrono::microseconds(100);
+    for (std::int64_t k = 1; k <= count && at < sim::Time{space_.run_time}; ++k) {
+      const Chooser each = own / ("restart" + std::to_string(k));
+      sim::PlannedFault& crash = plan_.faults.emplace_back();
+      crash.id = damage.id + "/restart" + std::to_string(k);
+      crash.at = at;
+      crash.lasts = each.between("lasts", {}, space_.time_scale / 20);
+      crash.fault = std::make_shared<sim::Crash>(target, sim::UnsyncedWrites::random);
+      at += *crash.lasts + each.between("runs", {}, pause);
+    }
   }
 
   const Chooser choose_;

@@ -53,6 +53,36 @@ TEST_CASE("election safety") {
                                                " both lead term " + term);
 }
 
+TEST_CASE("a leader needs the votes of a majority") {
+  CheckedCluster fixture;
+  sim::Node& node = fixture.cluster.node(fixture.follower);
+  node.emit(BecameLeader{9, 2});
+  CHECK(fixture.cluster.error_message() ==
+        "election-safety: " + node.name() + " leads term 9 with 1 of 3 votes");
+}
+
+TEST_CASE("the answer to a membership change must fit a committed configuration") {
+  const sim::NodeId member{0};
+  for (const auto& [event, is_justified] : {std::pair{ChangeAnswered{{member, {}}, true}, true},
+                                            {ChangeAnswered{{member, {}}, false}, false},
+                                            {ChangeAnswered{{{}, member}, true}, false},
+                                            {ChangeAnswered{{{}, member}, false}, false}}) {
+    CheckedCluster fixture;
+    fixture.cluster.node(1).emit(event);
+    CHECK(fixture.cluster.violated().empty() == is_justified);
+  }
+}
+
+TEST_CASE("a server must not forget committed entries, even if a majority has them") {
+  CheckedCluster fixture;
+  Cluster& cluster = fixture.cluster;
+  cluster.world.crash(cluster.id(fixture.follower));
+  cluster.node(fixture.follower).disk().truncate("log", 0);
+  cluster.start();
+  cluster.world.run_for(10ms);
+  CHECK(cluster.violated() == std::vector<std::string>{"committed-is-on-majority"});
+}
+
 TEST_CASE("leader append-only") {
   CheckedCluster removed;
   removed.cluster.node(removed.follower).emit(Truncated{2});
@@ -94,6 +124,8 @@ TEST_CASE("leader completeness for entries committed in earlier terms") {
   cluster.world.start(cluster.id(fixture.follower));
   cluster.world.run_for(1ms);
   sim::Node& blank = cluster.node(fixture.follower);
+  for (const Term each : {term - 1, term + 1})
+    cluster.node(fixture.leader).emit(Voted{each, blank.id()});
   blank.emit(BecameLeader{term - 1, 0});
   CHECK(cluster.error_message() == "");
   blank.emit(BecameLeader{term + 1, 0});
@@ -139,6 +171,7 @@ TEST_CASE("state machine safety") {
   preload(cluster, 2, {1, 1, 2}, 2, 7);
   cluster.start();
   cluster.world.run_for(1ms);
+  cluster.node(2).emit(Voted{2, cluster.id(1)});
   cluster.node(1).emit(BecameLeader{2, 3});
   SUBCASE("entries that are not applied") {
     cluster.node(1).emit(Committed{3, 2});
@@ -173,6 +206,7 @@ TEST_CASE("committed entries are on a majority") {
     const std::vector<std::string> violated = cluster.violated();
     return std::count(violated.begin(), violated.end(), "committed-is-on-majority") == 1;
   };
+  cluster.node(2).emit(Voted{2, cluster.id(1)});
   cluster.node(1).emit(BecameLeader{2, 3});
   cluster.node(1).emit(Committed{2, 2});
   CHECK_FALSE(is_broken());
