@@ -31,12 +31,14 @@ workload: {{kind: register, keys: {KEYS}, mix: {{write: 100%}}, final_reads: non
 time: {{run: {seconds + 2}s, recover: 0s}}
 check: [linearizable]
 ''')
-    subprocess.run(['sim', 'cluster', scenario, '--runs-dir', folder, '--keep', '--json'], check=True,
-                   stdout=open(Path(folder, 'record'), 'w'))
+    done = subprocess.run(['sim', 'cluster', scenario, '--runs-dir', folder, '--keep', '--json'],
+                          stdout=open(Path(folder, 'record'), 'w'))
+    if done.returncode != 2:  # A history without reads is inconclusive.
+        sys.exit(f'sim cluster exited with {done.returncode}')
     log = ''.join(path.read_text() for path in Path(folder).glob('cluster/*/n*.log')).splitlines()
 
     def first(text):
-        hours, minutes, rest = min(line[1:13] for line in log if text in line).split(':')
+        hours, minutes, rest = min(line for line in log if text in line).split(']')[0].split()[-1].split(':')
         return int(hours) * 3600 + int(minutes) * 60 + float(rest)
 
     election = (first('became leader') - first('is listening')) % 86400
