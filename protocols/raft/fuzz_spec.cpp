@@ -12,7 +12,8 @@ FuzzSpec fuzz_spec() {
       {"election_timeout",
        {"150ms..300ms", "100ms..200ms", "100ms..200ms", "300ms..600ms", "60ms..150ms"}},
       {"heartbeat", {"25ms"}, {{"election_timeout", "60ms..150ms"}}},
-      {"rpc_timeout", {"50ms", "50ms", "500ms", "1s"}},
+      // A client waits twice as long for one server, and must fail over within `served_within`.
+      {"rpc_timeout", {"50ms", "50ms", "500ms", "500ms"}},
       {"batch_max", {"64", "1", "2"}},
       {"pipeline", {"1", "4"}},
       {"snapshot_every", {"1000000000", "1000000000", "2", "10"}},
