@@ -1,7 +1,7 @@
 #pragma once
 // Defines the format of every file that a protocol stores: a sequence of checksummed frames. A scan
-// tells a torn tail, which a power cut leaves and which is safe to discard, from damage to synced
-// data, which is not. docs/design/storage.md explains the rules and their limits.
+// distinguishes a torn tail, which a power cut leaves and which is safe to discard, from damage to
+// synced data, which is not. docs/design/storage.md explains the rules and their limits.
 //
 // A frame is a multiple of 8 bytes long, and its integers are little-endian:
 //

@@ -7,8 +7,8 @@
 // Fault model: fewer than half of the servers may crash, losing unsynced writes. Messages may be
 // lost, delayed, duplicated or reordered. Clock errors and pauses affect only how soon a leader is
 // elected. With leases, however, clock drift must stay within `drift_max` and clocks must keep
-// running during a pause. A server
-// repairs damaged files from its peers, within the limits in docs/design/storage.md.
+// running during a pause. A server repairs damaged files from its peers, within the limits in
+// docs/design/storage.md.
 //
 // Not implemented: joint changes of several members at once.
 //

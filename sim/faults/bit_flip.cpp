@@ -54,7 +54,7 @@ std::unique_ptr<ActiveFault> BitFlip::prepare(FaultContext& context, const std::
   const std::string file = files[decisions.choice(Name::parse(which), files, which)];
   const std::string place = name + "/bit";
   const std::uint64_t bits = victim.disk().durable_size(file) * 8;
-  // Damage at the end of a log is the hardest to tell from a torn write.
+  // Damage at the end of a log is the hardest to distinguish from a torn write.
   const std::string region = name + "/region";
   const bool is_at_end = decisions.choice(Name::parse(region), {"any", "any", "end"}, region) == 2;
   const std::uint64_t first = is_at_end ? bits - std::min(bits, kEndBits) : 0;

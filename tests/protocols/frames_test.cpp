@@ -1,4 +1,4 @@
-// Tests that stored frames tell a torn tail from damage, and how RecordFile reacts to each.
+// Tests that a scan distinguishes a torn tail from damage, and how RecordFile reacts to each.
 #include "protocols/lib/frames.hpp"
 
 #include <doctest/doctest.h>
