@@ -75,13 +75,39 @@ sim::Payload AnyReplica::on(const Request& request, sim::NodeId from) {
                    envelope_type<Response, Registered>);
   }
   const CommandType& type = commands_[command_type_of(request.body)];
-  const Result<sim::Payload> result = log_->propose(sim::Payload::of(request, *type.request));
+  sim::Payload command = sim::Payload::of(request, *type.request);
+  const Result<sim::Payload> result =
+      request.id.session != 0 && rules_.retry_applies_once
+          ? propose_once({request.id.session, request.id.serial}, std::move(command))
+          : log_->propose(std::move(command));
   return respond(checked_reply(result, *type.response), *type.response);
+}
+
+// Proposes `request`, or waits for the result of a pending proposal with the same `key`.
+//
+// Pitfall: a leader that appends every retry collapses once its latency exceeds the clients'
+// timeout, because each retry lengthens the queue that caused it (Bronson et al., "Metastable
+// Failures in Distributed Systems", HotOS 2021).
+Result<sim::Payload> AnyReplica::propose_once(RequestKey key, sim::Payload request) {
+  const auto [entry, is_first] = pending_.try_emplace(key);
+  if (!is_first) {
+    if (!entry->second) entry->second.reset(new SharedResult{sim::Condition(node_)});
+    const std::shared_ptr<SharedResult> shared = entry->second;
+    shared->done.wait([&] { return shared->result.has_value(); });
+    return *shared->result;
+  }
+  Result<sim::Payload> result = log_->propose(std::move(request));
+  if (const std::shared_ptr<SharedResult> shared = pending_.extract(entry).mapped()) {
+    shared->result = result;
+    shared->done.notify_all();
+  }
+  return result;
 }
 
 Result<Registered> AnyReplica::register_client(const RegisterClient& request) {
   const Result<sim::Payload> result = checked_reply(
-      log_->propose(make_request(AddSession{request.process, sessions_max_, node_.id()})),
+      propose_once({0, request.process},
+                   make_request(AddSession{request.process, sessions_max_, node_.id()})),
       sim::payload_type<Registered>);
   if (!result) return result.status;
   return result->get<Registered>();

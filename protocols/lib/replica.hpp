@@ -19,6 +19,7 @@
 
 #include <concepts>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <span>
@@ -120,6 +121,13 @@ class AnyReplica : private StateMachine {
     const sim::PayloadType* response;
     Handler handler;
   };
+  // The result of a proposal, for the copies of its request that arrive while it is pending.
+  struct SharedResult {
+    sim::Condition done;
+    std::optional<Result<sim::Payload>> result = {};
+  };
+  // A session and a serial number or, for a registration, 0 and the client's process number.
+  using RequestKey = std::pair<std::uint64_t, std::uint64_t>;
 
   sim::Payload apply(Index index, const sim::Payload& command) override;
   std::string snapshot() const override;
@@ -128,6 +136,7 @@ class AnyReplica : private StateMachine {
   void encode(std::string& out, const sim::Payload& command) const override;
   sim::Payload decode(std::string_view& in) const override;
 
+  Result<sim::Payload> propose_once(RequestKey key, sim::Payload request);
   std::size_t command_type_of(const sim::Payload& body) const;
   sim::Payload respond(const Result<sim::Payload>& result, const sim::PayloadType& type) const;
   void lead_next_epoch();
@@ -147,6 +156,7 @@ class AnyReplica : private StateMachine {
   // Volatile state
   Epoch epoch_ = 0;  // 0 or table_.epoch
   std::uint64_t leadership_changes_ = 0;
+  std::map<RequestKey, std::shared_ptr<SharedResult>> pending_;  // Null until a copy arrives.
   sim::Condition changed_;
   std::unique_ptr<ReplicatedLog> log_;
   sim::Attachment attachment_{node_, *this};

@@ -32,8 +32,8 @@ struct Registered {
 };
 BOOST_DESCRIBE_STRUCT(Registered, (), (session))
 
-/// Asks the service for a new session (Ongaro 2014, section 6.3). A duplicate of this request opens
-/// another session, which is never used and expires.
+/// Asks the service for a new session (Ongaro 2014, section 6.3). A duplicate of this request may
+/// open another session, which is never used and expires.
 struct RegisterClient {
   using Reply = Registered;
   std::uint64_t process = 0;  ///< The client's ProcessNumber.
