@@ -43,6 +43,9 @@ struct CommandSpec {
   /// history, so no checker can check it, unless the command has an argument `key` and no client
   /// uses that key.
   bool changes_data = false;
+  /// True if the command only exchanges messages with the servers, so that `sim client` can issue
+  /// it.
+  bool is_remote = false;
 };
 
 /// An invocation of an admin command. `args` holds its arguments, e.g. {"at", "n1"}, which are

@@ -12,7 +12,7 @@ namespace ordeal::protocols {
 /// The values of a protocol's settings in a scenario, as text, e.g. {"heartbeat", "50ms"}.
 using Settings = std::map<std::string, std::string>;
 
-/// The type of a setting's value.
+/// The type of a setting's value. The kinds of duration come first.
 enum class SettingKind : std::uint8_t {
   duration,        ///< A non-negative duration, e.g. "50ms".
   timeout,         ///< A positive duration.
@@ -32,6 +32,9 @@ struct SettingSpec {
   std::string default_value;  ///< As text, e.g. "150ms..300ms".
   std::string about;
   std::vector<std::string> choices = {};  ///< The alternatives of a SettingKind::choice.
+  /// True if the value may differ between the servers of a real cluster, and between the runs of
+  /// one server. See Setting::tunable().
+  bool is_tunable = false;
 
   /// Returns true if `text` is a valid value of this setting.
   bool accepts(const std::string& text) const;

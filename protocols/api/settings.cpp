@@ -167,6 +167,7 @@ bool Setting::assign(const std::string& text) const {
 SettingSpec Setting::spec() const {
   SettingSpec result{std::string(name_), kind_, default_text(), std::string(about_)};
   result.choices.assign(choices_.begin(), choices_.end());
+  result.is_tunable = is_tunable_;
   sim::require(result.accepts(result.default_value), "the default of a setting is a valid value");
   return result;
 }

@@ -70,6 +70,18 @@ class Setting {
     return setting;
   }
 
+  /// Declares that the setting affects neither quorums nor the meaning of stored data, so that a
+  /// real server accepts a change of its value. This is the default for durations and timeouts.
+  Setting tunable() && {
+    is_tunable_ = true;
+    return std::move(*this);
+  }
+  /// Declares the opposite, for a duration on which safety depends, such as that of a lease.
+  Setting fixed() && {
+    is_tunable_ = false;
+    return std::move(*this);
+  }
+
   /// Returns the description of this setting, with the variable's initial value as the default.
   /// REQUIRES: read() has not been called.
   SettingSpec spec() const;
@@ -88,6 +100,7 @@ class Setting {
   SettingKind kind_;
   void* variable_;  // Its type follows from `kind_`.
   std::string_view about_;
+  bool is_tunable_ = kind_ <= SettingKind::timeout_range;
   // For SettingKind::choice only:
   std::vector<std::string_view> choices_;
   std::string_view default_choice_;

@@ -93,7 +93,8 @@ std::vector<Setting> with_settings(std::vector<Setting> own, Options& options) {
            "consensus_timeout", options.rpc_timeout,
            "timeout of a request between replicas; must exceed a round trip and a sync"),
        Setting::count("snapshot_every", options.snapshot_every,
-                      "with Raft: a replica takes a snapshot after applying this many entries")});
+                      "with Raft: a replica takes a snapshot after applying this many entries")
+           .tunable()});
   return own;
 }
 

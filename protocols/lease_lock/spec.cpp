@@ -38,7 +38,8 @@ const std::vector<Variant<Rules>>& variants() {
 std::vector<Setting> settings(Options& options) {
   return consensus::with_settings(
       {Setting::duration("lease", options.lease,
-                         "lease duration: a lock is released automatically after this long"),
+                         "lease duration: a lock is released automatically after this long")
+           .fixed(),
        Setting::count(
            "lock_servers", options.lock_servers,
            "this many nodes, from n1 on, replicate the locks; the others store the files")},

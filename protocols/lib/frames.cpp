@@ -64,9 +64,10 @@ ParsedFrame parse_frame(std::string_view file, std::uint64_t offset, std::uint64
 
 }  // namespace
 
-FrameCodec::FrameCodec(const sim::Node& node, std::string_view name)
+FrameCodec::FrameCodec(sim::Node& node, std::string_view name)
     : seed_(sim::fold(sim::fold(node.id().value, sim::hash_bytes(node.component_name())),
-                      sim::hash_bytes(name))) {}
+                      sim::hash_bytes(name)) ^
+            node.disk().id()) {}
 
 void FrameCodec::encode(std::string& out, std::string_view payload, std::uint64_t offset,
                         std::uint64_t synced_size) const {

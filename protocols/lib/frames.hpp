@@ -10,8 +10,8 @@
 //   padding           0 to 7 zero bytes
 //   trailer  8 bytes  a checksum of the body and the padding
 //
-// Both checksums also cover the node's id, its component, the file's name and the frame's offset,
-// so a frame is valid only where it was written.
+// Both checksums also cover the ids of the node and its disk, its component, the file's name and
+// the frame's offset, so a frame is valid only where it was written.
 //
 // Source: R. Alagappan et al., "Protocol-Aware Recovery for Consensus-Based Storage", FAST 2018,
 // section 3.3.
@@ -52,7 +52,7 @@ struct FrameScan {
 class FrameCodec {
  public:
   /// For a file that is going to be renamed, `name` is the name under which it will be read.
-  FrameCodec(const sim::Node& node, std::string_view name);
+  FrameCodec(sim::Node& node, std::string_view name);
 
   /// Appends a frame to `out`. It must be stored at `offset` of the file, whose first `synced_size`
   /// bytes are durable. REQUIRES: `offset` is a multiple of 8, and synced_size <= offset.

@@ -77,7 +77,8 @@ std::vector<Setting> settings(Options& options) {
                        {"after", ReadRepair::after},
                        {"before", ReadRepair::before}},
                       "whether a read repairs stale replicas, and whether before or after it "
-                      "replies"),
+                      "replies")
+          .tunable(),
       Setting::timeout("rpc_timeout", options.rpc_timeout,
                        "timeout for a replica's reply; must exceed a round trip and a sync"),
       Setting::duration("handoff", options.handoff,

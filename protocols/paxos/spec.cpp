@@ -96,7 +96,8 @@ std::vector<Setting> settings(Options& options) {
           "with proposers: any, the backoff before a preempted proposer retries"),
       Setting::duration("lease", options.lease,
                         "duration of the lease under which the leader serves reads locally; 0ms: "
-                        "no lease"),
+                        "no lease")
+          .fixed(),
   };
 }
 

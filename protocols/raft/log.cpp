@@ -110,6 +110,12 @@ LogIndex Log::first_of_term_at(LogIndex index) const {
   return index;
 }
 
+std::size_t Log::size_of(const Entry& entry) const {
+  payload_.clear();
+  encode_entry(payload_, entry, codec_);
+  return payload_.size();
+}
+
 void Log::append(const Entry& entry) {
   add_record(entry);
   files_[newer_].flush();

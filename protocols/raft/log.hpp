@@ -62,6 +62,8 @@ class Log {
     return position.index < before_first() ||
            (position.index <= last_index() && term_at(position.index) == position.term);
   }
+  /// Returns the encoded size of `entry`, in bytes.
+  std::size_t size_of(const Entry& entry) const;
   /// Returns the first retained index that has the same term as `index`. Takes time linear in the
   /// number of entries of that term.
   LogIndex first_of_term_at(LogIndex index) const;
@@ -128,7 +130,7 @@ class Log {
   std::array<LogIndex, 2> file_base_index_{};  // the index before each file's first entry
   std::size_t newer_ = 0;                      // the file that receives appends
   IndexedDeque<Record> records_;
-  std::string payload_;  // scratch buffer for one record
+  mutable std::string payload_;  // scratch buffer for one record
 };
 
 }  // namespace ordeal::protocols::raft

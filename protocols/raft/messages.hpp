@@ -87,6 +87,10 @@ struct ConfigurationChange {
 };
 BOOST_DESCRIBE_STRUCT(ConfigurationChange, (), (added, removed))
 
+/// A message with several entries has at most this many bytes of them, since real networks limit
+/// the size of a message.
+inline constexpr std::size_t kBatchBytesMax = 1 << 20;
+
 struct Entry {
   Term term = 0;
   /// A command of the state machine, a ConfigurationChange, or null for a new leader's no-op entry

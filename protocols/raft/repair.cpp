@@ -104,9 +104,10 @@ void Raft::fetch_snapshot(sim::NodeId peer) {
 FetchEntriesReply Raft::on(const FetchEntries& request, sim::NodeId) {
   FetchEntriesReply reply{current_term(), request.last, {}, snapshot_file_.covers().last.index, {}};
   if (role_ == Role::leader) reply.leader_end = log_.last();
-  while (reply.entries.size() < options_.batch_max) {
+  for (std::size_t bytes = 0; reply.entries.size() < options_.batch_max;) {
     const std::optional<Salvage::Link> link = find_entry(reply.previous);
     if (!link) break;
+    if ((bytes += log_.size_of(link->entry)) > kBatchBytesMax && !reply.entries.empty()) break;
     reply.entries.push_back(link->entry);
     reply.previous = link->previous;
   }

@@ -93,8 +93,10 @@ AppendEntries Raft::next_entries_for(const Follower& follower) const {
   const std::uint64_t waiting = log_.last_index() - request.previous.index;
   const std::uint64_t count = std::min(waiting, options_.batch_max);
   request.entries.reserve(count);
-  for (std::uint64_t i = 0; i < count; ++i) {
-    request.entries.push_back(log_[follower.next_index + i]);
+  for (std::uint64_t i = 0, bytes = 0; i < count; ++i) {
+    const Entry& entry = log_[follower.next_index + i];
+    if (count > 1 && (bytes += log_.size_of(entry)) > kBatchBytesMax && i > 0) break;
+    request.entries.push_back(entry);
   }
   return request;
 }

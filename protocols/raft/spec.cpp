@@ -20,35 +20,34 @@ std::vector<Setting> consensus_settings(Options& options) {
                        "interval between an idle leader's heartbeats"),
       Setting::timeout("rpc_timeout", options.rpc_timeout,
                        "timeout before a request is retried; must exceed a round trip and a sync"),
-      Setting::count("batch_max", options.batch_max, "maximum log entries per message"),
+      Setting::count("batch_max", options.batch_max, "maximum log entries per message").tunable(),
       Setting::count("pipeline", options.pipeline,
                      "maximum AppendEntries messages in flight to an up-to-date follower "
-                     "(pipelining)"),
+                     "(pipelining)")
+          .tunable(),
       Setting::count("snapshot_every", options.snapshot_every,
                      "a server takes a snapshot after applying this many entries since the "
-                     "last one, and discards the entries before that one; by default never"),
+                     "last one, and discards the entries before that one; by default never")
+          .tunable(),
       Setting::count("snapshot_chunk_max", options.snapshot_chunk_max,
-                     "maximum snapshot bytes per message"),
+                     "maximum snapshot bytes per message")
+          .tunable(),
       Setting::count("members", options.member_count,
                      "number of nodes (the first ones) that are initially voters; the rest are "
                      "learners and can be added"),
       Setting::choice("replacement", options.uses_joint_consensus,
                       {{"joint", true}, {"one_by_one", false}},
                       "the replace command uses joint consensus, or adds one member and then "
-                      "removes one"),
+                      "removes one")
+          .tunable(),
       Setting::on_off("pre_vote", options.pre_vote,
                       "PreVote: a server starts an election only if a majority has not heard "
-                      "from a leader"),
+                      "from a leader")
+          .tunable(),
       Setting::on_off("check_quorum", options.check_quorum,
                       "CheckQuorum: a leader steps down if no majority replies within an "
-                      "election timeout"),
-      Setting::on_off("follower_reads", options.follower_reads,
-                      "followers serve reads after getting a read index from the leader"),
-      Setting::on_off("leases", options.leases,
-                      "a leader serves reads locally while its lease guarantees that no other "
-                      "leader exists"),
-      Setting::count("drift_max", options.drift_max,
-                     "with leases: maximum clock drift in parts per million"),
+                      "election timeout")
+          .tunable(),
   };
 }
 
@@ -56,12 +55,22 @@ std::vector<Setting> settings(Options& options) {
   std::vector<Setting> all = consensus_settings(options);
   all.insert(
       all.end(),
-      {Setting::choice("sessions", options.preassigns_sessions,
+      {Setting::on_off("follower_reads", options.follower_reads,
+                       "followers serve reads after getting a read index from the leader")
+           .tunable(),
+       Setting::on_off("leases", options.leases,
+                       "a leader serves reads locally while its lease guarantees that no other "
+                       "leader exists"),
+       Setting::count("drift_max", options.drift_max,
+                      "with leases: maximum clock drift in parts per million"),
+       Setting::choice("sessions", options.preassigns_sessions,
                        {{"preassigned", true}, {"registered", false}},
                        "the first 256 simulated client processes have a session from the start, or "
-                       "each registers one before its first write, as real clients always do"),
+                       "each registers one before its first write, as real clients always do")
+           .tunable(),
        Setting::count("sessions_max", options.sessions_max,
-                      "maximum registered sessions; a new one expires the least recently used")});
+                      "maximum registered sessions; a new one expires the least recently used")
+           .tunable()});
   return all;
 }
 
@@ -129,22 +138,24 @@ LeaderCondition leader_condition(const Settings& values) {
 }
 
 std::vector<CommandSpec> commands() {
-  return {{"transfer",
-           "transfers leadership to another server",
-           "{operator: transfer, to: n2}",
-           {{"to", "node"}}},
-          {"add",
-           "promotes a learner to a voting member",
-           "{operator: add, server: n4}",
-           {{"server", "node"}}},
-          {"remove",
-           "demotes a voting member to a learner",
-           "{operator: remove, server: n1}",
-           {{"server", "node"}}},
-          {"replace",
-           "replaces a voting member with a learner",
-           "{operator: replace, server: n1, by: n4}",
-           {{"server", "node"}, {"by", "node"}}}};
+  std::vector<CommandSpec> all = {{"transfer",
+                                   "transfers leadership to another server",
+                                   "{operator: transfer, to: n2}",
+                                   {{"to", "node"}}},
+                                  {"add",
+                                   "promotes a learner to a voting member",
+                                   "{operator: add, server: n4}",
+                                   {{"server", "node"}}},
+                                  {"remove",
+                                   "demotes a voting member to a learner",
+                                   "{operator: remove, server: n1}",
+                                   {{"server", "node"}}},
+                                  {"replace",
+                                   "replaces a voting member with a learner",
+                                   "{operator: replace, server: n1, by: n4}",
+                                   {{"server", "node"}, {"by", "node"}}}};
+  for (CommandSpec& command : all) command.is_remote = true;
+  return all;
 }
 
 std::vector<std::string> messages() {

@@ -147,6 +147,14 @@ std::string peers_text(const std::vector<Peer>& peers) {
   return text;
 }
 
+Settings fixed_settings(const ProtocolSpec& spec, const ClusterConfig& config) {
+  Settings fixed = complete_settings(spec, config.settings);
+  for (const SettingSpec& setting : spec.settings) {
+    if (setting.is_tunable) fixed.erase(setting.name);
+  }
+  return fixed;
+}
+
 Cluster add_cluster(sim::World& world, const ProtocolSpec& spec, const ClusterConfig& config) {
   if (spec.add_auxiliary_nodes) {
     throw SetupError(sim::real::kOnlySimulated,

@@ -44,6 +44,8 @@ struct ClusterConfig {
   std::size_t stack_size = 256 << 10;  ///< Of each fiber, in bytes.
   /// This process's credentials for mutual TLS. All processes use TLS, or none.
   std::optional<TlsFiles> tls = {};
+  /// If true, the fixed settings may differ from those of the peers and of the data directory.
+  bool is_reconfiguring = false;
 };
 
 /// Returns the servers in the peers file `path`, ordered by their groups in `spec`. An error names
@@ -52,6 +54,9 @@ std::vector<Peer> read_peers(const std::string& path, const ProtocolSpec& spec);
 
 /// Returns the contents of a peers file for `peers`.
 std::string peers_text(const std::vector<Peer>& peers);
+
+/// Returns the values of the settings that are not SettingSpec::is_tunable, including the defaults.
+Settings fixed_settings(const ProtocolSpec& spec, const ClusterConfig& config);
 
 /// Returns the cluster of `config` in `world`, to which it adds the servers and clients without
 /// programs. Fails if `spec` does not accept the configuration or works only in simulation.

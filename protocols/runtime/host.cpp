@@ -52,8 +52,11 @@ Host::Host(const ProtocolSpec& spec, const ClusterConfig& config, Role role,
       listen_(role == Role::server && !listen ? config.peers[node_.id().value].address : listen),
       // The monotonic clock is the time since boot, so it does not go back at a restart.
       reactor_(world_, sim::Duration::zero()),
-      gateway_(reactor_, {spec.name, addresses_of(config), node_.id(), 1, listen_,
-                          role == Role::server, credentials_of(config, role)}) {
+      gateway_(reactor_,
+               {spec.name, addresses_of(config), node_.id(), 1, listen_, role == Role::server,
+                credentials_of(config, role),
+                role == Role::server && !config.is_reconfiguring ? fixed_settings(spec, config)
+                                                                 : Settings()}) {
   world_.disable_buggify();
   // Protocols build ids from the incarnation number, in up to 20 bits. Earlier processes left no
   // record of theirs, so a random one makes a repetition unlikely.

@@ -35,20 +35,34 @@ RemoteClient::~RemoteClient() { host_.world().end(); }
 
 Outcome RemoteClient::perform(const Operation& operation) {
   std::optional<Outcome> outcome;
+  run_on_fiber([&] {
+    if (!client_)
+      client_ = spec_.client(host_.cluster(), host_.node(), random_process_number(), options_);
+    client_->await_service();
+    outcome = client_->perform(operation);
+    if (outcome->type == OutcomeType::info) client_.reset();
+  });
+  return *outcome;
+}
+
+std::string RemoteClient::run_command(const Command& command) {
+  std::string refusal;
+  run_on_fiber([&] { refusal = spec_.run_command(host_.cluster(), host_.node(), command); });
+  return refusal;
+}
+
+void RemoteClient::run_on_fiber(const std::function<void()>& task) {
+  bool is_done = false;
   sim::World& world = host_.world();
   world.kernel().at(host_.reactor().now(), [&] {
     host_.node().spawn("client", [&] {
-      if (!client_)
-        client_ = spec_.client(host_.cluster(), host_.node(), random_process_number(), options_);
-      client_->await_service();
-      outcome = client_->perform(operation);
-      if (outcome->type == OutcomeType::info) client_.reset();
+      task();
+      is_done = true;
     });
   });
-  while (!outcome) {
+  while (!is_done) {
     if (!host_.turn()) throw std::runtime_error(world.failure()->reason());
   }
-  return *outcome;
 }
 
 }  // namespace ordeal::protocols::runtime

@@ -24,10 +24,16 @@ class RemoteClient {
   /// then throws too.
   Outcome perform(const Operation& operation);
 
+  /// Issues an admin command, and returns or fails as ProtocolSpec::run_command and perform() do.
+  /// REQUIRES: the command is CommandSpec::is_remote, and has valid arguments.
+  std::string run_command(const Command& command);
+
   /// A client that keeps a session alive needs calls of Host::turn() between operations.
   Host& host() { return host_; }
 
  private:
+  void run_on_fiber(const std::function<void()>& task);
+
   const ProtocolSpec& spec_;
   ClientOptions options_;
   ClientIdentity identity_;

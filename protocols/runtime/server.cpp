@@ -4,6 +4,8 @@
 
 #include <algorithm>
 #include <csignal>
+#include <iomanip>
+#include <sstream>
 
 #include "protocols/runtime/host.hpp"
 #include "protocols/runtime/supervision.hpp"
@@ -20,9 +22,10 @@ using sim::real::write_log;
 
 constexpr int kFailureExitCode = 3;
 // Increase this whenever protocols/lib or a built-in protocol changes the meaning of stored bytes.
-constexpr int kDataFormat = 3;
+constexpr int kDataFormat = 4;
 constexpr sim::Duration kShutdownTimeout = std::chrono::seconds(5);
 constexpr sim::Duration kFlushTimeout = std::chrono::seconds(1);
+constexpr sim::Duration kAnnouncementInterval = std::chrono::milliseconds(100);
 
 // Every connection and every file stays open.
 void raise_descriptor_limit() {
@@ -71,14 +74,42 @@ void warn_about_variant(const ProtocolSpec& spec, const std::string& name) {
   }
 }
 
+// Compares the fixed settings with those that `directory` has recorded, and records them. Another
+// value could change a quorum, or make the program ignore its files.
+void check_settings(sim::real::Directory& directory, const Settings& fixed, bool is_reconfiguring) {
+  constexpr const char* kFile = ".settings";
+  std::ostringstream text;
+  for (const auto& [name, value] : fixed) text << name << ' ' << std::quoted(value) << '\n';
+  std::optional<std::string> recorded;
+  if (is_reconfiguring) {
+    write_log(Severity::warning,
+              "--reconfigure: settings are not compared with those of the peers and of earlier "
+              "runs, and a change can lose acknowledged writes; remove the flag afterwards");
+  } else {
+    recorded = directory.read_metadata(
+        kFile, "If the settings are unchanged, start once with --reconfigure");
+  }
+  std::istringstream in(recorded.value_or(""));
+  for (std::string name, value; in >> name >> std::quoted(value);) {
+    if (!fixed.contains(name) || fixed.at(name) == value) continue;
+    throw SetupError(sim::real::kBadDataDirectory,
+                     "data directory " + directory.path().string() +
+                         ": it was written with the setting " + name + " = " + value + ", not " +
+                         fixed.at(name) +
+                         ". Restore the value. --reconfigure accepts the change, but acknowledged "
+                         "writes may be lost");
+  }
+  if (recorded != text.str()) directory.write_metadata(kFile, text.str());
+}
+
 class Server {
  public:
   Server(const ProtocolSpec& spec, const ClusterConfig& config, const ServerOptions& options)
       : host_(spec, config, Host::Role::server, options.node, options.listen),
         directory_(host_.reactor(), options.data_directory, owner_of(spec, config, options.node),
                    kDataFormat),
-        path_(options.data_directory),
-        generations_(path_, node_.id(), config.peers.size(), options.is_rejoining) {
+        generations_(directory_, node_.id(), config.peers.size(), options.is_rejoining) {
+    check_settings(directory_, fixed_settings(spec, config), config.is_reconfiguring);
     host_.reactor().catch_stop_signals();
     node_.disk().mount(directory_);
     node_.set_factory(spec.boot(host_.cluster(), node_.id()));
@@ -100,10 +131,11 @@ class Server {
   int run() {
     world_.start(node_.id());
     world_.run_until(world_.now());
-    report_damage();  // A directory that is refused must remain unchanged.
+    report_damage();  // Before a generation begins, so that a damaged directory stays as it is.
     generations_.begin();
     host_.gateway().check_directories(generations_);
     while (!should_stop() && host_.turn() && world_.is_up(node_.id())) {
+      announce_position();
       log_unhandled();
       report_damage();
     }
@@ -125,16 +157,23 @@ class Server {
     return host_.reactor().stop_signal() != 0 || (supervisor_ && supervisor_->has_ended());
   }
 
+  // Servers that exchange no messages, such as two followers, learn of writes only from this.
+  void announce_position() {
+    if (world_.now() >= next_announcement_ && host_.gateway().announce_position())
+      next_announcement_ = world_.now() + kAnnouncementInterval;
+  }
+
   void shut_down() {
     write_log(Severity::info, "shutting down");
     sim::real::Reactor& reactor = host_.reactor();
     world_.shut_down(node_.id());
     const sim::Time deadline = reactor.now() + kShutdownTimeout;
-    while (world_.is_up(node_.id()) && reactor.now() < deadline && host_.turn()) {
-    }
+    while (world_.is_up(node_.id()) && reactor.now() < deadline && host_.turn())
+      announce_position();
     if (world_.is_up(node_.id()) && !world_.failure())
       write_log(Severity::warning, "the program did not finish its shutdown within 5 s");
     world_.kill(node_.id());
+    host_.gateway().announce_position();
     const sim::Time end = reactor.now() + kFlushTimeout;
     while (host_.gateway().has_backlog() && reactor.now() < end && host_.turn()) {
     }
@@ -151,7 +190,7 @@ class Server {
   void report_damage() {
     for (; damaged_ < world_.damaged_files().size(); ++damaged_) {
       const sim::DamagedFile& file = world_.damaged_files()[damaged_].second;
-      const std::string text = "data directory " + path_ + ": " + file.text();
+      const std::string text = "data directory " + directory_.path().string() + ": " + file.text();
       if (file.response == sim::DamageResponse::stop) {
         throw SetupError(sim::real::kBadDataDirectory,
                          text +
@@ -160,7 +199,8 @@ class Server {
                              "new cluster; an older or empty directory can lose acknowledged "
                              "writes");
       }
-      write_log(Severity::warning, text + "; repairing it from another copy");
+      write_log(Severity::warning,
+                text + "; repairing it from another copy. Do not move any file meanwhile");
     }
   }
 
@@ -168,9 +208,9 @@ class Server {
   sim::World& world_ = host_.world();
   sim::Node& node_ = host_.node();
   sim::real::Directory directory_;
-  std::string path_;  // of the data directory
   sim::real::Generations generations_;
   std::optional<Supervisor> supervisor_;
+  sim::Time next_announcement_{};
   std::size_t unhandled_ = 0;  // The number that have been logged.
   std::size_t damaged_ = 0;    // Likewise.
 };

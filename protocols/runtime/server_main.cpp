@@ -21,27 +21,22 @@ constexpr const char* kUsage = R"( --node NAME --peers FILE --data DIR [flags]
   --cacert FILE         the certificate authority of all servers and clients
   --insecure            listen beyond loopback without TLS; only for a trusted network
   --rejoin              accept an emptied or replaced directory; can lose acknowledged writes
+  --reconfigure         accept a change of fixed settings; can lose acknowledged writes
   --setting NAME=VALUE  change a setting; repeatable
   --variant NAME        run a deliberately broken variant
   --stack BYTES         the size of each fiber's stack
   --supervised          for `sim cluster`, which controls the server through standard input
 )";
 
-constexpr option kFlags[] = {{"node", required_argument, nullptr, 0},
-                             {"peers", required_argument, nullptr, 0},
-                             {"data", required_argument, nullptr, 0},
-                             {"listen", required_argument, nullptr, 0},
-                             {"setting", required_argument, nullptr, 0},
-                             {"variant", required_argument, nullptr, 0},
-                             {"stack", required_argument, nullptr, 0},
-                             {"supervised", no_argument, nullptr, 0},
-                             {"cert", required_argument, nullptr, 0},
-                             {"key", required_argument, nullptr, 0},
-                             {"cacert", required_argument, nullptr, 0},
-                             {"insecure", no_argument, nullptr, 0},
-                             {"rejoin", no_argument, nullptr, 0},
-                             {"help", no_argument, nullptr, 0},
-                             {}};
+constexpr option kFlags[] = {
+    {"node", required_argument, nullptr, 0},    {"peers", required_argument, nullptr, 0},
+    {"data", required_argument, nullptr, 0},    {"listen", required_argument, nullptr, 0},
+    {"setting", required_argument, nullptr, 0}, {"variant", required_argument, nullptr, 0},
+    {"stack", required_argument, nullptr, 0},   {"supervised", no_argument, nullptr, 0},
+    {"cert", required_argument, nullptr, 0},    {"key", required_argument, nullptr, 0},
+    {"cacert", required_argument, nullptr, 0},  {"insecure", no_argument, nullptr, 0},
+    {"rejoin", no_argument, nullptr, 0},        {"reconfigure", no_argument, nullptr, 0},
+    {"help", no_argument, nullptr, 0},          {}};
 
 using Flags = std::map<std::string, std::string>;
 
@@ -83,6 +78,7 @@ int parse_and_serve(int argc, char** argv, const ProtocolSpec& spec) {
     check_usage(!flags[name].empty(), "--" + name + " is required");
   config.peers = read_peers(flags["peers"], spec);
   config.variant = flags["variant"];
+  config.is_reconfiguring = flags.contains("reconfigure");
   if (flags.contains("cert") || flags.contains("key") || flags.contains("cacert")) {
     for (const std::string name : {"cert", "key", "cacert"})
       check_usage(!flags[name].empty(), "for TLS, --" + name + " is required");

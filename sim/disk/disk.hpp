@@ -76,6 +76,7 @@ class ExternalFiles {
 class FileSystem {
  public:
   virtual ~FileSystem() = default;
+  virtual std::uint64_t id() const = 0;
   virtual bool exists(const std::string& file) const = 0;
   virtual std::uint64_t size(const std::string& file) const = 0;
   virtual std::optional<std::uint64_t> recorded_size(const std::string& file) const = 0;
@@ -108,6 +109,9 @@ class Disk final : public FileSystem {
   bool exists(const std::string& file) const override;
   /// Returns the file's size in bytes, or 0 if it does not exist.
   std::uint64_t size(const std::string& file) const override;
+  /// Returns a random number that distinguishes a real directory from all others, or 0 in a
+  /// simulation. A checksum that includes it detects a file that was copied from elsewhere.
+  std::uint64_t id() const override { return viewed_ != nullptr ? viewed_->id() : 0; }
   /// Returns a lower bound on the file's synced size in bytes, which is recorded outside the file.
   /// A file that is smaller, or missing, is damaged. Only a real directory keeps such a record; no
   /// fault shortens a simulated file.

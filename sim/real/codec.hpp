@@ -18,9 +18,16 @@
 
 namespace ordeal::sim::real {
 
-inline constexpr std::uint64_t kWireVersion = 3;
-inline constexpr std::size_t kHelloBytesMax = 16 << 10;
+inline constexpr std::uint64_t kWireVersion = 4;
+inline constexpr std::size_t kHelloBytesMax = 32 << 10;
 inline constexpr std::size_t kFrameBytesMax = 16 << 20;
+
+/// One run of a server, from its start to its end; see generations.hpp.
+struct Generation {
+  std::uint32_t id = 0;        ///< Random. 0 stands for no generation.
+  std::uint64_t position = 0;  ///< The greatest Directory::position() that is known of it.
+};
+BOOST_DESCRIBE_STRUCT(Generation, (), (id, position))
 
 /// The first frame in each direction.
 struct Hello {
@@ -32,13 +39,14 @@ struct Hello {
   std::uint32_t first = 0;
   std::uint32_t count = 0;
   /// Only servers set these; see generations.hpp.
-  std::vector<std::uint32_t> history = {};
-  std::vector<std::uint32_t> peer_generations = {};  ///< By node id.
+  std::vector<Generation> history = {};
+  std::vector<Generation> peer_generations = {};  ///< By node id.
   bool is_rejoining = false;
+  std::map<std::string, std::string> fixed_settings = {};  ///< See GatewayOptions.
 };
 BOOST_DESCRIBE_STRUCT(Hello, (),
                       (magic, version, protocol, cluster, first, count, history, peer_generations,
-                       is_rejoining))
+                       is_rejoining, fixed_settings))
 
 struct Envelope {
   NodeId from;

@@ -7,7 +7,6 @@
 #include <boost/asio/post.hpp>
 #include <boost/asio/thread_pool.hpp>
 #include <charconv>
-#include <fstream>
 
 #include "sim/real/setup_error.hpp"
 
@@ -17,12 +16,12 @@ namespace {
 namespace fs = std::filesystem;
 using process::checked;
 
-constexpr const char* kOwnerFile = ".owner";
-constexpr std::string_view kFormatSuffix = ", format ";
+// The manifest's counter for the part of the position that the sizes of the files do not show.
+constexpr const char* kPositionOffset = ".position_offset";
 constexpr std::size_t kSyncThreads = 4;
 
 // Returns the name of the real file. Slashes, a leading dot and other special bytes become %XX, so
-// that no name leaves the directory or clashes with kOwnerFile.
+// that no name leaves the directory or clashes with the metadata.
 std::string escaped_name(std::string_view name) {
   constexpr std::string_view kDigits = "0123456789ABCDEF";
   std::string escaped;
@@ -49,10 +48,6 @@ std::string unescaped_name(std::string_view escaped) {
     name += static_cast<char>(byte);
   }
   return name;
-}
-
-std::string owner_line(const std::string& owner, int format) {
-  return owner + std::string(kFormatSuffix) + std::to_string(format);
 }
 
 Descriptor open_directory(const fs::path& path) {
@@ -98,63 +93,20 @@ void Directory::lock_and_open(const std::string& owner, int format) {
     const std::string name = entry.path().filename();
     if (!name.starts_with('.') && name != "lost+found") paths.push_back(entry.path());
   }
-  const bool is_new = !is_claimed(owner, format, paths.empty());
-  manifest_.emplace(path_, is_new);
-  if (is_new) claim(owner, format);
+  open_manifest(owner, format, paths.empty());
+  position_ = manifest_->size(kPositionOffset) + manifest_->total_size();
   for (const fs::path& each : paths) {
     Descriptor file(checked(::open(each.c_str(), O_RDWR | O_CLOEXEC), "open a file in it"));
-    files_[unescaped_name(each.filename().string())] =
-        std::make_shared<File>(File{std::move(file), fs::file_size(each), each.filename()});
+    const std::string name = unescaped_name(each.filename().string());
+    const std::uint64_t size = fs::file_size(each);
+    files_[name] = std::make_shared<File>(File{std::move(file), size, each.filename(), size});
+    position_ += counted_size(name) - *recorded_size(name);
   }
-}
-
-// Checks the recorded owner, and returns false if the directory is new. A crash may leave an
-// incomplete record, but only in a directory that has no other files.
-bool Directory::is_claimed(const std::string& owner, int format, bool is_empty) const {
-  std::ifstream in(path_ / kOwnerFile);
-  std::string recorded;
-  const bool is_recorded = std::getline(in, recorded) && !in.eof();
-  const std::size_t suffix = recorded.rfind(kFormatSuffix);  // Format 1 recorded no number.
-  const std::string recorded_format =
-      suffix == std::string::npos ? "1" : recorded.substr(suffix + kFormatSuffix.size());
-  recorded = recorded.substr(0, suffix);
-  if (is_recorded && recorded == owner) {
-    if (recorded_format == std::to_string(format)) return true;
-    throw SetupError(
-        kBadDataDirectory,
-        "the data directory " + path_.string() + " has format " + recorded_format +
-            ", but this program reads format " + std::to_string(format) +
-            "; run the version that wrote it, or copy the data into a new cluster with a client");
-  }
-  if (!is_recorded && Manifest::lists_files(path_)) {
-    throw SetupError(kBadDataDirectory,
-                     (path_ / kOwnerFile).string() +
-                         " is missing or incomplete; if the directory belongs to "
-                         "this node, write this line into it: " +
-                         owner_line(owner, format));
-  }
-  if (is_recorded || !is_empty) {
-    throw SetupError(kBadDataDirectory,
-                     "the data directory " + path_.string() + " holds the files of " +
-                         (is_recorded ? recorded : "another program") + ", but this is " + owner +
-                         "; name this node's directory, or an empty one for a new cluster");
-  }
-  return false;
-}
-
-void Directory::claim(const std::string& owner, int format) const {
-  checked(::fsync(directory_->descriptor.number()), "sync");  // An owner implies a manifest.
-  const fs::path path = path_ / kOwnerFile;
-  const Descriptor file(::open(path.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0666));
-  const std::string line = owner_line(owner, format) + '\n';
-  checked(::write(checked(file.number(), "create a file"), line.data(), line.size()), "write");
-  checked(::fsync(file.number()), "sync a file");
-  ::fsync(open_directory(path_ / "..").number());  // The user may have just created the directory.
 }
 
 void Directory::sync_all() const {
   for (const auto& [name, file] : files_) checked(::fsync(file->descriptor.number()), "sync");
-  manifest_->sync();
+  checked(manifest_->sync() ? 0 : -1, "sync its manifest");
   checked(::fsync(directory_->descriptor.number()), "sync");
 }
 
@@ -182,6 +134,27 @@ std::uint64_t Directory::size(const std::string& file) const {
 
 std::optional<std::uint64_t> Directory::recorded_size(const std::string& file) const {
   return manifest_->size(escaped_name(file));
+}
+
+// Returns the bytes that the file adds to the position. Its recorded size is too small after a
+// power cut, and its real size after damage that the program may still repair.
+std::uint64_t Directory::counted_size(const std::string& name) const {
+  const auto found = files_.find(name);
+  return std::max(*recorded_size(name), found == files_.end() ? 0 : found->second->synced_size);
+}
+
+void Directory::raise_offset(std::uint64_t amount) {
+  if (amount == 0) return;
+  check(manifest_->set(kPositionOffset, manifest_->size(kPositionOffset) + amount) &&
+            manifest_->sync(),
+        "write the manifest of", "");
+}
+
+// Must precede any change that decreases the counted sizes by `bytes`. A copy that is taken before
+// that change counts them twice, so the position must advance as far to overtake such a copy.
+void Directory::retire(std::uint64_t bytes) {
+  raise_offset(bytes);
+  pending_advance_ += bytes;
 }
 
 // Must precede any change that leaves fewer than the synced bytes under `name`.
@@ -219,6 +192,7 @@ void Directory::write(const std::string& name, std::uint64_t offset, std::string
   if (kernel_.is_ending()) return;
   File& file = *open(name);
   if (bytes.empty() && offset > file.size) return truncate(name, offset);
+  if (offset < counted_size(name)) ++pending_advance_;  // The size does not show an overwrite.
   while (!bytes.empty()) {
     const ssize_t count =
         ::pwrite(file.descriptor.number(), bytes.data(), bytes.size(), static_cast<off_t>(offset));
@@ -232,8 +206,10 @@ void Directory::write(const std::string& name, std::uint64_t offset, std::string
 
 void Directory::truncate(const std::string& name, std::uint64_t size) {
   if (kernel_.is_ending()) return;
+  retire(counted_size(name) - std::min(counted_size(name), size));
   lower_recorded_size(name, size);
   File& file = *open(name);
+  file.synced_size = std::min(file.synced_size, size);
   check(::ftruncate(file.descriptor.number(), static_cast<off_t>(size)) == 0, "truncate", name);
   file.size = size;
 }
@@ -242,8 +218,10 @@ void Directory::rename(const std::string& from, const std::string& to) {
   if (kernel_.is_ending()) return;
   require(exists(from), "a file must exist to be renamed");
   if (from == to) return;
+  retire(counted_size(to) + counted_size(from) - files_.at(from)->synced_size);
   lower_recorded_size(to, manifest_->size(escaped_name(from)));  // A crash may leave either file.
   lower_recorded_size(from, 0);
+  if (exists(to)) files_.at(to)->syncing_size = 0;
   const int directory = directory_->descriptor.number();
   check(::renameat(directory, escaped_name(from).c_str(), directory, escaped_name(to).c_str()) == 0,
         "rename", from);
@@ -255,6 +233,7 @@ void Directory::rename(const std::string& from, const std::string& to) {
 
 bool Directory::remove(const std::string& name) {
   if (kernel_.is_ending()) return false;
+  retire(counted_size(name));
   lower_recorded_size(name, 0);
   if (!exists(name)) return false;
   check(::unlinkat(directory_->descriptor.number(), escaped_name(name).c_str(), 0) == 0, "delete",
@@ -286,6 +265,16 @@ void Directory::await_sync(FilePointer file) {
   kernel_.block();
 }
 
+void Directory::record_synced_size(File& file) {
+  const std::uint64_t recorded = manifest_->size(file.name);
+  const std::uint64_t counted = std::max(recorded, file.synced_size);
+  raise_offset(pending_advance_);
+  position_ += std::exchange(pending_advance_, 0) + std::max(counted, file.syncing_size) - counted;
+  file.synced_size = std::max(file.synced_size, file.syncing_size);
+  if (file.syncing_size > recorded)
+    check(manifest_->set(file.name, file.syncing_size), "write the manifest of", "");
+}
+
 void Directory::start_sync(const FilePointer& file) {
   const auto current = files_.find(unescaped_name(file->name));
   file->syncing_size = current != files_.end() && current->second == file ? file->size : 0;
@@ -294,8 +283,7 @@ void Directory::start_sync(const FilePointer& file) {
     errno = error;
     check(error == 0, "sync a file in", "");
     if (error != 0) return;
-    if (file->syncing_size > manifest_->size(file->name))
-      check(manifest_->set(file->name, file->syncing_size), "write the manifest of", "");
+    record_synced_size(*file);
     durable_renames_ = std::max(durable_renames_, renames);
     kernel_.at(reactor_.now(), [this, waiters] {
       for (const Waiter& waiter : waiters) kernel_.wake_soon(waiter);

@@ -34,6 +34,15 @@ std::string quoted_text(std::string_view text) {
   return out;
 }
 
+void compare_settings(const Hello& ours, const Hello& peer) {
+  for (const auto& [name, value] : ours.fixed_settings) {
+    const auto found = peer.fixed_settings.find(name);
+    if (found == peer.fixed_settings.end() || found->second == value) continue;
+    throw MalformedInput("the peer has the setting " + name + " = " + quoted_text(found->second) +
+                         ", not " + quoted_text(value) + "; all servers need the same value");
+  }
+}
+
 }  // namespace
 
 // The connection to one server, and the messages that wait for it.
@@ -46,7 +55,7 @@ struct Gateway::Link {
   std::string queued = {};
   std::vector<std::pair<NodeId, CallTag>> queued_calls = {};
   std::string last_status = {};
-  bool awaits_handshake = false;  // If true, it is dialed even without messages.
+  std::uint64_t announced_position = 0;  // On the current connection.
 };
 
 struct Gateway::Listener {
@@ -64,7 +73,8 @@ Gateway::Gateway(Reactor& reactor, GatewayOptions options)
   auto& context = reactor.context();
   hello_ = {.protocol = options_.protocol,
             .first = options_.first_local.value,
-            .count = options_.local_count};
+            .count = options_.local_count,
+            .fixed_settings = options_.fixed_settings};
   for (std::uint32_t id = 0; id < options_.servers.size(); ++id) {
     hello_.cluster = fold(hello_.cluster, hash_bytes(world_.node({id}).name()));
     links_.emplace_back(new Link{{id}, boost::asio::steady_timer(context)});
@@ -96,9 +106,25 @@ bool Gateway::is_local(NodeId node) const {
 void Gateway::check_directories(Generations& generations) {
   generations_ = &generations;
   for (const auto& link : links_) {
-    link->awaits_handshake = !is_local(link->server);
-    if (link->awaits_handshake) schedule_dial(*link);
+    if (!is_local(link->server)) schedule_dial(*link);
   }
+}
+
+bool Gateway::announce_position() {
+  bool has_sent = false;
+  for (const auto& link : links_)
+    has_sent |= link->stream && link->stream->is_established() && announce_position(*link);
+  return has_sent;
+}
+
+// REQUIRES: the link has passed its handshake.
+bool Gateway::announce_position(Link& link) {
+  if (generations_ == nullptr) return false;
+  const Generation current = generations_->current();
+  if (std::exchange(link.announced_position, current.position) == current.position) return false;
+  link.stream->send(
+      encode_frame({options_.first_local, link.server, 0, Payload::of(current)}, program_types()));
+  return true;
 }
 
 std::string Gateway::handshake() const {
@@ -137,6 +163,7 @@ void Gateway::enqueue(const Envelope& envelope) {
                 world_.node(envelope.to).name() +
                 (frame.size() > kFrameBytesMax ? ": it is over 16 MiB" : ": its queue is full"));
   }
+  if (stream != nullptr && link != nullptr) announce_position(*link);
   if (stream != nullptr) return stream->send(frame);
   link->queued += frame;
   if (envelope.call != 0 && !CallTag{envelope.call}.is_reply())
@@ -178,10 +205,12 @@ void Gateway::on_link_frame(Link& link, std::string_view body) {
   }
   if (options_.logs_connections)
     write_log(Severity::info, "connected to " + world_.node(link.server).name());
+  link.announced_position = 0;
+  announce_position(link);
   stream.send(std::exchange(link.queued, {}));
   link.queued_calls.clear();
   link.last_status.clear();
-  link.is_dialing = link.awaits_handshake = false;
+  link.is_dialing = false;
   link.delay = kRedialDelayMin;
 }
 
@@ -200,7 +229,7 @@ void Gateway::on_link_close(Link& link, const std::string& reason, bool is_peer_
   link.stream.reset();
   link.is_dialing = false;
   link.delay = std::clamp(2 * link.delay, kRedialDelayMin, kRedialDelayMax);
-  if (link.awaits_handshake) schedule_dial(link);
+  if (generations_ != nullptr) schedule_dial(link);
 }
 
 // Receiving
@@ -267,6 +296,7 @@ void Gateway::check_handshake(FrameStream& stream, std::string_view body) const 
                            names_text(certified));
     }
   }
+  compare_settings(hello_, hello);
   if (is_server && generations_ != nullptr)
     generations_->check(hello, world_.node({hello.first}).name());
   stream.first_node = hello.first;
@@ -284,6 +314,11 @@ void Gateway::receive(const FrameStream& stream, std::string_view body) {
   if (envelope.from.value - stream.first_node >= stream.node_count || !is_local(envelope.to) ||
       envelope.call == CallTag::kSegment) {
     throw MalformedInput("a message has the wrong sender, receiver or call");
+  }
+  if (envelope.message.holds<Generation>()) {
+    if (generations_ == nullptr || envelope.from.value >= links_.size())
+      throw MalformedInput("only servers exchange positions");
+    return generations_->observe(envelope.from, envelope.message.get<Generation>());
   }
   CallTag call{envelope.call};
   if (call.is_reply()) {

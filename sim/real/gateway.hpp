@@ -34,6 +34,8 @@ struct GatewayOptions {
   bool logs_connections = true;  ///< If false, only errors of peers are logged.
   /// If empty, peers are not authenticated and nothing is encrypted.
   std::optional<TlsCredentials> tls = {};
+  /// A peer that has another value for one of these settings is refused.
+  std::map<std::string, std::string> fixed_settings = {};
 };
 
 class Gateway final : public ExternalNetwork {
@@ -47,10 +49,14 @@ class Gateway final : public ExternalNetwork {
   ~Gateway();
 
   bool send(NodeId from, NodeId to, const Payload& message, CallTag call) override;
-  /// Checks the data directories of this server and its peers at each handshake, and connects to
-  /// every peer. Reactor::wait() then throws as Generations::check() does for this server.
-  /// REQUIRES: the reactor has not waited yet, and does not after `generations` is destroyed.
+  /// Checks the data directories of this server and its peers at each handshake, and stays
+  /// connected to every peer. Reactor::wait() then throws as Generations::check() does for this
+  /// server. REQUIRES: the reactor has not waited yet, and does not after `generations` is
+  /// destroyed.
   void check_directories(Generations& generations);
+  /// Sends the position of the data directory to each connected server that does not know it, and
+  /// returns false if there is none. Every message to a server is also preceded by the position.
+  bool announce_position();
   /// Drops each outgoing message for whose receiver `drops` returns true.
   void filter(std::function<bool(NodeId to)> drops) { drops_ = std::move(drops); }
   /// Returns true if messages wait for a connection, or have not been written to one yet.
@@ -64,6 +70,7 @@ class Gateway final : public ExternalNetwork {
   bool is_local(NodeId node) const;
   const TlsCredentials* credentials() const { return options_.tls ? &*options_.tls : nullptr; }
   void enqueue(const Envelope& envelope);
+  bool announce_position(Link& link);
   void schedule_dial(Link& link);
   void dial(Link& link);
   std::string handshake() const;

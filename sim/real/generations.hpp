@@ -3,26 +3,27 @@
 // another cluster. Nothing in a directory can show that, so the other servers do.
 //
 // Each start of a server adds a random *generation* identifier to the history in its directory, as
-// in DRBD. Servers exchange their histories when they connect, and each stores the latest
-// generation of every other. A history that lacks the stored generation has lost data. A copy that
-// was taken since the last start is not detected.
+// in DRBD, and records the Directory::position() at which the previous generation ended. Servers
+// exchange their histories when they connect, and announce their positions while they run. Each
+// stores the latest generation and position of every other. A directory has lost data if its
+// history lacks that generation, or if the generation ended before that position.
 
 #include <cstdint>
-#include <filesystem>
 #include <vector>
 
 #include "sim/real/codec.hpp"
 
 namespace ordeal::sim::real {
 
+class Directory;
+
 class Generations {
  public:
-  /// Reads the generations of server `self`, one of `servers`, from `directory`, which must be
-  /// locked. If `is_rejoining`, the operator accepts that the directory may have lost data.
+  /// Reads the generations of server `self`, one of `servers`, from `directory`, which must outlive
+  /// this object. If `is_rejoining`, the operator accepts that the directory may have lost data.
   /// Otherwise, throws SetupError if the file is damaged, or is missing while the directory has
-  /// data.
-  Generations(const std::filesystem::path& directory, NodeId self, std::size_t servers,
-              bool is_rejoining);
+  /// data. REQUIRES: the program has not used `directory` yet.
+  Generations(Directory& directory, NodeId self, std::size_t servers, bool is_rejoining);
 
   /// Adds a generation and blocks the thread until it is durable. Throws std::system_error.
   void begin();
@@ -32,19 +33,26 @@ class Generations {
   /// one. Throws MalformedInput if its directory has lost data, SetupError if ours has, and
   /// std::system_error if the file cannot be written.
   void check(const Hello& hello, const std::string& name);
+  /// Returns this server's generation and its present position. REQUIRES: begin() has returned.
+  Generation current() const;
+  /// Stores the position that `server` has announced, unless it belongs to an earlier generation.
+  /// Usually does not sync, so a power cut may lose it. Throws std::system_error.
+  void observe(NodeId server, Generation announced);
 
  private:
   bool load();
-  std::string text() const;
+  Generation known(std::uint32_t id) const;
+  void set_counter(const std::string& name, std::uint64_t value);
   void save() const;
   [[noreturn]] void refuse(const std::string& problem) const;
 
-  std::filesystem::path directory_;
+  Directory& directory_;
   NodeId self_;
   bool is_rejoining_;
-  std::vector<std::uint32_t> history_;  // Oldest first.
-  std::vector<std::uint32_t> latest_;   // By server; 0 if it has never connected.
-  std::vector<bool> is_foreign_;        // By server.
+  std::vector<Generation> history_;  // Oldest first.
+  // The ids, by server; 0 if it has never connected. The manifest has the positions.
+  std::vector<std::uint32_t> latest_;
+  std::vector<bool> is_foreign_;  // By server.
 };
 
 }  // namespace ordeal::sim::real

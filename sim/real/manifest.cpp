@@ -18,15 +18,6 @@ namespace {
 constexpr const char* kManifestFile = ".manifest";
 constexpr std::size_t kLineSize = 512;
 
-// Returns the name, the size and a checksum of both. An unused line is blank.
-std::string line_of(const std::string& name, std::uint64_t size) {
-  std::string line;
-  if (size != 0)
-    line = name + ' ' + std::to_string(size) + ' ' + std::to_string(fold(hash_bytes(name), size));
-  line.resize(kLineSize - 1, ' ');
-  return line + '\n';
-}
-
 [[noreturn]] void refuse(const std::filesystem::path& path, const std::string& problem) {
   throw SetupError(kBadDataDirectory,
                    path.string() + ' ' + problem +
@@ -42,7 +33,8 @@ bool Manifest::lists_files(const std::filesystem::path& directory) {
   return std::filesystem::exists(path) && std::filesystem::file_size(path) > kLineSize;
 }
 
-Manifest::Manifest(const std::filesystem::path& directory, bool is_new) {
+Manifest::Manifest(const std::filesystem::path& directory, const std::string& owner, bool is_new)
+    : checksum_seed_(hash_bytes(owner)) {
   const std::filesystem::path path = directory / kManifestFile;
   file_ =
       process::Descriptor(::open(path.c_str(), O_RDWR | O_CLOEXEC | (is_new ? O_CREAT : 0), 0666));
@@ -55,6 +47,15 @@ Manifest::Manifest(const std::filesystem::path& directory, bool is_new) {
   } else {
     load(path, bytes);
   }
+}
+
+// Returns the name, the size and a checksum of both and of the owner. An unused line is blank.
+std::string Manifest::line_of(const std::string& name, std::uint64_t size) const {
+  const std::uint64_t checksum = fold(fold(checksum_seed_, hash_bytes(name)), size);
+  std::string line;
+  if (size != 0) line = name + ' ' + std::to_string(size) + ' ' + std::to_string(checksum);
+  line.resize(kLineSize - 1, ' ');
+  return line + '\n';
 }
 
 void Manifest::load(const std::filesystem::path& path, const std::string& bytes) {
@@ -75,11 +76,17 @@ void Manifest::load(const std::filesystem::path& path, const std::string& bytes)
   }
 }
 
-void Manifest::sync() const { process::checked(::fdatasync(file_.number()), "sync its manifest"); }
+bool Manifest::sync() const { return ::fdatasync(file_.number()) == 0; }
 
 std::uint64_t Manifest::size(const std::string& name) const {
   const auto found = entries_.find(name);
   return found == entries_.end() ? 0 : found->second.size;
+}
+
+std::uint64_t Manifest::total_size() const {
+  std::uint64_t total = 0;
+  for (const auto& [name, entry] : entries_) total += name.starts_with('.') ? 0 : entry.size;
+  return total;
 }
 
 bool Manifest::set(const std::string& name, std::uint64_t size) {
@@ -101,8 +108,7 @@ bool Manifest::set(const std::string& name, std::uint64_t size) {
   if (::pwrite(file_.number(), line.data(), kLineSize, static_cast<off_t>(offset)) != kLineSize)
     return false;
   if (before != 0 && size > before) return true;
-  return ::fdatasync(file_.number()) == 0 &&
-         set(kManifestFile, std::max(this->size(kManifestFile), offset + kLineSize));
+  return sync() && set(kManifestFile, std::max(this->size(kManifestFile), offset + kLineSize));
 }
 
 }  // namespace ordeal::sim::real

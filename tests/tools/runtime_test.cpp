@@ -12,6 +12,7 @@
 #include "protocols/runtime/host.hpp"
 #include "protocols/runtime/server.hpp"
 #include "sim/real/directory.hpp"
+#include "tests/tools/cli_fixtures.hpp"
 #include "tests/tools/wire_samples.hpp"
 
 namespace ordeal::runtime_test {
@@ -42,8 +43,8 @@ TEST_CASE("wire: every kind of field arrives as it was sent") {
 TEST_CASE("wire: the bytes of a frame are those of the specification") {
   const std::string frame =
       encode_frame(sim::real::Hello{.protocol = "p", .count = 3}, TypeTable());
-  CHECK(frame.substr(0, 4) == std::string("\x11\0\0\0", 4));
-  CHECK(frame.substr(8) == std::string("\x10\x06ordeal\x03\x01p\0\0\x03\0\0\0", 17));
+  CHECK(frame.substr(0, 4) == std::string("\x12\0\0\0", 4));
+  CHECK(frame.substr(8) == std::string("\x11\x06ordeal\x04\x01p\0\0\x03\0\0\0\0", 18));
 }
 
 TEST_CASE("wire: fields can be added at the end of a struct") {
@@ -158,6 +159,47 @@ TEST_CASE("directory: real files behave like the simulated disk, across restarts
   }
   CHECK_FALSE(std::filesystem::exists(path / "up"));
   std::filesystem::remove_all(path);
+}
+
+TEST_CASE("directory: the position increases with each synced write, and survives a restart") {
+  const cli_test::TestDirectory root;
+  std::uint64_t position = 0;
+  // Restarts, runs the fibers concurrently, and returns true if the position has increased.
+  const auto run = [&](const std::vector<std::function<void(sim::Node&)>>& fibers) {
+    sim::World world({});
+    sim::real::Reactor reactor(world, sim::real::time_since_boot());
+    sim::real::Directory directory(reactor, root.path() / "data", "n1");
+    const std::uint64_t before = directory.position();
+    REQUIRE(before >= position);
+    sim::Node& node = world.add_node("n1");
+    node.disk().mount(directory);
+    world.start(node.id());
+    std::size_t done = 0;
+    for (const auto& fiber : fibers) node.spawn("", [&] { fiber(node), ++done; });
+    for (world.run_until(world.now()); done < fibers.size(); world.run_until(reactor.now()))
+      reactor.wait();
+    return (position = directory.position()) > before;
+  };
+  const auto write = [](const char* name, std::uint64_t offset, std::size_t size) {
+    return [=](sim::Node& node) {
+      node.disk().write(name, offset, std::string(size, 'x'));
+      node.disk().sync(name);
+    };
+  };
+  CHECK(run({write("log", 0, 100)}));
+  CHECK(run({write("log", 10, 1)}));
+  CHECK_FALSE(run({write("log", 100, 0)}));
+  CHECK(run({write("next", 0, 200)}));
+  const auto replace_during_sync = [](sim::Node& node) {
+    node.sleep(1us);
+    node.disk().rename("next", "log");
+  };
+  run({write("log", 100, 50), replace_during_sync});
+  std::mt19937 seeds(1);
+  const auto steps = [&](sim::Node& node) {
+    for (int step = 0; step < 10; ++step) random_step(node.disk(), std::minstd_rand(seeds()));
+  };
+  for (int restart = 0; restart < 20; ++restart) run({steps, steps, steps});
 }
 
 struct Echo {

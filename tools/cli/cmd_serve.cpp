@@ -1,5 +1,7 @@
 // Implements `sim serve` and `sim client`, which run one server or client of a real cluster.
 #include <deque>
+#include <iterator>
+#include <sstream>
 
 #include "protocols/runtime/remote_client.hpp"
 #include "protocols/runtime/server.hpp"
@@ -22,6 +24,7 @@ struct RealNodeArgs {
   std::optional<std::string> node, peers, directory, listen, certificate, key, authority;
   bool is_insecure = false;
   bool is_rejoining = false;
+  bool is_reconfiguring = false;
 };
 
 void add_cluster_flags(RealNodeArgs& args, CommandLine& line) {
@@ -52,6 +55,8 @@ CommandLine serve_command_line(RealNodeArgs& args) {
   line.add(
       {"--rejoin", "", "accept an emptied or replaced directory; can lose acknowledged writes"},
       args.is_rejoining);
+  line.add({"--reconfigure", "", "accept a change of fixed settings; can lose acknowledged writes"},
+           args.is_reconfiguring);
   add_cluster_flags(args, line);
   return line;
 }
@@ -62,7 +67,8 @@ CommandLine client_command_line(RealNodeArgs& args) {
       "sends requests to running servers through the protocol's own "
       "client, and prints the responses. Without a REQUEST, it reads one from each "
       "line of standard input. Requests include read x, write x 1, write x \"text\", cas x 1 2, "
-      "add x 1 and transfer a b 5. Exits with 1 unless every REQUEST is ok.",
+      "add x 1, txn r x append y 2 and transfer a b 5, depending on the workload, and admin "
+      "commands such as operator replace n1 n4. Exits with 1 unless every REQUEST is ok.",
       {{"client FILE 'write x 1' 'read x' --peers peers.txt", "two requests"},
        {"client FILE --peers peers.txt", "an interactive client"}});
   line.add_positionals("SCENARIO", args.positionals, 1, 0);
@@ -83,6 +89,7 @@ runtime::ClusterConfig addressed_config(const ValidatedScenario& validated,
   require_flag(args.peers, "--peers FILE");
   runtime::ClusterConfig config = cluster_config_of(validated.scenario, *args.node);
   read_addresses(*args.peers, *validated.spec, config);
+  config.is_reconfiguring = args.is_reconfiguring;
   if (args.certificate || args.key || args.authority) {
     require_flag(args.certificate, "for TLS, --cert FILE");
     require_flag(args.key, "for TLS, --key FILE");
@@ -96,19 +103,56 @@ runtime::ClusterConfig addressed_config(const ValidatedScenario& validated,
   return config;
 }
 
+// Returns the response to "operator NAME ARGUMENT...", with the arguments in their declared order.
+std::string command_response(const Args& tokens, const protocols::ProtocolSpec& spec,
+                             runtime::RemoteClient& client) {
+  Args usages;
+  for (const protocols::CommandSpec& known : spec.commands) {
+    if (!known.is_remote) continue;
+    usages.push_back("operator " + known.name);
+    for (const protocols::CommandArgSpec& arg : known.args) usages.back() += " <" + arg.name + '>';
+    if (tokens.size() != known.args.size() + 2 || tokens[1] != known.name) continue;
+    protocols::Command command{known.name, {}};
+    for (std::size_t i = 0; i < known.args.size(); ++i) {
+      const std::string& value = command.args[known.args[i].name] = tokens[i + 2];
+      const sim::Node* node = client.host().world().find(value);
+      if (known.args[i].kind == "node" &&
+          (node == nullptr ||
+           std::ranges::count(client.host().cluster().all_nodes(), node->id()) == 0))
+        return "fail there is no server " + value;
+    }
+    const std::string problem = client.run_command(command);
+    return problem.empty() ? "ok" : "unknown " + problem;
+  }
+  return usages.empty() ? "fail " + spec.name + " has no commands for real servers"
+                        : "fail expected one of: " + comma_list(usages);
+}
+
+std::string operation_response(const std::string& request, const ValidatedScenario& validated,
+                               runtime::RemoteClient& client) {
+  const WorkloadSpec& workload = *find_workload(validated.scenario.workload.kind);
+  const protocols::ProtocolSpec& spec = *validated.spec;
+  const auto operation = parse_request(request, workload.name);
+  const std::string function = request.substr(0, request.find(' '));
+  if (!operation || !issues_operation(workload, *operation)) {
+    return "fail not a request of the " + std::string(workload.name) + " workload, which has " +
+           std::string(workload.records) + "; see the examples in --help";
+  }
+  if (std::ranges::count(spec.unsupported_functions, function) != 0)
+    return "fail " + spec.name + " does not support " + function;
+  if (operation->has_text_values() && !spec.accepts_text_values)
+    return "fail " + spec.name + " supports only integer values";
+  return response_line(*operation, client.perform(*operation), /*explains_refusal=*/true);
+}
+
 // Prints the response to one line, and returns true if it is `ok`.
 bool answer(const std::string& request, const ValidatedScenario& validated,
             runtime::RemoteClient& client, Environment& env) {
-  const WorkloadSpec& workload = *find_workload(validated.scenario.workload.kind);
-  const auto operation = parse_request(request, workload.name);
-  const protocols::ProtocolSpec& spec = *validated.spec;
-  std::string response = "fail not a request of the " + std::string(workload.name) +
-                         " workload that " + spec.name + " supports";
-  if (operation && issues_operation(workload, *operation) &&
-      (spec.accepts_text_values || !operation->has_text_values()) &&
-      std::ranges::count(spec.unsupported_functions, request.substr(0, request.find(' '))) == 0) {
-    response = response_line(*operation, client.perform(*operation), /*explains_refusal=*/true);
-  }
+  std::istringstream in(request);
+  const Args tokens(std::istream_iterator<std::string>(in), {});
+  const std::string response = !tokens.empty() && tokens[0] == "operator"
+                                   ? command_response(tokens, *validated.spec, client)
+                                   : operation_response(request, validated, client);
   env.out << response << std::endl;
   return response.starts_with("ok");
 }

@@ -103,6 +103,7 @@ class LocalCluster {
     std::vector<std::string> command = options_.server_command;
     command.insert(command.end(), {"--peers", options_.folder / "peers", "--stack",
                                    std::to_string(config_.stack_size)});
+    if (!scenario_.versions.empty()) command.emplace_back("--reconfigure");
     if (!version.variant.empty()) command.insert(command.end(), {"--variant", version.variant});
     for (const auto& [name, value] : version.settings)
       command.insert(command.end(), {"--setting", name + '=' + value});

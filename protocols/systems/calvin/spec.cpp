@@ -63,7 +63,8 @@ std::vector<Setting> settings(Options& options) {
                       "read at a position that has been executed"),
       Setting::duration("epoch", options.epoch,
                         "the leading sequencer collects transactions for this long, and then "
-                        "commits them together"),
+                        "commits them together")
+          .fixed(),
       Setting::count("checkpoint_every", options.checkpoint_every,
                      "a scheduler writes a checkpoint after this many log positions"),
       Setting::timeout("rpc_timeout", options.rpc_timeout,

@@ -69,12 +69,14 @@ std::vector<Setting> settings(Cell& cell) {
   return consensus::with_settings(
       {Setting::timeout("session_lease", cell.session_lease,
                         "each KeepAlive extends a session by this much; a dead client delays "
-                        "writes for at most this long"),
+                        "writes for at most this long")
+           .fixed(),
        Setting::duration("grace_period", cell.grace_period,
                          "a client whose lease has run out looks for a master for this long, and "
                          "then gives up its session"),
        Setting::duration("lock_delay", cell.lock_delay,
-                         "the locks of an ended session stay unavailable for this long")},
+                         "the locks of an ended session stay unavailable for this long")
+           .fixed()},
       cell.group.options);
 }
 

@@ -66,16 +66,19 @@ std::vector<Setting> settings(AllOptions& options) {
        Setting::choice("endpoints", options.workload.uses_one_endpoint,
                        {{"all", false}, {"one", true}},
                        "a client fails over between members, or the k-th client uses only the "
-                       "k-th member"),
+                       "k-th member")
+           .tunable(),
        Setting::timeout("lease_ttl", options.workload.lease_ttl,
                         "time to live of a lock holder's lease"),
        Setting::timeout("request_timeout", options.cluster.request_timeout,
                         "how long a member waits for a leader, and for the response to a forwarded "
                         "request"),
        Setting::count("retention", options.cluster.retention,
-                      "automatic compaction keeps at least this many revisions"),
+                      "automatic compaction keeps at least this many revisions")
+           .tunable(),
        Setting::count("watch_batch_max", options.cluster.watch_batch_max,
-                      "maximum revisions in one response to a watcher")},
+                      "maximum revisions in one response to a watcher")
+           .tunable()},
       options.consensus);
 }
 

@@ -56,7 +56,7 @@ std::vector<Setting> window_settings(Options& options) {
                        {"count", WindowBy::count}},
                       "windows follow the records' timestamps, the operator's clock, or the number "
                       "of records"),
-      Setting::timeout("window", options.window, "length of a tumbling time window"),
+      Setting::timeout("window", options.window, "length of a tumbling time window").fixed(),
       Setting::count("window_records", options.window_records, "records in a count window"),
       Setting::choice("timestamps", options.timestamps,
                       {{"producer", Timestamps::producer},

@@ -72,7 +72,8 @@ std::vector<Setting> settings(Config& config) {
        Setting::count("chunk_size", config.chunk_size,
                       "the number of cells in a chunk; a record of the workloads has two"),
        Setting::timeout("lease", config.lease,
-                        "the duration of a primary's chunk lease, or of a writer's file lease"),
+                        "the duration of a primary's chunk lease, or of a writer's file lease")
+           .fixed(),
        Setting::timeout("heartbeat", config.heartbeat,
                         "interval between the reports of a chunkserver"),
        Setting::timeout("dead_after", config.dead_after,

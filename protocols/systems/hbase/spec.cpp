@@ -72,7 +72,8 @@ std::vector<Setting> settings(Config& config) {
        Setting::timeout("session_timeout", config.zookeeper.session_timeout,
                         "ZooKeeper expires a master or region server that is silent for this long"),
        Setting::timeout("lease", config.hdfs.lease,
-                        "HDFS closes a file whose writer is silent for this long")},
+                        "HDFS closes a file whose writer is silent for this long")
+           .fixed()},
       config.hdfs.masters.options);
 }
 

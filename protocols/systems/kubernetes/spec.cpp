@@ -65,7 +65,8 @@ std::vector<Setting> settings(Options& options) {
                         "a request moves on to the next API server after this long"),
        Setting::timeout("lease_duration", options.lease_duration,
                         "a standby takes over when the leader's lease has not changed for this "
-                        "long; the leader gives up after two thirds of it"),
+                        "long; the leader gives up after two thirds of it")
+           .fixed(),
        Setting::timeout("node_grace", options.node_grace,
                         "a node without a heartbeat for this long is not ready; heartbeats are "
                         "four times as frequent"),

@@ -64,13 +64,15 @@ std::vector<Setting> settings(Options& options) {
                       "replicas of each shard, on consecutive servers; all if there are fewer"),
        Setting::duration("uncertainty", options.uncertainty,
                          "the bound on the clock error of a time master, and so TrueTime's least "
-                         "uncertainty; 0ms: hybrid logical clocks, without commit wait"),
+                         "uncertainty; 0ms: hybrid logical clocks, without commit wait")
+           .fixed(),
        Setting::count("drift_max", options.drift_max_ppm,
                       "the bound on a server's clock drift in ppm, by which the uncertainty grows"),
        Setting::timeout("poll_interval", options.poll_interval,
                         "interval at which a server polls the time masters"),
        Setting::timeout("lease", options.lease,
-                        "length of a leader lease, which is renewed after half of it"),
+                        "length of a leader lease, which is renewed after half of it")
+           .fixed(),
        Setting::duration("staleness", options.staleness,
                          "read-only transactions read this far in the past, but never before what "
                          "their client has seen; 0ms: strong reads"),

@@ -121,14 +121,17 @@ clients: {{timeout: 60s}}
         for before, node in itertools.combinations(nodes, 2):
             self.await_log(node, f'connected to {before}')
 
+    def stop(self, *servers, stop=signal.SIGKILL):
+        for server in servers:
+            server.send_signal(stop)
+            server.wait()
+
     def run_all(self, keys):
         """Writes `keys` while all servers run and know each other."""
         servers = [self.start(node) for node in NODES]
         self.await_meeting(*NODES)
         self.write(keys)
-        for server in servers:
-            server.terminate()
-            server.wait()
+        self.stop(*servers, stop=signal.SIGTERM)
 
     def test_a_replaced_directory_is_refused(self):
         self.run_all([99])
@@ -150,27 +153,98 @@ clients: {{timeout: 60s}}
         self.start('n1')
         self.check_keys('current')
 
-    def test_an_empty_directory_of_another_cluster_rejoins_on_request(self):
-        self.run_all([99])
-        os.rename('n1', 'n1.foreign')
-        for node in ('n2', 'n3'):
-            shutil.rmtree(node)
+    def test_a_copy_of_a_running_server_is_refused(self):
+        # With snapshots, the files also shrink. The servers of abd exchange no messages, so only a shutdown announces the last writes at once.
+        for protocol, stop in [('raft', signal.SIGKILL), ('raft, settings: {snapshot_every: 2}', signal.SIGKILL), ('abd', signal.SIGTERM)]:
+            Path('raft.yaml').write_text(f'sim: 1\nnodes: {{count: 3, run: {protocol}}}\nclients: {{timeout: 60s}}\n')
+            servers = [self.start(node) for node in NODES]
+            self.await_meeting(*NODES)
+            self.write(KEYS[:3])
+            servers[0].send_signal(signal.SIGSTOP)
+            os.waitpid(servers[0].pid, os.WUNTRACED)
+            shutil.copytree('n1', 'n1.older')
+            servers[0].send_signal(signal.SIGCONT)
+            self.stop(servers[2])
+            self.write(KEYS[3:])  # Only n1 and n2 have these.
+            self.stop(*servers, stop=stop)
+            peers = [self.start(node) for node in ('n2', 'n3')]
+            for _ in range(2):
+                self.fails(self.command('n1', 'n1.older'), 3, 'an older copy')
+            self.check_keys(protocol)
+            self.stop(*peers)
+            for directory in (*NODES, 'n1.older'):
+                shutil.rmtree(directory)
+
+    def test_a_reset_manifest_is_not_an_older_copy(self):
+        self.run_all(KEYS)
+        Path('n1/.manifest').write_text('reset\n')
+        vote = Path('n1/vote').read_bytes()
+        Path('n1/vote').write_bytes(b'x' * len(vote))
+        self.fails(self.command('n1'), 3, 'vote')  # The reset must outlast this start.
+        Path('n1/vote').write_bytes(vote)
+        for _ in range(2):
+            with self.running('n1', 'n2'):
+                self.check_keys('reset')
+
+    def test_stale_generations_stop_no_other_server(self):
+        self.run_all(KEYS[:3])
+        stale = Path('n2/.generations').read_bytes()
+        self.run_all(KEYS[3:])
+        Path('n2/.generations').write_bytes(stale)
+        peers = [self.start(node) for node in ('n1', 'n3')]
+        self.fails(self.command('n2'), 3, 'an older copy')
+        self.check_keys('stale')
+        self.assertEqual([peer.poll() for peer in peers], [None, None])
+
+    def test_the_manifest_of_another_server_is_refused(self):
+        self.run_all(KEYS[:3])
+        shutil.copy('n2/.manifest', 'n1')
+        self.fails(self.command('n1'), 3, '.manifest is damaged at offset 0')
+
+    def test_an_empty_directory_rejoins_on_request(self):
         self.run_all(KEYS)
         shutil.rmtree('n1')
-        os.mkdir('n1')
-        for name in ('.owner', '.generations'):
-            shutil.copy(f'n1.foreign/{name}', 'n1')
-        Path('n1/.manifest').write_text('reset\n')
         peers = [self.start(node) for node in ('n2', 'n3')]
         server = self.start('n1', '--rejoin')
         self.await_log('n1', 'even if it has lost acknowledged writes')
         self.await_meeting('n2', 'n3', 'n1')
         self.write([99])
-        for stopped in (server, peers[1]):
-            stopped.kill()
-            stopped.wait()
+        self.stop(server, peers[1])
         self.start('n1')
         self.check_keys('rejoined')
+
+    def test_a_rejoining_server_still_checks_its_peers(self):
+        self.run_all([99])
+        os.rename('n1', 'n1.foreign')
+        for node in ('n2', 'n3'):
+            shutil.rmtree(node)
+        self.run_all(KEYS)
+        peer = self.start('n2', '--rejoin')
+        self.fails(self.command('n1', 'n1.empty'), 3, 'was emptied')
+        self.stop(peer)
+        peers = [self.start(node) for node in ('n2', 'n3')]
+        os.rename('n1', 'n1.current')
+        os.rename('n1.foreign', 'n1')
+        self.start('n1', '--rejoin')
+        self.await_log('n2', 'n1 has known this server with other data')
+        self.check_keys('foreign')
+        self.assertEqual([peer.poll() for peer in peers], [None, None])
+
+    def test_a_file_of_another_cluster_is_damaged(self):
+        Path('raft.yaml').write_text('sim: 1\nnodes: {count: 3, run: raft}\nclients: {timeout: 60s}\n')
+        self.run_all([99] * 100)
+        for node in NODES:
+            os.rename(node, f'{node}.foreign')
+        self.run_all(KEYS)
+        shutil.copy('n1.foreign/log', 'n1')
+        with self.running(*NODES):
+            self.await_log('n1', 'repairing it')
+            self.check_keys('foreign log')
+        owner = Path('n1/.owner').read_text()
+        for replacement in (Path('n1.foreign/.owner').read_text(), ''):
+            Path('n1/.owner').write_text(replacement)
+            self.fails(self.command('n1'), 3, owner.split()[-1])  # The message gives the right id.
+        self.fails(self.command('n2', 'n1'), 3, 'do not reset the manifest')
 
     def test_a_spare_server_of_another_cluster_stops_no_other(self):
         self.run_all([99])

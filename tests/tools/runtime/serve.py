@@ -99,19 +99,60 @@ class ServeTest(ClusterTest):
             servers = [self.start(node) for node in ('n1', 'n2', 'n3')]
             self.assertEqual(self.client('read x', f'write x {value}'), [f'ok {value - 1 or "nil"}', 'ok'])
             self.assertEqual(self.client(input='write y 1\ncas y 2 3\nwrite y\nread y'),
-                             ['ok', 'fail not the expected value', 'fail not a request of the register workload that raft supports', 'ok 1'])
+                             ['ok', 'fail not the expected value', 'fail not a request of the register workload, which has read, write, cas; see the examples in --help', 'ok 1'])
             for server in servers:
                 server.send_signal(stop)
                 self.assertEqual(server.wait(), -stop if stop == signal.SIGKILL else 0)
+
+    def test_a_spare_server_replaces_a_lost_one(self):
+        Path('raft.yaml').write_text(SCENARIO.replace('count: 3', 'count: 4').replace('snapshot_every: 2', 'members: 3'))
+        Path('peers').write_text(''.join(f'n{i} {self.host}:1704{i}\n' for i in (1, 2, 3, 4)))
+        servers = [self.start(node) for node in ('n2', 'n3', 'n4')]
+        self.assertEqual(self.client('write x 1', 'write x "a"', 'operator add c1', 'operator replace n1 n4'),
+                         ['ok', 'fail raft supports only integer values', 'fail there is no server c1', 'ok'])
+        self.assertIn('operator replace <server> <by>', self.client('operator replace n1')[0])
+        servers[0].kill()
+        self.assertEqual(self.client('read x', 'write x 2'), ['ok 1', 'ok'])
+
+    def test_fixed_settings_must_not_change(self):
+        server = self.start('n1')
+        self.start('n2', '--set', 'nodes.settings.members=1')
+        self.await_log('n1', 'the peer has the setting members = "1", not "1000"')
+        for flag, value in [('members=1', '1'), ('leases=on', 'on')]:
+            server.kill()
+            server.wait()
+            self.fails([*self.command('n1'), '--set', f'nodes.settings.{flag}'], 3, f', not {value}. Restore the value')
+            server = self.start('n1', '--set', 'nodes.settings.heartbeat=20ms', '--set', 'nodes.settings.batch_max=2')
+        server.kill()
+        server.wait()
+        os.remove('n1/.settings')
+        Path('n1/data').write_text('x')
+        self.fails(self.command('n1'), 3, '.settings is missing')
+        self.start('n1', '--set', 'nodes.settings.members=1', '--reconfigure')
+        self.await_log('n1', 'connected to n2')
+
+    def test_the_duration_of_a_lease_is_fixed(self):
+        Path('raft.yaml').write_text('sim: 1\nnodes: {count: 3, run: paxos}\n')
+        self.start('n1')
+        self.start('n2', '--set', 'nodes.settings.lease=6s')
+        self.await_log('n1', 'the peer has the setting lease = "6s"')
+
+    def test_a_follower_catches_up_on_more_than_one_message_can_hold(self):
+        Path('raft.yaml').write_text('sim: 1\nnodes: {count: 3, run: etcd}\nclients: {timeout: 60s}\n')
+        servers = [self.start(node) for node in ('n1', 'n2')]
+        self.assertEqual(self.client(input=f'write x "{"v" * 900_000}"\n' * 20), ['ok'] * 20)
+        servers[1].kill()
+        self.start('n3')
+        self.assertEqual(self.client('write x 1'), ['ok'])
 
     def test_malformed_input_closes_only_its_connection(self):
         servers = [self.start(node) for node in ('n1', 'n2')]  # both are needed for a majority
         hello = as_nodes(self.connect()[1], 9)
         unknown = sized(bytes([9, 0, 0]) + sized(b'Future') + bytes([0, 1, 0]))
         for sent, reason in [
-                (b'GET / HTTP/1.1\r\n\r\n', 'a frame is longer than 16384 bytes'),
+                (b'GET / HTTP/1.1\r\n\r\n', 'a frame is longer than 32768 bytes'),
                 (frame(hello)[:-1] + b'x', 'wrong checksum'),
-                (frame(hello.replace(b'ordeal\3', b'ordeal\1')), 'version 1 of the wire format'),
+                (frame(hello.replace(b'ordeal\4', b'ordeal\1')), 'version 1 of the wire format'),
                 (frame(hello.replace(b'raft', b'mail')), 'the peer runs "mail", not raft'),
                 (frame(hello) + frame(unknown) + frame(b'\5\1'), 'truncated')]:
             connection = self.connect()[0]
