@@ -152,6 +152,13 @@ Settings fixed_settings(const ProtocolSpec& spec, const ClusterConfig& config) {
   for (const SettingSpec& setting : spec.settings) {
     if (setting.is_tunable) fixed.erase(setting.name);
   }
+  // Groups have quorums of their own, and replicas may be placed by zone and rack.
+  for (const Peer& peer : config.peers) {
+    const std::size_t group = group_index(spec, peer);
+    fixed["peers." + peer.name] =
+        (group < spec.groups.size() ? "group=" + spec.groups[group].name + ' ' : "") +
+        "zone=" + peer.zone + " rack=" + peer.rack;
+  }
   return fixed;
 }
 

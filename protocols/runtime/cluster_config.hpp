@@ -55,7 +55,8 @@ std::vector<Peer> read_peers(const std::string& path, const ProtocolSpec& spec);
 /// Returns the contents of a peers file for `peers`.
 std::string peers_text(const std::vector<Peer>& peers);
 
-/// Returns the values of the settings that are not SettingSpec::is_tunable, including the defaults.
+/// Returns the values of the settings that are not SettingSpec::is_tunable, including the defaults,
+/// and the attributes of each server as "peers.NAME".
 Settings fixed_settings(const ProtocolSpec& spec, const ClusterConfig& config);
 
 /// Returns the cluster of `config` in `world`, to which it adds the servers and clients without

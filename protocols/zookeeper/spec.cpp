@@ -76,7 +76,8 @@ std::vector<Setting> settings(Options& options) {
                        "leader or, as leader, with a majority"),
       Setting::timeout("session_timeout", options.session_timeout,
                        "the session of a client that is silent for this long expires, and its "
-                       "locks are released"),
+                       "locks are released")
+          .fixed(),
   };
 }
 

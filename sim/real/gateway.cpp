@@ -34,15 +34,6 @@ std::string quoted_text(std::string_view text) {
   return out;
 }
 
-void compare_settings(const Hello& ours, const Hello& peer) {
-  for (const auto& [name, value] : ours.fixed_settings) {
-    const auto found = peer.fixed_settings.find(name);
-    if (found == peer.fixed_settings.end() || found->second == value) continue;
-    throw MalformedInput("the peer has the setting " + name + " = " + quoted_text(found->second) +
-                         ", not " + quoted_text(value) + "; all servers need the same value");
-  }
-}
-
 }  // namespace
 
 // The connection to one server, and the messages that wait for it.
@@ -55,6 +46,7 @@ struct Gateway::Link {
   std::string queued = {};
   std::vector<std::pair<NodeId, CallTag>> queued_calls = {};
   std::string last_status = {};
+  bool has_other_settings = false;
   std::uint64_t announced_position = 0;  // On the current connection.
 };
 
@@ -270,7 +262,7 @@ void Gateway::on_accepted_close(FrameStream& stream, const std::string& reason,
 }
 
 // Throws MalformedInput unless `body` is the handshake of a compatible peer.
-void Gateway::check_handshake(FrameStream& stream, std::string_view body) const {
+void Gateway::check_handshake(FrameStream& stream, std::string_view body) {
   const Hello hello = decode_hello(body, program_types());
   if (hello.magic != hello_.magic) throw MalformedInput("the peer is another kind of program");
   if (hello.version != kWireVersion) {
@@ -296,11 +288,33 @@ void Gateway::check_handshake(FrameStream& stream, std::string_view body) const 
                            names_text(certified));
     }
   }
-  compare_settings(hello_, hello);
+  if (is_server) compare_settings(hello);
   if (is_server && generations_ != nullptr)
     generations_->check(hello, world_.node({hello.first}).name());
   stream.first_node = hello.first;
   stream.node_count = hello.count;
+}
+
+// A server with a smaller quorum could serve on its own, so a new server stops if it is
+// outnumbered. One that belongs to a cluster never does: misconfigured spare servers must not stop
+// it.
+void Gateway::compare_settings(const Hello& peer) {
+  bool& differs = links_[peer.first]->has_other_settings;
+  for (const auto& [name, value] : hello_.fixed_settings) {
+    const auto found = peer.fixed_settings.find(name);
+    if (found == peer.fixed_settings.end() || found->second == value) continue;
+    differs = true;
+    const std::string problem = " has the setting " + name + " = " + quoted_text(found->second) +
+                                ", not " + quoted_text(value) + "; all servers need the same value";
+    const auto others =
+        std::ranges::count_if(links_, [](const auto& link) { return link->has_other_settings; });
+    const bool is_new = generations_ != nullptr && !generations_->knows_a_peer();
+    if (!is_new || 2 * others <= std::ssize(links_)) throw MalformedInput("the peer" + problem);
+    throw SetupError(kBadDataDirectory, "most servers have other settings than this new one: " +
+                                            world_.node({peer.first}).name() + problem +
+                                            ". Correct it, and start with a new data directory");
+  }
+  differs = false;
 }
 
 void Gateway::receive(const FrameStream& stream, std::string_view body) {

@@ -34,7 +34,8 @@ struct GatewayOptions {
   bool logs_connections = true;  ///< If false, only errors of peers are logged.
   /// If empty, peers are not authenticated and nothing is encrypted.
   std::optional<TlsCredentials> tls = {};
-  /// A peer that has another value for one of these settings is refused.
+  /// A peer that has another value for one of these settings is refused. If most servers are,
+  /// and this one has never met any, Reactor::wait() throws SetupError.
   std::map<std::string, std::string> fixed_settings = {};
 };
 
@@ -79,7 +80,8 @@ class Gateway final : public ExternalNetwork {
   void accept();
   void on_accepted_frame(FrameStream& stream, std::string_view body);
   void on_accepted_close(FrameStream& stream, const std::string& reason, bool is_peer_at_fault);
-  void check_handshake(FrameStream& stream, std::string_view body) const;
+  void check_handshake(FrameStream& stream, std::string_view body);
+  void compare_settings(const Hello& peer);
   void receive(const FrameStream& stream, std::string_view body);
   bool is_overloaded(const Envelope& envelope);
   void warn(const std::string& text);

@@ -97,7 +97,7 @@ void Generations::check(const Hello& hello, const std::string& name) {
   const bool is_peer_known = continues(hello.history, known(latest));
   const bool is_intact = is_rejoining_ || continues(history_, hello.peer_generations[self_.value]);
   // A stranger, such as a spare server, may come from another cluster and must not stop this one.
-  const bool is_stranger = latest == 0 && std::ranges::max(latest_) != 0;
+  const bool is_stranger = latest == 0 && knows_a_peer();
   if (is_peer_known && !is_intact && !is_stranger) {
     refuse(name +
            " has known this server with other data, so the directory was emptied, has lost a file, "
@@ -108,10 +108,9 @@ void Generations::check(const Hello& hello, const std::string& name) {
   if (2 * std::ranges::count(is_foreign_, true) >= std::ssize(is_foreign_))
     refuse("it belongs to another cluster than the directories of most other servers");
   if (!is_peer_known && !hello.is_rejoining) {
-    throw MalformedInput(
-        "the data directory of " + name + " is not the one that this server has known; " +
-        (is_rejoining_ ? "if ours is older or from another cluster, empty it before rejoining"
-                       : "see the log of " + name));
+    throw MalformedInput("the data directory of " + name +
+                         " is not the one that this server has known; see the log of " + name +
+                         (is_rejoining_ ? ", and check that ours is not foreign or outdated" : ""));
   }
   if (!is_intact) {
     throw MalformedInput(name + " has known this server with other data; check both directories");
@@ -121,6 +120,8 @@ void Generations::check(const Hello& hello, const std::string& name) {
   save();
   set_counter(counter_of(previous), 0);
 }
+
+bool Generations::knows_a_peer() const { return std::ranges::max(latest_) != 0; }
 
 Generation Generations::current() const { return {history_.back().id, directory_.position()}; }
 

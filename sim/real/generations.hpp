@@ -33,6 +33,8 @@ class Generations {
   /// one. Throws MalformedInput if its directory has lost data, SetupError if ours has, and
   /// std::system_error if the file cannot be written.
   void check(const Hello& hello, const std::string& name);
+  /// Returns true if this server has ever accepted the handshake of another.
+  bool knows_a_peer() const;
   /// Returns this server's generation and its present position. REQUIRES: begin() has returned.
   Generation current() const;
   /// Stores the position that `server` has announced, unless it belongs to an earlier generation.

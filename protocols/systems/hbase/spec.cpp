@@ -70,7 +70,8 @@ std::vector<Setting> settings(Config& config) {
        Setting::timeout("rpc_timeout", config.rpc_timeout,
                         "the timeout of a request to a region server"),
        Setting::timeout("session_timeout", config.zookeeper.session_timeout,
-                        "ZooKeeper expires a master or region server that is silent for this long"),
+                        "ZooKeeper expires a master or region server that is silent for this long")
+           .fixed(),
        Setting::timeout("lease", config.hdfs.lease,
                         "HDFS closes a file whose writer is silent for this long")
            .fixed()},

@@ -131,6 +131,29 @@ class ServeTest(ClusterTest):
         self.start('n1', '--set', 'nodes.settings.members=1', '--reconfigure')
         self.await_log('n1', 'connected to n2')
 
+    def test_a_minority_with_other_settings_stops(self):
+        servers = [self.start(node) for node in ('n2', 'n3')]
+        self.fails([*self.command('n1'), '--set', 'nodes.settings.members=1'], 3, 'most servers have other settings')
+        self.assertEqual(self.client('write x 1'), ['ok'])
+        self.assertEqual([server.poll() for server in servers], [None, None])
+        servers[1].kill()
+        servers[1].wait()
+        for node in ('n1', 'n3'):  # New servers cannot stop one that has joined a cluster.
+            shutil.rmtree(node)
+            self.start(node, '--set', 'nodes.settings.leases=on')
+        self.await_log('n2', f'n3 at {self.host}:17043: the peer has the setting')
+        self.await_log('n2', f'n1 at {self.host}:17041: the peer has the setting')
+        self.assertIsNone(servers[0].poll())
+
+    def test_a_server_stays_in_its_group(self):
+        scenario = 'sim: 1\nnodes:\n  - {{name: server, run: spanner, ids: [{}]}}\n  - {{name: time_master, run: spanner.time_master, ids: [{}]}}\n'
+        Path('raft.yaml').write_text(scenario.format('n1, n2', 'n3'))
+        server = self.start('n1')
+        server.kill()
+        server.wait()
+        Path('raft.yaml').write_text(scenario.format('n1', 'n2, n3'))
+        self.fails(self.command('n1'), 3, 'peers.n2 = group=spanserver')
+
     def test_the_duration_of_a_lease_is_fixed(self):
         Path('raft.yaml').write_text('sim: 1\nnodes: {count: 3, run: paxos}\n')
         self.start('n1')
