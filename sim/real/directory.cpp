@@ -143,11 +143,14 @@ std::uint64_t Directory::counted_size(const std::string& name) const {
   return std::max(*recorded_size(name), found == files_.end() ? 0 : found->second->synced_size);
 }
 
+void Directory::write_manifest(const std::string& name, std::uint64_t value) {
+  check(manifest_->set(name, value), "write the manifest of", "");
+}
+
 void Directory::raise_offset(std::uint64_t amount) {
   if (amount == 0) return;
-  check(manifest_->set(kPositionOffset, manifest_->size(kPositionOffset) + amount) &&
-            manifest_->sync(),
-        "write the manifest of", "");
+  write_manifest(kPositionOffset, manifest_->size(kPositionOffset) + amount);
+  check(manifest_->sync(), "write the manifest of", "");
 }
 
 // Must precede any change that decreases the counted sizes by `bytes`. A copy that is taken before
@@ -161,8 +164,7 @@ void Directory::retire(std::uint64_t bytes) {
 void Directory::lower_recorded_size(const std::string& name, std::uint64_t size) {
   if (const auto found = files_.find(name); found != files_.end())
     found->second->syncing_size = std::min(found->second->syncing_size, size);
-  if (size < recorded_size(name))
-    check(manifest_->set(escaped_name(name), size), "write the manifest of", "");
+  if (size < recorded_size(name)) write_manifest(escaped_name(name), size);
 }
 
 std::string Directory::read(const std::string& file, std::uint64_t offset,
@@ -271,8 +273,7 @@ void Directory::record_synced_size(File& file) {
   raise_offset(pending_advance_);
   position_ += std::exchange(pending_advance_, 0) + std::max(counted, file.syncing_size) - counted;
   file.synced_size = std::max(file.synced_size, file.syncing_size);
-  if (file.syncing_size > recorded)
-    check(manifest_->set(file.name, file.syncing_size), "write the manifest of", "");
+  if (file.syncing_size > recorded) write_manifest(file.name, file.syncing_size);
 }
 
 void Directory::start_sync(const FilePointer& file) {

@@ -87,6 +87,7 @@ class Directory final : public FileSystem {
   std::uint64_t recorded_id(const std::string& owner, int format, bool is_empty) const;
   void claim(const std::string& owner, int format);
   std::uint64_t counted_size(const std::string& name) const;
+  void write_manifest(const std::string& name, std::uint64_t value);
   void raise_offset(std::uint64_t amount);
   void retire(std::uint64_t bytes);
   void lower_recorded_size(const std::string& name, std::uint64_t size);
@@ -103,8 +104,8 @@ class Directory final : public FileSystem {
   std::uint64_t id_ = 0;
   std::optional<Manifest> manifest_;
   std::map<std::string, FilePointer> files_;
-  std::uint64_t position_ =
-      0;  // At most the manifest's offset plus the counted sizes of the files.
+  // At most the manifest's offset plus the counted sizes of the files.
+  std::uint64_t position_ = 0;
   std::uint64_t pending_advance_ = 0;  // The next sync adds this to the offset and to the position.
   std::uint64_t renames_ = 0;          // Deletions count too.
   std::uint64_t durable_renames_ = 0;

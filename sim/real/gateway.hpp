@@ -52,8 +52,8 @@ class Gateway final : public ExternalNetwork {
   bool send(NodeId from, NodeId to, const Payload& message, CallTag call) override;
   /// Checks the data directories of this server and its peers at each handshake, and stays
   /// connected to every peer. Reactor::wait() then throws as Generations::check() does for this
-  /// server. REQUIRES: the reactor has not waited yet, and does not after `generations` is
-  /// destroyed.
+  /// server.
+  /// REQUIRES: the reactor has not waited yet, and does not after `generations` is destroyed.
   void check_directories(Generations& generations);
   /// Sends the position of the data directory to each connected server that does not know it, and
   /// returns false if there is none. Every message to a server is also preceded by the position.

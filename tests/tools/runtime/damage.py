@@ -121,11 +121,6 @@ clients: {{timeout: 60s}}
         for before, node in itertools.combinations(nodes, 2):
             self.await_log(node, f'connected to {before}')
 
-    def stop(self, *servers, stop=signal.SIGKILL):
-        for server in servers:
-            server.send_signal(stop)
-            server.wait()
-
     def run_all(self, keys):
         """Writes `keys` while all servers run and know each other."""
         servers = [self.start(node) for node in NODES]

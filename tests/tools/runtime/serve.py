@@ -70,6 +70,11 @@ class ClusterTest(unittest.TestCase):
         self.await_log(node, 'is listening')
         return server
 
+    def stop(self, *servers, stop=signal.SIGKILL):
+        for server in servers:
+            server.send_signal(stop)
+            server.wait()
+
     def await_log(self, node, text):
         deadline = time.monotonic() + 120
         while text not in (log := Path(f'{node}.log').read_text()):
@@ -119,12 +124,10 @@ class ServeTest(ClusterTest):
         self.start('n2', '--set', 'nodes.settings.members=1')
         self.await_log('n1', 'the peer has the setting members = "1", not "1000"')
         for flag, value in [('members=1', '1'), ('leases=on', 'on')]:
-            server.kill()
-            server.wait()
+            self.stop(server)
             self.fails([*self.command('n1'), '--set', f'nodes.settings.{flag}'], 3, f', not {value}. Restore the value')
             server = self.start('n1', '--set', 'nodes.settings.heartbeat=20ms', '--set', 'nodes.settings.batch_max=2')
-        server.kill()
-        server.wait()
+        self.stop(server)
         os.remove('n1/.settings')
         Path('n1/data').write_text('x')
         self.fails(self.command('n1'), 3, '.settings is missing')
@@ -136,8 +139,7 @@ class ServeTest(ClusterTest):
         self.fails([*self.command('n1'), '--set', 'nodes.settings.members=1'], 3, 'most servers have other settings')
         self.assertEqual(self.client('write x 1'), ['ok'])
         self.assertEqual([server.poll() for server in servers], [None, None])
-        servers[1].kill()
-        servers[1].wait()
+        self.stop(servers[1])
         for node in ('n1', 'n3'):  # New servers cannot stop one that has joined a cluster.
             shutil.rmtree(node)
             self.start(node, '--set', 'nodes.settings.leases=on')
@@ -149,8 +151,7 @@ class ServeTest(ClusterTest):
         scenario = 'sim: 1\nnodes:\n  - {{name: server, run: spanner, ids: [{}]}}\n  - {{name: time_master, run: spanner.time_master, ids: [{}]}}\n'
         Path('raft.yaml').write_text(scenario.format('n1, n2', 'n3'))
         server = self.start('n1')
-        server.kill()
-        server.wait()
+        self.stop(server)
         Path('raft.yaml').write_text(scenario.format('n1', 'n2, n3'))
         self.fails(self.command('n1'), 3, 'peers.n2 = group=spanserver')
 
@@ -233,8 +234,7 @@ class ServeTest(ClusterTest):
                 os.environ['XDG_STATE_HOME'] = os.path.abspath(f'{protocol}{value}')
                 self.assertEqual(self.client('--node', 'c1', update.format(value)), ['ok'])
             self.assertEqual(self.client('read x'), [f'ok {total}'])
-            server.terminate()
-            server.wait()
+            self.stop(server, stop=signal.SIGTERM)
             shutil.rmtree('n1')
 
     def test_a_session_of_an_earlier_cluster_is_refused(self):
@@ -248,8 +248,7 @@ class ServeTest(ClusterTest):
                 return old.stdout.readline().split(' @')[0].strip()
 
             self.assertEqual(ask('write x 1'), 'ok')
-            server.terminate()
-            server.wait()
+            self.stop(server, stop=signal.SIGTERM)
             shutil.rmtree('n1')
             self.start('n1')
             self.assertEqual(self.client('write y 1', 'write y 2'), ['ok', 'ok'])  # registers at the same index
@@ -261,16 +260,14 @@ class ServeTest(ClusterTest):
             resource.setrlimit(resource.RLIMIT_FSIZE, (0, 0))
 
         server = self.start('n1')
-        server.terminate()
-        server.wait()
+        self.stop(server, stop=signal.SIGTERM)
         self.fails(self.command('n1'), 3, 'File too large', preexec_fn=limit_file_size)  # its first vote
 
     def test_errors_at_the_start(self):
         server = self.start('n1')
         self.fails(self.command('n1', 'other'), 3, 'error[SRV002]: cannot listen on')
         self.fails(self.command('n2', 'n1'), 3, 'another process is using the data directory')
-        server.terminate()
-        server.wait()
+        self.stop(server, stop=signal.SIGTERM)
         self.fails(self.command('n2', 'n1'), 3, 'holds the files of raft node n1')
         self.fails(self.command('n2', '.'), 3, 'holds the files of another program')
         Path('alone').write_text(f'n1 {self.host}:17041\n')
