@@ -17,7 +17,6 @@
 #include "tools/scenario/load.hpp"
 #include "tools/scenario/parsers.hpp"
 #include "tools/scenario/settings.hpp"
-#include "tools/scenario/upgrade.hpp"
 #include "tools/support/suggest.hpp"
 #include "tools/workload/commands.hpp"
 
@@ -172,8 +171,7 @@ class FuzzTargetReader {
     StatedKeys stated;
     for (const SetOption& set : sets_) stated.set_paths.push_back(set.path);
     stated.is_file = is_file_;
-    Document document(SourceText(source_, text_), sets_);
-    upgrade_names(document, permitted_);
+    const Document document(SourceText(source_, text_), sets_);
     stated.has_checks = document.root().find("check") != nullptr;
     stated.has_groups = document.root().find("services") != nullptr;
     if (stated.has_groups) return stated;

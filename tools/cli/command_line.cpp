@@ -5,8 +5,6 @@
 #include <array>
 #include <string_view>
 
-#include "tools/scenario/renamed.hpp"
-#include "tools/scenario/upgrade.hpp"
 #include "tools/support/style.hpp"
 #include "tools/support/suggest.hpp"
 
@@ -126,10 +124,6 @@ UsageError CommandLine::unknown_flag(const std::string& flag) const {
     for (const std::string& name : names_of(each.spec)) known.push_back(name);
   }
   const std::string name = flag.substr(0, flag.find('='));
-  const Rename* renamed = find_rename(NameKind::flag, kAnyProtocol, name);
-  if (renamed != nullptr && std::ranges::count(known, renamed->new_name) > 0) {
-    return {"CLI001", rename_message(name, renamed->new_name)};
-  }
   return {"CLI001",
           "unknown flag \"" + name + '"' + did_you_mean(nearest_or_completion(name, known))};
 }

@@ -99,7 +99,6 @@ constexpr std::array kCodes = {
                      "and the steps."},
     ScenarioCodeSpec{kMisleadingLoad,
                      "The load or the checks of a call graph are probably not the intended ones."},
-    ScenarioCodeSpec{kRenamed, "The name is from version 0.1. It still works; use the new name."},
 };
 
 }  // namespace

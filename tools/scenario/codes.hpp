@@ -77,7 +77,6 @@ inline constexpr std::string_view kNoMatchingNode = "SEM412";
 inline constexpr std::string_view kDurationHasNoEffect = "SEM413";
 inline constexpr std::string_view kUnmetPrerequisite = "SEM420";
 inline constexpr std::string_view kMisleadingLoad = "SEM421";
-inline constexpr std::string_view kRenamed = "SEM430";
 
 }  // namespace codes
 

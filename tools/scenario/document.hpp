@@ -65,8 +65,6 @@ class Document {
 
   bool has_tree() const { return has_tree_; }
   const Value& root() const { return root_; }
-  /// Allows upgrade_names() to edit the tree before it is parsed.
-  Value& mutable_root() { return root_; }
   const SourceText& source() const { return source_; }
   const std::vector<Diagnostic>& diagnostics() const { return diagnostics_; }
   std::size_t error_count() const { return error_count_; }

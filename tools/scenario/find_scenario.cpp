@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <system_error>
 
-#include "tools/scenario/upgrade.hpp"
 #include "tools/support/suggest.hpp"
 
 namespace ordeal::tools {
@@ -22,7 +21,9 @@ fs::path file_at(const fs::path& path) {
   return fs::is_regular_file(with_ending, ignored) ? with_ending : fs::path();
 }
 
-fs::path find_exact(const std::string& name, const std::vector<std::string>& folders) {
+}  // namespace
+
+fs::path find_scenario(const std::string& name, const std::vector<std::string>& folders) {
   if (name.empty()) return {};
   if (const fs::path here = file_at(name); !here.empty()) return here;
   if (fs::path(name).is_absolute()) return {};
@@ -32,17 +33,6 @@ fs::path find_exact(const std::string& name, const std::vector<std::string>& fol
     }
   }
   return {};
-}
-
-}  // namespace
-
-fs::path find_scenario(const std::string& name, const std::vector<std::string>& folders) {
-  const fs::path found = find_exact(name, folders);
-  return found.empty() ? find_exact(upgrade_scenario_path(name), folders) : found;
-}
-
-bool is_obsolete_scenario_name(const std::string& name, const std::vector<std::string>& folders) {
-  return find_exact(name, folders).empty() && !find_scenario(name, folders).empty();
 }
 
 bool is_scenario_folder(const std::string& name, const std::vector<std::string>& folders) {

@@ -10,12 +10,9 @@ namespace ordeal::tools {
 
 /// Returns the file for `name`, in which ".yaml" is optional, or an empty path if there is none.
 /// Searches the working directory, then each of `folders` (its scenarios/ subdirectory first). The
-/// first match wins. A bundled scenario is also found by its name in version 0.1.
+/// first match wins.
 std::filesystem::path find_scenario(const std::string& name,
                                     const std::vector<std::string>& folders);
-
-/// Returns true if find_scenario() finds `name` only because it is the old name of a scenario.
-bool is_obsolete_scenario_name(const std::string& name, const std::vector<std::string>& folders);
 
 /// Suggests a correction for a name that find_scenario() could not resolve: the same file name in
 /// another directory, or a similar spelling. The result is a name that find_scenario() accepts, or

@@ -18,7 +18,6 @@
 #include "tools/scenario/print.hpp"
 #include "tools/scenario/service_graph.hpp"
 #include "tools/scenario/text_values.hpp"
-#include "tools/scenario/upgrade.hpp"
 #include "tools/scenario/values.hpp"
 #include "tools/support/log.hpp"
 #include "tools/support/style.hpp"
@@ -148,7 +147,6 @@ LoadedScenario load_scenario_text(const std::string& name, const std::string& te
                                   const std::vector<SetOption>& sets) {
   Document document(SourceText(name, text), sets);
   if (!document.has_tree()) return finished(document, std::nullopt);
-  upgrade_names(document, specs);
   Scenario scenario;
   scenario.name = stem_of(name);
   scenario.location = {name, 1, 1};
@@ -198,15 +196,7 @@ LoadedScenario load_scenario(const std::string& name,
     diagnostic.message = "cannot read the file";
     return unreadable;
   }
-  LoadedScenario loaded = load_scenario_text(path, text.str(), specs, sets);
-  if (is_obsolete_scenario_name(name, folders)) {
-    Diagnostic& warning = loaded.diagnostics.emplace_back();
-    warning.severity = Severity::warning;
-    warning.code = codes::kRenamed;
-    warning.message = rename_message(name, upgrade_scenario_path(name));
-    warning.location = {path, 0, 0};
-  }
-  return loaded;
+  return load_scenario_text(path, text.str(), specs, sets);
 }
 
 }  // namespace ordeal::tools

@@ -1,3 +1,0 @@
-sim: 1
-nodes: {count: 3, run: raft}
-luck: none
