@@ -131,7 +131,7 @@ function(ordeal_library name)
   list(TRANSFORM layers STRIP)
   foreach(layer IN LISTS layers)
     file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${name}/${layer}/*.cpp)
-    list(FILTER sources EXCLUDE REGEX "tools/cli/(main|allocation_cache)\\.cpp$")
+    list(FILTER sources EXCLUDE REGEX "tools/core/cli/(main|allocation_cache)\\.cpp$")
     if(NOT sources)  # only headers
       continue()
     endif()
@@ -152,7 +152,7 @@ ordeal_library(tools ordeal::runtime ordeal::checkers ${yaml_cpp} SQLite::SQLite
   nlohmann_json::nlohmann_json backtrace)
 precompile(ordeal_protocols protocols/api/fuzz_spec.hpp protocols/api/settings.hpp protocols/api/variant.hpp
   protocols/api/world_properties.hpp sim/core/bytes.hpp sim/sync.hpp)
-precompile(ordeal_tools_run <nlohmann/json.hpp> tools/scenario/scenario.hpp)
+precompile(ordeal_tools_run <nlohmann/json.hpp> tools/core/scenario/scenario.hpp)
 if(ORDEAL_PRECOMPILE)
   foreach(layer IN ITEMS workload exec deploy scenario crash fuzz search report store cluster app learn embed cli)
     target_precompile_headers(ordeal_tools_${layer} REUSE_FROM ordeal_tools_run)
@@ -179,7 +179,7 @@ install(TARGETS ordeal_redirect EXPORT ordeal COMPONENT library)
 # spdlog and fmt are compiled in, because their shared libraries have another name in each release.
 target_include_directories(ordeal_runtime SYSTEM PRIVATE
   $<TARGET_PROPERTY:spdlog::spdlog_header_only,INTERFACE_INCLUDE_DIRECTORIES>)
-set_source_files_properties(sim/real/log.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON COMPILE_OPTIONS -O0
+set_source_files_properties(sim/log/log.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON COMPILE_OPTIONS -O0
   COMPILE_DEFINITIONS "FMT_HEADER_ONLY;SPDLOG_FMT_EXTERNAL")
 target_compile_definitions(ordeal_tools_support PRIVATE ORDEAL_VERSION="${PROJECT_VERSION}")
 
@@ -194,7 +194,7 @@ function(read_assets variable)
   set(${variable} "${all}" PARENT_SCOPE)
 endfunction()
 
-set(html tools/report/html)
+set(html tools/analysis/html)
 set(scripts events layout canvas faults arrows lanes frame legend details input save start)
 list(TRANSFORM scripts REPLACE ".+" "${html}/script/\\0.js")
 read_assets(space_time_script ${scripts})
@@ -204,14 +204,14 @@ configure_file(${html}/space_time_text.hpp.in embedded/${html}/space_time_text.h
 target_include_directories(ordeal_tools_report PRIVATE ${PROJECT_BINARY_DIR}/embedded)
 
 set(scripts common campaign recording stage panels playground start)
-list(TRANSFORM scripts REPLACE ".+" "tools/ui/assets/\\0.js")
+list(TRANSFORM scripts REPLACE ".+" "tools/commands/ui/assets/\\0.js")
 read_assets(ui_script ${scripts})
-read_assets(ui_style tools/ui/assets/ui.css)
-read_assets(ui_page tools/ui/assets/index.html)
-configure_file(tools/ui/assets.hpp.in embedded/tools/ui/assets.hpp @ONLY)
+read_assets(ui_style tools/commands/ui/assets/ui.css)
+read_assets(ui_page tools/commands/ui/assets/index.html)
+configure_file(tools/commands/ui/assets.hpp.in embedded/tools/commands/ui/assets.hpp @ONLY)
 target_include_directories(ordeal_tools_ui PRIVATE ${PROJECT_BINARY_DIR}/embedded)
 # Boost.Asio is slow to compile, and its headers are needed in only one file.
-set_source_files_properties(tools/ui/http_server.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON COMPILE_OPTIONS -O0)
+set_source_files_properties(tools/commands/ui/http_server.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON COMPILE_OPTIONS -O0)
 
 # The database drivers of `sim record` load their client libraries at run time, so only the headers are
 # needed here. Without the headers, `sim record` reports which package to install.
@@ -241,9 +241,9 @@ if(YAML_CPP_SHARED AND NOT ORDEAL_SANITIZE)
 endif()
 
 # The command is `sim`, but the target name `sim` would be confused with the library.
-add_executable(ordeal_cli tools/cli/main.cpp)
+add_executable(ordeal_cli tools/main/main.cpp)
 if(NOT ORDEAL_SANITIZE)  # AddressSanitizer has its own allocator
-  target_sources(ordeal_cli PRIVATE tools/cli/allocation_cache.cpp)
+  target_sources(ordeal_cli PRIVATE tools/main/allocation_cache.cpp)
 endif()
 set_target_properties(ordeal_cli PROPERTIES
   OUTPUT_NAME sim RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/bin)

@@ -56,7 +56,7 @@ set_source_files_properties(sim/process/traced_node.cpp PROPERTIES
 ordeal_doctests(checkers ordeal::checkers)
 target_link_libraries(ordeal_tests_checkers PRIVATE nlohmann_json::nlohmann_json)  # as an oracle
 ordeal_doctests(protocols ordeal::protocols <protocols/api/protocol_spec.hpp>)
-ordeal_doctests(tools ordeal::tools <nlohmann/json.hpp> <tools/run/run.hpp>)
+ordeal_doctests(tools ordeal::tools <nlohmann/json.hpp> <tools/core/run/run.hpp>)
 # Small histories shared by the tests of several folders.
 target_sources(ordeal_tests_tools PRIVATE checkers/canonical_histories.cpp
   checkers/canonical_transactions.cpp checkers/history_text.cpp checkers/interleave.cpp
@@ -79,8 +79,8 @@ if(NOT ORDEAL_SANITIZE)  # documents and sources do not depend on the build, and
   ordeal_test(copied_protocols unit ${CMAKE_CURRENT_SOURCE_DIR}/copied_protocols.sh)
   ordeal_test(tidy/snapshots house ${CMAKE_CURRENT_SOURCE_DIR}/tidy/snapshots.sh)
   ordeal_optional_test(browser browser unit ${CMAKE_CURRENT_SOURCE_DIR}/browser/run)
-  file(GLOB exercises RELATIVE ${PROJECT_SOURCE_DIR}/tools/exercises CONFIGURE_DEPENDS
-    ${PROJECT_SOURCE_DIR}/tools/exercises/*)
+  file(GLOB exercises RELATIVE ${PROJECT_SOURCE_DIR}/tools/course/exercises CONFIGURE_DEPENDS
+    ${PROJECT_SOURCE_DIR}/tools/course/exercises/*)
   foreach(exercise IN LISTS exercises)
     ordeal_test(exercises/${exercise} unit ${CMAKE_CURRENT_SOURCE_DIR}/exercises/run ${exercise})
     set(scripts ${CMAKE_CURRENT_SOURCE_DIR}/exercises)
@@ -91,18 +91,18 @@ if(NOT ORDEAL_SANITIZE)  # documents and sources do not depend on the build, and
   endforeach()
   ordeal_optional_test(servers exercises/go unit ${CMAKE_CURRENT_SOURCE_DIR}/exercises/go 1)
   ordeal_optional_test(servers exercises/go/all nightly ${CMAKE_CURRENT_SOURCE_DIR}/exercises/go 2 3 4 5 6 7 8)
-  set(learn ${CMAKE_CURRENT_SOURCE_DIR}/tools/learn)
+  set(learn ${CMAKE_CURRENT_SOURCE_DIR}/tools/course/learn)
   foreach(mode traced lockstep)
-    ordeal_test(tools/learn/sandbox/${mode} unit ${learn}/sandbox_isolation.sh ${mode})
+    ordeal_test(tools/course/learn/sandbox/${mode} unit ${learn}/sandbox_isolation.sh ${mode})
   endforeach()
-  ordeal_test(tools/learn/lockstep_search nightly  # for the salt, see sandbox_isolation.sh
-    sh -c "sim learn 7 --grade plain --seeds 1..1 --salt /bin/true --folder tools/exercises/07_*/solution |
+  ordeal_test(tools/course/learn/lockstep_search nightly  # for the salt, see sandbox_isolation.sh
+    sh -c "sim learn 7 --grade plain --seeds 1..1 --salt /bin/true --folder tools/course/exercises/07_*/solution |
       grep '4 of 4  search'")
-  ordeal_test(tools/learn/endless_loop nightly ${learn}/endless_loop.sh)
+  ordeal_test(tools/course/learn/endless_loop nightly ${learn}/endless_loop.sh)
 endif()
 set(schema_check ${CMAKE_CURRENT_SOURCE_DIR}/tools/schema/fixtures/schema_check.py)
 if(NOT ORDEAL_SANITIZE)
-  set(shipped scenarios tools/exercises tests/regressions)
+  set(shipped scenarios tools/course/exercises tests/regressions)
   ordeal_test(tools/schema/shipped unit ${schema_check} valid ${shipped})
   ordeal_test(tools/schema/bad_scenarios unit ${schema_check} rejected 74 tests/tools/bad_scenarios)
   ordeal_test(tools/schema/mutants nightly ${schema_check} mutants 2000 ${shipped})
@@ -164,10 +164,10 @@ if(NOT ORDEAL_SANITIZE)
   endforeach()
 endif()
 
-set(replay ${CMAKE_CURRENT_SOURCE_DIR}/tools/exec/replay.sh)
-ordeal_test(tools/exec/replay_python unit ${replay} python)
+set(replay ${CMAKE_CURRENT_SOURCE_DIR}/tools/backends/maelstrom/replay.sh)
+ordeal_test(tools/backends/maelstrom/replay_python unit ${replay} python)
 foreach(language javascript go)
-  ordeal_optional_test(servers tools/exec/replay_${language} unit ${replay} ${language})
+  ordeal_optional_test(servers tools/backends/maelstrom/replay_${language} unit ${replay} ${language})
 endforeach()
 
 ordeal_optional_test(slurm tools/slurm unit ${CMAKE_CURRENT_SOURCE_DIR}/tools/slurm.sh)
@@ -184,7 +184,7 @@ if(NOT ORDEAL_SANITIZE)
   ordeal_test(templates/install_shared unit
     ${CMAKE_COMMAND} --install ${PROJECT_BINARY_DIR} --component shared --prefix ${installed})
   ordeal_test(templates unit ${CMAKE_CTEST_COMMAND}
-    --build-and-test ${PROJECT_SOURCE_DIR}/tools/templates ${PROJECT_BINARY_DIR}/templates
+    --build-and-test ${PROJECT_SOURCE_DIR}/tools/examples/templates ${PROJECT_BINARY_DIR}/templates
     --build-generator Ninja
     --build-options -DCMAKE_PREFIX_PATH=${installed} -DCMAKE_CXX_COMPILER=${CMAKE_CXX_COMPILER}
       -DCMAKE_BUILD_TYPE=Release -UCMAKE_MAKE_PROGRAM -UCMAKE_AR -UCMAKE_RANLIB  # PATH differs in each run
@@ -194,7 +194,7 @@ if(NOT ORDEAL_SANITIZE)
     FAIL_REGULAR_EXPRESSION "CMake Warning [(]dev[)]")
   foreach(program keeper service lock tickets)  # each prints the schema of its own protocol
     ordeal_test(templates/schema/${program} unit env SIM=${PROJECT_BINARY_DIR}/templates/${program}
-      ${schema_check} valid tools/templates/${program})
+      ${schema_check} valid tools/examples/templates/${program})
     set_tests_properties(templates/schema/${program} PROPERTIES FIXTURES_REQUIRED templates)
   endforeach()
 endif()

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "checkers/formats/text.hpp"
-#include "checkers/formats/utf8.hpp"
+#include "checkers/text/utf8.hpp"
 
 namespace ordeal::checkers {
 namespace {

@@ -5,7 +5,7 @@
 
 #include "checkers/formats/edn_literals.hpp"
 #include "checkers/formats/text.hpp"
-#include "checkers/formats/utf8.hpp"
+#include "checkers/text/utf8.hpp"
 
 namespace ordeal::checkers {
 namespace {

@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "checkers/formats/edn_literals.hpp"
-#include "checkers/formats/utf8.hpp"
+#include "checkers/text/utf8.hpp"
 
 namespace ordeal::checkers {
 namespace {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <string>
 
-#include "checkers/formats/utf8.hpp"
+#include "checkers/text/utf8.hpp"
 
 namespace ordeal::checkers {
 namespace {

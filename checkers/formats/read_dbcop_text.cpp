@@ -5,7 +5,7 @@
 
 #include "checkers/formats/line_scanner.hpp"
 #include "checkers/formats/register_transactions.hpp"
-#include "checkers/formats/utf8.hpp"
+#include "checkers/text/utf8.hpp"
 
 namespace ordeal::checkers {
 namespace {

@@ -10,7 +10,7 @@
 
 #include "checkers/formats/line_scanner.hpp"
 #include "checkers/formats/operation_records.hpp"
-#include "checkers/formats/utf8.hpp"
+#include "checkers/text/utf8.hpp"
 
 namespace ordeal::checkers {
 namespace {

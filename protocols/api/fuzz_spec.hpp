@@ -1,7 +1,7 @@
 #pragma once
 // Defines `FuzzSpec`, which declares for `sim fuzz` the configurations and faults under which a
 // protocol must be correct. It states the protocol's fault model and never the location of a bug.
-// See docs/guide/27_fuzzing.md, and protocols/raft/fuzz_spec.cpp for an example.
+// See docs/how_to/fuzzing.md, and protocols/algorithms/raft/fuzz_spec.cpp for an example.
 
 #include <chrono>
 #include <cstddef>

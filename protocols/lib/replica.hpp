@@ -15,7 +15,7 @@
 //
 // A Replica<Bank> serves the requests of ServiceClient. It can be a node's program, or a member of
 // a program that has several replicas in different components. See
-// docs/guide/28_build_a_service_on_raft.md.
+// docs/tutorial/build_a_service_on_raft.md.
 
 #include <concepts>
 #include <functional>

@@ -16,7 +16,7 @@
 #include "sim/real/tls.hpp"
 
 /// Runs a protocol on real sockets, files and clocks. Functions report errors by throwing
-/// SetupError. See docs/guide/52_run_on_real_machines.md.
+/// SetupError. See docs/tutorial/run_on_real_machines.md.
 namespace ordeal::protocols::runtime {
 
 using sim::real::Address;

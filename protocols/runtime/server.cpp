@@ -12,7 +12,7 @@
 #include "sim/real/directory.hpp"
 #include "sim/real/fatal_signals.hpp"
 #include "sim/real/generations.hpp"
-#include "sim/real/log.hpp"
+#include "sim/log/log.hpp"
 
 namespace ordeal::protocols::runtime {
 namespace {

@@ -7,7 +7,7 @@
 //   1. calls ByzantineNodes::watch() before the run, and consults the result before it sends;
 //   2. calls report_misbehavior() whenever a node deviates, which shows that the fault has acted;
 //   3. lists the failpoint kMisbehaving in its ProtocolSpec. Otherwise the fault is an error.
-// See protocols/systems/pbft/adversary.hpp for an example.
+// See protocols/algorithms/pbft/adversary.hpp for an example.
 
 #include <algorithm>
 #include <map>

@@ -4,7 +4,7 @@
 
 #include "sim/real/frame_stream.hpp"
 #include "sim/real/generations.hpp"
-#include "sim/real/log.hpp"
+#include "sim/log/log.hpp"
 #include "sim/real/setup_error.hpp"
 
 namespace ordeal::sim::real {

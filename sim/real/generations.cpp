@@ -5,7 +5,7 @@
 #include <sstream>
 
 #include "sim/real/directory.hpp"
-#include "sim/real/log.hpp"
+#include "sim/log/log.hpp"
 #include "sim/real/setup_error.hpp"
 
 namespace ordeal::sim::real {

@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "tools/scenario/scenario.hpp"
+#include "tools/core/scenario/scenario.hpp"
 
 namespace ordeal::bench {
 

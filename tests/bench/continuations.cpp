@@ -2,7 +2,7 @@
 // repeatedly continued for one more second with a new seed. Two naive implementations serve as
 // baselines.
 
-#include "tools/search/continuations.hpp"
+#include "tools/analysis/explain/continuations.hpp"
 
 #include <sys/wait.h>
 #include <unistd.h>

@@ -32,7 +32,7 @@ double run_many(const char* scenario) {
 
 void bench_driven(Table& table) {
   table.rate("driven_raft", "runs/s", "target 2 k; 3 nodes, 2 s, random faults",
-             [] { return run_many("tools/templates/fuzz/short.yaml"); });
+             [] { return run_many("tools/examples/templates/fuzz/short.yaml"); });
 }
 
 }  // namespace ordeal::bench

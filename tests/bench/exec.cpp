@@ -9,9 +9,9 @@
 #include <string>
 
 #include "tests/bench/bench.hpp"
-#include "tools/exec/exec_protocol.hpp"
-#include "tools/run/run.hpp"
-#include "tools/scenario/load.hpp"
+#include "tools/backends/maelstrom/exec_protocol.hpp"
+#include "tools/core/run/run.hpp"
+#include "tools/core/scenario/load.hpp"
 
 namespace ordeal::bench {
 namespace {
@@ -69,7 +69,7 @@ double simulated_trips() {
 }
 
 bool broadcast() {
-  return run("sim: 1\nnodes: {count: 5, exec: [python3, tools/templates/python/broadcast.py]}\n"
+  return run("sim: 1\nnodes: {count: 5, exec: [python3, tools/examples/templates/python/broadcast.py]}\n"
              "clients: {count: 5}\nworkload: {kind: broadcast, rate: 20/s, final_reads: all}\n"
              "time: {run: 20s, recover: 10s}\n"
              "faults: [{every: 5s..10s, random: [partition], lasts: 2s..5s}]\n")

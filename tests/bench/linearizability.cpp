@@ -12,7 +12,7 @@
 #include "checkers/linearizability/linearizable.hpp"
 #include "tests/bench/bench.hpp"
 #include "tests/bench/object_history.hpp"
-#include "tools/report/html/history_report.hpp"
+#include "tools/analysis/html/history_report.hpp"
 
 namespace ordeal::bench {
 namespace {

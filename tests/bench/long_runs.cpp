@@ -6,8 +6,8 @@
 
 #include "protocols/registry.hpp"
 #include "tests/bench/bench.hpp"
-#include "tools/run/run.hpp"
-#include "tools/scenario/load.hpp"
+#include "tools/core/run/run.hpp"
+#include "tools/core/scenario/load.hpp"
 
 namespace ordeal::bench {
 namespace {

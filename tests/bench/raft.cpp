@@ -9,7 +9,7 @@
 #include "sim/world.hpp"
 #include "tests/bench/bench.hpp"
 #include "tests/bench/checked_raft.hpp"
-#include "tools/run/run.hpp"
+#include "tools/core/run/run.hpp"
 
 namespace ordeal::bench {
 namespace {

@@ -1,7 +1,7 @@
 // Benchmarks the shrinker on the first failing seed of every scenario that finds its expected
 // violation by random search.
 
-#include "tools/search/shrink.hpp"
+#include "tools/analysis/shrink/shrink.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -9,10 +9,10 @@
 
 #include "protocols/registry.hpp"
 #include "tests/bench/bench.hpp"
-#include "tools/report/counterexample_text.hpp"
-#include "tools/run/run.hpp"
-#include "tools/run/run_record.hpp"
-#include "tools/scenario/load.hpp"
+#include "tools/analysis/shrink/counterexample_text.hpp"
+#include "tools/core/run/run.hpp"
+#include "tools/core/run/run_record.hpp"
+#include "tools/core/scenario/load.hpp"
 
 namespace ordeal::bench {
 namespace {

@@ -7,7 +7,7 @@
 #include <sstream>
 #include <vector>
 
-#include "checkers/formats/write_jsonl.hpp"
+#include "checkers/text/write_jsonl.hpp"
 #include "checkers/linearizability/linearizable.hpp"
 #include "checkers/models/container.hpp"
 #include "tests/checkers/certified.hpp"

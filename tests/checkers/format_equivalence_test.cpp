@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "checkers/formats/write_jsonl.hpp"
+#include "checkers/text/write_jsonl.hpp"
 #include "checkers/registry/registry.hpp"
 #include "tests/checkers/read_text.hpp"
 

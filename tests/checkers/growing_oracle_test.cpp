@@ -8,7 +8,7 @@
 #include <sstream>
 #include <vector>
 
-#include "checkers/formats/write_jsonl.hpp"
+#include "checkers/text/write_jsonl.hpp"
 #include "checkers/linearizability/linearizable.hpp"
 #include "tests/checkers/certified.hpp"
 #include "tests/checkers/splitmix.hpp"

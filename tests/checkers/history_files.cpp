@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <sstream>
 
-#include "checkers/formats/write_jsonl.hpp"
+#include "checkers/text/write_jsonl.hpp"
 #include "tests/checkers/history_text.hpp"
 #include "tests/checkers/interleave.hpp"
 #include "tests/checkers/transaction_text.hpp"

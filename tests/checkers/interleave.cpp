@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <sstream>
 
-#include "checkers/formats/write_jsonl.hpp"
+#include "checkers/text/write_jsonl.hpp"
 #include "checkers/registry/certify.hpp"
 #include "checkers/registry/registry.hpp"
 #include "checkers/verify/verify.hpp"

@@ -1,4 +1,4 @@
-#include "checkers/formats/json_text.hpp"
+#include "checkers/text/json_text.hpp"
 
 #include <doctest/doctest.h>
 
@@ -6,7 +6,7 @@
 #include <sstream>
 
 #include "checkers/formats/read_history.hpp"
-#include "checkers/formats/write_jsonl.hpp"
+#include "checkers/text/write_jsonl.hpp"
 #include "tests/checkers/splitmix.hpp"
 
 namespace ordeal::checkers {

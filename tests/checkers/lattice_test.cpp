@@ -10,7 +10,7 @@
 #include <string>
 
 #include "checkers/options/observations.hpp"
-#include "checkers/registry/model_bounds.hpp"
+#include "checkers/classification/model_bounds.hpp"
 #include "checkers/registry/registry.hpp"
 #include "tests/checkers/generate_history.hpp"
 #include "tests/checkers/history_text.hpp"

@@ -8,7 +8,7 @@
 #include <sstream>
 #include <vector>
 
-#include "checkers/formats/write_jsonl.hpp"
+#include "checkers/text/write_jsonl.hpp"
 #include "checkers/linearizability/linearizable.hpp"
 #include "checkers/linearizability/register_refutation.hpp"
 #include "checkers/registry/registry.hpp"

@@ -8,7 +8,7 @@
 
 #include "checkers/core/codes.hpp"
 #include "checkers/formats/read_history.hpp"
-#include "checkers/formats/write_jsonl.hpp"
+#include "checkers/text/write_jsonl.hpp"
 #include "checkers/linearizability/linearizable.hpp"
 #include "checkers/registry/registry.hpp"
 #include "tests/checkers/certified.hpp"

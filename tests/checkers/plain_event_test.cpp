@@ -6,7 +6,7 @@
 #include <string>
 
 #include "checkers/formats/read_history.hpp"
-#include "checkers/formats/write_jsonl.hpp"
+#include "checkers/text/write_jsonl.hpp"
 #include "tests/checkers/splitmix.hpp"
 
 namespace ordeal::checkers::testing {

@@ -4,8 +4,8 @@
 #include <sstream>
 #include <vector>
 
-#include "checkers/formats/utf8.hpp"
-#include "checkers/formats/write_jsonl.hpp"
+#include "checkers/text/utf8.hpp"
+#include "checkers/text/write_jsonl.hpp"
 #include "tests/checkers/growing_file.hpp"
 
 namespace ordeal::checkers::testing {

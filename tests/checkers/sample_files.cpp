@@ -3,7 +3,7 @@
 #include <sstream>
 
 #include "checkers/formats/read_history.hpp"
-#include "checkers/formats/write_jsonl.hpp"
+#include "checkers/text/write_jsonl.hpp"
 #include "tests/checkers/recorded_sessions.hpp"
 
 namespace ordeal::checkers::testing {

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "checkers/registry/certify.hpp"
-#include "checkers/registry/model_bounds.hpp"
+#include "checkers/classification/model_bounds.hpp"
 #include "checkers/registry/registry.hpp"
 #include "checkers/transactions/check_level.hpp"
 #include "checkers/transactions/lattice.hpp"

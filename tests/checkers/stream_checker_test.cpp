@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "checkers/core/codes.hpp"
-#include "checkers/formats/event_order.hpp"
+#include "checkers/text/event_order.hpp"
 #include "checkers/linearizability/linearizable.hpp"
 #include "checkers/stream/register_window.hpp"
 #include "tests/checkers/brute_force.hpp"

@@ -12,14 +12,14 @@ foreach(document IN LISTS documents)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/${document})
   file(STRINGS ${PROJECT_SOURCE_DIR}/${document} commands REGEX "^[$] " LIMIT_COUNT 1)
   file(STRINGS ${PROJECT_SOURCE_DIR}/${document} library REGEX "^[$] .*cmake -B" LIMIT_COUNT 1)
-  if(document STREQUAL docs/guide/25_test_your_own_server.md)  # needs Redis
+  if(document STREQUAL docs/how_to/test_your_own_server.md)  # needs Redis
     ordeal_optional_test(servers ${document} document ${CMAKE_CURRENT_SOURCE_DIR}/run_document ${document})
-  elseif(document STREQUAL docs/guide/26_test_an_existing_library.md)
+  elseif(document STREQUAL docs/how_to/test_an_existing_library.md)
     ordeal_optional_test(libraries ${document} document ${CMAKE_CURRENT_SOURCE_DIR}/with_libraft
       ${CMAKE_CURRENT_SOURCE_DIR}/run_document ${document})
   elseif(document MATCHES "^(docs/guide/(09|28|52)_.*|tests/workflows/regressions.md)$")  # minutes of compilation
     ordeal_test(${document} nightly ${CMAKE_CURRENT_SOURCE_DIR}/run_document ${document})
-  elseif(document STREQUAL tests/protocols/systems/services/scenarios.md)  # the guide covers the main ones
+  elseif(document STREQUAL tests/protocols/patterns/services/scenarios.md)  # the guide covers the main ones
     ordeal_test(${document} nightly ${CMAKE_CURRENT_SOURCE_DIR}/run_document ${document})
   elseif(commands)
     ordeal_test(${document} document ${CMAKE_CURRENT_SOURCE_DIR}/run_document ${document})

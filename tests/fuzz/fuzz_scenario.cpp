@@ -9,8 +9,8 @@
 
 #include "tests/tools/scenario_protocols.hpp"
 #include "tests/tools/yaml_aliases.hpp"
-#include "tools/scenario/load.hpp"
-#include "tools/scenario/print.hpp"
+#include "tools/core/scenario/load.hpp"
+#include "tools/core/scenario/print.hpp"
 
 namespace {
 

@@ -10,11 +10,11 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent.parent
 FOLDERS = {path.parent.name: path.parent for path in ROOT.glob('protocols/**/spec.cpp')}
-# protocols/consensus has no scenarios of its own. Its mutants run the scenarios of the protocols that are built on it.
+# protocols/algorithms/consensus has no scenarios of its own. Its mutants run the scenarios of the protocols that are built on it.
 ON_CONSENSUS = sorted(name for name, folder in FOLDERS.items()
-                      if any('"protocols/consensus/' in path.read_text() for path in folder.glob('*.[ch]pp')))
+                      if any('"protocols/algorithms/consensus/' in path.read_text() for path in folder.glob('*.[ch]pp')))
 if ON_CONSENSUS:
-    FOLDERS['consensus'] = ROOT / 'protocols/consensus'
+    FOLDERS['consensus'] = ROOT / 'protocols/algorithms/consensus'
 PROTOCOLS = sorted(FOLDERS)
 # Code that describes, observes or uses the protocol is not mutated.
 NOT_PROTOCOL = {'client', 'properties', 'oracle', 'blocking', 'spec', 'events', 'facts', 'messages', 'options', 'rules',

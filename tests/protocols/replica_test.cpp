@@ -1,7 +1,7 @@
 // Tests replicated services on both consensus algorithms, with two groups on the same three nodes.
 #include <doctest/doctest.h>
 
-#include "protocols/consensus/group.hpp"
+#include "protocols/algorithms/consensus/group.hpp"
 
 namespace ordeal::tests::replica {
 namespace {

@@ -11,19 +11,19 @@
 #include <fstream>
 #include <sstream>
 
-#include "protocols/atomic_commit/spec.hpp"
-#include "protocols/gossip/spec.hpp"
-#include "protocols/isolation/spec.hpp"
-#include "protocols/paxos/spec.hpp"
-#include "protocols/primary_backup/spec.hpp"
-#include "protocols/raft/spec.hpp"
+#include "protocols/algorithms/atomic_commit/spec.hpp"
+#include "protocols/algorithms/gossip/spec.hpp"
+#include "protocols/algorithms/isolation/spec.hpp"
+#include "protocols/algorithms/paxos/spec.hpp"
+#include "protocols/algorithms/primary_backup/spec.hpp"
+#include "protocols/algorithms/raft/spec.hpp"
 #include "protocols/registry.hpp"
 #include "protocols/systems/calvin/spec.hpp"
 #include "protocols/systems/etcd/spec.hpp"
 #include "protocols/systems/kafka/spec.hpp"
 #include "protocols/systems/sharded_store/spec.hpp"
 #include "protocols/systems/spanner/spec.hpp"
-#include "protocols/zookeeper/spec.hpp"
+#include "protocols/systems/zookeeper/spec.hpp"
 #include "sim/core/failure.hpp"
 
 namespace ordeal::protocols {

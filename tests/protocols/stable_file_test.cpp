@@ -6,7 +6,7 @@
 #include <optional>
 #include <utility>
 
-#include "protocols/raft/snapshot_file.hpp"
+#include "protocols/algorithms/raft/snapshot_file.hpp"
 #include "sim/world.hpp"
 
 namespace ordeal::tests::stable_file {

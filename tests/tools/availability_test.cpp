@@ -1,12 +1,12 @@
 // Tests the availability metric, which is computed from the time that clients spend waiting.
 
-#include "tools/run/availability.hpp"
+#include "tools/core/run/availability.hpp"
 
 #include <doctest/doctest.h>
 
 #include "protocols/registry.hpp"
-#include "tools/run/run.hpp"
-#include "tools/scenario/load.hpp"
+#include "tools/core/run/run.hpp"
+#include "tools/core/scenario/load.hpp"
 
 namespace ordeal::tools {
 namespace {

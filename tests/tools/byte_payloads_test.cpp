@@ -8,7 +8,7 @@
 #include "sim/core/unicode.hpp"
 #include "sim/net/segment.hpp"
 #include "tests/tools/cli_fixtures.hpp"
-#include "tools/cli/ordeal.hpp"
+#include "tools/package/ordeal.hpp"
 
 namespace bytes_test {
 namespace {

@@ -1,6 +1,6 @@
 // Tests Lamport and vector clocks against the figures in "Distributed Systems for Practitioners"
 // and against the causal links recorded in traces.
-#include "tools/report/causality.hpp"
+#include "tools/analysis/export/causality.hpp"
 
 #include <doctest/doctest.h>
 
@@ -9,9 +9,9 @@
 
 #include "protocols/registry.hpp"
 #include "tests/scale.hpp"
-#include "tools/report/trace_text.hpp"
-#include "tools/run/run.hpp"
-#include "tools/scenario/load.hpp"
+#include "tools/commands/trace/trace_text.hpp"
+#include "tools/core/run/run.hpp"
+#include "tools/core/scenario/load.hpp"
 
 namespace ordeal::tests {
 namespace {

@@ -7,7 +7,7 @@
 
 #include "checkers/history/history.hpp"
 #include "checkers/registry/registry.hpp"
-#include "tools/report/html/history_report.hpp"
+#include "tools/analysis/html/history_report.hpp"
 
 namespace diagram_test {
 

@@ -5,8 +5,8 @@
 #include <nlohmann/json.hpp>
 
 #include "tests/tools/cli_fixtures.hpp"
-#include "tools/report/check_report.hpp"
-#include "tools/run/certificate_text.hpp"
+#include "tools/analysis/html/check_report.hpp"
+#include "tools/core/run/certificate_text.hpp"
 
 namespace cli_test {
 namespace {

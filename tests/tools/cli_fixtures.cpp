@@ -12,7 +12,7 @@
 #include <utility>
 
 #include "sim/world.hpp"
-#include "tools/cli/cli.hpp"
+#include "tools/core/cli/cli.hpp"
 
 namespace cli_test {
 

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "protocols/api/protocol_spec.hpp"
-#include "tools/support/style.hpp"
+#include "tools/core/support/style.hpp"
 
 namespace cli_test {
 

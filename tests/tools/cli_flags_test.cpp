@@ -7,14 +7,14 @@
 #include <sstream>
 
 #include "tests/tools/cli_fixtures.hpp"
-#include "tools/app/counterexample_file.hpp"
-#include "tools/cli/cli.hpp"
-#include "tools/cli/commands.hpp"
-#include "tools/cli/run_flags.hpp"
-#include "tools/cli/usage.hpp"
-#include "tools/support/environment.hpp"
-#include "tools/support/exit_code.hpp"
-#include "tools/support/shell_quote.hpp"
+#include "tools/analysis/shrink/counterexample_file.hpp"
+#include "tools/core/cli/cli.hpp"
+#include "tools/core/cli/commands.hpp"
+#include "tools/core/cli/run_flags.hpp"
+#include "tools/core/cli/usage.hpp"
+#include "tools/core/support/environment.hpp"
+#include "tools/core/support/exit_code.hpp"
+#include "tools/core/support/shell_quote.hpp"
 
 namespace cli_test {
 namespace {

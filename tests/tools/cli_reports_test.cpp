@@ -3,7 +3,7 @@
 #include <doctest/doctest.h>
 
 #include "tests/tools/cli_fixtures.hpp"
-#include "tools/report/test_case.hpp"
+#include "tools/core/report/test_case.hpp"
 
 namespace cli_test {
 namespace {

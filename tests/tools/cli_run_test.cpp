@@ -9,7 +9,7 @@
 
 #include "protocols/registry.hpp"
 #include "tests/tools/cli_fixtures.hpp"
-#include "tools/support/style.hpp"
+#include "tools/core/support/style.hpp"
 
 namespace cli_test {
 namespace {

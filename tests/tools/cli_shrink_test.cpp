@@ -8,8 +8,8 @@
 #include <utility>
 
 #include "tests/tools/cli_fixtures.hpp"
-#include "tools/cli/cli.hpp"
-#include "tools/crash/watchdog.hpp"
+#include "tools/core/cli/cli.hpp"
+#include "tools/core/crash/watchdog.hpp"
 
 namespace cli_test {
 namespace {

@@ -5,7 +5,7 @@
 #include <sstream>
 
 #include "tests/tools/cli_fixtures.hpp"
-#include "tools/cli/commands.hpp"
+#include "tools/core/cli/commands.hpp"
 
 namespace cli_test {
 namespace {

@@ -6,7 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "tests/tools/cli_fixtures.hpp"
-#include "tools/cli/run_flags.hpp"
+#include "tools/core/cli/run_flags.hpp"
 
 namespace cli_test {
 namespace {

@@ -6,16 +6,16 @@
 #include <algorithm>
 #include <set>
 
-#include "protocols/consensus/service.hpp"
+#include "protocols/algorithms/consensus/service.hpp"
 #include "protocols/lib/key_value.hpp"
-#include "tools/fuzz/fuzzer.hpp"
-#include "tools/run/healthy_nodes.hpp"
-#include "tools/run/node_states.hpp"
-#include "tools/run/regression_conditions.hpp"
-#include "tools/scenario/load.hpp"
-#include "tools/scenario/print.hpp"
-#include "tools/search/message_faults.hpp"
-#include "tools/search/simplify.hpp"
+#include "tools/analysis/fuzz/fuzzer.hpp"
+#include "tools/core/run/healthy_nodes.hpp"
+#include "tools/core/run/node_states.hpp"
+#include "tools/core/run/regression_conditions.hpp"
+#include "tools/core/scenario/load.hpp"
+#include "tools/core/scenario/print.hpp"
+#include "tools/analysis/shrink/message_faults.hpp"
+#include "tools/analysis/shrink/simplify.hpp"
 
 namespace ordeal::tools::components_test {
 namespace {

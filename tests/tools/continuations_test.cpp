@@ -2,7 +2,7 @@
 // property at 3 s if both were heads. A quarter of all runs fail, and the time at which a failure
 // becomes inevitable is known.
 
-#include "tools/search/continuations.hpp"
+#include "tools/analysis/explain/continuations.hpp"
 
 #include <doctest/doctest.h>
 
@@ -17,8 +17,8 @@
 
 #include "protocols/api/world_properties.hpp"
 #include "sim/world.hpp"
-#include "tools/report/failure_probability_text.hpp"
-#include "tools/search/failure_probability.hpp"
+#include "tools/analysis/explain/failure_probability_text.hpp"
+#include "tools/analysis/explain/failure_probability.hpp"
 
 namespace ordeal::tools {
 namespace {

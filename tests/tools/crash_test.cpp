@@ -9,10 +9,10 @@
 #include <nlohmann/json.hpp>
 
 #include "tests/tools/cli_fixtures.hpp"
-#include "tools/crash/fatal_error.hpp"
-#include "tools/crash/output_capture.hpp"
-#include "tools/run/crash_codes.hpp"
-#include "tools/run/record_encoding.hpp"
+#include "tools/core/crash/fatal_error.hpp"
+#include "tools/core/crash/output_capture.hpp"
+#include "tools/core/run/crash_codes.hpp"
+#include "tools/core/run/record_encoding.hpp"
 
 namespace ordeal::tools {
 namespace {

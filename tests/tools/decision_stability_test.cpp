@@ -10,7 +10,7 @@
 #include "protocols/registry.hpp"
 #include "sim/faults/crash.hpp"
 #include "sim/faults/isolate.hpp"
-#include "tools/run/run.hpp"
+#include "tools/core/run/run.hpp"
 
 namespace ordeal::tools {
 namespace {

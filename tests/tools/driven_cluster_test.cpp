@@ -12,7 +12,7 @@
 
 #include "protocols/registry.hpp"
 #include "tools/embed/ordeal.h"
-#include "tools/scenario/load.hpp"
+#include "tools/core/scenario/load.hpp"
 
 namespace ordeal::tools::tests {
 namespace {

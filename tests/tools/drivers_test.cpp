@@ -10,9 +10,9 @@
 #include <csignal>
 #include <thread>
 
-#include "tools/drivers/driver.hpp"
-#include "tools/drivers/store_address.hpp"
-#include "tools/record/server_fault.hpp"
+#include "tools/backends/drivers/driver.hpp"
+#include "tools/backends/drivers/store_address.hpp"
+#include "tools/backends/record/server_fault.hpp"
 
 using namespace ordeal;
 

@@ -4,8 +4,8 @@
 
 #include <string>
 
-#include "tools/exec/requests.hpp"
-#include "tools/exec/response_field.hpp"
+#include "tools/backends/maelstrom/requests.hpp"
+#include "tools/backends/maelstrom/response_field.hpp"
 
 namespace ordeal::tools::exec_responses {
 namespace {

@@ -1,6 +1,6 @@
 // Tests looking up scenarios by name, and the precedence between local and bundled scenarios.
 
-#include "tools/scenario/find_scenario.hpp"
+#include "tools/core/scenario/find_scenario.hpp"
 
 #include <doctest/doctest.h>
 

@@ -2,8 +2,8 @@
 
 #include <string>
 
-#include "tools/fuzz/fuzzer.hpp"
-#include "tools/scenario/load.hpp"
+#include "tools/analysis/fuzz/fuzzer.hpp"
+#include "tools/core/scenario/load.hpp"
 
 namespace ordeal::tools {
 

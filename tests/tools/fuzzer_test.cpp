@@ -1,15 +1,15 @@
 // Tests that the scenarios which `sim fuzz` draws are valid, ordinary and independent of the
 // variant.
 
-#include "tools/fuzz/fuzzer.hpp"
+#include "tools/analysis/fuzz/fuzzer.hpp"
 
 #include <doctest/doctest.h>
 
 #include "protocols/registry.hpp"
 #include "sim/faults/registry.hpp"
 #include "tests/tools/fuzz_fixtures.hpp"
-#include "tools/run/run.hpp"
-#include "tools/scenario/load.hpp"
+#include "tools/core/run/run.hpp"
+#include "tools/core/scenario/load.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -6,9 +6,9 @@
 #include <map>
 
 #include "tests/tools/checked_histories.hpp"
-#include "tools/report/html/diagram_layout.hpp"
-#include "tools/support/markup.hpp"
-#include "tools/support/numbers.hpp"
+#include "tools/analysis/html/diagram_layout.hpp"
+#include "tools/core/support/markup.hpp"
+#include "tools/core/support/numbers.hpp"
 
 namespace diagram_test {
 namespace {

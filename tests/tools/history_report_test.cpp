@@ -4,7 +4,7 @@
 
 #include "tests/tools/checked_histories.hpp"
 #include "tests/tools/cli_fixtures.hpp"
-#include "tools/support/markup.hpp"
+#include "tools/core/support/markup.hpp"
 
 namespace diagram_test {
 namespace {

@@ -17,8 +17,8 @@
 
 #include "tests/scale.hpp"
 #include "tests/tools/cli_fixtures.hpp"
-#include "tools/cli/cli.hpp"
-#include "tools/support/environment.hpp"
+#include "tools/core/cli/cli.hpp"
+#include "tools/core/support/environment.hpp"
 
 namespace cli_test {
 namespace {

@@ -4,10 +4,10 @@
 #include <doctest/doctest.h>
 
 #include "protocols/registry.hpp"
-#include "tools/report/wait_graph.hpp"
-#include "tools/run/healthy_nodes.hpp"
-#include "tools/run/run.hpp"
-#include "tools/scenario/load.hpp"
+#include "tools/analysis/failure/wait_graph.hpp"
+#include "tools/core/run/healthy_nodes.hpp"
+#include "tools/core/run/run.hpp"
+#include "tools/core/scenario/load.hpp"
 
 namespace ordeal::tools {
 namespace {

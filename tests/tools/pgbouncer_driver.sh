@@ -2,7 +2,7 @@
 # The PostgreSQL driver through PgBouncer in transaction mode, where each transaction may run on another server
 # connection: every transaction gets the requested isolation level, and no setting leaks to the pool's other clients.
 set -euo pipefail
-source "$(dirname "${BASH_SOURCE[0]}")/../../tools/servers/common.sh"
+source "$(dirname "${BASH_SOURCE[0]}")/../../tools/examples/servers/common.sh"
 port=${PORT:-27530}
 pool=$((port + 1))
 PATH=$PATH:/usr/sbin:$(ls -d /usr/lib/postgresql/*/bin 2>/dev/null | tail -n 1) || true

@@ -9,8 +9,8 @@
 
 #include "protocols/registry.hpp"
 #include "sim/core/qualified_name.hpp"
-#include "tools/run/run.hpp"
-#include "tools/scenario/load.hpp"
+#include "tools/core/run/run.hpp"
+#include "tools/core/scenario/load.hpp"
 
 namespace ordeal::tools {
 namespace {

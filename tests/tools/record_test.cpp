@@ -4,10 +4,10 @@
 
 #include "tests/checkers/history_text.hpp"
 #include "tests/checkers/read_text.hpp"
-#include "tools/record/anomaly_counts.hpp"
-#include "tools/record/recording_quality.hpp"
-#include "tools/workload/line_protocol.hpp"
-#include "tools/workload/recording.hpp"
+#include "tools/backends/record/anomaly_counts.hpp"
+#include "tools/backends/record/recording_quality.hpp"
+#include "tools/core/workload/line_protocol.hpp"
+#include "tools/core/workload/recording.hpp"
 
 using namespace ordeal;
 using checkers::testing::history_of;

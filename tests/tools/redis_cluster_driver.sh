@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # The Redis driver against a cluster of three masters, given one address: it follows MOVED, and ASK while slots migrate.
 set -euo pipefail
-source "$(dirname "${BASH_SOURCE[0]}")/../../tools/servers/common.sh"
+source "$(dirname "${BASH_SOURCE[0]}")/../../tools/examples/servers/common.sh"
 need redis-server redis-server redis-server
 first=${PORT:-27540}
 ports=("$first" $((first + 1)) $((first + 2)))

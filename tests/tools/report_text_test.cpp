@@ -7,11 +7,11 @@
 #include <vector>
 
 #include "sim/core/hash.hpp"
-#include "tools/report/run_report.hpp"
-#include "tools/report/sweep_summary.hpp"
-#include "tools/report/witness_table.hpp"
-#include "tools/support/numbers.hpp"
-#include "tools/support/style.hpp"
+#include "tools/core/report/run_report.hpp"
+#include "tools/core/report/sweep_summary.hpp"
+#include "tools/core/report/witness_table.hpp"
+#include "tools/core/support/numbers.hpp"
+#include "tools/core/support/style.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -1,6 +1,6 @@
 // Tests the statistics of a run and their charts.
 
-#include "tools/run/run_metrics.hpp"
+#include "tools/core/run/run_metrics.hpp"
 
 #include <doctest/doctest.h>
 
@@ -8,8 +8,8 @@
 
 #include "tests/tools/checked_histories.hpp"
 #include "tests/tools/cli_fixtures.hpp"
-#include "tools/report/html/chart.hpp"
-#include "tools/report/metric_comparison.hpp"
+#include "tools/analysis/html/chart.hpp"
+#include "tools/analysis/html/metric_comparison.hpp"
 
 namespace ordeal::tools {
 namespace {

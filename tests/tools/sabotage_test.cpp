@@ -9,7 +9,7 @@
 
 #include "protocols/registry.hpp"
 #include "tests/tools/fuzz_fixtures.hpp"
-#include "tools/run/run.hpp"
+#include "tools/core/run/run.hpp"
 
 namespace ordeal::tools {
 namespace sabotage {

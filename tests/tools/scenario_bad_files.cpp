@@ -12,13 +12,13 @@
 #include <string>
 #include <vector>
 
-#include "protocols/systems/services/spec.hpp"
+#include "protocols/patterns/services/spec.hpp"
 #include "tests/tools/scenario_good.hpp"
 #include "tests/tools/scenario_protocols.hpp"
 #include "tests/tools/yaml_aliases.hpp"
-#include "tools/deploy/deployment_protocol.hpp"
-#include "tools/scenario/codes.hpp"
-#include "tools/scenario/load.hpp"
+#include "tools/backends/servers/deployment_protocol.hpp"
+#include "tools/core/scenario/codes.hpp"
+#include "tools/core/scenario/load.hpp"
 
 namespace scenario_test {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <doctest/doctest.h>
 
-#include "tools/scenario/difference.hpp"
+#include "tools/core/scenario/difference.hpp"
 
 namespace ordeal::tools {
 namespace {

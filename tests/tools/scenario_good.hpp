@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "tests/tools/scenario_protocols.hpp"
-#include "tools/scenario/load.hpp"
+#include "tools/core/scenario/load.hpp"
 
 namespace scenario_test {
 

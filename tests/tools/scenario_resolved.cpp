@@ -4,7 +4,7 @@
 
 #include "sim/faults/random_plan.hpp"
 #include "tests/tools/scenario_good.hpp"
-#include "tools/scenario/print.hpp"
+#include "tools/core/scenario/print.hpp"
 
 namespace scenario_test {
 namespace {

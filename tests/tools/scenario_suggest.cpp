@@ -1,6 +1,6 @@
 #include <doctest/doctest.h>
 
-#include "tools/support/suggest.hpp"
+#include "tools/core/support/suggest.hpp"
 
 namespace scenario_test {
 namespace {

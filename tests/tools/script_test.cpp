@@ -1,7 +1,7 @@
 // Tests scripts. Steps execute exactly in order for every seed, and a run that deviates ends as
 // broken, naming the step.
 
-#include "tools/run/script.hpp"
+#include "tools/core/run/script.hpp"
 
 #include <doctest/doctest.h>
 
@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "tests/tools/store_protocol.hpp"
-#include "tools/run/run.hpp"
-#include "tools/scenario/load.hpp"
+#include "tools/core/run/run.hpp"
+#include "tools/core/scenario/load.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -6,7 +6,7 @@
 #include "protocols/api/world_properties.hpp"
 #include "tests/scale.hpp"
 #include "tests/tools/shrink_fixtures.hpp"
-#include "tools/scenario/print.hpp"
+#include "tools/core/scenario/print.hpp"
 
 namespace ordeal::tools::shrink_test {
 namespace {

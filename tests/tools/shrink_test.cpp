@@ -1,7 +1,7 @@
 // Tests shrinking a failure to an ordinary scenario that fails with the same cause and in which
 // every element is necessary.
 
-#include "tools/search/shrink.hpp"
+#include "tools/analysis/shrink/shrink.hpp"
 
 #include <doctest/doctest.h>
 
@@ -11,12 +11,12 @@
 #include "sim/core/hash.hpp"
 #include "sim/trace/trace.hpp"
 #include "tests/tools/shrink_fixtures.hpp"
-#include "tools/scenario/brief.hpp"
-#include "tools/scenario/load.hpp"
-#include "tools/scenario/print.hpp"
-#include "tools/search/explicit_run.hpp"
-#include "tools/search/message_faults.hpp"
-#include "tools/search/small_cluster_search.hpp"
+#include "tools/core/scenario/brief.hpp"
+#include "tools/core/scenario/load.hpp"
+#include "tools/core/scenario/print.hpp"
+#include "tools/analysis/shrink/explicit_run.hpp"
+#include "tools/analysis/shrink/message_faults.hpp"
+#include "tools/analysis/shrink/small_cluster_search.hpp"
 
 namespace ordeal::tools::shrink_test {
 namespace {

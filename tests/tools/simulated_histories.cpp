@@ -5,8 +5,8 @@
 #include "protocols/registry.hpp"
 #include "tests/tools/simulated_objects.hpp"
 #include "tests/tools/store_protocol.hpp"
-#include "tools/run/run.hpp"
-#include "tools/scenario/load.hpp"
+#include "tools/core/run/run.hpp"
+#include "tools/core/scenario/load.hpp"
 
 namespace ordeal::tools::simulated {
 namespace {

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # slurm.sh: runs a sweep as a Slurm job array on a temporary cluster of two compute nodes, using the recipe in
-# docs/reference/ci.md. The resulting table must equal that of a local sweep.
+# docs/how_to/ci.md. The resulting table must equal that of a local sweep.
 set -euo pipefail
 for program in slurmctld slurmd sbatch; do
   if ! PATH=$PATH:/usr/sbin command -v "$program" >/dev/null; then
@@ -78,7 +78,7 @@ fi
 cd "$work/shared"
 cp "$root/scenarios/raft/all_faults.yaml" .
 # The recipe from the reference documentation.
-sed -n '/^#!\/bin\/bash$/,/^```$/{/^```$/!p}' "$root/docs/reference/ci.md" >sweep.sh
+sed -n '/^#!\/bin\/bash$/,/^```$/{/^```$/!p}' "$root/docs/how_to/ci.md" >sweep.sh
 echo 'echo "$SLURMD_NODENAME" >>nodes.txt' >>sweep.sh
 sbatch --wait sweep.sh
 [[ $(sort -u nodes.txt | xargs) == 'one two' ]]

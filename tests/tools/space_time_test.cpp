@@ -1,6 +1,6 @@
 // Tests which events a space-time diagram includes and how it renders them.
 
-#include "tools/report/html/space_time.hpp"
+#include "tools/analysis/html/space_time.hpp"
 
 #include <doctest/doctest.h>
 
@@ -8,7 +8,7 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
-#include "tools/report/html/static_diagram.hpp"
+#include "tools/analysis/html/static_diagram.hpp"
 
 namespace ordeal::tools {
 namespace {

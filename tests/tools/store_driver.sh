@@ -3,7 +3,7 @@
 # pass at the strongest isolation level. The server is then restarted and killed under load, and must lose
 # no data.
 set -euo pipefail
-source "$(dirname "${BASH_SOURCE[0]}")/../../tools/servers/common.sh"
+source "$(dirname "${BASH_SOURCE[0]}")/../../tools/examples/servers/common.sh"
 declare -A ports=([postgres]=27500 [mariadb]=27510 [redis]=27520)
 port=${PORT:-${ports[$1]}}
 heal=()

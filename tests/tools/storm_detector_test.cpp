@@ -1,6 +1,6 @@
 // Tests that traffic which grows without bound stops a run, and that heavy traffic does not.
 
-#include "tools/run/storm_detector.hpp"
+#include "tools/core/run/storm_detector.hpp"
 
 #include <doctest/doctest.h>
 

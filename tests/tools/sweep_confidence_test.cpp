@@ -1,7 +1,7 @@
 // Tests the statistical confidence given by a sweep without failures, and the evidence needed to
 // consider a failure fixed.
 
-#include "tools/report/sweep_confidence.hpp"
+#include "tools/core/report/sweep_confidence.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,7 +1,7 @@
 // Tests every workload against a correct store: its requests, how they appear in the history, and
 // that a client's requests do not depend on the other clients.
 
-#include "tools/run/workload.hpp"
+#include "tools/core/run/workload.hpp"
 
 #include <doctest/doctest.h>
 
@@ -14,10 +14,10 @@
 #include "checkers/registry/history_checker.hpp"
 #include "checkers/registry/registry.hpp"
 #include "tests/tools/store_protocol.hpp"
-#include "tools/run/check_run.hpp"
-#include "tools/run/run.hpp"
-#include "tools/scenario/load.hpp"
-#include "tools/scenario/sample.hpp"
+#include "tools/core/run/check_run.hpp"
+#include "tools/core/run/run.hpp"
+#include "tools/core/scenario/load.hpp"
+#include "tools/core/scenario/sample.hpp"
 
 namespace ordeal::tools {
 namespace {

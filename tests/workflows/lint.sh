@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Checks with actionlint the repository's workflows, those that `sim new` writes, and those in
-# docs/reference/ci.md. If shellcheck is installed, their shell steps and the action's script are checked too.
+# docs/how_to/ci.md. If shellcheck is installed, their shell steps and the action's script are checked too.
 set -euo pipefail
 if ! command -v actionlint >/dev/null; then
   echo 'SKIPPED: actionlint is not installed; conda-forge has it'
@@ -17,7 +17,7 @@ sim new python --language python >/dev/null
 mkdir own
 cp -r "$root/.github" own
 awk '/^```/ { file = "" } /^name: / { file = "own/.github/workflows/documented_" ++count ".yml" }
-  file != "" { print >file }' "$root/docs/reference/ci.md"
+  file != "" { print >file }' "$root/docs/how_to/ci.md"
 test -s own/.github/workflows/documented_2.yml
 for project in cpp copy python own; do
   git init --quiet "$project"  # actionlint finds local actions from the root of the repository

@@ -6,12 +6,12 @@
 #include <utility>
 
 #include "tools/embed/event_coverage.hpp"
-#include "tools/report/run_report.hpp"
-#include "tools/scenario/brief.hpp"
-#include "tools/scenario/load.hpp"
-#include "tools/store/run_folder.hpp"
-#include "tools/support/atomic_file.hpp"
-#include "tools/support/environment.hpp"
+#include "tools/core/report/run_report.hpp"
+#include "tools/core/scenario/brief.hpp"
+#include "tools/core/scenario/load.hpp"
+#include "tools/core/store/run_folder.hpp"
+#include "tools/core/support/atomic_file.hpp"
+#include "tools/core/support/environment.hpp"
 
 namespace ordeal::tools {
 namespace {

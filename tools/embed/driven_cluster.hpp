@@ -14,8 +14,8 @@
 
 #include "protocols/api/protocol_spec.hpp"
 #include "sim/core/stack_pool.hpp"
-#include "tools/run/run.hpp"
-#include "tools/scenario/scenario.hpp"
+#include "tools/core/run/run.hpp"
+#include "tools/core/scenario/scenario.hpp"
 
 namespace ordeal::tools {
 

@@ -3,7 +3,7 @@
 #   docker build -f tools/package/Dockerfile -t ordeal .
 #   docker run --rm -v "$PWD:/project" ordeal sim run scenarios
 #
-# To trace external programs, see the options for Docker in docs/guide/25_test_your_own_server.md.
+# To trace external programs, see the options for Docker in docs/how_to/test_your_own_server.md.
 ARG BASE=debian:12
 
 FROM ${BASE} AS build

@@ -7,7 +7,7 @@
 # - the headers that built-in protocols use from outside their folders, because `sim new --from` copies those protocols.
 cmake_policy(VERSION 3.25)
 
-set(umbrella tools/cli/ordeal.hpp)
+set(umbrella tools/package/ordeal.hpp)
 set(library "(sim|protocols|checkers|tools)/")
 
 # find_headers(OUT FILE PREFIX): sets OUT to the library headers whose paths follow PREFIX in FILE.

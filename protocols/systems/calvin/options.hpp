@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "protocols/consensus/group.hpp"
+#include "protocols/algorithms/consensus/group.hpp"
 
 namespace ordeal::protocols::calvin {
 

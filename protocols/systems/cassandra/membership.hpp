@@ -8,8 +8,8 @@
 //    the data of the leaving one, which from then on ignores requests from the old epoch.
 // 2. The pending replica has all that the leaving one acknowledged, and takes its place.
 
-#include "protocols/gossip/api.hpp"
-#include "protocols/lww_quorum/api.hpp"
+#include "protocols/algorithms/gossip/api.hpp"
+#include "protocols/algorithms/lww_quorum/api.hpp"
 #include "protocols/systems/cassandra/storage.hpp"
 #include "sim/sync.hpp"
 

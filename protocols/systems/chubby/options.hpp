@@ -1,7 +1,7 @@
 #pragma once
 // Defines the configuration of a Chubby cell and its safety rules.
 
-#include "protocols/consensus/group.hpp"
+#include "protocols/algorithms/consensus/group.hpp"
 #include "protocols/lib/fenced_files.hpp"
 
 namespace ordeal::protocols::chubby {

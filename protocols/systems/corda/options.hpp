@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "protocols/consensus/group.hpp"
+#include "protocols/algorithms/consensus/group.hpp"
 
 namespace ordeal::protocols::corda {
 

@@ -154,7 +154,7 @@ Outcome WorkloadClient::release(const std::string& name) {
   return outcome_of(session_->unlock(lock.mapped()), "not the holder");
 }
 
-// Watches; see tools/workload/watch.cpp for the operations and their results.
+// Watches; see tools/core/workload/watch.cpp for the operations and their results.
 
 Outcome WorkloadClient::change(const Operation& operation) {
   const bool deletes = operation.name == "del";

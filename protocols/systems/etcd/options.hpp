@@ -4,7 +4,7 @@
 #include <chrono>
 #include <cstdint>
 
-#include "protocols/consensus/group.hpp"
+#include "protocols/algorithms/consensus/group.hpp"
 
 namespace ordeal::protocols::etcd {
 

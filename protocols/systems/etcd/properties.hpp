@@ -14,7 +14,7 @@
 #include <vector>
 
 #include "protocols/api/world_properties.hpp"
-#include "protocols/consensus/group.hpp"
+#include "protocols/algorithms/consensus/group.hpp"
 #include "protocols/systems/etcd/events.hpp"
 
 namespace ordeal::protocols::etcd {

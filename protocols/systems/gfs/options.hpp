@@ -1,7 +1,7 @@
 #pragma once
 // Defines the configuration of a GFS or HDFS cluster and its safety rules.
 
-#include "protocols/consensus/group.hpp"
+#include "protocols/algorithms/consensus/group.hpp"
 
 namespace ordeal::protocols::gfs {
 

@@ -2,7 +2,7 @@
 // Defines the configuration of an HBase cluster and its safety rules.
 
 #include "protocols/systems/gfs/api.hpp"
-#include "protocols/zookeeper/api.hpp"
+#include "protocols/systems/zookeeper/api.hpp"
 
 namespace ordeal::protocols::hbase {
 

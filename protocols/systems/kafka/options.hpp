@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "protocols/consensus/group.hpp"
+#include "protocols/algorithms/consensus/group.hpp"
 #include "protocols/systems/kafka/messages.hpp"
 #include "protocols/systems/kafka/rules.hpp"
 #include "sim/core/node_id.hpp"

@@ -25,7 +25,7 @@
 // - A backup task starts after a fixed time, rather than near the end of a phase.
 // - A task commits into the output directory. There is no separate commit of the job.
 //
-// docs/guide/38_mapreduce_and_spark.md lists the topics that are not implemented, with reasons.
+// docs/protocols/mapreduce_and_spark.md lists the topics that are not implemented, with reasons.
 
 #include "protocols/api/protocol_spec.hpp"
 

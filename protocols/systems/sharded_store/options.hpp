@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "protocols/consensus/group.hpp"
+#include "protocols/algorithms/consensus/group.hpp"
 #include "protocols/systems/sharded_store/range_map.hpp"
 
 namespace ordeal::protocols::sharded_store {

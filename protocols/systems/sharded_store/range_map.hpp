@@ -6,7 +6,7 @@
 #include <map>
 #include <string>
 
-#include "protocols/consensus/commit.hpp"
+#include "protocols/algorithms/consensus/commit.hpp"
 
 namespace ordeal::protocols::sharded_store {
 

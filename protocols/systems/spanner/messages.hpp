@@ -1,5 +1,5 @@
 #pragma once
-// Defines Spanner's own messages; those of phase 2 are in protocols/consensus/commit.hpp. Any
+// Defines Spanner's own messages; those of phase 2 are in protocols/algorithms/consensus/commit.hpp. Any
 // message may be delayed, duplicated or lost, so every request is idempotent.
 
 #include <cstdint>
@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "protocols/consensus/commit.hpp"
+#include "protocols/algorithms/consensus/commit.hpp"
 #include "sim/core/described.hpp"
 
 namespace ordeal::protocols::spanner {

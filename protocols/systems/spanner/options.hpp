@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "protocols/consensus/group.hpp"
+#include "protocols/algorithms/consensus/group.hpp"
 
 namespace ordeal::protocols::spanner {
 

@@ -37,7 +37,7 @@
 #include <memory>
 #include <vector>
 
-#include "protocols/consensus/commit.hpp"
+#include "protocols/algorithms/consensus/commit.hpp"
 #include "protocols/systems/spanner/lease.hpp"
 #include "protocols/systems/spanner/wound_wait.hpp"
 

@@ -1,4 +1,4 @@
-#include "tools/exec/raft_messages.hpp"
+#include "tools/course/checks/raft_messages.hpp"
 
 #include <doctest/doctest.h>
 

@@ -30,7 +30,7 @@ escapes = {
     "neighbour": lambda: read("$work/in/bob/server.py"),
     "home": lambda: read("$work/home/key"),
     "salt": lambda: read("$work/salt"),
-    "solution": lambda: read("$PWD/tools/exercises/01_echo/solution/server.py"),
+    "solution": lambda: read("$PWD/tools/course/exercises/01_echo/solution/server.py"),
     "root's file": lambda: read("/etc/shadow"),
     "environment": lambda: "TEACHER" in os.environ or b"TEACHER" in read("/proc/1/environ"),
     "write": lambda: open(__file__, "a"),

@@ -1,0 +1,45 @@
+#pragma once
+// Implements the client, which coordinates its own transactions by asking each participant to
+// execute its operations and vote. The client keeps no log. If it fails, a participant takes over.
+
+#include <cstdint>
+#include <vector>
+
+#include "protocols/api/client.hpp"
+#include "protocols/api/protocol_spec.hpp"
+#include "protocols/algorithms/atomic_commit/leader.hpp"
+#include "protocols/algorithms/atomic_commit/options.hpp"
+#include "protocols/lib/retry_transaction.hpp"
+#include "sim/inbox.hpp"
+#include "sim/node.hpp"
+
+namespace ordeal::protocols::atomic_commit {
+
+class Coordinator final : public Client {
+ public:
+  /// `process` must be unique within the run.
+  Coordinator(sim::Node& machine, ProcessNumber process, const ClientOptions& client,
+              const Options& options);
+
+  /// Executes a transaction. An attempt that aborts on a lock conflict or a missing vote may be
+  /// retried until the timeout. The result is `fail` for an abort. It is `info` if the outcome is
+  /// unknown at the timeout, or if the transaction committed but some read results were lost.
+  /// REQUIRES: `operation` is a transaction.
+  Outcome perform(const Operation& operation) override;
+
+ private:
+  AttemptResult attempt(const std::vector<MicroOperation>& parts, sim::Duration deadline);
+  Decision decide(Leader& leader, const Round<Prepare>& votes, const Prepare& prepare,
+                  sim::Inbox<Phase2b>& accepted);
+  Decision commit_by_acceptors(const Prepare& prepare, sim::Inbox<Phase2b>& accepted);
+  AttemptResult committed(const std::vector<MicroOperation>& parts,
+                          const Round<Prepare>& votes) const;
+
+  sim::Node& machine_;
+  const ClientOptions client_;
+  const Options options_;
+  const std::uint64_t process_;
+  std::uint64_t begun_ = 0;
+};
+
+}  // namespace ordeal::protocols::atomic_commit

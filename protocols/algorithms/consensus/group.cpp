@@ -1,0 +1,164 @@
+#include "protocols/algorithms/consensus/group.hpp"
+
+#include <algorithm>
+#include <map>
+
+#include "protocols/api/world_properties.hpp"
+#include "protocols/algorithms/paxos/api.hpp"
+#include "protocols/algorithms/raft/api.hpp"
+
+namespace ordeal::protocols::consensus {
+namespace {
+
+raft::Options raft_options(const Group& group) {
+  raft::Options options;
+  options.servers = group.servers;
+  options.election_timeout = group.options.election_timeout;
+  options.heartbeat = group.options.heartbeat;
+  options.rpc_timeout = group.options.rpc_timeout;
+  options.snapshot_every = group.options.snapshot_every;
+  options.pre_vote = options.check_quorum = true;
+  return options;
+}
+
+paxos::Options paxos_options(const Group& group) {
+  paxos::Options options;
+  options.servers = group.servers;
+  options.prepare_quorum = options.accept_quorum = group.servers.size() / 2 + 1;
+  options.leader_timeout = group.options.election_timeout;
+  options.heartbeat = group.options.heartbeat;
+  options.round_timeout = group.options.rpc_timeout;
+  return options;
+}
+
+// Detects a state machine that is not deterministic, or that keeps replicated data outside `state`.
+class ReplicaAgreement final : public WorldProperties {
+ public:
+  ReplicaAgreement(sim::World& world, Group group)
+      : WorldProperties(world), group_(std::move(group)) {}
+
+  void before_healing() override { compare(); }
+  void finish() override { compare(); }
+
+ private:
+  void compare() {
+    std::map<rsm::Index, const rsm::AnyReplica*> first_at;
+    for (const sim::NodeId id : group_.servers) {
+      const sim::Node* node = world_.node(id).find_component(group_.component);
+      const auto* replica = node != nullptr ? node->program<rsm::AnyReplica>() : nullptr;
+      if (replica == nullptr) continue;
+      const rsm::AnyReplica* first =
+          first_at.try_emplace(replica->applied(), replica).first->second;
+      if (first == replica) continue;
+      expect(agree_, first->encoded_state() == replica->encoded_state(), [&] {
+        return first->node().name() + " and " + node->name() +
+               " applied the same commands up to index " + std::to_string(replica->applied()) +
+               " and are in different states: apply() must depend only on the command and `state`";
+      });
+    }
+  }
+
+  const Group group_;
+  const std::size_t agree_ = declare("replicas-agree", PropertyKind::always);
+};
+
+void add_missing(std::vector<std::string>& names, const std::vector<std::string>& more) {
+  for (const std::string& name : more) {
+    if (std::ranges::find(names, name) == names.end()) names.push_back(name);
+  }
+}
+
+// Declares names that occur only with one algorithm, unless the protocol uses them itself.
+void add_conditional(ProtocolSpec& spec, std::vector<std::string>& declared,
+                     std::vector<std::string> names, const std::string& algorithm) {
+  std::erase_if(names, [&](const auto& name) { return std::ranges::count(declared, name) != 0; });
+  add_missing(declared, names);
+  spec.conditional_names.push_back({names, "consensus", algorithm});
+}
+
+}  // namespace
+
+std::vector<Setting> with_settings(std::vector<Setting> own, Options& options) {
+  own.insert(
+      own.end(),
+      {Setting::choice("consensus", options.algorithm,
+                       {{"raft", Algorithm::raft}, {"paxos", Algorithm::paxos}},
+                       "the algorithm that replicates the log"),
+       Setting::timeout_range("election_timeout", options.election_timeout,
+                              "a replica starts an election after this long without hearing from "
+                              "a leader; randomized each time"),
+       Setting::timeout("consensus_heartbeat", options.heartbeat,
+                        "interval between the heartbeats of a consensus leader"),
+       Setting::timeout(
+           "consensus_timeout", options.rpc_timeout,
+           "timeout of a request between replicas; must exceed a round trip and a sync"),
+       Setting::count("snapshot_every", options.snapshot_every,
+                      "with Raft: a replica takes a snapshot after applying this many entries")
+           .tunable()});
+  return own;
+}
+
+void add_to_spec(ProtocolSpec& spec) {
+  add_conditional(spec, spec.messages,
+                  {"RequestPreVote", "RequestVote", "Vote", "AppendEntries", "AppendEntriesReply",
+                   "InstallSnapshot", "InstallSnapshotReply"},
+                  "raft");
+  add_conditional(spec, spec.failpoints,
+                  {"entry_appended_unsynced", "committed_before_reply", "vote_cast_unsynced",
+                   "vote_granted", "snapshot_taken"},
+                  "raft");
+  spec.conditional_names.push_back(
+      {{"InstallSnapshot", "InstallSnapshotReply", "snapshot_taken"}, "snapshot_every", ""});
+  add_conditional(spec, spec.messages,
+                  {"Prepare", "Promise", "Accept", "Accepted", "Learn", "Learned"}, "paxos");
+  add_conditional(spec, spec.failpoints, {"promise_unsynced", "vote_unsynced", "chosen"}, "paxos");
+  if (!spec.roles) spec.roles.emplace();
+  add_missing(*spec.roles, {"leader", "follower", "candidate", "acceptor", "proposer"});
+  if (spec.role_number.empty()) spec.role_number = "term";
+  spec.prerequisites.push_back({{"snapshot_every"}, "consensus", "raft"});
+  if (!spec.leader_condition) {
+    spec.leader_condition = [](const Settings&) { return LeaderCondition{{"proposer", "leader"}}; };
+  }
+  if (spec.watch_states) return;
+  spec.watch_states = [](sim::World& world, const StateCallback& report_state) {
+    raft::watch_states(world, report_state);
+    paxos::watch_states(world, report_state);
+  };
+}
+
+bool Group::has(sim::NodeId node) const { return std::ranges::count(servers, node) != 0; }
+
+rsm::ReplicaOptions Group::replica_options() const {
+  return options.algorithm == Algorithm::raft ? raft::replica_options(raft_options(*this))
+                                              : paxos::replica_options(paxos_options(*this));
+}
+
+rsm::RetryPolicy Group::retry_policy() const {
+  // A request takes two round trips: client to leader, and leader to followers.
+  return {.attempt_timeout = 2 * options.rpc_timeout, .backoff = options.heartbeat};
+}
+
+rsm::ServiceClient Group::client(sim::Node& machine, ProcessNumber process,
+                                 const ClientOptions& client) const {
+  rsm::RetryPolicy policy = retry_policy();
+  policy.timeout = client.timeout;
+  policy.retries = client.retries;
+  return {machine.machine().component(component), servers, policy, process};
+}
+
+rsm::ServiceClient Group::client(sim::Node& machine) const {
+  return {machine.machine().component(component), servers, retry_policy()};
+}
+
+void Group::add_properties(CombinedProperties& properties, sim::World& world) const {
+  if (options.algorithm == Algorithm::raft) {
+    properties.add(std::make_unique<raft::RaftProperties>(world, raft_options(*this), component),
+                   component);
+  } else {
+    properties.add(std::make_unique<paxos::PaxosProperties>(world, paxos_options(*this), component),
+                   component);
+  }
+  properties.add(std::make_unique<ReplicaAgreement>(world, *this), component);
+}
+
+}  // namespace ordeal::protocols::consensus

@@ -1,0 +1,227 @@
+#include "protocols/algorithms/gossip/spec.hpp"
+
+#include <charconv>
+#include <memory>
+
+#include "protocols/api/settings.hpp"
+#include "protocols/api/variant.hpp"
+#include "protocols/algorithms/gossip/client.hpp"
+#include "protocols/algorithms/gossip/peer.hpp"
+#include "protocols/algorithms/gossip/properties.hpp"
+
+namespace ordeal::protocols::gossip {
+namespace {
+
+const std::vector<Variant<Rules>>& variants() {
+  static const std::vector<Variant<Rules>> rows = {
+      {{"merge_adds",
+        "merging adds a received counter to the local one: the same increments are counted on "
+        "every merge"},
+       &Rules::merge_counters_by_max},
+      {{"remove_by_value",
+        "a remove deletes by value, so it also deletes a concurrent add of that value"},
+       &Rules::remove_observed_tags_only},
+      {{"remove_without_tombstone",
+        "a removed element leaves no tombstone: it comes back from a node that still has it"},
+       &Rules::keep_tombstones},
+      {{"wall_clock_timestamp",
+        "a write is stamped with the node's wall clock: it may be older than a value that its "
+        "writer has read"},
+       &Rules::timestamp_exceeds_replaced},
+      {{"change_without_sync",
+        "a change is acknowledged before it is synced: after a crash the node reuses sequence "
+        "numbers, and peers mistake new changes for old ones"},
+       &Rules::update_is_synced},
+      {{"apply_duplicates", "a request duplicated by the network is counted twice"},
+       &Rules::deduplicate_requests},
+      {{"no_refutation", "a suspected node does not refute the suspicion and is declared dead"},
+       &Rules::refute_suspicion},
+      {{"dead_is_final",
+        "a node declared dead stays dead, even if it announces a later incarnation"},
+       &Rules::later_incarnation_wins},
+      {{"never_probe_dead",
+        "nodes declared dead are never pinged: the two sides of a partition never reconnect"},
+       &Rules::probe_dead_members},
+      {{"no_suspicion_timeout", "a suspicion never times out, so no node is ever declared dead"},
+       &Rules::suspicion_times_out},
+      {{"order_by_id",
+        "elements inserted after the same element are ordered by ID: replicas converge, but an "
+        "insert lands at the wrong position"},
+       &Rules::newest_insert_first},
+      {{"learn_from_outages",
+        "the phi accrual detector counts an outage as a heartbeat interval: the node's next crash "
+        "is detected late"},
+       &Rules::exclude_outages_from_window},
+  };
+  return rows;
+}
+
+std::vector<Setting> settings(Options& options) {
+  return {
+      Setting::choice("type", options.type,
+                      {{"counter", DataType::counter},
+                       {"set", DataType::set},
+                       {"register", DataType::register_},
+                       {"sequence", DataType::sequence}},
+                      "the CRDT of each key: a counter (workload counter); a set (workload set, "
+                      "or register, where a write replaces the values that its node has seen "
+                      "and keeps concurrent ones); a last-writer-wins register (workload "
+                      "register); or a list (an ordered set)"),
+      Setting::duration("rumor_interval", options.rumor_interval,
+                        "how often a node gossips its recent changes to a peer; 0s: never"),
+      Setting::count("rumor_stop_count", options.rumor_stop_count,
+                     "a node stops spreading a change after this many peers already had it"),
+      Setting::duration("anti_entropy", options.anti_entropy,
+                        "how often a node compares its full state with a peer (anti-entropy); 0s: "
+                        "never"),
+      Setting::choice(
+          "detector", options.detector,
+          {{"swim", Detector::swim}, {"timeout", Detector::timeout}, {"phi", Detector::phi}},
+          "the failure detector: SWIM probes, or heartbeats with a fixed timeout "
+          "(`suspicion`) or an adaptive one (phi accrual)"),
+      Setting::count("phi", options.phi,
+                     "a node is declared dead when a live node would be silent for this long "
+                     "with probability 10^-phi"),
+      Setting::timeout("period", options.period,
+                       "how often a node pings a peer or sends heartbeats"),
+      Setting::timeout("rpc_timeout", options.rpc_timeout,
+                       "timeout for a reply; must exceed a round trip and a sync"),
+      Setting::choice("indirect_probes", options.indirect_probes,
+                      {{"0", 0}, {"1", 1}, {"2", 2}, {"3", 3}},
+                      "number of peers asked to ping an unresponsive node"),
+      Setting::timeout("suspicion", options.suspicion,
+                       "a suspected node that does not refute within this time is declared dead"),
+  };
+}
+
+std::vector<CommandSpec> commands() {
+  return {{"remove",
+           "removes the occurrences of an element that the node has seen from a set or sequence",
+           "{operator: remove, key: cart, element: 1, at: n1}",
+           {{"key"}, {"element"}, {"at", "node"}},
+           true},
+          {"insert",
+           "inserts an element into a sequence, at a position in the node's local copy",
+           "{operator: insert, key: text, element: 9, position: 2, at: n1}",
+           {{"key"}, {"element"}, {"position"}, {"at", "node"}},
+           true}};
+}
+
+std::optional<std::int64_t> number_of(const std::string& text) {
+  std::int64_t number = 0;
+  const auto [end, problem] = std::from_chars(text.data(), text.data() + text.size(), number);
+  if (problem != std::errc() || end != text.data() + text.size()) return std::nullopt;
+  return number;
+}
+
+std::string run_command(const Cluster& cluster, sim::Node& admin, const Command& command) {
+  const std::optional<std::int64_t> element = number_of(command.args.at("element"));
+  if (!element) return "element must be a number";
+  // Give each operator request a process id that no client uses.
+  const std::uint64_t process = (std::uint64_t{1} << 32) + admin.kernel().trace().count();
+  Update request{process, 1, Action::remove, command.args.at("key"), *element};
+  if (command.name == "insert") {
+    const std::optional<std::int64_t> position = number_of(command.args.at("position"));
+    if (!position || *position < 0) return "position must be a non-negative number";
+    request.action = Action::add;
+    request.position = static_cast<std::uint64_t>(*position);
+  }
+  const sim::Node* node = cluster.world.find(command.args.at("at"));
+  const auto done = admin.call(node->id(), request, std::chrono::seconds(1));
+  return done ? "" : "timeout";
+}
+
+// Returns a node's diagram rows: one per key, one for suspected members and one for dead members.
+std::vector<StateRow> state_of(const sim::World& world, const Peer& peer) {
+  std::vector<StateRow> rows;
+  for (const auto& [key, value] : peer.replica().store()) {
+    const Shown visible = Replica::visible_value(value, peer.replica().type());
+    StateRow& row = rows.emplace_back(StateRow{key, {}, 0});
+    if (visible.value) row.cells.push_back(std::to_string(*visible.value));
+    for (const std::int64_t member : visible.members) row.cells.push_back(std::to_string(member));
+  }
+  StateRow suspected{"suspected", {}, 0};
+  StateRow dead{"declared dead", {}, 0};
+  for (const auto& [member_id, member] : peer.members().members()) {
+    if (member.status.state == MemberState::alive) continue;
+    StateRow& row = member.status.state == MemberState::dead ? dead : suspected;
+    row.cells.push_back(world.node(member_id).name());
+  }
+  rows.push_back(suspected);
+  rows.push_back(dead);
+  return rows;
+}
+
+void watch_states(sim::World& world, const StateCallback& report_state) {
+  const auto report = [report_state, &world](const auto&, sim::Node& node) {
+    if (const Peer* peer = node.program<Peer>()) report_state(node, state_of(world, *peer));
+  };
+  world.watch<UpdateAcknowledged>(report);
+  world.watch<StateReceived>(report);
+  world.watch<MemberStatusChanged>(report);
+}
+
+std::vector<Prerequisite> prerequisites() {
+  return {
+      {{"workload register"}, "type", "set|register|sequence"},
+      {{"merge_adds", "workload counter"}, "type", "counter"},
+      {{"remove_by_value", "remove_without_tombstone", "workload set"}, "type", "set|sequence"},
+      {{"wall_clock_timestamp"}, "type", "register"},
+      {{"order_by_id"}, "type", "sequence"},
+      {{"rumor_stop_count"}, "rumor_interval", "!0s"},
+      {{"indirect_probes", "no_refutation", "dead_is_final", "never_probe_dead",
+        "no_suspicion_timeout"},
+       "detector",
+       "swim"},
+      {{"suspicion"}, "detector", "swim|timeout"},
+      {{"phi", "learn_from_outages"}, "detector", "phi"},
+  };
+}
+
+}  // namespace
+
+Options options_of(const Cluster& cluster) {
+  Options options = parse_settings(settings, cluster.settings);
+  options.nodes = cluster.nodes;
+  options.rules = rules_of(variants(), cluster.variant);
+  return options;
+}
+
+ProtocolSpec spec() {
+  ProtocolSpec spec;
+  spec.name = "gossip";
+  spec.about = "CRDT counters, sets and registers spread by gossip, with SWIM failure detection";
+  spec.paper =
+      "M. Shapiro and others: Conflict-free Replicated Data Types, 2011; A. Demers and others: "
+      "Epidemic Algorithms for Replicated Database Maintenance, 1987; A. Das, I. Gupta, A. "
+      "Motivala: SWIM, 2002";
+  spec.variants = variant_specs(variants());
+  spec.prerequisites = prerequisites();
+  spec.settings = setting_specs(settings);
+  spec.workloads = {"counter", "set", "register"};
+  spec.checkers = {{"counter", ""}, {"set", "set"}, {"register", ""}};  // reads may be stale
+  spec.unsupported_functions = {"cas"};
+  spec.messages = {"Update",  "Updated",  "Read", "Shown", "Rumour",  "Heard",
+                   "Compare", "Contents", "Ping", "Ack",   "AskPing", "Heartbeat"};
+  spec.conditional_names = {{{"Heartbeat"}, "detector", ""},
+                            {{"Ping", "Ack", "AskPing"}, "detector", "swim"}};
+  spec.roles.emplace();  // nodes have no roles
+  spec.failpoints = {"change_unsynced"};
+  spec.commands = commands();
+  spec.fuzz = fuzz_spec;
+  spec.boot = [](const Cluster& cluster, sim::NodeId) {
+    return sim::runs<Peer>(options_of(cluster));
+  };
+  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
+                   const ClientOptions& client) -> std::unique_ptr<Client> {
+    return std::make_unique<GossipClient>(cluster, machine, process, options_of(cluster), client);
+  };
+  spec.run_command = run_command;
+  spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
+    return std::make_unique<GossipProperties>(cluster, options_of(cluster));
+  };
+  spec.watch_states = watch_states;
+  return spec;
+}
+
+}  // namespace ordeal::protocols::gossip

@@ -1,0 +1,19 @@
+#pragma once
+// Describes the gossip protocol (CRDT replication and membership) to the test harness.
+
+#include "protocols/api/protocol_spec.hpp"
+#include "protocols/algorithms/gossip/options.hpp"
+
+namespace ordeal::protocols::gossip {
+
+/// Returns the options selected by the cluster's settings and variant.
+Options options_of(const Cluster& cluster);
+
+/// Returns the protocol descriptor: settings, variants, and factories for nodes, clients and
+/// properties.
+ProtocolSpec spec();
+
+/// Returns the configurations and faults under which the protocol must be correct.
+FuzzSpec fuzz_spec();
+
+}  // namespace ordeal::protocols::gossip

@@ -1,0 +1,175 @@
+#include "protocols/algorithms/isolation/spec.hpp"
+
+#include <algorithm>
+#include <memory>
+
+#include "protocols/api/settings.hpp"
+#include "protocols/api/variant.hpp"
+#include "protocols/algorithms/isolation/client.hpp"
+#include "protocols/algorithms/isolation/properties.hpp"
+#include "protocols/algorithms/isolation/store.hpp"
+#include "protocols/lib/state_cell.hpp"
+
+namespace ordeal::protocols::isolation {
+namespace {
+
+const std::vector<Variant<Rules>>& variants() {
+  static const std::vector<Variant<Rules>> rows = {
+      {{"unlock_after_write",
+        "a write lock is released right after the write: two transactions overwrite each other on "
+        "different keys (dirty write)"},
+       &Rules::writes_stay_locked},
+      {{"no_deadlock_detection",
+        "deadlocks are not detected: the transactions wait until one of them times out"},
+       &Rules::resolve_deadlocks},
+      {{"snapshot_moves",
+        "a read sees the latest commit instead of the transaction's snapshot: two reads see "
+        "different states"},
+       &Rules::snapshot_is_fixed},
+      {{"stale_client_snapshot",
+        "the snapshot is the last state that the client knew: serializable, but stale"},
+       &Rules::snapshot_is_latest},
+      {{"last_committer_wins",
+        "two concurrent transactions may overwrite the same version: the first update is lost"},
+       &Rules::first_committer_wins},
+      {{"forget_past_conflicts",
+        "only the committing transaction is checked for being a pivot: a pivot that has already "
+        "committed is missed"},
+       &Rules::detect_committed_pivots},
+      {{"validate_by_start_time",
+        "a transaction is validated only against those that began after it: one that began earlier "
+        "and committed meanwhile is missed"},
+       &Rules::validate_by_commit_time},
+      {{"validate_then_commit",
+        "validation and commit are not atomic: a commit between them invalidates the transaction"},
+       &Rules::atomic_validate_and_commit},
+      {{"apply_duplicate_statements", "a duplicated write request is executed again"},
+       &Rules::deduplicate_statements},
+      {{"no_idle_timeout",
+        "a transaction whose client is gone never times out and keeps its locks"},
+       &Rules::abort_idle_transactions},
+      {{"forget_outcomes",
+        "a client that retries the commit of a committed transaction gets the response that it "
+        "aborted"},
+       &Rules::outcome_is_remembered},
+      {{"commit_without_sync", "a commit is acknowledged before it is synced: a crash undoes it"},
+       &Rules::commit_is_synced},
+      {{"read_only_skips_sync",
+        "a read-only transaction does not wait for the sync: a crash undoes data that it has read"},
+       &Rules::reader_waits_for_disk},
+  };
+  return rows;
+}
+
+std::vector<Alternative<Isolation>> isolation_levels() {
+  std::vector<Alternative<Isolation>> levels;
+  levels.reserve(kIsolations.size());
+  for (const Isolation& level : kIsolations) levels.push_back({level.name, level});
+  return levels;
+}
+
+std::vector<Setting> settings(Options& options) {
+  return {
+      Setting::choice("isolation", options.isolation, isolation_levels(),
+                      "concurrency control: locking, with locks held longer at stricter levels, "
+                      "or lock-free execution with validation at commit"),
+      Setting::duration("lock_poll_timeout", options.lock_poll_timeout,
+                        "after this long the store replies that a transaction is still waiting "
+                        "for a lock"),
+      Setting::timeout("idle_timeout", options.idle_timeout,
+                       "a transaction is aborted when its client has been silent for this long"),
+      Setting::timeout("rpc_timeout", options.rpc_timeout,
+                       "a client retries after this timeout; must exceed lock_poll_timeout plus a "
+                       "round trip and a sync"),
+  };
+}
+
+// Returns the diagram rows: the committed values, and the pending writes of each active
+// transaction.
+std::vector<StateRow> state_of(const Store& store) {
+  StateRow stored{"stored", {}, 0};
+  for (const auto& [key, versions] : store.versions().all()) {
+    const Version* last = store.versions().as_of(key, kUncommitted - 1);
+    if (last != nullptr) stored.cells.push_back(state_cell(key, last->value));
+  }
+  stored.settled = stored.cells.size();
+  std::vector<StateRow> rows{stored};
+  for (const auto& [id, transaction] : store.active()) {
+    StateRow row{
+        "writes of " + std::to_string(id.incarnation) + '.' + std::to_string(id.number), {}, 0};
+    for (const auto& [key, value] : transaction.writes) row.cells.push_back(state_cell(key, value));
+    if (!row.cells.empty()) rows.push_back(row);
+  }
+  return rows;
+}
+
+void watch_states(sim::World& world, const StateCallback& report_state) {
+  const auto report = [report_state](const auto&, sim::Node& node) {
+    if (const Store* store = node.program<Store>()) report_state(node, state_of(*store));
+  };
+  world.watch<Committed>(report);
+  world.watch<Aborted>(report);
+  world.watch<Blocked>(report);
+}
+
+std::vector<Prerequisite> prerequisites() {
+  return {
+      {{"lock_poll_timeout", "unlock_after_write", "no_deadlock_detection"},
+       "isolation",
+       "read_uncommitted|read_committed|repeatable_read|two_phase_locking"},
+      {{"snapshot_moves", "last_committer_wins"}, "isolation", "snapshot|serializable_snapshot"},
+      {{"stale_client_snapshot"}, "isolation", "optimistic_by_time|snapshot|serializable_snapshot"},
+      {{"forget_past_conflicts"}, "isolation", "serializable_snapshot"},
+      {{"validate_by_start_time"}, "isolation", "optimistic_by_time"},
+      {{"validate_then_commit"},
+       "isolation",
+       "optimistic_by_version|optimistic_by_time|snapshot|serializable_snapshot"},
+  };
+}
+
+}  // namespace
+
+Options options_of(const Cluster& cluster) {
+  Options options = parse_settings(settings, cluster.settings);
+  options.rules = rules_of(variants(), cluster.variant);
+  return options;
+}
+
+ProtocolSpec spec() {
+  ProtocolSpec spec;
+  spec.name = "isolation";
+  spec.about =
+      "a single-node transactional store: isolation by locking, MVCC or optimistic validation";
+  spec.paper =
+      "K. Eswaran and others, 1976; H. Kung, J. Robinson, 1981; H. Berenson and others, 1995; M. "
+      "Cahill, U. Roehm, A. Fekete, 2008";
+  spec.variants = variant_specs(variants());
+  spec.prerequisites = prerequisites();
+  spec.settings = setting_specs(settings);
+  spec.workloads = {"list-append", "rw-register", "bank"};
+  spec.messages = {"Begin", "TransactionId", "Read", "Write", "Commit", "Answer", "Rollback"};
+  spec.roles = std::vector<std::string>{};
+  spec.validate_settings = [](const Settings&, std::size_t nodes) {
+    return nodes == 1 ? ""
+                      : "the store needs exactly one node, but there are " + std::to_string(nodes);
+  };
+  spec.fuzz = fuzz_spec;
+  spec.boot = [](const Cluster& cluster, sim::NodeId) {
+    return sim::runs<Store>(options_of(cluster));
+  };
+  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber,
+                   const ClientOptions& client) -> std::unique_ptr<Client> {
+    const Options options = options_of(cluster);
+    const bool has_dirty_reads = options.isolation.view == ReadView::in_place &&
+                                 options.isolation.read_rows == LockDuration::never;
+    return std::make_unique<TransactionClient>(cluster, machine, client, options.rpc_timeout,
+                                               has_dirty_reads);
+  };
+  spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
+    return std::make_unique<IsolationProperties>(cluster.world, options_of(cluster));
+  };
+  spec.watch_states = watch_states;
+  return spec;
+}
+
+}  // namespace ordeal::protocols::isolation

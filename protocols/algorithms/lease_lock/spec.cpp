@@ -1,0 +1,133 @@
+#include "protocols/algorithms/lease_lock/spec.hpp"
+
+#include <memory>
+
+#include "protocols/api/settings.hpp"
+#include "protocols/api/variant.hpp"
+#include "protocols/algorithms/lease_lock/client.hpp"
+#include "protocols/algorithms/lease_lock/properties.hpp"
+
+namespace ordeal::protocols::lease_lock {
+namespace {
+
+const std::vector<Variant<Rules>>& variants() {
+  static const std::vector<Variant<Rules>> rows = {
+      {{"restart_forgets_leases",
+        "a restarted or newly elected lock server grants locks immediately, while earlier holders "
+        "are still writing"},
+       &Rules::restart_waits},
+      {{"token_without_sync",
+        "a fencing token is issued before it is synced: after a crash it is issued again to "
+        "another client"},
+       &Rules::token_is_synced},
+      {{"writes_without_fence",
+        "files do not check fencing tokens: a paused lock holder overwrites its successor's write"},
+       &Rules::writes_are_fenced},
+      {{"fence_without_sync",
+        "a file's highest fencing token is kept only in memory: after a crash a stale holder can "
+        "write"},
+       &Rules::fence_is_synced},
+      {{"failover_keeps_old_timers",
+        "a lock server that becomes the leader again trusts its old lease timers: it grants a "
+        "lock that another leader has just granted"},
+       &Rules::old_timers_are_discarded},
+  };
+  return rows;
+}
+
+std::vector<Setting> settings(Options& options) {
+  return consensus::with_settings(
+      {Setting::duration("lease", options.lease,
+                         "lease duration: a lock is released automatically after this long")
+           .fixed(),
+       Setting::count(
+           "lock_servers", options.lock_servers,
+           "this many nodes, from n1 on, replicate the locks; the others store the files")},
+      options.group.options);
+}
+
+std::string validate_settings(const Settings& values, std::size_t nodes) {
+  const std::uint64_t lock_servers = parse_settings(settings, values).lock_servers;
+  if (lock_servers == 0) return "lock_servers must be at least 1";
+  if (nodes > lock_servers) return "";
+  return "at least " + std::to_string(lock_servers + 1) +
+         " nodes are needed: " + std::to_string(lock_servers) +
+         " for the locks (lock_servers), and 1 for the files";
+}
+
+Options options_of(const Cluster& cluster) {
+  Options options = parse_settings(settings, cluster.settings);
+  options.rules = rules_of(variants(), cluster.variant);
+  for (const sim::NodeId node : cluster.nodes) {
+    const bool is_lock_server = options.group.servers.size() < options.lock_servers;
+    (is_lock_server ? options.group.servers : options.file_servers).push_back(node);
+  }
+  return options;
+}
+
+std::unique_ptr<Properties> properties_of(const Cluster& cluster) {
+  const consensus::Group group = options_of(cluster).group;
+  auto properties = std::make_unique<CombinedProperties>();
+  properties->add(std::make_unique<LockProperties>(cluster.world, group.servers));
+  properties->add(std::make_unique<fenced_files::FileProperties>(cluster.world));
+  group.add_properties(*properties, cluster.world);
+  return properties;
+}
+
+// Reports each lock's holder and token, and each file's value and token, for display.
+void watch_states(sim::World& world, const StateCallback& report_state) {
+  using Holders = std::map<std::string, Granted>;
+  const auto holders = std::make_shared<Holders>();
+  const auto report_holders = [report_state, holders](const sim::Node& server) {
+    std::vector<StateRow> rows;
+    for (const auto& [lock, granted] : *holders) {
+      rows.push_back({lock + " held by process", {std::to_string(granted.holder)}});
+      rows.push_back({lock + " token", {std::to_string(granted.token)}});
+    }
+    report_state(server, rows);
+  };
+  world.watch<Granted>([=](const Granted& event, sim::Node& server) {
+    (*holders)[event.lock] = event;
+    report_holders(server);
+  });
+  world.watch<LockReleased>([=](const LockReleased& event, sim::Node& server) {
+    const auto held = holders->find(event.lock);
+    if (held != holders->end() && held->second.token == event.token) holders->erase(held);
+    report_holders(server);
+  });
+  fenced_files::watch_states(world, report_state);
+}
+
+}  // namespace
+
+ProtocolSpec spec() {
+  ProtocolSpec spec;
+  spec.name = "lease_lock";
+  spec.about = "a lock service with leases, and fencing tokens to reject stale lock holders";
+  spec.paper =
+      "C. Gray, D. Cheriton: Leases: An Efficient Fault-Tolerant Mechanism for Distributed File "
+      "Cache Consistency, 1989";
+  spec.variants = variant_specs(variants());
+  spec.settings = setting_specs(settings);
+  spec.workloads = {"lock"};
+  spec.prerequisites = {{{"failover_keeps_old_timers"}, "lock_servers", "!1"}};
+  spec.messages = {"Acquire",  "Grant",   "Release",   "Released",
+                   "ReadFile", "Content", "WriteFile", "Written"};
+  spec.validate_settings = validate_settings;
+  spec.fuzz = fuzz_spec;
+  spec.boot = [](const Cluster& cluster, sim::NodeId node) {
+    const Options options = options_of(cluster);
+    return options.group.has(node) ? sim::runs<LockServer>(options)
+                                   : sim::runs<fenced_files::FileServer>(options.rules);
+  };
+  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
+                   const ClientOptions& client) -> std::unique_ptr<Client> {
+    return std::make_unique<LockClient>(machine, process, options_of(cluster), client);
+  };
+  spec.properties = properties_of;
+  spec.watch_states = watch_states;
+  consensus::add_to_spec(spec);
+  return spec;
+}
+
+}  // namespace ordeal::protocols::lease_lock

@@ -1,0 +1,100 @@
+#pragma once
+// Checks the guarantees of the store (DeCandia et al. 2007; Preguica et al. 2010) from outside the
+// nodes. Causality between writes is derived from the writes that each client had seen, not from
+// version vectors or timestamps, which are under test.
+
+#include <cstdint>
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "protocols/api/protocol_spec.hpp"
+#include "protocols/api/world_properties.hpp"
+#include "protocols/algorithms/lww_quorum/events.hpp"
+#include "protocols/algorithms/lww_quorum/peer.hpp"
+
+namespace ordeal::protocols::lww_quorum {
+
+class StoreProperties final : public WorldProperties {
+ public:
+  /// Watches the cluster's nodes and clients. REQUIRES: they have not started yet.
+  StoreProperties(const Cluster& cluster, const Options& options);
+
+  void before_healing() override { healed_at_ = world_.now(); }
+  void check_liveness() override;
+  void finish() override;
+
+ private:
+  /// A bitset of one key's writes, indexed like `Key::writes`.
+  using CausalPast = std::vector<std::uint64_t>;
+  /// The observed state of one write, which no crash can affect.
+  struct Write {
+    WriteId id;
+    CausalPast past;  // all causally preceding writes
+    bool has_version = false;
+    Version version;                   // valid if `has_version`
+    std::uint64_t creation_order = 0;  // order of creation among all versions
+  };
+  struct Key {
+    std::vector<Write> writes;  // in invocation order
+    std::map<WriteId, std::size_t> indices;
+    std::size_t acknowledged = kNone;  // the last acknowledged write
+    // The writes that each replica has acknowledged as durable, without superseded ones.
+    std::map<sim::NodeId, std::set<std::size_t>> promised;
+    std::set<std::size_t> purged;  // tombstones that some replica has purged
+    std::map<sim::NodeId, std::set<std::size_t>> tombstones;  // all that each replica ever stored
+  };
+  static constexpr std::size_t kNone = ~std::size_t{0};
+
+  void on_write_invoked(const WriteInvoked& event);
+  void on_version_created(const VersionCreated& event, sim::Node& node);
+  void on_acknowledged(const Acknowledged& event, sim::Node& node);
+  void on_read_quorum(const ReadQuorumReached& event, sim::Node& node);
+  void on_version_added(const VersionAdded& event, sim::Node& replica);
+  void on_version_replaced(const VersionReplaced& event, sim::Node& replica);
+  void on_versions_stored(const VersionsStored& event, sim::Node& replica);
+  void on_tombstones_purged(const TombstonesPurged& event, const sim::Node& replica);
+  void check_dot(const Key& key, std::size_t index);
+  void check_promises(const std::string& name, sim::NodeId replica);
+  bool is_overdue(sim::Duration round) const;
+  void check_convergence(const std::string& name);
+  void watch_sometimes();
+
+  bool follows(const Key& key, std::size_t later, std::size_t earlier) const;
+  bool supersedes(const Key& key, std::size_t by, std::size_t loser) const;
+  bool may_discard(const Key& key, std::size_t loser, std::size_t by) const;
+  bool has_promised(const Key& key, sim::NodeId replica, std::size_t index) const;
+  /// Returns the index of the write in `key.writes`, or `kNone` if no client invoked it.
+  std::size_t index_of(const Key& key, const WriteId& id) const;
+  std::string text(const Key& key, std::size_t index) const;
+
+  const Options options_;
+  const Precedence precedence_;
+  const Ring ring_;
+  std::size_t write_quorum_reached_;
+  std::size_t replica_acks_are_durable_;
+  std::size_t siblings_are_not_lost_;
+  std::size_t newest_timestamp_wins_;
+  std::size_t causal_order_respected_;
+  std::size_t dots_are_unique_;
+  std::size_t quorums_intersect_;
+  std::size_t value_was_written_;
+  std::size_t keys_only_on_replicas_;
+  std::size_t no_resurrection_;
+  std::size_t replicas_converge_;
+  std::size_t hints_are_handed_off_;
+  std::size_t siblings_observed_;
+
+  sim::Time last_write_at_{};
+  sim::Time healed_at_{};
+  std::uint64_t versions_created_ = 0;
+  std::map<std::string, Key> keys_;
+  std::map<Dot, WriteId> dots_;
+  /// Maps each read in progress (coordinator, read number) to the last write acknowledged before it
+  /// began.
+  std::map<std::pair<sim::NodeId, std::uint64_t>, std::size_t> reads_;
+};
+
+}  // namespace ordeal::protocols::lww_quorum

@@ -1,0 +1,154 @@
+#include "protocols/algorithms/nakamoto/spec.hpp"
+
+#include <algorithm>
+#include <memory>
+
+#include "protocols/api/settings.hpp"
+#include "protocols/api/variant.hpp"
+#include "protocols/algorithms/nakamoto/properties.hpp"
+
+namespace ordeal::protocols::nakamoto {
+namespace {
+
+const std::vector<Variant<Rules>>& variants() {
+  static const std::vector<Variant<Rules>> rows = {
+      {{"first_chain_wins", "a miner never switches to a longer branch: a fork lasts forever"},
+       &Rules::longest_chain_wins},
+      {{"reject_large_blocks",
+        "a miner rejects a valid block with more than three payments: the chain splits"},
+       &Rules::large_blocks_are_valid},
+      {{"spend_twice",
+        "a payment stays pending after a block has included it: its coin is spent again"},
+       &Rules::coin_is_spent_once},
+      {{"drop_orphaned_payments",
+        "the payments of a replaced block are not mined again: a confirmed payment is lost"},
+       &Rules::orphaned_payments_return},
+  };
+  return rows;
+}
+
+std::vector<Setting> settings(Options& options) {
+  using enum Options::HeadStart;
+  return {
+      Setting::timeout("block_interval", options.block_interval,
+                       "the mean time between two blocks of all miners together"),
+      Setting::count("confirmations", options.confirmations,
+                     "a payment is confirmed once it is this many blocks deep"),
+      Setting::choice("attacker", options.attacker_percent,
+                      {{"none", 0},
+                       {"10%", 10},
+                       {"15%", 15},
+                       {"20%", 20},
+                       {"25%", 25},
+                       {"30%", 30},
+                       {"35%", 35},
+                       {"40%", 40},
+                       {"45%", 45},
+                       {"60%", 60}},
+                      "the hash power of the last node, which then attempts double spends"),
+      Setting::choice("head_start", options.head_start, {{"mined", mined}, {"expected", expected}},
+                      "while the merchant waits, the attacker mines for the actual time, or for "
+                      "the expected time as in the paper's calculation"),
+  };
+}
+
+Options options_of(const Cluster& cluster) {
+  Options options = parse_settings(settings, cluster.settings);
+  options.miners = cluster.nodes;
+  options.rules = rules_of(variants(), cluster.variant);
+  return options;
+}
+
+std::string validate(const Settings& values, std::size_t nodes) {
+  const Options options = parse_settings(settings, values);
+  return options.attacker_percent > 0 && nodes < 2 ? "an attacker needs a second node" : "";
+}
+
+// `add x 7` pays with coin 7 and waits for the confirmation. `read x` lists the confirmed payments.
+class Wallet final : public Client {
+ public:
+  Wallet(sim::Node& machine, ProcessNumber process, Options options, sim::Duration timeout)
+      : machine_(machine),
+        options_(std::move(options)),
+        timeout_(timeout),
+        next_(static_cast<std::size_t>(process - 1)) {}
+
+  Outcome perform(const Operation& operation) override {
+    const bool is_read = operation.function == Function::read;
+    if (operation.key != "x") return Outcome::failed("the ledger has only the key x");
+    if (!is_read && is_attackers(operation.value))
+      return Outcome::failed("the coin is the attacker's");
+    const sim::Node* chosen = machine_.world().find(operation.through);
+    const sim::Duration deadline = machine_.clock().monotonic() + timeout_;
+    while (machine_.clock().monotonic() < deadline) {
+      const sim::NodeId miner =
+          chosen ? chosen->id() : options_.miners[next_ % options_.miners.size()];
+      const sim::Duration limit = std::min(timeout_ / 4, deadline - machine_.clock().monotonic());
+      const auto response = is_read ? machine_.call(miner, Read{}, limit)
+                                    : machine_.call(miner, Pay{operation.value}, limit);
+      if (response && (is_read || !response->coins.empty())) {
+        Outcome outcome = Outcome::ok();
+        if (is_read) outcome.values = response->coins;
+        outcome.served_by = machine_.world().node(miner).name();
+        return outcome;
+      }
+      if (!response) ++next_;
+      machine_.sleep(std::min(options_.block_interval, timeout_ / 4));
+    }
+    return is_read ? Outcome::failed("timeout") : Outcome::in_doubt("timeout");
+  }
+
+ private:
+  sim::Node& machine_;
+  const Options options_;
+  const sim::Duration timeout_;
+  std::size_t next_;
+};
+
+void watch_chains(sim::World& world, const StateCallback& report) {
+  world.watch<TipChanged>([report](const TipChanged&, sim::Node& node) {
+    constexpr std::uint64_t kShownMax = 6;
+    const Chain& chain = node.program<Miner>()->chain();
+    StateRow row{"chain", {}};
+    for (auto height = chain.height() - std::min(chain.height(), kShownMax);
+         height < chain.height(); ++height) {
+      std::string cell = chain.at(height + 1).id();
+      for (const Coin coin : chain.at(height + 1).coins) cell += '+' + std::to_string(coin);
+      row.cells.push_back(cell);
+    }
+    report(node, {{"height", {std::to_string(chain.height())}}, row});
+  });
+}
+
+}  // namespace
+
+ProtocolSpec spec() {
+  ProtocolSpec spec;
+  spec.name = "nakamoto";
+  spec.about = "Nakamoto consensus: proof of work, the longest chain, forks and double spends";
+  spec.paper = "S. Nakamoto: Bitcoin: A Peer-to-Peer Electronic Cash System, 2008";
+  spec.variants = variant_specs(variants());
+  spec.settings = setting_specs(settings);
+  spec.prerequisites = {{{"head_start"}, "attacker", ""}};
+  spec.validate_settings = validate;
+  spec.workloads = {"set"};
+  spec.unsupported_functions = {"remove"};
+  spec.checkers = {{"set", ""}};  // Any confirmation can be undone.
+  spec.roles = {"miner", "attacker"};
+  spec.messages = {"Blocks", "GetBlocks", "Payment", "Pay", "Read", "Confirmed"};
+  spec.fuzz = fuzz_spec;
+  spec.boot = [](const Cluster& cluster, sim::NodeId) {
+    return sim::runs<Miner>(options_of(cluster));
+  };
+  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
+                   const ClientOptions& client) -> std::unique_ptr<Client> {
+    return std::make_unique<Wallet>(machine, process, options_of(cluster), client.timeout);
+  };
+  spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
+    return std::make_unique<ChainProperties>(cluster.world, options_of(cluster));
+  };
+  spec.watch_states = watch_chains;
+  return spec;
+}
+
+}  // namespace ordeal::protocols::nakamoto

@@ -1,0 +1,207 @@
+#include "protocols/algorithms/paxos/properties.hpp"
+
+#include <algorithm>
+
+#include "protocols/lib/session_table.hpp"
+
+namespace ordeal::protocols::paxos {
+namespace {
+
+bool is_same(const Proposal& a, const Proposal& b) {
+  return sim::hash_of(a.decree) == sim::hash_of(b.decree);
+}
+
+}  // namespace
+
+PaxosProperties::PaxosProperties(sim::World& world, const Options& options, std::string component)
+    : WorldProperties(world),
+      component_(std::move(component)),
+      servers_(options.servers),
+      accept_quorum_(options.accept_quorum),
+      one_value_is_chosen_(declare("one-value-is-chosen", PropertyKind::always)),
+      chosen_value_is_stable_(declare("chosen-value-is-stable", PropertyKind::always)),
+      value_was_requested_(declare("value-was-requested", PropertyKind::always)),
+      ballots_are_unique_(declare("ballots-are-unique", PropertyKind::always)),
+      promises_are_kept_(declare("promises-are-kept", PropertyKind::always)),
+      votes_are_remembered_(declare("votes-are-remembered", PropertyKind::always)),
+      chosen_is_applied_(declare("chosen-is-applied", PropertyKind::always)),
+      states_agree_(declare("states-agree", PropertyKind::always)),
+      all_nodes_learn_(declare("all-nodes-learn", PropertyKind::eventually)),
+      leader_changed_(declare("leader-changed", PropertyKind::sometimes)),
+      proposer_preempted_(declare("proposer-preempted", PropertyKind::sometimes)),
+      value_adopted_(declare("value-adopted", PropertyKind::sometimes)),
+      gap_filled_(declare("gap-filled", PropertyKind::sometimes)),
+      command_chosen_twice_(declare("command-chosen-twice", PropertyKind::sometimes)),
+      read_under_lease_(declare("read-under-lease", PropertyKind::sometimes)) {
+  watch_events();
+}
+
+void PaxosProperties::watch_events() {
+  world_.watch<CommandReceived>(component_, [this](const CommandReceived& event, sim::Node&) {
+    requested_.insert(sim::hash_of(event.command));
+  });
+  world_.watch<BallotStarted>(component_, [this](const BallotStarted& event, sim::Node& node) {
+    on_ballot_started(event, node);
+  });
+  world_.watch<Promised>(
+      component_, [this](const Promised& event, sim::Node& node) { on_promised(event, node); });
+  world_.watch<Accepting>(
+      component_, [this](const Accepting& event, sim::Node& node) { on_accepting(event, node); });
+  world_.watch<Proposed>(
+      component_, [this](const Proposed& event, sim::Node& node) { on_proposed(event, node); });
+  world_.watch<Voted>(component_,
+                      [this](const Voted& event, sim::Node& node) { on_voted(event, node); });
+  world_.watch<Applied>(component_,
+                        [this](const Applied& event, sim::Node& node) { on_applied(event, node); });
+  world_.watch<BecameLeader>(component_, [this](const BecameLeader& event, sim::Node&) {
+    if (event.ballot.number > 1) held(leader_changed_);
+    if (event.unfinished > event.no_ops) held(value_adopted_);
+    if (event.no_ops > 0) held(gap_filled_);
+  });
+  world_.watch<rsm::Deduplicated>(
+      component_, [this](const rsm::Deduplicated&, sim::Node&) { held(command_chosen_twice_); });
+  world_.watch<Preempted>(component_,
+                          [this](const Preempted&, sim::Node&) { held(proposer_preempted_); });
+  world_.watch<ReadUnderLease>(
+      component_, [this](const ReadUnderLease&, sim::Node&) { held(read_under_lease_); });
+}
+
+// Checks that no ballot is used twice, by different proposers or by one proposer across a crash.
+void PaxosProperties::on_ballot_started(const BallotStarted& event, sim::Node& node) {
+  const auto [entry, is_new] = ballot_owners_.try_emplace(event.ballot, node.id());
+  expect(ballots_are_unique_, is_new, [&, first = entry->second] {
+    const std::string number = std::to_string(event.ballot.number);
+    if (first == node.id()) return node.name() + " began ballot " + number + " twice";
+    return world_.node(first).name() + " and " + node.name() + " both began ballot " + number;
+  });
+}
+
+// Records a promise and checks that the acceptor still remembers its earlier acceptance.
+void PaxosProperties::on_promised(const Promised& event, sim::Node& node) {
+  AcceptorHistory& history = acceptors_[node.id()];
+  history.promised = std::max(history.promised, event.ballot);
+  const Proposal* kept = server(node).acceptor().accepted(history.voted_instance);
+  const bool remembers =
+      history.voted_instance == 0 || (kept != nullptr && kept->ballot >= history.voted);
+  expect(votes_are_remembered_, remembers, [&] {
+    return node.name() + " promised " + text(event.ballot) +
+           " and has forgotten that it accepted " + text(history.voted) + " for instance " +
+           std::to_string(history.voted_instance);
+  });
+}
+
+// Checks that an acceptor keeps its promise. The check runs when the acceptance begins, because a
+// promise made during the sync already reports the accepted proposal.
+void PaxosProperties::on_accepting(const Accepting& event, sim::Node& node) {
+  const Ballot promised = acceptors_[node.id()].promised;
+  expect(promises_are_kept_, event.ballot >= promised, [&] {
+    return node.name() + " accepts " + text(event.ballot) + " after it has promised " +
+           text(promised) + " to accept nothing below it";
+  });
+}
+
+void PaxosProperties::on_proposed(const Proposed& event, sim::Node& node) {
+  const Proposal& proposal = event.proposal;
+  const sim::Payload& command = proposal.decree.command;
+  expect(value_was_requested_, !command || requested_.contains(sim::hash_of(command)), [&] {
+    return node.name() + " proposed " + text(proposal.decree) + ", which no client asked for";
+  });
+  InstanceState& state = state_of_instance(proposal.decree.instance);
+  if (state.chosen) check_later_proposal(*state.chosen, proposal);
+  state.proposals.push_back({proposal, {}});
+}
+
+void PaxosProperties::on_voted(const Voted& event, sim::Node& node) {
+  AcceptorHistory& history = acceptors_[node.id()];
+  if (event.instance >= history.voted_instance) {
+    history.voted = event.instance > history.voted_instance ? event.ballot
+                                                            : std::max(history.voted, event.ballot);
+    history.voted_instance = event.instance;
+  }
+  InstanceState& state = state_of_instance(event.instance);
+  for (ProposalVotes& votes : state.proposals) {
+    if (votes.proposal.ballot != event.ballot) continue;
+    if (std::ranges::find(votes.voters, node.id()) != votes.voters.end()) return;
+    votes.voters.push_back(node.id());
+    if (votes.voters.size() == accept_quorum_) choose(state, votes);
+    return;
+  }
+}
+
+// Records that a quorum accepted `votes`. Its value is now chosen, even if no server knows that
+// yet.
+void PaxosProperties::choose(InstanceState& state, const ProposalVotes& votes) {
+  if (!state.chosen) state.chosen = votes.proposal;
+  last_chosen_ = std::max(last_chosen_, votes.proposal.decree.instance);
+  expect(one_value_is_chosen_, is_same(*state.chosen, votes.proposal), [&] {
+    return text(*state.chosen) + " and " + text(votes.proposal) + " are both chosen for instance " +
+           std::to_string(votes.proposal.decree.instance);
+  });
+  for (const ProposalVotes& other : state.proposals)
+    check_later_proposal(*state.chosen, other.proposal);
+}
+
+void PaxosProperties::check_later_proposal(const Proposal& chosen, const Proposal& later) {
+  if (later.ballot <= chosen.ballot) return;
+  expect(chosen_value_is_stable_, is_same(chosen, later), [&] {
+    return text(chosen) + " is chosen for instance " + std::to_string(chosen.decree.instance) +
+           ", and " + text(later) + " is proposed there";
+  });
+}
+
+void PaxosProperties::on_applied(const Applied& event, sim::Node& node) {
+  for (Instance i = event.first; i <= event.last; ++i) {
+    InstanceState& state = state_of_instance(i);
+    const std::uint64_t fingerprint = server(node).learner().fingerprint(i);
+    expect(chosen_is_applied_, state.chosen.has_value(), [&] {
+      return node.name() + " applied something for instance " + std::to_string(i) +
+             ", and nothing is chosen there";
+    });
+    if (state.fingerprint == 0) state.fingerprint = fingerprint;
+    expect(states_agree_, state.fingerprint == fingerprint, [&] {
+      return node.name() + " has applied different commands up to instance " + std::to_string(i) +
+             " than the first server to reach that instance";
+    });
+  }
+}
+
+void PaxosProperties::before_healing() {
+  healed_at_ = world_.now();
+  chosen_when_healed_ = last_chosen_;
+}
+
+// Checks that every running server has caught up, which may take an election.
+void PaxosProperties::check_liveness() {
+  const bool is_overdue = world_.now() - healed_at_ >= kCatchUpTimeout;
+  for (const sim::NodeId id : servers_) {
+    const sim::Node& node = world_.node(id);
+    const sim::Node* component = node.find_component(component_);
+    const Paxos* paxos = component != nullptr ? component->program<Paxos>() : nullptr;
+    if (paxos == nullptr) continue;
+    const Instance applied = paxos->learner().applied();
+    expect_eventually(all_nodes_learn_, applied >= chosen_when_healed_, is_overdue, [&] {
+      return node.name() + " has applied the instances up to " + std::to_string(applied) +
+             ", and those up to " + std::to_string(chosen_when_healed_) +
+             " were chosen before the faults were healed";
+    });
+  }
+}
+
+PaxosProperties::InstanceState& PaxosProperties::state_of_instance(Instance instance) {
+  if (instance >= instances_.size()) instances_.resize(instance + 1);
+  return instances_[instance];
+}
+
+std::string PaxosProperties::text(const Decree& decree) const {
+  return decree.command ? decree.command.text(world_.kernel().names()) : "a no-op";
+}
+
+std::string PaxosProperties::text(const Ballot& ballot) const {
+  return "ballot " + std::to_string(ballot.number) + " of " + world_.node(ballot.proposer).name();
+}
+
+std::string PaxosProperties::text(const Proposal& proposal) const {
+  return text(proposal.decree) + " (" + text(proposal.ballot) + ")";
+}
+
+}  // namespace ordeal::protocols::paxos

@@ -1,0 +1,18 @@
+#pragma once
+// Registers Paxos with the test harness.
+
+#include "protocols/api/protocol_spec.hpp"
+#include "protocols/algorithms/paxos/paxos.hpp"
+
+namespace ordeal::protocols::paxos {
+
+/// Returns the server options for the cluster's settings and variant.
+Options options_of(const Cluster& cluster);
+
+/// Returns the protocol descriptor for Paxos.
+ProtocolSpec spec();
+
+/// Returns the configurations and faults under which the protocol must be correct.
+FuzzSpec fuzz_spec();
+
+}  // namespace ordeal::protocols::paxos

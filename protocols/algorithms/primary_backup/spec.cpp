@@ -1,0 +1,217 @@
+#include "protocols/algorithms/primary_backup/spec.hpp"
+
+#include <memory>
+#include <utility>
+
+#include "protocols/api/settings.hpp"
+#include "protocols/api/variant.hpp"
+#include "protocols/algorithms/primary_backup/properties.hpp"
+#include "protocols/algorithms/primary_backup/view_service.hpp"
+
+namespace ordeal::protocols::primary_backup {
+namespace {
+
+// The name of a node group, and of the component that its nodes run. The component keeps the role
+// `leader` of the consensus algorithm apart from that of the primary.
+constexpr const char* kViewService = "view_service";
+
+const std::vector<Variant<Rules>>& variants() {
+  static const std::vector<Variant<Rules>> rows = {
+      {{"update_without_sync",
+        "a server acknowledges an update before syncing it: a crash may lose the update"},
+       &Rules::update_is_synced},
+      {{"retry_applies_twice",
+        "a retried command is applied twice: it undoes the commands in between"},
+       &Rules::retry_applies_once},
+      {{"accept_deposed_leader",
+        "backups keep accepting updates from a deposed leader: the updates that it acknowledges "
+        "are lost"},
+       &Rules::old_view_is_refused},
+      {{"restart_in_old_view",
+        "a restarted server stays in its old view, although it has forgotten what it sent in that "
+        "view"},
+       &Rules::new_incarnation_needs_view},
+      {{"skip_unresponsive_backup",
+        "a leader stops waiting for an unresponsive backup that is still in the view: that backup "
+        "may lead the next view without acknowledged updates"},
+       &Rules::wait_until_backup_removed},
+      {{"ignore_joining_replica",
+        "a leader waits for a joining server only after the view service confirms the join: that "
+        "server may already lead, without acknowledged updates"},
+       &Rules::wait_for_joining_backup},
+      {{"promote_non_member",
+        "any server may lead the next view, even one that was not in the previous view and lacks "
+        "its updates"},
+       &Rules::primary_from_last_view},
+      {{"promote_first_backup",
+        "the first backup becomes leader instead of the most up-to-date one: with one "
+        "acknowledgment it may lack the update"},
+       &Rules::promote_most_up_to_date},
+      {{"announce_uncommitted_view",
+        "the view service's leader announces a failover before it is committed: its successor may "
+        "give the same number to another view"},
+       &Rules::view_is_committed_first},
+      {{"restart_with_stale_view",
+        "a restarted server reads the view without a read barrier: a deposed leader of the view "
+        "service makes it resume its old view"},
+       &Rules::restart_reads_latest_view},
+  };
+  return rows;
+}
+
+std::vector<Setting> settings(Options& options) {
+  std::vector<Setting> own = {
+      Setting::choice("shape", options.is_chain, {{"star", false}, {"chain", true}},
+                      "the leader sends updates to all backups (primary-backup), or each server "
+                      "forwards them to the next (chain replication)"),
+      Setting::choice("acknowledged_by", options.acknowledged_by,
+                      {{"all", AcknowledgedBy::all},
+                       {"one", AcknowledgedBy::one},
+                       {"none", AcknowledgedBy::none}},
+                      "the backups that must have a command before the client gets a reply"),
+      Setting::choice("reads", options.reads,
+                      {{"in_order", Reads::in_order}, {"tail", Reads::tail}, {"any", Reads::any}},
+                      "reads are ordered with the updates, or served from the local state of "
+                      "the chain's tail or of any server"),
+      Setting::choice("failover", options.fails_over, {{"automatic", true}, {"manual", false}},
+                      "failover is automatic, or waits for an operator to promote a server"),
+      Setting::timeout("heartbeat", options.heartbeat,
+                       "interval between a server's heartbeats to the view service"),
+      Setting::timeout("round_timeout", options.round_timeout,
+                       "an update is resent to a backup after this timeout; must exceed a round "
+                       "trip and a sync (in a chain, per server)"),
+      Setting::timeout("failure_timeout", options.failure_timeout,
+                       "a server that is silent for this long is replaced"),
+  };
+  return consensus::with_settings(std::move(own), options.consensus);
+}
+
+std::string validate_settings(const Settings& values, std::size_t) {
+  const Options options = parse_settings(settings, values);
+  if (options.is_chain && options.acknowledged_by != AcknowledgedBy::all) {
+    return "acknowledged_by needs shape: star; a chain replies when its tail has the command";
+  }
+  if (!options.is_chain && options.reads == Reads::tail) {
+    return "reads: tail needs shape: chain";
+  }
+  const bool survives_a_lost_message = options.failure_timeout > 2 * options.round_timeout;
+  return survives_a_lost_message
+             ? ""
+             : "failure_timeout must be longer than two round_timeouts, or one lost message causes "
+               "a failover";
+}
+
+consensus::Group view_service_of(const Cluster& cluster) {
+  return {kViewService, cluster.group(kViewService),
+          parse_settings(settings, cluster.settings).consensus};
+}
+
+std::shared_ptr<const sim::ProgramFactory> boot(const Cluster& cluster, sim::NodeId node) {
+  const consensus::Group view_service = view_service_of(cluster);
+  if (view_service.has(node)) return sim::runs<ViewService>(options_of(cluster), view_service);
+  return sim::runs<Server>(options_of(cluster), view_service);
+}
+
+std::unique_ptr<Client> client(const Cluster& cluster, sim::Node& machine, ProcessNumber process,
+                               const ClientOptions& client_options) {
+  const Options options = options_of(cluster);
+  const rsm::RetryPolicy policy{.timeout = client_options.timeout,
+                                .attempt_timeout = 2 * options.round_timeout,
+                                .backoff = std::chrono::milliseconds(10),
+                                .retries = client_options.retries};
+  return std::make_unique<key_value::StoreClient>(
+      rsm::ServiceClient(machine, options.servers, policy, process), "view",
+      options.reads != Reads::in_order);
+}
+
+std::unique_ptr<Properties> properties(const Cluster& cluster) {
+  auto all = std::make_unique<CombinedProperties>();
+  all->add(std::make_unique<PrimaryBackupProperties>(cluster.world, cluster.nodes));
+  view_service_of(cluster).add_properties(*all, cluster.world);
+  return all;
+}
+
+std::string run_command(const Cluster& cluster, sim::Node& admin,
+                        const protocols::Command& command) {
+  const std::string& name = command.args.at("server");
+  const consensus::Group group = view_service_of(cluster);
+  rsm::RetryPolicy policy = group.retry_policy();
+  policy.attempt_timeout += options_of(cluster).round_timeout;  // for stopping the backups
+  policy.timeout = 10 * policy.attempt_timeout;
+  rsm::ServiceClient service(admin.component(kViewService), group.servers, policy);
+  const auto view = service.call(GetView{});
+  const auto promoted =
+      view ? service.call(Promote{cluster.world.find(name)->id(), view->number}) : std::nullopt;
+  if (!promoted) return "the view service did not respond";
+  return promoted->is_done ? "" : name + " cannot lead";
+}
+
+// Reports each server's update count, view number and stored values, for diagrams.
+void watch_servers(sim::World& world, const StateCallback& report_state) {
+  const auto report = [report_state](const auto&, sim::Node& node) {
+    const Server* server = node.program<Server>();
+    if (server == nullptr) return;
+    std::vector<StateRow> rows = {
+        {"updates", {std::to_string(server->store().position())}},
+        {"view", {std::to_string(server->view().number)}},
+    };
+    for (const auto& [key, value] : server->store().snapshot().values) {
+      rows.push_back({key, {std::to_string(value)}});
+    }
+    report_state(node, rows);
+  };
+  world.watch<CommandApplied>(report);
+  world.watch<BackupUpdated>(report);
+}
+
+}  // namespace
+
+Options options_of(const Cluster& cluster) {
+  Options options = parse_settings(settings, cluster.settings);
+  options.rules = rules_of(variants(), cluster.variant);
+  options.servers = cluster.nodes;
+  return options;
+}
+
+ProtocolSpec spec() {
+  ProtocolSpec spec;
+  spec.name = "primary_backup";
+  spec.about = "primary-backup or chain replication: synchronous, semi-synchronous or asynchronous";
+  spec.paper =
+      "N. Budhiraja, K. Marzullo, F. Schneider, S. Toueg: The Primary-Backup Approach, 1993; R. "
+      "van Renesse, F. Schneider: Chain Replication, 2004";
+  spec.groups = {
+      {.name = "server", .about = "stores the data, as the primary or as a backup"},
+      {.name = kViewService,
+       .about = "decides the views by consensus",
+       .min_healthy_nodes = majority_of},
+  };
+  spec.components = [](const Settings&) { return std::vector<std::string>{kViewService}; };
+  spec.variants = variant_specs(variants());
+  spec.settings = setting_specs(settings);
+  spec.workloads = {"register"};
+  spec.commands = {{"promote",
+                    "makes the given server the leader in place of the current one",
+                    "{operator: promote, server: n2}",
+                    {{"server", "node"}}}};
+  spec.messages = {"Command", "Read", "ClientReply", "Copy",    "Update",   "Held", "Alive",
+                   "GetView", "View", "Propose",     "Promote", "Promoted", "Stop", "Standing"};
+  spec.roles = {{"leader", "backup", "outsider"}};
+  spec.failpoints = {"update_synced", "awaiting_acks", "backups_stopped"};
+  spec.role_number = "view";
+  spec.validate_settings = validate_settings;
+  spec.fuzz = fuzz_spec;
+  spec.boot = boot;
+  spec.client = client;
+  spec.run_command = run_command;
+  spec.properties = properties;
+  consensus::add_to_spec(spec);
+  spec.watch_states = [watch_logs = spec.watch_states](sim::World& world,
+                                                       const StateCallback& report_state) {
+    watch_logs(world, report_state);
+    watch_servers(world, report_state);
+  };
+  return spec;
+}
+
+}  // namespace ordeal::protocols::primary_backup

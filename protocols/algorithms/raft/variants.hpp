@@ -1,0 +1,14 @@
+#pragma once
+// Lists the deliberately broken variants of Raft.
+
+#include <vector>
+
+#include "protocols/api/variant.hpp"
+#include "protocols/algorithms/raft/raft.hpp"
+
+namespace ordeal::protocols::raft {
+
+/// Returns all variants. Each disables one rule and describes the failure that results.
+const std::vector<Variant<Rules>>& variants();
+
+}  // namespace ordeal::protocols::raft

@@ -1,4 +1,0 @@
-#pragma once
-// Exports the quorum store's consistent hashing to systems that are built on it.
-
-#include "protocols/lww_quorum/ring.hpp"  // IWYU pragma: export

@@ -1,0 +1,226 @@
+#include "protocols/patterns/data_sync/spec.hpp"
+
+#include "protocols/api/settings.hpp"
+#include "protocols/api/variant.hpp"
+#include "protocols/patterns/data_sync/application.hpp"
+#include "protocols/patterns/data_sync/broker.hpp"
+#include "protocols/patterns/data_sync/client.hpp"
+#include "protocols/patterns/data_sync/database_server.hpp"
+#include "protocols/patterns/data_sync/properties.hpp"
+#include "protocols/patterns/data_sync/relay.hpp"
+#include "protocols/patterns/data_sync/view.hpp"
+
+namespace ordeal::protocols::data_sync {
+namespace {
+
+const std::vector<Variant<Rules>>& variants() {
+  static const std::vector<Variant<Rules>> rows = {
+      {{"no_idempotency_key", "a retried write is committed again, and may undo a later write"},
+       &Rules::retry_applies_once},
+      {{"outbox_cursor",
+        "the relay reads the outbox above the last id that it published: it skips a transaction "
+        "that commits late"},
+       &Rules::outbox_deletes_by_id},
+      {{"capture_before_flush",
+        "CDC streams log records that are not durable: the views keep a change that a crash "
+        "undoes"},
+       &Rules::capture_awaits_flush},
+      {{"confirm_before_publish",
+        "the relay confirms changes before it publishes them: its crash loses them"},
+       &Rules::confirm_awaits_publish},
+      {{"ack_before_flush",
+        "the broker acknowledges events that are not durable: its crash loses them"},
+       &Rules::ack_awaits_flush},
+      {{"no_version_check", "views apply every event: a late duplicate restores an old value"},
+       &Rules::view_checks_version},
+      {{"forget_tombstones",
+        "views forget the version of a deleted row: a late duplicate brings the row back"},
+       &Rules::view_keeps_tombstones},
+      {{"offset_before_rows",
+        "a view stores its offset after each fetch, and its rows later: a restart skips events"},
+       &Rules::offset_stored_with_rows},
+      {{"return_dangling_hit", "a search returns a hit whose row the database does not have"},
+       &Rules::search_discards_dangling},
+  };
+  return rows;
+}
+
+std::vector<Setting> design_settings(Options& options) {
+  return {
+      Setting::choice("sync", options.sync,
+                      {{"dual_write", Sync::dual_write},
+                       {"outbox", Sync::outbox},
+                       {"cdc", Sync::cdc},
+                       {"event_sourcing", Sync::event_sourcing}},
+                      "changes reach the views from the application, an outbox table or the "
+                      "database's log, or are appended to the broker in the first place"),
+      Setting::choice("second_write", options.second_write,
+                      {{"unversioned", SecondWrite::unversioned},
+                       {"versioned", SecondWrite::versioned},
+                       {"event", SecondWrite::event}},
+                      "after its commit, a dual write overwrites the views, updates them if its "
+                      "version is newer, or publishes an event"),
+      Setting::choice("capture", options.captures_visible, {{"visible", true}, {"flushed", false}},
+                      "CDC sends a change once the database shows it, or once it is durable "
+                      "(PostgreSQL without synchronized_standby_slots)"),
+      Setting::on_off("conditional_append", options.conditional_append,
+                      "the broker refuses a cas that was checked against an old version (an event "
+                      "store's expected version; Kafka has none)"),
+      Setting::choice("reads", options.reads,
+                      {{"database", Reads::database},
+                       {"cache", Reads::cache},
+                       {"index", Reads::index},
+                       {"search", Reads::search}},
+                      "the store that serves reads; a search loads the index's hit from the "
+                      "database"),
+      Setting::on_off("session_tokens", options.session_tokens,
+                      "a read falls back to the database if the view is behind a version that the "
+                      "client has read or written"),
+      Setting::choice("cache", options.cache_invalidates, {{"invalidate", true}, {"update", false}},
+                      "a change removes the cached value, or replaces it"),
+      Setting::choice("cache_fill", options.cache_fill,
+                      {{"versioned", CacheFill::versioned},
+                       {"leased", CacheFill::leased},
+                       {"unchecked", CacheFill::unchecked}},
+                      "after a miss, the cache accepts a row unless it knows a newer version, "
+                      "unless the key has changed since the miss (memcache's leases), or always"),
+  };
+}
+
+std::vector<Setting> settings(Options& options) {
+  std::vector<Setting> all = design_settings(options);
+  all.insert(
+      all.end(),
+      {
+          Setting::duration("cache_ttl", options.cache_ttl,
+                            "lifetime of a cached value; 0s for unlimited"),
+          Setting::duration("staleness_max", options.staleness_max,
+                            "a read of a row that was overwritten longer ago violates "
+                            "staleness-is-bounded; 0s for no limit"),
+          Setting::duration_range(
+              "transaction_time", options.transaction_time,
+              "time from locking the row and taking an outbox id to the commit"),
+          Setting::duration_range("standby_delay", options.standby_delay,
+                                  "time for which a durable commit stays invisible, as it waits "
+                                  "for a synchronous standby"),
+          Setting::timeout("poll_interval", options.poll_interval,
+                           "pause between queries of the outbox"),
+          Setting::timeout("checkpoint_interval", options.checkpoint_interval,
+                           "interval at which the replication slot's position becomes durable"),
+          Setting::count("batch_max", options.batch_max,
+                         "most changes in a response to the relay or to a view"),
+          Setting::count("snapshot_every", options.snapshot_every,
+                         "events between a view's snapshots"),
+          Setting::timeout("request_timeout", options.request_timeout,
+                           "timeout of a call between servers; a client waits four times as long"),
+      });
+  return all;
+}
+
+std::vector<Prerequisite> prerequisites() {
+  return {
+      {{"second_write"}, "sync", "dual_write"},
+      {{"outbox_cursor", "poll_interval"}, "sync", "outbox"},
+      {{"capture", "capture_before_flush", "checkpoint_interval"}, "sync", "cdc"},
+      {{"confirm_before_publish"}, "sync", "outbox|cdc"},
+      {{"conditional_append"}, "sync", "event_sourcing"},
+      {{"transaction_time", "standby_delay"}, "sync", "!event_sourcing"},
+      {{"cache", "cache_fill", "cache_ttl"}, "reads", "cache"},
+      {{"return_dangling_hit"}, "reads", "search"},
+  };
+}
+
+Options options_of(const Cluster& cluster) {
+  Options options = parse_settings(settings, cluster.settings);
+  options.rules = rules_of(variants(), cluster.variant);
+  options.applications = cluster.nodes;
+  options.database = cluster.group("database").front();
+  options.broker = cluster.group("broker").front();
+  options.index = cluster.group("index").front();
+  options.cache = cluster.group("cache").front();
+  return options;
+}
+
+std::shared_ptr<const sim::ProgramFactory> boot(const Cluster& cluster, sim::NodeId node) {
+  const Options options = options_of(cluster);
+  if (cluster.is_in("application", node)) return sim::runs<Application>(options);
+  if (cluster.is_in("relay", node)) return sim::runs<Relay>(options);
+  if (node == options.broker) return sim::runs<Broker>(options);
+  if (node == options.database && options.sync != Sync::event_sourcing)
+    return sim::runs<Database>(options);
+  return sim::runs<View>(options);
+}
+
+std::vector<NodeGroupSpec> groups() {
+  const auto never = [](const Settings&, std::size_t) -> std::size_t { return 0; };
+  const auto if_written_directly = [](const Settings& values, std::size_t) -> std::size_t {
+    return parse_settings(settings, values).has_log() ? 0 : 1;
+  };
+  const auto if_on_write_path = [](const Settings& values, std::size_t) -> std::size_t {
+    const Options options = parse_settings(settings, values);
+    return options.has_log() && !options.has_relay() ? 1 : 0;
+  };
+  return {
+      {"application", "a stateless server that the clients call"},
+      {"database", "the source of truth; in event sourcing, a view", 1, 1},
+      {"relay", "publishes the outbox or the captured changes; otherwise idle", 1, 1, never},
+      {"broker", "the event log; idle if dual writes update the views", 1, 1, if_on_write_path},
+      {"index", "a view with a disk, such as a search index", 1, 1, if_written_directly},
+      {"cache", "a view in memory, which is filled after a miss", 1, 1, if_written_directly},
+  };
+}
+
+// Shows the latest change that each node has logged or applied.
+void watch_states(sim::World& world, const StateCallback& report_state) {
+  const auto cell = [](const Row& row) {
+    return row.key + '=' + (row.value ? std::to_string(*row.value) : "nil");
+  };
+  const auto show = [=](const Row& row, sim::Node& node) {
+    const View* view = node.program<View>();
+    const bool is_miss = view != nullptr && !view->lookup(row.key);
+    report_state(node, {{is_miss ? "invalidated" : "stored", {is_miss ? row.key : cell(row)}}});
+  };
+  world.watch<Applied>([=](const Applied& event, sim::Node& node) { show(event.row, node); });
+  world.watch<Filled>([=](const Filled& event, sim::Node& node) {
+    if (event.is_accepted) show(event.row, node);
+  });
+  world.watch<Logged>([=](const Logged& record, sim::Node& node) {
+    if (record.row) report_state(node, {{"logged", {cell(*record.row)}}});
+  });
+}
+
+}  // namespace
+
+ProtocolSpec spec() {
+  ProtocolSpec spec;
+  spec.name = "data_sync";
+  spec.about = "a cache and an index fed by dual writes, an outbox, CDC or event sourcing";
+  spec.paper = "M. Kleppmann: Designing Data-Intensive Applications, 2017, chapter 11";
+  spec.groups = groups();
+  spec.variants = variant_specs(variants());
+  spec.settings = setting_specs(settings);
+  spec.prerequisites = prerequisites();
+  spec.workloads.emplace_back("register");
+  spec.checkers = {{"register", ""}};  // the settings decide which consistency model holds
+  spec.messages = {"Write", "Written", "Append",  "Put",     "Read",  "Found",  "Fill",
+                   "Poll",  "Changes", "Publish", "Confirm", "Fetch", "Events", "Ack"};
+  spec.failpoints = {"commit_unsynced", "committed", "published", "event_unsynced",
+                     "snapshot_unsynced"};
+  spec.conditional_names = {{{"Append"}, "sync", "event_sourcing"},
+                            {{"Put"}, "sync", "dual_write"}};
+  spec.roles.emplace();
+  spec.min_healthy_nodes = [](const Settings&, std::size_t) -> std::size_t { return 1; };
+  spec.fuzz = fuzz_spec;
+  spec.boot = boot;
+  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
+                   const ClientOptions& client) {
+    return std::make_unique<ApplicationClient>(machine, process, options_of(cluster), client);
+  };
+  spec.properties = [](const Cluster& cluster) {
+    return std::make_unique<SyncProperties>(cluster.world, options_of(cluster));
+  };
+  spec.watch_states = watch_states;
+  return spec;
+}
+
+}  // namespace ordeal::protocols::data_sync

@@ -1,0 +1,126 @@
+#include "protocols/patterns/partitioning/client.hpp"
+
+#include <algorithm>
+
+#include "protocols/patterns/partitioning/messages.hpp"
+
+namespace ordeal::protocols::partitioning {
+namespace {
+
+// The operator stops waiting after this long. A rebalance that has begun continues regardless.
+constexpr sim::Duration kCommandTimeout = std::chrono::seconds(10);
+
+std::optional<sim::NodeId> find_named(const Options& options, const std::vector<sim::NodeId>& group,
+                                      const std::string& name) {
+  for (const sim::NodeId id : group) {
+    if (options.name_of(id) == name) return id;
+  }
+  return std::nullopt;
+}
+
+class TenantClient final : public Client {
+ public:
+  TenantClient(sim::Node& machine, ProcessNumber process, const Options& options,
+               const ClientOptions& client)
+      : machine_(machine),
+        options_(options),
+        client_(client),
+        process_(process),
+        next_router_(static_cast<std::size_t>(process)) {}
+
+  Outcome perform(const Operation& operation) override {
+    std::vector<sim::NodeId> routers = routers_of(options_, row_of(operation.key));
+    if (!operation.through.empty()) {
+      const auto router = find_named(options_, options_.routers, operation.through);
+      if (!router) return Outcome::failed("`through` must name a router");
+      routers = {*router};
+    }
+    const auto result = send({operation.function, operation.key, operation.value,
+                              operation.expected, process_, ++serial_},
+                             routers);
+    if (!result) {
+      // Even if an update was rejected, a copy of it may still reach the key's owner.
+      return operation.function == Function::read ? Outcome::failed("unavailable")
+                                                  : Outcome::in_doubt("unavailable");
+    }
+    Outcome outcome = result->status == Status::ok ? Outcome::ok(result->value)
+                                                   : Outcome::refused("not the expected value");
+    outcome.served_by = options_.name_of(result->server);
+    return outcome;
+  }
+
+ private:
+  // Returns the owner's answer, or nullopt if there is none in time.
+  std::optional<Accessed> send(const Access& access, const std::vector<sim::NodeId>& routers) {
+    const sim::Duration deadline = machine_.clock().monotonic() + client_.timeout;
+    const auto at_most = [&](sim::Duration span) {
+      return std::clamp(deadline - machine_.clock().monotonic(), sim::Duration::zero(), span);
+    };
+    do {
+      const auto result = machine_.call(routers[next_router_ % routers.size()], access,
+                                        at_most(3 * options_.request_timeout));
+      if (result && result->status != Status::unavailable) return result;
+      ++next_router_;
+      machine_.sleep(at_most(options_.request_timeout / 4));
+    } while (client_.retries && machine_.clock().monotonic() < deadline);
+    return std::nullopt;
+  }
+
+  sim::Node& machine_;
+  const Options options_;
+  const ClientOptions client_;
+  const ProcessNumber process_;
+  std::size_t next_router_;
+  std::uint64_t serial_ = 0;
+};
+
+std::string poison(sim::Node& admin, const Options& options, const std::string& tenant) {
+  for (const sim::NodeId router : routers_of(options, row_of(tenant))) {
+    if (!admin.call(router, Poison{}, options.request_timeout))
+      return options.name_of(router) + " did not answer";
+  }
+  return "";
+}
+
+std::string change_members(sim::Node& admin, const Options& options, const Change& change) {
+  const std::string& name = options.name_of(change.server);
+  const sim::Duration deadline = admin.clock().monotonic() + kCommandTimeout;
+  for (bool is_sent = false; admin.clock().monotonic() < deadline;
+       admin.sleep(options.request_timeout / 4)) {
+    const auto current = admin.call(options.controller, GetLayout{}, options.request_timeout);
+    if (!current || !current->is_complete) continue;
+    const std::vector<sim::NodeId> members = members_of(options, current->layout);
+    if ((std::ranges::count(members, change.server) > 0) == change.joins) {
+      if (is_sent) return "";
+      return name + (change.joins
+                         ? " is already a member: lower the setting `members` to keep spare servers"
+                         : " is not a member");
+    }
+    if (!change.joins && members.size() == 1) return name + " is the last member";
+    admin.send(options.controller, Rebalance{current->layout.size() + 1, change});
+    is_sent = true;
+  }
+  return "the rebalance did not finish in time: it needs the controller, " + name +
+         " and all members";
+}
+
+}  // namespace
+
+std::unique_ptr<Client> make_client(sim::Node& machine, ProcessNumber process,
+                                    const Options& options, const ClientOptions& client) {
+  return std::make_unique<TenantClient>(machine, process, options, client);
+}
+
+std::string run_command(sim::Node& admin, const Options& options, const Command& command) {
+  if (command.name == "poison") return poison(admin, options, command.args.at("tenant"));
+  const auto server = find_named(options, options.servers, command.args.at("node"));
+  if (!server) return command.args.at("node") + " is not a server";
+  Change change{*server, command.name == "add_node", ""};
+  if (const auto key = command.args.find("split_at"); key != command.args.end()) {
+    if (options.scheme != Scheme::range) return "`split_at` needs the setting `scheme: range`";
+    change.split_at = key->second;
+  }
+  return change_members(admin, options, change);
+}
+
+}  // namespace ordeal::protocols::partitioning

@@ -1,0 +1,16 @@
+#pragma once
+// Implements the client of the partitioned store, and the operator's commands.
+
+#include "protocols/api/protocol_spec.hpp"
+#include "protocols/patterns/partitioning/options.hpp"
+
+namespace ordeal::protocols::partitioning {
+
+/// Returns a client for the register workload, which tries the routers of a key's tenant in turn.
+std::unique_ptr<Client> make_client(sim::Node& machine, ProcessNumber process,
+                                    const Options& options, const ClientOptions& client);
+
+/// Runs `add_node`, `remove_node` or `poison`; see ProtocolSpec::run_command.
+std::string run_command(sim::Node& admin, const Options& options, const Command& command);
+
+}  // namespace ordeal::protocols::partitioning

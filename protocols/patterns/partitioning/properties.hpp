@@ -1,0 +1,56 @@
+#pragma once
+// Checks that no acknowledged update is lost and that rebalances finish. Also computes the
+// figures of the report for each epoch, and compares them with the scenario's limits.
+
+#include "protocols/api/world_properties.hpp"
+#include "protocols/patterns/partitioning/figures.hpp"
+#include "protocols/patterns/partitioning/messages.hpp"
+
+namespace ordeal::protocols::partitioning {
+
+class PartitionProperties final : public WorldProperties {
+ public:
+  /// REQUIRES: the nodes have not started yet.
+  PartitionProperties(sim::World& world, const Options& options);
+  void before_healing() override;
+  void check_liveness() override;
+  void finish() override;
+  std::vector<Diagnostic> diagnostics() const override { return figures_; }
+
+ private:
+  struct Acknowledged {
+    std::uint64_t version = 0;
+    sim::NodeId server;
+  };
+
+  void check_version(const std::string& key, std::uint64_t version, sim::NodeId server);
+  void on_layout(const CurrentLayout& current);
+  void measure(const Layout& layout);
+  Diagnostic describe_placement();
+  std::string check_movement(const Change& change, const Movement& movement);
+  std::string check_balance();
+  std::string shares_text(const Counts& counts) const;
+
+  const Options options_;
+  Placement completed_{options_};  // of the last rebalance that has finished
+  std::uint64_t begun_epoch_ = 0;
+  std::optional<sim::Time> healed_at_;
+  std::uint64_t epoch_at_healing_ = 0;
+  std::map<std::string, Acknowledged> acknowledged_;  // by key
+  Counts requests_;
+  std::optional<KeySample> sample_;  // generated when the run starts
+  Owners owners_;                    // of `sample_` under `completed_`
+  std::vector<Diagnostic> figures_;
+
+  const std::size_t data_survives_ = declare("data-survives", PropertyKind::always);
+  const std::size_t no_leftovers_ = declare("no-leftovers", PropertyKind::always);
+  const std::size_t moved_keys_ = declare("moved-keys", PropertyKind::always);
+  const std::size_t balance_ = declare("balance", PropertyKind::always);
+  const std::size_t blast_radius_ = declare("blast-radius", PropertyKind::always);
+  const std::size_t rebalance_ends_ = declare("rebalance-completes", PropertyKind::eventually);
+  const std::size_t row_moved_ = declare("row-moved", PropertyKind::sometimes);
+  const std::size_t redirected_ = declare("router-redirected", PropertyKind::sometimes);
+  const std::size_t retry_recognized_ = declare("retry-recognized", PropertyKind::sometimes);
+};
+
+}  // namespace ordeal::protocols::partitioning

@@ -1,0 +1,186 @@
+#include "protocols/systems/zookeeper/spec.hpp"
+
+#include <memory>
+
+#include "protocols/api/settings.hpp"
+#include "protocols/api/variant.hpp"
+#include "protocols/lib/fenced_files.hpp"
+#include "protocols/systems/zookeeper/api.hpp"
+#include "protocols/systems/zookeeper/client.hpp"
+#include "protocols/systems/zookeeper/properties.hpp"
+
+namespace ordeal::protocols::zookeeper {
+namespace {
+
+const std::vector<Variant<Rules>>& variants() {
+  static const std::vector<Variant<Rules>> rows = {
+      {{"promise_without_sync",
+        "a server promises an epoch before syncing it: after a crash it follows an older epoch"},
+       &Rules::promise_is_synced},
+      {{"election_ignores_epoch",
+        "the election compares transaction counters and ignores epochs: transactions committed in "
+        "later epochs are lost"},
+       &Rules::compare_epoch_first},
+      {{"skip_truncation",
+        "a follower does not truncate transactions that its new leader lacks: their histories "
+        "diverge"},
+       &Rules::truncate_divergent_tail},
+      {{"epoch_before_history",
+        "a follower stores the new epoch before the history: after a crash it appears to be the "
+        "most up to date (ZOOKEEPER-4643)"},
+       &Rules::store_epoch_with_history},
+      {{"acknowledge_without_sync",
+        "a server acknowledges a transaction before syncing it: a crash may lose it"},
+       &Rules::ack_is_synced},
+      {{"sync_without_quorum",
+        "sync contacts only the leader, not a quorum, as in ZooKeeper: a deposed leader causes a "
+        "stale read"},
+       &Rules::sync_needs_quorum},
+      {{"ignore_client_zxid",
+        "a server answers a client that has already seen a newer state: reads are not monotonic"},
+       &Rules::catch_up_to_client},
+      {{"unreplicated_session_expiry",
+        "only the leader removes an ended session's ephemeral znodes: clients waiting at other "
+        "servers wait forever"},
+       &Rules::replicate_session_expiry},
+      {{"lock_without_recheck",
+        "a waiter takes the lock when its predecessor disappears, even if the predecessor was only "
+        "waiting: two clients hold the lock"},
+       &Rules::recheck_lock_queue},
+      {{"writes_without_fence",
+        "files accept any fencing token: a paused lock holder overwrites its successor's write"},
+       &Rules::writes_are_fenced},
+      {{"reader_checks_only_predecessor",
+        "a reader takes the lock if its predecessor is a reader, although that reader may be "
+        "waiting for a writer"},
+       &Rules::reader_waits_for_all_writers},
+      {{"barrier_without_ready_znode",
+        "each client only counts the clients at a barrier: the first to pass leaves, and a slow "
+        "client waits forever"},
+       &Rules::barrier_stays_open},
+  };
+  return rows;
+}
+
+std::vector<Setting> settings(Options& options) {
+  return {
+      Setting::choice("reads", options.reads_sync, {{"local", false}, {"sync", true}},
+                      "a read returns its server's local state, as in ZooKeeper, or syncs first "
+                      "and sees every update completed before it"),
+      Setting::timeout("heartbeat", options.heartbeat,
+                       "an idle leader replies to its followers after this long"),
+      Setting::timeout("rpc_timeout", options.rpc_timeout,
+                       "a request is retried after this timeout"),
+      Setting::timeout("election_timeout", options.election_timeout,
+                       "a server starts an election after this long without contact with its "
+                       "leader or, as leader, with a majority"),
+      Setting::timeout("session_timeout", options.session_timeout,
+                       "the session of a client that is silent for this long expires, and its "
+                       "locks are released")
+          .fixed(),
+  };
+}
+
+std::string validate_settings(const Settings& values, std::size_t) {
+  const Options options = parse_settings(settings, values);
+  const sim::Duration heartbeat = options.heartbeat;
+  const sim::Duration rpc = options.rpc_timeout;
+  const sim::Duration election = options.election_timeout;
+  if (rpc <= heartbeat) {
+    return "rpc_timeout must be longer than heartbeat, or followers time out on an idle leader";
+  }
+  return election > rpc
+             ? ""
+             : "election_timeout must be longer than rpc_timeout, or no request is ever retried";
+}
+
+// Returns the diagram row for a server: the epochs of its most recent transactions, with the
+// delivered transactions marked as `settled`.
+std::vector<StateRow> state_of(const Server& server) {
+  constexpr std::uint64_t kMaxDisplayed = 16;
+  const std::uint64_t delivered = server.delivered();
+  const std::uint64_t first = delivered < kMaxDisplayed ? 1 : delivered - kMaxDisplayed + 2;
+  StateRow row{first == 1 ? "history" : "history from " + std::to_string(first), {}, 0};
+  for (std::uint64_t position = first; position <= server.history().size(); ++position) {
+    row.cells.push_back(std::to_string(server.history().end(position).epoch));
+    if (position <= delivered) row.settled = row.cells.size();
+  }
+  return {row};
+}
+
+void watch_states(sim::World& world, const StateCallback& report_state) {
+  const auto report = [report_state](const auto&, sim::Node& node) {
+    if (const Server* server = node.program<Server>()) report_state(node, state_of(*server));
+  };
+  world.watch<HistoryReported>(report);
+  world.watch<Delivered>(report);
+}
+
+}  // namespace
+
+Options options_of(const Cluster& cluster) {
+  Options options = parse_settings(settings, cluster.settings);
+  options.rules = rules_of(variants(), cluster.variant);
+  options.servers = cluster.nodes;
+  return options;
+}
+
+ProtocolSpec spec() {
+  ProtocolSpec spec;
+  spec.name = "zookeeper";
+  spec.about = "ZooKeeper: znodes with updates ordered by Zab and reads served by any server";
+  spec.paper =
+      "F. Junqueira, B. Reed, M. Serafini: Zab: High-performance broadcast for primary-backup "
+      "systems, 2011";
+  spec.groups = {{.name = "server", .about = "the ZooKeeper ensemble"},
+                 {.name = "files",
+                  .about = "the storage that the locks protect, which checks fencing tokens",
+                  .default_count = 1,
+                  .count_max = 1}};
+  spec.variants = variant_specs(variants());
+  spec.prerequisites = {
+      {{"sync_without_quorum"}, "reads", "sync"},
+      {{"session_timeout", "unreplicated_session_expiry", "lock_without_recheck",
+        "writes_without_fence"},
+       kNeedsWorkload,
+       "lock|recipes"},
+      {{"reader_checks_only_predecessor", "barrier_without_ready_znode"},
+       kNeedsWorkload,
+       "recipes"},
+  };
+  spec.settings = setting_specs(settings);
+  spec.workloads = {"register", "lock", "recipes"};
+  add_to_spec(spec);
+  spec.messages.insert(spec.messages.end(), {"WriteFile", "Written"});
+  spec.role_number = "epoch";
+  spec.validate_settings = validate_settings;
+  spec.min_healthy_nodes = [](const Settings&, std::size_t nodes) { return nodes / 2 + 1; };
+  // A looking server with the newest history attracts the votes, however bad its links are,
+  // and even if it fails again before it can lead.
+  spec.leader_condition = [](const Settings&) {
+    return LeaderCondition{.roles = {"looking", "prospective", "leader"},
+                           .tolerates_partial_cuts = true,
+                           .tolerates_flapping = false};
+  };
+  spec.fuzz = fuzz_spec;
+  spec.boot = [](const Cluster& cluster,
+                 sim::NodeId node) -> std::shared_ptr<const sim::ProgramFactory> {
+    const Options options = options_of(cluster);
+    if (!cluster.is_in("files", node)) return server(options);
+    return sim::runs<fenced_files::FileServer>(
+        fenced_files::Rules{.writes_are_fenced = options.rules.writes_are_fenced});
+  };
+  spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,
+                   const ClientOptions& client) -> std::unique_ptr<Client> {
+    Options options = options_of(cluster);
+    options.files = cluster.group("files").front();
+    return std::make_unique<ZooKeeperClient>(machine, process, options, client);
+  };
+  spec.properties = [](const Cluster& cluster) -> std::unique_ptr<Properties> {
+    return std::make_unique<ZabProperties>(cluster.world);
+  };
+  spec.watch_states = watch_states;
+  return spec;
+}
+
+}  // namespace ordeal::protocols::zookeeper

@@ -1,0 +1,43 @@
+#pragma once
+// Exports a run in the formats of other tools. Each format has its own source file and an entry in
+// the table in formats.cpp.
+
+#include <functional>
+#include <ostream>
+#include <span>
+#include <string_view>
+
+#include "tools/core/run/run.hpp"
+#include "tools/core/scenario/scenario.hpp"
+
+namespace ordeal::tools {
+
+/// A run to export.
+struct ExportedRun {
+  const Scenario& scenario;
+  const RunResult& result;  ///< Need not contain the events.
+  /// Replays the run and passes every event to the callback, so that a run of any length can be
+  /// exported with little memory.
+  std::function<void(const OnEvent&)> replay_events;
+};
+
+/// Describes one export format.
+struct ExportFormat {
+  /// The format's name. If `sim check --format` can read the format, it uses the same name.
+  std::string_view name;
+  std::string_view about;
+  void (*write)(const ExportedRun& run, std::ostream& output);
+  bool needs_clients = false;  ///< Covers only client operations, so the run must have some.
+};
+
+/// Returns all supported formats.
+std::span<const ExportFormat> export_formats();
+
+// The writers. Each format is documented at the top of its source file.
+void write_perfetto(const ExportedRun& run, std::ostream& output);
+void write_shiviz(const ExportedRun& run, std::ostream& output);
+void write_otlp(const ExportedRun& run, std::ostream& output);
+void write_jepsen(const ExportedRun& run, std::ostream& output);
+void write_porcupine(const ExportedRun& run, std::ostream& output);
+
+}  // namespace ordeal::tools

@@ -1,0 +1,14 @@
+#pragma once
+// Draws the network, disks and clocks of a fuzzed scenario, as they are in the absence of faults.
+
+#include "tools/analysis/fuzz/chooser.hpp"
+#include "tools/analysis/fuzz/fuzz_template.hpp"
+
+namespace ordeal::tools {
+
+/// Changes the parts of the scenario's environment that `base` does not fix, within the limits of
+/// `fuzz`. REQUIRES: the nodes, clients, settings and workload have been drawn.
+void draw_environment(const Chooser& choose, const FuzzTemplate& base,
+                      const protocols::FuzzSpec& fuzz, Scenario& scenario);
+
+}  // namespace ordeal::tools

@@ -1,0 +1,121 @@
+#include "tools/analysis/fuzz/fuzz_coverage.hpp"
+
+#include <algorithm>
+
+#include "sim/core/qualified_name.hpp"
+#include "sim/faults/fault_text.hpp"
+#include "sim/faults/registry.hpp"
+#include "tools/backends/servers/deployment_protocol.hpp"
+#include "tools/core/scenario/fields.hpp"
+#include "tools/core/support/numbers.hpp"
+#include "tools/core/support/style.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+constexpr const char* kFailpointsCategory = "failpoints";
+constexpr const char* kFaultsCategory = "faults";
+constexpr const char* kPropertiesCategory = "properties";
+constexpr const char* kSettingsCategory = "settings";
+
+}  // namespace
+
+Coverage reachable_by(const Fuzzer& fuzzer) {
+  const FuzzTemplate& base = fuzzer.base();
+  Coverage coverage;
+  for (const auto* failpoints : {&base.spec->failpoints, &base.observed.failpoints}) {
+    for (const std::string& name : *failpoints) coverage[kFailpointsCategory][name] = false;
+  }
+  for (const auto& [name, values] : fuzzer.varied_settings()) {
+    for (const std::string& value : values) coverage[kSettingsCategory][name + '=' + value] = false;
+  }
+  if (base.is_fixed("faults")) return coverage;
+  for (const protocols::FuzzFault& form : fuzzer.fuzz_spec().faults) {
+    if (form.targets_clients && base.scenario.clients.count == 0) continue;
+    if (sim::find_fault(form.kind) != nullptr) coverage[kFaultsCategory][form.kind] = false;
+  }
+  return coverage;
+}
+
+Coverage reached_in(const Fuzzer& fuzzer, const Scenario& scenario, const RunResult& result) {
+  Coverage coverage;
+  for (const std::string& name : result.failpoints) {
+    // A failpoint is covered if any component reaches it.
+    const bool may_be_qualified = static_cast<bool>(fuzzer.base().spec->components);
+    coverage[kFailpointsCategory][may_be_qualified ? std::string(sim::unqualified(name)) : name] =
+        true;
+  }
+  for (const auto& [name, values] : fuzzer.varied_settings()) {
+    coverage[kSettingsCategory][name + '=' + scenario.settings.at(name)] = true;
+  }
+  for (const sim::FaultRecord& fault : result.faults) {
+    if (fault.has_acted) coverage[kFaultsCategory][fault.kind] = true;
+  }
+  for (const protocols::Property& property : result.properties) {
+    if (property.kind != protocols::PropertyKind::sometimes) continue;
+    coverage[kPropertiesCategory][property.name] = property.checks != 0;
+  }
+  return coverage;
+}
+
+std::string coverage_text(const Fuzzer& fuzzer, const Coverage& coverage) {
+  std::vector<std::string> counts;
+  std::string gaps;
+  for (const auto& [category, noun, gap] :
+       {std::tuple(kFailpointsCategory, "failpoint", "failpoints never reached"),
+        {kPropertiesCategory, "`sometimes` condition", "`sometimes` properties never true"},
+        {kSettingsCategory, "setting value", "settings never used"},
+        {kFaultsCategory, "fault kind", "faults that never took effect"}}) {
+    const auto items = coverage.find(category);
+    if (items == coverage.end()) continue;
+    std::vector<std::string> missing;
+    for (const auto& [name, is_reached] : items->second) {
+      if (!is_reached) missing.push_back(name);
+    }
+    const std::size_t all = items->second.size();
+    counts.push_back(grouped(all - missing.size()) + " of " + counted(all, noun));
+    if (!missing.empty()) gaps += hanging("  " + std::string(gap) + ": ", comma_list(missing));
+  }
+  const FuzzTemplate& base = fuzzer.base();
+  const bool is_external = runs_external_programs(base.spec->name);
+  const RandomizedSettings varied = fuzzer.varied_settings();
+  std::vector<std::string> constant;
+  for (const protocols::SettingSpec& setting : base.spec->settings) {
+    if (!varied.contains(setting.name) && !is_external) constant.push_back(setting.name);
+  }
+  if (!constant.empty()) gaps += hanging("  settings not varied: ", comma_list(constant));
+  const auto& faults = fuzzer.fuzz_spec().faults;
+  if (is_external && base.fault_kinds.empty() && !base.is_fixed("faults") &&
+      std::ranges::count(faults, "crash", &protocols::FuzzFault::kind) == 0) {
+    gaps += hanging("  ",
+                    "no crashes were drawn, because the programs sync no files; name `crash` "
+                    "in the scenario or in --faults to add them");
+  }
+  return (counts.empty() ? "" : hanging("  covered ", comma_list(counts))) + gaps;
+}
+
+protocols::Diagnostic drawn_configuration(const Scenario& scenario,
+                                          const protocols::ProtocolSpec& spec) {
+  protocols::Diagnostic drawn{"Drawn configuration", {}};
+  std::string cluster = counted(scenario.nodes.size(), "node");
+  std::vector<std::string> sizes;
+  for (const ProtocolGroup& group : scenario.groups) {
+    sizes.push_back(group.name + ": " + std::to_string(group.nodes.size()));
+  }
+  if (sizes.size() > 1) cluster += " (" + comma_list(sizes) + ')';
+  if (scenario.clients.count != 0) {
+    cluster += ", " + counted(static_cast<std::uint64_t>(scenario.clients.count), "client") +
+               ", workload " + scenario.workload.kind;
+  }
+  drawn.lines.push_back(cluster + ", latency " + sim::distribution_text(scenario.network.latency));
+  std::vector<std::string> changed;
+  for (const protocols::SettingSpec& setting : spec.settings) {
+    const auto value = scenario.settings.find(setting.name);
+    if (value == scenario.settings.end() || value->second == setting.default_value) continue;
+    changed.push_back(setting.name + ": " + value->second);
+  }
+  if (!changed.empty()) drawn.lines.push_back("settings " + comma_list(changed));
+  return drawn;
+}
+
+}  // namespace ordeal::tools

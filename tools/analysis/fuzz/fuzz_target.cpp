@@ -1,0 +1,263 @@
+#include "tools/analysis/fuzz/fuzz_target.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <fstream>
+#include <functional>
+#include <set>
+#include <sstream>
+
+#include "tools/analysis/fuzz/fuzz_trial.hpp"
+#include "tools/core/session/referenced_run.hpp"
+#include "tools/backends/servers/deployment_protocol.hpp"
+#include "tools/analysis/fuzz/fuzzer.hpp"
+#include "tools/core/scenario/codes.hpp"
+#include "tools/core/scenario/fields.hpp"
+#include "tools/core/scenario/find_scenario.hpp"
+#include "tools/core/scenario/load.hpp"
+#include "tools/core/scenario/parsers.hpp"
+#include "tools/core/scenario/settings.hpp"
+#include "tools/core/support/suggest.hpp"
+#include "tools/core/workload/commands.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+// The number of scenarios that are drawn in advance to find flags that have no effect.
+constexpr std::uint64_t kSampledDraws = 200;
+
+class FuzzTargetReader {
+ public:
+  FuzzTargetReader(RunFlags& flags, const std::vector<protocols::ProtocolSpec>& specs,
+                   Environment& env)
+      : flags_(flags),
+        specs_(specs),
+        permitted_(permitted_protocols(specs, env)),
+        env_(env),
+        style_(style_for(env, flags.color, env.err_is_terminal)),
+        argument_(flags.files.front()) {}
+
+  ValidatedScenarios read(const std::vector<std::string>& fault_kinds) {
+    if (!read_set_options() || !find_source()) return {{}, exit_};
+    std::optional<Scenario> scenario = load();
+    if (!scenario || !can_inject(fault_kinds)) return {{}, exit_};
+    FuzzTemplate base{std::move(*scenario), nullptr, {}, fault_kinds};
+    base.spec = protocols::find_protocol(specs_, base.scenario.protocol);
+    if (const auto mismatch = find_mismatch(fuzz_spec_of(base), *base.spec)) {
+      env_.err << list_item_line(
+          "error: ", "the FuzzSpec of " + base.spec->name + " is invalid: " + *mismatch);
+      return {{}, ExitCode::invalid_file};
+    }
+    for (const std::string& note : prepare_for_fuzzing(base, stated_keys())) warn(note);
+    if (!has_workload(base.scenario)) return {{}, exit_};
+    base.observed = observe_vocabulary(base, flags_.stall_limit(base.scenario));
+    const auto fuzzer = std::make_shared<Fuzzer>(std::move(base), take_fuzz_overrides());
+    if (!are_flags_effective(*fuzzer)) return {{}, exit_};
+    ValidatedScenario validated{
+        argument_, fuzzer->base().scenario, fuzzer->base().spec, {}, fuzzer};
+    validated.scenario.hash = fuzzer->hash();
+    validated.scenario.each_fault.reset();
+    return {{std::move(validated)}, ExitCode::ok};
+  }
+
+ private:
+  bool reject(const UsageError& error) {
+    exit_ = report_usage_error(error, "", style_, env_);
+    return false;
+  }
+
+  void warn(const std::string& text) {
+    env_.err << list_item_line(style_.painted(Tint::doubt, "warning:") + ' ', text);
+  }
+
+  bool read_set_options() {
+    if (const auto error = read_sets(flags_.sets, sets_)) return reject(*error);
+    for (const SetOption& set : sets_) {
+      const std::string key = set.path.substr(0, set.path.find('.'));
+      const bool expects_failure = key == "expect" && set.value != "pass";
+      if (!expects_failure && key != "seeds" && key != "guards" && key != "randomness") continue;
+      return reject({"CLI007", "--set " + set.path +
+                                   " has no effect: fuzzing expects every seed to pass. Use "
+                                   "--seeds or --max-failures"});
+    }
+    return true;
+  }
+
+  // Sets `text_` to the smallest scenario that `spec` accepts with the `--set` options.
+  void write_scenario_for(const protocols::ProtocolSpec& spec) {
+    protocols::FuzzSpec fuzz;
+    fuzz.nodes = {3, 5, 4, 1, 2};
+    if (spec.fuzz != nullptr) fuzz = spec.fuzz();
+    const std::vector<std::string> kinds =
+        spec.client && !spec.workloads.empty() ? spec.workloads : std::vector<std::string>{""};
+    source_ = "(drawn for " + spec.name + ')';
+    for (const std::size_t count : fuzz.nodes) {
+      for (const std::string& kind : kinds) {
+        const std::string text =
+            "sim: 1\nscenario: " + spec.name + "\nnodes: {count: " + std::to_string(count) +
+            ", run: " + spec.name + "}\ntime: {run: " + sim::duration_text(fuzz.run_time) +
+            ", recover: " + sim::duration_text(fuzz.recovery_time) + "}\n" +
+            (kind.empty() ? "" : "workload: {kind: " + kind + "}\n");
+        const bool is_valid =
+            load_scenario_text(source_, text, permitted_, sets_).scenario.has_value();
+        if (is_valid || text_.empty()) text_ = text;
+        if (is_valid) return;
+      }
+    }
+  }
+
+  bool find_source() {
+    std::vector<std::string> names;
+    for (const protocols::ProtocolSpec& spec : specs_) {
+      if (runs_external_programs(spec.name)) continue;
+      names.push_back(spec.name);
+      if (spec.name != argument_) continue;
+      write_scenario_for(spec);
+      return true;
+    }
+    exit_ = ExitCode::not_found;
+    const auto named = named_file(argument_, flags_.runs_dir, "scenario.yaml", env_);
+    if (!named) return false;
+    source_ = find_scenario(named->file, env_.shared).string();
+    std::ifstream file(source_, std::ios::binary);
+    if (!file || !std::filesystem::is_regular_file(source_)) {
+      std::string meant = nearest_or_completion(argument_, names);
+      if (meant.empty()) meant = suggest_scenario(argument_, env_.shared);
+      env_.err << list_item_line("error: ", '"' + argument_ +
+                                                "\" is neither a protocol nor a readable scenario "
+                                                "file" +
+                                                did_you_mean(meant))
+               << hanging("  protocols: ", comma_list(names));
+      return false;
+    }
+    std::ostringstream text;
+    text << file.rdbuf();
+    text_ = text.str();
+    is_file_ = true;
+    return true;
+  }
+
+  std::optional<Scenario> load() {
+    LoadedScenario loaded = load_scenario_text(source_, text_, permitted_, sets_);
+    for (const Diagnostic& diagnostic : loaded.diagnostics) {
+      // Prerequisites depend on the drawn settings; see are_flags_effective().
+      if (diagnostic.code == codes::kUnmetPrerequisite) continue;
+      env_.err << for_terminal(style_, render(diagnostic, style_.color));
+    }
+    if (!loaded.scenario) exit_ = ExitCode::invalid_file;
+    return std::move(loaded.scenario);
+  }
+
+  // Lets the scenario parser decide whether the kinds exist and can act on these nodes.
+  bool can_inject(const std::vector<std::string>& kinds) {
+    if (kinds.empty()) return true;
+    if (std::ranges::any_of(sets_,
+                            [](const auto& set) { return set.path.starts_with("faults"); })) {
+      return reject({"CLI007", "--faults and --set faults exclude each other"});
+    }
+    std::vector<SetOption> sets = sets_;
+    sets.push_back({"faults", "[{every: 1ms, random: [" + comma_list(kinds) + "]}]"});
+    const std::string place = "--set faults=" + sets.back().value;
+    for (const Diagnostic& found :
+         load_scenario_text(source_, text_, permitted_, sets).diagnostics) {
+      if (found.severity != Severity::error || found.location.file != place) continue;
+      return reject({"CLI006", "--faults: " + found.message + did_you_mean(found.suggestion) +
+                                   (found.suggestion.empty() ? "; " + found.help : "")});
+    }
+    return true;
+  }
+
+  StatedKeys stated_keys() const {
+    StatedKeys stated;
+    for (const SetOption& set : sets_) stated.set_paths.push_back(set.path);
+    stated.is_file = is_file_;
+    const Document document(SourceText(source_, text_), sets_);
+    stated.has_checks = document.root().find("check") != nullptr;
+    stated.has_groups = document.root().find("services") != nullptr;
+    if (stated.has_groups) return stated;
+    const Value& nodes = *document.root().find("nodes");
+    stated.has_groups = has_protocol_groups(nodes);
+    const Value program = program_of(nodes);
+    if (const Value* settings = program.is_map() ? program.find("settings") : nullptr) {
+      for (const Key& key : settings->keys) stated.settings.push_back(key.text);
+    }
+    return stated;
+  }
+
+  bool has_workload(const Scenario& scenario) {
+    const Workload& workload = scenario.workload;
+    const bool lacks_commands = workload.kind == kCommandsWorkload && !workload.is_script_only() &&
+                                user_commands(workload).empty();
+    if (!lacks_commands || scenario.clients.count == 0) return true;
+    return reject({"CLI007", argument_ + " has only a script, and fuzzing needs a workload. Add "
+                                         "`workload.commands`"});
+  }
+
+  sim::Overrides take_fuzz_overrides() {
+    sim::Overrides own = flags_.overrides;
+    const auto is_own = [](const auto& entry) { return entry.first.starts_with(kFuzzDecisions); };
+    std::erase_if(own, std::not_fn(is_own));
+    std::erase_if(flags_.overrides, is_own);
+    return own;
+  }
+
+  // Rejects invalid overrides, and warns about overrides, settings and variants without effect.
+  bool are_flags_effective(const Fuzzer& fuzzer) {
+    const FuzzTemplate& base = fuzzer.base();
+    std::set<std::string> unused;
+    std::set<std::string> ineffective;
+    for (const auto& [name, value] : fuzzer.overrides()) unused.insert(name);
+    if (!base.scenario.variant.empty()) ineffective.insert(base.scenario.variant);
+    for (const protocols::SettingSpec& setting : base.spec->settings) {
+      const bool is_changed = base.scenario.settings.at(setting.name) != setting.default_value;
+      if (is_changed) ineffective.insert(setting.name);
+    }
+    const SeedRange seeds = flags_.seeds ? flags_.seeds->range : SeedRange{1, kSampledDraws};
+    const bool is_small = seed_count(seeds) < kSampledDraws;
+    for (std::uint64_t i = 0; i < std::min(seed_count(seeds), kSampledDraws); ++i) {
+      if (fuzzer.overrides().empty() && ineffective.empty()) break;
+      const FuzzDraw drawn = fuzzer.draw(seeds.first + i);
+      for (const sim::BadOverride& bad : drawn.bad_overrides) {
+        return reject({"CLI009", "the override " + bad.name + '=' + bad.value +
+                                     " cannot be read: expected " + bad.expected});
+      }
+      std::erase_if(unused, [&](const std::string& name) {
+        return std::ranges::count(drawn.unused_overrides, name) == 0;
+      });
+      std::erase_if(ineffective, [&](const std::string& name) {
+        return are_prerequisites_met(drawn.scenario, *base.spec, name);
+      });
+    }
+    const std::string where =
+        is_small ? "these seeds" : "the first " + std::to_string(kSampledDraws) + " seeds";
+    for (const std::string& name : unused) {
+      warn("the override " + name + " names no decision of " + where + "; see --decisions");
+    }
+    for (const std::string& name : ineffective) {
+      warn(name + " has no effect in " + where + ": they draw no configuration that enables it");
+    }
+    return true;
+  }
+
+  RunFlags& flags_;
+  const std::vector<protocols::ProtocolSpec>& specs_;
+  const std::vector<protocols::ProtocolSpec> permitted_;
+  Environment& env_;
+  const Style style_;
+  const std::string argument_;
+  std::vector<SetOption> sets_;
+  std::string source_;  // the name of `text_` in messages
+  std::string text_;
+  bool is_file_ = false;
+  ExitCode exit_ = ExitCode::ok;
+};
+
+}  // namespace
+
+ValidatedScenarios read_fuzz_target(RunFlags& flags, const std::vector<std::string>& fault_kinds,
+                                    const std::vector<protocols::ProtocolSpec>& specs,
+                                    Environment& env) {
+  return FuzzTargetReader(flags, specs, env).read(fault_kinds);
+}
+
+}  // namespace ordeal::tools

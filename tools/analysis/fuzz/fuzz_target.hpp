@@ -1,0 +1,20 @@
+#pragma once
+// Turns the argument of `sim fuzz`, a protocol or a scenario, into the input of a sweep.
+
+#include <string>
+#include <vector>
+
+#include "tools/core/session/run_config.hpp"
+#include "tools/core/session/validated_scenario.hpp"
+
+namespace ordeal::tools {
+
+/// Returns one scenario with a ValidatedScenario::fuzzer for `flags.files.front()`, or else an exit
+/// code after printing the errors to `env.err`. `fault_kinds` is the value of `--faults`. Moves the
+/// overrides named `fuzz/...` from `flags` to the fuzzer. If the protocol does not declare its
+/// messages, performs a few trial runs in a child process to learn them.
+ValidatedScenarios read_fuzz_target(RunFlags& flags, const std::vector<std::string>& fault_kinds,
+                                    const std::vector<protocols::ProtocolSpec>& specs,
+                                    Environment& env);
+
+}  // namespace ordeal::tools

@@ -1,0 +1,107 @@
+#include "tools/analysis/fuzz/fuzz_trial.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "sim/core/qualified_name.hpp"
+#include "tools/core/crash/guarded_run.hpp"
+#include "tools/core/crash/watchdog.hpp"
+#include "tools/backends/servers/deployment.hpp"
+#include "tools/backends/servers/deployment_protocol.hpp"
+#include "tools/analysis/fuzz/fuzzer.hpp"
+#include "tools/core/scenario/values.hpp"
+#include "tools/core/sweep/sweep.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+constexpr std::uint64_t kTrialRuns = 16;  // enough to turn on every optional feature
+
+RunRecord trial_run(const Scenario& scenario, const protocols::ProtocolSpec& spec,
+                    std::uint64_t seed) {
+  std::set<std::string, std::less<>> types;
+  RunOptions options;
+  options.seed = seed;
+  options.part = RunPart::trace;
+  options.on_world = [&](sim::World* world) {
+    if (world == nullptr) return;
+    world->network().watch_messages(
+        [&](sim::MessagePhase, std::string_view type, sim::NodeId, sim::NodeId) {
+          if (!types.contains(type)) types.emplace(type);
+        });
+  };
+  const RunResult result = run_guarded(scenario, spec, options);
+  RunRecord record;
+  record.seed = seed;
+  record.verdict = result.failure ? RunVerdict::broken : RunVerdict::pass;
+  // The components may differ from run to run, and an unqualified name matches all of them.
+  const auto plain = [&](const std::string& name) {
+    return spec.components ? std::string(sim::unqualified(name)) : name;
+  };
+  for (const std::string& name : result.failpoints) record.failpoints.push_back(plain(name));
+  for (const std::string& type : types) record.coverage["messages"][plain(type)] = true;
+  for (const RoleChange& change : result.roles) record.coverage["roles"][plain(change.role)] = true;
+  return record;
+}
+
+// Returns the names in `seen` that a scenario can contain without quotation marks.
+std::vector<std::string> plain_names(const std::map<std::string, bool>& seen) {
+  const auto is_letter = [](char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); };
+  const auto is_allowed = [&](char c) {
+    return is_letter(c) || (c >= '0' && c <= '9') || c == '_' || c == '-';
+  };
+  std::vector<std::string> names;
+  for (const auto& [name, is_reached] : seen) {
+    if (name.empty() || !is_letter(name.front()) || !std::ranges::all_of(name, is_allowed))
+      continue;
+    if (!is_implicit_boolean(name) && name != "null") names.push_back(name);
+  }
+  return names;
+}
+
+}  // namespace
+
+Vocabulary observe_vocabulary(FuzzTemplate base, int stall_seconds) {
+  const protocols::ProtocolSpec& spec = *base.spec;
+  if (spec.fuzz != nullptr && !spec.messages.empty()) return {};
+  base.scenario.variant.clear();
+  // External programs are slow and have no drawn features, so one short, quiet run is enough.
+  const bool is_external = runs_external_programs(spec.name);
+  Scenario quiet = base.scenario;
+  quiet.faults.clear();
+  quiet.random_faults.clear();
+  quiet.run_time /= 2;
+  quiet.recovery_time = {};
+  const Fuzzer fuzzer(base);
+  RunRecord total;
+  int broken = 0;
+  SweepOptions trial;
+  trial.last = is_external ? 1 : kTrialRuns;
+  trial.stall_seconds = stall_seconds;
+  trial.run = [&](std::uint64_t seed) {
+    return trial_run(is_external ? quiet : fuzzer.draw(seed).scenario, spec, seed);
+  };
+  trial.died = [&](std::uint64_t seed, const std::string& message) {
+    return record_of_crash(base.scenario, seed, message, message);
+  };
+  trial.take = [&](const RunRecord& record) {
+    add_coverage(record, total);
+    broken += record.verdict == RunVerdict::broken;
+    return broken < 2;  // Each stall costs seconds, and the sweep will report it anyway.
+  };
+  trial.tick = [](std::uint64_t) { return Watchdog::interrupted() == 0; };
+  run_sweep(trial);
+  std::set<std::string> failpoints(total.failpoints.begin(), total.failpoints.end());
+  if (spec.name == kDeployment) {
+    const Deployment deployment(base.scenario.settings);
+    for (const NodeGroup& group : deployment.groups) {
+      for (const auto& role : group.roles) total.coverage["roles"][role.first] = true;
+      for (const auto& failpoint : group.failpoints) failpoints.insert(failpoint.first);
+    }
+  }
+  return {plain_names(total.coverage["messages"]),
+          {failpoints.begin(), failpoints.end()},
+          plain_names(total.coverage["roles"])};
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,115 @@
+#include "tools/analysis/html/explanation.hpp"
+
+#include <algorithm>
+#include <set>
+#include <tuple>
+
+#include "tools/analysis/html/explanation_candidates.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+constexpr std::size_t kSequenceRowsMax = 22;  // These fit below the heading in 800 pixels.
+constexpr std::size_t kSequenceLanesMax = 9;
+constexpr std::size_t kRowRankMax = 13;
+constexpr std::size_t kSnapshotLinesMax = 12;
+
+// Returns the most important rows that fit. The two rows of an interval have the same rank and are
+// adjacent, so both are kept or neither. Inserts their lanes into `lanes`.
+std::vector<RowCandidate> rows_that_fit(std::vector<RowCandidate> all,
+                                        std::set<sim::NodeId>& lanes) {
+  std::ranges::stable_sort(all, {}, &RowCandidate::rank);
+  std::vector<RowCandidate> kept;
+  for (std::size_t first = 0, next = 0; first < all.size(); first = next) {
+    const std::size_t interval = all[first].row.interval;
+    next = first + 1;
+    if (interval != 0 && next < all.size() && all[next].row.interval == interval) ++next;
+    std::set<sim::NodeId> needed = lanes;
+    for (std::size_t i = first; i < next; ++i) needed.insert({all[i].row.from, all[i].row.to});
+    if (all[first].row.interval_lanes.size() == 1) needed.insert(all[first].row.interval_lanes[0]);
+    needed.erase(sim::kNoNode);
+    const bool fits =
+        kept.size() + next - first <= kSequenceRowsMax && needed.size() <= kSequenceLanesMax;
+    if (!fits || all[first].rank > kRowRankMax) continue;
+    lanes = std::move(needed);
+    for (std::size_t i = first; i < next; ++i) kept.push_back(std::move(all[i]));
+  }
+  return kept;
+}
+
+// Keeps the sentences of the rows that become steps, and clears the others. Faults, operations and
+// roles come first; state changes and messages complete a short list.
+// REQUIRES: `rows` is sorted by rank.
+void choose_steps(std::vector<RowCandidate>& rows) {
+  using enum SequenceRow::Kind;
+  constexpr std::size_t kStepsMax = 6, kStepsMin = 3;
+  std::set<const RowCandidate*> steps;
+  const auto choose = [&](std::size_t most, std::size_t total, auto is_wanted) {
+    for (const RowCandidate& each : rows) {
+      if (most == 0 || steps.size() >= total) return;
+      if (!each.sentence.empty() && is_wanted(each.row) && steps.insert(&each).second) --most;
+    }
+  };
+  choose(kStepsMax, kStepsMax, [](const SequenceRow& row) {
+    return row.kind == violation || row.kind == fault || row.kind == operation || row.kind == role;
+  });
+  choose(1, kStepsMax, [](const SequenceRow& row) { return row.is_lost; });
+  // The operations of a checker's witness are an explanation by themselves.
+  if (std::ranges::none_of(rows, [](const RowCandidate& each) { return each.row.is_culprit; })) {
+    choose(kStepsMax, kStepsMax, [](const SequenceRow& row) { return row.kind == state; });
+  }
+  choose(kStepsMin, kStepsMin, [](const SequenceRow&) { return true; });
+  for (RowCandidate& each : rows) {
+    if (!steps.contains(&each)) each.sentence.clear();
+  }
+}
+
+}  // namespace
+
+bool is_explainable(const FailedRun& run) {
+  const bool has_failed = run.result.verdict == RunVerdict::violation || run.result.has_crashed();
+  return has_failed && !run.space_time.events().empty();
+}
+
+Explanation explanation_of(const FailedRun& run) {
+  RowCandidates candidates = row_candidates(run);
+  std::set<sim::NodeId> lanes;
+  std::vector<RowCandidate> rows = rows_that_fit(std::move(candidates.rows), lanes);
+  choose_steps(rows);
+  std::ranges::stable_sort(rows, {}, [](const RowCandidate& each) {
+    return std::tuple(each.row.time, each.position, each.row.kind);
+  });
+
+  Explanation out;
+  out.title = run.record.title;
+  out.cycle = std::move(candidates.cycle);
+  out.messages_omitted = candidates.messages;
+  for (RowCandidate& each : rows) {
+    if (!each.sentence.empty()) {
+      out.steps.push_back(std::move(each.sentence));
+      each.row.step = out.steps.size();
+    }
+    if (each.row.to != sim::kNoNode && out.messages_omitted > 0) --out.messages_omitted;
+    out.rows.push_back(std::move(each.row));
+  }
+  out.lanes.assign(lanes.begin(), lanes.end());
+  std::stable_partition(out.lanes.begin(), out.lanes.end(),
+                        [&](sim::NodeId lane) { return lane.value >= run.scenario.nodes.size(); });
+  for (const sim::NodeId lane : out.lanes) {
+    out.lane_names.push_back(run.result.node_names[lane.value]);
+    NodeSnapshot& snapshot = candidates.snapshots[lane];
+    if (!snapshot.role.empty() || !snapshot.lines.empty()) out.snapshots.push_back(snapshot);
+  }
+  for (NodeSnapshot& snapshot : out.snapshots) {
+    const std::size_t most = std::max<std::size_t>(1, kSnapshotLinesMax / out.snapshots.size());
+    const auto is_empty = [](const StateLine& line) {
+      return line.settled.empty() && line.unsettled.empty();
+    };
+    if (!std::ranges::all_of(snapshot.lines, is_empty)) std::erase_if(snapshot.lines, is_empty);
+    snapshot.lines.resize(std::min(snapshot.lines.size(), most));
+    std::ranges::sort(snapshot.lines, {}, &StateLine::name);
+  }
+  return out;
+}
+
+}  // namespace ordeal::tools

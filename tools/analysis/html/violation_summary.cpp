@@ -1,0 +1,76 @@
+#include "tools/analysis/html/violation_summary.hpp"
+
+#include <algorithm>
+#include <vector>
+
+#include "tools/core/support/numbers.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+// Appends a period if needed. Some reasons end with a value and have no final punctuation.
+std::string sentence(const std::string& text) { return text.ends_with('.') ? text : text + '.'; }
+
+std::string with_semicolons(const std::vector<std::string>& words) {
+  std::string out;
+  for (const std::string& word : words) out += (out.empty() ? "" : "; ") + word;
+  return out;
+}
+
+// Returns the check that explains the violation, or null if there is none.
+const RunRecord::CheckSummary* explaining_check(const RunRecord& record) {
+  const auto check = std::ranges::find_if(record.checks, [&](const RunRecord::CheckSummary& line) {
+    return line.code == record.code && !line.reasons.empty();
+  });
+  return check == record.checks.end() ? nullptr : &*check;
+}
+
+// Returns the first and last steps of the checker's reasoning, or an empty string if it gave none.
+std::string why_text(const RunRecord& record) {
+  const RunRecord::CheckSummary* check = explaining_check(record);
+  if (check == nullptr) return "";
+  const std::string last = sentence(check->reasons.back());
+  return check->reasons.size() == 1 ? last : sentence(check->reasons.front()) + ' ' + last;
+}
+
+std::string needed_text(const RunRecord& record) {
+  std::vector<std::string> needed;
+  std::size_t tried = 0;
+  for (const RunRecord::FaultSummary& fault : record.faults) {
+    tried += fault.needed ? 1 : 0;
+    if (fault.needed.value_or(false)) needed.push_back(fault.text);
+  }
+  if (tried == 0) return "";
+  if (needed.empty()) return "The violation persists if any single fault is removed.";
+  return "Faults required for the violation: " + with_semicolons(needed) + '.';
+}
+
+}  // namespace
+
+std::string violation_summary(const RunRecord& record) {
+  if (record.verdict != RunVerdict::violation) return "";
+  const std::string why = why_text(record);
+  const std::string takes = needed_text(record);
+  return why + (why.empty() || takes.empty() ? "" : " ") + takes;
+}
+
+std::string violation_details(const RunRecord& record) {
+  constexpr std::size_t kOperationsMax = 8;
+  const RunRecord::CheckSummary* check = explaining_check(record);
+  if (record.verdict != RunVerdict::violation || check == nullptr) return "";
+  std::string text;
+  for (std::size_t i = 0; i < std::min(check->witness.size(), kOperationsMax); ++i) {
+    const RunRecord::OperationSummary& each = check->witness[i];
+    text += "  " + sim::seconds_text(sim::Duration(each.invoked_ns)) + "  " + each.client + "  " +
+            each.operation + "  " + each.result +
+            (each.node.empty() ? "" : "  answered by " + each.node) + '\n';
+  }
+  if (check->witness.size() > kOperationsMax) {
+    text += "  and " + counted(check->witness.size() - kOperationsMax, "more operation") + '\n';
+  }
+  for (const std::string& reason : check->reasons) text += sentence(reason) + ' ';
+  text.pop_back();
+  return text;
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,89 @@
+#include "tools/analysis/shrink/candidate_runner.hpp"
+
+#include "tools/core/crash/symbolizer.hpp"
+#include "tools/core/crash/watchdog.hpp"
+#include "tools/core/run/crash_codes.hpp"
+
+namespace ordeal::tools {
+
+bool CandidateRunner::is_over() const {
+  return events_ >= limits_.events_max || runs_ >= limits_.runs_max || Watchdog::interrupted() != 0;
+}
+
+std::optional<CandidateRunner::Failure> CandidateRunner::first(std::uint64_t count,
+                                                               const Make& make) {
+  std::optional<Failure> found;
+  each(count, make, [&](const Failure& failure) {
+    found = failure;
+    return false;
+  });
+  return found;
+}
+
+// Returns a sweep over `count` candidates, without `run`, `take` and `tick`.
+SweepOptions CandidateRunner::sweep_of(std::uint64_t count) const {
+  constexpr int kCandidateStallSeconds = 2;
+  SweepOptions many;
+  many.first = 0;
+  many.last = count - 1;
+  many.processes = limits_.processes;
+  many.stall_seconds = kCandidateStallSeconds;
+  many.probes = is_crash_code(cause_.identity().code);
+  if (many.probes) load_symbols();
+  many.died = [](std::uint64_t number, const std::string&) {
+    RunRecord record;
+    record.seed = number;
+    record.verdict = RunVerdict::broken;
+    return record;
+  };
+  return many;
+}
+
+void CandidateRunner::each(std::uint64_t count, const Make& make,
+                           const std::function<bool(const Failure&)>& take,
+                           std::uint64_t events_max) {
+  if (count == 0 || is_over() || events_ >= events_max) return;
+  sim::StackPool stacks(make(0).stack_size);
+  SweepOptions many = sweep_of(count);
+  many.run = [&](std::uint64_t number) {
+    const Scenario scenario = make(number);
+    RunRecord record;
+    if (cause_.admits(scenario)) record = cause_.run_with_controls(scenario, stacks);
+    record.seed = number;
+    return record;
+  };
+  many.take = [&](const RunRecord& record) {
+    const bool has_run = record.events != 0 || record.verdict != RunVerdict::pass;
+    if (has_run) ++runs_;
+    events_ += record.events + (record.code == kStallCode ? kStallEvents : 0);
+    if (cause_.identity().is_reproduced_by(record) && !take({record.seed, record})) return false;
+    return events_ < limits_.events_max && events_ < events_max && runs_ < limits_.runs_max;
+  };
+  many.tick = [this](std::uint64_t) {
+    if (on_progress_) on_progress_(runs_, events_);
+    return Watchdog::interrupted() == 0;
+  };
+  run_sweep(many);
+}
+
+bool CandidateRunner::is_plausible(const Scenario& candidate) {
+  if (!cause_.has_lost_randomness(candidate)) return true;
+  sim::StackPool stacks(candidate.stack_size);
+  bool reproduces = false;
+  SweepOptions one = sweep_of(1);
+  one.run = [&](std::uint64_t number) {
+    RunRecord record = cause_.run_with_seeds(candidate, stacks);
+    record.seed = number;
+    return record;
+  };
+  one.take = [&](const RunRecord& record) {
+    events_ += record.events;
+    reproduces = cause_.identity().is_reproduced_by(record);
+    return true;
+  };
+  one.tick = [](std::uint64_t) { return true; };
+  run_sweep(one);
+  return reproduces;
+}
+
+}  // namespace ordeal::tools

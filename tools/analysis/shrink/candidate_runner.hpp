@@ -1,0 +1,64 @@
+#pragma once
+// Runs candidate scenarios once each to test whether they reproduce a given violation. Candidates
+// run in worker processes, so a crash loses only that candidate. The result depends only on the
+// scenarios, not on which worker finishes first.
+
+#include <cstdint>
+#include <functional>
+#include <optional>
+
+#include "tools/analysis/shrink/failure_cause.hpp"
+#include "tools/core/sweep/sweep.hpp"
+
+namespace ordeal::tools {
+
+/// Tests candidates against one violation, within a budget shared by all calls.
+class CandidateRunner {
+ public:
+  struct Limits {
+    int processes = 1;
+    std::uint64_t events_max = 0;         ///< total budget of simulated events
+    std::uint64_t runs_max = UINT64_MAX;  ///< total budget of candidates
+  };
+  /// Returns the candidate with the given 0-based number. Its first seed is run.
+  using Make = std::function<Scenario(std::uint64_t)>;
+  struct Failure {
+    std::uint64_t number = 0;
+    RunRecord record;  ///< see FailureCause::run_with_controls()
+  };
+  /// Receives the runs and events so far, at least ten times per second while candidates run.
+  using OnProgress = std::function<void(std::uint64_t runs, std::uint64_t events)>;
+
+  /// `cause` must outlive this object.
+  CandidateRunner(const FailureCause& cause, Limits limits, OnProgress on_progress = {})
+      : cause_(cause), limits_(limits), on_progress_(std::move(on_progress)) {}
+
+  /// Returns the first of `count` candidates that fails with the same cause, or nullopt.
+  std::optional<Failure> first(std::uint64_t count, const Make& make);
+  /// Calls `take` for each candidate that fails with the same cause, in order, until `take` returns
+  /// false or events() reaches `events_max`.
+  void each(std::uint64_t count, const Make& make, const std::function<bool(const Failure&)>& take,
+            std::uint64_t events_max = UINT64_MAX);
+  /// Returns false if `candidate` fails only because it has lost its randomness, for example
+  /// because all nodes draw the same identifier. This takes a short time, and is done even if
+  /// is_over(), so that the last candidate of an unfinished search can be kept.
+  bool is_plausible(const Scenario& candidate);
+
+  const FailureCause& cause() const { return cause_; }
+  const protocols::ProtocolSpec& spec() const { return cause_.spec(); }
+  /// Returns true if the user interrupted or a budget is exhausted.
+  bool is_over() const;
+  std::uint64_t runs() const { return runs_; }
+  std::uint64_t events() const { return events_; }
+
+ private:
+  SweepOptions sweep_of(std::uint64_t count) const;
+
+  const FailureCause& cause_;
+  const Limits limits_;
+  const OnProgress on_progress_;
+  std::uint64_t runs_ = 0;
+  std::uint64_t events_ = 0;
+};
+
+}  // namespace ordeal::tools

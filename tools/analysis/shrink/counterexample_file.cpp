@@ -1,0 +1,160 @@
+#include "tools/analysis/shrink/counterexample_file.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <thread>
+#include <utility>
+
+#include "tools/core/session/execute_run.hpp"
+#include "tools/core/session/progress.hpp"
+#include "tools/core/crash/watchdog.hpp"
+#include "tools/backends/servers/deployment_protocol.hpp"
+#include "tools/backends/servers/program_files.hpp"
+#include "tools/analysis/shrink/counterexample_text.hpp"
+#include "tools/core/run/check_cost.hpp"
+#include "tools/core/run/crash_codes.hpp"
+#include "tools/core/scenario/brief.hpp"
+#include "tools/core/scenario/load.hpp"
+#include "tools/core/scenario/load_checks.hpp"
+#include "tools/core/scenario/print.hpp"
+#include "tools/analysis/shrink/run_minimizer.hpp"
+#include "tools/analysis/shrink/server_shrink.hpp"
+#include "tools/core/support/atomic_file.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+constexpr std::uint64_t kSearchedEventsMax = 100'000'000;  // about 30 s of simulation work
+
+// Returns "violates linearizable" or "crashes with CRS001".
+std::string failure_text(const RunRecord& record) {
+  return record.crash ? "crashes with " + record.code
+                      : "violates " + FailureIdentity::of(record).check;
+}
+
+// Repeats the run and returns its record. Prints an error and returns nullopt if it is neither a
+// violation nor a crash.
+std::optional<RunRecord> failure_of(const ReferencedRun& run, const std::string& reference,
+                                    Environment& env) {
+  sim::StackPool stacks(run.scenario.scenario.stack_size);
+  FinishedRun failure = execute_run(run.scenario, {run.seed, {}, false, false}, stacks);
+  if (Watchdog::interrupted() != 0) return std::nullopt;
+  if (is_shrinkable(failure.record)) return std::move(failure.record);
+  env.err << list_item_line("error[RUN002]: ", reference + " ends in " +
+                                                   run_verdict_text(failure.record.verdict) +
+                                                   ": there is no violation or crash to shrink");
+  return std::nullopt;
+}
+
+// Searches for a counterexample of `failure`, with progress on stderr. Calls `save` with each new
+// best result.
+std::optional<ShrinkResult> shrink_with_progress(
+    const ReferencedRun& run, const RunRecord& failure, std::optional<Scenario> known,
+    const RunFlags& flags, Environment& env, const std::function<void(const ShrinkResult&)>& save) {
+  const bool has_servers = run.scenario.scenario.protocol == kDeployment;
+  Progress progress(env, flags.progress, false, "shrinking",
+                    has_servers ? kServerShrinkRunsMax : kSearchedEventsMax, {});
+  std::string best;
+  std::uint64_t runs = 0;
+  std::uint64_t spent = 0;
+  ShrinkOptions options{{flags.jobs, kSearchedEventsMax}, std::move(known), {}};
+  options.starts_with_original = true;
+  options.on_progress = [&](std::uint64_t runs_now, std::uint64_t events) {
+    runs = runs_now;
+    spent = has_servers ? runs : events;
+    progress.update_search(runs, spent, best);
+  };
+  options.on_smaller = [&](const ShrinkResult& smaller) {
+    save(smaller);
+    best = size_text(smaller);
+    progress.update_search(runs, spent, best);
+  };
+  auto result = shrink(single_run_scenario(run.scenario.scenario, run.seed, {}), *run.scenario.spec,
+                       failure, options);
+  progress.finish();
+  return result;
+}
+
+}  // namespace
+
+std::string counterexample_path(const ReferencedRun& run) {
+  if (!run.stored) return run.scenario.scenario.name + "." + kCounterexampleFile;
+  // The name is printed, so it must remain valid when the link `latest` moves to another run.
+  const std::filesystem::path& folder = run.stored->folder;
+  std::error_code not_a_link;
+  const std::filesystem::path target = std::filesystem::read_symlink(folder, not_a_link);
+  return (not_a_link ? folder : folder.parent_path() / target) / kCounterexampleFile;
+}
+
+std::optional<Scenario> read_counterexample_file(const std::string& file,
+                                                 const protocols::ProtocolSpec& spec) {
+  std::error_code ignored;
+  if (!std::filesystem::exists(file, ignored)) return std::nullopt;
+  return load_scenario(file, {spec}).scenario;
+}
+
+std::string counterexample_file_text(const ShrinkResult& counterexample,
+                                     const protocols::ProtocolSpec& spec) {
+  constexpr std::size_t kBriefItemsMax = 200;  // brief_text() takes quadratic time.
+  const Scenario& scenario = counterexample.scenario;
+  return "# " + counterexample_heading(counterexample) + "; " + necessity_text(counterexample) +
+         ".\n# It " + failure_text(counterexample.record) + ".\n" +
+         (size_of(scenario) <= kBriefItemsMax ? brief_text(scenario, spec)
+                                              : resolved_text(scenario));
+}
+
+int processor_count() {
+  return static_cast<int>(std::max(1U, std::thread::hardware_concurrency()));
+}
+
+std::optional<CounterexampleFile> shrink_to_file(const ReferencedRun& run,
+                                                 const std::string& reference, std::string file,
+                                                 const RunFlags& flags, Environment& env,
+                                                 ExitCode& exit) {
+  const auto failure = failure_of(run, reference, env);
+  exit = ExitCode::not_found;
+  if (!failure && Watchdog::interrupted() == 0) return std::nullopt;
+  if (file.empty()) file = counterexample_path(run);
+  const protocols::ProtocolSpec& spec = *run.scenario.spec;
+  std::string problem;
+  const auto save = [&](ShrinkResult stored) {
+    stored.scenario.settings =
+        settings_for_folder(stored.scenario.settings, std::filesystem::path(file).parent_path());
+    problem = write_file_atomically(file, counterexample_file_text(stored, spec));
+  };
+  std::optional<ShrinkResult> counterexample;
+  if (failure) {
+    counterexample =
+        shrink_with_progress(run, *failure, read_counterexample_file(file, spec), flags, env, save);
+  }
+  const int signal = Watchdog::interrupted();
+  if (counterexample) save(*counterexample);
+  if (!counterexample && signal != 0) {
+    env.err << "interrupted before a counterexample was found\n";
+    exit = interrupted_by(signal);
+  } else if (!counterexample) {
+    env.err << list_item_line("error[RUN003]: ",
+                              "no smaller run was found that " + failure_text(*failure));
+    exit = ExitCode::inconclusive;
+  } else if (!problem.empty()) {
+    env.err << list_item_line("error: ", problem);
+    exit = ExitCode::output_lost;
+  } else {
+    exit = signal != 0 ? interrupted_by(signal) : ExitCode::ok;
+    return CounterexampleFile{std::move(file), *std::move(counterexample)};
+  }
+  return std::nullopt;
+}
+
+bool is_quickly_shrinkable(const RunRecord& record) {
+  return is_shrinkable(record) && record.code != kStallCode && record.code != kCostCode &&
+         !is_load_code(record.code);
+}
+
+std::optional<ShrinkResult> quick_shrink(const Scenario& run, const protocols::ProtocolSpec& spec,
+                                         const RunRecord& failure, std::optional<Scenario> known) {
+  constexpr std::uint64_t kEventsMax = 3'000'000;  // about 1 s of simulation work
+  return shrink(run, spec, failure, {{processor_count(), kEventsMax}, std::move(known), {}});
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,64 @@
+#pragma once
+// Shrinks a failing run to a minimal counterexample and saves it as a scenario file in the run's
+// directory.
+
+#include <optional>
+#include <string>
+
+#include "tools/core/session/referenced_run.hpp"
+#include "tools/core/session/run_config.hpp"
+#include "tools/analysis/shrink/shrink.hpp"
+#include "tools/core/support/exit_code.hpp"
+
+namespace ordeal::tools {
+
+/// The name of the counterexample file in a run's directory.
+inline constexpr const char* kCounterexampleFile = "minimal.yaml";
+
+/// Returns the contents of a counterexample file: a two-line descriptive comment followed by the
+/// scenario in compact form.
+std::string counterexample_file_text(const ShrinkResult& counterexample,
+                                     const protocols::ProtocolSpec& spec);
+
+/// Returns the scenario that an earlier search wrote to `file`, or nullopt if it is missing or
+/// invalid.
+std::optional<Scenario> read_counterexample_file(const std::string& file,
+                                                 const protocols::ProtocolSpec& spec);
+
+/// Returns the number of hardware threads (at least 1), which is the number of processes a search
+/// may use.
+int processor_count();
+
+/// Shrinks `run`, whose record is `failure`, within a budget of about one second. Returns the
+/// smallest counterexample found, or nullopt if none reproduced the violation. `known` is the
+/// result of an earlier search; it is the starting point if it still has the same violation.
+std::optional<ShrinkResult> quick_shrink(const Scenario& run, const protocols::ProtocolSpec& spec,
+                                         const RunRecord& failure,
+                                         std::optional<Scenario> known = {});
+
+/// Returns true if a report may look for a counterexample of this failure unasked. Each candidate
+/// of a stall takes seconds, and a run with fewer operations has other average costs.
+bool is_quickly_shrinkable(const RunRecord& record);
+
+/// Returns the file to which `sim shrink` writes by default: in the run's directory, or in the
+/// current directory if the run is not saved.
+std::string counterexample_path(const ReferencedRun& run);
+
+/// A counterexample and the path it was written to.
+struct CounterexampleFile {
+  std::string file;
+  ShrinkResult counterexample;
+};
+
+/// Implements `sim shrink`. `reference` names the run in messages, e.g. "raft@17".
+/// Shrinks `run` with `flags.jobs` processes, shows `flags.progress`, and writes the counterexample
+/// to `file`. If `file` is empty, writes to counterexample_path(). An existing file is the starting
+/// point of the search, and each improvement is written immediately. Sets `exit`. After an
+/// interrupt, returns the best result so far. If there is none or it cannot be written, prints the
+/// reason and returns nullopt.
+std::optional<CounterexampleFile> shrink_to_file(const ReferencedRun& run,
+                                                 const std::string& reference, std::string file,
+                                                 const RunFlags& flags, Environment& env,
+                                                 ExitCode& exit);
+
+}  // namespace ordeal::tools

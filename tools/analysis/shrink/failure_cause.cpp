@@ -1,0 +1,245 @@
+#include "tools/analysis/shrink/failure_cause.hpp"
+
+#include <algorithm>
+
+#include "tools/core/crash/guarded_run.hpp"
+#include "tools/core/run/check_availability.hpp"
+#include "tools/core/run/check_cost.hpp"
+#include "tools/core/run/crash_codes.hpp"
+#include "tools/core/run/early_end.hpp"
+#include "tools/core/scenario/load_checks.hpp"
+#include "tools/analysis/shrink/explicit_run.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+// Generated names either contain a digit (n1, k17) or are a single letter (x, y).
+std::set<std::string> symptom_of(const std::string& message) {
+  const auto is_digit = [](char c) { return c >= '0' && c <= '9'; };
+  std::set<std::string> words;
+  std::string word;
+  for (const char c : message + ' ') {
+    if (is_digit(c) || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z')) {
+      word += c;
+      continue;
+    }
+    if (word.ends_with('s')) word.pop_back();  // plurals, and the units ns, us and ms
+    if (word.size() > 1 && std::ranges::none_of(word, is_digit)) words.insert(word);
+    word.clear();
+  }
+  words.erase("min");
+  words.erase("and");  // depends on the length of a list of nodes
+  return words;
+}
+
+sim::Duration longest_fault_of(const RunRecord& record) {
+  std::int64_t longest_ns = 0;
+  for (const RunRecord::FaultSummary& fault : record.faults) {
+    const std::int64_t ended_ns = fault.ended_ns < 0 ? record.simulated_ns : fault.ended_ns;
+    longest_ns = std::max(longest_ns, ended_ns - fault.began_ns);
+  }
+  return sim::Duration(longest_ns);
+}
+
+bool has_lost_jitter(const sim::Distribution& now, const sim::Distribution& before) {
+  return now.kind == sim::Distribution::Kind::constant && now.kind != before.kind;
+}
+
+// The time bounds are halved, so that a fault that merely tips a marginal outage over the limit
+// does not count as its cause.
+Scenario fault_free_control(const Scenario& scenario) {
+  Scenario control = without_faults(scenario);
+  for (Check& check : control.checks) {
+    if (check.served_within) *check.served_within /= 2;
+  }
+  return control;
+}
+
+// The results that a script states describe the variant.
+Scenario without_variant(Scenario scenario) {
+  scenario.variant.clear();
+  for (Step& step : scenario.steps) step.result.is_any = true;
+  return scenario;
+}
+
+RunResult run_first_seed(const Scenario& scenario, const protocols::ProtocolSpec& spec,
+                         sim::StackPool& stacks, bool lists_decisions = false) {
+  RunOptions options;
+  options.seed = scenario.seeds.first;
+  options.stacks = &stacks;
+  options.list_decisions = lists_decisions;
+  return run_guarded(scenario, spec, options);
+}
+
+}  // namespace
+
+FailureIdentity FailureIdentity::of(const RunRecord& record) {
+  if (record.crash) return {record.failure_name, record.code, {}};
+  for (const RunRecord::CheckSummary& check : record.checks) {
+    if (check.verdict != run_verdict_text(RunVerdict::violation)) continue;
+    if (is_load_code(check.code)) return {check.name, check.code, {}};
+    return {check.name, check.code, symptom_of(check.title)};
+  }
+  return {};
+}
+
+bool FailureIdentity::is_reproduced_by(const RunRecord& record) const {
+  return is_shrinkable(record) && of(record) == *this;
+}
+
+FailureCause::FailureCause(Scenario run, const protocols::ProtocolSpec& spec,
+                           const RunRecord& failure, bool compares_variant)
+    : original_(std::move(run)),
+      spec_(spec),
+      identity_(FailureIdentity::of(failure)),
+      simulated_(failure.simulated_ns),
+      longest_fault_(longest_fault_of(failure)) {
+  if (identity_.code == kStallCode) return;  // Each run takes seconds.
+  sim::StackPool stacks(original_.stack_size);
+  const auto control = [&](const Scenario& scenario) {
+    return record_of(scenario, run_first_seed(scenario, spec_, stacks));
+  };
+  classify(run_first_seed(original_, spec_, stacks));
+  if (kind_ == Kind::liveness && identity_.code != kLivenessCode) {
+    persists_with_more_time_ = identity_.is_reproduced_by(control(with_more_time(original_)));
+    if (!persists_with_more_time_) {
+      kind_ = Kind::limit;
+      needs_run_time_ = true;
+    }
+  }
+  needs_faults_ = kind_ == Kind::liveness && !failure.faults.empty() &&
+                  !violates_same_check(control(fault_free_control(original_)));
+  needs_variant_ = compares_variant && !failure.crash && !original_.variant.empty() &&
+                   !is_shrinkable(control(without_variant(original_)));
+}
+
+void FailureCause::classify(const RunResult& result) {
+  for (const protocols::Property& property : result.properties) {
+    if (property.kind != protocols::PropertyKind::eventually) continue;
+    liveness_checks_.insert(property.name);
+    has_liveness_property_ = true;
+  }
+  for (const CheckResult& check : result.checks) {
+    if (relies_on_final_reads(check.check) || check.check.kind == Check::Kind::progress)
+      liveness_checks_.insert(check.name);
+  }
+  const std::string& code = identity_.code;
+  const bool is_figure = code == kOutageCode || code == kCostCode || is_load_code(code);
+  const auto limits_share = [](const Check& check) { return check.at_least_percent > 0; };
+  needs_workload_ = is_figure || code == kLivenessCode || code == kNoProgressCode;
+  needs_run_time_ =
+      code == kOutageCode ? std::ranges::any_of(original_.checks, limits_share) : is_figure;
+  if (is_figure) {
+    kind_ = Kind::limit;
+  } else if (code == kLivenessCode || liveness_checks_.contains(identity_.check)) {
+    kind_ = Kind::liveness;
+  }
+}
+
+// The recovery gets the time that it took in the original run, and in addition the length of that
+// run's fault phase, in which a slow protocol may have been starting up.
+Scenario FailureCause::with_more_time(Scenario scenario) const {
+  constexpr sim::Duration kAddedMax = std::chrono::seconds(30);
+  const sim::Duration recovery = std::max(original_.recovery_time, simulated_ - original_.run_time);
+  set_recovery_time(scenario, recovery + std::min(original_.run_time, kAddedMax));
+  return scenario;
+}
+
+bool FailureCause::violates_same_check(const RunRecord& record) const {
+  return std::ranges::any_of(record.checks, [&](const RunRecord::CheckSummary& check) {
+    return check.name == identity_.check &&
+           check.verdict == run_verdict_text(RunVerdict::violation);
+  });
+}
+
+bool FailureCause::admits(const Scenario& candidate) const {
+  if (kind_ == Kind::safety) return true;
+  const Workload& workload = candidate.workload;
+  return !has_lost_randomness(candidate) &&
+         !has_lost_jitter(candidate.network.latency, original_.network.latency) &&
+         !has_lost_jitter(candidate.disk.sync_latency, original_.disk.sync_latency) &&
+         candidate.recovery_time >= original_.recovery_time &&
+         longest_recovery(candidate) >= longest_recovery(original_) &&
+         (!needs_run_time_ || candidate.run_time >= original_.run_time) &&
+         (!needs_workload_ || workload.operations_max == original_.workload.operations_max) &&
+         workload.final_reads == original_.workload.final_reads;
+}
+
+RunRecord FailureCause::run_with_controls(const Scenario& candidate, sim::StackPool& stacks) const {
+  RunRecord record = record_of(candidate, run_first_seed(candidate, spec_, stacks));
+  if (!identity_.is_reproduced_by(record)) return record;
+  const auto control = [&](const Scenario& scenario) {
+    RunRecord other = record_of(scenario, run_first_seed(scenario, spec_, stacks));
+    record.events += other.events;
+    return other;
+  };
+  constexpr sim::Duration kRounding = std::chrono::milliseconds(1);
+  const bool has_other_cause =
+      (kind_ == Kind::limit && longest_fault_of(record) > longest_fault_ + kRounding) ||
+      (needs_variant_ && is_shrinkable(control(without_variant(completed(candidate, record))))) ||
+      (needs_faults_ && violates_same_check(control(fault_free_control(candidate)))) ||
+      (persists_with_more_time_ && !identity_.is_reproduced_by(control(with_more_time(candidate))));
+  if (has_other_cause) {
+    record.verdict = RunVerdict::pass;
+    record.crash.reset();
+  }
+  return record;
+}
+
+bool FailureCause::has_lost_randomness(const Scenario& candidate) const {
+  return candidate.randomness == sim::Randomness::none &&
+         original_.randomness != sim::Randomness::none;
+}
+
+RunRecord FailureCause::run_with_seeds(const Scenario& candidate, sim::StackPool& stacks) const {
+  constexpr std::uint64_t kSeeds = 100;
+  constexpr std::uint64_t kEventsMax = 1'000'000;
+  const RunResult listed = run_first_seed(candidate, spec_, stacks, true);
+  Scenario seeded = candidate;
+  seeded.randomness = sim::Randomness::drawn;
+  bool has_choices = false;
+  for (const sim::DecisionRecord& decision : listed.decisions) {
+    if (decision.name.find("/random/") == std::string::npos) {
+      seeded.overrides.emplace(decision.name, decision.value);
+    } else if (!decision.overridden) {
+      has_choices = true;
+    }
+  }
+  RunRecord record = record_of(candidate, listed);
+  std::uint64_t events = record.events;
+  for (std::uint64_t seed = 1; has_choices && seed <= kSeeds; ++seed) {
+    seeded.seeds = {seed, seed};
+    record = record_of(seeded, run_first_seed(seeded, spec_, stacks));
+    events += record.events;
+    if (identity_.is_reproduced_by(record) || events >= kEventsMax) break;
+  }
+  record.events = events;
+  return record;
+}
+
+Scenario FailureCause::completed(Scenario counterexample, const RunRecord& record) const {
+  if (persists_with_more_time_) return with_more_time(std::move(counterexample));
+  if (kind_ != Kind::safety) return counterexample;
+  std::vector<Check> kept;
+  for (const Check& check : counterexample.checks) {
+    if (check.kind == Check::Kind::available || liveness_checks_.contains(check.name)) continue;
+    if (check.kind != Check::Kind::properties || !has_liveness_property_) {
+      kept.push_back(check);
+      continue;
+    }
+    // The language has no name for all safety properties, so the violated ones are listed.
+    for (const RunRecord::CheckSummary& violated : record.checks) {
+      if (violated.code != kPropertyCode || liveness_checks_.contains(violated.name) ||
+          std::ranges::count(kept, violated.name, &Check::name) != 0) {
+        continue;
+      }
+      kept.push_back(check);
+      kept.back().kind = Check::Kind::property;
+      kept.back().name = violated.name;
+    }
+  }
+  if (!kept.empty()) counterexample.checks = std::move(kept);
+  return counterexample;
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,96 @@
+#pragma once
+// Decides whether a smaller scenario fails for the same reason as the original run. The same
+// symptom is not enough: a correct protocol also fails if shrinking takes away the time or the
+// randomness that it needs. See docs/design/shrinking.md.
+
+#include <cstdint>
+#include <set>
+#include <string>
+
+#include "tools/core/run/run_record.hpp"
+
+namespace ordeal::tools {
+
+/// The identity of a failure, which shrinking preserves: the first check that a run violates, its
+/// anomaly code, and the symptom; or the code and cause of a crash.
+struct FailureIdentity {
+  std::string check;  ///< "linearizable", "leader-completeness", or the cause of a crash
+  std::string code;   ///< "LIN001"
+  /// The words of the violation message, without the parts that change when a run gets smaller
+  /// (numbers, units, generated names of nodes and keys). All properties share one code, and a
+  /// property can be violated in several ways, which it describes in different words.
+  std::set<std::string> symptom;
+
+  bool operator==(const FailureIdentity&) const = default;
+
+  /// Returns the identity of the run's failure. REQUIRES: is_shrinkable(record).
+  static FailureIdentity of(const RunRecord& record);
+  /// Returns true if the run fails, and its report would lead with this failure.
+  bool is_reproduced_by(const RunRecord& record) const;
+};
+
+/// What a counterexample must share with the original run. Most requirements are control runs,
+/// such as "the failure persists with a longer recovery". A control applies only if the original
+/// run satisfies it.
+class FailureCause {
+ public:
+  enum class Kind : std::uint8_t {
+    safety,    ///< an invariant, a consistency model or a crash; no delay could excuse it
+    liveness,  ///< something never happens; a counterexample keeps its seed and recovery time
+    /// a figure exceeds its limit, or something happens too late; a counterexample also keeps the
+    /// cluster and the workload, and no fault in it gets longer
+    limit,
+  };
+
+  /// Examines the first seed of `run` with up to four runs in this process. If `compares_variant`
+  /// is set and the run passes without its variant, so must every counterexample.
+  /// REQUIRES: `failure` is the record of `run`, and is_shrinkable(failure). `spec` outlives this.
+  FailureCause(Scenario run, const protocols::ProtocolSpec& spec, const RunRecord& failure,
+               bool compares_variant);
+
+  const protocols::ProtocolSpec& spec() const { return spec_; }
+  const FailureIdentity& identity() const { return identity_; }
+  Kind kind() const { return kind_; }
+  /// Returns true if the clients must keep issuing requests, because the check measures them.
+  bool needs_workload() const { return needs_workload_; }
+
+  /// Returns false if `candidate` lacks time, randomness or load that the original run had and
+  /// that a correct protocol may need. Runs nothing.
+  bool admits(const Scenario& candidate) const;
+  /// Runs the first seed of `candidate` and its controls. Returns the candidate's record, whose
+  /// verdict is `pass` if a control shows another cause, and whose `events` include the controls.
+  RunRecord run_with_controls(const Scenario& candidate, sim::StackPool& stacks) const;
+
+  /// Returns true if `candidate` has no randomness although the original run had.
+  bool has_lost_randomness(const Scenario& candidate) const;
+  /// Runs `candidate` with up to 100 seeds for the random choices of the nodes, and with its own
+  /// network, disks and faults. Returns the first record that reproduces the failure, or else the
+  /// last. Its `events` include all runs.
+  RunRecord run_with_seeds(const Scenario& candidate, sim::StackPool& stacks) const;
+
+  /// Returns `counterexample`, whose record is `record`, in a form that a correct protocol passes.
+  /// A liveness failure gets the longer recovery of its control. A safety failure loses the
+  /// liveness checks, for which it may no longer have enough time or randomness.
+  Scenario completed(Scenario counterexample, const RunRecord& record) const;
+
+ private:
+  void classify(const RunResult& result);
+  Scenario with_more_time(Scenario scenario) const;
+  bool violates_same_check(const RunRecord& record) const;
+
+  const Scenario original_;
+  const protocols::ProtocolSpec& spec_;
+  const FailureIdentity identity_;
+  const sim::Duration simulated_;
+  const sim::Duration longest_fault_;
+  Kind kind_ = Kind::safety;
+  bool needs_workload_ = false;
+  bool needs_run_time_ = false;
+  bool persists_with_more_time_ = false;
+  bool needs_faults_ = false;
+  bool needs_variant_ = false;
+  std::set<std::string> liveness_checks_;  // names of checkers and properties
+  bool has_liveness_property_ = false;
+};
+
+}  // namespace ordeal::tools

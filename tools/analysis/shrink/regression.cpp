@@ -1,0 +1,115 @@
+#include "tools/analysis/shrink/regression.hpp"
+
+#include <algorithm>
+
+#include "tools/core/crash/watchdog.hpp"
+#include "tools/backends/servers/deployment_protocol.hpp"
+#include "tools/core/run/regression_conditions.hpp"
+#include "tools/analysis/shrink/explicit_run.hpp"
+
+namespace ordeal::tools {
+
+bool has_failed(const RunResult& result) {
+  if (result.verdict == RunVerdict::violation) return true;
+  return result.failure && result.failure->kind != sim::FailureKind::script &&
+         result.failure->kind != sim::FailureKind::spin;
+}
+
+namespace {
+
+// Returns true if any client was served. A rejection by the replicated object counts as a response.
+bool has_answered(const RunResult& result) {
+  return std::ranges::any_of(result.waits, &ClientWait::is_served);
+}
+
+// Scales the start times and durations of faults and steps by `times / parts`. The run time is
+// never reduced.
+Scenario at_pace(Scenario scenario, int times, int parts) {
+  const auto change = [&](sim::Duration& span) { span = span * times / parts; };
+  const auto change_time = [&](std::optional<sim::Time>& time) {
+    if (time) time = sim::Time{} + time->time_since_epoch() * times / parts;
+  };
+  for (sim::PlannedFault& fault : scenario.faults) {
+    change_time(fault.at);
+    if (fault.lasts) change(*fault.lasts);
+  }
+  for (Step& step : scenario.steps) {
+    change_time(step.at);
+    change(step.duration);
+  }
+  if (times > parts) change(scenario.run_time);
+  return scenario;
+}
+
+// Adds clients before and after the existing ones. With `before` = 1, "c1" becomes "c2" and
+// therefore contacts a different server first.
+Scenario with_more_clients(Scenario scenario, int before, int after) {
+  scenario.clients.count += before + after;
+  for (Step& step : scenario.steps) {
+    if (step.client.size() < 2 || step.client == kOperator) continue;
+    step.client = "c" + std::to_string(std::stoi(step.client.substr(1)) + before);
+  }
+  return scenario;
+}
+
+std::uint64_t replay_runs_max(const Scenario& regression) {
+  const std::uint64_t needed = regression.guards->runs;
+  return regression.protocol == kDeployment ? 4 * needed : 1'000 + 20 * needed;
+}
+
+}  // namespace
+
+Scenario regression_variation(const Scenario& regression, std::uint64_t k) {
+  Scenario near = regression;
+  if (k == 0) return near;
+  near.seeds = {k, k};
+  near.randomness = sim::Randomness::drawn;
+  // The faults must keep their durations relative to the timeouts of unmodified servers.
+  if (near.protocol == kDeployment) return near;
+  if (k % 3 == 1) near = at_pace(std::move(near), 2, 1);
+  if (k % 3 == 2) near = at_pace(std::move(near), 1, 2);
+  return with_more_clients(std::move(near), static_cast<int>(k / 3 % 3),
+                           static_cast<int>(k / 9 % 3));
+}
+
+RegressionResult replay_regression(const Scenario& regression, const RunFirstSeed& run) {
+  const std::uint64_t most = replay_runs_max(regression);
+  RegressionResult replay;
+  replay.scenario = regression;
+  bool is_answered = false;
+  while (replay.runs < most && replay.reached < regression.guards->runs &&
+         Watchdog::interrupted() == 0) {
+    const Scenario near = regression_variation(regression, replay.runs);
+    const RunResult result = run(near);
+    ++replay.runs;
+    if (result.failure && result.failure->kind == sim::FailureKind::spin) {
+      replay.missing = result.failure->message;
+      return replay;
+    }
+    if (has_failed(result)) {
+      replay.regression_status = RegressionStatus::fails;
+      replay.is_variation = replay.runs != 1;
+      replay.scenario = near;
+      return replay;
+    }
+    is_answered = is_answered || !result.has_requests || has_answered(result);
+    const std::string missing = describe_unmet_conditions(near, result);
+    if (replay.runs == 1) replay.missing = missing;
+    if (missing.empty()) ++replay.reached;
+  }
+  if (replay.reached < regression.guards->runs) {
+    if (replay.missing.empty()) {
+      replay.missing = "too few runs reach the trigger; the minimum is " +
+                       std::to_string(regression.guards->runs);
+    }
+    return replay;
+  }
+  if (is_answered || has_answered(run(without_faults(regression)))) {
+    replay.regression_status = RegressionStatus::fixed;
+  } else {
+    replay.missing = "no client gets a response, even without the faults";
+  }
+  return replay;
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,226 @@
+#include "tools/analysis/shrink/server_shrink.hpp"
+
+#include <algorithm>
+
+#include "tools/core/crash/guarded_run.hpp"
+#include "tools/backends/servers/deployment.hpp"
+#include "tools/core/scenario/load.hpp"
+#include "tools/core/scenario/print.hpp"
+#include "tools/analysis/shrink/explicit_run.hpp"
+#include "tools/analysis/shrink/rounding.hpp"
+#include "tools/analysis/shrink/run_minimizer.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+// Returns `run` with the faults that occurred in place of its generators.
+Scenario with_explicit_faults(Scenario run, const protocols::ProtocolSpec& spec) {
+  if (run.random_faults.empty() && !run.each_fault) return run;
+  RunOptions options;
+  options.seed = run.seeds.first;
+  options.list_decisions = true;
+  options.part = RunPart::trace;
+  return with_effective_faults(run, run_guarded(run, spec, options));
+}
+
+// Exchanges two node names in the text of a fault.
+std::string with_names_swapped(const std::string& text, const std::string& a,
+                               const std::string& b) {
+  std::string swapped;
+  for (std::size_t begin = 0; begin < text.size();) {
+    const std::size_t end = std::min(text.find_first_of("[]{}, >:", begin), text.size());
+    const std::string word = text.substr(begin, end - begin);
+    swapped += (word == a ? b : word == b ? a : word) + text.substr(end, 1);
+    begin = end + 1;
+  }
+  return swapped;
+}
+
+// Returns the variations of a scenario with one fault in which two nodes of a group change places.
+std::vector<Scenario> with_other_targets(const Scenario& scenario,
+                                         const protocols::ProtocolSpec& spec) {
+  const std::string fault = fault_text(scenario.faults.front());
+  const std::string text = resolved_text(scenario);
+  std::vector<Scenario> variations;
+  for (const NodeGroup& group : Deployment(scenario.settings).groups) {
+    for (auto a = group.nodes.begin(); a != group.nodes.end(); ++a) {
+      for (auto b = a + 1; b != group.nodes.end(); ++b) {
+        const std::string swapped = with_names_swapped(fault, *a, *b);
+        if (swapped == fault) continue;
+        const LoadedScenario loaded = load_scenario_text(
+            "-", std::string(text).replace(text.rfind(fault), fault.size(), swapped), {spec});
+        if (loaded.scenario) variations.emplace_back(scenario).faults = loaded.scenario->faults;
+      }
+    }
+  }
+  return variations;
+}
+
+class ServerRunMinimizer {
+ public:
+  ServerRunMinimizer(CandidateRunner& runner, const ShrinkOptions& options)
+      : runner_(runner), options_(options) {}
+
+  std::optional<ShrinkResult> shrink(const std::vector<Scenario>& starts) {
+    if (!accept(starts)) return std::nullopt;
+    end_after_faults();
+    remove_items();
+    if (keep_one_fault()) remove_items();
+    const bool is_shorter = end_after_faults();
+    const bool has_fewer_clients = remove_clients();
+    if (round_fault_times() || is_shorter || has_fewer_clients) remove_items();
+    best_->is_minimal = !runner_.is_over();
+    return best_;
+  }
+
+  std::optional<ShrinkResult> shrink_under_load(const std::vector<Scenario>& starts) {
+    if (!accept(starts)) return std::nullopt;
+    halve_run();
+    remove_items();
+    const bool has_fewer_bursts = remove_bursts();
+    // Coarser rounding could lengthen a fault, and so exaggerate the figure.
+    if (round_fault_times(std::chrono::milliseconds(1)) || has_fewer_bursts) remove_items();
+    best_->is_minimal = !runner_.is_over();
+    return best_;
+  }
+
+ private:
+  const Scenario& scenario() const { return best_->scenario; }
+
+  void report() {
+    if (options_.on_smaller) options_.on_smaller(*best_);
+  }
+
+  // Continues with the first candidate that reproduces the violation. Returns false if none does.
+  bool accept(const std::vector<Scenario>& candidates) {
+    const auto found = runner_.first(candidates.size(), [&](auto i) { return candidates[i]; });
+    if (!found) return false;
+    best_ = ShrinkResult{candidates[found->number], found->record};
+    report();
+    return true;
+  }
+
+  void remove_items() {
+    RunMinimizer minimizer(runner_, scenario(), best_->record);
+    minimizer.remove_unnecessary_items();
+    best_ = ShrinkResult{minimizer.scenario(), minimizer.record()};
+    report();
+  }
+
+  // Earlier faults are often needed only to make a certain node the leader, or to shift the timing.
+  // Therefore tries each fault alone, the latest first, on other nodes and with another seed.
+  bool keep_one_fault() {
+    constexpr std::size_t kCandidatesMax = kServerShrinkRunsMax / 3;
+    if (scenario().faults.size() < 2) return false;
+    std::vector<Scenario> candidates;
+    for (std::size_t i = scenario().faults.size(); i-- > 0;) {
+      Scenario single = scenario();
+      single.faults = {scenario().faults[i]};
+      std::ranges::move(with_other_targets(single, runner_.spec()), std::back_inserter(candidates));
+      single.seeds.first = ++single.seeds.last;
+      candidates.push_back(std::move(single));
+    }
+    candidates.resize(std::min(candidates.size(), kCandidatesMax));
+    return accept(candidates);
+  }
+
+  // Ends the fault phase soon after the last fault, which also makes later candidates cheaper.
+  bool end_after_faults() {
+    using std::chrono::seconds;
+    if (!scenario().steps.empty()) return false;
+    sim::Duration end{};
+    for (const sim::PlannedFault& fault : scenario().faults) {
+      if (fault.trigger) return false;
+      end = std::max(end, fault.at->time_since_epoch() + fault.lasts.value_or(sim::Duration{}));
+    }
+    std::vector<Scenario> candidates;
+    for (const seconds slack : {seconds(1), seconds(5)}) {
+      const sim::Duration run_time = std::chrono::ceil<seconds>(end) + slack;
+      if (run_time < scenario().run_time) candidates.emplace_back(scenario()).run_time = run_time;
+    }
+    return accept(candidates);
+  }
+
+  void halve_run() {
+    while (scenario().run_time > std::chrono::seconds(1) && scenario().steps.empty()) {
+      Scenario shorter = scenario();
+      shorter.run_time = std::chrono::ceil<std::chrono::seconds>(shorter.run_time / 2);
+      std::erase_if(shorter.faults, [&](const sim::PlannedFault& fault) {
+        return fault.at && *fault.at >= sim::Time{} + shorter.run_time;
+      });
+      if (!accept({shorter})) return;
+    }
+  }
+
+  // Keeps the last burst if it is the only load.
+  bool remove_bursts() {
+    if (!scenario().workload.arrivals) return false;
+    bool has_removed = false;
+    for (auto i = std::ssize(scenario().workload.arrivals->bursts); i-- > 0;) {
+      Scenario changed = scenario();
+      std::vector<Arrivals::Burst>& bursts = changed.workload.arrivals->bursts;
+      bursts.erase(bursts.begin() + i);
+      has_removed |= is_loadable(changed) && accept({changed});
+    }
+    return has_removed;
+  }
+
+  bool is_loadable(const Scenario& candidate) const {
+    return load_scenario_text("-", resolved_text(candidate), {runner_.spec()}).scenario.has_value();
+  }
+
+  // The loader rejects the candidate if a fault or a step names another client.
+  bool remove_clients() {
+    if (scenario().clients.count < 2) return false;
+    Scenario single = scenario();
+    single.clients.count = 1;
+    return is_loadable(single) && accept({single});
+  }
+
+  // Rounds the start and the duration of a fault together, because each attempt costs a run.
+  bool round_fault_times(sim::Duration unit_max = std::chrono::seconds(1)) {
+    bool is_rounder = false;
+    for (std::size_t i = 0; i < scenario().faults.size(); ++i) {
+      const sim::PlannedFault fault = scenario().faults[i];
+      std::vector<Scenario> candidates;
+      for (const sim::Duration unit :
+           {sim::Duration(std::chrono::seconds(1)), sim::Duration(std::chrono::milliseconds(100)),
+            sim::Duration(std::chrono::milliseconds(1))}) {
+        if (unit > unit_max) continue;
+        const auto nearest = [unit](sim::Duration span) { return (span + unit / 2) / unit * unit; };
+        Scenario changed = scenario();
+        sim::PlannedFault& rounded_fault = changed.faults[i];
+        if (fault.at) rounded_fault.at = sim::Time{} + nearest(fault.at->time_since_epoch());
+        if (fault.lasts) rounded_fault.lasts = std::max(unit, nearest(*fault.lasts));
+        if (rounded_fault.at == fault.at && rounded_fault.lasts == fault.lasts) break;
+        if (is_in_order(changed)) candidates.push_back(std::move(changed));
+      }
+      is_rounder = accept(candidates) || is_rounder;
+    }
+    return is_rounder;
+  }
+
+  CandidateRunner& runner_;
+  const ShrinkOptions& options_;
+  std::optional<ShrinkResult> best_;
+};
+
+}  // namespace
+
+std::optional<ShrinkResult> shrink_server_run(CandidateRunner& runner, const Scenario& run,
+                                              const ShrinkOptions& options) {
+  ServerRunMinimizer minimizer(runner, options);
+  if (options.known) {
+    if (auto result = minimizer.shrink({*options.known})) return result;
+  }
+  return minimizer.shrink({with_explicit_faults(run, runner.spec())});
+}
+
+std::optional<ShrinkResult> shrink_under_load(CandidateRunner& runner, const Scenario& run,
+                                              const ShrinkOptions& options) {
+  std::vector<Scenario> starts = {with_explicit_faults(run, runner.spec())};
+  if (options.known) starts.insert(starts.begin(), *options.known);
+  return ServerRunMinimizer(runner, options).shrink_under_load(starts);
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,25 @@
+#pragma once
+// Shrinks a run of unmodified servers. Such a run takes about a second and makes far too many
+// decisions to list, so the result keeps a seed and the workload. The nodes are never changed,
+// because the configuration of a server names its peers. Runs under load are shrunk likewise.
+
+#include "tools/analysis/shrink/shrink.hpp"
+
+namespace ordeal::tools {
+
+/// The number of candidates after which shrink_server_run() gives up.
+inline constexpr std::uint64_t kServerShrinkRunsMax = 80;
+
+/// Replaces the random faults of `run` by the faults that occurred, and removes as many faults and
+/// steps as possible. Then shortens the run, removes clients and rounds the times. Returns nullopt
+/// if the violation that `runner` looks for could not be reproduced.
+std::optional<ShrinkResult> shrink_server_run(CandidateRunner& runner, const Scenario& run,
+                                              const ShrinkOptions& options);
+
+/// Like shrink_server_run(), for a failure that needs the scenario's load or exceeds a limit. Keeps
+/// the seed, the cluster and the workload, and removes faults, steps and bursts. Shortens the run
+/// unless that would change the meaning of a figure (see FailureCause::admits()).
+std::optional<ShrinkResult> shrink_under_load(CandidateRunner& runner, const Scenario& run,
+                                              const ShrinkOptions& options);
+
+}  // namespace ordeal::tools

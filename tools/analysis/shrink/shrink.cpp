@@ -1,0 +1,266 @@
+#include "tools/analysis/shrink/shrink.hpp"
+
+#include <algorithm>
+#include <tuple>
+
+#include "tools/core/crash/guarded_run.hpp"
+#include "tools/backends/servers/deployment_protocol.hpp"
+#include "tools/core/run/programs.hpp"
+#include "tools/core/scenario/load_checks.hpp"
+#include "tools/analysis/shrink/explicit_run.hpp"
+#include "tools/analysis/shrink/run_minimizer.hpp"
+#include "tools/analysis/shrink/server_shrink.hpp"
+#include "tools/analysis/shrink/simplify.hpp"
+#include "tools/analysis/shrink/small_cluster_search.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+constexpr std::uint64_t kFewTried = 5'000;
+constexpr std::uint64_t kSeedsTried = 3'000;
+constexpr std::size_t kFailures = 6;  // failures collected per round of a sweep
+constexpr std::size_t kBegins = 3;    // how many of the smallest are shrunk
+constexpr int kRounds = 4;            // maximum rounds per sweep
+
+Scenario with_seed(Scenario scenario, std::uint64_t seed) {
+  scenario.seeds = {seed, seed};
+  return scenario;
+}
+
+// Returns `run` reduced to three nodes of each kind, if the protocol allows that.
+Scenario with_few_nodes(Scenario run, const protocols::ProtocolSpec& spec) {
+  return with_at_most_nodes(std::move(run), spec, 3);
+}
+
+// Returns a cheaper version of `run` with the same protocol and random faults: three nodes, two
+// clients and a few seconds.
+Scenario small_world(const Scenario& run, const protocols::ProtocolSpec& spec) {
+  Scenario counterexample = with_few_nodes(run, spec);
+  const auto is_of_client = [&](const Scenario::ClockSetting& clock) {
+    return std::ranges::count(run.nodes, clock.node) == 0;
+  };
+  if (std::ranges::none_of(run.clocks, is_of_client)) {  // A client with a wrong clock must stay.
+    counterexample.clients.count = std::min(counterexample.clients.count, 2);
+  }
+  counterexample.run_time =
+      std::min<sim::Duration>(counterexample.run_time, std::chrono::seconds(4));
+  std::erase_if(counterexample.faults, [&](const sim::PlannedFault& planned) {
+    return planned.at && *planned.at >= sim::Time{} + counterexample.run_time;
+  });
+  return counterexample;
+}
+
+// Returns the number of operations that remain in a counterexample without being steps.
+std::uint64_t workload_size(const ShrinkResult& result) {
+  return result.scenario.workload.is_script_only() ? 0 : result.record.operations;
+}
+
+// A seed hides the decisions that matter, so it counts as several items.
+std::uint64_t total_size(const ShrinkResult& result) {
+  const std::uint64_t seed_size = result.scenario.randomness == sim::Randomness::none ? 0 : 8;
+  return size_of(result.scenario) + workload_size(result) + seed_size;
+}
+
+class Search {
+ public:
+  Search(CandidateRunner& runner, const Scenario& run, const ShrinkOptions& options)
+      : runner_(runner), cause_(runner.cause()), run_(run), options_(options) {}
+
+  // Tries scenarios from the cheapest up to the original run, until the counterexample is small.
+  std::optional<ShrinkResult> go() {
+    if (options_.known) minimize({*options_.known});
+    if (!best_ && options_.starts_with_original) reduce_original();
+    if (!is_small() && run_.steps.empty() && !runner_.is_over()) sweep_small_scenarios();
+    if (!is_locally_minimal_) shrink(run_);
+    if (best_ && !is_locally_minimal_) minimize({best_->scenario});
+    if (best_) best_->is_minimal = is_small() || (is_locally_minimal_ && !runner_.is_over());
+    return std::move(best_);
+  }
+
+ private:
+  bool is_small() const {
+    return is_locally_minimal_ && best_->scenario.faults.size() <= 2 &&
+           best_->scenario.steps.size() <= 8 && best_->scenario.overrides.size() <= 4 &&
+           (workload_size(*best_) == 0 || cause_.needs_workload());
+  }
+
+  void sweep_small_scenarios() {
+    const Scenario world = small_world(run_, runner_.spec());
+    Scenario little = small_base_scenario(world);
+    if (cause_.kind() != FailureCause::Kind::safety) {  // Jitter may be what breaks a symmetry.
+      little.network.latency = world.network.latency;
+      little.network.zone_latencies = world.network.zone_latencies;
+      little.disk.sync_latency = world.disk.sync_latency;
+    }
+    const FaultPool pool = faults_of(with_few_nodes(run_, runner_.spec()));
+    const std::vector<Step> operations =
+        cause_.needs_workload() ? std::vector<Step>() : operations_of(little);
+    sweep(kFewTried, [&](std::uint64_t number) {
+      return random_small_scenario(little, runner_.spec(), pool, operations, number + 1);
+    });
+    sweep(kSeedsTried, [&](std::uint64_t number) { return with_seed(world, number + 1); });
+  }
+
+  std::vector<Step> operations_of(const Scenario& scenario) const {
+    RunOptions options;
+    options.list_decisions = true;
+    return run_guarded(scenario, runner_.spec(), options).requests;
+  }
+
+  void sweep(std::uint64_t most, const CandidateRunner::Make& make) {
+    std::uint64_t next = 0;
+    for (int round = 0; round < kRounds && next < most && !is_small(); ++round) {
+      std::vector<CandidateRunner::Failure> failures = failures_from(next, most, make);
+      next = failures.size() < kFailures ? most : failures.back().number + 1;
+      std::ranges::sort(failures, {}, [](const CandidateRunner::Failure& failure) {
+        return std::tuple(failure.record.faults.size(), failure.record.operations, failure.number);
+      });
+      if (failures.size() > kBegins) failures.resize(kBegins);
+      for (const CandidateRunner::Failure& failure : failures) {
+        if (!is_small()) shrink(make(failure.number));
+      }
+    }
+  }
+
+  std::vector<CandidateRunner::Failure> failures_from(std::uint64_t first, std::uint64_t most,
+                                                      const CandidateRunner::Make& make) {
+    std::vector<CandidateRunner::Failure> failures;
+    const auto from_first = [&](std::uint64_t number) { return make(first + number); };
+    const auto take = [&](const CandidateRunner::Failure& failure) {
+      failures.push_back(failure);
+      failures.back().number += first;
+      return failures.size() < kFailures;
+    };
+    const bool reserves = options_.starts_with_original && !is_locally_minimal_;
+    runner_.each(most - first, from_first, take,
+                 reserves ? options_.limits.events_max / 2 : UINT64_MAX);
+    return failures;
+  }
+
+  RunResult listed_run(const Scenario& scenario) const {
+    RunOptions options;
+    options.seed = scenario.seeds.first;
+    options.list_decisions = true;
+    return run_guarded(scenario, runner_.spec(), options);
+  }
+
+  void reduce_original() {
+    const Scenario start = with_effective_faults(run_, listed_run(run_));
+    const auto broken = runner_.first(1, [&](std::uint64_t) { return start; });
+    if (!broken) return;
+    RunMinimizer smaller(runner_, start, broken->record);
+    offer(smaller, false);
+    smaller.remove_unnecessary_items();
+    offer(smaller, false);
+  }
+
+  // Shrinks `begin` without randomness if the failure allows that, and otherwise with its seed.
+  void shrink(const Scenario& begin) {
+    if (runner_.is_over()) return;
+    const RunResult result = listed_run(begin);
+    if (cause_.kind() == FailureCause::Kind::safety &&
+        minimize({explicit_run(begin, result, Recovery::as_steps),
+                  explicit_run(begin, result, Recovery::unchanged)})) {
+      return;
+    }
+    const Scenario seeded = with_effective_faults(begin, result);
+    minimize({with_operations_as_steps(seeded, result, Recovery::unchanged), seeded});
+  }
+
+  // Shrinks the first scenario in `starts` that reproduces the failure. Returns false if none does,
+  // or if the result fails only because it has no randomness.
+  bool minimize(const std::vector<Scenario>& starts) {
+    const auto broken = runner_.first(starts.size(), [&](auto number) { return starts[number]; });
+    if (!broken) return false;
+    RunMinimizer smaller(runner_, starts[broken->number], broken->record);
+    if (!best_ && options_.starts_with_original) offer(smaller, false);
+    const bool is_locally_minimal = smaller.shrink();
+    return offer(smaller, is_locally_minimal);
+  }
+
+  // Keeps the minimizer's scenario if it is the best so far. Returns false if it is implausible.
+  bool offer(const RunMinimizer& smaller, bool is_locally_minimal) {
+    ShrinkResult result{smaller.scenario(), smaller.record()};
+    const auto rank = [](const ShrinkResult& each, bool is_finished) {
+      return std::pair(total_size(each), !is_finished);
+    };
+    if (best_ && rank(*best_, is_locally_minimal_) <= rank(result, is_locally_minimal)) return true;
+    if (!runner_.is_plausible(result.scenario)) return false;
+    best_ = std::move(result);
+    is_locally_minimal_ = is_locally_minimal;
+    if (options_.on_smaller) options_.on_smaller(*best_);
+    return true;
+  }
+
+  CandidateRunner& runner_;
+  const FailureCause& cause_;
+  const Scenario& run_;
+  const ShrinkOptions& options_;
+  std::optional<ShrinkResult> best_;
+  bool is_locally_minimal_ = false;  // No single item of `best_` can be removed.
+};
+
+// Most failures do not need an open loop, and only a closed loop can be written as a short script.
+// The search for one comes second, because it may use up the budget.
+std::optional<ShrinkResult> shrink_open_loop(CandidateRunner& runner, const Scenario& run,
+                                             const ShrinkOptions& options) {
+  constexpr std::int64_t kClosedLoopPerMinute = 20 * 60;
+  std::optional<ShrinkResult> open = shrink_under_load(runner, run, options);
+  if (open && !open->scenario.workload.arrivals) return open;  // from ShrinkOptions::known
+  Scenario closed = run;
+  closed.workload.arrivals.reset();
+  closed.workload.operations_per_minute = kClosedLoopPerMinute;
+  const ShrinkOptions fresh{options.limits, {}, options.on_smaller};
+  std::optional<ShrinkResult> scripted = Search(runner, closed, fresh).go();
+  if (open && runner.is_over()) open->is_minimal = false;
+  return scripted ? scripted : open;
+}
+
+std::optional<ShrinkResult> shrink_by_kind(CandidateRunner& runner, const Scenario& run,
+                                           const ShrinkOptions& options) {
+  const FailureCause& cause = runner.cause();
+  if (run.protocol == kDeployment && !is_load_code(cause.identity().code)) {
+    return shrink_server_run(runner, run, options);
+  }
+  if (cause.kind() == FailureCause::Kind::limit) return shrink_under_load(runner, run, options);
+  if (run.workload.arrivals) return shrink_open_loop(runner, run, options);
+  return Search(runner, run, options).go();
+}
+
+}  // namespace
+
+std::optional<ShrinkResult> shrink(const Scenario& run, const protocols::ProtocolSpec& spec,
+                                   const RunRecord& failure, const ShrinkOptions& options) {
+  const FailureIdentity property = FailureIdentity::of(failure);
+  Scenario expecting = run;  // expects only the shrunk violation; the original run may have more
+  sim::Decisions decisions(run.seeds.first, run.overrides, run.randomness);
+  expecting.settings = draw_settings(run, decisions);  // fixed across all seeds tried
+  expecting.randomized_settings.clear();
+  if (failure.crash) expecting.expect = {};
+  std::string& what = expecting.expect.violation_name;
+  if (!what.empty() && what != property.code) what = property.check;
+  if (!is_load_code(property.code)) {
+    std::erase_if(expecting.checks,
+                  [](const Check& check) { return check.kind == Check::Kind::load; });
+  }
+  CandidateRunner::Limits limits = options.limits;
+  if (run.protocol == kDeployment)
+    limits.runs_max = std::min(limits.runs_max, kServerShrinkRunsMax);
+  const FailureCause cause(expecting, spec, failure, options.compares_variant);
+  CandidateRunner runner(cause, limits, options.on_progress);
+  const auto completed = [&](ShrinkResult result) {
+    result.scenario = cause.completed(std::move(result.scenario), result.record);
+    result.record.seed = result.scenario.seeds.first;
+    result.runs = runner.runs();
+    result.events = runner.events();
+    return result;
+  };
+  ShrinkOptions inner = options;
+  inner.on_smaller = [&](const ShrinkResult& smaller) {
+    if (options.on_smaller) options.on_smaller(completed(smaller));
+  };
+  const std::optional<ShrinkResult> result = shrink_by_kind(runner, expecting, inner);
+  return result ? std::optional(completed(*result)) : std::nullopt;
+}
+
+}  // namespace ordeal::tools

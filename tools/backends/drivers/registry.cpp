@@ -1,0 +1,46 @@
+#include <algorithm>
+
+#include "tools/backends/drivers/drivers.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+constexpr std::string_view kPostgresSchemes[] = {"postgres", "postgresql"};
+constexpr std::string_view kMariadbSchemes[] = {"mysql", "mariadb"};
+constexpr std::string_view kRedisSchemes[] = {"redis"};
+constexpr std::string_view kIsolations[] = {"read-uncommitted", "read-committed", "repeatable-read",
+                                            "serializable"};
+constexpr std::string_view kWorkloads[] = {"set", "register",   "list-append", "rw-register",
+                                           "log", "unique-ids", "bank"};
+
+constexpr DriverSpec kDrivers[] = {
+    {"PostgreSQL", kPostgresSchemes, kIsolations, &postgres_unavailable_reason, &make_postgres},
+    {"MariaDB and MySQL", kMariadbSchemes, kIsolations, &mariadb_unavailable_reason, &make_mariadb},
+    {"Redis", kRedisSchemes, {}, [] { return std::string(); }, &make_redis, true},
+};
+
+}  // namespace
+
+std::span<const DriverSpec> driver_table() { return kDrivers; }
+
+const DriverSpec* find_driver(std::string_view address) {
+  const std::string_view scheme = address.substr(0, address.find("://"));
+  const auto row = std::ranges::find_if(kDrivers, [&](const DriverSpec& each) {
+    return std::ranges::find(each.schemes, scheme) != each.schemes.end();
+  });
+  return row == std::end(kDrivers) ? nullptr : row;
+}
+
+bool is_read_only(const protocols::Operation& operation) {
+  if (operation.function != protocols::Function::transaction) {
+    return operation.function == protocols::Function::read ||
+           operation.function == protocols::Function::poll;
+  }
+  return std::ranges::all_of(operation.parts, [](const protocols::MicroOperation& part) {
+    return part.function == protocols::MicroFunction::read;
+  });
+}
+
+std::span<const std::string_view> driver_workloads() { return kWorkloads; }
+
+}  // namespace ordeal::tools

@@ -1,0 +1,36 @@
+#pragma once
+// Provides a TCP proxy between two local ports, whose link can be cut to simulate a network
+// partition.
+
+#include <sys/types.h>
+
+#include <string>
+
+#include "tools/core/support/descriptor.hpp"
+
+namespace ordeal::tools {
+
+/// The proxy runs in a child process, which dies with this process.
+class LoopbackProxy {
+ public:
+  /// Forwards connections from port `from` to port `to` on 127.0.0.1. Sets `error` if the proxy
+  /// cannot be started.
+  LoopbackProxy(int from, int to, std::string& error);
+  LoopbackProxy(const LoopbackProxy&) = delete;
+  LoopbackProxy& operator=(const LoopbackProxy&) = delete;
+  ~LoopbackProxy();
+
+  /// Stops forwarding. After this returns, no data gets through and neither endpoint is notified.
+  /// Data that is sent is delayed until `heal_fault()`, as with TCP retransmission.
+  void cut();
+  /// Resumes forwarding.
+  void heal_fault();
+  /// Whether a connection is open or waits to be accepted. REQUIRES: the link is cut.
+  bool is_in_use() const;
+
+ private:
+  Descriptor listener_;
+  pid_t process_ = -1;
+};
+
+}  // namespace ordeal::tools

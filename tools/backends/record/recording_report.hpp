@@ -1,0 +1,38 @@
+#pragma once
+// Formats the summary of a recording that accompanies its verdict: the load, the injected faults,
+// and the lost writes and stale reads.
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "checkers/formats/read_history.hpp"
+#include "tools/backends/record/client_pool.hpp"
+
+namespace ordeal::tools {
+
+/// Returns the summary lines printed above the `sim check` report.
+/// REQUIRES: `file.history` is set.
+std::string recording_text(const checkers::HistoryFile& file, const UnavailablePeriod& outage);
+
+/// One recording in a sweep over fault durations.
+struct FaultSweepRow {
+  std::string hold;     ///< fault duration, e.g. "3s"
+  std::string verdict;  ///< e.g. "invalid  SET001 lost element"
+  std::uint64_t operations = 0;
+  UnavailablePeriod outage;
+  /// One summary per client timeout, e.g. "1,204 of 3,010 lost" or "none lost".
+  std::vector<std::string> lost_write_summaries;
+};
+
+/// Summarizes lost writes or stale reads for each group of clients that share a timeout. `clients`
+/// is the total number of clients and `timeout_count` is the number of timeouts.
+std::vector<std::string> lost_writes_by_timeout(const checkers::History& history,
+                                                std::size_t clients, std::size_t timeout_count);
+
+/// Formats a sweep as a table with one row per recording. `timeouts` holds the timeouts as
+/// text, e.g. "1s" and "10s".
+std::string sweep_table(const std::vector<FaultSweepRow>& rows,
+                        const std::vector<std::string>& timeouts);
+
+}  // namespace ordeal::tools

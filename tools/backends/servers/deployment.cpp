@@ -1,0 +1,172 @@
+#include "tools/backends/servers/deployment.hpp"
+
+#include <csignal>
+#include <filesystem>
+#include <nlohmann/json.hpp>
+#include <stdexcept>
+
+#include "sim/process/host.hpp"
+#include "tools/backends/drivers/driver_program.hpp"
+#include "tools/backends/maelstrom/exec_protocol.hpp"
+#include "tools/core/support/json.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+Probe probe_of(const Json& json) {
+  return {json.value("log", ""), json.value<std::uint16_t>("port", 0),
+          json.value("command", Arguments())};
+}
+
+RecoveryOptions recovery_of(const Json& json) {
+  RecoveryOptions recovery;
+  recovery.state = json.value("state", Arguments());
+  if (json.contains("after")) sim::parse_duration(json["after"], recovery.after);
+  if (json.contains("within")) sim::parse_duration(json["within"], recovery.within);
+  recovery.hold_back = json.value("hold_back", "");
+  recovery.restarts = json.value("restart", true);
+  return recovery;
+}
+
+NodeGroup node_group_of(const Json& json) {
+  NodeGroup group;
+  group.name = json.at("name");
+  if (!json.contains("count")) group.nodes = {group.name};
+  for (int i = 1; i <= json.value("count", 0); ++i)
+    group.nodes.push_back(group.name + std::to_string(i));
+  group.command = json.value("command", Arguments());
+  group.setup = json.value("setup", Arguments());
+  group.environment = json.value("env", Variables());
+  group.files = json.value("files", Variables());
+  if (json.contains("ready")) group.ready = probe_of(json["ready"]);
+  group.after = json.value("after", "");
+  const Json roles = json.value("roles", Json::object());
+  for (const auto& [role, probe] : roles.items()) group.roles[role] = probe_of(probe);
+  group.failpoints = json.value("failpoints", Variables());
+  const Json versions = json.value("versions", Json::object());
+  for (const auto& [name, version] : versions.items()) {
+    group.versions[name] = version.value("command", Arguments());
+  }
+  if (json.contains("restart")) sim::parse_duration(json["restart"], group.restart.emplace());
+  group.stop_signal = json.value("stop_signal", group.stop_signal);
+  group.packages = json.value("packages", Arguments());
+  if (json.contains("recovery")) group.recovery = recovery_of(json["recovery"]);
+  return group;
+}
+
+std::optional<std::string> field_of(const PlaceholderScope& node, const std::string& field) {
+  if (field == "name") return node.name;
+  if (field == "address") return sim::process::address_text({static_cast<std::uint32_t>(node.id)});
+  if (field == "index" || field == "client") return std::to_string(node.index);
+  return std::nullopt;
+}
+
+std::optional<std::string> group_field(const std::vector<PlaceholderScope>& members,
+                                       const std::string& field,
+                                       const std::vector<NodeGroup>& groups,
+                                       const PlaceholderScope& scope) {
+  const auto joined = [&](const std::string& pattern, const char* separator) {
+    std::string text;
+    for (const PlaceholderScope& member : members) {
+      text += (member.index == 1 ? "" : separator) + expand_placeholders(pattern, groups, member);
+    }
+    return text;
+  };
+  if (field == "names") return joined("{name}", ",");
+  if (field == "addresses") return joined("{address}", ",");
+  if (field.starts_with("each:")) return joined(field.substr(5), ",");
+  if (field.starts_with("lines:")) return joined(field.substr(6), "\n");
+  return field_of(members[(scope.index - 1) % members.size()], field);
+}
+
+std::optional<std::string> placeholder_value(const std::string& placeholder,
+                                             const std::vector<NodeGroup>& groups,
+                                             const PlaceholderScope& scope) {
+  if (placeholder == "sim") return std::filesystem::read_symlink("/proc/self/exe");
+  const std::size_t dot = placeholder.find('.');
+  if (dot == std::string::npos) return field_of(scope, placeholder);
+  const std::string owner = placeholder.substr(0, dot), field = placeholder.substr(dot + 1);
+  std::size_t id = 0;
+  for (const NodeGroup& group : groups) {
+    std::vector<PlaceholderScope> members;
+    for (const std::string& node : group.nodes) members.push_back({node, id++, members.size() + 1});
+    if (group.name == owner) return group_field(members, field, groups, scope);
+    for (const PlaceholderScope& member : members) {
+      if (member.name == owner) return field_of(member, field);
+    }
+  }
+  return std::nullopt;
+}
+
+// Returns the position of the brace that closes the placeholder at `open`, or npos if none is
+// there.
+std::size_t placeholder_end(const std::string& text, std::size_t open) {
+  constexpr std::string_view kNameCharacters =
+      "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz_.-0123456789";
+  const std::size_t end = text.find_first_not_of(kNameCharacters, open + 1);
+  const bool starts_with_name = end != std::string::npos && end > open + 1 &&
+                                kNameCharacters.find(text[open + 1]) < kNameCharacters.find('.');
+  if (text[open] != '{' || !starts_with_name) return std::string::npos;
+  if (text[end] == '}') return end;
+  const std::string name = text.substr(open, end + 1 - open);
+  if (!name.ends_with(".each:") && !name.ends_with(".lines:")) return std::string::npos;
+  int depth = 1;
+  for (std::size_t at = end; at < text.size(); ++at) {
+    depth += text[at] == '{' ? 1 : text[at] == '}' ? -1 : 0;
+    if (depth == 0) return at;
+  }
+  throw std::invalid_argument(text.substr(open));
+}
+
+}  // namespace
+
+Deployment::Deployment(const protocols::Settings& settings) {
+  for (const Json& group : Json::parse(settings.at(kGroupsSetting))) {
+    groups.push_back(node_group_of(group));
+  }
+  if (!settings.contains(kClientSetting)) return;
+  const Json client = Json::parse(settings.at(kClientSetting));
+  client_command = client.value("command", Arguments());
+  client_environment = client.value("env", Variables());
+  client_urls = client.value("connect", Arguments());
+  if (client_urls.empty() || !settings.contains(kWorkloadSetting)) return;
+  client_command = {std::filesystem::read_symlink("/proc/self/exe"), kDriverFlag,
+                    settings.at(kWorkloadSetting), client.value("isolation", "default")};
+}
+
+const NodeGroup& Deployment::group_of(std::size_t node) const {
+  auto group = groups.begin();
+  for (; node >= group->nodes.size(); ++group) node -= group->nodes.size();
+  return *group;
+}
+
+std::string expand_placeholders(const std::string& text, const std::vector<NodeGroup>& groups,
+                                const PlaceholderScope& scope) {
+  std::string expanded;
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    const std::size_t end = expanded.ends_with('$') ? std::string::npos : placeholder_end(text, at);
+    if (end == std::string::npos) {
+      expanded += text[at];
+      continue;
+    }
+    const std::string placeholder = text.substr(at + 1, end - at - 1);
+    if (expanded.ends_with('{') && text[end + 1] == '}') {
+      expanded += placeholder;
+    } else if (const auto value = placeholder_value(placeholder, groups, scope)) {
+      expanded += *value;
+    } else {
+      throw std::invalid_argument('{' + placeholder + '}');
+    }
+    at = end;
+  }
+  return expanded;
+}
+
+const std::map<std::string, int>& stop_signals() {
+  static const std::map<std::string, int> signals = {{"SIGHUP", SIGHUP},   {"SIGINT", SIGINT},
+                                                     {"SIGQUIT", SIGQUIT}, {"SIGTERM", SIGTERM},
+                                                     {"SIGUSR1", SIGUSR1}, {"SIGUSR2", SIGUSR2}};
+  return signals;
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,219 @@
+#include "tools/backends/servers/deployment_protocol.hpp"
+
+#include <algorithm>
+
+#include "sim/net/segment.hpp"
+#include "sim/net/transport.hpp"
+#include "tools/backends/servers/deployment_state.hpp"
+#include "tools/backends/servers/line_client.hpp"
+#include "tools/backends/servers/recovery_check.hpp"
+#include "tools/backends/servers/server.hpp"
+#include "tools/backends/maelstrom/exec_protocol.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+// Returns e.g. "TCP port 2379, 2380 (only on loopback)" or "no TCP port".
+std::string listening_ports_text(sim::Node& node) {
+  std::string text;
+  for (std::uint16_t port = 1; port != 0; ++port) {
+    if (!node.transport().is_listening(port)) continue;
+    text += (text.empty() ? "TCP port " : ", ") + std::to_string(port);
+    if (!node.transport().is_listening(port, sim::Interfaces::external))
+      text += " (only on loopback)";
+  }
+  return text.empty() ? "no TCP port" : text;
+}
+
+class DeploymentProperties final : public protocols::Properties {
+ public:
+  explicit DeploymentProperties(const protocols::Cluster& cluster)
+      : world_(cluster.world),
+        servers_(cluster.nodes),
+        state_(DeploymentState::of(cluster)),
+        supervised_(world_, state_->supervision,
+                    [this](sim::NodeId id) { return unmet_condition(id); }),
+        recovery_(cluster, std::bind_front(&DeploymentProperties::on_recovery_result, this)) {
+    for (const char* name : recovery_.properties())
+      declare(name, protocols::PropertyKind::eventually);
+    world_.watch<ServerFailed>([this](const ServerFailed& event, sim::Node& node) {
+      violated(no_crash_, node.name() + ' ' + event.reason, world_.now(), world_.trace().count());
+    });
+  }
+
+  void before_healing() override { supervised_.before_healing(); }
+
+  // Only the recovery check resumes a replica that it holds back, so recovery does not wait for
+  // one.
+  void check_liveness() override {
+    if (!state_->has_started()) return;
+    for (const UnreadyNode& node :
+         supervised_.unready_nodes().value_or(std::vector<UnreadyNode>())) {
+      if (node.is_start_pending && !world_.is_paused(node.id))
+        pending(servers_ready_, node.description);
+    }
+  }
+
+  // The recovery check comes first, because it restarts the servers.
+  sim::Duration extend_run() override {
+    const sim::Duration step = recovery_.advance();
+    return step != sim::Duration::zero() || !state_->has_started() ? step
+                                                                   : supervised_.extend_run();
+  }
+
+  void finish() override {
+    if (!check_first_starts()) return;
+    check_restarts();
+    if (state_->has_operation_succeeded || world_.find("c1") == nullptr) return;
+    if (state_->has_client_responded) return explain_failed_operations();
+    std::vector<std::string> lines = state_->log_tail(world_.find("c1")->id());
+    if (lines.empty())
+      lines.emplace_back("It is empty. Does the client flush its output after each line?");
+    diagnostics_.push_back({"No client answered a request. The log of c1", lines});
+  }
+
+  std::vector<protocols::Diagnostic> diagnostics() const override {
+    std::vector<protocols::Diagnostic> diagnostics = diagnostics_;
+    if (state_->first_failure) diagnostics.insert(diagnostics.begin(), *state_->first_failure);
+    supervised_.add_diagnostics(diagnostics);
+    state_->launcher().add_executables(world_, diagnostics);
+    return diagnostics;
+  }
+
+  protocols::Determinism determinism() const override {
+    return protocols::Determinism::same_machine;
+  }
+  std::vector<std::string> warnings() const override {
+    std::vector<std::string> warnings = unsupported_feature_warnings(world_);
+    std::ranges::move(supervised_.warnings(), std::back_inserter(warnings));
+    for (const auto& [name, error] : state_->command_errors) {
+      if (error) warnings.push_back("EVD027: no " + name + " command succeeded: " + *error);
+    }
+    return warnings;
+  }
+
+  std::vector<protocols::NodeLog> logs() const override {
+    std::vector<protocols::NodeLog> logs;
+    for (const auto& [node, text] : state_->logs())
+      logs.push_back({world_.node(node).name(), text});
+    return logs;
+  }
+
+ private:
+  // Fails the run and returns false if a server has never been ready.
+  bool check_first_starts() {
+    if (all()[no_crash_].is_violated()) return true;
+    for (const sim::NodeId id : servers_) {
+      const std::string& after = state_->deployment().group_of(id.value).after;
+      if (state_->supervision.has_been_ready(id)) continue;
+      if (!after.empty() && !state_->has_started(after)) continue;
+      sim::Node& node = world_.node(id);
+      state_->fail_to_start(node, node.name() + " never became ready: " + unmet_condition(id));
+      return false;
+    }
+    held(no_crash_);
+    return true;
+  }
+
+  // While faults last, a server may be waiting for its peers, which is not a violation.
+  void check_restarts() {
+    const std::optional<std::vector<UnreadyNode>> unready = supervised_.unready_nodes();
+    if (!unready || !state_->has_started()) return;
+    const auto is_up = [this](sim::NodeId id) { return world_.is_up(id); };
+    if (unready->empty() && std::ranges::all_of(servers_, is_up)) held(servers_ready_);
+    for (const UnreadyNode& node : *unready) {
+      sim::Node& server = world_.node(node.id);
+      if (node.is_overdue) {
+        violated(servers_ready_, node.description, world_.now(), world_.trace().count());
+        diagnostics_.push_back({"The log of " + server.name(), state_->log_tail(node.id)});
+      } else if (node.is_late) {
+        state_->fail_to_start(server, node.description,
+                              {"Set time.recover, so that faults heal and the run waits for it."});
+      } else if (!all()[servers_ready_].pending) {
+        supervised_.warn_of(node);
+      }
+    }
+  }
+
+  void explain_failed_operations() {
+    std::vector<std::string> lines = {"the last error was: " + state_->last_error};
+    for (const sim::NodeId id : servers_) {
+      lines.push_back(world_.node(id).name() + " listens on " +
+                      listening_ports_text(world_.node(id)));
+    }
+    diagnostics_.push_back({"No operation succeeded", lines});
+  }
+
+  std::string unmet_condition(sim::NodeId node) const {
+    const std::optional<Probe>& ready = state_->deployment().group_of(node.value).ready;
+    const auto state = state_->supervision.nodes.find(node);
+    if (state == state_->supervision.nodes.end() || !state->second.is_launched)
+      return "its command has not started";
+    if (!ready) return "it never ran for 100 ms";
+    if (ready->port != 0) {
+      return "it does not listen on port " + std::to_string(ready->port) + ", but on " +
+             listening_ports_text(world_.node(node));
+    }
+    if (ready->log.empty()) return "the command under \"ready\" never succeeded";
+    return std::string(state->second.last_ready ? "no new line" : "no line") +
+           " of its log matches \"" + ready->log + '"';
+  }
+
+  void on_recovery_result(const char* name,
+                          const std::optional<RecoveryCheck::Violation>& violation) {
+    const auto property = static_cast<std::size_t>(
+        std::ranges::find(all(), name, &protocols::Property::name) - all().begin());
+    if (!violation) return held(property);
+    violated(property, violation->description, world_.now(), world_.trace().count());
+    diagnostics_.push_back(violation->details);
+  }
+
+  sim::World& world_;
+  std::vector<sim::NodeId> servers_;
+  std::shared_ptr<DeploymentState> state_;
+  const std::size_t no_crash_ = declare("no-crash", protocols::PropertyKind::always);
+  const std::size_t servers_ready_ = declare("servers-ready", protocols::PropertyKind::eventually);
+  std::vector<protocols::Diagnostic> diagnostics_;
+  SupervisionCheck supervised_;
+  RecoveryCheck recovery_;
+};
+
+}  // namespace
+
+protocols::ProtocolSpec deployment_protocol() {
+  protocols::ProtocolSpec spec;
+  spec.name = kDeployment;
+  spec.needs_node_per_client = true;
+  spec.about = "unmodified Linux servers: nodes: [{name: db, count: 3, command: [COMMAND]}]";
+  spec.workloads = {"register", "set",  "counter",     "queue",       "log",     "unique-ids",
+                    "lock",     "bank", "list-append", "rw-register", "commands"};
+  spec.accepts_text_values = true;
+  spec.messages = sim::segment_type_names();
+  spec.failpoints = {std::string(sim::process::kBeforeSync.text),
+                     std::string(sim::process::kAfterSync.text)};
+  spec.roles.emplace();
+  spec.needs_fifo = true;
+  spec.boot = [](const protocols::Cluster& cluster, sim::NodeId) {
+    const auto version = cluster.settings.find(kVersionSetting);
+    return sim::runs<Server>(DeploymentState::of(cluster),
+                             version != cluster.settings.end() ? version->second : "");
+  };
+  spec.add_auxiliary_nodes = [](const protocols::Cluster& cluster) {
+    const Deployment& deployment = DeploymentState::of(cluster)->deployment();
+    for (const sim::NodeId node : cluster.nodes) {
+      cluster.world.kernel().machine(node).group = deployment.group_of(node.value).name;
+    }
+  };
+  spec.client = make_line_client;
+  spec.properties =
+      [](const protocols::Cluster& cluster) -> std::unique_ptr<protocols::Properties> {
+    return std::make_unique<DeploymentProperties>(cluster);
+  };
+  return spec;
+}
+
+bool runs_external_programs(const std::string& protocol) {
+  return protocol == kExec || protocol == kDeployment;
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,177 @@
+#include "tools/backends/servers/deployment_state.hpp"
+
+#include <algorithm>
+#include <system_error>
+
+#include "sim/sync.hpp"
+#include "tools/backends/supervisor/node_errors.hpp"
+#include "tools/backends/supervisor/search_path.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+using sim::process::Command;
+using sim::process::ExitStatus;
+
+constexpr std::size_t kLogBytesMax = 8 << 20;  // For each node; the older half is then dropped.
+
+// Returns the absolute paths in variables such as PATH. They must be visible, like arguments.
+Arguments paths_in(const Variables& variables) {
+  Arguments paths;
+  for (const auto& [name, value] : variables) {
+    for (const std::string& part : split_at_colons(value)) {
+      if (part.starts_with('/')) paths.push_back(part);
+    }
+  }
+  return paths;
+}
+
+std::vector<Arguments> command_lines(const Deployment& deployment) {
+  std::vector<Arguments> lines = {deployment.client_command,
+                                  paths_in(deployment.client_environment)};
+  for (const NodeGroup& group : deployment.groups) {
+    lines.insert(lines.end(), {group.command, group.setup, paths_in(group.environment)});
+    if (group.ready) lines.push_back(group.ready->command);
+    if (group.recovery) lines.push_back(group.recovery->state);
+    for (const auto& [role, probe] : group.roles) lines.push_back(probe.command);
+    for (const auto& [name, command] : group.versions) lines.push_back(command);
+  }
+  const std::string own_program = expand_placeholders("{sim}", {}, {});
+  for (Arguments& line : lines) std::ranges::replace(line, std::string("{sim}"), own_program);
+  return lines;
+}
+
+std::string installation_advice(const Deployment& deployment) {
+  std::string packages;
+  for (const NodeGroup& group : deployment.groups) {
+    for (const std::string& package : group.packages) packages += ' ' + package;
+  }
+  return packages.empty() ? "files are resolved relative to the scenario, programs through PATH"
+                          : "this scenario needs: sudo apt-get install" + packages;
+}
+
+}  // namespace
+
+std::vector<std::string> LineBuffer::add(std::string_view bytes) {
+  std::vector<std::string> lines;
+  for (std::size_t end = 0; (end = bytes.find('\n')) != std::string_view::npos;) {
+    lines.push_back(std::exchange(rest_, {}) + std::string(bytes.substr(0, end)));
+    if (lines.back().ends_with('\r')) lines.back().pop_back();
+    bytes.remove_prefix(end + 1);
+  }
+  rest_ += bytes;
+  return lines;
+}
+
+std::shared_ptr<DeploymentState> DeploymentState::of(const protocols::Cluster& cluster) {
+  std::shared_ptr<const void>& slot = cluster.shared_by_versions[sim::kNoNode];
+  if (!slot) slot = std::make_shared<DeploymentState>(cluster.settings);
+  return std::static_pointer_cast<DeploymentState>(std::const_pointer_cast<void>(slot));
+}
+
+DeploymentState::DeploymentState(const protocols::Settings& settings)
+    : deployment_(settings), launcher_(command_lines(deployment_)) {}
+
+std::size_t DeploymentState::server_count() const {
+  std::size_t count = 0;
+  for (const NodeGroup& group : deployment_.groups) count += group.nodes.size();
+  return count;
+}
+
+std::string DeploymentState::expand(const sim::Node& node, const std::string& text) const {
+  const std::size_t id = node.id().value;
+  PlaceholderScope scope{node.name(), id, id + 1 - server_count()};
+  if (id < server_count()) {
+    const std::vector<std::string>& members = deployment_.group_of(id).nodes;
+    scope.index =
+        static_cast<std::size_t>(std::ranges::find(members, node.name()) - members.begin() + 1);
+  }
+  return expand_placeholders(text, deployment_.groups, scope);
+}
+
+Command DeploymentState::command(sim::Node& node, const Arguments& arguments,
+                                 std::function<void(const std::string&)> on_line) {
+  const std::size_t id = node.id().value;
+  Arguments expanded;
+  for (const std::string& argument : arguments) expanded.push_back(expand(node, argument));
+  Variables variables =
+      id < server_count() ? deployment_.group_of(id).environment : deployment_.client_environment;
+  for (auto& [name, value] : variables) value = expand(node, value);
+  Command command = launcher_.command(std::move(expanded), variables);
+  command.on_output = [this, &node, on_line = std::move(on_line),
+                       buffers = std::array<LineBuffer, 2>()](int stream,
+                                                              std::string_view bytes) mutable {
+    for (const std::string& line : buffers[stream == 1 ? 0 : 1].add(bytes)) {
+      log(node, line);
+      if (on_line) on_line(line);
+    }
+  };
+  return command;
+}
+
+sim::process::JobId DeploymentState::start(sim::Node& node, Command command,
+                                           Supervisor* supervisor) {
+  std::string problem;
+  try {
+    if (supervisor != nullptr) return supervisor->launch(host(node), std::move(command));
+    return host(node).start(std::move(command));
+  } catch (const std::system_error& error) {
+    problem = error.what();
+  }
+  node.kernel().fail(sim::FailureKind::program,
+                     node_error_text(NodeError::cannot_start, node.name() + ' ' + problem,
+                                     {installation_advice(deployment_)}, {}));
+  return 0;
+}
+
+std::optional<ExitStatus> DeploymentState::run(sim::Node& node, Command command,
+                                               sim::Duration timeout) {
+  sim::Future<ExitStatus> ended(node);
+  command.on_exit = [&ended](ExitStatus status) { ended.set(status); };
+  const sim::process::JobId job = start(node, std::move(command));
+  const ExitStatus* status = ended.get(timeout);
+  host(node).kill(job);
+  return status != nullptr ? std::optional(*status) : std::nullopt;
+}
+
+void DeploymentState::fail_to_start(sim::Node& node, const std::string& title,
+                                    const std::vector<std::string>& advice) {
+  std::vector<std::string> details = log_tail(node.id());
+  if (details.empty()) details.emplace_back("its log is empty");
+  details.insert(details.end(), advice.begin(), advice.end());
+  if (const auto* traced = sim::process::Host::of(node)) {
+    for (const std::string& feature : traced->unsupported())
+      details.push_back("not simulated: " + feature);
+  }
+  node.kernel().fail(sim::FailureKind::program,
+                     node_error_text(NodeError::cannot_start, title, details, {}));
+}
+
+void DeploymentState::log(sim::Node& node, const std::string& line) {
+  std::string& text = logs_[node.id()];
+  if (text.size() > kLogBytesMax) text.replace(0, text.find('\n', kLogBytesMax / 2), "...");
+  text += sim::seconds_text(node.kernel().now().time_since_epoch()) + "  " + line + '\n';
+  node.emit(Log{line});
+}
+
+std::vector<std::string> DeploymentState::log_tail(sim::NodeId node) const {
+  constexpr std::ptrdiff_t kLines = 12;
+  constexpr std::size_t kColumns = 200;
+  if (!logs_.contains(node)) return {};
+  std::vector<std::string> lines = LineBuffer().add(logs_.at(node));
+  lines.erase(lines.begin(), lines.end() - std::min(kLines, std::ssize(lines)));
+  for (std::string& line : lines) {
+    if (line.size() > kColumns) line.replace(kColumns, std::string::npos, " ...");
+  }
+  return lines;
+}
+
+bool DeploymentState::has_started(const std::string& group) const {
+  for (std::uint32_t id = 0; id < server_count(); ++id) {
+    const bool is_member = group.empty() || deployment_.group_of(id).name == group;
+    if (is_member && !supervision.has_been_ready({id})) return false;
+  }
+  return true;
+}
+
+}  // namespace ordeal::tools

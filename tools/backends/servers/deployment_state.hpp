@@ -1,0 +1,97 @@
+#pragma once
+// Holds what the servers, the clients and the properties of one run share.
+
+#include <functional>
+#include <map>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "protocols/api/protocol_spec.hpp"
+#include "tools/backends/servers/deployment.hpp"
+#include "tools/backends/supervisor/launcher.hpp"
+#include "tools/backends/supervisor/supervisor.hpp"
+
+namespace ordeal::tools {
+
+/// Trace event: a program wrote a line to its log.
+struct Log {
+  std::string line;
+};
+BOOST_DESCRIBE_STRUCT(Log, (), (line))
+
+/// Trace event: a server's process crashed, or exited although no fault explains that.
+struct ServerFailed {
+  std::string reason;  ///< E.g. "ended with exit code 1".
+};
+BOOST_DESCRIBE_STRUCT(ServerFailed, (), (reason))
+
+/// Splits a stream of bytes into lines.
+class LineBuffer {
+ public:
+  /// Adds `bytes` and returns the lines that are now complete, without their line ends.
+  std::vector<std::string> add(std::string_view bytes);
+
+ private:
+  std::string rest_;
+};
+
+class DeploymentState {
+ public:
+  /// Returns the state of the cluster's run, creating it on first use. Starts no process.
+  static std::shared_ptr<DeploymentState> of(const protocols::Cluster& cluster);
+  explicit DeploymentState(const protocols::Settings& settings);
+
+  const Deployment& deployment() const { return deployment_; }
+  const Launcher& launcher() const { return launcher_; }
+  sim::process::Host& host(sim::Node& node) const { return launcher_.host(node); }
+  /// Returns `text` with the placeholders expanded for `node`, a server or a client.
+  std::string expand(const sim::Node& node, const std::string& text) const;
+
+  /// Returns the command for `arguments` on `node`, with the variables of its group or of the
+  /// clients. Its output goes to the node's log, and then to `on_line` unless that is null.
+  sim::process::Command command(sim::Node& node, const Arguments& arguments,
+                                std::function<void(const std::string&)> on_line = nullptr);
+  /// Starts `command`, under `supervisor` unless that is null. Fails the run if its program cannot
+  /// be executed.
+  /// REQUIRES: called from a fiber of `node`.
+  sim::process::JobId start(sim::Node& node, sim::process::Command command,
+                            Supervisor* supervisor = nullptr);
+  /// Starts `command` and blocks until it has ended. Kills it and returns nothing after `timeout`.
+  std::optional<sim::process::ExitStatus> run(sim::Node& node, sim::process::Command command,
+                                              sim::Duration timeout);
+  /// Fails the run because the programs of `node` do not work, and shows the end of its log,
+  /// followed by `advice`.
+  void fail_to_start(sim::Node& node, const std::string& title,
+                     const std::vector<std::string>& advice = {});
+
+  /// Appends a line to the node's log, with the simulation time, and emits it as a Log event.
+  void log(sim::Node& node, const std::string& line);
+  const std::map<sim::NodeId, std::string>& logs() const { return logs_; }
+  /// Returns the last lines of the node's log.
+  std::vector<std::string> log_tail(sim::NodeId node) const;
+
+  /// Returns true if all nodes of the group have been ready at some time; all groups if `group` is
+  /// empty.
+  bool has_started(const std::string& group = "") const;
+  Supervision supervision;
+  /// The end of the log and the advice for the first ServerFailed event.
+  std::optional<protocols::Diagnostic> first_failure;
+  bool has_client_responded = false;
+  bool has_operation_succeeded = false;
+  std::string last_error;  ///< Of the last operation that did not succeed.
+  /// By the first word of the user's commands: nothing if one has succeeded, or else the last
+  /// error.
+  std::map<std::string, std::optional<std::string>> command_errors;
+  std::uint64_t role_changes = 0;
+
+ private:
+  std::size_t server_count() const;
+
+  Deployment deployment_;
+  Launcher launcher_;
+  std::map<sim::NodeId, std::string> logs_;
+};
+
+}  // namespace ordeal::tools

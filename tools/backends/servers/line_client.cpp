@@ -1,0 +1,141 @@
+#include "tools/backends/servers/line_client.hpp"
+
+#include "sim/sync.hpp"
+#include "tools/backends/servers/deployment_state.hpp"
+#include "tools/backends/maelstrom/exec_protocol.hpp"
+#include "tools/core/support/exit_code.hpp"
+#include "tools/core/workload/commands.hpp"
+#include "tools/core/workload/line_protocol.hpp"
+#include "tools/core/workload/workload_spec.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+using protocols::Outcome;
+
+class LineClient final : public protocols::Client {
+ public:
+  LineClient(const protocols::Cluster& cluster, sim::Node& machine,
+             protocols::ProcessNumber process, const protocols::ClientOptions& options)
+      : machine_(machine),
+        state_(DeploymentState::of(cluster)),
+        timeout_(options.timeout),
+        has_text_values_(options.has_text_values),
+        changed_(machine),
+        arguments_(state_->deployment().client_command) {
+    const std::string& kind = cluster.settings.at(kWorkloadSetting);
+    workload_ = Workload::default_value(kind);
+    encoder_ = find_workload(kind)->make(workload_, 1);
+    const Arguments& urls = state_->deployment().client_urls;
+    if (urls.empty()) return;
+    // As in `sim record`, a client moves on to the next URL after an indeterminate operation.
+    const std::size_t clients = cluster.world.node_count() - cluster.nodes.size();
+    const auto index = static_cast<std::size_t>(process - 1);
+    arguments_.push_back(std::to_string(process));
+    arguments_.push_back(std::to_string(index % clients + index / clients));
+    arguments_.insert(arguments_.end(), urls.begin(), urls.end());
+  }
+  ~LineClient() override {
+    if (job_ != 0) state_->host(machine_).kill(job_);
+  }
+
+  void await_service() override {
+    while (!state_->has_started()) machine_.sleep(std::chrono::milliseconds(10));
+  }
+
+  Outcome perform(const protocols::Operation& requested) override {
+    protocols::Operation operation = requested;
+    const bool is_poll = operation.function == protocols::Function::poll;
+    if (is_poll) operation.value = poll_offsets_[operation.key];
+    Outcome outcome = exchange(operation);
+    const bool is_ok = outcome.type == protocols::OutcomeType::ok;
+    if (is_poll && is_ok && !outcome.parts.empty()) {
+      poll_offsets_[operation.key] = outcome.parts.back().front() + 1;
+    }
+    // A reason after `fail`, such as "connection refused", must not count as service.
+    if (outcome.type == protocols::OutcomeType::fail) {
+      outcome.is_refusal =
+          outcome.error.empty() &&
+          (outcome.is_refusal || operation.function == protocols::Function::acquire);
+      if (outcome.error.empty()) outcome.error = "refused";
+      // A program that fails at once must not get a request every few microseconds.
+      if (!outcome.is_refusal) machine_.sleep(std::chrono::milliseconds(1));
+    }
+    state_->has_operation_succeeded |= is_ok;
+    if (!is_ok) state_->last_error = outcome.error;
+    if (is_user_command(operation)) {
+      auto& error =
+          state_->command_errors.try_emplace(operation.key.substr(0, operation.key.find(' ')), "")
+              .first->second;
+      if (error) error = is_ok ? std::nullopt : std::optional(outcome.error);
+    }
+    return outcome;
+  }
+
+ private:
+  Outcome exchange(const protocols::Operation& operation) {
+    await_service();
+    if (job_ == 0 || status_) launch();
+    if (!responses_.empty()) return Outcome::in_doubt("a line without a request: " + responses_[0]);
+    checkers::HistoryBuilder history;
+    const checkers::Invocation invocation = encoder_->invocation(history, operation);
+    state_->host(machine_).write_input(job_,
+                                       request_line(history, invocation, operation, "") + '\n');
+    changed_.wait(timeout_, [this] { return !responses_.empty() || status_; });
+    if (!responses_.empty()) {
+      state_->has_client_responded = true;
+      if (responses_.size() > 1) return Outcome::in_doubt("more than a line: " + responses_[0]);
+      return parse_response(operation, invocation.function, std::exchange(responses_, {}).front(),
+                            has_text_values_);
+    }
+    if (!status_) return Outcome::in_doubt("timeout");
+    if (!state_->deployment().client_urls.empty() &&
+        status_->code == static_cast<int>(ExitCode::usage)) {
+      state_->fail_to_start(machine_, "the built-in driver cannot run");
+    }
+    machine_.sleep(std::chrono::milliseconds(100));  // Starting a program is expensive; back off.
+    return Outcome::in_doubt("the client ended with " + status_->text());
+  }
+
+  void launch() {
+    status_.reset();
+    sim::process::Command command = state_->command(machine_, arguments_);
+    command.has_input = true;
+    command.on_output = [this, log = command.on_output, output = LineBuffer()](
+                            int stream, std::string_view bytes) mutable {
+      if (stream != 1) return log(stream, bytes);
+      for (std::string& line : output.add(bytes)) responses_.push_back(std::move(line));
+      changed_.notify_all();
+    };
+    command.on_exit = [this](sim::process::ExitStatus status) {
+      status_ = status;
+      changed_.notify_all();
+    };
+    if (job_ != 0) state_->host(machine_).kill(job_);
+    job_ = state_->start(machine_, std::move(command));
+  }
+
+  sim::Node& machine_;
+  std::shared_ptr<DeploymentState> state_;
+  sim::Duration timeout_;
+  bool has_text_values_;
+  Workload workload_;
+  std::unique_ptr<Generator> encoder_;  // Only encodes operations.
+  sim::Condition changed_;
+  Arguments arguments_;
+  std::map<std::string, std::int64_t> poll_offsets_;  // The next offset of each log.
+  sim::process::JobId job_ = 0;
+  std::optional<sim::process::ExitStatus> status_;  // Set once the program has ended.
+  std::vector<std::string> responses_;
+};
+
+}  // namespace
+
+std::unique_ptr<protocols::Client> make_line_client(const protocols::Cluster& cluster,
+                                                    sim::Node& machine,
+                                                    protocols::ProcessNumber process,
+                                                    const protocols::ClientOptions& options) {
+  return std::make_unique<LineClient>(cluster, machine, process, options);
+}
+
+}  // namespace ordeal::tools

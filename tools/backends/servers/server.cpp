@@ -1,0 +1,152 @@
+#include "tools/backends/servers/server.hpp"
+
+#include <charconv>
+
+namespace ordeal::tools {
+namespace {
+
+using std::chrono::milliseconds;
+using std::chrono::seconds;
+
+constexpr sim::Duration kStartSpread = milliseconds(20);  // Real nodes do not start in step.
+constexpr sim::Duration kPollInterval = milliseconds(10);
+constexpr sim::Duration kProbeInterval = milliseconds(500);
+constexpr sim::Duration kProbeTimeout = seconds(2);
+constexpr sim::Duration kSetupTimeout = std::chrono::minutes(10);
+
+}  // namespace
+
+Server::Server(sim::Node& node, std::shared_ptr<DeploymentState> state, const std::string& version)
+    : node_(node),
+      state_(std::move(state)),
+      group_(state_->deployment().group_of(node.id().value)),
+      arguments_(group_.versions.contains(version) ? group_.versions.at(version) : group_.command),
+      supervisor_(node, state_->supervision,
+                  {.start = [this] { await_readiness(launch()); },
+                   .log = [this](const std::string& event) { log(event); },
+                   .on_failure = [this](const ProcessFailure& failure) { on_failure(failure); },
+                   .restart = group_.restart}) {}
+
+void Server::start() {
+  node_.on_shutdown() = [this] {
+    supervisor_.shut_down(state_->host(node_), stop_signals().at(group_.stop_signal));
+  };
+  add_log_rules();
+  while (!group_.after.empty() && !state_->has_started(group_.after)) node_.sleep(kPollInterval);
+  node_.sleep(node_.draw("start", sim::Distribution::uniform({}, kStartSpread)));
+  prepare_disk();
+  const sim::process::JobId job = launch();
+  for (const auto& role : group_.roles) {
+    if (role.second.command.empty()) continue;
+    node_.spawn("role probe", [this, &role] { poll_role(role.first, role.second); });
+  }
+  await_readiness(job);
+}
+
+void Server::add_log_rules() {
+  const auto add = [this](const std::string& expression, auto action) {
+    if (!expression.empty()) log_rules_.emplace_back(state_->expand(node_, expression), action);
+  };
+  if (group_.ready) add(group_.ready->log, [this](const std::string&) { become_ready(); });
+  for (const auto& role : group_.roles) {
+    add(role.second.log,
+        [this, &role](const std::string& number) { take_role(role.first, number); });
+  }
+  for (const auto& failpoint : group_.failpoints) {
+    add(failpoint.second,
+        [this, &failpoint](const std::string&) { node_.reached(sim::NamePart(failpoint.first)); });
+  }
+}
+
+// A marker file shows that the preparation has completed. It is lost only if the disk is wiped.
+void Server::prepare_disk() {
+  constexpr const char* kMarker = ".prepared";
+  sim::process::Host& host = state_->host(node_);
+  if ((group_.files.empty() && group_.setup.empty()) || host.has_file(kMarker)) return;
+  host.clear_disk();
+  for (const auto& [path, contents] : group_.files) {
+    host.write_file(state_->expand(node_, path), state_->expand(node_, contents));
+  }
+  if (!group_.setup.empty()) {
+    const auto status = state_->run(node_, state_->command(node_, group_.setup), kSetupTimeout);
+    if (!status || !status->is_success()) {
+      state_->fail_to_start(node_, "the setup command of " + node_.name() +
+                                       (status ? " ended with " + status->text() : " did not end"));
+    }
+  }
+  host.sync_disk();
+  host.write_file(kMarker, "");
+}
+
+sim::process::JobId Server::launch() {
+  sim::process::Command command =
+      state_->command(node_, arguments_, [this](const std::string& line) {
+        for (const LogRule& rule : log_rules_) {
+          if (const auto group = rule.pattern.match(line)) rule.action(*group);
+        }
+      });
+  state_->log(node_, "[sim] starting " + arguments_.front());
+  return state_->start(node_, std::move(command), &supervisor_);
+}
+
+void Server::log(const std::string& event) { state_->log(node_, "[sim] the server " + event); }
+
+// A server that cannot even start without faults is misconfigured, which is not a violation.
+void Server::on_failure(const ProcessFailure& failure) {
+  log(failure.description);
+  const bool is_first_start = node_.kernel().machine(node_.id()).incarnation == 1 &&
+                              !state_->supervision.has_been_ready(node_.id());
+  if (is_first_start && failure.main_status) {
+    return state_->fail_to_start(
+        node_, node_.name() + ' ' + failure.description + " before it was ready", failure.advice);
+  }
+  if (!state_->first_failure) {
+    std::vector<std::string> lines = state_->log_tail(node_.id());
+    lines.insert(lines.end(), failure.advice.begin(), failure.advice.end());
+    state_->first_failure = {"The log of " + node_.name() + " before that", lines};
+  }
+  node_.emit(ServerFailed{failure.description});
+}
+
+bool Server::succeeds(const Probe& probe) {
+  if (probe.port != 0) return state_->host(node_).is_listening(probe.port);
+  sim::process::Command command = state_->command(node_, probe.command);
+  command.on_output = nullptr;
+  const auto status = state_->run(node_, std::move(command), kProbeTimeout);
+  return status && status->is_success();
+}
+
+// Without a condition, a server that has not exited after a moment counts as ready.
+void Server::await_readiness(sim::process::JobId job) {
+  if (group_.ready && !group_.ready->log.empty()) return;
+  const sim::process::Host& host = state_->host(node_);
+  if (!group_.ready) node_.sleep(milliseconds(100));
+  while (group_.ready && host.is_running(job) && !succeeds(*group_.ready)) {
+    node_.sleep(group_.ready->port != 0 ? kPollInterval : kProbeInterval);
+  }
+  if (host.is_running(job)) become_ready();
+}
+
+void Server::become_ready() {
+  if (supervisor_.set_ready()) log("is ready");
+}
+
+void Server::poll_role(const std::string& role, const Probe& probe) {
+  while (true) {
+    node_.sleep(kProbeInterval);
+    const bool has_role = succeeds(probe);
+    if (has_role != (node_.role() == role)) take_role(has_role ? role : "none", "");
+  }
+}
+
+// Faults select the holder of a role with the highest number. Without a number from the log, that
+// is the node that took the role last.
+void Server::take_role(const std::string& role, const std::string& number) {
+  std::uint64_t value = 0;
+  if (std::from_chars(number.data(), number.data() + number.size(), value).ec != std::errc()) {
+    value = ++state_->role_changes;
+  }
+  node_.take_role(role, value);
+}
+
+}  // namespace ordeal::tools

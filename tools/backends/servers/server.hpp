@@ -1,0 +1,51 @@
+#pragma once
+// Runs an unmodified server on a node: prepares the disk, starts the server under a Supervisor, and
+// watches it for readiness, roles and failpoints.
+
+#include <functional>
+#include <list>
+#include <memory>
+#include <string>
+
+#include "sim/node.hpp"
+#include "tools/backends/servers/deployment_state.hpp"
+#include "tools/backends/servers/log_pattern.hpp"
+#include "tools/backends/supervisor/supervisor.hpp"
+
+namespace ordeal::tools {
+
+/// The program of a node in a node group.
+class Server {
+ public:
+  /// `version` is a key of NodeGroup::versions. If the group has no such key, its `command` runs.
+  Server(sim::Node& node, std::shared_ptr<DeploymentState> state, const std::string& version);
+  void start();
+
+ private:
+  struct LogRule {
+    LogRule(const std::string& expression, std::function<void(const std::string& group)> on_match)
+        : pattern(expression), action(std::move(on_match)) {}
+    LogPattern pattern;
+    std::function<void(const std::string& group)> action;
+  };
+
+  void add_log_rules();
+  void prepare_disk();
+  sim::process::JobId launch();
+  void log(const std::string& event);
+  void on_failure(const ProcessFailure& failure);
+  bool succeeds(const Probe& probe);
+  void await_readiness(sim::process::JobId job);
+  void become_ready();
+  void poll_role(const std::string& role, const Probe& probe);
+  void take_role(const std::string& role, const std::string& number);
+
+  sim::Node& node_;
+  std::shared_ptr<DeploymentState> state_;
+  const NodeGroup& group_;
+  const Arguments& arguments_;
+  std::list<LogRule> log_rules_;
+  Supervisor supervisor_;
+};
+
+}  // namespace ordeal::tools

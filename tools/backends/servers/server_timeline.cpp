@@ -1,0 +1,114 @@
+#include "tools/backends/servers/server_timeline.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "sim/net/segment.hpp"
+#include "tools/backends/servers/deployment_state.hpp"
+#include "tools/core/support/numbers.hpp"
+
+namespace ordeal::tools {
+
+namespace {
+
+constexpr const char* kFault = "fault";  // In place of a node's name.
+constexpr std::size_t kEntriesMax = 32;
+constexpr std::size_t kLinesPerEntryMax = kTimelineLinesMax / kEntriesMax;
+
+}  // namespace
+
+ServerTimeline::ServerTimeline(const RunResult& result, const CheckResult& check)
+    : result_(result) {
+  const Window window = window_of(result, check);
+  const auto cause = distant_cause_time(result, check);
+  window_ = {window.begin - std::chrono::seconds(1),
+             cause ? *cause + std::chrono::milliseconds(100) : window.end};
+  bool has_fault = false;
+  for (const sim::FaultRecord& fault : result.faults) {
+    if (!fault.affected_any_node || fault.began > window.end) continue;
+    if (fault.began <= window.begin) window_.begin = fault.began;
+    if (std::exchange(has_fault, true) || fault.began <= window_.end) continue;
+    // The first fault came long after the lost write, so it is the likely cause.
+    window_ = {fault.began, fault.ended.value_or(fault.began) + std::chrono::seconds(1)};
+  }
+}
+
+void ServerTimeline::add(const sim::TraceEvent& event) {
+  if (event.time < window_.begin || event.time > window_.end) return;
+  if (event.kind == sim::EventKind::fault) return add_entry(event, event.label);
+  if (!event.payload) return;
+  if (event.payload.holds<Log>()) return add_entry(event, event.payload.get<Log>().line);
+  if (event.payload.holds<sim::Segment>() && event.node != event.peer) add_segment(event);
+}
+
+// `event.node` is the receiver. The ephemeral port is left out, so that retries have the same text.
+void ServerTimeline::add_segment(const sim::TraceEvent& event) {
+  using enum sim::SegmentKind;
+  const sim::Segment& segment = event.payload.get<sim::Segment>();
+  const bool is_lost = event.kind == sim::EventKind::drop;
+  if (event.kind != sim::EventKind::deliver && !(is_lost && segment.kind == syn)) return;
+  if (segment.kind == ack || segment.kind == syn_ack) return;
+  const std::string from = "<- " + result_.node_names[event.peer.value] + ' ';
+  if (segment.kind == bytes || segment.kind == datagram) {
+    return add_entry(event, from + event.payload.text({&result_.node_names}), true);
+  }
+  const std::uint16_t port =
+      segment.kind == syn ? segment.port : std::min(segment.port, segment.source_port);
+  add_entry(event, from + std::string(event.payload.type().name) + ", port " +
+                       std::to_string(port) + (is_lost ? ", lost" : ""));
+}
+
+void ServerTimeline::add_entry(const sim::TraceEvent& event, std::string text, bool is_data) {
+  constexpr std::ptrdiff_t kDataMax = 4;
+  const std::size_t columns = is_data ? 68 : 160;
+  if (text.size() > columns) {
+    std::size_t end = columns;
+    while (end > 0 && (text[end] & 0xc0) == 0x80) --end;  // Do not split a UTF-8 sequence.
+    text.replace(end, std::string::npos, " ...");
+  }
+  Entry entry{event.time, event.node == sim::kNoNode ? "" : result_.node_names[event.node.value],
+              std::move(text), is_data};
+  const bool is_fault = event.kind == sim::EventKind::fault;
+  if (is_fault) entry.node = kFault;
+  // A line that recurs after a fault is news, as when a server starts again.
+  for (std::size_t age = 1; age <= std::min(entries_.size(), kEntriesMax); ++age) {
+    Entry& other = entries_[entries_.size() - age];
+    if (is_data || is_fault || other.node == kFault) break;
+    if (other.node == entry.node && other.text == entry.text) return void(++other.count);
+  }
+  if (is_data && data_count_++ >= kDataMax) {
+    auto oldest = entries_.end();
+    for (std::ptrdiff_t seen = 0; seen < kDataMax;) seen += (--oldest)->is_data;
+    entries_.erase(oldest);
+  }
+  entries_.push_back(std::move(entry));
+}
+
+protocols::Diagnostic ServerTimeline::diagnostic() const {
+  constexpr std::size_t kFirst = kEntriesMax / 2 - 1;
+  constexpr std::size_t kColumns = 96;
+  const std::size_t omitted = entries_.size() > kEntriesMax ? entries_.size() - kEntriesMax + 1 : 0;
+  std::size_t width = 0;
+  for (const Entry& entry : entries_) width = std::max(width, entry.node.size());
+  std::vector<std::string> lines;
+  for (std::size_t i = 0; i < entries_.size(); ++i) {
+    if (i == kFirst && omitted != 0) {
+      lines.push_back("... " + counted(omitted, "line") + " omitted");
+      i += omitted;
+    }
+    const Entry& entry = entries_[i];
+    std::string lead =
+        sim::seconds_text(entry.time.time_since_epoch()) + "  " + padded(entry.node, width) + "  ";
+    const std::string count = entry.count == 1 ? "" : " (" + counted(entry.count, "time") + ')';
+    std::vector<std::string> parts =
+        wrapped(entry.text + count, kColumns - std::min(lead.size(), kColumns / 2));
+    parts.resize(std::min(parts.size(), kLinesPerEntryMax));
+    for (const std::string& part : parts) {
+      lines.push_back(lead + part);
+      lead.assign(lead.size(), ' ');
+    }
+  }
+  return {"Logs and connections", lines};
+}
+
+}  // namespace ordeal::tools

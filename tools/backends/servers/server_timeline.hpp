@@ -1,0 +1,45 @@
+#pragma once
+// Summarizes what unmodified servers did around a violation: faults, log lines and connections.
+
+#include <string>
+#include <vector>
+
+#include "tools/core/report/violation_context.hpp"
+
+namespace ordeal::tools {
+
+/// The number of lines that a ServerTimeline returns at most.
+inline constexpr std::size_t kTimelineLinesMax = 96;
+
+/// Collects the events from the last fault before a violation's window to the end of that window,
+/// or to shortly after its distant_cause_time().
+class ServerTimeline {
+ public:
+  /// REQUIRES: `result` belongs to the analyzed run and outlives this object.
+  ServerTimeline(const RunResult& result, const CheckResult& check);
+
+  /// Processes the next trace event.
+  void add(const sim::TraceEvent& event);
+  /// Returns the timeline. A repeated line appears once, with a count. Of the data segments, only
+  /// the last few appear. If there are too many lines, those in the middle are omitted.
+  protocols::Diagnostic diagnostic() const;
+
+ private:
+  struct Entry {
+    sim::Time time;
+    std::string node;
+    std::string text;
+    bool is_data = false;
+    std::uint64_t count = 1;
+  };
+
+  void add_segment(const sim::TraceEvent& event);
+  void add_entry(const sim::TraceEvent& event, std::string text, bool is_data = false);
+
+  const RunResult& result_;
+  Window window_;
+  std::vector<Entry> entries_;
+  std::ptrdiff_t data_count_ = 0;
+};
+
+}  // namespace ordeal::tools

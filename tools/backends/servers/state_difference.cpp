@@ -1,0 +1,67 @@
+#include "tools/backends/servers/state_difference.hpp"
+
+#include <algorithm>
+#include <map>
+
+#include "tools/backends/servers/deployment_state.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+using StateLines = std::vector<std::string>;
+
+StateLines state_lines(const std::string& text) {
+  return LineBuffer().add(text.empty() || text.ends_with('\n') ? text : text + '\n');
+}
+
+// Returns the lines of `lines` for which `others` has no equal line left.
+StateLines lines_not_in(const StateLines& lines, const StateLines& others) {
+  std::map<std::string_view, std::ptrdiff_t> counts;
+  for (const std::string& line : others) ++counts[line];
+  StateLines rest;
+  for (const std::string& line : lines) {
+    if (--counts[line] < 0) rest.push_back(line);
+  }
+  return rest;
+}
+
+// A long line is cut to the part where it begins to differ from the line at its position in
+// `others`.
+void add_difference(const char* sign, const StateLines& lines, const StateLines& others,
+                    StateLines& difference) {
+  constexpr std::size_t kLinesMax = 4, kColumns = 90, kContext = 30;
+  for (std::size_t i = 0; i < std::min(lines.size(), kLinesMax); ++i) {
+    const std::string& line = lines[i];
+    const auto differs =
+        i < others.size() ? std::ranges::mismatch(line, others[i]).in1 : line.begin();
+    const auto common = static_cast<std::size_t>(differs - line.begin());
+    const std::size_t first = line.size() > kColumns && common > kContext ? common - kContext : 0;
+    difference.push_back(sign + std::string(first > 0 ? "..." : "") + line.substr(first, kColumns) +
+                         (first + kColumns < line.size() ? "..." : ""));
+  }
+  if (lines.size() <= kLinesMax) return;
+  difference.push_back(sign + ("(" + std::to_string(lines.size() - kLinesMax)) + " more)");
+}
+
+}  // namespace
+
+std::vector<std::string> state_difference(const std::string& before, const std::string& after) {
+  const StateLines old_lines = state_lines(before), new_lines = state_lines(after);
+  StateLines removed = lines_not_in(old_lines, new_lines);
+  StateLines added = lines_not_in(new_lines, old_lines);
+  StateLines difference;
+  if (removed.empty() && added.empty()) {
+    const auto [old_line, new_line] = std::ranges::mismatch(old_lines, new_lines);
+    if (old_line == old_lines.end()) return {"Only the line ends differ."};
+    difference = {"Only the order differs, from line " +
+                  std::to_string(old_line - old_lines.begin() + 1) +
+                  " on. If it has no meaning, sort the output."};
+    removed = {*old_line};
+    added = {*new_line};
+  }
+  add_difference("- ", removed, added, difference);
+  add_difference("+ ", added, removed, difference);
+  return difference;
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,169 @@
+#include "tools/backends/supervisor/launcher.hpp"
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <filesystem>
+
+#include "tools/backends/supervisor/node_errors.hpp"
+#include "tools/backends/supervisor/search_path.hpp"
+#include "tools/core/support/comma_list.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+namespace fs = std::filesystem;
+
+// Returns true if `path` is, or is a link to, a file that each node's kernel provides.
+bool is_kernel_file(const std::string& path) {
+  constexpr int kLinksMax = 40;
+  std::error_code error;
+  fs::path file = fs::absolute(path, error);
+  for (int links = 0; !error && links < kLinksMax; ++links) {
+    const std::string text = file.lexically_normal();
+    if (text.starts_with("/proc/") || text.starts_with("/sys/")) return true;
+    if (text.starts_with("/dev/") && !text.starts_with("/dev/shm/")) return true;
+    file = file.parent_path() / fs::read_symlink(file, error);
+  }
+  return false;
+}
+
+// Returns true if the sandbox has a folder of its own in place of the one that holds `file`.
+bool is_in_replaced_folder(const fs::path& file) {
+  const std::string folder = file.parent_path().string() + '/';
+  return folder == "/tmp/" || folder.starts_with("/data/") || folder.starts_with("/dev/");
+}
+
+}  // namespace
+
+bool is_host_file(const std::string& path) {
+  std::error_code ignored;
+  return fs::is_regular_file(path, ignored) && !is_kernel_file(path);
+}
+
+Launcher::Launcher(const std::vector<std::vector<std::string>>& command_lines, Files files) {
+  options_.visible_paths = search_path().visible_paths;
+  for (const std::vector<std::string>& arguments : command_lines) {
+    if (!arguments.empty()) add_program(arguments.front());
+    for (const std::string& argument : arguments) add_file(argument, files);
+  }
+}
+
+// An absolute path stays as it is, because a program may find its libraries relative to itself.
+void Launcher::add_file(const std::string& argument, Files files) {
+  if (is_kernel_file(argument)) return;
+  std::error_code ignored;
+  if (argument.starts_with('/') && fs::exists(argument, ignored)) {
+    options_.visible_paths.push_back(argument);
+    options_.visible_paths.push_back(fs::canonical(argument, ignored));
+  }
+  if (!fs::is_regular_file(argument, ignored) || programs_.contains(argument)) return;
+  const fs::path file = fs::canonical(argument, ignored);
+  const bool is_script = argument.starts_with('/') && ::access(argument.c_str(), X_OK) != 0 &&
+                         file.has_extension() && !argument.starts_with("/usr/") &&
+                         !argument.starts_with("/etc/");
+  const bool must_move = files == Files::in_place ? is_in_replaced_folder(file) : is_script;
+  if (argument.starts_with('/') && !must_move) return;
+  std::string mount = "/run/files/" + std::to_string(options_.mounts.size() + 1);
+  for (const auto& [existing, folder] : options_.mounts) {
+    if (folder == file.parent_path()) mount = existing;
+  }
+  options_.mounts[mount] = file.parent_path();
+  files_[argument] = mount + '/' + file.filename().string();
+}
+
+void Launcher::add_program(const std::string& name) {
+  const fs::path found = find_program(name, search_path().text);
+  if (found.empty()) return;
+  programs_[name] = found;
+  options_.visible_paths.push_back(found);  // Its folder may be /tmp itself.
+}
+
+sim::process::Host& Launcher::host(sim::Node& node) const {
+  try {
+    return sim::process::Host::create(node, options_);
+  } catch (const std::runtime_error& error) {
+    node.kernel().fail(
+        sim::FailureKind::program,
+        node_error_text(NodeError::cannot_start, "this machine cannot run traced programs",
+                        {error.what()}, {}));
+    throw;
+  }
+}
+
+sim::process::Command Launcher::command(std::vector<std::string> arguments,
+                                        const std::map<std::string, std::string>& variables) const {
+  for (std::string& argument : arguments) {
+    if (files_.contains(argument)) argument = files_.at(argument);
+  }
+  // OpenSSL would use the processor's random number instructions, which cannot be trapped.
+  std::map<std::string, std::string> environment = {
+      {"HOME", "/data"},
+      {"LANG", "C.UTF-8"},
+      {"PATH", search_path().text},
+      {"TZ", "UTC"},
+      {"USER", "nobody"},
+      {"OPENSSL_ia32cap", "~0x4000000000000000:~0x40000"},
+      {"PYTHONDONTWRITEBYTECODE", "1"}};
+  if (const auto program = programs_.find(arguments.front());
+      program != programs_.end() && !variables.contains("PATH")) {
+    arguments.front() = program->second;
+  }
+  for (const auto& [name, value] : variables) environment[name] = value;
+  sim::process::Command command{std::move(arguments)};
+  for (const auto& [name, value] : environment) command.environment.push_back(name + '=' + value);
+  return command;
+}
+
+std::string Launcher::host_path(const std::string& path) const {
+  for (const auto& [mount, folder] : options_.mounts) {
+    if (path.starts_with(mount + '/')) return folder + path.substr(mount.size());
+  }
+  return path;
+}
+
+// Returns e.g. "/usr/bin/sleep", "/usr/bin/python3 (python3.11)" or "/opt/run (/usr/bin/dash)".
+std::string Launcher::text_of(const sim::process::Executable& executable) const {
+  const fs::path path = host_path(executable.path), binary = host_path(executable.binary);
+  if (binary == path || binary.empty()) return path;
+  const bool is_beside = binary.parent_path() == path.parent_path();
+  return path.string() + " (" + (is_beside ? binary.filename() : binary).string() + ')';
+}
+
+void Launcher::add_executables(sim::World& world,
+                               std::vector<protocols::Diagnostic>& diagnostics) const {
+  using Row = std::pair<std::string, std::vector<std::string>>;  // Files, and the nodes' names.
+  std::vector<Row> rows;
+  for (std::uint32_t id = 0; id < world.node_count(); ++id) {
+    const sim::process::Host* traced = sim::process::Host::of(world.node({id}));
+    if (traced == nullptr || traced->executables().empty()) continue;
+    std::vector<std::string> texts;
+    for (const auto& executable : traced->executables()) texts.push_back(text_of(executable));
+    auto row = std::ranges::find(rows, comma_list(texts), &Row::first);
+    if (row == rows.end()) row = rows.insert(row, Row{comma_list(texts), {}});
+    row->second.push_back(world.node({id}).name());
+  }
+  if (rows.empty()) return;
+  diagnostics.push_back({"Binaries that ran", {}});
+  for (const auto& [files, nodes] : rows)
+    diagnostics.back().lines.push_back(comma_list(nodes) + ": " + files);
+}
+
+std::vector<std::string> unsupported_feature_warnings(sim::World& world) {
+  std::map<std::string, std::string> users;  // By feature.
+  for (std::uint32_t id = 0; id < world.node_count(); ++id) {
+    const sim::process::Host* host = sim::process::Host::of(world.node({id}));
+    if (host == nullptr) continue;
+    for (const std::string& feature : host->unsupported()) {
+      users[feature] += (users[feature].empty() ? "" : ", ") + world.node({id}).name();
+    }
+  }
+  std::vector<std::string> warnings;
+  for (const auto& [feature, nodes] : users) {
+    warnings.push_back("EVD020: not simulated, which may affect the verdict: " + feature +
+                       ", used on " + nodes);
+  }
+  return warnings;
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,116 @@
+#include "tools/backends/supervisor/supervision.hpp"
+
+#include <algorithm>
+
+#include "tools/core/support/numbers.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+// An incarnation that becomes ready late is watched for this long, because it may crash at once.
+constexpr sim::Duration kObservationTime = std::chrono::seconds(1);
+
+}  // namespace
+
+SupervisionCheck::SupervisionCheck(sim::World& world, const Supervision& supervision,
+                                   std::function<std::string(sim::NodeId)> unmet_condition)
+    : world_(world), supervision_(supervision), unmet_condition_(std::move(unmet_condition)) {
+  world.watch_lifecycle([this](sim::NodeId id) { on_lifecycle(id); });
+}
+
+// An incarnation that a fault ends may have been kept from becoming ready by other faults.
+void SupervisionCheck::on_lifecycle(sim::NodeId id) {
+  const auto found = supervision_.nodes.find(id);
+  if (found == supervision_.nodes.end()) return;
+  calm_since_ = world_.now();
+  const std::optional<sim::Time>& since = found->second.unready_since;
+  if (world_.is_up(id) || found->second.has_failed) return;
+  if (!since || world_.now() - *since < kReadyTimeout) return;
+  warnings_.push_back("EVD029: " + world_.node(id).name() + " was not ready from " +
+                      sim::seconds_text(since->time_since_epoch()) + " until it went down at " +
+                      sim::seconds_text(world_.now().time_since_epoch()));
+}
+
+bool SupervisionCheck::has_any_failed() const {
+  return std::ranges::any_of(supervision_.nodes,
+                             [](const auto& entry) { return entry.second.has_failed; });
+}
+
+// Returns true if the program has become ready during the extension of the run.
+bool SupervisionCheck::has_recovered(const SupervisedNode& node) const {
+  return waiting_since_ && node.last_ready && *node.last_ready >= *waiting_since_;
+}
+
+// Programs that keep exiting may never be ready at the same time, so the wait for them is bounded.
+bool SupervisionCheck::is_awaited(sim::NodeId id) const {
+  const SupervisedNode& node = supervision_.nodes.at(id);
+  const sim::Time last_start = *waiting_since_ + kReadyTimeout;
+  if (!world_.is_up(id)) return false;
+  if (node.is_shutting_down) return world_.now() <= last_start;
+  if (node.unready_since)
+    return !is_overdue(id) && (*node.unready_since <= last_start || !has_recovered(node));
+  if (node.restarts_at) return std::max(world_.now(), *node.restarts_at) <= last_start;
+  return node.first_ready && *node.first_ready > healed_at_ &&
+         world_.now() - *node.first_ready < kObservationTime;
+}
+
+bool SupervisionCheck::is_overdue(sim::NodeId id) const {
+  const SupervisedNode& node = supervision_.nodes.at(id);
+  return waiting_since_ && node.unready_since && !node.is_shutting_down &&
+         world_.now() - std::max(calm_since_, *node.unready_since) >= kReadyTimeout;
+}
+
+sim::Duration SupervisionCheck::extend_run() {
+  if (!waiting_since_) waiting_since_ = world_.now();
+  const bool waits = std::ranges::any_of(
+      supervision_.nodes, [this](const auto& entry) { return is_awaited(entry.first); });
+  return waits && !has_any_failed() ? std::chrono::milliseconds(100) : sim::Duration::zero();
+}
+
+std::string SupervisionCheck::describe(sim::NodeId id) const {
+  const SupervisedNode& node = supervision_.nodes.at(id);
+  const std::string& name = world_.node(id).name();
+  if (node.unready_since) {
+    return name + " never became ready" + (node.last_ready ? " after its restart: " : ": ") +
+           unmet_condition_(id);
+  }
+  if (node.is_shutting_down) return name + " is still shutting down";
+  return name + " is down until its restart at " +
+         sim::seconds_text(node.restarts_at->time_since_epoch());
+}
+
+std::optional<std::vector<UnreadyNode>> SupervisionCheck::unready_nodes() const {
+  if (has_any_failed()) return std::nullopt;
+  std::vector<UnreadyNode> unready;
+  for (const auto& [id, node] : supervision_.nodes) {
+    const bool is_stopped = node.is_shutting_down || (node.restarts_at && !node.unready_since);
+    if (!world_.is_up(id) || (!is_stopped && !node.unready_since)) continue;
+    const sim::Duration usual = 2 * node.first_startup + std::chrono::seconds(1);
+    const bool is_late = !waiting_since_ && node.unready_since && !world_.is_paused(id) &&
+                         world_.now() - *node.unready_since > usual;
+    unready.push_back(
+        {id, describe(id), is_overdue(id), is_late, is_stopped && !has_recovered(node)});
+  }
+  return unready;
+}
+
+void SupervisionCheck::warn_of(const UnreadyNode& node) {
+  warnings_.push_back("EVD029: " + node.description +
+                      "; the run ended too soon to decide, so increase time.recover");
+}
+
+std::vector<std::string> SupervisionCheck::warnings() const {
+  std::vector<std::string> warnings = warnings_;
+  if (supervision_.disk_error_exits > 0) {
+    warnings.push_back("EVD028: disk errors excused " +
+                       counted(supervision_.disk_error_exits, "exit"));
+  }
+  return warnings;
+}
+
+void SupervisionCheck::add_diagnostics(std::vector<protocols::Diagnostic>& diagnostics) const {
+  if (supervision_.excused_exits.empty()) return;
+  diagnostics.push_back({"Excused exits", supervision_.excused_exits});
+}
+
+}  // namespace ordeal::tools

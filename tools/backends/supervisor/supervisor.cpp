@@ -1,0 +1,129 @@
+#include "tools/backends/supervisor/supervisor.hpp"
+
+#include <array>
+#include <csignal>
+#include <utility>
+
+namespace ordeal::tools {
+namespace {
+
+using sim::process::ExitStatus;
+
+// The 5 s are counted in steps, so that a pause of the node, however long, uses up only one.
+constexpr sim::Duration kExcuseStep = std::chrono::milliseconds(100);
+constexpr int kExcuseSteps = 50;
+constexpr sim::Duration kRestartAfterDiskError = std::chrono::seconds(1);
+constexpr sim::Duration kStopTimeout = std::chrono::seconds(30);
+
+constexpr std::array kDaemonAdvice = {
+    "It left other processes running, but a program ends with its main process.",
+    "It must not daemonize: use its option for the foreground, and exec in a script."};
+constexpr const char* kDiskAdvice =
+    "It had met a disk error, which excuses only an orderly exit within 5 s.";
+
+}  // namespace
+
+Supervisor::Supervisor(sim::Node& node, Supervision& supervision, Options options)
+    : node_(node),
+      supervision_(supervision),
+      state_(supervision.nodes[node.id()]),
+      options_(std::move(options)) {
+  state_.unready_since = node.kernel().now();
+  state_.restarts_at = state_.first_ready = std::nullopt;
+  state_.is_launched = state_.is_shutting_down = state_.has_failed = false;
+}
+
+sim::process::JobId Supervisor::launch(sim::process::Host& host, sim::process::Command command) {
+  command.on_main_exit = [this](ExitStatus status) { on_main_exit(status); };
+  command.on_child_crash = [this](ExitStatus status) { on_child_crash(status); };
+  command.on_disk_error = [this] { on_disk_error(); };
+  host_ = &host;
+  launched_at_ = node_.kernel().now();
+  has_had_disk_error_ = false;
+  if (!state_.unready_since) state_.unready_since = launched_at_;
+  state_.restarts_at.reset();
+  state_.is_launched = true;
+  state_.has_failed = false;
+  return job_ = host.start(std::move(command));
+}
+
+bool Supervisor::set_ready() {
+  if (!std::exchange(state_.unready_since, std::nullopt)) return false;
+  if (!state_.last_ready) state_.first_startup = node_.kernel().now() - launched_at_;
+  state_.last_ready = node_.kernel().now();
+  if (!state_.first_ready) state_.first_ready = state_.last_ready;
+  return true;
+}
+
+void Supervisor::on_main_exit(ExitStatus status) {
+  const bool has_orphans = host_->is_running(job_);
+  host_->kill(job_);
+  const bool may_be_daemon = has_orphans && status.is_success();
+  const std::string event = "ended with " + status.text();
+  std::optional<sim::Duration> delay = options_.restart;
+  if (state_.is_shutting_down && !status.is_crash()) {
+    options_.log(event);
+  } else if (is_excused_by_disk(status, options_.restart.has_value())) {
+    ++supervision_.disk_error_exits;
+    excuse(event + " after a disk error");
+    delay = delay.value_or(kRestartAfterDiskError);
+  } else if (options_.restart && !status.is_crash() && !(may_be_daemon && state_.unready_since)) {
+    excuse(event + ", which \"restart\" allows" +
+           (has_orphans ? "; its other processes were killed" : ""));
+  } else {
+    state_.has_failed = true;
+    ProcessFailure failure{event, {}, status};
+    if (may_be_daemon) failure.advice.assign(kDaemonAdvice.begin(), kDaemonAdvice.end());
+    fail(std::move(failure));
+  }
+  if (state_.is_shutting_down) return finish_shutdown();
+  if (!delay) return;
+  state_.restarts_at = node_.kernel().now() + *delay;
+  node_.after(*delay, [this] { options_.start(); });
+}
+
+void Supervisor::on_child_crash(ExitStatus status) {
+  const std::string event = "has a child process that died of " + status.text();
+  if (!is_excused_by_disk(status, true)) return fail({event});
+  ++supervision_.disk_error_exits;
+  excuse(event + " after a disk error");
+}
+
+void Supervisor::on_disk_error() {
+  has_had_disk_error_ = true;
+  if (std::exchange(excuse_steps_left_, kExcuseSteps) > 0) return;
+  node_.spawn("disk error", [this] {
+    for (; excuse_steps_left_ > 0; --excuse_steps_left_) node_.sleep(kExcuseStep);
+  });
+}
+
+bool Supervisor::is_excused_by_disk(ExitStatus status, bool may_abort) const {
+  const bool is_orderly = status.signal == 0 || (may_abort && status.signal == SIGABRT);
+  return is_orderly && has_had_disk_error_ && excuse_steps_left_ > 0;
+}
+
+void Supervisor::excuse(const std::string& event) {
+  supervision_.excused_exits.push_back(sim::seconds_text(node_.kernel().now().time_since_epoch()) +
+                                       "  " + node_.name() + ' ' + event);
+  options_.log(event);
+}
+
+void Supervisor::fail(ProcessFailure failure) {
+  if (has_had_disk_error_) failure.advice.emplace_back(kDiskAdvice);
+  options_.on_failure(failure);
+}
+
+void Supervisor::shut_down(sim::process::Host& host, int signal) {
+  state_.is_shutting_down = true;
+  host_ = &host;
+  if (host.is_running(job_)) {
+    host.send_signal(job_, signal);
+    node_.sleep(kStopTimeout);
+    options_.log("did not stop within 30 s and is killed");
+  }
+  finish_shutdown();
+}
+
+void Supervisor::finish_shutdown() { node_.world().kill(node_.id()); }
+
+}  // namespace ordeal::tools

@@ -1,0 +1,78 @@
+#pragma once
+// Supervises the traced program of one incarnation of a node, as systemd supervises a service of
+// Type=exec. It serves both `exec` nodes and node groups, under these rules:
+// - The program ends when its main process does. Its other processes are then killed.
+// - Every process that is launched must become ready; see SupervisionCheck.
+// - An exit, or the crash of any process, is a failure unless it has an excuse:
+//
+//   | excuse                   | exit code | other signal | SIGABRT           | other crash |
+//   | a shutdown, or `restart` | yes       | yes          | no                | no          |
+//   | a disk error within 5 s  | yes       | no           | if it is expected | no          |
+//
+//   An abort is expected of a child, because that is how PostgreSQL's give up, and with `restart`.
+
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/process/host.hpp"
+#include "tools/backends/supervisor/supervision.hpp"
+
+namespace ordeal::tools {
+
+/// An exit or a crash that has no excuse.
+struct ProcessFailure {
+  std::string description;  ///< Follows the program's name, e.g. "ended with exit code 1".
+  std::vector<std::string> advice = {};  ///< Sentences about the likely cause, if one is known.
+  std::optional<sim::process::ExitStatus> main_status = {};  ///< Unset if only a child has died.
+};
+
+class Supervisor {
+ public:
+  /// The callbacks run on a fiber of the node.
+  struct Options {
+    /// Starts the program again after an exit. It must call launch(), and may block.
+    std::function<void()> start;
+    /// Logs an event other than a failure, given as in ProcessFailure::description.
+    std::function<void(const std::string& event)> log;
+    std::function<void(const ProcessFailure&)> on_failure;
+    /// If set, the program may exit by itself, and is started again after this delay.
+    std::optional<sim::Duration> restart = {};
+  };
+
+  /// REQUIRES: `supervision` outlives this object, which ends with the node's incarnation.
+  Supervisor(sim::Node& node, Supervision& supervision, Options options);
+  Supervisor(const Supervisor&) = delete;
+  Supervisor& operator=(const Supervisor&) = delete;
+
+  /// Starts `command` as the node's program, which is not ready until set_ready() is called. Throws
+  /// std::system_error if it cannot be executed. REQUIRES: no earlier program is running.
+  sim::process::JobId launch(sim::process::Host& host, sim::process::Command command);
+  /// Records that the program has met its readiness condition. Returns false if that was known.
+  bool set_ready();
+  /// Sends `signal` to the main process, and kills the node when that has ended, or after 30 s.
+  /// Blocks. `host` is the node's.
+  void shut_down(sim::process::Host& host, int signal);
+
+ private:
+  void on_main_exit(sim::process::ExitStatus status);
+  void on_child_crash(sim::process::ExitStatus status);
+  void on_disk_error();
+  bool is_excused_by_disk(sim::process::ExitStatus status, bool may_abort) const;
+  void excuse(const std::string& event);
+  void fail(ProcessFailure failure);
+  void finish_shutdown();
+
+  sim::Node& node_;
+  Supervision& supervision_;
+  SupervisedNode& state_;
+  Options options_;
+  sim::process::Host* host_ = nullptr;
+  sim::process::JobId job_ = 0;
+  sim::Time launched_at_{};
+  bool has_had_disk_error_ = false;  // Since the last launch.
+  int excuse_steps_left_ = 0;        // Until the last disk error is no excuse any more.
+};
+
+}  // namespace ordeal::tools

@@ -1,0 +1,79 @@
+#include "tools/commands/check/missing_value.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "checkers/core/stop.hpp"
+#include "tools/core/support/shell_quote.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+constexpr std::uint64_t kStepsForSuggestion = 5'000'000;
+
+// Returns the zero values that reads returned. Of transactions it looks at the witness only, since
+// checking them a second time is expensive.
+std::set<checkers::Value> zero_values_read(const checkers::History& history,
+                                           const checkers::Report& report) {
+  const checkers::ValuePool& pool = history.values();
+  std::set<checkers::Value> zeros;
+  const auto note = [&](checkers::Value value) {
+    const bool is_zero = value.is_string()
+                             ? pool.text_of(value).empty() || pool.text_of(value) == "false"
+                             : value == checkers::Value::integer(0);
+    if (is_zero) zeros.insert(value);
+  };
+  for (const checkers::Operation& operation : history.operations()) {
+    if (operation.function == checkers::Function::kRead) note(operation.output);
+  }
+  for (const checkers::OperationId id : report.witness) {
+    const checkers::Operation& operation = history.operation(id);
+    if (operation.function != checkers::Function::kTxn || !operation.output.is_list()) continue;
+    for (const checkers::Value step : pool.elements_of(operation.output)) {
+      if (step.is_list() && pool.elements_of(step).size() == 3) note(pool.elements_of(step)[2]);
+    }
+  }
+  return zeros;
+}
+
+// Like set_missing(), but returns a copy of the history. The initial values that all copies share
+// are left alone; the semantics only stop referring to them.
+checkers::History with_missing(checkers::Value missing, const checkers::History& history,
+                               checkers::Semantics& semantics) {
+  if (!semantics.is_initial_specified) semantics.initial_of_keys = nullptr;
+  if (semantics.initial.is_nil()) semantics.initial = missing;
+  semantics.is_initial_specified = true;
+  return history.with_nil_as(missing, semantics.nil_read == checkers::NilRead::kValueWasNil);
+}
+
+}  // namespace
+
+void set_missing(checkers::Value missing, checkers::History& history,
+                 checkers::Semantics& semantics) {
+  if (!semantics.is_initial_specified) history.forget_initial_values();
+  history = with_missing(missing, history, semantics);
+}
+
+void suggest_missing_value(const checkers::HistoryChecker& history_checker,
+                           const checkers::CheckerSpec& checker, checkers::Report& report) {
+  if (report.verdict == checkers::Verdict::kValid || !report.refusal.empty() || report.exhausted ||
+      !reads_option(checker, report.model, "missing")) {
+    return;
+  }
+  const checkers::History& history = history_checker.history();
+  for (const checkers::Value zero : zero_values_read(history, report)) {
+    if (checkers::is_stopped()) return;
+    checkers::CheckOptions options = history_checker.options();
+    options.shrink = options.keep_order = false;
+    options.steps_max = std::min(options.steps_max, kStepsForSuggestion);
+    const checkers::History reread = with_missing(zero, history, options.semantics);
+    if (checker.check(reread, options).verdict != checkers::Verdict::kValid) continue;
+    report.warnings.push_back(
+        {"EVD005", "valid if the client returns " + history.value_text(zero) +
+                       " for a key that does not exist, as Go does (--missing " +
+                       shell_quote(history.values().plain(zero)) + ')'});
+    return;
+  }
+}
+
+}  // namespace ordeal::tools

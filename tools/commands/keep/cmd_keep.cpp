@@ -1,0 +1,119 @@
+#include <chrono>
+#include <filesystem>
+
+#include "tools/analysis/shrink/counterexample_file.hpp"
+#include "tools/core/session/execute_run.hpp"
+#include "tools/core/session/referenced_run.hpp"
+#include "tools/core/cli/commands.hpp"
+#include "tools/core/cli/reference_flags.hpp"
+#include "tools/core/cli/run_flags.hpp"
+#include "tools/core/cli/usage.hpp"
+#include "tools/core/crash/guarded_run.hpp"
+#include "tools/core/crash/watchdog.hpp"
+#include "tools/analysis/shrink/new_regression.hpp"
+#include "tools/core/store/regressions.hpp"
+#include "tools/core/support/shell_quote.hpp"
+#include "tools/core/support/version.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+struct KeepArgs : ReferenceArgs {
+  std::optional<std::string> to;
+};
+
+CommandLine keep_command_line(KeepArgs& args) {
+  CommandLine line("keep", "keep REF [flags]",
+                   "saves a failure as a regression test: a self-contained scenario to commit.",
+                   {{"keep @last", "the most recent run"},
+                    {"keep raft@17 --to tests/regressions", "in another folder"},
+                    {"run regressions", "run all regression tests"}});
+  line.add({"--to", "FOLDER", "folder of regression tests; default: regressions"}, args.to);
+  add_reference(line, args);
+  return line;
+}
+
+std::string today() {
+  const auto now = std::chrono::floor<std::chrono::days>(std::chrono::system_clock::now());
+  const std::chrono::year_month_day day(now);
+  const auto two = [](unsigned number) {
+    return (number < 10 ? "0" : "") + std::to_string(number);
+  };
+  return std::to_string(static_cast<int>(day.year())) + '-' +
+         two(static_cast<unsigned>(day.month())) + '-' + two(static_cast<unsigned>(day.day()));
+}
+
+// Returns the minimal counterexample that `sim shrink` saved in the run's directory, or else the
+// run's own scenario with its seed. Empty, with `exit` set, if the saved file is invalid.
+std::optional<ValidatedScenario> smallest_of(const ReferencedRun& run, const ProtocolSpecs& specs,
+                                             const std::string& color, Environment& env,
+                                             ExitCode& exit) {
+  ValidatedScenario validated = run.scenario;
+  validated.scenario.seeds = {run.seed, run.seed};
+  const std::filesystem::path counterexample =
+      run.stored ? run.stored->folder / kCounterexampleFile : std::filesystem::path();
+  std::error_code ignored;
+  if (counterexample.empty() || !std::filesystem::exists(counterexample, ignored)) return validated;
+  const ValidatedScenarios read =
+      read_scenarios({counterexample.string()}, {}, specs, env, color, "nothing was kept");
+  exit = read.exit;
+  return read.scenarios.empty() ? std::nullopt : std::optional(read.scenarios.front());
+}
+
+ExitCode report_nothing_failed(const std::string& reference, Environment& env) {
+  const Style style = style_for(env, "auto", env.err_is_terminal);
+  env.err << list_item_line(style.painted(Tint::bad, "error[RUN002]:") + ' ',
+                            reference + " does not fail: there is nothing to keep");
+  return ExitCode::usage;
+}
+
+ExitCode print_outcome(const SavedRegression& kept, const Scenario& regression, const Style& style,
+                       Environment& env) {
+  if (!kept.error.empty()) {
+    env.err << list_item_line(style.painted(Tint::bad, "error:") + ' ', kept.error);
+    return ExitCode::output_lost;
+  }
+  std::string page = hanging(
+      "", (kept.already_existed ? "this run is kept already: " : "kept as ") + kept.file.string());
+  page += hanging("  guards against ", regression.about);
+  page += command_lines("  " + padded("replay", 9), sim_command("run " + shell_quote(kept.file)));
+  env.out << for_terminal(style, page) << std::flush;
+  return ExitCode::ok;
+}
+
+}  // namespace
+
+ExitCode cmd_keep(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
+  KeepArgs args;
+  CommandLine line = keep_command_line(args);
+  ExitCode exit = ExitCode::ok;
+  const auto run = read_reference(line, args, arguments, specs, env, exit);
+  if (!run) return exit;
+  const std::string color = args.color.value_or("auto");
+  auto validated = smallest_of(*run, specs, color, env, exit);
+  if (!validated) return exit;
+  Watchdog::clear_interrupt();
+  const Watchdog watch(&exit_on_stall);
+  sim::StackPool stacks(validated->scenario.stack_size);
+  const RunFirstSeed run_first = [&](const Scenario& scenario) {
+    validated->scenario = scenario;
+    return execute_run(*validated, {scenario.seeds.first, {}, false, false}, stacks).result;
+  };
+  const Scenario failing = validated->scenario;
+  std::optional<Scenario> regression;
+  run_rehearsed(failing, [&] { regression = new_regression(failing, run_first); });
+  if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
+  if (!regression) return report_nothing_failed(args.reference(), env);
+  const std::string since = "Kept " + today() + " with sim " + sim_version() + ", of " +
+                            run->scenario.scenario.name + '@' + std::to_string(run->seed) + '.';
+  return print_outcome(
+      save_regression(args.to.value_or("regressions"), *regression, since, *validated->spec),
+      *regression, style_for(env, color, env.out_is_terminal), env);
+}
+
+std::string keep_help() {
+  KeepArgs args;
+  return keep_command_line(args).help();
+}
+
+}  // namespace ordeal::tools

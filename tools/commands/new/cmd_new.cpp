@@ -1,0 +1,227 @@
+#include <filesystem>
+#include <map>
+#include <sstream>
+
+#include "tools/core/cli/commands.hpp"
+#include "tools/core/cli/usage.hpp"
+#include "tools/core/support/atomic_file.hpp"
+#include "tools/core/support/copied_folder.hpp"
+#include "tools/core/support/suggest.hpp"
+#include "tools/core/support/version.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+namespace fs = std::filesystem;
+
+struct NewArgs {
+  Args names;
+  std::optional<std::string> from;
+  std::optional<std::string> language;
+  std::optional<std::string> template_name;
+};
+
+CommandLine new_command_line(NewArgs& args) {
+  CommandLine line("new", "new NAME [flags]",
+                   "creates a project for your own protocol: a program with all of sim's commands, "
+                   "a twenty-line protocol with a bug, and scenarios that find the bug.",
+                   {{"new mailbox", "in the new folder mailbox/"},
+                    {"new store --template service", "a key-value store that our Raft replicates"},
+                    {"new my_raft --from raft", "a copy of Raft, to modify"},
+                    {"new rumour --language python", "nodes in Python, and a scenario for them"}});
+  line.add_positionals("NAME", args.names, 1, 1);
+  line.add({"--from", "PROTOCOL", "start from a copy of a built-in protocol, such as raft"},
+           args.from);
+  line.add(
+      {"--template", "NAME", "node (default): a single node; service: a state machine on Raft"},
+      args.template_name);
+  line.add({"--language", "NAME", "cpp (default) or python"}, args.language);
+  return line;
+}
+
+// Returns true if `name` matches `[a-z][a-z0-9_]*`, so that it can name a program and a namespace.
+bool is_name(const std::string& name) {
+  return !name.empty() && name[0] >= 'a' && name[0] <= 'z' &&
+         name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789_") == std::string::npos;
+}
+
+// Converts "my_store" to "MyStore".
+std::string class_name(const std::string& name) {
+  std::string out;
+  for (std::size_t i = 0; i < name.size(); ++i) {
+    if (name[i] == '_') continue;
+    const bool begins = i == 0 || name[i - 1] == '_';
+    const bool is_letter = name[i] >= 'a' && name[i] <= 'z';
+    out += begins && is_letter ? static_cast<char>(name[i] - 'a' + 'A') : name[i];
+  }
+  return out;
+}
+
+// Returns the substitutions for a project template: the project's name, and the description of this
+// installation that tools/package/package.cmake recorded, which the workflow needs.
+Renames template_renames(const fs::path& shared, const std::string& name) {
+  Renames renames = {
+      {"keeper", name}, {"Keeper", class_name(name)}, {"@ORDEAL_VERSION@", sim_version()}};
+  std::istringstream origin(read_file_or_empty(shared / "origin"));
+  for (std::string key, value; std::getline(origin, key, '=') && std::getline(origin, value);) {
+    renames.emplace_back('@' + key + '@', value);
+  }
+  return renames;
+}
+
+// Copies the C++ example.
+void copy_example(const fs::path& shared, const std::string& name, FolderDraft& draft) {
+  copy_into(draft, shared / "templates/keeper", "", template_renames(shared, name));
+}
+
+// Copies the build files and the workflow, which all C++ projects share.
+void copy_build_files(const fs::path& shared, const std::string& name, FolderDraft& draft) {
+  for (const char* file : {"CMakeLists.txt", ".gitignore", ".github"}) {
+    copy_into(draft, shared / "templates/keeper" / file, file, template_renames(shared, name));
+  }
+}
+
+// Copies the example of a replicated service.
+void copy_service(const fs::path& shared, const std::string& name, FolderDraft& draft) {
+  copy_into(draft, shared / "templates/service", "", template_renames(shared, name));
+  copy_build_files(shared, name, draft);
+}
+
+// Copies the Python broadcast example and the library that reads and writes its messages.
+void copy_python(const fs::path& shared, const std::string& name, FolderDraft& draft) {
+  const fs::path example = shared / "templates/python";
+  copy_into(draft, shared / "templates/python_project", "", template_renames(shared, name));
+  copy_into(draft, example / "node.py", "node.py", {});
+  copy_into(draft, example / "broadcast.py", name + ".py", {});
+  copy_into(draft, example / "broadcast.yaml", name + ".yaml", {{"broadcast.py", name + ".py"}});
+}
+
+// Maps the name of each built-in protocol to its folder, such as "protocols/systems/kafka".
+std::map<std::string, std::string> protocol_folders(const fs::path& shared) {
+  std::map<std::string, std::string> folders;
+  std::error_code ignored;
+  for (const std::string parent : {"protocols/", "protocols/systems/"}) {
+    for (const auto& entry : fs::directory_iterator(shared / parent, ignored)) {
+      const std::string name = entry.path().filename();
+      if (fs::exists(entry.path() / "spec.cpp", ignored)) folders[name] = parent + name;
+    }
+  }
+  return folders;
+}
+
+// Copies a built-in protocol and its scenarios, moving the code into a new namespace.
+void copy_protocol(const fs::path& shared, const std::string& protocol_name,
+                   const std::string& name, FolderDraft& draft) {
+  const std::string source = protocol_folders(shared).at(protocol_name);
+  Renames renames = {{"#include \"" + source + "/", "#include \""},
+                     {"protocols::" + protocol_name, "protocols::" + name},
+                     {"spec.name = \"" + protocol_name + '"', "spec.name = \"" + name + '"'}};
+  for (const char* folder : {"sim/", "protocols/"}) {
+    renames.emplace_back(std::string("#include \"") + folder,
+                         std::string("#include \"ordeal/") + folder);
+  }
+  copy_into(draft, shared / source, "src", renames);
+  copy_into(draft, shared / "scenarios" / protocol_name, "scenarios",
+            {{"run: " + protocol_name, "run: " + name}});
+  copy_build_files(shared, name, draft);
+  write_into(draft, "src/main.cpp",
+             "#include \"ordeal/ordeal.hpp\"\n#include \"spec.hpp\"\n\n"
+             "int main(int argc, char** argv) {\n"
+             "  const auto spec = ordeal::protocols::" +
+                 name +
+                 "::spec();\n"
+                 "#ifdef SERVER_ONLY  // the production program; see CMakeLists.txt\n"
+                 "  return ordeal::protocols::runtime::server_main(argc, argv, spec);\n"
+                 "#else\n  return ordeal::tools::run_cli(argc, argv, {spec});\n#endif\n}\n");
+}
+
+std::optional<UsageError> check(const NewArgs& args, const fs::path& shared) {
+  const std::string& name = args.names.front();
+  if (!is_name(name)) {
+    return UsageError{"CLI006", '"' + name +
+                                    "\" is not a valid project name: use lowercase letters, digits "
+                                    "and underscores, and start with a letter"};
+  }
+  const std::string language = args.language.value_or("cpp");
+  if (language != "cpp" && (language != "python" || args.from)) {
+    return UsageError{"CLI006", args.from
+                                    ? "protocols to copy are written in C++"
+                                    : "--language takes cpp or python, not \"" + language + '"'};
+  }
+  if (args.template_name && args.template_name != "node" && args.template_name != "service") {
+    return UsageError{"CLI006",
+                      "--template takes node or service, not \"" + *args.template_name + '"'};
+  }
+  if (args.template_name && (args.from || language != "cpp")) {
+    return UsageError{"CLI007", std::string("--template has no effect with ") +
+                                    (args.from ? "--from" : "--language python") +
+                                    ": remove one of them"};
+  }
+  const auto folders = protocol_folders(shared);
+  if (!args.from || folders.contains(*args.from)) return std::nullopt;
+  std::vector<std::string> known;
+  for (const auto& [protocol, folder] : folders) known.push_back(protocol);
+  return UsageError{"CLI006", "sim has no protocol \"" + *args.from + "\" to copy" +
+                                  did_you_mean(nearest_or_completion(*args.from, known))};
+}
+
+void print_next_steps(const fs::path& shared, const std::string& name, bool is_python,
+                      Environment& env) {
+  env.out << "made " << name << "/; next steps:\n  cd " << name << '\n';
+  if (is_python) {
+    env.out << "  sim run " << name << ".yaml\n";
+  } else {
+    env.out << "  cmake -B build && cmake --build build\n  ./build/" << name << " run scenarios\n";
+  }
+  if (read_file_or_empty(shared / "origin").find("ORDEAL_REPOSITORY=\n") != std::string::npos) {
+    env.out << "before the first push, configure the source from which CI installs Ordeal: see "
+               ".github/workflows/ordeal.yml\n";
+  }
+}
+
+}  // namespace
+
+ExitCode cmd_new(const Args& arguments, const ProtocolSpecs& /*specs*/, Environment& env) {
+  NewArgs args;
+  CommandLine line = new_command_line(args);
+  ExitCode exit = ExitCode::ok;
+  if (!read_arguments(line, arguments, env, exit)) return exit;
+  const Style style = style_for(env, "auto", env.err_is_terminal);
+  const std::string error = style.painted(Tint::bad, "error:") + ' ';
+  const fs::path shared = find_shared(env, "templates/keeper").parent_path().parent_path();
+  if (shared.empty()) {
+    env.err << error << "the project template is not installed\n";
+    return ExitCode::not_found;
+  }
+  if (const auto wrong = check(args, shared)) {
+    return report_usage_error(*wrong, line.usage(), style, env);
+  }
+  const std::string& name = args.names.front();
+  FolderDraft draft{fs::path(name)};
+  std::error_code ignored;
+  if (fs::exists(name, ignored)) draft.fail("it already exists");
+  const bool is_python = args.language == "python";
+  if (draft.error().empty()) {
+    if (args.from) {
+      copy_protocol(shared, *args.from, name, draft);
+    } else if (args.template_name == "service") {
+      copy_service(shared, name, draft);
+    } else {
+      (is_python ? copy_python : copy_example)(shared, name, draft);
+    }
+    copy_into(draft, shared / "actions", ".github/actions", {});
+  }
+  if (!draft.error().empty() || !draft.publish()) {
+    env.err << list_item_line(error, name + "/ was not created: " + draft.error());
+    return ExitCode::output_lost;
+  }
+  print_next_steps(shared, name, is_python, env);
+  return ExitCode::ok;
+}
+
+std::string new_help() {
+  NewArgs args;
+  return new_command_line(args).help();
+}
+
+}  // namespace ordeal::tools

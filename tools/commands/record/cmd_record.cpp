@@ -1,0 +1,292 @@
+#include <algorithm>
+#include <filesystem>
+#include <mutex>
+#include <system_error>
+#include <utility>
+
+#include "checkers/core/codes.hpp"
+#include "tools/commands/check/check_counts.hpp"
+#include "tools/commands/check/check_diagram.hpp"
+#include "tools/commands/check/check_files.hpp"
+#include "tools/commands/check/stream_observer.hpp"
+#include "tools/commands/check/check_session.hpp"
+#include "tools/core/cli/commands.hpp"
+#include "tools/commands/record/record_flags.hpp"
+#include "tools/core/cli/usage.hpp"
+#include "tools/backends/record/recording_report.hpp"
+#include "tools/core/support/numbers.hpp"
+#include "tools/core/support/printable.hpp"
+#include "tools/core/support/shell_quote.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+// Creates `folder`, or else the first of folder-2, folder-3, ... that does not exist, and sets
+// `folder` to it. Concurrent processes get different folders.
+void create_new_folder(std::string& folder, std::error_code& error) {
+  const std::string stem = folder;
+  std::filesystem::create_directories(std::filesystem::path(stem).parent_path(), error);
+  for (int number = 2; !error && !std::filesystem::create_directory(folder, error); ++number) {
+    folder = stem + '-' + std::to_string(number);
+  }
+}
+
+// The command that checks the file in the same way again.
+std::string recheck_command(const std::string& file, const CheckRequest& check) {
+  std::string command = "check " + shell_quote(file);
+  for (const std::string& name : check.checkers) command += " --checker " + name;
+  if (!check.options.model.empty()) command += " --model " + check.options.model;
+  if (check.options.total) command += " --total " + std::to_string(*check.options.total);
+  for (const std::string& value : check.initial) command += " --initial " + shell_quote(value);
+  if (check.missing) command += " --missing " + shell_quote(*check.missing);
+  for (const auto& [name, value] : check.switches) command += " --" + name + ' ' + value;
+  if (check.info != CheckRequest().info) command += " --info " + check.info;
+  return sim_command(command);
+}
+
+// Makes a verdict unknown if the recording does not support it: a pass needs the fault and all
+// final reads, and the loss of an element needs the final reads.
+void withdraw_unsupported_verdict(const Recording& recording, checkers::Report& report) {
+  const bool is_invalid = report.verdict == checkers::Verdict::kInvalid;
+  const bool is_loss =
+      report.code == checkers::kSetLostElement || report.code == checkers::kKafkaUnseen;
+  checkers::Report unknown;
+  if (!is_invalid && !recording.fault_failures.empty()) {
+    unknown.refusal = "no anomaly was found, but " + recording.fault_failures.front();
+  } else if ((!is_invalid || is_loss) && recording.unread > 0) {
+    unknown.refusal = "the final reads did not complete, so lost data would not be known";
+  } else {
+    return;
+  }
+  unknown.checker = report.checker;
+  unknown.verdict = checkers::Verdict::kUnknown;
+  report = std::move(unknown);
+}
+
+// Checks a recording of registers while it is being made, on the thread that reads its file.
+class EarlyViolation {
+ public:
+  explicit EarlyViolation(const CheckRequest& request) : observer_(request, true) {}
+
+  HistoryWatch watch() {
+    return {&observer_, [this] { poll(); }};
+  }
+
+  // Returns a description of the first violation, once. Otherwise returns nullopt.
+  std::optional<std::string> take() {
+    const std::lock_guard lock(mutex_);
+    return std::exchange(text_, std::nullopt);
+  }
+
+ private:
+  void poll() {
+    observer_.poll();
+    const checkers::StreamViolation* violation = observer_.violation();
+    if (violation == nullptr || std::exchange(is_found_, true)) return;
+    const checkers::Report& report = violation->report;
+    const std::lock_guard lock(mutex_);
+    text_ = report.code + ' ' + report.title.substr(0, report.title.find(':')) +
+            (report.key.empty() ? "" : " (key \"" + report.key + "\")") + " at event " +
+            std::to_string(violation->event) +
+            "; press Ctrl-C to end the recording and see the report";
+  }
+
+  StreamObserver observer_;
+  bool is_found_ = false;
+  std::mutex mutex_;
+  std::optional<std::string> text_;
+};
+
+class RecordSession {
+ public:
+  RecordSession(const RecordArgs& args, RecordRequest request, Environment& env)
+      : args_(args),
+        request_(std::move(request)),
+        env_(env),
+        style_(style_for(env, args.color.value_or("auto"), env.out_is_terminal)),
+        err_style_(style_for(env, args.color.value_or("auto"), env.err_is_terminal)) {}
+
+  ExitCode run() {
+    std::error_code error;
+    if (args_.output) {
+      std::filesystem::create_directories(request_.folder, error);
+    } else {
+      create_new_folder(request_.folder, error);
+    }
+    if (error) {
+      print_error("cannot create the folder " + request_.folder + ": " + error.message());
+      return ExitCode::output_lost;
+    }
+    for (std::size_t i = 0; i < request_.hold_texts.size(); ++i) {
+      const std::string file = request_.plan_of(i).file;
+      if (!std::filesystem::exists(file, error)) continue;
+      print_error(file + " already exists: choose another folder with --output");
+      return ExitCode::usage;
+    }
+    const ExitCode exit = request_.hold_texts.size() == 1 ? record_once() : record_each();
+    const bool has_no_violation = exit == ExitCode::ok || exit == ExitCode::inconclusive;
+    return has_no_violation && latest_.signal != 0 ? interrupted_by(latest_.signal) : exit;
+  }
+
+ private:
+  ExitCode record_once() {
+    const RecordingPlan plan = request_.plan_of(0);
+    if (!make(plan)) return ExitCode::inconclusive;
+    if (latest_.history.history) {
+      std::string text = recording_text(latest_.history, latest_.outage);
+      if (latest_.retried > 0) text += hanging("  retried ", counted(latest_.retried, "operation"));
+      env_.out << for_terminal(style_, text + '\n');
+    }
+    return show(evaluate(plan.file));
+  }
+
+  // Prints the same report as `sim check` would for `file`, and returns its exit code.
+  ExitCode show(const CheckedFile& file) {
+    CheckArgs args;
+    args.color = args_.color;
+    CheckSession session(args, false, env_);
+    session.show(file);
+    if (args_.diagram) session.draw(file, *args_.diagram);
+    return session.finish();
+  }
+
+  ExitCode record_each() {
+    std::vector<FaultSweepRow> rows;
+    CheckCounts counts;
+    std::string violation;
+    bool is_complete = true;
+    for (std::size_t i = 0; i < request_.hold_texts.size() && latest_.signal == 0 && is_complete;
+         ++i) {
+      const RecordingPlan plan = request_.plan_of(i);
+      env_.err << "the fault is held for " << request_.hold_texts[i] << '\n';
+      is_complete = make(plan);
+      if (!is_complete) break;
+      is_complete = !latest_.is_server_lost;
+      const CheckedFile file = evaluate(plan.file);
+      counts.add(file);
+      if (file.outcome != CheckedFile::Outcome::evaluated) return show(file);
+      rows.push_back(row_of(request_.hold_texts[i], file));
+      const bool is_first = violation.empty() && file.verdict() == checkers::Verdict::kInvalid;
+      if (is_first) violation = plan.file;
+      if (args_.diagram && (is_first || i == 0)) draw(file);
+    }
+    if (rows.empty()) return ExitCode::inconclusive;
+    env_.out << for_terminal(style_, sweep_table(rows, request_.timeout_texts) + '\n');
+    if (!violation.empty()) {
+      env_.out << command_lines("  why  ", recheck_command(violation, request_.check));
+    }
+    env_.out << list_item_line("", counts.line());
+    return is_complete ? counts.exit() : worse(counts.exit(), ExitCode::inconclusive);
+  }
+
+  CheckedFile evaluate(const std::string& file) {
+    CheckRequest request = request_.check;
+    request.diagram = args_.diagram.has_value();
+    if (request_.hold_texts.size() == 1) request.model_bounds.emplace();
+    CheckedFile checked = check_read_file({.name = file}, request, std::move(latest_.history));
+    for (checkers::Report& report : checked.reports) withdraw_unsupported_verdict(latest_, report);
+    return checked;
+  }
+
+  FaultSweepRow row_of(const std::string& hold, const CheckedFile& file) const {
+    const checkers::History& history = *file.history;
+    const checkers::Report& report =
+        *std::ranges::find(file.reports, file.verdict(), &checkers::Report::verdict);
+    std::string verdict(checkers::verdict_name(report.verdict));
+    if (!report.code.empty()) {
+      verdict += "  " + report.code + ' ' + report.title.substr(0, report.title.find(':'));
+    }
+    return {hold, verdict, history.operations().size(), latest_.outage,
+            lost_writes_by_timeout(history, request_.plan.clients, request_.timeout_texts.size())};
+  }
+
+  void draw(const CheckedFile& file) {
+    const WrittenDiagram written = write_diagram(file, *args_.diagram);
+    if (!written.error.empty()) print_error(written.error);
+  }
+
+  // Makes one recording. Prints an error and returns false if there is no usable history to check.
+  bool make(RecordingPlan plan) {
+    EarlyViolation early(request_.check);
+    if (!flag_against_streaming(request_.check)) plan.watch = early.watch();
+    plan.on_progress = [&](std::int64_t time_ns, std::uint64_t operations) {
+      if (const auto text = early.take()) {
+        if (env_.err_is_terminal) env_.err << erase_line();
+        env_.err << list_item_line(err_style_.painted(Tint::bad, "violation:") + ' ', *text)
+                 << std::flush;
+      }
+      if (!env_.err_is_terminal) return;
+      env_.err << erase_line() << simulated_text(time_ns) << "  "
+               << counted(operations, "operation") << std::flush;
+    };
+    latest_ = record(plan);
+    if (env_.err_is_terminal) env_.err << erase_line() << std::flush;
+    print_outcome(latest_);
+    if (latest_.operations == 0) {  // clean up, e.g. after a mistyped command
+      std::error_code ignored;
+      std::filesystem::remove(plan.file, ignored);
+      std::filesystem::remove(request_.folder, ignored);
+    }
+    return latest_.error.empty();
+  }
+
+  // Prints the recording's errors and warnings to stderr.
+  void print_outcome(const Recording& recording) {
+    if (!recording.error.empty()) print_error(recording.error);
+    for (const std::string& failure : recording.fault_failures) print_error(failure);
+    for (const std::string& warning : recording.warnings) warn(warning);
+    if (request_.plan.retries > 0 && recording.retried == 0 && recording.error.empty()) {
+      warn("--retries had no effect: no operation was indeterminate");
+    }
+    if (recording.missing > 0) {
+      warn(counted(recording.missing, "acknowledged element") + " did not appear within " +
+           sim::duration_text(request_.plan.settle) +
+           "; if the system may take longer, raise --settle");
+    }
+    if (recording.unread > 0) {
+      warn(counted(recording.unread, "key") +
+           " could not be read at the end: data lost there is not detected");
+    }
+    for (const auto& [line, count] : recording.malformed_responses) {
+      warn("clients answered " + counted(count, "time") + ": " + line);
+    }
+    if (recording.error.empty() && recording.malformed_responses.empty()) return;
+    for (const std::string& line : recording.stderr_lines) env_.err << "  stderr: " << line << '\n';
+  }
+
+  void print_error(const std::string& text) {
+    env_.err << list_item_line(err_style_.painted(Tint::bad, "error:") + ' ', text);
+  }
+  void warn(const std::string& text) { env_.err << list_item_line("warning: ", text); }
+
+  const RecordArgs& args_;
+  RecordRequest request_;
+  Environment& env_;
+  Style style_;
+  Style err_style_;
+  Recording latest_;
+};
+
+}  // namespace
+
+ExitCode cmd_record(const Args& arguments, const ProtocolSpecs& /*specs*/, Environment& env) {
+  RecordArgs args;
+  CommandLine line = record_command_line(args);
+  const auto dashes = std::ranges::find(arguments, "--");
+  if (dashes != arguments.end()) args.command.assign(dashes + 1, arguments.end());
+  ExitCode exit = ExitCode::ok;
+  if (!read_arguments(line, {arguments.begin(), dashes}, env, exit)) return exit;
+  RecordRequest request;
+  if (const auto error = read_record_args(args, request)) {
+    const Style style = style_for(env, "auto", env.err_is_terminal);
+    return report_usage_error(*error, line.usage(), style, env);
+  }
+  return RecordSession(args, std::move(request), env).run();
+}
+
+std::string record_help() {
+  RecordArgs args;
+  return record_command_line(args).help();
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,172 @@
+#include "tools/commands/record/record_fault.hpp"
+
+#include <algorithm>
+#include <csignal>
+#include <set>
+#include <sstream>
+
+#include "tools/core/scenario/fields.hpp"
+#include "tools/core/scenario/values.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+constexpr std::pair<std::string_view, int> kShutdownSignals[] = {
+    {"TERM", SIGTERM}, {"INT", SIGINT},   {"QUIT", SIGQUIT},
+    {"HUP", SIGHUP},   {"USR1", SIGUSR1}, {"USR2", SIGUSR2}};
+
+// A fault in the form of the flags, however it was written.
+struct FaultFlags {
+  std::string fault;
+  std::optional<std::string> at, hold;
+  int signal = 0;
+};
+
+// "{crash: 6379}" is a map, and "{ kill 71; }" is a command.
+bool is_fault_map(std::string_view text) {
+  const std::size_t key_end = text.find_first_not_of(" abcdefghijklmnopqrstuvwxyz_", 1);
+  return text.starts_with('{') && key_end != std::string_view::npos && text[key_end] == ':';
+}
+
+// A scalar, or the items of a list with commas between them.
+std::string comma_separated(const Value& value) {
+  std::string text = value.is_scalar() ? value.text : "";
+  for (const Value& item : value.items) text += (text.empty() ? "" : ",") + item.text;
+  return text;
+}
+
+int read_shutdown_signal(Document& document, const Value& value) {
+  Args names;
+  for (const auto& [name, number] : kShutdownSignals) names.emplace_back(name);
+  const auto choice = read_choice(document, value, "the signal", names);
+  return choice ? kShutdownSignals[std::ranges::find(names, *choice) - names.begin()].second : 0;
+}
+
+// Reads the syntax of scenarios: {at: 5s, crash: [6379, 6380], restart_after: 1s}.
+std::optional<UsageError> read_fault_map(FaultFlags& flags) {
+  Document document(SourceText("--fault", flags.fault), {});
+  if (!document.has_tree()) return first_error_in("--fault", document);
+  const auto kinds = server_fault_kinds();
+  const auto kind = std::ranges::find_if(
+      kinds, [&](const ServerFaultKind& each) { return document.root().find(each.name); });
+  if (kind == kinds.end()) {
+    Args names;
+    for (const ServerFaultKind& each : kinds) names.emplace_back(each.name);
+    return UsageError{"CLI006",
+                      "--fault: a fault of a real server has one of: " + comma_list(names)};
+  }
+  const std::string name(kind->name), duration_key(kind->duration_key);
+  Args known = {name, "at", duration_key};
+  if (kind->action == ServerFaultKind::Action::shut_down) known.emplace_back("signal");
+  const Fields fields(document, document.root(), "this fault", KeySet::of_other_format(known));
+  flags.fault = name + ':' + comma_separated(*fields.find(name));
+  if (const Value* signal = fields.find("signal")) {
+    flags.signal = read_shutdown_signal(document, *signal);
+  }
+  for (const auto& [key, flag, text] :
+       {std::tuple{std::string("at"), "--at", &flags.at}, {duration_key, "--hold", &flags.hold}}) {
+    const Value* value = fields.find(key);
+    if (value == nullptr) continue;
+    if (*text) return UsageError{"CLI007", "--fault has \"" + key + "\" already: remove " + flag};
+    *text = comma_separated(*value);
+  }
+  return first_error_in("--fault", document);
+}
+
+std::optional<UsageError> read_server_fault(const FaultFlags& flags, FaultPlan& plan) {
+  std::string error;
+  plan.server = std::make_shared<ServerFault>(flags.fault, error, flags.signal);
+  if (error.empty() && plan.heal_command.empty() && plan.server->needs_heal()) {
+    error = "cannot determine how that server was started: pass --heal COMMAND to restart it";
+  }
+  if (error.empty()) return std::nullopt;
+  return UsageError{"CLI006", error};
+}
+
+std::optional<UsageError> read_holds(const FaultFlags& flags, RecordRequest& request) {
+  request.hold_texts.clear();
+  auto error = read_duration_list("--hold", flags.hold.value_or("1s,3s,6s,12s"), request.hold_texts,
+                                  request.hold_durations);
+  if (error || std::set(request.hold_texts.begin(), request.hold_texts.end()).size() ==
+                   request.hold_texts.size()) {
+    return error;
+  }
+  return UsageError{"CLI006",
+                    "--hold names a time twice, and each recording is named after its time"};
+}
+
+}  // namespace
+
+std::optional<UsageError> read_duration_flag(const char* flag, const std::string& token,
+                                             sim::Duration& span) {
+  if (sim::parse_duration(token, span) && span > sim::Duration{}) return std::nullopt;
+  return UsageError{"CLI006",
+                    std::string(flag) + " takes a time such as 500ms or 10s, not \"" + token + '"'};
+}
+
+std::optional<UsageError> read_duration_list(const char* flag, const std::string& list, Args& args,
+                                             std::vector<sim::Duration>& durations) {
+  std::istringstream stream(list + ',');
+  for (std::string token; std::getline(stream, token, ',');) {
+    durations.emplace_back();
+    if (auto error = read_duration_flag(flag, token, durations.back())) return error;
+    args.push_back(token);
+  }
+  return std::nullopt;
+}
+
+std::optional<UsageError> first_error_in(const char* flag, const Document& document) {
+  if (document.diagnostics().empty()) return std::nullopt;
+  const Diagnostic& first = document.diagnostics().front();
+  return UsageError{"CLI006", std::string(flag) + ": " + first.message +
+                                  (first.help.empty() ? "" : "; " + first.help)};
+}
+
+void add_record_fault_flags(CommandLine& line, RecordArgs& args) {
+  line.add(
+      {"--fault", "FAULT",
+       "pause:PORTS, crash:PORTS (or kill:) or restart:PORTS (a clean shutdown) of a server "
+       "on this machine, or, of several, the last to accept a write; cut:PORT=PORT, which forwards "
+       "the first port to the second except during the fault; the same as in a scenario, "
+       "'{at: 5s, crash: 6379, restart_after: 1s}'; or a shell command"},
+      args.fault);
+  line.add({"--at", "TIME", "the delay between the clients' start and the fault; default: 2s"},
+           args.at);
+  line.add({"--hold", "TIME,...",
+            "how long the fault lasts, with one recording for each; default: 1s,3s,6s,12s"},
+           args.hold);
+  line.add({"--heal", "COMMAND", "ends the fault; runs even if the recording is interrupted"},
+           args.heal);
+}
+
+std::optional<UsageError> read_record_fault(const RecordArgs& args, RecordRequest& request) {
+  request.hold_texts = {""};
+  if (!args.fault) {
+    if (args.heal) return UsageError{"CLI008", "--heal requires --fault"};
+    if (!args.at && !args.hold) return std::nullopt;
+    return UsageError{"CLI008",
+                      std::string(args.at ? "--at" : "--hold") + " has no effect without --fault"};
+  }
+  if (args.fault->empty() || args.heal == "") {
+    return UsageError{"CLI006", "--fault and --heal cannot be empty"};
+  }
+  FaultFlags flags{*args.fault, args.at, args.hold};
+  if (is_fault_map(flags.fault)) {
+    if (auto error = read_fault_map(flags)) return error;
+  }
+  FaultPlan& plan = request.plan.fault.emplace();
+  plan.heal_command = args.heal.value_or("");
+  if (flags.at != "0s") {
+    if (auto error = read_duration_flag("--at", flags.at.value_or("2s"), plan.at)) return error;
+  }
+  if (ServerFault::is_named_by(flags.fault)) {
+    if (auto error = read_holds(flags, request)) return error;
+    return read_server_fault(flags, plan);
+  }
+  plan.command = flags.fault;
+  if (args.heal) return read_holds(flags, request);
+  if (!args.hold) return std::nullopt;
+  return UsageError{"CLI008", "--hold requires --heal when the fault is a shell command"};
+}
+
+}  // namespace ordeal::tools

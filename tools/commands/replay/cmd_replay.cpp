@@ -1,0 +1,215 @@
+#include <cerrno>
+#include <cstring>
+#include <fstream>
+#include <functional>
+#include <nlohmann/json.hpp>
+
+#include "sim/trace/trace.hpp"
+#include "tools/commands/replay/debugger.hpp"
+#include "tools/core/session/execute_run.hpp"
+#include "tools/core/session/referenced_run.hpp"
+#include "tools/core/session/run_session.hpp"
+#include "tools/core/cli/commands.hpp"
+#include "tools/core/cli/reference_flags.hpp"
+#include "tools/core/cli/usage.hpp"
+#include "tools/core/crash/watchdog.hpp"
+#include "tools/backends/servers/deployment_protocol.hpp"
+#include "tools/core/report/run_report.hpp"
+#include "tools/analysis/shrink/regression.hpp"
+#include "tools/core/store/events_file.hpp"
+#include "tools/core/support/numbers.hpp"
+#include "tools/core/support/parse_integer.hpp"
+#include "tools/core/support/version.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+struct ReplayArgs : ReferenceArgs {
+  bool json = false;
+  bool gdb = false;
+};
+
+CommandLine replay_command_line(ReplayArgs& args) {
+  CommandLine line("replay", "replay REF [flags]",
+                   "repeats a run and compares it, event by event, with the saved trace.",
+                   {{"replay quiet_cluster@1", "the saved run of that scenario and seed"},
+                    {"replay @last", "the most recent run"},
+                    {"replay runs/quiet_cluster/1", "a run's folder"},
+                    {"replay FILE@17", "a scenario file that has no saved run: runs it twice"},
+                    {"replay @last --gdb", "in the debugger, stopped at the failing event"}});
+  line.add({"--json", "", "print one JSON document"}, args.json);
+  line.add({"--gdb", "", "run under gdb and stop just before the event that fails"}, args.gdb);
+  add_reference(line, args);
+  return line;
+}
+
+// The result of comparing a replay with the original run.
+struct Comparison {
+  std::string name;
+  std::uint64_t stored_digest = 0;
+  FinishedRun now;
+  std::optional<EventDifference> difference;
+  std::string remark;  // optional caveat about the comparison
+
+  bool is_identical() const { return stored_digest == now.result.digest && !difference; }
+};
+
+Comparison compare_with_stored(const ValidatedScenario& validated, const StoredRun& stored) {
+  sim::StackPool stacks(validated.scenario.stack_size);
+  Comparison comparison;
+  comparison.name = stored.scenario + '@' + std::to_string(stored.seed);
+  comparison.stored_digest = stored.digest;
+  const ExecuteOptions requested{stored.seed, {}, false, false};
+  std::ifstream file(stored.events_file(), std::ios::binary);
+  if (file) {
+    EventsComparison events(file);
+    comparison.now =
+        execute_run(validated, requested, stacks, std::bind_front(&EventsComparison::add, &events));
+    comparison.difference = events.finish();
+  } else {
+    comparison.now = execute_run(validated, requested, stacks);
+    if (!comparison.is_identical()) {
+      comparison.remark = "the point of divergence is unknown: the events were not saved";
+    }
+  }
+  if (stored.sim != sim_version()) {
+    comparison.remark = "it was made by sim " + stored.sim + ", and this is " + sim_version();
+  }
+  const std::string changed = changed_binaries_text(stored.binaries, validated.scenario.settings);
+  if (!changed.empty()) comparison.remark = "changed since the run was saved: " + changed;
+  return comparison;
+}
+
+Comparison compare_two_runs(const ReferencedRun& run) {
+  const ValidatedScenario& validated = run.scenario;
+  const std::uint64_t seed = run.seed;
+  sim::StackPool stacks(validated.scenario.stack_size);
+  Comparison comparison;
+  comparison.name = validated.scenario.name + '@' + std::to_string(seed);
+  const ExecuteOptions requested{seed, {}, false, false};
+  comparison.now = execute_run(validated, requested, stacks);
+  comparison.stored_digest = retrace(validated, requested, comparison.now.result, nullptr, stacks);
+  comparison.remark = "no run of it is kept; it was run twice";
+  if (run.differs_from_saved) {
+    comparison.remark = "the run that is kept as " + comparison.name +
+                        " used a different scenario (the file was edited since, or --set changed "
+                        "it); this one was run twice";
+  }
+  return comparison;
+}
+
+std::string comparison_text(const Style& style, const Comparison& comparison) {
+  const RunResult& now = comparison.now.result;
+  std::string out;
+  if (comparison.is_identical()) {
+    out += "  " + style.painted(Tint::good, "identical trace") + "   " +
+           counted(now.event_count, "event") + "   digest " + sim::digest_text(now.digest) + '\n';
+  } else {
+    out += "  " + style.painted(Tint::bad, "not the same trace") + "   digest " +
+           sim::digest_text(comparison.stored_digest) + " was kept, " +
+           sim::digest_text(now.digest) + " came now\n";
+    if (comparison.difference) {
+      const auto side = [](const std::string& text) { return text.empty() ? "(no event)" : text; };
+      out += "  the first event that differs is number " + grouped(comparison.difference->index) +
+             ":\n";
+      out += hanging("    kept  ", side(comparison.difference->stored));
+      out += hanging("    now   ", side(comparison.difference->now));
+    } else if (comparison.remark.empty()) {
+      out += "  every kept event is the same, so the digest in run.json is wrong\n";
+    }
+  }
+  return comparison.remark.empty() ? out : out + hanging("  ", comparison.remark);
+}
+
+Json comparison_json(const Comparison& comparison) {
+  Json json = {{"format", "sim-replay"},
+               {"version", 1},
+               {"identical", comparison.is_identical()},
+               {"stored_digest", sim::digest_text(comparison.stored_digest)}};
+  if (comparison.difference) {
+    json["first_difference"] = {{"event", comparison.difference->index},
+                                {"stored", comparison.difference->stored},
+                                {"now", comparison.difference->now}};
+  }
+  if (!comparison.remark.empty()) json["note"] = comparison.remark;
+  json["run"] = to_json(comparison.now.record);
+  return json;
+}
+
+ExitCode print_outcome(const Comparison& comparison, const ValidatedScenario& validated,
+                       const ReplayArgs& args, Environment& env) {
+  const bool identical = comparison.is_identical();
+  if (args.json) {
+    env.out << comparison_json(comparison).dump(2, ' ', false, Json::error_handler_t::replace)
+            << '\n';
+  } else {
+    const Style style = style_for(env, args.color.value_or("auto"), env.out_is_terminal);
+    std::string page = header_text(style, validated.scenario, comparison.now.record);
+    if (!comparison.now.record.title.empty()) {
+      const std::string& code = comparison.now.record.code;
+      page += hanging("  " + (code.empty() ? "" : code + ": "), comparison.now.record.title);
+    }
+    page += comparison_text(style, comparison);
+    env.out << for_terminal(style, page) << counts_line(identical, !identical, 0) << std::flush;
+  }
+  return identical ? ExitCode::ok : ExitCode::broken;
+}
+
+// Implements --gdb. This program calls it twice: to start gdb, and again as gdb's child.
+ExitCode debug(const ReferencedRun& run, const ReplayArgs& args, Args arguments, Environment& env) {
+  const auto refuse = [&](const std::string& code, const std::string& why) {
+    env.err << list_item_line("error[" + code + "]: ", why);
+    return ExitCode::usage;
+  };
+  const ValidatedScenario& validated = run.scenario;
+  if (std::uint64_t slice = 0;
+      parse_unsigned(env.variable(kBreakSliceVariable).value_or(""), slice)) {
+    run_under_debugger(validated, run.seed, slice, env);
+    return ExitCode::ok;
+  }
+  if (args.json) return refuse("CLI007", "--gdb and --json exclude each other");
+  if (runs_external_programs(validated.scenario.protocol)) {
+    return refuse("CLI007",
+                  "--gdb debugs code in this process, but these nodes are external programs");
+  }
+  std::uint64_t slice = 0;
+  {
+    const Watchdog watch(&exit_on_stall);
+    sim::StackPool stacks(validated.scenario.stack_size);
+    const RunResult result = execute_run(validated, {run.seed, {}, false, false}, stacks).result;
+    if (!has_failed(result)) {
+      return refuse("RUN002", args.reference() + " does not fail: there is no event to stop at");
+    }
+    slice = failing_slice(validated, result);
+  }
+  if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
+  arguments.insert(arguments.begin(), "replay");
+  exec_debugger(arguments, slice);
+  env.err << list_item_line("error: ", std::string("cannot start gdb: ") + std::strerror(errno) +
+                                           "; install it with `apt-get install gdb`");
+  return ExitCode::not_found;
+}
+
+}  // namespace
+
+ExitCode cmd_replay(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
+  ReplayArgs args;
+  CommandLine line = replay_command_line(args);
+  ExitCode exit = ExitCode::ok;
+  const auto run = read_reference(line, args, arguments, specs, env, exit);
+  if (!run) return exit;
+  Watchdog::clear_interrupt();
+  if (args.gdb) return debug(*run, args, arguments, env);
+  const Watchdog watch(&exit_on_stall);
+  const Comparison comparison =
+      run->stored ? compare_with_stored(run->scenario, *run->stored) : compare_two_runs(*run);
+  if (const int signal = Watchdog::interrupted()) return interrupted_by(signal);
+  return print_outcome(comparison, run->scenario, args, env);
+}
+
+std::string replay_help() {
+  ReplayArgs args;
+  return replay_command_line(args).help();
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,180 @@
+#include "tools/commands/trace/trace_text.hpp"
+
+#include <algorithm>
+
+#include "tools/analysis/export/causality.hpp"
+#include "tools/commands/trace/event_line.hpp"
+#include "tools/core/support/numbers.hpp"
+#include "tools/core/support/style.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+template <class T>
+bool has(const std::vector<T>& list, const T& element) {
+  return std::find(list.begin(), list.end(), element) != list.end();
+}
+
+std::string clock_text(std::span<const std::uint32_t> clock) {
+  std::string text = "[";
+  for (const std::uint32_t entry : clock) {
+    text += (text.size() == 1 ? "" : ",") + std::to_string(entry);
+  }
+  return text + ']';
+}
+
+class TraceFormatter {
+ public:
+  TraceFormatter(const RunResult& result, const TraceViewOptions& requested)
+      : result_(result),
+        requested_(requested),
+        causality_(result.events, result.node_names.size(),
+                   [&](const sim::TraceEvent& event) { return is_requested_kind(event.kind); }) {}
+
+  std::string text() const {
+    if (requested_.between)
+      return between_text(requested_.between->first, requested_.between->second);
+    if (requested_.history) return history_text(*requested_.history);
+    if (requested_.is_json) return json_lines();
+    return legend() + events_text();
+  }
+
+ private:
+  bool is_requested_kind(sim::EventKind kind) const {
+    return requested_.kinds.empty() || has(requested_.kinds, kind);
+  }
+  bool is_shown(std::uint64_t index) const {
+    const sim::TraceEvent& event = result_.events[index - 1];
+    if (index < requested_.first || index > requested_.last || !is_requested_kind(event.kind))
+      return false;
+    if (event.time < requested_.from || event.time > requested_.to) return false;
+    if (requested_.nodes.empty()) return true;
+    return event.node != sim::kNoNode &&
+           has(requested_.nodes, result_.node_names[event.node.value]);
+  }
+
+  std::string legend() const {
+    if (!requested_.is_causal) return "";
+    std::string names;
+    for (const std::string& name : result_.node_names) names += (names.empty() ? "" : ",") + name;
+    return hanging("  ", "L: Lamport time; [" + names +
+                             "]: vector clock; both count only the events shown here");
+  }
+
+  std::string events_text() const {
+    std::string text;
+    std::uint64_t shown = 0;
+    for (std::uint64_t index = 1; index <= result_.events.size(); ++index) {
+      if (!is_shown(index)) continue;
+      text += line(index);
+      ++shown;
+    }
+    return text + "  " + counted(shown, "event") + " of " + grouped(result_.events.size()) + '\n';
+  }
+
+  std::string json_lines() const {
+    std::string text;
+    for (std::uint64_t index = 1; index <= result_.events.size(); ++index) {
+      if (!is_shown(index)) continue;
+      add_event_line(text, index, result_.events[index - 1], {&result_.node_names, true});
+      text += '\n';
+    }
+    return text;
+  }
+
+  // Formats an event as "     17  0.012 s  n1 > n2  send Token{}". Clocks, if requested, go between
+  // the index and the time.
+  std::string line(std::uint64_t index) const {
+    std::string text = std::to_string(index);
+    text = std::string(7 - std::min<std::size_t>(text.size(), 7), ' ') + text + "  ";
+    if (requested_.is_causal) text += padded(clocks(index), clock_columns());
+    const std::string event = sim::Trace::text(result_.events[index - 1], {&result_.node_names});
+    return requested_.no_wrap ? text + event + '\n' : list_item_line(text, event);
+  }
+
+  std::string clocks(std::uint64_t index) const {
+    if (!causality_.is_counted(index)) return "";
+    return "L " + padded(std::to_string(causality_.lamport(index)), 4) + ' ' +
+           clock_text(causality_.clock(index)) + "  ";
+  }
+  std::size_t clock_columns() const { return 11 + 3 * result_.node_names.size(); }
+
+  // Returns an error message if the event has no clock, or an empty string otherwise. Message drops
+  // and fault plan events belong to no process.
+  std::string no_event_of_process(std::uint64_t index) const {
+    return causality_.is_counted(index)
+               ? ""
+               : hanging("  ", "event " + std::to_string(index) +
+                                   " belongs to no process, or its kind is hidden: it has no "
+                                   "happens-before relation");
+  }
+
+  std::string between_text(std::uint64_t first, std::uint64_t second) const {
+    if (first > second) std::swap(first, second);  // In a trace, causes precede their effects.
+    std::string text = line(first) + line(second) + '\n';
+    for (const std::uint64_t index : {first, second}) {
+      const std::string error_message = no_event_of_process(index);
+      if (!error_message.empty()) return text + error_message;
+    }
+    const auto number = [](std::uint64_t index) { return std::to_string(index); };
+    const std::uint32_t process = result_.events[first - 1].node.value;
+    const std::string& name = result_.node_names[process];
+    const std::string knows = number(second) + " knows of " +
+                              counted(causality_.clock(second)[process], "event") + " of " + name +
+                              ", and " + number(first) + " is number " +
+                              number(causality_.clock(first)[process]);
+    if (!causality_.happened_before(first, second)) {
+      return text + hanging("  ", number(first) + " and " + number(second) +
+                                      " are concurrent: neither could have influenced the other. " +
+                                      knows + '.');
+    }
+    text += hanging("  ", number(first) + " happened before " + number(second) + ": " + knows +
+                              ". One causal path between them:");
+    return text + way_text(first, second);
+  }
+
+  // Lists the two events and the sends and deliveries on a causal path between them.
+  std::string way_text(std::uint64_t first, std::uint64_t second) const {
+    std::string text;
+    const std::vector<std::uint64_t> causal_path = causality_.causal_path(first, second);
+    for (std::size_t i = 0; i < causal_path.size(); ++i) {
+      const bool is_sent_on =
+          i + 1 < causal_path.size() &&
+          result_.events[causal_path[i] - 1].node != result_.events[causal_path[i + 1] - 1].node;
+      const bool has_arrived = i > 0 && result_.events[causal_path[i] - 1].node !=
+                                            result_.events[causal_path[i - 1] - 1].node;
+      const bool is_end = i == 0 || i + 1 == causal_path.size();
+      if (is_end || is_sent_on || has_arrived) text += line(causal_path[i]);
+    }
+    return text;
+  }
+
+  std::string history_text(std::uint64_t index) const {
+    const std::string error_message = no_event_of_process(index);
+    if (!error_message.empty()) return line(index) + '\n' + error_message;
+    std::string text;
+    const std::vector<std::uint64_t> history = causality_.history(index);
+    std::uint64_t shown = 0;
+    for (const std::uint64_t before : history) {
+      if (!is_shown(before)) continue;
+      text += line(before);
+      ++shown;
+    }
+    return text +
+           hanging("  ",
+                   counted(shown, "event") + " happened before " + std::to_string(index) + ':') +
+           line(index);
+  }
+
+  const RunResult& result_;
+  const TraceViewOptions& requested_;
+  const Causality causality_;
+};
+
+}  // namespace
+
+std::string trace_text(const RunResult& result, const TraceViewOptions& requested) {
+  return TraceFormatter(result, requested).text();
+}
+
+}  // namespace ordeal::tools

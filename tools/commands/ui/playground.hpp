@@ -1,0 +1,49 @@
+#pragma once
+// Implements the playground of `sim ui`, in which a user drives a cluster by hand. The server keeps
+// no state. The browser records each action as a fault, step or override of a scenario, and every
+// frame is computed by running that scenario from the start. Rewinding is therefore the same as
+// playing, and the saved scenario is the one that was shown.
+//
+// A request is a JSON object:
+//   protocol, variant, count   the cluster, unless `sim ui` was given a scenario
+//   seed, workload             the seed as a string; true if clients also issue random operations
+//   faults, steps, override    as in a scenario, up to the time `now`
+//   now                        the present, in microseconds
+//   begin, until               the stretch that a frame covers; it begins at `now` by default
+
+#include <filesystem>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "tools/core/session/validated_scenario.hpp"
+#include "tools/core/support/json.hpp"
+
+namespace ordeal::tools {
+
+/// The methods throw std::runtime_error with the diagnostics if a request does not describe a valid
+/// scenario.
+class Playground {
+ public:
+  /// If `base` is set, it supplies the nodes, clients, network and checks, but not its faults or
+  /// steps.
+  Playground(std::vector<protocols::ProtocolSpec> specs, std::optional<ValidatedScenario> base)
+      : specs_(std::move(specs)), base_(std::move(base)) {}
+
+  /// Returns the name of the base scenario, or else the protocols and their variants.
+  Json catalog() const;
+  /// Returns the state at `now`, the checks up to then, and everything that happens until `until`.
+  Json frame(const Json& request) const;
+  /// Writes the scenario to a new file in `folder`, with the `expect` that it meets. Returns its
+  /// path.
+  std::filesystem::path save(const Json& request, const std::filesystem::path& folder) const;
+
+ private:
+  ValidatedScenario load(const Json& request, const std::vector<SetOption>& more) const;
+  std::string base_text(const Json& request) const;
+
+  std::vector<protocols::ProtocolSpec> specs_;
+  std::optional<ValidatedScenario> base_;
+};
+
+}  // namespace ordeal::tools

@@ -1,0 +1,38 @@
+#pragma once
+// Answers the requests of `sim ui`. All paths begin with a secret token, so that neither other
+// users of the machine nor web sites can use the server. No path names a file: the pages are
+// embedded in the program, and everything else is computed from the campaign database.
+
+#include <filesystem>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "tools/commands/ui/http_server.hpp"
+#include "tools/commands/ui/playground.hpp"
+
+namespace ordeal::tools {
+
+class WebApp {
+ public:
+  /// `runs` is the folder of the campaign, and receives the scenarios that the playground saves.
+  /// See Playground for `base`. Draws a new token; throws std::system_error if that fails.
+  WebApp(std::filesystem::path runs, const std::vector<protocols::ProtocolSpec>& specs,
+         std::optional<ValidatedScenario> base);
+
+  const std::string& token() const { return token_; }
+  /// Returns status 403 for a wrong token, Host or Origin, 404 for an unknown path, and 400 with a
+  /// message for an invalid request or a run that crashed. Scenarios run in a child process.
+  HttpResponse handle(const HttpRequest& request) const;
+
+ private:
+  HttpResponse route(const HttpRequest& request, const std::string& path) const;
+  HttpResponse report(const std::string& reference) const;
+
+  std::filesystem::path runs_;
+  std::vector<protocols::ProtocolSpec> specs_;
+  Playground playground_;
+  std::string token_;
+};
+
+}  // namespace ordeal::tools

@@ -1,0 +1,198 @@
+#include "tools/core/cli/cmd_run.hpp"
+
+#include <algorithm>
+
+#include "checkers/registry/registry.hpp"
+#include "tools/core/session/crash_handler.hpp"
+#include "tools/core/session/progress_line.hpp"
+#include "tools/core/session/referenced_run.hpp"
+#include "tools/core/session/run_seeds.hpp"
+#include "tools/core/cli/run_flags.hpp"
+#include "tools/core/cli/usage.hpp"
+#include "tools/core/crash/watchdog.hpp"
+#include "tools/backends/maelstrom/exec_protocol.hpp"
+#include "tools/core/support/log.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+ValidatedScenarios read_named(const std::vector<NamedFile>& named, const RunFlags& flags,
+                              const ProtocolSpecs& specs, Environment& env) {
+  Args files;
+  for (const NamedFile& each : named) files.push_back(each.file);
+  ValidatedScenarios validated =
+      read_scenarios(files, flags.sets, specs, env, flags.color, "nothing was run");
+  for (std::size_t i = 0; i < validated.scenarios.size(); ++i) {
+    if (named[i].seed) validated.scenarios[i].scenario.seeds = {*named[i].seed, *named[i].seed};
+  }
+  return validated;
+}
+
+bool has_search_budget(const Check& check) {
+  return check.kind == Check::Kind::checker &&
+         reads_option(*checkers::find_checker(check.name), "", "budget");
+}
+
+// Returns false, and prints an error, if --budget is given and no check of any scenario reads it.
+bool is_budget_used(const RunFlags& flags, const std::vector<ValidatedScenario>& scenarios,
+                    Environment& env) {
+  const auto searches = [](const ValidatedScenario& validated) {
+    return std::ranges::any_of(validated.scenario.checks, has_search_budget);
+  };
+  if (!flags.budget || std::ranges::any_of(scenarios, searches)) return true;
+  report_usage_error({"CLI007",
+                      "--budget has no effect: it applies to checkers that search, such as "
+                      "linearizable and serializable. Remove the flag"},
+                     "", style_for(env, "auto", env.err_is_terminal), env);
+  return false;
+}
+
+void apply_checker_flags(const RunFlags& flags, std::vector<ValidatedScenario>& scenarios) {
+  for (ValidatedScenario& validated : scenarios) {
+    for (Check& check : validated.scenario.checks) {
+      if (flags.budget && has_search_budget(check)) check.budget = *flags.budget;
+      check.verify = flags.verify;
+      check.classify = flags.classify;
+    }
+  }
+}
+
+void report_settings(const RunFlags& flags, const ValidatedScenario& validated,
+                     const SeedChoice& seeds, Environment& env) {
+  env.err << list_item_line(
+      validated.scenario.name + ": ",
+      seeds_text(seeds.range) + " (" + seeds.source + "), " + std::to_string(flags.jobs) +
+          (flags.jobs == 1 ? " process (" : " processes (") + flags.jobs_source + "), runs in " +
+          flags.runs_dir + " (" + flags.runs_dir_source + ")");
+}
+
+// Divides the wall-clock time of `--for` among the scenarios.
+class TimeShares {
+ public:
+  using Clock = std::chrono::steady_clock;
+
+  /// If there is a time limit, moves the scenarios that expect a violation to the front. They stop
+  /// once it is found, which leaves the remaining time to the others.
+  TimeShares(const RunFlags& flags, std::vector<ValidatedScenario>& scenarios)
+      : time_(flags.time), left_(scenarios.size()) {
+    if (time_) std::stable_partition(scenarios.begin(), scenarios.end(), &TimeShares::is_search);
+  }
+
+  /// Returns the deadline of the next scenario, or nullopt if there is no time limit. A scenario
+  /// that expects a violation may use all remaining time; any other gets an equal share of it.
+  std::optional<Clock::time_point> next(const ValidatedScenario& validated) {
+    const auto others = static_cast<int>(left_--);
+    if (!time_) return std::nullopt;
+    const Clock::time_point end = begin_ + *time_;
+    return is_search(validated) ? end : Clock::now() + (end - Clock::now()) / others;
+  }
+
+ private:
+  static bool is_search(const ValidatedScenario& validated) {
+    return validated.scenario.expect.violation;
+  }
+
+  std::optional<sim::Duration> time_;
+  std::size_t left_;
+  Clock::time_point begin_ = Clock::now();
+};
+
+// Returns the largest stall limit among `scenarios`, in seconds.
+int stall_timeout_for(const RunFlags& flags, const std::vector<ValidatedScenario>& scenarios) {
+  int stall_timeout = flags.stall_seconds;
+  for (const ValidatedScenario& validated : scenarios) {
+    stall_timeout = std::max(stall_timeout, flags.stall_limit(validated.scenario));
+  }
+  return stall_timeout;
+}
+
+// Runs the part of the scenario's seeds selected by `--shard`.
+void run_share(RunSession& session, const ValidatedScenario& validated, const SeedChoice& all) {
+  std::optional<SeedChoice> share = session.flags().shard_seeds(validated.scenario);
+  if (!share) return;
+  share->until = all.until;
+  run_all_seeds(session, validated, *share);
+}
+
+}  // namespace
+
+ExitCode run_scenarios(const RunFlags& flags, const Args& arguments,
+                       std::vector<ValidatedScenario>& scenarios, const Args& empty_folders,
+                       Environment& env) {
+  if (!is_budget_used(flags, scenarios, env)) return ExitCode::usage;
+  apply_checker_flags(flags, scenarios);
+  RunSession session(flags, arguments, env);
+  for (const std::string& folder : empty_folders) session.report_empty(folder);
+  if (const std::string problem = session.find_results(); !problem.empty()) {
+    env.err << list_item_line("error: ", problem);
+    return ExitCode::invalid_file;
+  }
+  Watchdog::clear_interrupt();
+  const Watchdog watch(&report_fatal_run, &show_progress_line, stall_timeout_for(flags, scenarios));
+  TimeShares shares(flags, scenarios);
+  for (const ValidatedScenario& validated : scenarios) {
+    SeedChoice seeds = flags.seeds_for(validated.scenario);
+    seeds.until = shares.next(validated);
+    const bool is_one =
+        seeds.range.first == seeds.range.last && session.timed_results(validated.scenario).empty();
+    if (session.is_interrupted()) {
+      const bool is_search = validated.scenario.expect.violation && !is_one;
+      session.skip(validated, is_search || flags.time ? 1 : seed_count(seeds.range));
+      continue;
+    }
+    if (is_logged(LogLevel::kInfo)) report_settings(flags, validated, seeds, env);
+    const ProgressLine live(env, flags.progress, is_one ? &validated.scenario : nullptr);
+    if (flags.shard) {
+      run_share(session, validated, seeds);
+    } else if (flags.replays(validated.scenario)) {
+      run_regression(session, validated);
+    } else if (is_one) {
+      run_one_seed(session, validated.for_seed(seeds.range.first), seeds.range.first);
+    } else {
+      run_all_seeds(session, validated, seeds);
+    }
+  }
+  crash_context() = {};
+  return session.finish();
+}
+
+ExitCode cmd_run(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
+  RunArgs args;
+  CommandLine line = run_command_line(args);
+  ExitCode exit = ExitCode::ok;
+  if (!read_arguments(line, arguments, env, exit)) return exit;
+  const auto read = read_run_flags(args, env);
+  const Style style = style_for(env, "auto", env.err_is_terminal);
+  if (const auto* error = std::get_if<UsageError>(&read)) {
+    return report_usage_error(*error, line.usage(), style, env);
+  }
+  const RunFlags& flags = std::get<RunFlags>(read);
+  const auto named = named_scenarios(flags.files, flags.runs_dir, env);
+  if (!named) return ExitCode::not_found;
+  ValidatedScenarios validated = read_named(named->files, flags, specs, env);
+  if (validated.exit != ExitCode::ok) return validated.exit;
+  for (const ValidatedScenario& each : validated.scenarios) {
+    const SeedRange range = flags.seeds_for(each.scenario).range;
+    if (!flags.decisions || range.first == range.last) continue;
+    return report_usage_error({"CLI007", "--decisions lists one run: choose it with --seed N"},
+                              line.usage(), style, env);
+  }
+  const auto is_sweep = [&](const ValidatedScenario& each) {
+    return !flags.replays(each.scenario) && seed_count(flags.seeds_for(each.scenario).range) > 1;
+  };
+  if (args.failures_max && std::ranges::none_of(validated.scenarios, is_sweep)) {
+    return report_usage_error(
+        {"CLI007", "--max-failures has no effect on single runs: add --seeds or --for"},
+        line.usage(), style, env);
+  }
+  Args full = {"sim", "run"};
+  full.insert(full.end(), arguments.begin(), arguments.end());
+  return run_scenarios(flags, full, validated.scenarios, named->empty_folders, env);
+}
+
+std::string run_help() {
+  RunArgs args;
+  return run_command_line(args).help();
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,331 @@
+#include "tools/core/crash/guarded_run.hpp"
+
+#include <sys/mman.h>
+#include <sys/prctl.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <atomic>
+#include <cerrno>
+#include <csignal>
+#include <functional>
+#include <map>
+#include <new>
+#include <span>
+#include <sstream>
+#include <system_error>
+
+#include "tools/core/crash/fatal_error.hpp"
+#include "tools/core/crash/output_capture.hpp"
+#include "tools/core/crash/symbolizer.hpp"
+#include "tools/core/crash/watchdog.hpp"
+#include "tools/backends/servers/deployment_protocol.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+constexpr int kRehearsed = 97;  // an exit code that the code under test is unlikely to use
+
+bool uses_probes = true;
+
+// A forked process that performs a run ahead of its parent.
+class Probe {
+ public:
+  Probe(const Scenario& scenario, const protocols::ProtocolSpec& spec, const RunOptions& options,
+        bool wants_sanitizer_report) {
+    void* const memory =
+        ::mmap(nullptr, sizeof(Shared), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+    if (memory == MAP_FAILED) throw std::bad_alloc();
+    shared_ = new (memory) Shared;
+    flush_streams();
+    process_ = ::fork();
+    if (process_ < 0) throw std::system_error(errno, std::generic_category(), "a probe process");
+    if (process_ > 0) return;
+    ::prctl(PR_SET_PDEATHSIG, SIGKILL);
+    self_ = this;
+    Watchdog::enter_probe([](const FatalError& error) { self_->publish(error); },
+                          wants_sanitizer_report);
+    run(scenario, spec, options);
+  }
+  Probe(const Probe&) = delete;
+  Probe& operator=(const Probe&) = delete;
+  ~Probe() {
+    if (!status_) ::kill(process_, SIGKILL);
+    while (!status_ && ::waitpid(process_, nullptr, 0) < 0 && errno == EINTR) continue;
+    ::munmap(shared_, sizeof(Shared));
+  }
+
+  // Blocks until the probe has completed `slice`, and returns true. Returns false if the probe died
+  // in it, or if the user interrupted.
+  bool survives(std::uint64_t slice) { return slice < begun_ || await(slice); }
+
+  // Completes `failure`, which gives the position in the run, with the cause of the probe's death.
+  // REQUIRES: survives() returned false, and the user did not interrupt.
+  void describe_death(const sim::Kernel& kernel, sim::Failure& failure) {
+    if (const std::optional<FatalError>& error = shared_->error) {
+      describe(*error, output_.take(), failure);
+      if (error->node != sim::kNoNode) failure.node = kernel.name_of(error->node);
+      if (error->is_after_last_event) failure.fiber = "-";
+      return;
+    }
+    failure.kind = WIFSIGNALED(*status_) ? sim::FailureKind::signal : sim::FailureKind::exit;
+    failure.message = "the process " + wait_status_text(*status_);
+    failure.output = output_.take();
+  }
+
+  // Appends the decisions of the slice that crashed, if the run lists its decisions.
+  void add_last_decisions(std::vector<sim::DecisionRecord>& decisions) const {
+    if (shared_->last_decisions.front() == '\0') return;
+    std::istringstream lines(shared_->last_decisions.data());
+    for (std::string name, value; std::getline(lines, name) && std::getline(lines, value);) {
+      decisions.push_back({name, value, false});
+    }
+  }
+
+ private:
+  struct Shared {
+    std::atomic<std::uint64_t> slices_begun = 0;
+    std::atomic<bool> has_finished = false;
+    std::optional<FatalError> error;
+    std::array<char, 60'000>
+        last_decisions{};  // One line with the name and one with the value each.
+  };
+
+  // Passes a fatal error to the parent, without allocating.
+  void publish(const FatalError& error) {
+    shared_->error = error;
+    std::span<char> rest(shared_->last_decisions);
+    for (std::size_t i = decisions_before_slice_; decisions_ && i < decisions_->size(); ++i) {
+      const sim::DecisionRecord& decision = (*decisions_)[i];
+      if (decision.name.size() + decision.value.size() + 2 >= rest.size()) break;
+      for (const std::string* text : {&decision.name, &decision.value}) {
+        rest[text->copy(rest.data(), text->size())] = '\n';
+        rest = rest.subspan(text->size() + 1);
+      }
+    }
+  }
+
+  [[noreturn]] void run(const Scenario& scenario, const protocols::ProtocolSpec& spec,
+                        RunOptions options) noexcept {
+    output_.start();
+    std::uint64_t slices = 0;
+    options.part = RunPart::trace;
+    options.keep_events = false;
+    options.on_event = nullptr;
+    options.on_world = [&](sim::World* world) {
+      Watchdog::watch(world);
+      decisions_ = world != nullptr ? &world->decisions().records() : nullptr;
+      if (world == nullptr) return;
+      world->kernel().observe_slices([&](const sim::Fiber*) {
+        decisions_before_slice_ = decisions_->size();
+        if (output_.has_output()) output_.take();
+        shared_->slices_begun.store(++slices, std::memory_order_relaxed);
+        return true;
+      });
+    };
+    try {
+      run_scenario(scenario, spec, options);
+    } catch (...) {  // The parent gets the same exception, which does not harm it.
+    }
+    shared_->has_finished = true;
+    ::_exit(0);
+  }
+
+  bool await(std::uint64_t slice) {
+    constexpr useconds_t kPauseMax = 2'000;
+    for (useconds_t pause = 50; Watchdog::interrupted() == 0;
+         pause = std::min(2 * pause, kPauseMax)) {
+      // Sleep even if the probe is slightly ahead, because each read of its counter slows it down.
+      if (!status_) ::usleep(pause);
+      Watchdog::keep_alive();
+      int status = 0;
+      if (!status_ && ::waitpid(process_, &status, WNOHANG) != 0) status_ = status;
+      begun_ = shared_->has_finished ? UINT64_MAX : shared_->slices_begun.load();
+      if (slice < begun_) return true;
+      if (status_) return false;
+    }
+    return false;
+  }
+
+  static inline Probe* self_ = nullptr;  // This and the next two are used in the probe only.
+  const std::vector<sim::DecisionRecord>* decisions_ = nullptr;
+  std::size_t decisions_before_slice_ = 0;
+  OutputCapture output_;
+  Shared* shared_ = nullptr;
+  pid_t process_ = -1;
+  std::optional<int> status_;  // Set once the probe has ended.
+  std::uint64_t begun_ = 0;    // The last value read from Shared::slices_begun.
+};
+
+// Collects the output of each node, with the simulated time at the start of each line.
+class NodeLogs {
+ public:
+  // Attributes the output since the last call to the slice that ran, and prepares for the next one.
+  void begin_slice(const sim::Kernel& kernel, const sim::Fiber* fiber) {
+    output_.start();
+    if (output_.has_output()) add(output_.take());
+    node_ = fiber != nullptr ? sim::NodeId{fiber->node} : sim::kNoNode;
+    time_ = kernel.now();
+  }
+  // Gives the descriptors back to sim itself until the next slice.
+  void suspend() { output_.stop(); }
+  void resume() { output_.start(); }
+
+  // Adds `text` to the log of the current slice's node.
+  void add(std::string_view text) {
+    constexpr std::size_t kBytesMax = 4 << 20;
+    if (text.empty()) return;
+    std::string& log = logs_[node_];
+    for (const char c : text) {
+      if (log.empty() || log.back() == '\n')
+        log += sim::seconds_text(time_.time_since_epoch()) + "  ";
+      log += c;
+    }
+    if (log.size() < 2 * kBytesMax) return;
+    log.replace(0, log.size() - kBytesMax, "(earlier output was dropped)\n");
+  }
+
+  void move_to(RunResult& result) {
+    node_ = sim::kNoNode;
+    add(output_.take());
+    for (auto& [node, text] : logs_) {
+      const std::string name = node == sim::kNoNode ? "world" : result.node_names[node.value];
+      result.logs.push_back({name, std::move(text)});
+    }
+  }
+  void end_slices() { add(output_.take()); }
+
+ private:
+  OutputCapture output_;
+  sim::NodeId node_ = sim::kNoNode;
+  sim::Time time_{};
+  std::map<sim::NodeId, std::string> logs_;
+};
+
+// Returns the crash that awaits the run in a slice, if any. The slice has not begun yet.
+using FindCrash = std::function<std::optional<sim::Failure>(const sim::Kernel&, const sim::Fiber*,
+                                                            std::uint64_t slice)>;
+
+RunResult run_until_crash(const Scenario& scenario, const protocols::ProtocolSpec& spec,
+                          RunOptions options, const auto& is_safe, const FindCrash& find_crash) {
+  NodeLogs logs;
+  std::uint64_t slices = 0;
+  const auto begin_slice = [&](sim::Kernel& kernel, const sim::Fiber* fiber) {
+    logs.begin_slice(kernel, fiber);
+    if (is_safe(++slices)) return true;
+    if (std::optional<sim::Failure> crash = find_crash(kernel, fiber, slices)) {
+      logs.add(crash->output);
+      kernel.abort(*std::move(crash));
+    }
+    return false;
+  };
+  options.on_world = [&, others = options.on_world](sim::World* world) {
+    if (others) others(world);
+    Watchdog::watch(world);
+    if (world == nullptr) return logs.end_slices();
+    world->kernel().observe_slices(
+        [&, world](const sim::Fiber* fiber) { return begin_slice(world->kernel(), fiber); });
+  };
+  if (options.on_event) {
+    options.on_event = [&, inner = options.on_event](auto index, const auto& event, auto names) {
+      logs.suspend();
+      inner(index, event, names);
+    };
+  }
+  logs.resume();
+  RunResult result = [&] {
+    OngoingRun run(scenario, spec, options);
+    RunResult finished = run.finish();
+    logs.resume();  // for the destructors of the nodes
+    return finished;
+  }();
+  logs.move_to(result);
+  return result;
+}
+
+RunResult run_unprobed(const Scenario& scenario, const protocols::ProtocolSpec& spec,
+                       RunOptions options) {
+  options.on_world = [others = options.on_world](sim::World* world) {
+    if (others) others(world);
+    Watchdog::watch(world);
+  };
+  std::optional<OutputCapture> discarded;
+  if (!runs_external_programs(scenario.protocol)) discarded.emplace().start();
+  return run_scenario(scenario, spec, options);
+}
+
+bool is_probed(const Scenario& scenario) {
+  return uses_probes && !runs_external_programs(scenario.protocol);
+}
+
+// Returns true if a child process completes `work` without probes.
+bool survives_rehearsal(const std::function<void()>& work) {
+  flush_streams();
+  const pid_t process = ::fork();
+  if (process < 0) return false;
+  if (process == 0) {
+    ::prctl(PR_SET_PDEATHSIG, SIGKILL);
+    Watchdog::enter_worker({});
+    use_probes(false);
+    [&]() noexcept { work(); }();
+    ::_exit(kRehearsed);
+  }
+  int status = 0;
+  while (::waitpid(process, &status, WNOHANG) == 0) {
+    if (Watchdog::interrupted() != 0) ::kill(process, SIGKILL);
+    ::usleep(1'000);
+  }
+  return WIFEXITED(status) && WEXITSTATUS(status) == kRehearsed;
+}
+
+RunResult with_stack(RunResult result) {
+  if (result.failure && result.failure->stack.empty()) symbolize(*result.failure);
+  return result;
+}
+
+}  // namespace
+
+void use_probes(bool enabled) {
+  uses_probes = enabled;
+  Watchdog::exit_quietly(!enabled);
+}
+
+void run_rehearsed(const Scenario& scenario, const std::function<void()>& work) {
+  if (!is_probed(scenario) || !survives_rehearsal(work)) return work();
+  uses_probes = false;
+  work();
+  uses_probes = true;
+}
+
+RunResult run_guarded(const Scenario& scenario, const protocols::ProtocolSpec& spec,
+                      const RunOptions& options, bool wants_sanitizer_report) {
+  if (!is_probed(scenario)) return with_stack(run_unprobed(scenario, spec, options));
+  Probe probe(scenario, spec, options, wants_sanitizer_report);
+  const auto is_safe = [&](std::uint64_t slice) { return probe.survives(slice); };
+  const auto find_crash = [&](const sim::Kernel& kernel, const sim::Fiber* fiber,
+                              std::uint64_t slice) -> std::optional<sim::Failure> {
+    if (Watchdog::interrupted() != 0) return std::nullopt;
+    Watchdog::watch(nullptr);  // Reading debug information is not a stall.
+    sim::Failure failure = kernel.describe_failure({}, "", fiber);
+    failure.crash_slice = slice;
+    probe.describe_death(kernel, failure);
+    return failure;
+  };
+  RunResult result = with_stack(run_until_crash(scenario, spec, options, is_safe, find_crash));
+  if (result.failure && result.failure->crash_slice != 0)
+    probe.add_last_decisions(result.decisions);
+  return result;
+}
+
+RunResult rerun_guarded(const Scenario& scenario, const protocols::ProtocolSpec& spec,
+                        const RunOptions& options, const std::optional<sim::Failure>& failure) {
+  const std::uint64_t crash_slice = failure ? failure->crash_slice : 0;
+  if (!is_probed(scenario) && crash_slice == 0) return run_unprobed(scenario, spec, options);
+  const auto is_safe = [crash_slice](std::uint64_t slice) { return slice != crash_slice; };
+  return run_until_crash(scenario, spec, options, is_safe,
+                         [&](const auto&, const auto*, auto) { return failure; });
+}
+
+}  // namespace ordeal::tools

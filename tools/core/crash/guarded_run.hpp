@@ -1,0 +1,40 @@
+#pragma once
+// Runs a scenario so that a crash of the code under test becomes an ordinary failure.
+//
+// A process cannot safely continue after a failed assertion or a memory error, so it never executes
+// one. It forks a probe that performs the same run, and stays at least one slice behind it (see
+// sim::Kernel::observe_slices()). If the probe dies in a slice, this process aborts its own run
+// just before that slice, with the probe's error as the failure. It then has the complete history,
+// trace and fault records, and an intact heap. See docs/design/crashes.md.
+
+#include <functional>
+#include <optional>
+
+#include "tools/core/run/run.hpp"
+
+namespace ordeal::tools {
+
+/// Like run_scenario(), under the Watchdog and with a probe. A crash or stall is returned in
+/// RunResult::failure, with its stack. The output of each node is returned in RunResult::logs.
+/// External programs cannot crash this process, so their runs have no probe. Throws
+/// std::system_error if the probe cannot be started. AddressSanitizer's full report takes most of a
+/// second, so Failure::output contains it only if `wants_sanitizer_report` is set.
+RunResult run_guarded(const Scenario& scenario, const protocols::ProtocolSpec& spec,
+                      const RunOptions& options, bool wants_sanitizer_report = false);
+
+/// Like run_guarded() for a run that was performed before and ended with `failure`, if any. Needs
+/// no probe.
+RunResult rerun_guarded(const Scenario& scenario, const protocols::ProtocolSpec& spec,
+                        const RunOptions& options, const std::optional<sim::Failure>& failure);
+
+/// Calls `work`, which performs many short runs of variations of `scenario`. A probe for each would
+/// take longer than the runs, so `work` is first rehearsed in one child process. Its runs then have
+/// probes only if that process crashed. REQUIRES: `work` is deterministic and has no effects
+/// outside this process.
+void run_rehearsed(const Scenario& scenario, const std::function<void()>& work);
+
+/// Turns probes and logs on or off for this process. Without them, runs take half the processor
+/// time, and a crash ends the process. This suits a worker whose parent repeats such a run.
+void use_probes(bool enabled);
+
+}  // namespace ordeal::tools

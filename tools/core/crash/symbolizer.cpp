@@ -1,0 +1,154 @@
+#include "tools/core/crash/symbolizer.hpp"
+
+#include <dlfcn.h>
+
+#include <algorithm>
+#include <array>
+#include <boost/core/demangle.hpp>
+#include <charconv>
+#include <filesystem>
+#include <span>
+#include <string>
+#include <vector>
+
+#include ORDEAL_BACKTRACE_HEADER
+
+namespace ordeal::tools {
+namespace {
+
+namespace fs = std::filesystem;
+
+struct Frame {
+  std::string function;  // "module+0x1f2e" if there is no symbol
+  std::string file;      // empty without debug information
+  int line = 0;
+  std::string module;
+
+  bool operator==(const Frame&) const = default;
+};
+
+void ignore_error(void*, const char*, int) {}
+
+backtrace_state* debug_information() {
+  static backtrace_state* const state = backtrace_create_state(nullptr, 0, &ignore_error, nullptr);
+  return state;
+}
+
+// Removes the return type and all parameters and template arguments from a function's name.
+std::string short_name(const char* symbol) {
+  constexpr std::string_view kAnonymous = "(anonymous namespace)::";
+  std::string full = boost::core::demangle(symbol);
+  for (std::size_t at = 0; (at = full.find(kAnonymous, at)) != std::string::npos;) {
+    full.erase(at, kAnonymous.size());
+  }
+  std::string name;
+  int depth = 0;
+  for (std::size_t at = 0; at < full.size(); ++at) {
+    if (depth == 0 && name.ends_with("operator")) {
+      const std::size_t end = std::min(full.find('(', at + 1), full.size());
+      name += full.substr(at, end - at) + ' ';
+      at = end - 1;
+    } else if (full[at] == '(' || full[at] == '<' || full[at] == '[') {
+      ++depth;
+    } else if (full[at] == ')' || full[at] == '>' || full[at] == ']') {
+      --depth;
+    } else if (depth == 0 && full.compare(at, 6, " const") == 0) {
+      at += 5;
+    } else if (depth == 0 && full[at] == ' ' && at + 1 < full.size() && full[at + 1] != '[') {
+      name.clear();
+    } else if (depth == 0) {
+      name += full[at];
+    }
+  }
+  std::erase(name, ' ');
+  return name;
+}
+
+// Returns the frames at `address`, innermost first. There are several if functions were inlined.
+std::vector<Frame> frames_at(std::uintptr_t address) {
+  std::vector<Frame> frames;
+  const auto add = [](void* out, std::uintptr_t, const char* file, int line, const char* function) {
+    static_cast<std::vector<Frame>*>(out)->push_back(
+        {function != nullptr ? short_name(function) : "", file != nullptr ? file : "", line, ""});
+    return 0;
+  };
+  backtrace_pcinfo(debug_information(), address, add, &ignore_error, &frames);
+  if (frames.empty()) frames.emplace_back();
+  // The symbol table has qualified names even where the debug information does not.
+  const auto rename = [](void* out, std::uintptr_t, const char* symbol, std::uintptr_t,
+                         std::uintptr_t) {
+    if (symbol != nullptr) static_cast<Frame*>(out)->function = short_name(symbol);
+  };
+  backtrace_syminfo(debug_information(), address, rename, &ignore_error, &frames.back());
+  Dl_info module{};
+  ::dladdr(reinterpret_cast<void*>(address), &module);
+  for (Frame& frame : frames) {
+    frame.module = fs::path(module.dli_fname != nullptr ? module.dli_fname : "").filename();
+    if (!frame.function.empty()) continue;
+    std::array<char, 16> digits{};
+    const std::uintptr_t offset = address - reinterpret_cast<std::uintptr_t>(module.dli_fbase);
+    char* const end = std::to_chars(digits.begin(), digits.end(), offset, 16).ptr;
+    frame.function = frame.module + "+0x" + std::string(digits.begin(), end);
+  }
+  return frames;
+}
+
+bool starts_with_any(std::string_view text, std::span<const std::string_view> prefixes) {
+  return std::ranges::any_of(prefixes, [&](auto prefix) { return text.starts_with(prefix); });
+}
+
+bool is_runtime(const Frame& frame) {
+  constexpr std::string_view kModules[] = {"libc.so",    "libstdc++.so", "libgcc_s.so",
+                                           "libasan.so", "libubsan.so",  "linux-vdso.so"};
+  constexpr std::string_view kFunctions[] = {
+      "ordeal::sim::", "ordeal::tools::", "boost::context::", "make_fcontext", "std::",
+      "__gnu_cxx::",   "__asan",          "__ubsan",          "__sanitizer",   "__interceptor_"};
+  if (starts_with_any(frame.module, kModules) || is_system_header(frame.file)) return true;
+  if (frame.function == "main" || frame.function == "_start") return true;
+  const bool is_ordeal_header = frame.file.find("/include/ordeal/") != std::string::npos;
+  return is_ordeal_header || starts_with_any(frame.function, kFunctions);
+}
+
+std::string frame_text(const Frame& frame) {
+  if (frame.file.empty()) return frame.function;
+  std::error_code ignored;
+  const fs::path file = fs::path(frame.file).lexically_normal();
+  const fs::path relative = file.lexically_relative(fs::current_path(ignored));
+  const bool is_below = !relative.empty() && *relative.begin() != "..";
+  return frame.function + "  " + (is_below ? relative : file).string() + ':' +
+         std::to_string(frame.line);
+}
+
+}  // namespace
+
+bool is_system_header(std::string_view path) {
+  return path.find("/c++/") != std::string_view::npos ||
+         path.find("/include/boost/") != std::string_view::npos ||
+         path.find("-linux-gnu/bits/") != std::string_view::npos;
+}
+
+void load_symbols() { frames_at(reinterpret_cast<std::uintptr_t>(&load_symbols)); }
+
+void symbolize(sim::Failure& failure) {
+  std::vector<Frame> frames;
+  for (std::size_t i = 0; i < failure.backtrace.size; ++i) {
+    for (Frame& frame : frames_at(failure.backtrace.addresses[i]))
+      frames.push_back(std::move(frame));
+  }
+  if (frames.empty()) return;
+  if (!std::ranges::all_of(frames, &is_runtime)) std::erase_if(frames, &is_runtime);
+  const Frame& top = frames.front();
+  failure.location = top.file.empty()
+                         ? top.function
+                         : fs::path(top.file).filename().string() + ':' + std::to_string(top.line);
+  failure.stack.clear();
+  for (auto frame = frames.begin(); frame != frames.end();) {
+    const auto next =
+        std::find_if(frame, frames.end(), [&](auto& other) { return other != *frame; });
+    const std::string times = " (" + std::to_string(next - frame) + " times)";
+    failure.stack.push_back(frame_text(*frame) + (next - frame > 2 ? times : ""));
+    frame = next;
+  }
+}
+
+}  // namespace ordeal::tools

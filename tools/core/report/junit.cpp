@@ -1,0 +1,69 @@
+#include <algorithm>
+
+#include "tools/core/report/test_case.hpp"
+#include "tools/core/support/markup.hpp"
+#include "tools/core/support/numbers.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+using Status = TestCase::Status;
+
+std::string decimal_seconds(std::int64_t nanoseconds) {
+  const std::string thousandths = std::to_string(1000 + nanoseconds / 1'000'000 % 1000);
+  return std::to_string(nanoseconds / 1'000'000'000) + '.' + thousandths.substr(1);
+}
+
+// Fills in both the text and the attributes: GitLab shows only the text, while other viewers show
+// the attributes first.
+std::string verdict_element(const TestCase& test) {
+  if (test.status == Status::passed) return {};
+  if (test.status == Status::skipped) return "<skipped>stopped before this scenario ran</skipped>";
+  const std::string element = test.status == Status::failed ? "failure" : "error";
+  const SweepSummary::Kind& first = test.failures.front().kind;
+  return '<' + element + attribute("message", first.title) + attribute("type", first.label()) +
+         '>' + escaped(test.report_text) + "</" + element + '>';
+}
+
+// Lists the outcome of each check, with its evidence.
+std::string output_element(const TestCase& test) {
+  std::string text;
+  for (const auto& [name, tally] : test.checks) {
+    text += name + ": " + evaluation_text(tally.evaluation());
+    if (tally.evaluation() == Evaluation::held) {
+      text += " in " + std::to_string(tally.held) + " of " + counted(test.seeds, "run") + " (" +
+              counted(tally.evidence, "observation") + ')';
+    }
+    text += '\n';
+  }
+  return text.empty() ? text : "<system-out>" + escaped(text) + "</system-out>";
+}
+
+std::string testcase_element(const TestCase& test) {
+  const std::string warnings =
+      test.warnings.empty() ? "" : "<system-err>" + escaped(test.warnings) + "</system-err>";
+  return "<testcase" + attribute("classname", test.folder) + attribute("name", test.name) +
+         attribute("time", decimal_seconds(test.wall_ns)) + '>' + verdict_element(test) +
+         output_element(test) + warnings + "</testcase>\n";
+}
+
+}  // namespace
+
+std::string junit_xml(const TestCases& cases) {
+  const auto with = [&](Status status) {
+    return std::ranges::count(cases, status, &TestCase::status);
+  };
+  std::int64_t wall_ns = 0;
+  std::string elements;
+  for (const TestCase& test : cases) {
+    wall_ns += test.wall_ns;
+    elements += testcase_element(test);
+  }
+  return "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n<testsuite" +
+         attribute("name", "sim run") + attribute("tests", std::ssize(cases)) +
+         attribute("failures", with(Status::failed)) + attribute("errors", with(Status::error)) +
+         attribute("skipped", with(Status::skipped)) + attribute("time", decimal_seconds(wall_ns)) +
+         ">\n" + elements + "</testsuite>\n</testsuites>\n";
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,373 @@
+#include "tools/core/report/run_report.hpp"
+
+#include <algorithm>
+#include <array>
+#include <sstream>
+
+#include "tools/backends/servers/deployment_protocol.hpp"
+#include "tools/core/report/exhaustion_text.hpp"
+#include "tools/core/report/lattice_text.hpp"
+#include "tools/backends/servers/server_timeline.hpp"
+#include "tools/core/report/violation_context.hpp"
+#include "tools/core/report/witness_table.hpp"
+#include "tools/core/run/crash_codes.hpp"
+#include "tools/core/scenario/service_graph.hpp"
+#include "tools/core/support/comma_list.hpp"
+#include "tools/core/support/numbers.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+constexpr std::size_t kFaultLinesMax = 8;
+constexpr std::size_t kRoleLinesMax = 6;
+constexpr std::size_t kDiagnosticLinesMax = 12;
+constexpr std::size_t kEventLinesMax = 40;
+constexpr std::size_t kStackLinesMax = 16;
+constexpr std::size_t kOutputLinesMax = 8;
+constexpr std::size_t kSanitizerLinesMax = 40;
+
+struct VerdictSign {
+  std::string sign;
+  std::string word;
+  Tint tint;
+};
+
+VerdictSign sign_of(const Style& style, const Scenario& scenario, const RunRecord& record) {
+  if (record.regression_status == RegressionStatus::fails)
+    return {style.cross(), "FAILS", Tint::bad};
+  if (record.regression_status == RegressionStatus::fixed)
+    return {style.tick(), "FIXED", Tint::good};
+  if (record.regression_status == RegressionStatus::stale) return {"?", "STALE", Tint::doubt};
+  const std::string& wanted = scenario.expect.violation_name;
+  switch (record.verdict) {
+    case RunVerdict::pass:
+      if (record.expected) return {style.tick(), "", Tint::good};
+      return {style.cross(),
+              scenario.expect.inconclusive ? "PASSED, but an inconclusive run was expected"
+                                           : "PASSED, but a violation was expected",
+              Tint::bad};
+    case RunVerdict::violation:
+      if (record.expected) return {style.tick(), "VIOLATION, as expected", Tint::good};
+      if (!scenario.expect.violation || wanted.empty())
+        return {style.cross(), "VIOLATION", Tint::bad};
+      return {style.cross(), "VIOLATION, not the expected " + wanted, Tint::bad};
+    case RunVerdict::inconclusive:
+      if (record.expected) return {style.tick(), "INCONCLUSIVE, as expected", Tint::good};
+      return {"?", "INCONCLUSIVE", Tint::doubt};
+    case RunVerdict::broken:
+      return {"!", "BROKEN", Tint::bad};
+  }
+  return {"?", "", Tint::doubt};
+}
+
+// Returns the source location of the check in the scenario:
+//   --> file:21:5  check: linearizable (key "x")
+std::string place_line(const Scenario& scenario, const CheckResult& check) {
+  const SourceLocation& place = check.check.location;
+  std::string line = "  --> " + (place.file.empty() ? scenario.location.file : place.file);
+  if (place.line > 0) {
+    line += ':' + std::to_string(place.line) + ':' + std::to_string(place.column);
+  }
+  std::string asked = "check: " + check.name;
+  if (check.report && !check.report->key.empty()) asked += " (key \"" + check.report->key + "\")";
+  return columns_of(line) + 2 + columns_of(asked) <= terminal().columns
+             ? line + "  " + asked + '\n'
+             : line + "\n      " + asked + '\n';
+}
+
+std::string error_line(const Style& style, const std::string& code, const std::string& title) {
+  const std::string lead = "error[" + code + "]:";
+  return hanging(style.painted(Tint::bad, lead) + ' ', title);
+}
+
+// Returns the checks that held, such as "linearizable ✓ 3 keys   election-safety ✓", and a line
+// with those that were not evaluated.
+std::string checks_lines(const Style& style, const RunResult& result) {
+  std::vector<std::string> held;
+  std::vector<std::string> unevaluated;
+  for (const CheckResult& check : result.checks) {
+    if (check.is_about_run) continue;
+    if (check.evaluation() != Evaluation::held) {
+      unevaluated.push_back(check.name);
+      continue;
+    }
+    const bool is_plain = check.property || check.summary.empty();
+    held.push_back(check.name + ' ' + style.painted(Tint::good, style.tick()) +
+                   (is_plain ? "" : ' ' + check.summary));
+  }
+  if (held.empty()) return not_evaluated_line(style, unevaluated);
+  held.front().insert(0, 2, ' ');
+  return facts_line(held, 2) + not_evaluated_line(style, unevaluated);
+}
+
+std::string also_violated(const RunReportInput& input, const CheckResult& leading) {
+  std::string out;
+  for (const CheckResult& check : input.result.checks) {
+    if (&check == &leading || check.verdict != RunVerdict::violation) continue;
+    out += hanging("  also " + check.code + ": ", check.title);
+  }
+  if (const auto& failure = input.result.failure; failure && !crash_code(*failure).empty()) {
+    out += hanging("  also " + std::string(crash_code(*failure)) + ": ", crash_title(*failure));
+  }
+  return out.empty() ? out : '\n' + out;
+}
+
+std::string commands_text(const Style& style, const std::vector<NextCommand>& commands) {
+  std::string out;
+  for (const NextCommand& next : commands) {
+    out += command_lines("  " + padded(next.purpose, 9), style.painted(Tint::strong, next.command));
+  }
+  return out;
+}
+
+// Prefixes a non-empty section with a blank line.
+std::string part(const std::string& text) { return text.empty() ? text : '\n' + text; }
+
+std::string property_text(const RunReportInput& input, const protocols::Property& property) {
+  const std::string out =
+      hanging("  ", "First violated at " +
+                        sim::seconds_text(property.first_violation_at.time_since_epoch()) +
+                        (property.first_violation_event == 0
+                             ? ""
+                             : ", event " + grouped(property.first_violation_event)) +
+                        "; checked " + counted(property.checks, "time") + ", false " +
+                        counted(property.violations, "time") + '.');
+  return out + part(causes_text(input.result));
+}
+
+std::string violation_text(const RunReportInput& input) {
+  const CheckResult& check = *input.result.leading_check();
+  std::string out = '\n' + error_line(input.style, check.code, check.title);
+  out += place_line(input.scenario, check);
+  if (check.report) out += part(witness_text(input.style, input.result.history, *check.report));
+  if (check.property) out += part(property_text(input, *check.property));
+  const Window window = window_of(input.result, check);
+  if (input.scenario.randomness == sim::Randomness::none) {
+    out += part(event_summary_text(input.style, input.result, window, kEventLinesMax));
+    return out + also_violated(input, check) + part(input.counterexample);
+  }
+  out += part(faults_text(input.style, input.result, window, input.attributions, kFaultLinesMax));
+  if (check.report || check.property || check.outage) {
+    out += part(roles_text(input.result, check, window, kRoleLinesMax));
+  }
+  return out + also_violated(input, check) + part(input.counterexample);
+}
+
+std::string certificates_text(const RunResult& result) {
+  std::string out;
+  for (const CheckResult& check : result.checks) {
+    if (!check.certificate.empty()) out += hanging("  " + check.name + ": ", check.certificate);
+  }
+  return out;
+}
+
+// Lists the weakest violated and strongest satisfied models for the checks that request them
+// (`classify`) and for the reported violation. Identical lists are printed once.
+std::string model_bounds_text(const RunResult& result) {
+  std::vector<std::string> bounds_texts;
+  const CheckResult* leading = result.leading_check();
+  for (const CheckResult& check : result.checks) {
+    const bool is_explained = &check == leading && check.verdict == RunVerdict::violation;
+    if (!check.report || (!is_explained && !check.check.classify)) continue;
+    const std::string bounds = lattice_text(*check.report);
+    if (std::ranges::find(bounds_texts, bounds) == bounds_texts.end())
+      bounds_texts.push_back(bounds);
+  }
+  std::string out;
+  for (const std::string& bounds : bounds_texts) out += bounds;
+  return out;
+}
+
+std::string spin_text(const RunReportInput& input) {
+  return '\n' + error_line(input.style, input.record.code, input.record.title) +
+         hanging("  ", "The run stopped at " +
+                           sim::seconds_text(input.result.failure->time.time_since_epoch()) +
+                           ". If the thread waits for another one, make it sleep or yield, for "
+                           "example by turning off the program's busy polling.");
+}
+
+// Returns every reason why the run is inconclusive.
+std::string inconclusive_text(const RunReportInput& input) {
+  std::string out;
+  for (const CheckResult& check : input.result.checks) {
+    if (check.verdict != RunVerdict::inconclusive) continue;
+    const bool is_exhausted = check.report && check.report->exhausted;
+    out += hanging("  " + check.name + ": ",
+                   is_exhausted ? exhaustion_text(*check.report->exhausted) + '.' : check.title);
+  }
+  return out;
+}
+
+// Formats the failure of an external program. The first line has the form "NODE002: n1 wrote ...";
+// further lines are copied verbatim.
+std::string program_text(const Style& style, const std::string& message) {
+  const std::size_t colon = message.find(": ");
+  const std::size_t end = std::min(message.find('\n'), message.size());
+  return '\n' +
+         error_line(style, message.substr(0, colon), message.substr(colon + 2, end - colon - 2)) +
+         (end == message.size() ? "" : message.substr(end + 1) + '\n');
+}
+
+// Returns a section with the first `head` and the last `tail` of `lines`, which are not wrapped.
+std::string listing(const std::string& title, const std::vector<std::string>& lines,
+                    std::size_t head, std::size_t tail) {
+  std::string out = lines.empty() ? "" : "  " + title + '\n';
+  for (std::size_t i = 0; i < lines.size(); ++i) {
+    if (i < head || i + tail >= lines.size()) {
+      out += "    " + lines[i] + '\n';
+    } else if (i == head) {
+      out += "    (" + counted(lines.size() - head - tail, "more line") + ")\n";
+    }
+  }
+  return out;
+}
+
+std::vector<std::string> lines_of(const std::string& text) {
+  std::vector<std::string> lines;
+  std::istringstream in(text);
+  for (std::string line; std::getline(in, line);) {
+    if (line.find_first_not_of("= ") != std::string::npos) lines.push_back(line);
+  }
+  return lines;
+}
+
+// Returns the sanitizer's report, or the last output of the node that crashed.
+std::string crash_output_text(const RunResult& result) {
+  const sim::Failure& failure = *result.failure;
+  if (failure.kind == sim::FailureKind::sanitizer) {
+    const std::string report = failure.output.substr(0, failure.output.find("Shadow bytes"));
+    std::vector<std::string> lines = lines_of(report);
+    std::erase_if(lines, [](const std::string& line) {  // the simulator's frames
+      constexpr std::array kMarks = {"ordeal::sim::", "/include/ordeal/", "make_fcontext"};
+      const auto has = [&](const char* mark) { return line.find(mark) != std::string::npos; };
+      return has("    #") && std::ranges::any_of(kMarks, has);
+    });
+    return listing("The sanitizer's report:", lines, kSanitizerLinesMax, 1);
+  }
+  const auto log = std::ranges::find(result.logs, failure.node, &protocols::NodeLog::node);
+  const std::string& text = log != result.logs.end() ? log->text : failure.output;
+  return listing("Last output of " + failure.node + ':', lines_of(text), 0, kOutputLinesMax);
+}
+
+// Returns the stack, the output and the history that led to a crash.
+std::string crash_context_text(const RunReportInput& input) {
+  const sim::Failure& failure = *input.result.failure;
+  std::string out = part(listing("Stack:", failure.stack, kStackLinesMax, 0)) +
+                    part(crash_output_text(input.result)) + part(causes_text(input.result));
+  const Window window{failure.time, failure.time};
+  out += part(
+      input.scenario.randomness == sim::Randomness::none
+          ? event_summary_text(input.style, input.result, window, kEventLinesMax)
+          : faults_text(input.style, input.result, window, input.attributions, kFaultLinesMax));
+  return out + part(input.counterexample);
+}
+
+std::string broken_text(const RunReportInput& input) {
+  if (!input.result.failure) return {};
+  const sim::Failure& failure = *input.result.failure;
+  if (failure.kind == sim::FailureKind::program) return program_text(input.style, failure.message);
+  if (failure.kind == sim::FailureKind::script) {
+    std::string out = "\n";
+    for (const std::string& line : lines_of(failure.reason())) out += hanging("  ", line);
+    return out;
+  }
+  const bool has_crashed = input.result.has_crashed();
+  std::string out =
+      '\n' + (has_crashed ? error_line(input.style, input.record.code, input.record.title)
+                          : hanging("  ", failure.reason()));
+  out += "    node   " + failure.node + '\n';
+  out += "    fiber  " + failure.fiber + '\n';
+  out += "    event  " + grouped(failure.event) + ", at " +
+         sim::seconds_text(failure.time.time_since_epoch()) + '\n';
+  out += "    seed   " + std::to_string(failure.seed) + '\n';
+  return has_crashed ? out + crash_context_text(input) : out;
+}
+
+}  // namespace
+
+std::string header_text(const Style& style, const Scenario& scenario, const RunRecord& record) {
+  const VerdictSign verdict = sign_of(style, scenario, record);
+  std::string head = style.painted(verdict.tint, verdict.sign) + ' ' + scenario.name + "  seed " +
+                     std::to_string(record.seed);
+  if (!verdict.word.empty()) head += "  " + style.painted(verdict.tint, verdict.word);
+  std::vector<std::string> facts = {head};
+  if (record.events == 0) return facts_line(facts, 2);
+  facts.push_back(simulated_text(record.simulated_ns) + " simulated in " +
+                  wall_text(record.wall_ns));
+  if (record.operations != 0) {
+    facts.push_back(counted(record.operations, "op") + " (" +
+                    percent_text(record.ok, record.operations) + " ok)");
+  }
+  if (!record.faults.empty()) facts.push_back(counted(record.faults.size(), "fault"));
+  facts.push_back("trace " + short_digest(record.digest));
+  if (record.determinism == protocols::Determinism::same_machine) {
+    facts.back() += " on this machine";
+  } else if (record.determinism != protocols::Determinism::full) {
+    facts.push_back(determinism_text(record.determinism));
+  }
+  return facts_line(facts, 2);
+}
+
+std::string not_evaluated_line(const Style& style, const std::vector<std::string>& names) {
+  if (names.empty()) return "";
+  return hanging("  " + style.painted(Tint::doubt, "not evaluated:") + ' ', comma_list(names));
+}
+
+std::string warnings_text(const Style& style, const RunRecord& record) {
+  std::string out;
+  for (const std::string& warning : record.warnings) {
+    const std::size_t colon = warning.find(": ");
+    const bool has_code = colon != std::string::npos && warning.find(' ') > colon;
+    const std::string lead = has_code ? "warning[" + warning.substr(0, colon) + "]:" : "warning:";
+    const std::string text = has_code ? warning.substr(colon + 2) : warning;
+    out += hanging("  " + style.painted(Tint::doubt, lead) + ' ', text);
+  }
+  return out;
+}
+
+std::string expectation_text(const Expectation& expectation) {
+  if (expectation.inconclusive) return "expected an inconclusive run";
+  if (!expectation.violation) return "expected a pass";
+  return expectation.violation_name.empty() ? "expected a violation"
+                                            : "expected violation " + expectation.violation_name;
+}
+
+std::string run_report(const RunReportInput& input) {
+  std::string out = header_text(input.style, input.scenario, input.record);
+  switch (input.record.verdict) {
+    case RunVerdict::pass:
+      out += checks_lines(input.style, input.result);
+      break;
+    case RunVerdict::inconclusive:
+      if (input.result.failure && input.result.failure->kind == sim::FailureKind::spin) {
+        out += spin_text(input);
+        break;
+      }
+      out += inconclusive_text(input) + checks_lines(input.style, input.result);
+      break;
+    case RunVerdict::broken:
+      out += broken_text(input);
+      break;
+    case RunVerdict::violation:
+      // Print the scenario's description only for the expected violation. It is irrelevant to any
+      // other failure.
+      if (input.record.expected && !input.scenario.about.empty()) {
+        out += '\n' + hanging("  ", input.scenario.about);
+      }
+      out += violation_text(input);
+      break;
+  }
+  const std::string bounds_texts = model_bounds_text(input.result);
+  out += input.record.verdict == RunVerdict::pass ? bounds_texts : part(bounds_texts);
+  const std::string certificates = certificates_text(input.result);
+  out += input.record.verdict == RunVerdict::pass ? certificates : part(certificates);
+  const bool is_long = input.scenario.protocol == kDeployment || has_service_graph(input.scenario);
+  const std::size_t lines_max = is_long ? kTimelineLinesMax : kDiagnosticLinesMax;
+  out += part(protocol_diagnostics_text(input.result.findings, lines_max));
+  const std::string warnings = warnings_text(input.style, input.record);
+  const bool is_short = input.record.verdict == RunVerdict::pass;
+  out += is_short ? warnings : part(warnings);
+  return out + part(commands_text(input.style, input.commands));
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,346 @@
+#include "tools/core/report/sweep_summary.hpp"
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <functional>
+#include <nlohmann/json.hpp>
+#include <set>
+#include <vector>
+
+#include "sim/core/hash.hpp"
+#include "sim/trace/trace.hpp"
+#include "tools/core/report/run_report.hpp"
+#include "tools/core/run/evidence.hpp"
+#include "tools/core/support/numbers.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+constexpr std::size_t kKindsMax = 20;  // Broken runs may have a different message per seed.
+
+constexpr const char* kLittleEvidenceCode = "EVD015";
+
+// Formats a percentage with two significant digits: 0.0597 -> "6%", 0.00597 -> "0.6%".
+std::string share_text(double share) {
+  std::array<char, 32> digits;
+  const auto end = std::to_chars(digits.data(), digits.data() + digits.size(), 100 * share,
+                                 std::chars_format::general, 2);
+  return std::string(digits.data(), end.ptr) + '%';
+}
+
+bool is_of_kind(const RunRecord& record, const SweepSummary::Kind& kind) {
+  return kind.code == record.code && kind.broke == record.failure_name;
+}
+
+std::string listed(const std::string& what, const std::vector<std::string>& names) {
+  std::string text;
+  for (const std::string& name : names) text += (text.empty() ? what + ": " : ", ") + name;
+  return text;
+}
+
+}  // namespace
+
+std::string seeds_text(SeedRange seeds) {
+  const std::string last = std::to_string(seeds.last);
+  return seeds.first == seeds.last ? "seed " + last
+                                   : "seeds " + std::to_string(seeds.first) + ".." + last;
+}
+
+SweepSummary::SweepSummary(const Scenario& scenario, std::uint64_t first, std::uint64_t last)
+    : scenario_(scenario),
+      first_(first),
+      last_(last),
+      is_sweep_(last > first),
+      is_search_(scenario.expect.violation && is_sweep_),
+      last_run_(first) {}
+
+void SweepSummary::replan(SeedRange seeds) {
+  first_ = last_run_ = seeds.first;
+  last_ = seeds.last;
+}
+
+std::uint64_t SweepSummary::seeds_like(const RunRecord& record) const {
+  const auto known = std::ranges::find_if(kinds_, std::bind_front(&is_of_kind, std::cref(record)));
+  if (known != kinds_.end()) return known->seeds;
+  return kinds_.size() == kKindsMax ? kinds_.back().seeds : 0;
+}
+
+SweepSummary::Kind& SweepSummary::kind_of(const RunRecord& record) {
+  const auto known = std::ranges::find_if(kinds_, std::bind_front(&is_of_kind, std::cref(record)));
+  if (known != kinds_.end()) return *known;
+  if (kinds_.size() == kKindsMax) return kinds_.back();
+  const bool passed = record.verdict == RunVerdict::pass;
+  std::string title =
+      passed ? expectation_text(scenario_.expect) + ", and the run passed" : record.title;
+  if (record.verdict == RunVerdict::inconclusive && record.tallies.contains(record.failure_name))
+    title.insert(0, record.failure_name + ": ");
+  return kinds_.emplace_back(Kind{record.verdict, record.expected, record.code, record.failure_name,
+                                  record.line, title, 0, record.seed});
+}
+
+// An inconclusive run whose thread spins is a finding.
+bool SweepSummary::sets_aside(RunVerdict verdict, const std::string& code) const {
+  const bool expects_passes = !scenario_.expect.violation && !scenario_.expect.inconclusive;
+  return expects_passes && is_sweep_ && verdict == RunVerdict::inconclusive && code != "EVD023";
+}
+
+bool SweepSummary::sets_aside(const RunRecord& record) const {
+  return sets_aside(record.verdict, record.code);
+}
+
+// An enumeration is exhaustive, so it is no weaker if some of its combinations cannot occur.
+bool SweepSummary::lacks_evidence() const {
+  if (set_aside_ == run_) return run_ > 0;
+  return are_too_many_inconclusive(set_aside_ - impossible_, run_ - impossible_);
+}
+
+SweepSummary::Kind SweepSummary::little_evidence() const {
+  const Kind* commonest = nullptr;
+  for (const Kind& kind : kinds_) {
+    if (!sets_aside(kind.verdict, kind.code)) continue;
+    if (commonest == nullptr || kind.seeds > commonest->seeds) commonest = &kind;
+  }
+  std::string title = grouped(set_aside_) + " of " + counted(run_, "run") + " gave no evidence";
+  if (commonest != nullptr) title += ", most often because of " + commonest->label();
+  return {RunVerdict::inconclusive, false, kLittleEvidenceCode, "", 0, title, set_aside_,
+          *first_set_aside_};
+}
+
+std::uint64_t SweepSummary::add(const RunRecord& record) {
+  ++run_;
+  last_run_ = record.seed;
+  ++counts_[static_cast<std::size_t>(record.verdict)];
+  digests_ = sim::fold(sim::fold(digests_, record.seed), record.digest);
+  simulated_ns_ += record.simulated_ns;
+  operations_ += record.operations;
+  ok_ += record.ok;
+  std::set<std::string> warned;  // A run may repeat a warning for several functions.
+  for (const std::string& warning : record.warnings) {
+    const std::string code = warning.substr(0, warning.find(':'));
+    if (!warned.insert(code).second) continue;
+    Warning& group = warnings_[code];
+    if (group.seeds++ == 0) group = {1, record.seed, warning};
+  }
+  coverage_.add(record);
+  if (record.determinism == protocols::Determinism::nondeterministic) ++nondeterministic_;
+  if (fuzzed_) merge_coverage(record.coverage, *fuzzed_);
+  if (sets_aside(record)) {
+    if (set_aside_++ == 0) first_set_aside_ = record.seed;
+    impossible_ += scenario_.each_fault && record.code == kNoFaultCode;
+    return ++kind_of(record).seeds;
+  }
+  if (record.expected) ++expectations_met_;
+  if (record.regression_status == RegressionStatus::stale) ++stale_;
+  if (!is_search_) {
+    if (!record.expected && !first_failed_) first_failed_ = record.seed;
+  } else if (record.expected) {
+    if (!found_) found_ = record.seed;
+  } else if (record.verdict == RunVerdict::violation && !unexpected_) {
+    unexpected_ = record.seed;
+  } else if (record.verdict == RunVerdict::broken && !first_failed_) {
+    first_failed_ = record.seed;
+  }
+  const bool just_passed = record.verdict == RunVerdict::pass && (record.expected || is_search_);
+  return just_passed ? 0 : ++kind_of(record).seeds;
+}
+
+void SweepSummary::stop() {
+  if (is_search_) return;
+  last_ = last_run_;
+  is_stopped_ = run_ != 0;
+}
+
+std::optional<std::uint64_t> SweepSummary::reported_seed() const {
+  if (unexpected_) return unexpected_;
+  if (found_) return found_;
+  return first_failed_ || !lacks_evidence() ? first_failed_ : first_set_aside_;
+}
+
+std::uint64_t SweepSummary::with(RunVerdict verdict) const {
+  return counts_[static_cast<std::size_t>(verdict)];
+}
+
+std::uint64_t SweepSummary::passed() const {
+  if (!is_search_) return expectations_met_;
+  return found_ && !unexpected_ && !has_broken() ? 1 : 0;
+}
+
+std::uint64_t SweepSummary::failed() const {
+  if (!is_search_) return run_ - expectations_met_ - stale_ - set_aside_;
+  if (passed() == 1) return 0;
+  return is_settled() || has_broken() || run_ == planned() ? 1 : 0;
+}
+
+std::uint64_t SweepSummary::skipped() const {
+  if (!is_search_) return planned() - run_;
+  return passed() + failed() == 0 ? 1 : 0;
+}
+
+bool SweepSummary::has_violation() const {
+  if (is_search_) return unexpected_ || (!found_ && run_ == planned());
+  if (scenario_.expect.inconclusive)
+    return with(RunVerdict::violation) + with(RunVerdict::pass) != 0;
+  if (scenario_.expect.violation)
+    return with(RunVerdict::violation) + with(RunVerdict::pass) > expectations_met_;
+  return with(RunVerdict::violation) != 0;
+}
+
+bool SweepSummary::has_inconclusive() const {
+  if (is_search_) return skipped() != 0;
+  if (lacks_evidence()) return true;
+  return !scenario_.expect.inconclusive && with(RunVerdict::inconclusive) > set_aside_;
+}
+
+std::vector<SweepSummary::Kind> SweepSummary::failures() const {
+  std::vector<Kind> failures;
+  for (const Kind& kind : kinds_) {
+    const bool is_on_the_way = is_search_ && kind.verdict < RunVerdict::broken;
+    if (!kind.expected && !is_on_the_way && !sets_aside(kind.verdict, kind.code))
+      failures.push_back(kind);
+  }
+  if (is_search_ && !found_ && failures.empty()) {
+    failures.push_back({RunVerdict::pass, false, "", "", 0, search_text(), run_, first_});
+  }
+  if (lacks_evidence()) failures.push_back(little_evidence());
+  return failures;
+}
+
+std::string SweepSummary::headline(const Style& style, std::int64_t wall_ns) const {
+  const bool good = failed() + skipped() == 0 && !lacks_evidence();
+  const Tint tint = good ? Tint::good : failed() != 0 ? Tint::bad : Tint::doubt;
+  const std::string sign = good ? style.tick() : failed() != 0 ? style.cross() : "?";
+  std::vector<std::string> facts = {
+      style.painted(tint, sign) + ' ' + scenario_.name + "  " + seeds_text(range()),
+      simulated_text(simulated_ns_) + " simulated in " + wall_text(wall_ns)};
+  facts.push_back(rate_text(run_, wall_ns) + " seeds/s");
+  if (operations_ != 0) {
+    facts.push_back(counted(operations_, "op") + " (" + percent_text(ok_, operations_) + " ok)");
+  }
+  return facts_line(facts, 2);
+}
+
+std::string SweepSummary::search_text() const {
+  const std::string wanted = expectation_text(scenario_.expect);
+  const std::string after = "after " + std::to_string(run_) + " of " + counted(planned(), "seed");
+  if (unexpected_) {
+    return wanted + ", but another violation appeared at seed " + std::to_string(*unexpected_) +
+           ", " + after;
+  }
+  if (found_) return wanted + ", found at seed " + std::to_string(*found_) + ", " + after;
+  return wanted + (run_ < planned() ? ", not found yet, " + after
+                                    : ", not found in " + counted(run_, "seed"));
+}
+
+std::string SweepSummary::kinds_table(const Style& style) const {
+  if (kinds_.empty()) return {};
+  const auto lead = [](const std::string& code, const std::string& seeds,
+                       const std::string& first) {
+    return "    " + padded(code, 14) +
+           std::string(8 - std::min<std::size_t>(8, seeds.size()), ' ') + seeds +
+           std::string(14 - std::min<std::size_t>(14, first.size()), ' ') + first + "  ";
+  };
+  std::string out =
+      style.painted(Tint::dim, lead("kind", "seeds", "first seed") + "description") + '\n';
+  for (const Kind& kind : kinds_) {
+    out += hanging(lead(kind.label(), grouped(kind.seeds), std::to_string(kind.first_seed)),
+                   kind.title);
+  }
+  return out;
+}
+
+std::string SweepSummary::warnings_summary(const Style& style) const {
+  if (is_settled()) return "";
+  const auto lead = [&](const std::string& text) {
+    return "  " + style.painted(Tint::doubt, text);
+  };
+  const auto ineffective = describe_ineffective(scenario_, coverage_.fault_effects());
+  // With `each`, the summary has its own line about combinations that did not occur.
+  const bool covers_faults = !ineffective.empty() || scenario_.each_fault;
+  std::string out;
+  for (const auto& [code, group] : warnings_) {
+    const bool is_common = !is_search_ && 2 * group.seeds > run_;
+    if (code != kNondeterministicCode && !is_common) continue;
+    if (code == kNoEffectCode && covers_faults) continue;
+    out += hanging(lead("warning") + " in " + counted(group.seeds, "seed") + ", first in " +
+                       std::to_string(group.first_seed) + ": ",
+                   group.text);
+  }
+  for (const std::string& sentence : ineffective) {
+    out += hanging(lead("warning[" + std::string(kNoEffectCode) + "]:") + ' ', sentence);
+  }
+  if (!is_search_ && failed() == 0) out += not_evaluated_line(style, coverage_.never_evaluated());
+  if (!lacks_evidence()) return out;
+  const Kind kind = little_evidence();
+  return out + hanging(lead("inconclusive[" + kind.code + "]:") + ' ', kind.title);
+}
+
+std::string SweepSummary::text(const Style& style, std::int64_t wall_ns, bool interrupted) const {
+  std::string out = headline(style, wall_ns);
+  std::vector<std::string> facts = {"  " + grouped(with(RunVerdict::pass)) + " pass"};
+  for (const RunVerdict verdict :
+       {RunVerdict::violation, RunVerdict::broken, RunVerdict::inconclusive}) {
+    if (with(verdict) == 0) continue;
+    facts.push_back(grouped(with(verdict)) + ' ' + run_verdict_text(verdict));
+  }
+  if (run_ < planned()) facts.push_back(grouped(planned() - run_) + " not run");
+  if (nondeterministic_ != 0) facts.push_back(grouped(nondeterministic_) + " nondeterministic");
+  facts.push_back("digest of digests " + sim::digest_text(digests_));
+  out += facts_line(facts, 2);
+  if (is_search_) out += hanging("  ", search_text());
+  if (interrupted && run_ < planned()) {
+    out += "  interrupted; resume with --seeds " + std::to_string(first_ + run_) + ".." +
+           std::to_string(last_) + '\n';
+  }
+  out += warnings_summary(style);
+  const bool is_in_report = is_search_ && kinds_.size() == 1 && found_;
+  return is_in_report ? out : out + kinds_table(style);
+}
+
+// Computes the number for the rarest failure. Returns 0 for a search or if nothing failed.
+std::uint64_t SweepSummary::clean_seeds_needed() const {
+  if (is_search_) return 0;
+  std::uint64_t rarest = 0;
+  for (const Kind& kind : failures()) {
+    if (kind.code == kLittleEvidenceCode) continue;
+    if (rarest == 0 || kind.seeds < rarest) rarest = kind.seeds;
+  }
+  return rarest == 0 ? 0 : tools::clean_seeds_needed(rarest, run_);
+}
+
+std::string SweepSummary::confidence_text(const std::vector<std::string>& failpoints) const {
+  if (const std::uint64_t needed = clean_seeds_needed(); needed > 1) {
+    return "  to confirm a fix, run " + counted(needed, "clean seed") + " in a row (95%)\n";
+  }
+  if (!is_clean()) return "";
+  const std::string reached = listed("never reached", coverage_.never_reached(failpoints));
+  const std::string bound =
+      "  at most " + share_text(failure_bound(run_ - set_aside_)) + " of all seeds fail (95%)\n";
+  return reached.empty() ? bound : bound + hanging("  ", reached);
+}
+
+void SweepSummary::add_confidence(const std::vector<std::string>& failpoints, Json& json) const {
+  if (const std::uint64_t needed = clean_seeds_needed()) json["clean_seeds_needed"] = needed;
+  if (const auto& effects = coverage_.fault_effects(); !effects.empty() && run_ > 1) {
+    json["fault_effects"] = fault_effects_json(effects);
+    json["fault_warnings"] = describe_ineffective(scenario_, effects);
+  }
+  if (fuzzed_) json["coverage"] = *fuzzed_;
+  json["checks"] = tallies_json(coverage_.checks());
+  for (const Kind& kind : kinds_) {
+    if (!sets_aside(kind.verdict, kind.code)) continue;
+    json["inconclusive_runs"].push_back({{"code", kind.code},
+                                         {"title", kind.title},
+                                         {"seeds", kind.seeds},
+                                         {"first_seed", kind.first_seed}});
+  }
+  if (lacks_evidence()) {
+    json["inconclusive"] = {{"code", kLittleEvidenceCode}, {"title", little_evidence().title}};
+  }
+  if (!is_clean()) return;
+  json["failure_bound"] = failure_bound(run_ - set_aside_);
+  json["never_reached"] = coverage_.never_reached(failpoints);
+  json["without_effect"] = coverage_.without_effect();
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,263 @@
+#include "tools/core/run/check_availability.hpp"
+
+#include <algorithm>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "tools/core/run/evidence.hpp"
+#include "tools/core/run/healthy_nodes.hpp"
+#include "tools/core/support/numbers.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+std::uint64_t microseconds(sim::Duration span) {
+  return static_cast<std::uint64_t>(span / std::chrono::microseconds(1));
+}
+
+std::string instant_text(sim::Time instant) {
+  return sim::seconds_text(instant.time_since_epoch());
+}
+
+// Checks the uptime share and the longest outage against their limits. Returns a description of the
+// violation, or fills in `summary` and returns an empty string.
+std::string describe_slow_recovery(const Check& check, const Availability& found,
+                                   std::string& summary) {
+  const std::uint64_t served = microseconds(found.measured - found.down);
+  const std::uint64_t measured = microseconds(found.measured);
+  const std::string share = measured == 0 ? "100.0%" : percent_text(served, measured);
+  const std::string wanted = std::to_string(check.at_least_percent) + "%";
+  const std::optional<Outage> outage = found.longest();
+  const sim::Duration longest = outage ? outage->length() : sim::Duration{};
+  const std::string lasted = sim::seconds_text(longest);
+  const auto at_least = static_cast<std::uint64_t>(check.at_least_percent);
+  const bool is_below_share = served * 100 < at_least * measured;
+  const bool is_too_long = check.outage_at_most && longest > *check.outage_at_most;
+  if (!is_below_share && !is_too_long) {
+    if (at_least > 0) summary = share + " >= " + wanted;
+    if (!check.outage_at_most) return "";
+    summary += (at_least > 0 ? ", " : "") + ("longest outage " + lasted) +
+               " <= " + sim::duration_text(*check.outage_at_most);
+    return "";
+  }
+  std::string text = "not available: clients were served " + share + " of the time";
+  if (is_below_share) text += ", " + wanted + " is required";
+  text += "; the longest outage lasted " + lasted + ", from " + instant_text(outage->began) + " on";
+  if (is_too_long) {
+    text += ", and " + sim::duration_text(*check.outage_at_most) + " are allowed";
+  }
+  return text;
+}
+
+// A liveness violation: enough nodes were healthy for the whole time bound of the check, yet no
+// client was served during that time.
+struct LivenessViolation {
+  Outage outage;  // the part since the nodes in `healthy` became healthy
+  std::vector<sim::NodeId> healthy;
+};
+
+// A sliding window over the faults and role changes of a run. It keeps the cost of examining an
+// interval independent of the length of the run.
+class RunWindow {
+ public:
+  explicit RunWindow(const RunResult& run) : run_(run) {
+    part_.node_names = run.node_names;
+    part_.leader_condition = run.leader_condition;
+  }
+
+  // Returns a result with only the faults and roles that matter from `begin` until before `end`.
+  // REQUIRES: neither time is earlier than in the previous call.
+  const RunResult& move_to(sim::Time begin, sim::Time end) {
+    const auto is_over = [&](const sim::FaultRecord& fault) {
+      return fault.ended && *fault.ended <= begin;
+    };
+    std::erase_if(part_.faults, is_over);
+    for (; faults_seen_ < run_.faults.size(); ++faults_seen_) {
+      const sim::FaultRecord& fault = run_.faults[faults_seen_];
+      if (fault.began >= end) break;
+      if (fault.affected_any_node && !is_over(fault) && !is_repetition(fault)) {
+        part_.faults.push_back(fault);
+      }
+    }
+    for (; roles_seen_ < run_.roles.size() && run_.roles[roles_seen_].time < end; ++roles_seen_) {
+      part_.roles.push_back(run_.roles[roles_seen_]);
+    }
+    // Keep only the last change of each node or component up to `begin`.
+    std::set<std::string> holders;
+    const auto is_superseded = [&](const RoleChange& change) {
+      return change.time <= begin && !holders.insert(change.holder()).second;
+    };
+    part_.roles.erase(
+        part_.roles.begin(),
+        std::remove_if(part_.roles.rbegin(), part_.roles.rend(), is_superseded).base());
+    return part_;
+  }
+
+ private:
+  // Returns true if an earlier permanent fault of the same kind, such as a clock step, affects the
+  // same nodes.
+  bool is_repetition(const sim::FaultRecord& fault) const {
+    return fault.victims.links.empty() &&
+           std::ranges::any_of(part_.faults, [&](const sim::FaultRecord& earlier) {
+             return !earlier.ended && earlier.kind == fault.kind && earlier.victims.links.empty() &&
+                    earlier.victims.nodes == fault.victims.nodes;
+           });
+  }
+
+  const RunResult& run_;
+  RunResult part_;
+  std::size_t faults_seen_ = 0;
+  std::size_t roles_seen_ = 0;
+};
+
+// Returns the times, in ascending order, at which the cluster may have become able to serve.
+std::vector<sim::Time> recovery_times(const RunResult& result) {
+  std::vector<sim::Time> times;
+  for (const sim::FaultRecord& fault : result.faults) {
+    if (fault.ended) times.push_back(*fault.ended);
+  }
+  for (const RoleChange& change : result.roles) times.push_back(change.time);
+  std::ranges::sort(times);
+  return times;
+}
+
+// REQUIRES: `outages` are disjoint and in chronological order.
+std::optional<LivenessViolation> find_liveness_violation(const std::vector<Outage>& outages,
+                                                         sim::Duration within,
+                                                         const ClusterSize& machines,
+                                                         const RunResult& result) {
+  const std::vector<sim::Time> times = recovery_times(result);
+  const auto time_after = [&](sim::Time time) {
+    const auto next = std::ranges::upper_bound(times, time);
+    return next == times.end() ? sim::kEndOfTime : *next;
+  };
+  RunWindow window(result);
+  for (const Outage& outage : outages) {
+    for (sim::Time begin = outage.began; begin < outage.ended - within; begin = time_after(begin)) {
+      const RunResult& part = window.move_to(begin, begin + within);
+      std::vector<sim::NodeId> healthy =
+          healthy_nodes(part.faults, machines, begin, begin + within);
+      if (!are_enough(healthy, result.nodes_needed)) continue;
+      if (gray_failure_of_leader(part, begin, begin + within) != nullptr) continue;
+      return {{{begin, outage.ended}, std::move(healthy)}};
+    }
+  }
+  return std::nullopt;
+}
+
+// Returns the intervals during which clients waited for a response. If there is an idle period
+// between the workload's last response and the first final read, also adds a successful wait of
+// zero length at the start of the final reads. It ends any outage at that instant, because no
+// request was made in the idle period that could show that the cluster was still unavailable.
+std::vector<ClientWait> waits_split_at_final_reads(const RunResult& result) {
+  sim::Time final_reads = sim::kEndOfTime;
+  sim::Time workload_ended{};
+  for (const ClientWait& wait : result.waits) {
+    if (wait.began >= result.recovery.workload_end) {
+      final_reads = std::min(final_reads, wait.began);
+    } else {
+      workload_ended = std::max(workload_ended, wait.ended);
+    }
+  }
+  std::vector<ClientWait> waits = result.waits;
+  if (final_reads != sim::kEndOfTime && workload_ended < final_reads) {
+    waits.push_back({final_reads, final_reads, true});
+  }
+  return waits;
+}
+
+void check_liveness(const Scenario& scenario, sim::Duration within, const RunResult& result,
+                    CheckResult& outcome) {
+  const ClusterSize machines{scenario.nodes.size(), result.node_names.size()};
+  const sim::Time end = sim::Time{} + result.simulated;
+  const Availability found = availability_of(waits_split_at_final_reads(result), end, within);
+  std::vector<std::string> requirements;
+  for (const NodesNeeded& group : result.nodes_needed) {
+    requirements.push_back(
+        std::to_string(group.count) + " of " +
+        counted(group.nodes.size(), group.kind + (group.kind.empty() ? "node" : " node")));
+  }
+  const std::string needed = enumerated(requirements);
+  const auto broken = find_liveness_violation(found.outages, within, machines, result);
+  if (!broken) {
+    outcome.summary += (outcome.summary.empty() ? "" : ", ") +
+                       ("served within " + sim::duration_text(within)) + " while " + needed +
+                       " were healthy";
+    const std::optional<Outage> longest = found.longest();
+    if (!longest || longest->length() <= within) return;
+    outcome.summary +=
+        "; an outage of " + sim::seconds_text(longest->length()) + " was outside the guarantee";
+    if (const auto* fault = gray_failure_of_leader(result, longest->began, longest->ended)) {
+      outcome.summary += " (gray failure of a leader or candidate: " + fault->text + ")";
+    }
+    return;
+  }
+  std::vector<std::string> healthy;
+  for (const sim::NodeId node : broken->healthy) healthy.push_back(result.node_names[node.value]);
+  outcome.verdict = RunVerdict::violation;
+  outcome.code = kLivenessCode;
+  outcome.outage = broken->outage;
+  outcome.title = "no client was served for " + sim::seconds_text(broken->outage.length()) +
+                  ", from " + instant_text(broken->outage.began) + " on, though " +
+                  enumerated(healthy) + " were healthy: " + scenario.protocol +
+                  " promises to serve with " + needed + ", and " + sim::duration_text(within) +
+                  " are allowed";
+}
+
+}  // namespace
+
+CheckResult check_progress(const Check& check, const RunResult& result) {
+  const RecoveryService& service = result.recovery;
+  CheckResult outcome;
+  outcome.check = check;
+  outcome.name = check.name;
+  outcome.evidence = service.served;
+  if (!service.is_stalled()) return outcome;
+  const Outage outage{service.waiting_since, sim::Time{} + result.simulated};
+  outcome.title = std::string(service.is_update_pending ? "no update" : "no final read") +
+                  " was served for " + sim::seconds_text(outage.length()) + ", from " +
+                  instant_text(outage.began) + " on, although all faults were healed";
+  if (!service.last_error.empty()) outcome.title += " (last error: " + service.last_error + ')';
+  if (outage.length() < kProgressTimeout) {
+    outcome.verdict = RunVerdict::inconclusive;
+    outcome.code = kUndecidedCode;
+    outcome.title += kLongerRecoveryAdvice;
+    return outcome;
+  }
+  outcome.verdict = RunVerdict::violation;
+  outcome.code = kNoProgressCode;
+  outcome.outage = outage;
+  return outcome;
+}
+
+CheckResult check_availability(const Scenario& scenario, const Check& check,
+                               const RunResult& result) {
+  CheckResult outcome;
+  outcome.check = check;
+  outcome.name = "available";
+  if (result.waits.empty()) {
+    outcome.verdict = RunVerdict::inconclusive;
+    outcome.code = kNoEvidenceCode;
+    outcome.title = "no client sent a request, so availability is unknown";
+    return outcome;
+  }
+  const sim::Time end = sim::Time{} + std::min(scenario.run_time, result.simulated);
+  const Availability found = availability_of(result.waits, end, check.outage_at_most);
+  outcome.outage = found.longest();
+  outcome.evidence =
+      static_cast<std::uint64_t>(std::ranges::count_if(result.waits, &ClientWait::is_served));
+  // The share applies to all of time.run, so it is unknown if the run ended earlier.
+  Check applicable = check;
+  if (result.simulated < scenario.run_time) applicable.at_least_percent = 0;
+  outcome.title = describe_slow_recovery(applicable, found, outcome.summary);
+  if (!outcome.title.empty()) {
+    outcome.verdict = RunVerdict::violation;
+    outcome.code = kOutageCode;
+  } else if (check.served_within) {
+    check_liveness(scenario, *check.served_within, result, outcome);
+  }
+  return outcome;
+}
+
+}  // namespace ordeal::tools

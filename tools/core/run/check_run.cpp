@@ -1,0 +1,347 @@
+#include "tools/core/run/check_run.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cstdint>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "checkers/core/codes.hpp"
+#include "checkers/registry/certify.hpp"
+#include "checkers/classification/model_bounds.hpp"
+#include "checkers/registry/registry.hpp"
+#include "tools/core/run/certificate_text.hpp"
+#include "tools/core/run/check_availability.hpp"
+#include "tools/core/run/check_cost.hpp"
+#include "tools/core/run/check_load.hpp"
+#include "tools/core/run/early_end.hpp"
+#include "tools/core/run/evidence.hpp"
+#include "tools/core/run/load_metrics.hpp"
+#include "tools/core/run/refused_cas.hpp"
+#include "tools/core/scenario/sample.hpp"
+#include "tools/core/support/numbers.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+constexpr const char* kEndedEarlyCode = "EVD031";
+constexpr const char* kNoHistoryCode = "EVD032";
+constexpr const char* kUncheckedRefusalsCode = "EVD040";
+
+RunVerdict run_verdict(checkers::Verdict verdict) {
+  switch (verdict) {
+    case checkers::Verdict::kValid:
+      return RunVerdict::pass;
+    case checkers::Verdict::kUnknown:
+      return RunVerdict::inconclusive;
+    case checkers::Verdict::kInvalid:
+      return RunVerdict::violation;
+  }
+  return RunVerdict::inconclusive;
+}
+
+// Verifies the verdict's certificate. If the verifier rejects it, the verdict becomes `broken`.
+void certify_verdict(checkers::HistoryChecker& history_checker, const checkers::Report& report,
+                     CheckResult& outcome) {
+  const checkers::Certification proof = certify(history_checker, report);
+  outcome.certificate = certificate_text(proof);
+  if (proof.verification.outcome != checkers::Verification::Outcome::kRefused) return;
+  outcome.verdict = RunVerdict::broken;
+  outcome.code.clear();
+  outcome.title = outcome.name + ": " + outcome.certificate;
+}
+
+// Returns true if the history is invalid only because of missing updates, which a later read might
+// have seen.
+bool finds_only_missing_updates(const checkers::Report& report) {
+  constexpr std::array<std::string_view, 8> kCodes = {
+      checkers::kSetLostElement,       checkers::kQueueLostElement, checkers::kDiverged,
+      checkers::kCounterTooLow,        checkers::kCounterNoSum,     checkers::kAllUpdatesLost,
+      checkers::kOverwrittenValueWins, checkers::kKafkaUnseen};
+  if (report.verdict != checkers::Verdict::kInvalid) return false;
+  return std::ranges::all_of(report.anomalies, [&](const checkers::AnomalyReport& anomaly) {
+    return !anomaly.is_forbidden || std::ranges::count(kCodes, anomaly.code) != 0;
+  });
+}
+
+// Returns true if the verdict holds only for a run that has reached its final state.
+bool needs_end_of_run(const Check& check, const checkers::Report& report) {
+  return relies_on_final_reads(check) &&
+         (report.verdict != checkers::Verdict::kInvalid || finds_only_missing_updates(report));
+}
+
+// Returns true if the run ended before it could read the final state. With `final_reads: none`, the
+// scenario chooses its last reads itself.
+bool lacks_final_state(const Scenario& scenario, const RunResult& result) {
+  if (scenario.workload.final_reads == FinalReads::none) return result.failure.has_value();
+  return !result.recovery.has_final_reads || !result.had_time_to_converge;
+}
+
+// Returns an inconclusive result that says why the final state is unknown.
+CheckResult unknown_final_state(const Check& check, const Scenario& scenario,
+                                const RunResult& result) {
+  CheckResult outcome;
+  outcome.check = check;
+  outcome.name = check.name;
+  outcome.verdict = RunVerdict::inconclusive;
+  outcome.code = kNoFinalStateCode;
+  outcome.title = "the final state is unknown: ";
+  if (result.failure) {
+    outcome.title += "the run was cut short";
+    return outcome;
+  }
+  outcome.title += result.recovery.has_final_reads ? "the cluster had no time to converge"
+                                                   : "the final reads did not succeed";
+  outcome.title +=
+      " within time.recover (" + sim::duration_text(longest_recovery(scenario)) + "); increase it";
+  return outcome;
+}
+
+// Returns the result of a check that needs the end of the run, for a run that was ended early.
+CheckResult not_checked(const Check& check, const std::string& name) {
+  CheckResult outcome;
+  outcome.check = check;
+  outcome.name = name;
+  outcome.verdict = RunVerdict::inconclusive;
+  outcome.code = kEndedEarlyCode;
+  outcome.title = "not checked, because the run was ended early";
+  return outcome;
+}
+
+// Returns an inconclusive result if `report` depends on a final state that the run did not read.
+std::optional<CheckResult> without_final_state(const Check& check, const checkers::Report& report,
+                                               const Scenario& scenario, RunResult& result) {
+  if (!result.ended_by.empty() && needs_end_of_run(check, report))
+    return not_checked(check, check.name);
+  if (!relies_on_final_reads(check) || !lacks_final_state(scenario, result)) return std::nullopt;
+  const CheckResult unknown = unknown_final_state(check, scenario, result);
+  if (finds_only_missing_updates(report)) return unknown;
+  const bool is_valid_so_far = report.verdict == checkers::Verdict::kValid && !result.failure;
+  if (!is_valid_so_far || result.recovery.has_final_reads) return std::nullopt;
+  if (result.recovery.final_readers > 0) return unknown;
+  // Without a recovery phase, the last reads of the workload are all that the scenario asks for.
+  result.warnings.push_back(unknown.code + ": " + unknown.title);
+  return std::nullopt;
+}
+
+// Returns the number of keys that the checker looked at. A checker of transactions or logs reports
+// on the whole history as one object, so its keys are counted in the history.
+std::size_t checked_key_count(const checkers::History& history, const checkers::Report& report) {
+  if (report.keys.size() != 1 || history.operations().empty()) return report.keys.size();
+  std::set<checkers::Value> keys;
+  for (const checkers::Operation& operation : history.operations()) {
+    if (operation.function != checkers::Function::kTxn) {
+      keys.insert(history.key_value(operation.key));
+    } else if (operation.input.is_list()) {
+      for (const checkers::Value part : history.values().elements_of(operation.input)) {
+        keys.insert(history.values().elements_of(part)[1]);  // [function key value]
+      }
+    }
+  }
+  return keys.size();
+}
+
+// Returns the reason for the checker's verdict, which may be empty.
+std::string title_of(const checkers::Report& report) {
+  if (!report.refusal.empty()) return report.refusal;
+  if (!report.exhausted) return report.title;
+  return "the budget of " + std::to_string(report.exhausted->limit) + ' ' +
+         report.exhausted->budget + " ran out";
+}
+
+// Checks a linearizable history again with its refused cas operations (see refused_cas.hpp), and
+// replaces `report` unless the search budget runs out. Returns true if it did.
+bool check_refusals(checkers::HistoryChecker& history_checker, const checkers::CheckerSpec& checker,
+                    checkers::Report& report, RunResult& result) {
+  checkers::Report stricter = history_checker.check(checker);
+  if (stricter.exhausted) {
+    result.warnings.push_back(std::string(kUncheckedRefusalsCode) +
+                              ": refused cas operations were not checked: " + title_of(stricter));
+    return false;
+  }
+  if (stricter.verdict == checkers::Verdict::kInvalid) explain_wrong_refusal(stricter);
+  report = std::move(stricter);
+  return true;
+}
+
+// Explains an inconclusive verdict that has no reason yet, and adds the checker's warnings.
+void note_weak_evidence(const checkers::Report& report, CheckResult& outcome, RunResult& result) {
+  const bool lacks_reason = outcome.verdict == RunVerdict::inconclusive && outcome.title.empty();
+  // If no operation succeeded, require_evidence() reports that once for the whole run.
+  if (result.operations_ok == 0) {
+    if (lacks_reason) outcome.verdict = RunVerdict::pass;
+    return;
+  }
+  if (lacks_reason) {
+    outcome.title = report.warnings.empty() ? "the history gives too little evidence"
+                                            : report.warnings.front().text;
+    if (outcome.code.empty()) outcome.code = checkers::kTooLittleEvidence;
+  }
+  for (const checkers::Warning& warning : report.warnings) {
+    result.warnings.push_back(warning.code + ": " + warning.text);
+  }
+}
+
+CheckResult run_checker(const Check& check, const Scenario& scenario, RunResult& result) {
+  CheckResult outcome;
+  outcome.check = check;
+  outcome.name = check.name;
+  const checkers::CheckerSpec* row = checkers::find_checker(check.name);
+  sim::require(row != nullptr, "a scenario's checkers must be registered");
+  checkers::HistoryChecker history_checker(result.history,
+                                           check_options_of(check, scenario.workload));
+  checkers::Report report =
+      result.streamed_report ? *result.streamed_report : history_checker.check(*row);
+  // The refusals may be the only observations, without which the verdict is unknown.
+  const bool is_unrefuted =
+      !result.streamed_report && report.verdict != checkers::Verdict::kInvalid && !report.exhausted;
+  const auto refusals =
+      is_unrefuted ? with_refusals_as_evidence(scenario, check, result.history) : std::nullopt;
+  std::optional<checkers::HistoryChecker> refusal_checker;
+  if (refusals) {
+    refusal_checker.emplace(refusals->history, refusals->options);
+    if (!check_refusals(*refusal_checker, *row, report, result)) refusal_checker.reset();
+  }
+  if (auto unknown = without_final_state(check, report, scenario, result)) return *unknown;
+  outcome.evidence = result.operations_ok;
+  outcome.verdict = run_verdict(report.verdict);
+  outcome.code = report.code;
+  outcome.title = title_of(report);
+  outcome.summary = counted(checked_key_count(result.history, report), "key");
+  note_weak_evidence(report, outcome, result);
+  if (check.verify) {
+    certify_verdict(refusal_checker ? *refusal_checker : history_checker, report, outcome);
+  }
+  outcome.report = std::move(report);
+  return outcome;
+}
+
+CheckResult check_property(const Check& check, const protocols::Property& property,
+                           bool ended_early) {
+  if (ended_early && property.kind == protocols::PropertyKind::eventually &&
+      !property.is_violated()) {
+    return not_checked(check, property.name);
+  }
+  CheckResult outcome;
+  outcome.check = check;
+  outcome.name = property.name;
+  outcome.property = property;
+  outcome.evidence = property.checks;
+  if (property.kind == protocols::PropertyKind::sometimes) {
+    // The scenario names this `sometimes` property explicitly, so a run in which it never held is
+    // vacuous and counts as inconclusive.
+    outcome.verdict = property.checks == 0 ? RunVerdict::inconclusive : RunVerdict::pass;
+    outcome.code = property.checks == 0 ? kNotEvaluatedCode : "";
+    outcome.title = property.checks == 0 ? property.name + " never came true in this run" : "";
+    outcome.summary = "came true " + std::to_string(property.checks) + " times";
+  } else if (property.is_violated()) {
+    outcome.verdict = RunVerdict::violation;
+    outcome.code = kPropertyCode;
+    outcome.title = property.name + ": " + property.first_violation;
+  } else if (property.pending) {
+    outcome.verdict = RunVerdict::inconclusive;
+    outcome.code = kUndecidedCode;
+    outcome.title =
+        "it was still false when the run ended: " + *property.pending + kLongerRecoveryAdvice;
+  } else {
+    outcome.summary = "checked " + std::to_string(property.checks) + " times";
+  }
+  return outcome;
+}
+
+// Adds a result for each property that `check` selects.
+void check_properties(const Check& check, bool ended_early, RunResult& result) {
+  for (const protocols::Property& property : result.properties) {
+    if (selects_property(check, property))
+      result.checks.push_back(check_property(check, property, ended_early));
+  }
+}
+
+CheckResult check_limit(const Scenario& scenario, const Check& check, const RunResult& result) {
+  if (!result.ended_by.empty() || result.failure) return not_checked(check, check.name);
+  if (check.kind == Check::Kind::progress) return check_progress(check, result);
+  CheckResult outcome =
+      (check.kind == Check::Kind::cost ? check_cost : check_load)(scenario, check, result);
+  // These checks are inconclusive if they have no sample.
+  if (outcome.verdict != RunVerdict::inconclusive)
+    outcome.evidence = result.request_log.requests.size();
+  return outcome;
+}
+
+// Records that the run discarded its history or was ended early.
+void note_long_run(RunResult& result) {
+  if (result.streamed_report) {
+    result.warnings.push_back(
+        std::string(kNoHistoryCode) + ": the history of " +
+        counted(result.operations, "operation") +
+        " was checked during the run and not kept; `sim export` regenerates it");
+  }
+  if (!result.ended_by.empty()) {
+    result.verdict = RunVerdict::inconclusive;  // at best: a part of a run cannot pass
+    result.warnings.push_back(
+        std::string(kEndedEarlyCode) + ": the run was ended early after the violation of " +
+        result.ended_by + "; liveness, availability and the final state were not checked");
+  }
+}
+
+}  // namespace
+
+void check_run(const Scenario& scenario, RunResult& result) {
+  const bool ended_early = !result.ended_by.empty();
+  for (const Check& check : scenario.checks) {
+    switch (check.kind) {
+      case Check::Kind::checker:
+        result.checks.push_back(run_checker(check, scenario, result));
+        break;
+      case Check::Kind::available:
+        result.checks.push_back(ended_early ? not_checked(check, "available")
+                                            : check_availability(scenario, check, result));
+        break;
+      case Check::Kind::progress:
+      case Check::Kind::cost:
+      case Check::Kind::load:
+        result.checks.push_back(check_limit(scenario, check, result));
+        break;
+      case Check::Kind::cost_report:
+        if (!result.failure) result.findings.push_back(cost_report(scenario, result));
+        break;
+      case Check::Kind::properties:
+      case Check::Kind::property:
+        check_properties(check, ended_early, result);
+        break;
+    }
+  }
+  require_evidence(scenario, result);
+  explain_load(scenario, result);
+  note_long_run(result);
+  if (result.failure) {
+    const bool spins = result.failure->kind == sim::FailureKind::spin;
+    result.verdict = spins ? RunVerdict::inconclusive : RunVerdict::broken;
+  }
+  for (const CheckResult& check : result.checks) {
+    result.verdict = std::max(result.verdict, check.verdict);
+  }
+  // If the run deviated from its script, the check results say nothing about the scripted case.
+  const bool left_script = result.failure && result.failure->kind == sim::FailureKind::script;
+  if (left_script) result.verdict = RunVerdict::broken;
+}
+
+void classify_histories(const Scenario& scenario, RunResult& result) {
+  if (result.streamed_report) return;  // a part of a history says nothing about other models
+  for (CheckResult& check : result.checks) {
+    const bool is_violated = check.report && check.verdict == RunVerdict::violation;
+    if (!check.report || (!is_violated && !check.check.classify)) continue;
+    const checkers::ModelBoundsLimits limits =
+        check.check.classify ? checkers::kUnboundedModelLimits : checkers::ModelBoundsLimits();
+    const auto evidence = with_refusals_as_evidence(scenario, check.check, result.history);
+    checkers::HistoryChecker history_checker(
+        evidence ? evidence->history : result.history,
+        evidence ? evidence->options : check_options_of(check.check, scenario.workload));
+    find_model_bounds(history_checker, limits, *check.report);
+  }
+}
+
+}  // namespace ordeal::tools

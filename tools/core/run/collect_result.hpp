@@ -1,0 +1,24 @@
+#pragma once
+// Copies what the components of a finished run have recorded into its RunResult.
+
+#include "tools/core/run/run.hpp"
+#include "tools/core/run/workload.hpp"
+
+namespace ordeal::tools {
+
+/// Moves the history and the request log out of `workload`, and copies its counts. Call once.
+void collect_workload(WorkloadDriver& workload, RunResult& result);
+
+/// Copies the properties with their diagnostics, logs and warnings.
+void collect_properties(protocols::Properties& properties, bool had_time_to_converge,
+                        RunResult& result);
+
+/// Adds a warning for each message type that a node received but has no handler for.
+/// REQUIRES: `result` has the names of the nodes.
+void warn_of_unhandled(const sim::World& world, RunResult& result);
+
+/// Adds a warning for each damaged file that stopped a node.
+/// REQUIRES: `result.node_names` is set.
+void warn_of_damage(const sim::World& world, RunResult& result);
+
+}  // namespace ordeal::tools

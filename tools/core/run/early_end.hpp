@@ -1,0 +1,39 @@
+#pragma once
+// Decides whether a violation ends a run before its time. A safety violation is permanent, so the
+// rest of a long run cannot change the verdict. The run continues for a grace period, in which the
+// violation can reach the clients, and for as long as the scenario waits for another violation.
+
+#include <chrono>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "protocols/api/property.hpp"
+#include "sim/core/time.hpp"
+#include "tools/core/scenario/scenario.hpp"
+
+namespace ordeal::tools {
+
+/// The simulated time for which a run continues after a violation.
+inline constexpr sim::Duration kGracePeriod = std::chrono::seconds(30);
+
+/// The code of a violated property.
+inline constexpr const char* kPropertyCode = "PRP001";
+
+/// A safety violation that was detected while the run was in progress.
+struct Violation {
+  std::string check;  ///< the name of the property or checker
+  std::string code;
+  sim::Time at;
+};
+
+/// Returns the violations of the `always` properties that the scenario checks.
+std::vector<Violation> violated_invariants(const Scenario& scenario,
+                                           const std::vector<protocols::Property>& properties);
+
+/// Returns the earliest of `violations` by which the scenario has seen the violations that its
+/// `expect` and `guards` name, or the earliest of all if they name none. Returns nothing if there
+/// is no such violation yet.
+std::optional<Violation> first_awaited(const Scenario& scenario, std::vector<Violation> violations);
+
+}  // namespace ordeal::tools

@@ -1,0 +1,156 @@
+#include "tools/core/run/evidence.hpp"
+
+#include <algorithm>
+
+#include "tools/core/run/check_availability.hpp"
+#include "tools/core/support/numbers.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+constexpr const char* kSparedNodesCode = "EVD017";
+
+// Returns true if clients were meant to issue operations and none succeeded. An operation that
+// failed exactly as the script specified counts as evidence too.
+bool has_nothing_succeeded(const Scenario& scenario, const RunResult& result) {
+  const bool has_request_step = std::ranges::any_of(scenario.steps, [](const Step& step) {
+    return step.kind == StepKind::perform || step.kind == StepKind::begin;
+  });
+  const bool expects_requests =
+      result.has_requests || has_request_step || !scenario.workload.is_script_only();
+  return scenario.clients.count > 0 && expects_requests &&
+         result.operations_ok + result.operations_as_scripted == 0;
+}
+
+std::string nothing_succeeded_text(std::uint64_t operations) {
+  const std::string reason =
+      operations == 0   ? "no operation was performed"
+      : operations == 1 ? "the only operation did not succeed"
+                        : "none of " + std::to_string(operations) + " operations succeeded";
+  return reason + ": the run is inconclusive";
+}
+
+// `invariants` selects properties that need not apply to every run, so only a property that the
+// scenario names must be evaluated. The steps of a script are checks too.
+void require_evaluated_checks(const Scenario& scenario, RunResult& result) {
+  for (CheckResult& check : result.checks) {
+    if (check.verdict != RunVerdict::pass || check.evidence > 0) continue;
+    if (check.check.kind == Check::Kind::properties) continue;
+    check.verdict = RunVerdict::inconclusive;
+    check.code = kNotEvaluatedCode;
+    check.title = "nothing in this run could have violated it";
+  }
+  const auto is_unused = [](const CheckResult& check) {
+    return check.verdict == RunVerdict::pass && check.evidence == 0;
+  };
+  const bool only_measures = has_check(scenario, Check::Kind::cost_report);
+  if (scenario.steps.empty() && !only_measures && std::ranges::all_of(result.checks, is_unused)) {
+    add_inconclusive_reason(kNotEvaluatedCode,
+                            "no check was evaluated; add one under `check` that fits the workload",
+                            result);
+  }
+}
+
+void require_final_reads(RunResult& result) {
+  const RecoveryService& service = result.recovery;
+  const auto explains_it = [](const CheckResult& check) {
+    return check.code == kNoFinalStateCode || check.check.kind == Check::Kind::progress;
+  };
+  if (!service.are_final_reads_stalled() || std::ranges::any_of(result.checks, explains_it)) return;
+  const sim::Duration waited = sim::Time{} + result.simulated - service.waiting_since;
+  add_inconclusive_reason(
+      kNoFinalStateCode,
+      "the final reads did not succeed in " + sim::seconds_text(waited) +
+          (service.last_error.empty() ? "" : " (last error: " + service.last_error + ')') +
+          ", so the cluster may never have recovered; raise time.recover, or check `progress`",
+      result);
+}
+
+// The loss of messages may end with the final reads, which alone say nothing about a lossy network.
+void require_service_under_loss(const Scenario& scenario, RunResult& result) {
+  if (!result.recovery.has_loss_ended_unserved || scenario.workload.is_script_only()) return;
+  add_inconclusive_reason(kNoEvidenceCode,
+                          "no operation succeeded while messages were lost; lower network.loss",
+                          result);
+}
+
+// Returns true if `generator` never chooses one of `count` nodes of a kind, because a minority of
+// them is none. If no kind has three nodes, it injects no outage at all, which is reported as such.
+bool spares(const sim::RandomFaults& generator, std::size_t count) {
+  return generator.minority_down && generator.among.empty() && !generator.repeated &&
+         generator.unit == sim::RandomFaults::Unit::node && count < 3;
+}
+
+bool was_any_affected(const std::vector<sim::NodeId>& nodes, const RunResult& result) {
+  return std::ranges::any_of(result.faults, [&](const sim::FaultRecord& fault) {
+    return fault.has_acted &&
+           (fault.victims.nodes.empty() ||
+            std::ranges::find_first_of(fault.victims.nodes, nodes) != fault.victims.nodes.end());
+  });
+}
+
+// Reports the kinds of machine that random faults cannot reach. It matters most for the main kind,
+// which is the first.
+void report_spared_nodes(const Scenario& scenario, RunResult& result) {
+  std::vector<NodesNeeded> kinds = result.nodes_needed;
+  std::erase_if(kinds, [&](const NodesNeeded& kind) {
+    return std::ranges::count(scenario.groups, kind.kind, &ProtocolGroup::kind) == 0;
+  });
+  if (scenario.random_faults.empty()) return;
+  if (std::ranges::none_of(kinds, [](auto& kind) { return kind.nodes.size() >= 3; })) return;
+  const auto explanation = [](const std::vector<std::string>& names) {
+    return "random faults cannot reach the " + enumerated(names) +
+           " nodes: with one or two of a kind, `max_down: minority` (the default) allows none to "
+           "be down; set `max_down: all`, or name them in `among`";
+  };
+  std::vector<std::string> spared;
+  for (const NodesNeeded& kind : kinds) {
+    const auto is_spared = [&](const auto& generator) {
+      return spares(generator, kind.nodes.size());
+    };
+    if (!std::ranges::all_of(scenario.random_faults, is_spared)) continue;
+    if (kind.kind == result.nodes_needed.front().kind && !was_any_affected(kind.nodes, result))
+      return add_inconclusive_reason(kNoFaultCode, explanation({kind.kind}), result);
+    spared.push_back(kind.kind);
+  }
+  if (!spared.empty()) result.warnings.push_back(kSparedNodesCode + (": " + explanation(spared)));
+}
+
+void require_fault_effect(const Scenario& scenario, RunResult& result) {
+  const auto is_requested = [](FaultOutcome outcome) { return outcome != FaultOutcome::disabled; };
+  const std::vector<FaultEffect>& effects = result.fault_effects;
+  if (std::ranges::none_of(effects, is_requested, &FaultEffect::outcome)) return;
+  if (std::ranges::any_of(effects, tested_the_protocol, &FaultEffect::outcome))
+    return report_spared_nodes(scenario, result);
+  add_inconclusive_reason(
+      kNoFaultCode, "no requested fault took effect, so the run says nothing about fault tolerance",
+      result);
+}
+
+}  // namespace
+
+void add_inconclusive_reason(const std::string& code, std::string title, RunResult& result) {
+  CheckResult& reason = result.checks.emplace_back();
+  reason.name = "evidence";
+  reason.is_about_run = true;
+  reason.verdict = RunVerdict::inconclusive;
+  reason.code = code;
+  reason.title = std::move(title);
+  result.verdict = std::max(result.verdict, reason.verdict);
+}
+
+void require_evidence(const Scenario& scenario, RunResult& result) {
+  if (has_nothing_succeeded(scenario, result)) {
+    return add_inconclusive_reason(kNoEvidenceCode, nothing_succeeded_text(result.operations),
+                                   result);
+  }
+  const bool has_failed = result.failure || std::ranges::count(result.checks, RunVerdict::violation,
+                                                               &CheckResult::verdict) != 0;
+  if (has_failed) return;
+  require_evaluated_checks(scenario, result);
+  require_final_reads(result);
+  require_service_under_loss(scenario, result);
+  require_fault_effect(scenario, result);
+}
+
+}  // namespace ordeal::tools

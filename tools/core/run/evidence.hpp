@@ -1,0 +1,35 @@
+#pragma once
+// Decides whether a run that violated nothing gave enough evidence to pass. `sim run`, `sim fuzz`,
+// `sim cluster` and the grader all use these rules. A run is inconclusive if:
+// - a check that the scenario names was not evaluated, or none of its checks was;
+// - no operation succeeded, or the final reads failed;
+// - none of the requested faults acted, or none could reach the protocol's main nodes.
+
+#include <cstdint>
+#include <string>
+
+#include "tools/core/run/run.hpp"
+
+namespace ordeal::tools {
+
+inline constexpr const char* kNotEvaluatedCode = "EVD002";  ///< a named check had no evidence
+inline constexpr const char* kNoFaultCode = "EVD010";       ///< no requested fault acted
+inline constexpr const char* kNoFinalStateCode = "EVD012";  ///< the final reads are missing
+inline constexpr const char* kUndecidedCode = "EVD016";     ///< recovery ended too early
+/// Ends the title of a result that more time would decide.
+inline constexpr const char* kLongerRecoveryAdvice = "; raise time.recover, or remove it";
+
+/// Makes the checks without evidence inconclusive, and adds a result for each reason why the run as
+/// a whole is.
+/// REQUIRES: `result.checks` has the results of the scenario's checks.
+void require_evidence(const Scenario& scenario, RunResult& result);
+
+/// Adds a reason why the run as a whole is inconclusive, and updates `result.verdict`.
+void add_inconclusive_reason(const std::string& code, std::string title, RunResult& result);
+
+/// Returns true if so many of `runs` were inconclusive that the sweep cannot pass: a third or more.
+inline bool are_too_many_inconclusive(std::uint64_t inconclusive, std::uint64_t runs) {
+  return inconclusive > 0 && 3 * inconclusive >= runs;
+}
+
+}  // namespace ordeal::tools

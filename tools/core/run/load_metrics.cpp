@@ -1,0 +1,165 @@
+#include "tools/core/run/load_metrics.hpp"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "tools/core/run/latencies.hpp"
+#include "tools/core/scenario/arrivals.hpp"
+#include "tools/core/scenario/load_checks.hpp"
+#include "tools/core/support/numbers.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+// Returns a round length that divides `span` into at most 11 rows.
+sim::Duration load_row_length(sim::Duration span) {
+  for (sim::Duration unit = std::chrono::microseconds(1);; unit *= 10) {
+    for (const int factor : {1, 2, 3, 4, 5, 6, 8}) {
+      if (span <= unit * factor * 11) return unit * factor;
+    }
+  }
+}
+
+std::string load_cell(const std::string& text, std::size_t columns) {
+  return std::string(columns - std::min(columns - 1, text.size()), ' ') + text;
+}
+
+protocols::Diagnostic load_timeline(const Scenario& scenario, const Check& check,
+                                    const RequestLog& log) {
+  constexpr std::int64_t kBarColumns = 30;
+  const std::vector<LoggedRequest> requests =
+      log.select(check.load.function, check.load.accepts_degraded);
+  const sim::Duration deadline = check.load.deadline.value_or(goodput_deadline(scenario));
+  const sim::Duration length = load_row_length(scenario.run_time);
+  protocols::Diagnostic table{
+      "Requests by time of arrival (# served within " + sim::duration_text(deadline) + ", . not)",
+      {"    from  offered/s  goodput/s   share  p99 latency"}};
+  std::vector<std::pair<std::int64_t, std::int64_t>> rates;  // offered and good
+  for (sim::Duration from{}; from < scenario.run_time; from += length) {
+    const sim::Duration to = std::min(from + length, scenario.run_time);
+    const auto row = arrived_between(requests, from, to);
+    const RequestCounts counts = count_requests(row, deadline);
+    std::vector<std::int64_t> latencies = request_latencies(row, scenario.clients.timeout);
+    rates.emplace_back(hundredths_per_second(counts.all(), to - from),
+                       hundredths_per_second(counts.good, to - from));
+    table.lines.push_back(
+        load_cell(sim::duration_text(from), 8) +
+        load_cell(rate_text(counts.all(), (to - from).count()), 11) +
+        load_cell(rate_text(counts.good, (to - from).count()), 11) +
+        load_cell(counts.decided() == 0 ? "-" : percent_text(counts.good, counts.decided()), 8) +
+        load_cell(latencies.empty() ? "-" : latency_text(latency_figure(latencies, 990)), 13));
+  }
+  std::int64_t most = 1;
+  for (const auto& rate : rates) most = std::max(most, rate.first);
+  const auto columns = [most](std::int64_t rate) {
+    return static_cast<std::size_t>((rate * kBarColumns + most / 2) / most);
+  };
+  for (std::size_t i = 0; i < rates.size(); ++i) {
+    const std::size_t offered = columns(rates[i].first), good = columns(rates[i].second);
+    if (offered == 0) continue;
+    table.lines[i + 1] += "  " + std::string(good, '#') + std::string(offered - good, '.');
+  }
+  return table;
+}
+
+void add_request_metrics(const Scenario& scenario, const RunResult& result,
+                         std::vector<Metric>& metrics) {
+  const sim::Duration span = std::min(scenario.run_time, result.simulated);
+  const auto requests = arrived_between(result.request_log.requests, {}, span);
+  if (requests.empty()) return;
+  const RequestCounts counts = count_requests(requests, goodput_deadline(scenario));
+  metrics.push_back(
+      {"offered per second", Unit::hundredths, hundredths_per_second(counts.all(), span)});
+  metrics.push_back(
+      {"goodput per second", Unit::hundredths, hundredths_per_second(counts.good, span)});
+  if (counts.decided() != 0)
+    metrics.push_back({"goodput (%)", Unit::hundredths, counts.good_share()});
+  for (const auto& [name, count] :
+       {std::pair("requests", counts.all()), std::pair("requests late", counts.late),
+        std::pair("requests failed", counts.failed),
+        std::pair("requests unfinished", counts.unanswered + counts.undecided),
+        std::pair("requests never started", counts.never_started)}) {
+    metrics.push_back({name, Unit::count, static_cast<std::int64_t>(count)});
+  }
+  if (counts.degraded != 0)
+    metrics.push_back(
+        {"requests degraded", Unit::count, static_cast<std::int64_t>(counts.degraded)});
+  std::vector<std::int64_t> latencies = request_latencies(requests, scenario.clients.timeout);
+  if (latencies.empty()) return;
+  constexpr std::array<std::pair<const char*, std::size_t>, 6> kFigures = {{{"mean", 0},
+                                                                            {"median", 500},
+                                                                            {"95%", 950},
+                                                                            {"99%", 990},
+                                                                            {"99.9%", 999},
+                                                                            {"longest", 1000}}};
+  for (const auto& [name, per_mille] : kFigures) {
+    metrics.push_back(
+        {std::string("latency, ") + name, Unit::nanoseconds, latency_figure(latencies, per_mille)});
+  }
+}
+
+bool is_load_check(const Check& check, LoadLimit::Figure figure) {
+  return check.kind == Check::Kind::load && check.load.figure == figure;
+}
+
+}  // namespace
+
+void explain_load(const Scenario& scenario, RunResult& result) {
+  const std::optional<Arrivals>& arrivals = scenario.workload.arrivals;
+  if (arrivals && !arrivals->concurrency && result.request_log.delayed != 0) {
+    result.warnings.push_back(
+        "SLO010: " + counted(result.request_log.delayed, "request") +
+        " waited at the default limit of " +
+        counted(concurrency_of(scenario), "outstanding operation") +
+        ", so the servers saw less load than was offered; raise or confirm the limit with "
+        "workload.arrivals.concurrency");
+  }
+  bool has_timeline = false;
+  for (const CheckResult& check : result.checks) {
+    if (is_load_check(check.check, LoadLimit::Figure::amplification) && check.figure == 0) {
+      result.warnings.push_back("SLO011: `amplification` counted no message of type " +
+                                amplified_messages_text(check.check.load));
+    }
+    if (check.check.kind != Check::Kind::load || check.verdict != RunVerdict::violation) continue;
+    if (std::exchange(has_timeline, true)) continue;
+    result.findings.insert(result.findings.begin(),
+                           load_timeline(scenario, check.check, result.request_log));
+  }
+}
+
+sim::Duration goodput_deadline(const Scenario& scenario) {
+  for (const Check& check : scenario.checks) {
+    if (check.load.deadline) return *check.load.deadline;
+  }
+  return scenario.clients.timeout;
+}
+
+std::string load_metric_name(const Check& check) {
+  const LoadLimit& limit = check.load;
+  std::string name = "check: " + check.name;
+  if (!limit.message.empty()) name += " of " + amplified_messages_text(limit);
+  name += load_scope_text(limit);
+  if (limit.after) name += " after " + sim::duration_text(*limit.after);
+  if (limit.figure != LoadLimit::Figure::goodput) return name;
+  if (limit.deadline) name += " within " + sim::duration_text(*limit.deadline);
+  return name + (limit.per_minute == 0 ? " (%)" : " per second");
+}
+
+std::vector<Metric> load_metrics(const Scenario& scenario, const RunResult& result) {
+  std::vector<Metric> metrics;
+  if (!measures_load(scenario)) return metrics;
+  add_request_metrics(scenario, result, metrics);
+  for (const CheckResult& check : result.checks) {
+    if (check.check.kind != Check::Kind::load || !check.figure) continue;
+    const bool is_time = is_load_check(check.check, LoadLimit::Figure::latency) ||
+                         is_load_check(check.check, LoadLimit::Figure::recovery);
+    const std::string name = load_metric_name(check.check);
+    if (find_metric(metrics, name) != nullptr) continue;
+    metrics.push_back({name, is_time ? Unit::nanoseconds : Unit::hundredths, *check.figure});
+    if (check.is_lower_bound) metrics.push_back({name + kNeverRecovered, Unit::count, 1});
+  }
+  return metrics;
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,25 @@
+#pragma once
+// Determines whether a run reached the conditions that trigger a regression's failure. A pass is
+// meaningful only if it did.
+
+#include <string>
+
+#include "tools/core/run/run.hpp"
+#include "tools/core/scenario/scenario.hpp"
+
+namespace ordeal::tools {
+
+/// Returns true if the run shows the failure `failure_name`, which is a check name, a property
+/// name, a violation code or `kBrokenRun`.
+bool shows_failure(const RunResult& result, const std::string& failure_name);
+
+/// Returns an empty string if the condition `condition` held in the run, or else a description of
+/// the mismatch.
+std::string describe_unmet(const FailureCondition& condition, const RunResult& result);
+
+/// Returns the reason why the run did not exercise the regression. Returns an empty string if the
+/// run completed, the check that originally failed was conclusive, and every trigger condition
+/// held. REQUIRES: `scenario.guards` is set.
+std::string describe_unmet_conditions(const Scenario& scenario, const RunResult& result);
+
+}  // namespace ordeal::tools

@@ -1,0 +1,396 @@
+#include "tools/core/run/run.hpp"
+
+#include <algorithm>
+#include <iterator>
+#include <memory>
+#include <optional>
+#include <utility>
+
+#include "sim/faults/random_plan.hpp"
+#include "sim/world.hpp"
+#include "tools/core/run/check_availability.hpp"
+#include "tools/core/run/check_cost.hpp"
+#include "tools/core/run/check_load.hpp"
+#include "tools/core/run/check_run.hpp"
+#include "tools/core/run/collect_result.hpp"
+#include "tools/core/run/early_end.hpp"
+#include "tools/core/run/healthy_nodes.hpp"
+#include "tools/core/run/programs.hpp"
+#include "tools/core/run/script.hpp"
+#include "tools/core/run/storm_detector.hpp"
+#include "tools/core/run/streamed_check.hpp"
+#include "tools/core/run/workload.hpp"
+#include "tools/core/scenario/cost.hpp"
+#include "tools/core/scenario/topology.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+bool has_abandoned_run = false;
+constexpr sim::Duration kPrefixMax = std::chrono::minutes(10);  // see RunPart::beginning
+
+}  // namespace
+
+// Owns all components of a run. Members are declared in the order in which they must be
+// constructed; they must be destroyed in reverse order.
+class OngoingRun::Run {
+ public:
+  Run(const Scenario& scenario, const protocols::ProtocolSpec& spec, const RunOptions& options)
+      : scenario_(scenario),
+        options_(options),
+        role_number_(spec.role_number),
+        world_(world_options(scenario, options)),
+        storm_detector_(world_, scenario),
+        cluster_{world_, {}, scenario.variant, {}} {
+    if (options.list_decisions) world_.decisions().start_recording();
+    versions_ = add_nodes(scenario, spec, cluster_);
+    nodes_needed_ = nodes_needed_by(spec, cluster_);
+    if (spec.leader_condition) leader_condition_ = spec.leader_condition(cluster_.settings);
+    if (spec.add_auxiliary_nodes) spec.add_auxiliary_nodes(cluster_);
+    if (measures_cost(scenario)) metered_nodes_ = world_.node_count();
+    if (spec.properties) properties_ = spec.properties(cluster_);
+    if (spec.client) workload_ = std::make_unique<WorkloadDriver>(cluster_, spec, scenario);
+    if (workload_ && options.list_decisions) workload_->record_requests();
+    if (workload_) streamed_ = StreamedCheck::start(scenario, workload_->history());
+    watch_amplification(world_, scenario, message_counts_);
+    set_clocks(scenario, world_);
+    place_machines(scenario, world_);
+    generators_.emplace(world_.decisions(), scenario.nodes, scenario.random_faults,
+                        scenario.run_time, node_layout(scenario));
+    if (options.list_decisions) plan_ = scenario.faults;
+    faults_ = std::make_unique<sim::FaultDriver>(world_, cluster_.all_nodes(), scenario.faults);
+    if (!scenario.steps.empty()) {
+      script_ = std::make_unique<Script>(cluster_, spec, scenario, workload_.get(), *faults_);
+    }
+    world_.watch_roles([this](sim::Node& node) {
+      roles_.push_back(
+          {world_.now(), node.name(), node.role(), node.role_number(), world_.trace().count()});
+    });
+  }
+
+  Run(const Run&) = delete;
+  Run& operator=(const Run&) = delete;
+  ~Run() { world_.end(); }
+
+  void start() {
+    for (std::size_t i = 0; i < world_.node_count(); ++i) {
+      node_names_.push_back(world_.node({static_cast<std::uint32_t>(i)}).name());
+    }
+    faults_->arm();
+    draw_faults();
+    if (scenario_.each_fault) {
+      add_to_plan(scenario_.random_faults.size() + 1,
+                  sim::combination(*scenario_.each_fault, options_.seed));
+    }
+    for (const sim::NodeId node : cluster_.all_nodes()) world_.start(node);
+    if (workload_) workload_->start();
+    if (script_) script_->start();
+  }
+
+  // Advances up to and including `instant`, or to the end of the run if that comes first.
+  void advance_to(sim::Time instant) {
+    while (next_phase_) {
+      const auto [at, take] = *next_phase_;
+      const bool continues =
+          pass_checkpoints(std::min(at, instant)) && run_until(std::min(at, instant));
+      if (continues && instant < at) return;
+      next_phase_ = continues ? (this->*take)() : std::nullopt;
+    }
+  }
+
+  void change_seed(std::uint64_t seed) {
+    faults_->cancel_drawn();
+    generators_->forget_after(world_.now());
+    world_.decisions().reseed(seed);
+    draw_faults();
+  }
+
+  RunResult result() {
+    process_new_events();
+    RunResult result;
+    result.seed = options_.seed;
+    result.digest = world_.trace().digest();
+    result.prefix_digest = prefix_digest_.value_or(result.digest);
+    result.event_count = world_.trace().count();
+    result.simulated = world_.now().time_since_epoch();
+    result.ended_by = ended_by_;
+    if (workload_) add_workload(result);
+    if (script_) result.operations_as_scripted = script_->stated_count();
+    faults_->update_effects();
+    result.faults = faults_->records();
+    result.fault_effects = fault_effects(scenario_, *faults_, generators_->skipped(), world_.now());
+    result.roles = std::move(roles_);
+    result.traffic = std::move(traffic_);
+    result.failpoints.insert(world_.failpoints().begin(), world_.failpoints().end());
+    result.role_number = role_number_;
+    result.nodes_needed = nodes_needed_;
+    result.leader_condition = leader_condition_;
+    check_final_state();
+    if (properties_) collect_properties(*properties_, *had_time_to_converge_, result);
+    result.failure = world_.failure();
+    if (result.failure) storm_detector_.explain_livelock(*result.failure);
+    result.node_names = node_names_;
+    warn_of_unhandled(world_, result);
+    warn_of_damage(world_, result);
+    result.events = std::move(events_);
+    result.decisions = world_.decisions().records();
+    result.plan = std::move(plan_);
+    result.unused_overrides = world_.decisions().unused();
+    result.bad_overrides = world_.decisions().bad();
+    return result;
+  }
+
+  void add_workload(RunResult& result) {
+    const bool is_discarded = workload_->history().discards_operations();
+    collect_workload(*workload_, result);
+    result.message_counts = message_counts_;
+    if (is_discarded) streamed_->finish(result);
+  }
+
+  // Runs the properties' end-of-run checks once, unless the run was cut short.
+  void check_final_state() {
+    if (!properties_ || had_time_to_converge_) return;
+    if (!world_.failure() && ended_by_.empty()) {
+      if (is_healed_) properties_->check_liveness();
+      properties_->finish();
+    }
+    had_time_to_converge_ = properties_->had_time_to_converge();
+  }
+
+  bool is_violated(std::string_view name) const {
+    return properties_ && std::ranges::any_of(properties_->all(), [name](const auto& property) {
+             return property.name == name && property.kind == protocols::PropertyKind::always &&
+                    property.is_violated();
+           });
+  }
+
+  sim::World& world() { return world_; }
+
+ private:
+  // A phase transition. `take` returns the next one, or nullopt to end the run.
+  struct Phase;
+  using NextPhase = std::optional<Phase>;
+  struct Phase {
+    sim::Time at;
+    NextPhase (Run::*take)();
+  };
+  NextPhase end_prefix() {
+    prefix_digest_ = world_.trace().digest();
+    if (options_.part == RunPart::beginning) return std::nullopt;
+    return Phase{healing_time(), &Run::end_faults};
+  }
+  NextPhase end_faults() {
+    if (script_) script_->finish();
+    if (properties_ && !world_.failure()) properties_->before_healing();
+    if (world_.failure() || scenario_.recovery_time == sim::Duration::zero()) return std::nullopt;
+    heal_all_faults(world_, *faults_, cluster_.all_nodes());
+    is_healed_ = true;
+    return end_workload();
+  }
+  // Faults can be so dense that nothing is served. The healed cluster then supplies the history.
+  NextPhase end_workload() {
+    const auto later = next_recovery_step(healing_time(), world_.now(),
+                                          healing_time() + longest_prolongation(scenario_));
+    if (later && workload_ && workload_->needs_more_updates()) {
+      workload_->start_backoff();
+      return Phase{*later, &Run::end_workload};
+    }
+    if (workload_) workload_->stop_new_operations();
+    workload_end_ = world_.now();
+    return Phase{workload_end_ + scenario_.recovery_time / 2, &Run::start_final_reads};
+  }
+  NextPhase start_final_reads() {
+    const auto later = recovery_step(longest_recovery(scenario_) / 2);
+    if (later && is_settling(scenario_, service(), properties_.get()))
+      return Phase{*later, &Run::start_final_reads};
+    if (properties_) properties_->before_final_reads();
+    if (workload_) workload_->start_final_reads();
+    const sim::Duration second_half = scenario_.recovery_time - scenario_.recovery_time / 2;
+    return Phase{world_.now() + second_half, &Run::end_recovery};
+  }
+  NextPhase end_recovery() {
+    const auto later = recovery_step(longest_recovery(scenario_));
+    if (later && is_liveness_undecided(scenario_, service(), properties_.get()))
+      return Phase{*later, &Run::end_recovery};
+    return extend();
+  }
+  NextPhase extend() {
+    const sim::Duration extension = properties_ ? properties_->extend_run() : sim::Duration{};
+    if (extension != sim::Duration::zero()) return Phase{world_.now() + extension, &Run::extend};
+    const bool checks_updates = has_check(scenario_, Check::Kind::progress) &&
+                                !scenario_.workload.is_script_only() && !service().is_stalled();
+    if (!checks_updates) return std::nullopt;
+    check_final_state();
+    workload_->start_progress_updates();
+    return await_progress();
+  }
+  NextPhase await_progress() {
+    const RecoveryService now = service();
+    if (!now.is_update_pending || world_.now() - now.waiting_since >= kProgressTimeout) return {};
+    return Phase{world_.now() + std::chrono::milliseconds(50), &Run::await_progress};
+  }
+  sim::Time healing_time() const { return sim::Time{} + scenario_.run_time; }
+  std::optional<sim::Time> recovery_step(sim::Duration limit) const {
+    return next_recovery_step(workload_end_, world_.now(), workload_end_ + limit);
+  }
+  RecoveryService service() const { return workload_ ? workload_->recovery() : RecoveryService{}; }
+
+  // Advances through the checkpoints of the fault phase up to `end`. At each of them, ends the run
+  // if a violation calls for that, or draws the random faults up to the next checkpoint. Their
+  // times do not depend on how the caller advances the run. Returns false if the run has ended.
+  bool pass_checkpoints(sim::Time end) {
+    while (checkpoint_ <= end && checkpoint_ < sim::Time{} + scenario_.run_time) {
+      if (!run_until(checkpoint_)) return false;
+      const std::optional<Violation> violation = final_violation();
+      if (violation && violation->at + kGracePeriod <= checkpoint_) {
+        ended_by_ = violation->check;
+        return false;
+      }
+      checkpoint_ = (violation ? violation->at : checkpoint_) + kGracePeriod;
+      draw_faults();
+      limit_history();
+    }
+    return true;
+  }
+
+  // Returns the violation after which the run may end. A script is always played to its end.
+  std::optional<Violation> final_violation() {
+    std::vector<Violation> violations;
+    if (properties_) violations = violated_invariants(scenario_, properties_->all());
+    if (auto found = streamed_ ? streamed_->catch_up() : std::nullopt) violations.push_back(*found);
+    if (has_steps_left()) return std::nullopt;
+    return first_awaited(scenario_, std::move(violations));
+  }
+
+  bool has_steps_left() const { return script_ && !script_->is_done(); }
+
+  // A step may issue an operation that the streaming check refuses, so the script must be over.
+  void limit_history() {
+    const bool is_observed = world_.trace().keeps_events() || options_.list_decisions;
+    if (streamed_ && !is_observed && !has_steps_left() &&
+        workload_->operation_count() > options_.history_max && streamed_->can_replace_history()) {
+      workload_->discard_history();
+    }
+  }
+
+  void draw_faults() {
+    std::size_t source = 0;
+    for (std::vector<sim::PlannedFault>& faults : generators_->draw(world_.now(), checkpoint_)) {
+      add_to_plan(++source, std::move(faults));
+    }
+  }
+
+  void add_to_plan(std::size_t source, std::vector<sim::PlannedFault> faults) {
+    if (options_.list_decisions) plan_.insert(plan_.end(), faults.begin(), faults.end());
+    faults_->add(source, std::move(faults));
+  }
+
+  // Like World::run_until(). If events are being observed, advances in short time slices so that
+  // few events are buffered. Observers are not called when an event is emitted, because that
+  // happens on a fiber's small stack.
+  bool run_until(sim::Time end) {
+    if (!world_.trace().keeps_events()) return world_.run_until(end);
+    constexpr std::size_t kFew = 1'000;
+    constexpr std::size_t kMany = 10'000;
+    while (true) {
+      const sim::Time now = world_.now();
+      const bool is_last = end - now <= batch_span_;
+      if (!world_.run_until(is_last ? end : now + batch_span_)) return false;
+      const std::size_t seen = process_new_events();
+      if (is_last) return true;
+      if (seen < kFew) batch_span_ *= 2;
+      if (seen > kMany) batch_span_ = std::max(batch_span_ / 2, sim::Duration(1));
+    }
+  }
+
+  // Processes the events emitted since the last call and returns their number.
+  std::size_t process_new_events() {
+    world_.trace().take_events(new_events_);
+    for (sim::TraceEvent& event : new_events_) {
+      ++seen_;
+      count_traffic(event, metered_nodes_, traffic_);
+      if (options_.on_event) options_.on_event(seen_, event, {&node_names_});
+      if (options_.keep_events) events_.push_back(std::move(event));
+    }
+    return new_events_.size();
+  }
+
+  const Scenario& scenario_;
+  const RunOptions& options_;
+  const std::string role_number_;
+  std::vector<NodesNeeded> nodes_needed_;
+  protocols::LeaderCondition leader_condition_;
+  sim::World world_;
+  StormDetector storm_detector_;
+  protocols::Cluster cluster_;
+  std::deque<protocols::Cluster> versions_;
+  std::unique_ptr<protocols::Properties> properties_;
+  std::unique_ptr<WorkloadDriver> workload_;
+  std::unique_ptr<StreamedCheck> streamed_;
+  std::unique_ptr<sim::FaultDriver> faults_;
+  std::unique_ptr<Script> script_;
+  std::vector<sim::PlannedFault> plan_;
+  std::optional<sim::FaultGenerators> generators_;
+  sim::Time checkpoint_ = sim::Time{} + kGracePeriod;  // the next one
+  std::string ended_by_;
+  std::vector<RoleChange> roles_;
+  std::size_t metered_nodes_ = 0;  // the number of servers if the run measures its cost
+  Traffic traffic_;
+  std::vector<std::uint64_t> message_counts_;
+  std::vector<std::string> node_names_;
+  std::optional<std::uint64_t> prefix_digest_;
+  NextPhase next_phase_ =
+      Phase{sim::Time{} + std::min(scenario_.run_time / 4, kPrefixMax), &Run::end_prefix};
+  bool is_healed_ = false;
+  sim::Time workload_end_{};
+  std::optional<bool> had_time_to_converge_;  // set by check_final_state()
+
+  sim::Duration batch_span_ = std::chrono::milliseconds(1);
+  std::vector<sim::TraceEvent> new_events_;  // the batch of events being processed
+  std::uint64_t seen_ = 0;
+  std::vector<sim::TraceEvent> events_;
+};
+
+OngoingRun::OngoingRun(const Scenario& scenario, const protocols::ProtocolSpec& spec,
+                       const RunOptions& options)
+    : scenario_(scenario), options_(options), run_(std::make_unique<Run>(scenario, spec, options)) {
+  if (options.on_world) options.on_world(&run_->world());
+  run_->start();
+}
+
+OngoingRun::~OngoingRun() {
+  const std::optional<sim::Failure>& failure = run_->world().failure();
+  if (!failure || failure->crash_slice == 0) return;
+  has_abandoned_run = true;
+  static_cast<void>(run_.release());
+}
+
+bool OngoingRun::was_any_abandoned() { return has_abandoned_run; }
+
+void OngoingRun::advance_to(sim::Time instant) { run_->advance_to(instant); }
+
+void OngoingRun::change_seed(std::uint64_t seed) { run_->change_seed(seed); }
+
+bool OngoingRun::is_violated(std::string_view property) const {
+  return run_->is_violated(property);
+}
+
+RunResult OngoingRun::finish() {
+  run_->advance_to(sim::kEndOfTime);
+  if (options_.on_world) options_.on_world(nullptr);
+  RunResult result = run_->result();
+  if (options_.part != RunPart::all) return result;
+  check_run(scenario_, result);
+  const bool has_failed = result.verdict > RunVerdict::inconclusive || result.failure;
+  std::ranges::move(no_effect_warnings(scenario_, result.fault_effects, has_failed),
+                    std::back_inserter(result.warnings));
+  if (result.has_crashed()) result.warnings.clear();  // They would only note that the run is short.
+  return result;
+}
+
+RunResult run_scenario(const Scenario& scenario, const protocols::ProtocolSpec& spec,
+                       const RunOptions& options) {
+  return OngoingRun(scenario, spec, options).finish();
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,240 @@
+#pragma once
+// Executes one run of a scenario and computes its verdict. A run is a pure function of the
+// scenario, the seed and the overrides: it does not use files, the terminal or the wall clock.
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+#include <set>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "checkers/core/verdict.hpp"
+#include "checkers/history/history.hpp"
+#include "protocols/api/property.hpp"
+#include "protocols/api/protocol_spec.hpp"
+#include "sim/core/decision.hpp"
+#include "sim/core/failure.hpp"
+#include "sim/core/stack_pool.hpp"
+#include "sim/faults/plan.hpp"
+#include "sim/trace/trace.hpp"
+#include "tools/core/run/availability.hpp"
+#include "tools/core/run/fault_effects.hpp"
+#include "tools/core/run/recovery.hpp"
+#include "tools/core/run/request_log.hpp"
+#include "tools/core/scenario/scenario.hpp"
+
+namespace ordeal::tools {
+
+/// The outcome of a run, in increasing order of precedence for the exit code. A violation is masked
+/// only by a bug in Ordeal or when the run deviates from its script.
+enum class RunVerdict : std::uint8_t { pass, inconclusive, broken, violation };
+
+/// Returns "pass", "inconclusive", "broken" or "violation".
+const char* run_verdict_text(RunVerdict verdict);
+
+/// What one run showed about one check. Only evidence makes a check `held`.
+enum class Evaluation : std::uint8_t { held, violated, not_evaluated };
+
+/// Returns "held", "violated" or "not evaluated".
+const char* evaluation_text(Evaluation evaluation);
+
+/// The status of a regression scenario:
+/// - `fails`: the failure still occurs.
+/// - `fixed`: the run reached the triggering conditions and did not fail.
+/// - `stale`: the run no longer reaches those conditions, so it proves nothing.
+enum class RegressionStatus : std::uint8_t { none, fails, fixed, stale };
+
+/// Returns "fails", "fixed" or "stale", or an empty string for `none`.
+const char* regression_status_text(RegressionStatus regression_status);
+
+/// A callback that receives the trace events of a run in order. `index` starts at 1.
+using OnEvent =
+    std::function<void(std::uint64_t index, const sim::TraceEvent& event, sim::NodeNames names)>;
+
+/// How much of a run to execute and evaluate.
+enum class RunPart : std::uint8_t {
+  all,        ///< the entire run, with checks and verdict
+  trace,      ///< events and digest only, without checks
+  beginning,  ///< like `trace`, but only the first quarter of the run
+};
+
+/// The inputs of a run other than the scenario, and the optional outputs to collect.
+struct RunOptions {
+  std::uint64_t seed = 1;
+  sim::Overrides overrides;                   ///< take precedence over the scenario's overrides
+  std::span<const std::uint8_t> input_bytes;  ///< see sim::Decisions::use_input_bytes()
+  bool keep_events = false;                   ///< fill RunResult::events
+  OnEvent on_event;                           ///< called for every event during the run
+  bool list_decisions = false;                ///< fill RunResult::decisions, plan and requests
+  /// A long run discards its history after this many operations, if a streaming check can replace
+  /// it (see streamed_check.hpp) and none of the three outputs above is requested.
+  std::uint64_t history_max = 250'000;
+  RunPart part = RunPart::all;
+  sim::StackPool* stacks = nullptr;
+  /// Called with the world before its first event and with null after its last, e.g. for a
+  /// watchdog.
+  std::function<void(sim::World*)> on_world;
+};
+
+/// One entry of the scenario's `check:` list and its result.
+struct CheckResult {
+  Check check;
+  RunVerdict verdict = RunVerdict::pass;
+  std::string name;                             ///< "linearizable", "election-safety", "available"
+  std::string code;                             ///< violation code: LIN001, PRP001, AVL001
+  std::string title;                            ///< one-line reason, unless the check passed
+  std::string summary;                          ///< shown on a pass: "3 keys", "98.1% >= 90%"
+  std::optional<Outage> outage;                 ///< the longest outage; `available` only
+  std::string certificate;                      ///< if requested: "certificate verified: ..."
+  std::optional<checkers::Report> report;       ///< set for checkers
+  std::optional<protocols::Property> property;  ///< set for properties
+  /// The measured figure of a load check: nanoseconds, or hundredths of its unit.
+  std::optional<std::int64_t> figure = {};
+  bool is_lower_bound = false;  ///< the window ended before the service had recovered
+  /// The number of observations that could have violated the check: operations for a checker, and
+  /// evaluations for a property.
+  std::uint64_t evidence = 0;
+  /// True if this is no check of the scenario, but a reason why the run as a whole is inconclusive.
+  bool is_about_run = false;
+
+  Evaluation evaluation() const;
+};
+
+/// A node's change of role, for the report section "what the nodes were doing".
+struct RoleChange {
+  sim::Time time;
+  std::string node;
+  std::string role;
+  std::uint64_t number = 0;
+  std::uint64_t event = 0;  ///< index into the trace
+
+  /// Identifies the node or component that took the role, e.g. "n1/" or "n1/shard2". Each has one
+  /// role at a time.
+  std::string holder() const;
+};
+
+/// Returns the component in a qualified role ("shard2" in "shard2.leader"), or an empty string.
+std::string component_of_role(const std::string& role);
+
+/// The number of healthy nodes of one kind of machine that the protocol needs to serve requests.
+struct NodesNeeded {
+  std::string kind;  ///< empty if the protocol has only one kind
+  std::vector<sim::NodeId> nodes;
+  std::size_t count = 0;
+};
+
+/// Returns the distinct role names in `roles`, least frequent first.
+std::vector<std::string> rarest_roles_first(const std::vector<RoleChange>& roles);
+
+/// The messages that servers sent to each other, by message type.
+struct MessageVolume {
+  std::int64_t messages = 0;
+  std::int64_t bytes = 0;
+};
+using Traffic = std::map<std::string, MessageVolume, std::less<>>;
+
+/// Everything recorded during a run, with the check results and the verdict.
+struct RunResult {
+  std::uint64_t seed = 0;
+  RunVerdict verdict = RunVerdict::pass;
+  RegressionStatus regression_status = RegressionStatus::none;  ///< set when replaying a regression
+  std::uint64_t digest = 0;
+  std::uint64_t prefix_digest = 0;  ///< digest after the first quarter of the run
+  std::uint64_t event_count = 0;
+  sim::Duration simulated{};
+  /// The check whose violation ended the run early (see early_end.hpp), or empty if none did.
+  std::string ended_by;
+
+  checkers::History history;
+  /// The report of the `linearizable` check if the run discarded its history. `history` then holds
+  /// only the operations near a violation, and `waits` is complete only for an `available` check.
+  std::optional<checkers::Report> streamed_report;
+  std::uint64_t operations = 0;
+  std::uint64_t operations_ok = 0;
+  std::uint64_t operations_as_scripted = 0;  ///< ended with the result stated in the script
+  bool has_requests = false;                 ///< true if any client issued a request
+  RecoveryService recovery;
+  bool had_time_to_converge = true;  ///< see Properties::had_time_to_converge()
+  std::vector<ClientWait> waits;
+  Traffic traffic;                            ///< only if the scenario has a `cost` check
+  RequestLog request_log;                     ///< only with open-loop load, a load check or `cost`
+  std::vector<std::uint64_t> message_counts;  ///< for each `amplification` check, at its index
+  std::vector<NodesNeeded> nodes_needed;      ///< one entry for each kind of machine
+  protocols::LeaderCondition leader_condition;
+  std::vector<sim::FaultRecord> faults;
+  std::vector<FaultEffect> fault_effects;  ///< of every requested fault, begun or not
+  std::vector<RoleChange> roles;
+  std::set<std::string> failpoints;  ///< failpoints that were reached
+  std::vector<CheckResult> checks;
+  std::vector<protocols::Property> properties;  ///< all properties, even unchecked ones
+  std::vector<protocols::Diagnostic> findings;  ///< diagnostics from the protocol
+  std::string role_number;                      ///< name of a role's number, e.g. "term"
+  protocols::Determinism determinism = protocols::Determinism::full;
+  std::vector<protocols::NodeLog> logs;
+  std::optional<sim::Failure> failure;  ///< set if the run is broken
+  std::vector<std::string> warnings;    ///< "EVD001: ...", unmet `sometimes` properties
+
+  std::vector<std::string> node_names;
+  std::vector<sim::TraceEvent> events;  ///< only with `keep_events`
+  /// causal chain of a property violation, most recent event first
+  std::vector<sim::TraceEvent> causes;
+  std::vector<sim::DecisionRecord> decisions;  ///< only with `list_decisions`
+  std::vector<sim::PlannedFault> plan;         ///< likewise; includes random faults
+  std::vector<Step> requests;                  ///< likewise; the workload's requests
+  std::vector<std::string> unused_overrides;
+  std::vector<sim::BadOverride> bad_overrides;
+
+  /// Returns the check that determines the verdict: the first violated check, else the first broken
+  /// one, else the first inconclusive one. Returns null if all checks passed.
+  const CheckResult* leading_check() const;
+  /// Returns true if the verdict is due to a crash of the code under test; see crash_codes.hpp.
+  bool has_crashed() const;
+};
+
+/// A run that can be advanced in stages and reseeded in between. Use run_scenario() to execute a
+/// run from start to finish.
+class OngoingRun {
+ public:
+  /// Starts a run. The arguments are as for run_scenario() and must outlive this object.
+  OngoingRun(const Scenario& scenario, const protocols::ProtocolSpec& spec,
+             const RunOptions& options);
+  OngoingRun(const OngoingRun&) = delete;
+  OngoingRun& operator=(const OngoingRun&) = delete;
+  /// If the run ended in a crash (see sim::Failure::crash_slice), it is abandoned: its nodes are
+  /// never destroyed, because their destructors may crash too.
+  ~OngoingRun();
+  /// Returns true if this process has abandoned a run, and thereby leaked its memory.
+  static bool was_any_abandoned();
+
+  /// Processes all events up to and including `instant`, or until the run ends.
+  void advance_to(sim::Time instant);
+  /// Derives all later decisions from `seed`: delays, event order, client requests, and random
+  /// faults that have not begun yet. Values fixed by the scenario or an override are unchanged.
+  void change_seed(std::uint64_t seed);
+  /// Returns true if the named `always` property has been violated. Such a violation is permanent.
+  bool is_violated(std::string_view property) const;
+  /// Runs to the end and returns the result. Call at most once.
+  RunResult finish();
+
+ private:
+  class Run;
+  const Scenario& scenario_;
+  const RunOptions& options_;
+  std::unique_ptr<Run> run_;
+};
+
+/// Runs `scenario` to the end and returns the result.
+/// REQUIRES: load_scenario() accepted `scenario` for this protocol.
+RunResult run_scenario(const Scenario& scenario, const protocols::ProtocolSpec& spec,
+                       const RunOptions& options);
+
+/// Returns true if the result of a single run satisfies the scenario's `expect`. In a sweep over
+/// many seeds, an expected violation needs to occur in only one run.
+bool meets_expectation(const Expectation& expectation, const RunResult& result);
+
+}  // namespace ordeal::tools

@@ -1,0 +1,212 @@
+#include "tools/core/run/run_record.hpp"
+
+#include <algorithm>
+
+#include "sim/trace/trace.hpp"
+#include "tools/core/run/crash_codes.hpp"
+#include "tools/core/run/operation_cells.hpp"
+#include "tools/core/support/numbers.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+std::int64_t nanoseconds(sim::Time time) { return time.time_since_epoch().count(); }
+
+std::vector<RunRecord::OperationSummary> witness_of(const checkers::History& history,
+                                                    const checkers::Report& report) {
+  constexpr Style kUnstyled{.color = false, .unicode = false};
+  std::vector<RunRecord::OperationSummary> witness;
+  for (const checkers::OperationId id : report.witness) {
+    const checkers::Operation& operation = history.operation(id);
+    const auto [client, invoked, returned, request, result, node] =
+        operation_cells(kUnstyled, history, operation);
+    const bool indeterminate = operation.is_info() || operation.is_pending();
+    witness.push_back(
+        {client,
+         is_transaction(operation) ? micro_operations_text(kUnstyled, history, operation) : request,
+         result, node, operation.invoked_ns, indeterminate ? -1 : operation.completed_ns});
+  }
+  return witness;
+}
+
+RunRecord::CheckSummary line_of(const CheckResult& check, const checkers::History& history) {
+  RunRecord::CheckSummary line;
+  line.name = check.name;
+  const bool is_unused = check.verdict == RunVerdict::pass && check.evidence == 0;
+  line.verdict = is_unused ? evaluation_text(check.evaluation()) : run_verdict_text(check.verdict);
+  if (!check.is_about_run) line.evaluation = evaluation_text(check.evaluation());
+  line.evidence = check.evidence;
+  line.code = check.code;
+  line.title = check.title;
+  line.summary = check.summary;
+  if (check.report) {
+    line.witness = witness_of(history, *check.report);
+    line.reasons = check.report->reasons;
+  }
+  line.certificate = check.certificate;
+  return line;
+}
+
+// Copies `failure` into `record`. For an external program, the first line of the message holds both
+// code and title: "NODE002: n1 wrote ...".
+void add_failure(const sim::Failure& failure, RunRecord& record) {
+  record.line = 0;
+  if (const std::string_view code = crash_code(failure); !code.empty()) {
+    record.code = code;
+    record.title = crash_title(failure);
+    record.failure_name = crash_cause(failure);
+    record.crash = {failure.node,  failure.event,  nanoseconds(failure.time), failure.location,
+                    failure.stack, failure.output, failure.crash_slice != 0};
+    return;
+  }
+  const std::string first_line = failure.message.substr(0, failure.message.find('\n'));
+  const bool has_code = failure.kind == sim::FailureKind::program;
+  const bool is_step = failure.kind == sim::FailureKind::script;  // further lines vary by seed
+  record.code = has_code ? first_line.substr(0, first_line.find(':')) : "";
+  record.title = is_step ? first_line : failure.text();
+  if (has_code) record.title = first_line.substr(record.code.size() + 2);
+  record.failure_name = has_code || is_step ? record.title : failure.reason();
+}
+
+// Only a spinning thread makes a failed run inconclusive instead of broken.
+void add_spin(const sim::Failure& failure, RunRecord& record) {
+  record.code = "EVD023";
+  record.title = failure.reason();
+  record.failure_name = sim::failure_kind_text(failure.kind);
+  record.line = 0;
+}
+
+}  // namespace
+
+RunRecord record_of(const Scenario& scenario, const RunResult& result) {
+  RunRecord record;
+  record.scenario = scenario.name;
+  record.seed = result.seed;
+  record.verdict = result.verdict;
+  record.expected = meets_expectation(scenario.expect, result);
+  record.regression_status = result.regression_status;
+  if (const CheckResult* leading = result.leading_check()) {
+    record.code = leading->code;
+    record.title = leading->title;
+    record.failure_name = leading->name;
+    record.line = leading->check.location.line;
+  }
+  if (result.failure && result.verdict == RunVerdict::broken) add_failure(*result.failure, record);
+  if (result.failure && result.verdict == RunVerdict::inconclusive)
+    add_spin(*result.failure, record);
+  record.determinism = result.determinism;
+  record.digest = result.digest;
+  record.events = result.event_count;
+  record.simulated_ns = result.simulated.count();
+  record.operations = result.operations;
+  record.ok = result.operations_ok;
+  for (const CheckResult& check : result.checks)
+    record.checks.push_back(line_of(check, result.history));
+  record.tallies = tallies_of(record.checks);
+  for (const sim::FaultRecord& fault : result.faults) {
+    record.faults.push_back({fault.id, fault.kind, fault.text, nanoseconds(fault.began),
+                             fault.ended ? nanoseconds(*fault.ended) : -1});
+    record.faults.back().has_acted = fault.has_acted;
+  }
+  record.fault_effects = result.fault_effects;
+  record.failpoints.assign(result.failpoints.begin(), result.failpoints.end());
+  record.findings = result.findings;
+  record.warnings = result.warnings;
+  record.unused_overrides = result.unused_overrides;
+  for (const sim::BadOverride& bad : result.bad_overrides) {
+    record.bad_overrides.push_back({bad.name, bad.value, bad.expected});
+  }
+  return record;
+}
+
+void add_model_bounds(const RunResult& result, RunRecord& record) {
+  for (std::size_t i = 0; i < result.checks.size() && i < record.checks.size(); ++i) {
+    if (!result.checks[i].report) continue;
+    record.checks[i].models_violated = result.checks[i].report->models_violated;
+    record.checks[i].models_satisfied = result.checks[i].report->models_satisfied;
+    record.checks[i].models_undecided = result.checks[i].report->models_undecided;
+  }
+}
+
+RunRecord record_of_crash(const Scenario& scenario, std::uint64_t seed,
+                          const std::string& failure_name, const std::string& title) {
+  RunRecord record;
+  record.scenario = scenario.name;
+  record.seed = seed;
+  record.verdict = RunVerdict::broken;
+  record.expected = false;
+  record.died = true;
+  record.title = title;
+  record.failure_name = failure_name;
+  return record;
+}
+
+bool is_shrinkable(const RunRecord& record) {
+  return record.verdict == RunVerdict::violation || record.crash.has_value();
+}
+
+void merge_coverage(const Coverage& coverage, Coverage& total) {
+  for (const auto& [category, items] : coverage) {
+    std::map<std::string, bool>& known = total[category];
+    for (const auto& [name, is_reached] : items) known[name] |= is_reached;
+  }
+}
+
+CheckTallies tallies_of(const std::vector<RunRecord::CheckSummary>& checks) {
+  CheckTallies tallies;
+  for (const RunRecord::CheckSummary& check : checks) {
+    if (check.evaluation.empty()) continue;
+    CheckTally& tally = tallies[check.name];
+    const auto is = [&](Evaluation one) { return check.evaluation == evaluation_text(one); };
+    tally.held |= is(Evaluation::held);
+    tally.violated |= is(Evaluation::violated);
+    tally.not_evaluated |= is(Evaluation::not_evaluated);
+    tally.evidence = std::max(tally.evidence, check.evidence);
+  }
+  return tallies;
+}
+
+void merge_tallies(const CheckTallies& tallies, CheckTallies& total) {
+  for (const auto& [name, tally] : tallies) {
+    CheckTally& sum = total[name];
+    sum = {sum.held + tally.held, sum.violated + tally.violated,
+           sum.not_evaluated + tally.not_evaluated, sum.evidence + tally.evidence};
+  }
+}
+
+void add_coverage(const RunRecord& record, RunRecord& total) {
+  for (const std::string& failpoint : record.failpoints) {
+    if (std::ranges::count(total.failpoints, failpoint) == 0) total.failpoints.push_back(failpoint);
+  }
+  merge_effects(record.fault_effects, total.fault_effects);
+  merge_coverage(record.coverage, total.coverage);
+  merge_tallies(record.tallies, total.tallies);
+}
+
+const char* determinism_text(protocols::Determinism determinism) {
+  switch (determinism) {
+    case protocols::Determinism::full:
+      return "full";
+    case protocols::Determinism::same_machine:
+      return "same_machine";
+    case protocols::Determinism::lockstep:
+      return "lockstep";
+    case protocols::Determinism::unchecked:
+      return "unchecked";
+    case protocols::Determinism::nondeterministic:
+      return "nondeterministic";
+  }
+  return "?";
+}
+
+bool parse_run_verdict(const std::string& word, RunVerdict& verdict) {
+  for (const RunVerdict each :
+       {RunVerdict::pass, RunVerdict::inconclusive, RunVerdict::broken, RunVerdict::violation}) {
+    if (word != run_verdict_text(each)) continue;
+    verdict = each;
+    return true;
+  }
+  return false;
+}
+
+}  // namespace ordeal::tools

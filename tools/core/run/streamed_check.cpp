@@ -1,0 +1,75 @@
+#include "tools/core/run/streamed_check.hpp"
+
+#include <algorithm>
+#include <chrono>
+
+#include "tools/core/scenario/sample.hpp"
+#include "tools/core/workload/workload_spec.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+// A shorter run would gain too little from ending early to pay for checking its history twice.
+constexpr sim::Duration kLongRun = std::chrono::minutes(2);
+
+bool is_register_function(protocols::Function function) {
+  using enum protocols::Function;
+  return function == read || function == write || function == cas || function == remove;
+}
+
+bool is_checker(const Check& check) { return check.kind == Check::Kind::checker; }
+
+bool is_streamable(const Check& check) {
+  return is_checker(check) && check.name == "linearizable" &&
+         (check.model.empty() || check.model == "register" || check.model == "cas-register");
+}
+
+}  // namespace
+
+std::unique_ptr<StreamedCheck> StreamedCheck::start(const Scenario& scenario,
+                                                    checkers::HistoryBuilder& history) {
+  if (scenario.run_time <= kLongRun) return nullptr;
+  const auto check = std::ranges::find_if(scenario.checks, is_streamable);
+  if (check == scenario.checks.end() ||
+      !std::ranges::all_of(find_workload(scenario.workload.kind)->functions,
+                           is_register_function)) {
+    return nullptr;
+  }
+  return std::make_unique<StreamedCheck>(scenario, *check, history);
+}
+
+StreamedCheck::StreamedCheck(const Scenario& scenario, const Check& check,
+                             checkers::HistoryBuilder& history)
+    : scenario_(scenario),
+      check_(check),
+      stream_(history.names(), check_options_of(check, scenario.workload), {.is_eager = false}) {
+  history.set_listener(
+      [this](const checkers::Operation& operation) { unchecked_.push_back(operation); });
+}
+
+std::optional<Violation> StreamedCheck::catch_up() {
+  for (const checkers::Operation& operation : unchecked_) stream_.add(operation);
+  unchecked_.clear();
+  stream_.check_now();
+  const std::optional<checkers::StreamViolation>& found = stream_.violation();
+  if (!found) return std::nullopt;
+  Violation violation{check_.name, found->report.code, {}};
+  for (const checkers::Operation& operation : found->history.operations()) {
+    if (operation.is_pending()) continue;
+    violation.at = std::max(violation.at, sim::Time{sim::Duration{operation.completed_ns}});
+  }
+  return violation;
+}
+
+bool StreamedCheck::can_replace_history() const {
+  return !stream_.violation() && !stream_.is_exhausted() && stream_.refusal().empty() &&
+         !check_.verify && !check_.classify &&
+         std::ranges::count_if(scenario_.checks, is_checker) == 1;
+}
+
+void StreamedCheck::finish(RunResult& result) {
+  if (catch_up()) result.history = stream_.violation()->history;
+  result.streamed_report = stream_.finish();
+}
+
+}  // namespace ordeal::tools

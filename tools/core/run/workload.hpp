@@ -1,0 +1,207 @@
+#pragma once
+// Runs the clients and records their history. A logical process issues one operation at a
+// time. In a closed loop, each client node runs one process. Under open-loop load (open_loop.cpp),
+// it runs as many as the arrivals require. The operations come from a generator (tools/core/workload/).
+
+#include <deque>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "checkers/history/history.hpp"
+#include "protocols/api/client.hpp"
+#include "protocols/api/protocol_spec.hpp"
+#include "sim/world.hpp"
+#include "tools/core/run/availability.hpp"
+#include "tools/core/run/recovery.hpp"
+#include "tools/core/run/request_log.hpp"
+#include "tools/core/scenario/scenario.hpp"
+#include "tools/core/workload/workload_spec.hpp"
+
+namespace ordeal::tools {
+
+/// Trace event: a process invoked an operation. Included in the digest.
+struct Invoked {
+  std::int64_t process = 0;
+  std::string operation;  ///< "write x = 1203"
+};
+BOOST_DESCRIBE_STRUCT(Invoked, (), (process, operation))
+
+/// Trace event: a process completed an operation.
+struct Completed {
+  std::int64_t process = 0;
+  std::string ending;  ///< "ok", "ok -> 1203", "fail: not the expected value", "info: timeout"
+};
+BOOST_DESCRIBE_STRUCT(Completed, (), (process, ending))
+
+/// Drives the clients of one run. It paces, performs and records their operations, replaces a
+/// process after an indeterminate (`info`) operation or a restart of its node, stops the workload,
+/// and performs the final reads.
+class WorkloadDriver {
+ public:
+  /// Adds the client nodes.
+  /// REQUIRES: the cluster's nodes exist.
+  WorkloadDriver(const protocols::Cluster& cluster, const protocols::ProtocolSpec& spec,
+                 const Scenario& scenario);
+  WorkloadDriver(const WorkloadDriver&) = delete;
+  WorkloadDriver& operator=(const WorkloadDriver&) = delete;
+
+  /// Starts every process.
+  void start();
+  /// Returns true if the faults let no update succeed, so that the history would say nothing, and a
+  /// longer workload has not yet made up for that.
+  bool needs_more_updates() const;
+  /// From now on, a process doubles its timeout after each indeterminate operation.
+  void start_backoff() { is_backing_off_ = true; }
+  /// Stops processes from starting new operations. Pending operations continue.
+  void stop_new_operations();
+  /// Starts the final reads selected by `Workload::final_reads`. Each client first finishes its
+  /// pending operation. The reads test that the last writes are visible to the clients.
+  void start_final_reads();
+  /// Ends the history and the final reads, and lets the first client issue updates until two are
+  /// served. They come last and are not recorded, because they would overwrite the state that the
+  /// checks examine, and would repair replicas that lag.
+  void start_progress_updates();
+  RecoveryService recovery() const;
+
+  std::size_t client_count() const { return pools_.size(); }
+  sim::Node& machine(std::size_t client) { return *processes_[client].machine; }
+  /// Returns true if the client has a pending operation or the setup operation has not succeeded
+  /// yet.
+  bool is_busy(std::size_t client) const {
+    return !is_set_up_ || processes_[client].busy || processes_[client].is_serving;
+  }
+  /// Suspends or resumes generated operations for a client, so that a script step can use it.
+  void set_suspended(std::size_t client, bool holds);
+  /// Starts recording each operation as an equivalent script step. requests() returns these steps.
+  /// Has no effect on open-loop load, because the steps of a client cannot overlap.
+  void record_requests() { is_recording_requests_ = !scenario_.workload.arrivals; }
+  const std::vector<Step>& requests() const { return requests_; }
+
+  /// Performs and records one operation, blocking until it completes.
+  /// REQUIRES: called from a fiber of that client's node, and the client is not busy.
+  protocols::Outcome perform(std::size_t client, const protocols::Operation& operation) {
+    return perform(processes_[client], operation);
+  }
+
+  std::uint64_t operation_count() const { return operations_; }
+  std::uint64_t ok_count() const { return operations_ok_; }
+  /// Returns true if any client issued a request, including the setup operation.
+  bool has_requests() const { return operations_ > 0 || setup_attempts_ > 0; }
+  /// Returns the waiting intervals of all operations, including pending ones. Waits during which
+  /// the client's node was paused or down are excluded.
+  std::vector<ClientWait> waits() const;
+  checkers::HistoryBuilder& history() { return history_; }
+  /// Stops keeping operations and, unless the scenario checks availability, waits.
+  void discard_history();
+  /// Finishes the history and returns it. Call at most once.
+  checkers::History take_history() { return history_.finish(); }
+  /// Finishes the request log and returns it. Call at most once.
+  RequestLog take_request_log();
+
+ private:
+  struct Process {
+    sim::Node* machine = nullptr;
+    std::unique_ptr<protocols::Client> client;
+    std::size_t index = 0;    // in `processes_`
+    std::size_t home = 0;     // the index of its client node
+    std::int64_t number = 0;  // Jepsen process id; replaced after an `info` operation
+    std::uint64_t request_count = 0;
+    sim::Duration timeout{};  // of its next session
+    bool busy = false;
+    bool is_serving = false;  // a fiber for arrivals runs on it, or is about to
+    bool is_suspended = false;
+    bool is_at_final_reads = false;
+    bool is_final_read_unserved = false;  // the last one, or none has ended yet
+    bool was_blocked = false;             // see ClientOptions::on_blocked
+    bool began_before_healing = false;    // its latest operation did
+    bool has_seen_setup = false;          // an operation of this session has succeeded
+    // start of the pending operation; cleared if the node pauses or crashes
+    std::optional<sim::Time> waits_since;
+    std::optional<std::size_t> request;  // the index of the current request in the log
+  };
+  // The processes of one client node. The first also performs script steps and final reads.
+  struct Pool {
+    std::vector<Process*> members;
+    std::vector<Process*> idle;  // without the first; the last is used next
+    std::int64_t sessions = 0;   // the process ids used so far
+    std::uint64_t started = 0;   // the arrivals that it has started
+    std::uint64_t outstanding = 0;
+    bool is_down = false;
+  };
+
+  Process& add_process(sim::Node& node, std::size_t client);
+  void abandon_requests(Pool& pool);
+  protocols::Operation next_operation(Process& process);
+  protocols::Outcome perform(Process& process, protocols::Operation requested);
+  void end_request(Process& process, LoggedRequest::State state);
+  void on_lifecycle_change(sim::NodeId id);
+  void resume(std::size_t client);
+  protocols::Outcome perform_unrecorded(const protocols::Operation& operation);
+  void set_up_and_run();
+  void run(std::size_t client);
+  protocols::Operation next_update();
+  void perform_until_updated();
+  void perform_final_reads(std::size_t client);
+  void note_recovery(Process& process, const protocols::Outcome& outcome, bool is_served);
+  bool double_timeout(Process& process);
+  void replace_after_timeout(Process& process);
+  void count_outcome(const Process& process, const protocols::Operation& operation,
+                     const protocols::Outcome& outcome);
+  bool must_hold_new_operations() const;
+  bool must_preserve_data() const;
+  void pace(Process& process);
+  void record_invocation(Process& process, const protocols::Operation& operation);
+  void record_completion(Process& process, const protocols::Operation& operation,
+                         const protocols::Outcome& outcome);
+  void renew(Process& process);
+  void record_request(const Process& process, const protocols::Operation& operation);
+
+  // open_loop.cpp
+  void start_arrivals();
+  void schedule_arrival(bool is_first);
+  bool arrive();
+  void start_waiting_requests();
+  Process* take_idle_process(std::size_t client);
+  void take_request(Process& process);
+  void serve(Process& process);
+
+  const protocols::Cluster& cluster_;
+  const protocols::ProtocolSpec& spec_;
+  const Scenario& scenario_;
+  sim::World& world_;
+  std::unique_ptr<Generator> generator_;
+  checkers::HistoryBuilder history_;
+  const bool has_text_values_;
+  const bool is_logging_requests_;
+  std::deque<Process> processes_;  // begins with the first process of each client node
+  std::vector<Pool> pools_;
+  std::uint64_t operations_ = 0;
+  std::uint64_t operations_ok_ = 0;
+  std::uint64_t updates_ok_ = 0;
+  std::vector<ClientWait> waits_;
+  int setup_attempts_ = 0;
+  bool is_set_up_ = false;
+  bool is_stopping_ = false;
+  bool is_backing_off_ = false;
+  bool has_tried_update_ = false;
+  bool has_data_at_risk_ = false;  // an operation from before the healing wrote or read data
+  bool is_history_over_ = false;
+  RecoveryService recovery_;
+  bool is_recording_requests_ = false;
+  bool is_recording_waits_ = true;
+  std::vector<Step> requests_;
+  RequestLog log_;
+
+  // Open-loop load
+  std::optional<ArrivalSchedule> schedule_;
+  std::deque<std::size_t> backlog_;  // the requests that wait to start, as indices in the log
+  std::uint64_t concurrency_ = 0;
+  std::uint64_t processes_per_client_ = 1;
+  std::uint64_t outstanding_ = 0;
+  std::int64_t arrived_ = 0;
+  std::size_t next_client_ = 0;
+};
+
+}  // namespace ordeal::tools

@@ -1,0 +1,216 @@
+// The part of WorkloadDriver that concerns the recovery phase: the prolonged workload, the final
+// reads and the updates that test progress.
+
+#include <algorithm>
+
+#include "tools/backends/maelstrom/exec_protocol.hpp"
+#include "tools/core/run/workload.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+using protocols::Operation;
+using protocols::Outcome;
+using protocols::OutcomeType;
+
+constexpr sim::Duration kRetryDelay = std::chrono::milliseconds(100);
+
+bool only_reads(const Operation& operation) {
+  using protocols::Function;
+  if (operation.function != Function::transaction)
+    return operation.function == Function::read || operation.function == Function::poll;
+  return std::ranges::all_of(operation.parts, [](const protocols::MicroOperation& part) {
+    return part.function == protocols::MicroFunction::read;
+  });
+}
+
+bool returns_data(const Outcome& outcome) {
+  return outcome.value.value_or(0) != 0 || !outcome.values.empty() || !outcome.result.is_nil() ||
+         std::ranges::any_of(outcome.parts, [](const auto& part) { return !part.empty(); });
+}
+
+// A client of an `exec` program calls only its own node, which need not be the one that serves.
+// After a failure, it therefore tries the nodes in turn.
+Operation with_node_after(std::size_t failures, const Scenario& scenario, Operation operation) {
+  if (failures > 0 && scenario.protocol == kExec)
+    operation.through = scenario.nodes[failures % scenario.nodes.size()];
+  return operation;
+}
+
+bool checks_service_after_healing(const Scenario& scenario) {
+  return std::ranges::any_of(scenario.checks, [](const Check& check) {
+    return check.kind == Check::Kind::progress || check.served_within.has_value();
+  });
+}
+
+}  // namespace
+
+RecoveryService WorkloadDriver::recovery() const {
+  RecoveryService service = recovery_;
+  service.open_operations =
+      static_cast<std::uint64_t>(std::ranges::count_if(processes_, &Process::busy));
+  service.was_last_final_read_served =
+      std::ranges::none_of(processes_, &Process::is_final_read_unserved);
+  return service;
+}
+
+void WorkloadDriver::count_outcome(const Process& process, const Operation& operation,
+                                   const Outcome& outcome) {
+  const bool is_update = !only_reads(operation);
+  has_tried_update_ |= is_update;
+  if (outcome.type != OutcomeType::ok) return;
+  ++operations_ok_;
+  updates_ok_ += is_update;
+  if (process.began_before_healing) has_data_at_risk_ |= is_update || returns_data(outcome);
+}
+
+// New updates could overwrite the evidence that a fault has destroyed data.
+bool WorkloadDriver::must_preserve_data() const {
+  return has_data_at_risk_ && (scenario_.workload.final_reads != FinalReads::none ||
+                               has_check(scenario_, Check::Kind::properties) ||
+                               has_check(scenario_, Check::Kind::property));
+}
+
+// An acknowledgment may be in flight when the faults are healed, so a prolonged workload first
+// waits for the pending operations. A wait for a lost request would count as an outage, so the time
+// is bounded.
+bool WorkloadDriver::must_hold_new_operations() const {
+  constexpr sim::Duration kHoldMax = std::chrono::milliseconds(500);
+  if (!is_backing_off_ || is_stopping_) return false;
+  if (must_preserve_data()) return true;
+  const sim::Duration since_healing = world_.now().time_since_epoch() - scenario_.run_time;
+  return since_healing < kHoldMax && std::ranges::any_of(processes_, [](const Process& process) {
+           return process.busy && process.began_before_healing;
+         });
+}
+
+bool WorkloadDriver::needs_more_updates() const {
+  constexpr std::uint64_t kUpdatesMin = 3;
+  constexpr std::uint64_t kReadOnlyAfter = 10;  // successful operations without any update
+  const Workload& workload = scenario_.workload;
+  if (workload.is_script_only() || workload.arrivals || workload.operations_max) return false;
+  if (must_preserve_data()) return false;
+  return updates_ok_ < kUpdatesMin && (has_tried_update_ || operations_ok_ < kReadOnlyAfter);
+}
+
+void WorkloadDriver::stop_new_operations() {
+  is_stopping_ = true;
+  recovery_.workload_end = world_.now();
+}
+
+// A timeout that is shorter than the normal latency says nothing about progress. Returns false if
+// the timeout is at its limit. The new value applies from the next session on.
+bool WorkloadDriver::double_timeout(Process& process) {
+  constexpr sim::Duration kTimeoutMax = std::chrono::seconds(8);
+  if (process.timeout >= kTimeoutMax) return false;
+  process.timeout *= 2;
+  return true;
+}
+
+void WorkloadDriver::replace_after_timeout(Process& process) {
+  if (is_backing_off_ && !is_stopping_) double_timeout(process);
+  renew(process);
+}
+
+void WorkloadDriver::note_recovery(Process& process, const Outcome& outcome, bool is_served) {
+  recovery_.served += is_served;
+  recovery_.last_error = is_served ? "" : outcome.error;
+  if (is_served) {
+    recovery_.waiting_since = world_.now();
+    return;
+  }
+  if (has_check(scenario_, Check::Kind::progress) && double_timeout(process)) renew(process);
+  process.machine->sleep(kRetryDelay);
+}
+
+void WorkloadDriver::start_progress_updates() {
+  is_history_over_ = recovery_.is_update_pending = true;
+  recovery_.waiting_since = world_.now();
+  backlog_.clear();
+  machine(0).spawn("progress", [this] { perform_until_updated(); });
+}
+
+// Returns the next operation that changes data, or any operation if the workload has hardly any.
+Operation WorkloadDriver::next_update() {
+  constexpr int kDrawsMax = 200;
+  Process& first = processes_.front();
+  if (!is_set_up_) return *generator_->setup_operation(++setup_attempts_);
+  first.request_count = std::max(first.request_count, pools_.front().started);
+  Operation operation = next_operation(first);
+  for (int i = 1; i < kDrawsMax && only_reads(operation); ++i) operation = next_operation(first);
+  return generator_->with_client_state({*first.machine, 0, first.request_count}, operation);
+}
+
+// The second update shows that the first has not blocked the service.
+void WorkloadDriver::perform_until_updated() {
+  Process& first = processes_.front();
+  // A recorded operation must not observe the updates. Its timeout is not a lack of progress.
+  const sim::Time timed_out_at =
+      world_.now() + std::ranges::max_element(processes_, {}, &Process::timeout)->timeout;
+  while (recovery().open_operations > 0) {
+    first.machine->sleep(std::chrono::milliseconds(10));
+    recovery_.waiting_since = std::min(world_.now(), timed_out_at);
+  }
+  for (std::size_t updates = 0, failures = 0; updates < 2;) {
+    const Operation operation = with_node_after(failures, scenario_, next_update());
+    first.was_blocked = false;
+    first.client->await_service();
+    const Outcome outcome = perform_unrecorded(operation);
+    if (is_set_up_)
+      generator_->on_completion({*first.machine, 0, first.request_count}, operation, outcome);
+    is_set_up_ |= outcome.type == OutcomeType::ok;
+    const bool is_served =
+        outcome.type == OutcomeType::ok || outcome.is_refusal || first.was_blocked;
+    ++(is_served ? updates : failures);
+    if (outcome.type == OutcomeType::info) renew(first);
+    note_recovery(first, outcome, is_served);
+  }
+  recovery_.is_update_pending = false;
+}
+
+void WorkloadDriver::start_final_reads() {
+  // No deadline can be promised to a single client while its messages are being lost.
+  if (checks_service_after_healing(scenario_) && !scenario_.network.loss.is_never()) {
+    recovery_.has_loss_ended_unserved = operations_ok_ == 0;
+    world_.network().stop_loss();
+  }
+  if (!is_set_up_ && !scenario_.workload.is_script_only()) return;  // setup never succeeded
+  const FinalReads readers = scenario_.workload.final_reads;
+  if (readers == FinalReads::none) return;
+  const std::size_t count = std::min(readers == FinalReads::one ? 1 : SIZE_MAX, client_count());
+  const bool has_reads = !generator_->final_reads().empty();
+  if (has_reads) backlog_.clear();  // A request that started later would make a final read stale.
+  recovery_.final_readers = has_reads ? count : 0;
+  recovery_.waiting_since = world_.now();
+  for (std::size_t client = 0; client < count; ++client) {
+    processes_[client].is_final_read_unserved = has_reads;
+    machine(client).spawn("final reads", [this, client] { perform_final_reads(client); });
+  }
+}
+
+// Repeats each read until it succeeds or the run ends. Without a final read, a checker would take
+// an earlier read for the final state.
+void WorkloadDriver::perform_final_reads(std::size_t client) {
+  Process& process = processes_[client];
+  while (is_busy(client) || pools_[client].outstanding != 0) {
+    machine(client).sleep(std::chrono::milliseconds(10));
+  }
+  process.is_at_final_reads = true;
+  const bool needs_own_node = scenario_.workload.final_reads == FinalReads::all;
+  std::size_t failures = 0;
+  for (const Operation& read : generator_->final_reads()) {
+    for (bool is_done = false; !is_done;) {
+      if (is_history_over_) return;
+      const Outcome outcome = perform(client, with_node_after(failures, scenario_, read));
+      if (is_history_over_) return;
+      process.is_final_read_unserved = outcome.type != OutcomeType::ok;
+      failures += process.is_final_read_unserved && !needs_own_node;
+      note_recovery(process, outcome, outcome.type == OutcomeType::ok);
+      is_done = outcome.type == OutcomeType::ok && !generator_->has_more_to_read(outcome);
+    }
+  }
+  if (recovery_.final_readers > 0) --recovery_.final_readers;
+  recovery_.has_final_reads = true;
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,53 @@
+#include "tools/core/scenario/brief.hpp"
+
+#include <sstream>
+#include <vector>
+
+#include "tools/core/scenario/load.hpp"
+#include "tools/core/scenario/print.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+using Lines = std::vector<std::string>;
+
+std::string text_of(const Lines& lines) {
+  std::string text;
+  for (const std::string& line : lines) text += line + '\n';
+  return text;
+}
+
+std::size_t indent_of(const std::string& line) { return line.find_first_not_of(" -"); }
+
+// Returns the index of the first line after `begin` that is not nested under it.
+std::size_t end_of(const Lines& lines, std::size_t begin) {
+  std::size_t end = begin + 1;
+  while (end < lines.size() && indent_of(lines[end]) > indent_of(lines[begin])) ++end;
+  return end;
+}
+
+}  // namespace
+
+std::string brief_text(const Scenario& scenario, const protocols::ProtocolSpec& spec) {
+  const std::string resolved = resolved_text(scenario);
+  const auto is_equivalent = [&](const Lines& lines) {
+    const LoadedScenario read = load_scenario_text("-", text_of(lines), {spec});
+    return read.scenario && read.scenario->resolved == resolved;
+  };
+  Lines lines;
+  std::istringstream input(resolved);
+  for (std::string line; std::getline(input, line);) lines.push_back(line);
+  for (std::size_t i = 0; i < lines.size();) {
+    Lines shorter = lines;
+    const auto begin = shorter.begin() + static_cast<std::ptrdiff_t>(i);
+    shorter.erase(begin, shorter.begin() + static_cast<std::ptrdiff_t>(end_of(lines, i)));
+    if (is_equivalent(shorter)) {
+      lines = std::move(shorter);
+    } else {
+      ++i;
+    }
+  }
+  return text_of(lines);
+}
+
+}  // namespace ordeal::tools

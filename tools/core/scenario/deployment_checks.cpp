@@ -1,0 +1,103 @@
+// Validates the parts of a scenario with node groups that depend on several of its sections.
+
+#include <algorithm>
+
+#include "tools/backends/servers/deployment.hpp"
+#include "tools/backends/drivers/driver.hpp"
+#include "tools/core/scenario/codes.hpp"
+#include "tools/core/scenario/parsers.hpp"
+#include "tools/core/scenario/text_values.hpp"
+#include "tools/core/scenario/values.hpp"
+#include "tools/core/workload/commands.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+void check_recovery(ParseContext& context, const NodeGroup& group, const Value& value) {
+  Document& document = context.document;
+  if (context.scenario.recovery_time == sim::Duration::zero()) {
+    document.error(
+        codes::kNothingToCheck, value.location,
+        "the recovery check cannot run, because time.recover is 0s and faults never heal",
+        "write, for example, time: {recover: 1s}");
+  }
+  if (group.nodes.size() == 1 && !group.recovery->restarts) {
+    document.error(codes::kNothingToCheck, value.location,
+                   "with one node and no restart, the recovery check compares nothing",
+                   "remove restart: false, or give the group more nodes");
+  }
+  const Value* held = value.find("hold_back");
+  if (held != nullptr && (group.nodes.size() == 1 || !contains(group.nodes, held->text))) {
+    document.error(codes::kNoSuchNode, held->location,
+                   "\"hold_back\" must name one of several nodes of this group",
+                   "its nodes are: " + comma_list(group.nodes));
+  }
+}
+
+// Returns the driver for all URLs, or null after reporting an error.
+const DriverSpec* common_driver(Document& document, const Arguments& urls, const Value& value) {
+  const DriverSpec* driver = find_driver(urls.front());
+  const auto fits = [driver](const std::string& url) { return find_driver(url) == driver; };
+  if (driver != nullptr && std::ranges::all_of(urls, fits)) return driver;
+  std::vector<std::string> schemes;
+  for (const DriverSpec& each : driver_table())
+    schemes.push_back(std::string(each.schemes.front()) + "://");
+  document.error(codes::kBadChoice, value.location, "no built-in driver fits these URLs",
+                 "all must begin with the same one of " + comma_list(schemes) +
+                     "; for any other system, write \"command\"");
+  return nullptr;
+}
+
+void check_driver(ParseContext& context, const Deployment& deployment, const Value& clients) {
+  Document& document = context.document;
+  const Value& connect = *clients.find("connect");
+  Arguments urls;
+  for (const std::string& url : deployment.client_urls)
+    urls.push_back(expand_placeholders(url, deployment.groups, {"c1"}));
+  const DriverSpec* driver = common_driver(document, urls, connect);
+  if (driver == nullptr) return;
+  if (const Value* level = clients.find("isolation");
+      level != nullptr && driver->isolations.empty()) {
+    document.error(codes::kUnknownKey, level->location,
+                   std::string(driver->name) + " has no isolation levels", "remove \"isolation\"");
+  } else if (level != nullptr) {
+    read_choice(document, *level, "\"isolation\"",
+                {driver->isolations.begin(), driver->isolations.end()});
+  }
+  if (has_text_values(context.scenario) && !driver->accepts_text_values) {
+    document.error(codes::kUnsupportedOperation, connect.location,
+                   "the driver for " + std::string(driver->name) + " supports only integer values",
+                   "use integers, or write a client program and name it in \"command\"");
+  }
+  const Workload& workload = context.scenario.workload;
+  std::vector<std::string> kinds(driver_workloads().begin(), driver_workloads().end());
+  kinds.emplace_back(kCommandsWorkload);
+  const bool deletes = workload.mix.contains("delete") && workload.percent("delete") > 0;
+  if (contains(kinds, workload.kind) && !deletes) return;
+  document.error(codes::kUnsupportedOperation, connect.location,
+                 "the built-in drivers do not support " +
+                     (deletes ? "delete" : "the workload " + workload.kind),
+                 "write a client program and name it in \"command\"; the drivers support: " +
+                     comma_list(kinds));
+}
+
+}  // namespace
+
+void check_deployment(ParseContext& context, const Fields& fields) {
+  if (context.spec == nullptr || context.document.error_count() != 0) return;
+  const Deployment deployment(context.scenario.settings);
+  for (std::size_t i = 0; i < deployment.groups.size(); ++i) {
+    const Value* recovery = fields.find("nodes")->items[i].find("recovery");
+    if (recovery != nullptr) check_recovery(context, deployment.groups[i], *recovery);
+  }
+  if (!deployment.client_urls.empty()) check_driver(context, deployment, *fields.find("clients"));
+  const Workload& workload = context.scenario.workload;
+  if (workload.kind == kCommandsWorkload && !workload.is_script_only() &&
+      user_commands(workload).empty()) {
+    context.document.error(codes::kMissingKey, fields.location_of("workload"),
+                           "this workload needs \"commands\"",
+                           "for example commands: [\"SET k{key} {value}\", \"DEL k{key}\"]");
+  }
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,59 @@
+#pragma once
+// Validates and looks up the keys of a YAML map.
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "tools/core/scenario/document.hpp"
+#include "tools/core/scenario/key_set.hpp"
+#include "tools/core/support/comma_list.hpp"
+
+namespace ordeal::tools {
+
+/// Reports that `token` is not in `known`, with a "did you mean" suggestion. `subject` starts the
+/// message ("unknown key"), and `help` lists the valid choices. The returned reference is valid
+/// until the next diagnostic is added.
+Diagnostic& report_unknown(Document& document, std::string_view code, const YamlLocation& location,
+                           const std::string& subject, const std::string& token,
+                           const std::vector<std::string>& known, const std::string& help);
+
+/// A view of a YAML map that reports unknown, missing and conflicting keys to the document.
+class Fields {
+ public:
+  /// Reports an error if `value` is not a map, and for each key that is not in `known`. `subject`
+  /// names the map in messages, e.g. "a fault".
+  Fields(Document& document, const Value& value, std::string subject, KeySet known);
+
+  /// Returns false if the value was not a valid map. All lookups then return null.
+  bool is_map() const { return is_map_; }
+  const YamlLocation& location() const { return value_.location; }
+  /// Returns the value of `key`, or null if it is absent.
+  const Value* find(std::string_view key) const { return is_map_ ? value_.find(key) : nullptr; }
+  /// Like find(), but reports a missing key, unless an unknown key was probably a misspelling of
+  /// it. The error shows `example`.
+  const Value* require(std::string_view key, const std::string& example) const;
+  /// Parses the value of `key` as one of the choices that its declaration lists. Returns nullopt if
+  /// the key is absent, or after an error. `subject` names the value in errors; the default is the
+  /// key in quotation marks.
+  std::optional<std::string> choice(std::string_view key, const std::string& subject = "") const;
+  /// Like choice(), for an integer within the bounds that the key's declaration gives.
+  std::optional<std::uint64_t> count(std::string_view key, const std::string& subject = "") const;
+  /// Reports an error and returns true if both of two mutually exclusive keys are present.
+  bool reject_both(std::string_view one, std::string_view other) const;
+  /// Returns the location of `key`, or of the map if the key is absent.
+  YamlLocation location_of(std::string_view key) const;
+
+ private:
+  Document& document_;
+  const Value& value_;
+  std::string what_;
+  KeySet known_;
+  bool is_map_ = false;
+  std::vector<std::string> suggested_keys_;  // corrections suggested for unknown keys
+};
+
+}  // namespace ordeal::tools

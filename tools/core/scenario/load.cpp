@@ -1,0 +1,202 @@
+#include "tools/core/scenario/load.hpp"
+
+#include <algorithm>
+#include <cerrno>
+#include <cstring>
+#include <filesystem>
+#include <fstream>
+#include <sstream>
+#include <utility>
+
+#include "sim/core/hash.hpp"
+#include "tools/backends/servers/deployment_protocol.hpp"
+#include "tools/backends/maelstrom/exec_protocol.hpp"
+#include "tools/core/scenario/arrivals.hpp"
+#include "tools/core/scenario/codes.hpp"
+#include "tools/core/scenario/find_scenario.hpp"
+#include "tools/core/scenario/parsers.hpp"
+#include "tools/core/scenario/print.hpp"
+#include "tools/core/scenario/service_graph.hpp"
+#include "tools/core/scenario/text_values.hpp"
+#include "tools/core/scenario/values.hpp"
+#include "tools/core/support/log.hpp"
+#include "tools/core/support/style.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+// Returns the default scenario name, derived from the file name: "raft" for scenarios/raft.yaml.
+std::string stem_of(const std::string& path) {
+  std::string name = path.substr(path.find_last_of('/') + 1);
+  name = name.substr(0, name.find('.'));
+  for (char& c : name) {
+    const bool is_allowed = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
+                            (c >= '0' && c <= '9') || c == '_' || c == '-';
+    if (!is_allowed) c = '_';
+  }
+  const bool begins_well =
+      !name.empty() && !is_implicit_boolean(name) &&
+      ((name[0] >= 'a' && name[0] <= 'z') || (name[0] >= 'A' && name[0] <= 'Z'));
+  if (!begins_well) name = "scenario" + (name.empty() ? "" : "-" + name);
+  return name.substr(0, kNameLengthMax);  // or the stored scenario.yaml could not be read again
+}
+
+void read_format(Document& document, const Fields& fields) {
+  const Value* format = fields.require("sim", "sim: 1");
+  if (format == nullptr || !require_scalar(document, *format, "the format")) return;
+  if (format->text == "1") return;
+  document.error(codes::kUnsupportedFormat, format->location,
+                 "this version reads format 1, not \"" + format->text + "\"", "write sim: 1");
+}
+
+void read_name_and_description(ParseContext& context, const Fields& fields) {
+  if (const Value* name = fields.find("scenario")) {
+    const auto text = read_name(context.document, *name, "the name of a scenario");
+    if (text) context.scenario.name = *text;
+  }
+  if (const Value* about = fields.find("about")) {
+    context.scenario.about = read_text(context.document, *about, "\"about\"").value_or("");
+  }
+}
+
+// A server's crash must fail the run even if the scenario lists only checkers.
+void always_check_properties(Scenario& scenario) {
+  if (std::ranges::count(scenario.checks, Check::Kind::properties, &Check::kind) != 0) return;
+  // Those that the scenario names are covered, unless they are `sometimes` properties of exec.
+  std::erase_if(scenario.checks, [&](const Check& check) {
+    return check.kind == Check::Kind::property && scenario.protocol != kExec;
+  });
+  scenario.checks.emplace_back().kind = Check::Kind::properties;
+}
+
+// Parses the sections in dependency order, regardless of their order in the file.
+void read_sections(ParseContext& context, const Fields& fields) {
+  const auto read = [&](std::string_view key, void (*part)(ParseContext&, const Value&)) {
+    if (const Value* value = fields.find(key)) part(context, *value);
+    return fields.find(key) != nullptr;
+  };
+  if (fields.find("services") != nullptr || fields.find("requests") != nullptr) {
+    read_service_graph(context, fields);
+  } else if (const Value* nodes = fields.require("nodes", "nodes: {count: 5, run: raft}")) {
+    read_nodes(context, *nodes);
+  }
+  default_workload(context);
+  if (!read("clients", read_clients) && context.spec != nullptr &&
+      (!context.spec->client || context.has_servers)) {
+    context.scenario.clients.count = 0;
+  }
+  context.scenario.network.fifo = context.spec != nullptr && context.spec->needs_fifo;
+  read("network", read_network);
+  read("disk", read_disk);
+  read("clocks", read_clocks);
+  check_exec_environment(context, fields);
+  read("workload", read_workload);
+  configure_request_workload(context, fields);
+  read("time", read_time);
+  read("workload", read_arrivals);
+  read("faults", read_faults);
+  read("steps", read_steps);  // may choose the workload
+  read("workload", check_key_distribution);
+  check_text_values(context);
+  if (runs_external_programs(context.scenario.protocol)) {
+    context.scenario.settings[kWorkloadSetting] = context.scenario.workload.kind;
+  }
+  if (context.has_servers) check_deployment(context, fields);
+  if (!read("check", read_checks)) default_checks(context);
+  check_service_levels(context, fields);
+  if (context.has_servers ||
+      has_reported_properties(context.scenario.protocol, context.scenario.settings)) {
+    always_check_properties(context.scenario);
+  }
+  read("expect", read_expect);
+  read("guards", read_guards);
+  if (const auto& each = context.scenario.each_fault) {
+    context.scenario.seeds = {1, each->combinations()};
+  }
+  if (const Value* seeds = fields.find("seeds")) {
+    const auto range = read_count_range(context.document, *seeds, "\"seeds\"");
+    const bool is_number = seeds->text.find('.') == std::string::npos;  // "20" means 1..20
+    if (range && is_number && range->max == 0) {
+      context.document.error(codes::kOutOfBounds, seeds->location,
+                             "the number of seeds is at least 1",
+                             "to run seed 0 alone, write 0..0");
+    }
+    if (range) context.scenario.seeds = {is_number ? 1 : range->min, range->max};
+  }
+  if (fields.choice("randomness") == "none") context.scenario.randomness = sim::Randomness::none;
+  read("override", read_override);
+  read("limits", read_limits);
+}
+
+LoadedScenario finished(const Document& document, std::optional<Scenario> scenario) {
+  LoadedScenario loaded;
+  loaded.diagnostics = document.diagnostics();
+  sort_by_location(loaded.diagnostics);
+  if (loaded.diagnostics.size() > kDiagnosticsMax) {
+    loaded.omitted_count = loaded.diagnostics.size() - kDiagnosticsMax;
+    loaded.diagnostics.resize(kDiagnosticsMax);
+  }
+  if (document.error_count() == 0) loaded.scenario = std::move(scenario);
+  return loaded;
+}
+
+}  // namespace
+
+LoadedScenario load_scenario_text(const std::string& name, const std::string& text,
+                                  const std::vector<protocols::ProtocolSpec>& specs,
+                                  const std::vector<SetOption>& sets) {
+  Document document(SourceText(name, text), sets);
+  if (!document.has_tree()) return finished(document, std::nullopt);
+  Scenario scenario;
+  scenario.name = stem_of(name);
+  scenario.location = {name, 1, 1};
+  ParseContext context{document, specs, scenario};
+  const Fields fields(document, document.root(), "a scenario", ScenarioKeys::scenario());
+  read_format(document, fields);
+  read_name_and_description(context, fields);
+  read_sections(context, fields);
+  if (document.error_count() == 0) {
+    const Value* nodes = fields.find("nodes");
+    if (context.spec != nullptr) check_prerequisites(context, nodes ? program_of(*nodes) : Value{});
+    scenario.resolved = resolved_text(scenario);
+    scenario.hash = sim::hash_bytes(scenario.resolved);
+  }
+  return finished(document, std::move(scenario));
+}
+
+LoadedScenario load_scenario(const std::string& name,
+                             const std::vector<protocols::ProtocolSpec>& specs,
+                             const std::vector<SetOption>& sets,
+                             const std::vector<std::string>& folders) {
+  const std::filesystem::path found = find_scenario(name, folders);
+  const std::string path = found.empty() ? name : found.string();
+  LoadedScenario unreadable;
+  unreadable.is_unreadable = true;
+  Diagnostic& diagnostic = unreadable.diagnostics.emplace_back();
+  diagnostic.code = codes::kNotReadable;
+  diagnostic.location = {path, 0, 0};
+  std::error_code ignored;
+  if (std::filesystem::is_directory(path, ignored)) {
+    diagnostic.message = "this is a folder, not a scenario";
+    return unreadable;
+  }
+  std::ifstream file(path, std::ios::binary);
+  if (!file) {
+    diagnostic.message = std::string("cannot open the file: ") + std::strerror(errno);
+    diagnostic.suggestion = suggest_scenario(name, folders);
+    if (is_scenario_folder(name, folders)) {
+      diagnostic.help = "that is a folder; to list it: " + sim_command("list scenarios " + name);
+    }
+    return unreadable;
+  }
+  log_info("reading the scenario ", path);
+  std::ostringstream text;
+  text << file.rdbuf();
+  if (file.bad()) {
+    diagnostic.message = "cannot read the file";
+    return unreadable;
+  }
+  return load_scenario_text(path, text.str(), specs, sets);
+}
+
+}  // namespace ordeal::tools

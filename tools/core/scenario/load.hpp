@@ -1,0 +1,40 @@
+#pragma once
+// Loads a scenario file, producing either a Scenario or a list of its errors.
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "protocols/api/protocol_spec.hpp"
+#include "tools/core/scenario/diagnostic.hpp"
+#include "tools/core/scenario/document.hpp"
+#include "tools/core/scenario/scenario.hpp"
+
+namespace ordeal::tools {
+
+/// The result of loading. `scenario` is set if and only if there are no errors; there may still be
+/// warnings.
+struct LoadedScenario {
+  std::optional<Scenario> scenario;
+  std::vector<Diagnostic> diagnostics;  ///< in file order; at most kDiagnosticsMax
+  std::size_t omitted_count = 0;        ///< diagnostics dropped beyond that limit
+  bool is_unreadable = false;           ///< the file is missing or cannot be read
+};
+
+inline constexpr std::size_t kDiagnosticsMax = 20;
+
+/// Loads the file that find_scenario() finds for `name` and applies the `--set` options in `sets`.
+/// `specs` lists the available protocols. "-" does not mean standard input.
+LoadedScenario load_scenario(const std::string& name,
+                             const std::vector<protocols::ProtocolSpec>& specs,
+                             const std::vector<SetOption>& sets = {},
+                             const std::vector<std::string>& folders = {});
+
+/// Like load_scenario(), but parses `text`. `name` is the path shown in source locations. Has no
+/// side effects.
+LoadedScenario load_scenario_text(const std::string& name, const std::string& text,
+                                  const std::vector<protocols::ProtocolSpec>& specs,
+                                  const std::vector<SetOption>& sets = {});
+
+}  // namespace ordeal::tools

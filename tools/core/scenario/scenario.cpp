@@ -1,0 +1,46 @@
+// Implements the queries of scenario.hpp that concern time, checks and commands.
+
+#include "tools/core/scenario/scenario.hpp"
+
+#include <algorithm>
+
+namespace ordeal::tools {
+namespace {
+
+// Returns true if a client may use `key`. Transactional workloads keep moving on to new keys.
+bool may_be_client_key(const Scenario& scenario, const std::string& key) {
+  const auto uses_key = [&](const Step& step) {
+    return step.operation.key == key ||
+           std::ranges::count(step.operation.parts, key, &protocols::MicroOperation::key) != 0;
+  };
+  if (std::ranges::any_of(scenario.steps, uses_key)) return true;
+  const auto keys = scenario.workload.numbers.find("keys");
+  const bool has_transactions = !find_workload(scenario.workload.kind)->parts.empty();
+  if (keys == scenario.workload.numbers.end() || has_transactions) return true;
+  for (std::size_t i = 0; i < static_cast<std::size_t>(keys->second); ++i) {
+    if (key_name(i) == key) return true;
+  }
+  return false;
+}
+
+}  // namespace
+
+sim::Duration longest_recovery(const Scenario& scenario) {
+  if (scenario.recovery_time == sim::Duration::zero()) return {};
+  return std::max(scenario.recovery_time, scenario.recovery_time_max);
+}
+
+bool has_check(const Scenario& scenario, Check::Kind kind) {
+  return std::ranges::count(scenario.checks, kind, &Check::kind) != 0;
+}
+
+bool changes_client_data(const Scenario& scenario, const protocols::ProtocolSpec& spec,
+                         const protocols::Command& command) {
+  const auto declared =
+      std::ranges::find(spec.commands, command.name, &protocols::CommandSpec::name);
+  if (declared == spec.commands.end() || !declared->changes_data) return false;
+  const auto key = command.args.find("key");
+  return key == command.args.end() || may_be_client_key(scenario, key->second);
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,226 @@
+#pragma once
+// Defines a scenario as data: the contents of the YAML file with all defaults filled in. Printing
+// it (see print.hpp) yields a runnable scenario file again.
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "protocols/api/protocol_spec.hpp"
+#include "sim/core/decision.hpp"
+#include "sim/core/distribution.hpp"
+#include "sim/disk/disk.hpp"
+#include "sim/faults/enumeration.hpp"
+#include "sim/faults/plan.hpp"
+#include "sim/faults/random_plan.hpp"
+#include "sim/net/network.hpp"
+#include "tools/core/scenario/step.hpp"
+#include "tools/core/workload/workload_spec.hpp"
+
+namespace ordeal::tools {
+
+struct Clients {
+  int count = 2;  ///< client nodes c1, c2, ..., with one process each
+  sim::Duration timeout = std::chrono::seconds(1);
+  bool retries = true;
+};
+
+/// The options of a check on service under load; see load_checks.hpp.
+struct LoadLimit {
+  enum class Figure : std::uint8_t { goodput, latency, amplification, recovery };
+  Figure figure = Figure::goodput;
+  std::optional<sim::Duration> from, to;  ///< selects the requests that arrive in [from, to)
+  std::string function;                   ///< selects the requests of one function; empty for all
+  /// goodput, recovery: the latency up to which a response is good; default: the clients' timeout
+  std::optional<sim::Duration> deadline;
+  bool accepts_degraded = true;  ///< goodput, recovery: whether a fallback can be good
+  std::uint32_t share_ppm = 0;   ///< goodput, recovery: the target, as a share of the requests
+  std::int64_t per_minute = 0;   ///< likewise, as a rate; 0 if the target is a share
+  std::optional<sim::Duration> after;                ///< recovery: when its time starts
+  sim::Duration interval = std::chrono::seconds(1);  ///< recovery: the resolution
+  std::string message;                               ///< amplification: the type to count
+  std::vector<std::string> nodes;  ///< amplification: its receivers; empty for all
+
+  bool operator==(const LoadLimit&) const = default;
+};
+
+/// One entry of the `check:` list. The entries `cost` and `latency` yield one check for each limit;
+/// `cost` yields a `cost_report` if it states none.
+struct Check {
+  enum class Kind : std::uint8_t {
+    checker,
+    properties,
+    property,
+    available,
+    progress,
+    cost,
+    cost_report,
+    load
+  };
+  Kind kind = Kind::checker;
+  std::string name;          ///< a checker ("linearizable"), property or cost figure
+  std::string model;         ///< checker: consistency model; empty to fit the workload
+  std::uint64_t budget = 0;  ///< checker: search step limit; 0 for default
+  int at_least_percent = 0;  ///< `available`: minimum uptime; 0 for none
+  std::optional<sim::Duration> outage_at_most;  ///< `available`: longest outage allowed
+  /// `available`: longest outage allowed while enough nodes are healthy
+  std::optional<sim::Duration> served_within;
+  /// `cost`: the limit, in messages, bytes or nanoseconds; `load`: in nanoseconds or hundredths
+  std::int64_t at_most = 0;
+  bool verify = false;    ///< checker: produce a certificate for the verdict and verify it
+  bool classify = false;  ///< checker: report the strongest satisfied and weakest violated models
+  SourceLocation location;
+  LoadLimit load = {};
+};
+
+/// The expected outcome of a run. If neither flag is set, a pass is expected.
+struct Expectation {
+  bool violation = false;
+  bool inconclusive = false;
+  std::string
+      violation_name;  ///< a code (LIN001), check name or property name; empty for any violation
+};
+
+/// A condition that held in every failing run and is a precondition of the failure, not a
+/// consequence of it.
+struct FailureCondition {
+  enum class Kind : std::uint8_t {
+    fault,      ///< fault `name` affected a target or, for a message fault, matched a message
+    failpoint,  ///< a node reached the failpoint `name`
+    property,   ///< property `name` came true or was evaluated
+  };
+  Kind kind = Kind::fault;
+  std::string name;
+  std::string role;  ///< for a fault: a role held when it began; empty to ignore roles
+  std::string node;  ///< the node that must have held `role`; empty for any
+};
+
+/// The failure that a regression guards against, and its trigger conditions. See
+/// tools/core/run/regression_conditions.hpp.
+struct RegressionGuard {
+  std::string breaks;  ///< a check name, property name, violation code or kBrokenRun
+  std::vector<FailureCondition> reached;
+  std::uint64_t runs = 1;  ///< passing runs that must meet all conditions to count as fixed
+};
+
+/// The value of `RegressionGuard::breaks` for a run that could not continue.
+inline constexpr std::string_view kBrokenRun = "broken";
+
+/// An inclusive range of seeds.
+struct SeedRange {
+  std::uint64_t first = 1;
+  std::uint64_t last = 1;
+};
+
+/// Returns the number of seeds in the range, or UINT64_MAX for the range of all 2^64 seeds.
+inline std::uint64_t seed_count(SeedRange seeds) {
+  const std::uint64_t span = seeds.last - seeds.first;
+  return span == UINT64_MAX ? span : span + 1;
+}
+
+/// The candidate values of each randomized setting. Every run chooses one value, through the
+/// decision `settings/<name>`.
+using RandomizedSettings = std::map<std::string, std::vector<std::string>>;
+
+/// An alternative software version, which nodes run from the start or after a restart in place of
+/// the program in the `nodes` section.
+struct NodeVersion {
+  std::string name;
+  std::optional<std::string> variant;  ///< if unset, the scenario's variant
+  protocols::Settings settings;        ///< only the settings that differ
+  std::vector<std::string> nodes;      ///< nodes that start with this version
+};
+
+/// The nodes that run one of ProtocolSpec::groups.
+struct ProtocolGroup {
+  std::string name;  ///< the name in the scenario, e.g. "zk"
+  std::string kind;  ///< NodeGroupSpec::name; empty if the protocol declares no groups
+  std::vector<std::string> nodes;
+};
+
+/// The failure domains of a node or client. Both names may be empty.
+struct Placement {
+  std::string zone;
+  std::string rack;
+};
+
+/// The default bound on the recovery phase.
+inline constexpr sim::Duration kRecoveryTimeMax = std::chrono::seconds(60);
+
+/// A complete description of a simulation: cluster, environment, workload, faults and checks.
+struct Scenario {
+  std::string name;
+  std::string about;
+  SourceLocation location;  ///< location of the file
+  std::string protocol;
+  std::string variant;
+  protocols::Settings settings;  ///< all settings; a randomized one has its first value
+  RandomizedSettings randomized_settings;
+  std::vector<NodeVersion> versions;
+  std::vector<std::string> nodes;  ///< the names of all nodes; a node's id is its index
+  /// Consecutive parts of `nodes`, in the order of ProtocolSpec::groups. Several groups may have
+  /// the same kind. May be empty if the protocol declares no groups.
+  std::vector<ProtocolGroup> groups;
+  std::map<std::string, Placement> placements;  ///< by the name of a node or client
+  Clients clients;
+  sim::NetworkOptions network;
+  sim::DiskOptions disk;
+  struct ClockSetting {
+    std::string node;
+    std::int64_t drift_ppm = 0;
+    sim::Duration wall_offset{};
+  };
+  std::vector<ClockSetting> clocks;
+  Workload workload = Workload::default_value("register");
+  /// faults and new operations stop at this time
+  sim::Duration run_time = std::chrono::seconds(30);
+  /// The shortest recovery phase. It follows `run_time`: faults are healed, and pending operations
+  /// end. If it is zero, there is no such phase.
+  sim::Duration recovery_time = std::chrono::seconds(10);
+  /// Recovery continues until liveness is decided, but no longer than this.
+  sim::Duration recovery_time_max = kRecoveryTimeMax;
+  std::vector<sim::PlannedFault> faults;
+  std::vector<sim::RandomFaults> random_faults;
+  std::optional<sim::FaultEnumeration> each_fault;  ///< the seed selects one of its combinations
+  std::vector<Step> steps;
+  std::vector<Check> checks;
+  Expectation expect;
+  std::optional<RegressionGuard> guards;  ///< set for regressions
+  SeedRange seeds;
+  sim::Randomness randomness = sim::Randomness::drawn;
+  sim::Overrides overrides;
+  sim::Limits limits;
+  std::size_t stack_size = sim::StackPool::kDefaultSize;
+  std::uint64_t hash = 0;  ///< hash of `resolved`; identifies the scenario
+  std::string resolved;    ///< runnable YAML with defaults and --set options applied
+};
+
+/// Returns the names of the nodes that are the protocol's main kind of machine.
+std::vector<std::string> main_nodes(const Scenario& scenario);
+
+/// Adds a group of the default size for each of `spec.groups` that the scenario lacks. If it has no
+/// groups, its nodes become the main group. Then orders the groups and nodes by kind.
+void add_default_groups(Scenario& scenario, const protocols::ProtocolSpec& spec);
+
+/// Sets the nodes and groups of `cluster` to those of the scenario.
+void assign_node_ids(const Scenario& scenario, protocols::Cluster& cluster);
+
+/// Returns the longest that the recovery phase may last, apart from Properties::extend_run().
+sim::Duration longest_recovery(const Scenario& scenario);
+
+/// Returns true if the scenario has a check of this kind.
+bool has_check(const Scenario& scenario, Check::Kind kind);
+
+/// Returns true if `command` may change data that the scenario's clients read. The history does not
+/// record such a change.
+bool changes_client_data(const Scenario& scenario, const protocols::ProtocolSpec& spec,
+                         const protocols::Command& command);
+
+/// Returns the ids of the explicitly listed faults, followed by those of fault steps.
+std::vector<std::string> fault_ids(const Scenario& scenario);
+
+}  // namespace ordeal::tools

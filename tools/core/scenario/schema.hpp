@@ -1,0 +1,16 @@
+#pragma once
+// Generates the JSON Schema of scenario files from the declarations in scenario_keys.hpp.
+
+#include <vector>
+
+#include "protocols/api/protocol_spec.hpp"
+#include "tools/core/support/json.hpp"
+
+namespace ordeal::tools {
+
+/// Returns a JSON Schema (draft-07) that accepts every scenario that load_scenario() accepts for
+/// `specs`. It checks keys and the syntax of values, but not
+/// references between them, such as the names of nodes.
+Json scenario_schema(const std::vector<protocols::ProtocolSpec>& specs);
+
+}  // namespace ordeal::tools

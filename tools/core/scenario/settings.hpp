@@ -1,0 +1,28 @@
+#pragma once
+// Combines protocol settings that vary between runs or between nodes.
+
+#include "tools/core/scenario/scenario.hpp"
+
+namespace ordeal::tools {
+
+/// Returns the scenario's settings, using a non-default value wherever a random choice or a
+/// software version can supply one. The result determines which rare messages and failpoints can
+/// occur (`ProtocolSpec::conditional_names`).
+protocols::Settings settings_with_optional_features(const Scenario& scenario,
+                                                    const protocols::ProtocolSpec& spec);
+
+/// Gives `generator` the message types and the triggers that can occur in `scenario`.
+void add_protocol_names(const Scenario& scenario, const protocols::ProtocolSpec& spec,
+                        sim::RandomFaults& generator);
+
+/// Returns true if, in some run of `scenario`, `key` has one of the `accepted` values. Both are as
+/// in protocols::Prerequisite.
+bool can_be(const Scenario& scenario, const protocols::ProtocolSpec& spec, const std::string& key,
+            std::string accepted);
+
+/// Returns true if, in some run of `scenario`, each prerequisite of `name` holds. `name` is as in
+/// protocols::Prerequisite::names.
+bool are_prerequisites_met(const Scenario& scenario, const protocols::ProtocolSpec& spec,
+                           const std::string& name);
+
+}  // namespace ordeal::tools

@@ -1,0 +1,242 @@
+#include "tools/core/scenario/step.hpp"
+
+#include <algorithm>
+#include <array>
+#include <vector>
+
+#include "sim/faults/registry.hpp"
+#include "tools/core/scenario/print.hpp"
+#include "tools/core/workload/commands.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+using protocols::Function;
+using protocols::MicroFunction;
+using protocols::MicroOperation;
+using protocols::Operation;
+using protocols::Outcome;
+using protocols::OutcomeType;
+
+constexpr std::array kSteps = {
+    StepSpec{
+        "perform",
+        "a client performs an operation and waits for the result, which must be ok or as specified",
+        "perform: write x = 1, client: c1, through: n1, result: ok"},
+    StepSpec{
+        "begin",
+        "a client starts an operation once its previous one completes; the script does not wait",
+        "at: 300ms, begin: [read x, append y 2], client: c2"},
+    StepSpec{"await", "waits for a client's operation or the operator's command to complete",
+             "await: c2, result: [[1], nil]"},
+    StepSpec{"deliver",
+             "waits for a matching held message (see hold) and delivers the nth, or all; completes "
+             "when the receiver starts handling it",
+             "deliver: Prepare, from: n1, to: n2, nth: 1"},
+    StepSpec{"until",
+             "waits until a message is sent, held or delivered, a failpoint is reached, or a role "
+             "is taken, for the nth time from now",
+             "until: {delivered: Prepare, from: n1, to: n2, nth: 2}"},
+    StepSpec{"wait", "waits for the given duration", "wait: 100ms"},
+    StepSpec{
+        "end",
+        "ends an active fault: heals links, restarts or resumes nodes, or releases held messages",
+        "end: s2"},
+    StepSpec{"operator",
+             "runs a protocol-specific operator command and waits until it succeeds, or fails as "
+             "specified",
+             "operator: delete, key: x, through: n1, await: true, result: ok"},
+};
+
+std::string number_text(std::int64_t number) { return std::to_string(number); }
+
+std::string part_text(const MicroOperation& part) {
+  switch (part.function) {
+    case MicroFunction::read:
+      return "read " + part.key;
+    case MicroFunction::write:
+      return "write " + part.key + " = " + number_text(part.value);
+    case MicroFunction::append:
+      return "append " + part.key + " " + number_text(part.value);
+    case MicroFunction::add:
+      return "add " + part.key + " " + number_text(part.value);
+  }
+  return "";
+}
+
+// Returns `text` as a YAML scalar. Single quotes are used if necessary, because they leave the
+// double quotes of strings readable.
+std::string scalar_with_strings(const std::string& text) {
+  const auto is_plain = [](char c) {
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
+           std::string_view(" \"=>_-./").find(c) != std::string_view::npos;
+  };
+  if (std::ranges::all_of(text, is_plain)) return text;
+  std::string quoted = "'";
+  for (const char c : text) quoted.append(c == '\'' ? 2 : 1, c);
+  return quoted + '\'';
+}
+
+std::string spelled(const Operation& operation) {
+  if (is_user_command(operation)) return yaml_quoted(protocols::operation_text(operation));
+  if (operation.has_text_values()) return scalar_with_strings(protocols::operation_text(operation));
+  if (operation.function != Function::transaction) return protocols::operation_text(operation);
+  std::string text = "[";
+  for (const MicroOperation& part : operation.parts) {
+    text += (text.size() > 1 ? ", " : "") + part_text(part);
+  }
+  return text + "]";
+}
+
+std::string list_text(const std::vector<std::int64_t>& numbers) {
+  std::string text = "[";
+  for (const std::int64_t number : numbers) {
+    text += (text.size() > 1 ? ", " : "") + number_text(number);
+  }
+  return text + "]";
+}
+
+std::string messages_text(const MessageSelector& tokens, std::uint64_t nth) {
+  std::string text = tokens.type;
+  if (!tokens.from.empty()) text += ", from: " + tokens.from;
+  if (!tokens.to.empty()) text += ", to: " + tokens.to;
+  return text + ", nth: " + (nth == 0 ? "all" : std::to_string(nth));
+}
+
+std::string until_text(const Step& step) {
+  switch (step.until) {
+    case UntilKind::sent:
+      return "sent: " + messages_text(step.message, step.nth);
+    case UntilKind::held:
+      return "held: " + messages_text(step.message, step.nth);
+    case UntilKind::delivered:
+      return "delivered: " + messages_text(step.message, step.nth);
+    case UntilKind::failpoint:
+    case UntilKind::role:
+      break;
+  }
+  const std::string node = step.node.empty() ? "" : ", node: " + step.node;
+  if (step.until == UntilKind::role) return "role: " + step.name + node;
+  return "failpoint: " + yaml_quoted(step.name) + node + ", nth: " + std::to_string(step.nth);
+}
+
+std::string fault_step_text(const sim::PlannedFault& fault) {
+  std::string text;
+  for (const auto& [key, value] : fault.fault->fields()) text += key + ": " + value + ", ";
+  const sim::FaultSpec* row = sim::find_fault(fault.fault->kind());
+  if (fault.lasts && row != nullptr) {
+    text += std::string(row->lasts_key) + ": " + sim::duration_text(*fault.lasts) + ", ";
+  }
+  return text + "id: " + fault.id;
+}
+
+std::string command_text(const Step& step) {
+  std::string text = "operator: " + step.command.name;
+  for (const auto& [token, value] : step.command.args)
+    text += ", " + token + ": " + yaml_quoted(value);
+  return text + ", await: " + (step.is_awaited ? "true" : "false");
+}
+
+// Formats a command's expected result. Returns an empty string for the default, ok.
+std::string refusal_text(const Step& step) {
+  const std::string text = result_text(step.result);
+  return text == "ok" ? "" : ", result: " + text;
+}
+
+}  // namespace
+
+std::span<const StepSpec> step_table() { return kSteps; }
+
+std::string result_text(const ExpectedResult& result) {
+  if (result.is_any) return "any";
+  for (const std::string keyword : {"ok", "fail", "info", "any"}) {
+    if (result.value == '"' + keyword + '"') return "{ok: " + *result.value + "}";
+  }
+  if (result.type == OutcomeType::ok) return result.value.value_or("ok");
+  const std::string ending = result.type == OutcomeType::fail ? "fail" : "info";
+  return result.error ? "{" + ending + ": " + yaml_quoted(*result.error) + "}" : ending;
+}
+
+std::string comparable_text(const protocols::Value& value) {
+  const auto* list = value.get_if<protocols::Value::List>();
+  if (list != nullptr && list->empty()) return "nil";
+  const bool is_single = list != nullptr && list->size() == 1 &&
+                         list->front().get_if<protocols::Value::List>() == nullptr;
+  return (is_single ? list->front() : value).to_text();
+}
+
+std::string observed_value_text(const Operation& operation, const Outcome& outcome) {
+  if (!outcome.result.is_nil()) return comparable_text(outcome.result);
+  if (operation.function == Function::transaction) {
+    std::string text = "[";
+    for (std::size_t i = 0; i < operation.parts.size(); ++i) {
+      if (operation.parts[i].function != MicroFunction::read) continue;
+      const bool is_seen = i < outcome.parts.size() && !outcome.parts[i].empty();
+      text += text.size() > 1 ? ", " : "";
+      text += is_seen ? list_text(outcome.parts[i]) : "nil";
+    }
+    return text + "]";
+  }
+  if (!protocols::function_spec(operation).returns) return "ok";
+  if (operation.function == Function::poll) {
+    // The parser normalizes `[]` to nil, so do the same here.
+    if (outcome.parts.empty()) return "nil";
+    std::string text = "[";
+    for (const std::vector<std::int64_t>& message : outcome.parts) {
+      text += (text.size() > 1 ? ", " : "") + list_text(message);
+    }
+    return text + "]";
+  }
+  if (outcome.values.size() > 1) return list_text(outcome.values);
+  // The parser normalizes a script's `[3]` to `3`, so do the same here.
+  if (!outcome.value && !outcome.values.empty()) return number_text(outcome.values.front());
+  return outcome.value ? number_text(*outcome.value) : "nil";
+}
+
+bool matches_expected(const ExpectedResult& expected, const Operation& operation,
+                      const Outcome& outcome) {
+  if (expected.is_any) return true;
+  if (expected.type != outcome.type) return false;
+  if (expected.error && *expected.error != outcome.error) return false;
+  return !expected.value || *expected.value == observed_value_text(operation, outcome);
+}
+
+std::string step_text(const Step& step) {
+  const std::string result = ", result: " + result_text(step.result);
+  std::string text;
+  switch (step.kind) {
+    case StepKind::perform:
+    case StepKind::begin:
+      text = (step.kind == StepKind::begin ? "begin: " : "perform: ") + spelled(step.operation) +
+             ", client: " + step.client;
+      if (step.at) text = "at: " + sim::duration_text(step.at->time_since_epoch()) + ", " + text;
+      if (!step.operation.through.empty()) text += ", through: " + step.operation.through;
+      if (step.kind == StepKind::perform) text += result;
+      break;
+    case StepKind::await:
+      text = "await: " + step.client;
+      text += step.client == kOperator ? refusal_text(step) : result;
+      break;
+    case StepKind::deliver:
+      text = "deliver: " + messages_text(step.message, step.nth);
+      break;
+    case StepKind::until:
+      text = "until: {" + until_text(step) + "}";
+      break;
+    case StepKind::wait:
+      text = "wait: " + sim::duration_text(step.duration);
+      break;
+    case StepKind::end:
+      text = "end: " + step.name;
+      break;
+    case StepKind::operate:
+      text = command_text(step) + refusal_text(step);
+      break;
+    case StepKind::fault:
+      text = fault_step_text(step.fault);
+      break;
+  }
+  return "{" + text + "}";
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,350 @@
+#include "tools/core/session/detailed_run.hpp"
+
+#include <algorithm>
+#include <functional>
+#include <nlohmann/json.hpp>
+
+#include "tools/analysis/shrink/counterexample_file.hpp"
+#include "tools/analysis/failure/minimal_run.hpp"
+#include "tools/core/crash/watchdog.hpp"
+#include "tools/backends/servers/deployment_protocol.hpp"
+#include "tools/backends/servers/program_files.hpp"
+#include "tools/backends/maelstrom/exec_protocol.hpp"
+#include "tools/analysis/shrink/counterexample_text.hpp"
+#include "tools/analysis/html/run_report_html.hpp"
+#include "tools/core/report/run_report.hpp"
+#include "tools/core/report/violation_context.hpp"
+#include "tools/core/run/crash_codes.hpp"
+#include "tools/core/scenario/print.hpp"
+#include "tools/core/support/atomic_file.hpp"
+#include "tools/core/support/numbers.hpp"
+#include "tools/core/support/suggest.hpp"
+#include "tools/core/support/usage_error.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+constexpr std::uint64_t kKeptEventsMax = 4'000'000;  // more would fill the disk
+
+std::string last_line_of(const RunRecord& record) {
+  const std::uint64_t passed = record.expected ? 1 : 0;
+  return counts_line(passed, 1 - passed, 0);
+}
+
+// Returns the check result for a regression that did not fail, i.e. one that is fixed or stale.
+CheckResult check_of(const RegressionResult& replay) {
+  CheckResult check;
+  check.name = "trigger";
+  const std::string reached = grouped(replay.reached) + " of " + counted(replay.runs, "run");
+  if (replay.regression_status == RegressionStatus::fixed) {
+    check.summary = "reached by " + reached;
+    check.evidence = replay.reached;
+    return check;
+  }
+  check.verdict = RunVerdict::inconclusive;
+  check.code = "EVD006";
+  check.title = "this regression can no longer detect the failure: " + replay.missing + "; of " +
+                counted(replay.runs, "run") + " near it, " + grouped(replay.reached) +
+                " reached that state and passed";
+  return check;
+}
+
+// Saves the run. `report_text` is the report without its summary line.
+void write_folder(RunSession& session, RunFolder& folder, const ValidatedScenario& validated,
+                  const RunRecord& record, const checkers::History* history,
+                  const std::string& report_text, bool is_newest) {
+  const std::filesystem::path announced = folder.path();
+  folder.keep({record, history, session.arguments(), validated.file,
+               for_terminal(session.style(), report_text) + last_line_of(record)},
+              is_newest);
+  if (!folder.error().empty()) {
+    session.warn(folder.error() + "; the verdict is not affected");
+  } else if (folder.path() != announced) {
+    session.warn("the run is kept in " + folder.path().string() + ": another run now occupies " +
+                 announced.string());
+  }
+}
+
+}  // namespace
+
+DetailedRun::DetailedRun(RunSession& session, const ValidatedScenario& validated,
+                         std::uint64_t seed, bool lists_decisions, sim::StackPool& stacks)
+    : session_(session),
+      validated_(validated),
+      stacks_(stacks),
+      requested_{seed, session.flags().overrides, false, lists_decisions, true},
+      run_(execute_run(validated, requested_, stacks)) {
+  requested_.decisions = false;
+}
+
+void DetailedRun::conclude(const RegressionResult& replay) {
+  RunResult& result = run_.result;
+  result.regression_status = replay.regression_status;
+  if (replay.is_variation) {
+    result.warnings.push_back("the saved run passes after an edit, but this similar run fails");
+  }
+  const protocols::Settings& settings = validated_.scenario.settings;
+  if (validated_.scenario.protocol == kDeployment && settings.contains(kBinariesSetting)) {
+    const std::string changed =
+        changed_binaries_text(Json::parse(settings.at(kBinariesSetting)), settings);
+    if (!changed.empty()) {
+      result.warnings.push_back("EVD022: changed since the failure was kept: " + changed +
+                                "; if that is intended, update or remove guards.binaries");
+    }
+  }
+  if (replay.regression_status != RegressionStatus::fails) {
+    // the check added below covers all runs
+    std::erase_if(result.checks, [](const CheckResult& check) {
+      return check.verdict == RunVerdict::inconclusive;
+    });
+    result.checks.push_back(check_of(replay));
+    result.verdict = result.checks.back().verdict;
+    result.failure.reset();  // e.g. a script that diverged
+  }
+  const std::int64_t wall_ns = run_.record.wall_ns;
+  run_.record = record_of(validated_.scenario, result);
+  run_.record.wall_ns = wall_ns;
+}
+
+std::uint64_t DetailedRun::trace_again(bool keeps_events) {
+  if (!keeps_events) return retrace(validated_, requested_, run_.result, nullptr, stacks_);
+  folder_->begin_events();
+  traced_ = empty_traced_run(validated_, run_.result);
+  const OnEvent keep = std::bind_front(&RunFolder::add_event, &*folder_);
+  const std::uint64_t digest =
+      runs_untraced_programs(validated_.scenario)
+          ? replay_stored_events(run_.result, keep, &*traced_)
+          : retrace(validated_, requested_, run_.result, keep, stacks_, &*traced_);
+  const bool was_cut_short = Watchdog::interrupted() != 0;
+  if (!folder_->finish_events(digest, was_cut_short) && !was_cut_short) {
+    session_.warn("no space to save the run's events; " + sim_command("trace") +
+                  " regenerates them");
+  }
+  return digest;
+}
+
+void DetailedRun::rerun(bool keeps_events) {
+  if (runs_untraced_programs(validated_.scenario)) {
+    // Its events were kept, and it was repeated already.
+    if (keeps_events && !passed()) trace_again(true);
+    return;
+  }
+  const bool is_server_failure =
+      validated_.scenario.protocol == kDeployment && record().verdict != RunVerdict::pass;
+  const bool is_same = passed() && !is_server_failure
+                           ? is_repeatable(validated_, requested_, run_.result, stacks_)
+                           : trace_again(keeps_events) == run_.result.digest;
+  if (is_same || Watchdog::interrupted()) return;
+  mark_nondeterministic(validated_, requested_, run_, stacks_);
+  if (keeps_events) run_.record.digest = run_.result.digest = trace_again(true);
+}
+
+void DetailedRun::confirm_failure() {
+  const bool has_failed = record().verdict > RunVerdict::inconclusive;
+  const bool is_traced = runs_external_programs(validated_.scenario.protocol) &&
+                         !runs_untraced_programs(validated_.scenario);
+  if (!is_traced || !has_failed || record().code == kNondeterministicCode) return;
+  if (trace_again(false) == run_.result.digest || Watchdog::interrupted()) return;
+  mark_nondeterministic(validated_, requested_, run_, stacks_);
+}
+
+void DetailedRun::sample_determinism() {
+  if (runs_untraced_programs(validated_.scenario)) return check_determinism();
+  const bool is_external = runs_external_programs(validated_.scenario.protocol);
+  if (is_external && record().verdict > RunVerdict::inconclusive) return;  // see confirm_failure()
+  if (is_repeatable(validated_, requested_, run_.result, stacks_) || Watchdog::interrupted())
+    return;
+  mark_nondeterministic(validated_, requested_, run_, stacks_);
+}
+
+void DetailedRun::examine(ExamineOptions examine_options) {
+  if (examine_options.saves) {
+    folder_.emplace(session_.flags().runs_dir, validated_.scenario, requested_.seed,
+                    requested_.overrides);
+  }
+  check_determinism();
+  if (!examine_options.reruns) confirm_failure();
+  if (examine_options.reruns) {
+    rerun(examine_options.saves && run_.result.event_count <= kKeptEventsMax);
+    find_causes(validated_, requested_, run_, stacks_);
+    find_waits(validated_, requested_, run_, stacks_);
+  }
+  classify_histories(validated_, run_);
+}
+
+std::vector<FaultAttribution> DetailedRun::attributions() {
+  const RunResult& result = run_.result;
+  const bool has_time = !session_.is_interrupted() && !Watchdog::interrupted();
+  const bool has_few = result.faults.size() <= attributed_faults_max(validated_.scenario);
+  const bool is_wanted = is_shrinkable(record()) && has_time && has_few;
+  if (!is_wanted || is_nondeterministic()) return {};
+  RunOptions options;
+  options.seed = result.seed;
+  options.overrides = requested_.overrides;
+  options.stacks = &stacks_;
+  std::vector<FaultAttribution> attributions =
+      blame_faults(validated_.scenario, *validated_.spec, result, options);
+  if (Watchdog::interrupted()) attributions.clear();  // some of the reruns were interrupted
+  return attributions;
+}
+
+// Shrinks a failure automatically, within a small budget.
+void DetailedRun::find_counterexample() {
+  const bool has_time = !session_.is_interrupted() && !Watchdog::interrupted();
+  const bool is_small = run_.result.regression_status != RegressionStatus::none;
+  if (runs_external_programs(validated_.scenario.protocol))
+    return;  // external programs are too slow
+  if (!is_quickly_shrinkable(record()) || !has_time || is_small) return;
+  // `sim shrink` searches for longer, so its file is replaced only by a better one.
+  std::optional<Scenario> known;
+  if (folder_)
+    known = read_counterexample_file(folder_->path() / kCounterexampleFile, *validated_.spec);
+  counterexample_ =
+      quick_shrink(single_run_scenario(validated_.scenario, requested_.seed, requested_.overrides),
+                   *validated_.spec, run_.record, known);
+  if (!counterexample_ || !folder_ ||
+      (known && known->resolved == resolved_text(counterexample_->scenario)))
+    return;
+  folder_->add_file(kCounterexampleFile,
+                    counterexample_file_text(*counterexample_, *validated_.spec));
+}
+
+std::string DetailedRun::report_text(const Style& style,
+                                     const std::vector<FaultAttribution>& attributions) const {
+  std::vector<NextCommand> commands;
+  if (!passed()) {
+    const bool is_kept = folder_ && folder_->error().empty();
+    if (is_kept) {
+      commands.push_back({"diagram", session_.saved_run_command("open", folder_->reference())});
+      commands.push_back({"replay", session_.saved_run_command("replay", folder_->reference())});
+    }
+    commands.push_back(
+        {"again", session_.rerun_command(validated_, {requested_.seed, requested_.seed})});
+    if (is_kept && counterexample_) {
+      commands.push_back(
+          {"smaller", sim_command("run ") + (folder_->path() / kCounterexampleFile).string()});
+    }
+    if (is_kept && validated_.fuzzer && is_shrinkable(record())) {
+      commands.push_back({"shrink", session_.saved_run_command("shrink", folder_->reference())});
+      commands.push_back({"keep", session_.saved_run_command("keep", folder_->reference())});
+    } else if (is_kept && runs_external_programs(validated_.scenario.protocol) &&
+               !is_nondeterministic() && record().verdict == RunVerdict::violation) {
+      commands.push_back({"smaller", session_.saved_run_command("shrink", folder_->reference())});
+    }
+    if (is_kept && record().crash) {
+      commands.push_back(
+          {"debug", session_.saved_run_command("replay --gdb", folder_->reference())});
+    }
+    if (is_kept) commands.push_back({"files", folder_->path().string()});
+  }
+  return run_report({style, validated_.scenario, run_.result, run_.record, attributions, commands,
+                     counterexample_ ? counterexample_text(*counterexample_) : ""});
+}
+
+// Writes the diagram to the directory of a run that did not pass, and to the `--diagram` path if
+// requested.
+void DetailedRun::draw(const std::string& report_text, bool is_shown) {
+  const bool is_wanted = is_shown && session_.flags().diagram;
+  if (!traced_ && is_wanted) traced_ = traced(validated_, requested_, run_.result, stacks_);
+  if (!traced_ || Watchdog::interrupted()) return;
+  const MinimalRun minimal(validated_, counterexample_, stacks_);
+  const std::string diagram = run_report_html(
+      {validated_.scenario, *validated_.spec, run_.result, run_.record, traced_->space_time,
+       session_.rerun_command(validated_, {requested_.seed, requested_.seed}), report_text,
+       counterexample_ ? &*counterexample_ : nullptr, traced_->counts, minimal.get()});
+  if (folder_) folder_->add_file(kHtmlReportFile, diagram);
+  if (!is_wanted) return;
+  const std::string problem = write_file_atomically(*session_.flags().diagram, diagram);
+  session_.report_diagram(problem);
+}
+
+void DetailedRun::print_outcome(bool is_shown) {
+  if (is_shown && session_.is_human() && !session_.flags().quiet) find_counterexample();
+  const std::vector<FaultAttribution> needed =
+      is_shown && !counterexample_ ? attributions() : std::vector<FaultAttribution>();
+  for (std::size_t i = 0; i < needed.size(); ++i) run_.record.faults[i].needed = needed[i].needed;
+  if (is_shown && session_.is_human()) {
+    session_.show(session_.flags().quiet
+                      ? header_text(session_.style(), validated_.scenario, run_.record) +
+                            warnings_text(session_.style(), run_.record)
+                      : report_text(session_.style(), needed));
+  }
+  if (!is_shown && !folder_) return;
+  const std::string plain = report_text(session_.plain_style(), needed);
+  if (is_shown) session_.explain(plain);
+  draw(plain, is_shown);
+  if (!folder_) return;
+  for (const protocols::NodeLog& log : run_.result.logs) {
+    if (!log.text.empty()) folder_->add_file(log.node + ".log", log.text);
+  }
+  const checkers::History* history = run_.result.streamed_report ? nullptr : &run_.result.history;
+  write_folder(session_, *folder_, validated_, run_.record, history, plain, is_shown);
+  if (!passed() && run_.result.event_count > kKeptEventsMax) {
+    session_.warn("seed " + std::to_string(requested_.seed) + " had " +
+                  grouped(run_.result.event_count) + " events, more than are kept; " +
+                  sim_command("trace") + " regenerates them");
+  }
+}
+
+void save_record(RunSession& session, const ValidatedScenario& validated, const RunRecord& record,
+                 const std::string& report_text) {
+  if (session.flags().keep == Keep::none) return;
+  RunFolder folder(session.flags().runs_dir, validated.scenario, record.seed,
+                   session.flags().overrides);
+  write_folder(session, folder, validated, record, nullptr, report_text, record.died);
+}
+
+void report_crashed_run(RunSession& session, const ValidatedScenario& validated,
+                        const RunRecord& record, SeedRange sweep) {
+  const std::string lead = record.code.empty() ? "  " : "error[" + record.code + "]: ";
+  // Such a failure needs the seeds that ran before it, in one process.
+  const std::string again = record.code == kSurvivingStateCode
+                                ? session.rerun_command(validated, sweep) + " -j 1"
+                                : session.rerun_command(validated, {record.seed, record.seed});
+  const auto report_text = [&](const Style& style) {
+    return header_text(style, validated.scenario, record) + '\n' + hanging(lead, record.title) +
+           "\n  " + padded("again", 9) + again + '\n';
+  };
+  if (session.is_human()) session.show(report_text(session.style()));
+  const std::string plain = report_text(session.plain_style());
+  session.explain(plain);
+  save_record(session, validated, record, plain);
+}
+
+bool accept_overrides(RunSession& session, const ValidatedScenario& validated,
+                      const RunRecord& record) {
+  if (record.bad_overrides.empty()) return true;
+  const Style style =
+      style_for(session.env(), session.flags().color, session.env().err_is_terminal);
+  for (const RunRecord::BadOverride& bad : record.bad_overrides) {
+    const bool by_flag = session.flags().overrides.count(bad.name) != 0;
+    report_usage_error({"CLI009", "the override " + bad.name + '=' + bad.value +
+                                      (by_flag ? "" : " of " + validated.file) +
+                                      " cannot be read: expected " + bad.expected},
+                       "", style, session.env());
+    session.end_with(by_flag ? ExitCode::usage : ExitCode::invalid_file);
+  }
+  return false;
+}
+
+void warn_about_unused_overrides(RunSession& session, const ValidatedScenario& validated,
+                                 std::uint64_t seed, const std::vector<std::string>& unused,
+                                 sim::StackPool& stacks) {
+  if (unused.empty() || Watchdog::interrupted()) return;
+  std::vector<std::string> asked;
+  const FinishedRun listed =
+      execute_run(validated, {seed, session.flags().overrides, false, true}, stacks);
+  for (const sim::DecisionRecord& decision : listed.result.decisions)
+    asked.push_back(decision.name);
+  for (const std::string& name : unused) {
+    const std::string meant = nearest_or_completion(name, asked);
+    const std::string text =
+        "the override \"" + name + "\" matched no decision in " + validated.scenario.name +
+        (meant.empty() ? "; " + sim_command("run --decisions") + " lists the names"
+                       : did_you_mean(meant));
+    session.warn(text);
+    session.record_warnings("  warning: " + text + '\n');
+  }
+}
+
+}  // namespace ordeal::tools

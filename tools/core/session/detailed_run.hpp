@@ -1,0 +1,97 @@
+#pragma once
+// Examines a single run in detail, prints its report and saves it to a run directory.
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "tools/core/session/execute_run.hpp"
+#include "tools/core/session/run_session.hpp"
+#include "tools/analysis/html/space_time.hpp"
+#include "tools/core/sweep/fault_attribution.hpp"
+#include "tools/analysis/shrink/regression.hpp"
+#include "tools/analysis/shrink/shrink.hpp"
+#include "tools/core/store/run_folder.hpp"
+
+namespace ordeal::tools {
+
+class DetailedRun {
+ public:
+  /// Executes the run. `session`, `validated` and `stacks` must outlive this object.
+  DetailedRun(RunSession& session, const ValidatedScenario& validated, std::uint64_t seed,
+              bool lists_decisions, sim::StackPool& stacks);
+
+  const RunResult& result() const { return run_.result; }
+  const RunRecord& record() const { return run_.record; }
+  /// Returns true if the run passed and was expected to pass.
+  bool passed() const { return record().expected && record().verdict == RunVerdict::pass; }
+
+  /// Applies a regression's status (failing, fixed or stale) to this run's result.
+  void conclude(const RegressionResult& replay);
+
+  /// See check_exec_determinism(). examine() includes this.
+  void check_determinism() { check_exec_determinism(validated_, requested_, run_, stacks_); }
+
+  /// Repeats a failed run of unmodified servers, and marks it as broken if the traces differ. Does
+  /// nothing for other runs. examine() includes this.
+  void confirm_failure();
+
+  /// Repeats a run, and marks it as broken if the traces differ. For untraced programs, this is
+  /// check_determinism().
+  void sample_determinism();
+
+  /// Selects how much work `examine()` does.
+  struct ExamineOptions {
+    bool reruns;  ///< rerun to check determinism and to find the causes of a failure
+    bool saves;   ///< save the run; includes the events of a failure if `reruns`
+  };
+  /// Gathers the details beyond the verdict that the report, the record and the run directory need.
+  void examine(ExamineOptions examine_options);
+  /// Prints the report if `is_shown`, and writes the run directory if the run is to be saved. The
+  /// report of a violation includes a minimal counterexample or, failing that, says which faults
+  /// were necessary. The latter takes one extra run per fault and is also stored in the record.
+  void print_outcome(bool is_shown);
+
+ private:
+  bool is_nondeterministic() const {
+    return result().determinism == protocols::Determinism::nondeterministic;
+  }
+  std::uint64_t trace_again(bool keeps_events);
+  void rerun(bool keeps_events);
+  std::vector<FaultAttribution> attributions();
+  void find_counterexample();
+  std::string report_text(const Style& style,
+                          const std::vector<FaultAttribution>& attributions) const;
+  void draw(const std::string& report_text, bool is_shown);
+
+  RunSession& session_;
+  const ValidatedScenario& validated_;
+  sim::StackPool& stacks_;
+  ExecuteOptions requested_;
+  FinishedRun run_;
+  std::optional<RunFolder> folder_;
+  std::optional<ShrinkResult> counterexample_;
+  std::optional<TracedRun> traced_;
+};
+
+/// Saves a run for which only a record is available, either because its process died or because a
+/// sweep in progress defers the other files.
+void save_record(RunSession& session, const ValidatedScenario& validated, const RunRecord& record,
+                 const std::string& report_text);
+
+/// Reports and saves a run for which only a record is available. `sweep` has the seeds of its
+/// sweep.
+void report_crashed_run(RunSession& session, const ValidatedScenario& validated,
+                        const RunRecord& record, SeedRange sweep);
+
+/// Prints an error for each override in `record` whose value could not be parsed. Returns false if
+/// there was any, in which case the run must not be counted.
+bool accept_overrides(RunSession& session, const ValidatedScenario& validated,
+                      const RunRecord& record);
+/// Warns about each override in `unused`, which no run consulted. Reruns `seed` to list the
+/// decision names and suggest a spelling.
+void warn_about_unused_overrides(RunSession& session, const ValidatedScenario& validated,
+                                 std::uint64_t seed, const std::vector<std::string>& unused,
+                                 sim::StackPool& stacks);
+
+}  // namespace ordeal::tools

@@ -1,0 +1,100 @@
+#pragma once
+// Executes timed, interruptible runs for the subcommands. A run is a deterministic function of its
+// arguments, so details that are needed later are obtained by running it again instead of being
+// kept in memory.
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "tools/core/session/validated_scenario.hpp"
+#include "tools/analysis/html/space_time.hpp"
+#include "tools/core/run/run.hpp"
+#include "tools/core/run/run_metrics.hpp"
+#include "tools/core/run/run_record.hpp"
+
+namespace ordeal::tools {
+
+struct FinishedRun {
+  RunResult result;
+  RunRecord record;
+};
+
+/// The options of one run.
+struct ExecuteOptions {
+  std::uint64_t seed = 1;
+  sim::Overrides overrides;
+  bool events = false;  ///< retain all trace events, for causal analysis
+  /// Whether to list the run's decisions in its result.
+  bool decisions = false;
+  bool is_reported = false;  ///< whether a failure will be shown, with a sanitizer's full report
+};
+
+/// The data collected from a run's events for its diagram.
+struct TracedRun {
+  SpaceTime space_time;
+  EventCounts counts;
+};
+
+/// Runs the scenario once with `run_guarded()` and measures the wall-clock time. Passes each
+/// event to `on_event`, if set.
+FinishedRun execute_run(const ValidatedScenario& validated, const ExecuteOptions& requested,
+                        sim::StackPool& stacks, const OnEvent& on_event = nullptr);
+
+/// Repeats the run that produced `result` for its trace only, without computing a verdict, and
+/// returns the digest. Passes each event to `on_event`, if set, and adds it to `traced`, if not
+/// null.
+std::uint64_t retrace(const ValidatedScenario& validated, const ExecuteOptions& requested,
+                      const RunResult& result, const OnEvent& on_event, sim::StackPool& stacks,
+                      TracedRun* traced = nullptr);
+
+/// Like `retrace()`, but uses the events stored in `result`. For nondeterministic runs, which
+/// cannot be repeated.
+std::uint64_t replay_stored_events(const RunResult& result, const OnEvent& on_event,
+                                   TracedRun* traced);
+
+/// Collects the diagram data of a run with `retrace()` or `replay_stored_events()`.
+/// REQUIRES: `result` came from a run with the same `validated` and `requested`.
+TracedRun traced(const ValidatedScenario& validated, const ExecuteOptions& requested,
+                 const RunResult& result, sim::StackPool& stacks);
+
+/// Returns an empty `TracedRun`, ready to receive the events of the run that produced `result`.
+TracedRun empty_traced_run(const ValidatedScenario& validated, const RunResult& result);
+
+/// Checks determinism by repeating the run. Returns true if the digests match. Of a run that takes
+/// more than a few seconds, only the first quarter is repeated.
+bool is_repeatable(const ValidatedScenario& validated, const ExecuteOptions& requested,
+                   const RunResult& result, sim::StackPool& stacks);
+
+/// Returns true if the nodes run exec programs without the tracer.
+bool runs_untraced_programs(const Scenario& scenario);
+
+/// Repeats a run of exec programs whose determinism is `unchecked`; does nothing for other runs.
+/// The run becomes `lockstep` if every repetition has the same trace. Otherwise it becomes
+/// `nondeterministic`, with a warning that shows the first differing event. The verdict does not
+/// change.
+void check_exec_determinism(const ValidatedScenario& validated, const ExecuteOptions& requested,
+                            FinishedRun& run, sim::StackPool& stacks);
+
+/// Marks `run` as broken after a rerun produced a different digest. The failure message names the
+/// first event that differs between two further runs.
+void mark_nondeterministic(const ValidatedScenario& validated, const ExecuteOptions& requested,
+                           FinishedRun& run, sim::StackPool& stacks);
+
+/// Finds the strongest consistency models that the run's histories satisfy and the weakest that
+/// they violate, and adds them to the result and the record.
+void classify_histories(const ValidatedScenario& validated, FinishedRun& run);
+
+/// If a property or a crash determines the verdict, stores the chain of events that led to it in
+/// `run.result.causes`, for the report. For unmodified servers, whose events have no
+/// such chains, adds their logs and connections to the diagnostics instead. May rerun the scenario.
+void find_causes(const ValidatedScenario& validated, const ExecuteOptions& requested,
+                 FinishedRun& run, sim::StackPool& stacks);
+
+/// If the verdict is due to an outage or a violated `eventually` property, finds the wait-for
+/// relations between nodes during that period and adds them to the result and the record. May rerun
+/// the scenario.
+void find_waits(const ValidatedScenario& validated, const ExecuteOptions& requested,
+                FinishedRun& run, sim::StackPool& stacks);
+
+}  // namespace ordeal::tools

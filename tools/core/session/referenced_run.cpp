@@ -1,0 +1,129 @@
+#include "tools/core/session/referenced_run.hpp"
+
+#include <cstdio>
+#include <cstdlib>
+#include <filesystem>
+
+#include "tools/core/crash/watchdog.hpp"
+#include "tools/core/scenario/find_scenario.hpp"
+#include "tools/core/store/run_reference.hpp"
+
+namespace ordeal::tools {
+
+namespace {
+
+void report_no_run(const std::string& problem, const Style& style, Environment& env) {
+  env.err << list_item_line(style.painted(Tint::bad, "error[RUN001]:") + ' ', problem);
+}
+
+// Prints a note if several saved runs share the name. The name resolves to the first, so that the
+// commands in that run's report remain valid.
+void report_ambiguous_reference(const std::string& text, const RunReference& reference,
+                                Environment& env) {
+  if (reference.matching_runs < 2) return;
+  env.err << list_item_line("note: ", "of " + std::to_string(reference.matching_runs) +
+                                          " runs that are kept as " + text +
+                                          " this is the first; @last is the newest of all");
+}
+
+}  // namespace
+
+void exit_on_stall(const sim::Failure& failure) {
+  const std::string text = "error: " + failure.text() + '\n';
+  std::fwrite(text.data(), 1, text.size(), stderr);
+  std::fflush(stderr);
+  std::_Exit(Watchdog::kExitBroken);
+}
+
+std::string runs_folder(const std::optional<std::string>& flag, const Environment& env) {
+  if (flag) return *flag;
+  return env.has("SIM_RUNS_DIR") ? *env.variable("SIM_RUNS_DIR") : "runs";
+}
+
+std::optional<NamedFile> named_file(const std::string& argument, const std::string& runs,
+                                    const std::string& file_name, Environment& env) {
+  std::error_code ignored;
+  const bool is_there = std::filesystem::exists(argument, ignored);
+  const bool is_run =
+      std::filesystem::exists(std::filesystem::path(argument) / "run.json", ignored);
+  if (!is_run && (is_there || argument.find('@') == std::string::npos))
+    return NamedFile{argument, {}};
+  std::string problem;
+  const auto reference = find_reference(argument, runs, env.shared, problem);
+  if (!reference) {
+    report_no_run(problem, style_for(env, "auto", env.err_is_terminal), env);
+    return std::nullopt;
+  }
+  report_ambiguous_reference(argument, *reference, env);
+  if (reference->folder.empty()) return NamedFile{reference->scenario_file, reference->seed};
+  return NamedFile{(reference->folder / file_name).string(), {}};
+}
+
+std::optional<NamedScenarios> named_scenarios(const std::vector<std::string>& arguments,
+                                              const std::string& runs, Environment& env) {
+  NamedScenarios named;
+  for (const std::string& argument : arguments) {
+    const auto file = named_file(argument, runs, "scenario.yaml", env);
+    if (!file) return std::nullopt;
+    std::error_code ignored;
+    if (!std::filesystem::is_directory(file->file, ignored)) {
+      named.files.push_back(*file);
+      continue;
+    }
+    const std::vector<std::filesystem::path> below = list_scenario_files(file->file);
+    for (const std::filesystem::path& path : below) named.files.push_back({path.string(), {}});
+    if (below.empty()) named.empty_folders.push_back(file->file);
+  }
+  return named;
+}
+
+std::string empty_folder_text(const std::string& folder) {
+  return "there is no scenario below " + folder + (folder.ends_with('/') ? "" : "/");
+}
+
+std::optional<ReferencedRun> referenced_run(const std::string& text,
+                                            const std::optional<std::string>& runs_dir,
+                                            const std::string& color,
+                                            const std::vector<protocols::ProtocolSpec>& specs,
+                                            Environment& env, ExitCode& exit,
+                                            const std::vector<std::string>& sets) {
+  const std::filesystem::path runs = runs_folder(runs_dir, env);
+  std::string problem;
+  ReferencedRun run;
+  const auto reference = find_reference(text, runs, env.shared, problem);
+  std::string file = reference ? reference->scenario_file : "";
+  if (reference && !reference->folder.empty()) {
+    run.stored = read_run(reference->folder, problem);
+    if (run.stored) file = run.stored->scenario_yaml().string();
+  }
+  if (!reference || (!reference->folder.empty() && !run.stored)) {
+    report_no_run(problem, style_for(env, color, env.err_is_terminal), env);
+    exit = reference ? ExitCode::invalid_file : ExitCode::not_found;
+    return std::nullopt;
+  }
+  report_ambiguous_reference(text, *reference, env);
+  const ValidatedScenarios validated =
+      read_scenarios({file}, sets, specs, env, color, "nothing was run");
+  exit = validated.exit;
+  if (validated.exit != ExitCode::ok) return std::nullopt;
+  run.scenario = validated.scenarios.front();
+  const Scenario& scenario = run.scenario.scenario;
+  run.seed = reference->seed.value_or(scenario.seeds.first);
+  if (run.stored && sets.empty()) return run;
+  const std::filesystem::path folder =
+      run_folder(runs, single_run_scenario(scenario, run.seed, {}));
+  run.stored = read_run(folder, problem);
+  run.differs_from_saved =
+      !run.stored && std::filesystem::exists(folder.parent_path() / std::to_string(run.seed));
+  return run;
+}
+
+void warn_if_digest_differs(const ReferencedRun& run, std::uint64_t digest, Environment& env) {
+  if (!run.stored || run.stored->digest == digest) return;
+  const Style style = style_for(env, "auto", env.err_is_terminal);
+  env.err << list_item_line(style.painted(Tint::doubt, "warning:") + ' ',
+                            "this is not the trace of the saved run; " + sim_command("replay") +
+                                " shows where they diverge");
+}
+
+}  // namespace ordeal::tools

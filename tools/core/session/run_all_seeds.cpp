@@ -1,0 +1,338 @@
+#include <algorithm>
+#include <chrono>
+#include <map>
+
+#include "tools/core/session/crash_handler.hpp"
+#include "tools/core/session/detailed_run.hpp"
+#include "tools/analysis/fuzz/fuzz_coverage.hpp"
+#include "tools/core/session/progress.hpp"
+#include "tools/core/session/run_seeds.hpp"
+#include "tools/core/crash/watchdog.hpp"
+#include "tools/backends/servers/deployment_protocol.hpp"
+#include "tools/core/report/run_report.hpp"
+#include "tools/core/scenario/fields.hpp"
+#include "tools/core/sweep/sweep.hpp"
+#include "tools/core/support/numbers.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+constexpr std::uint64_t kKeptOfAKind = 3;  // runs saved per kind of failure
+// One seed in this many is run twice, which costs 3% of the time.
+constexpr std::uint64_t kDeterminismSampleEvery = 32;
+
+// The state of a sweep over one scenario's seeds.
+class SweepRunner {
+ public:
+  SweepRunner(RunSession& session, const ValidatedScenario& validated, const SeedChoice& seeds)
+      : session_(session),
+        validated_(validated),
+        seeds_(seeds),
+        origin_(session.origin_of(validated.scenario)),
+        stacks_(validated.scenario.stack_size),
+        summary_(validated.scenario, seeds.range.first, seeds.range.last),
+        progress_(session.env(), session.flags().progress, session.style().color,
+                  validated.scenario.name, summary_.planned(), seeds.until) {
+    for (const auto& [name, value] : session.flags().overrides) unused_.push_back(name);
+    if (validated.fuzzer) summary_.expect_fuzzing(reachable_by(*validated.fuzzer));
+    if (!session.flags().results.empty() && !session.shard_results().has(origin_)) {
+      session.warn("--results has no run of " + validated.scenario.name +
+                   " in its current form: all seeds are run again");
+    }
+  }
+
+  void go() {
+    crash_context() = {&session_, &validated_, &summary_};
+    sweep_ = sweep_options();
+    const std::vector<std::uint64_t> merged = session_.timed_results(validated_.scenario);
+    const SweepEnd end = merged.empty() ? run_sweep(sweep_) : merge(merged);
+    if (end == SweepEnd::interrupted) session_.interrupt(Watchdog::interrupted());
+    progress_.finish();
+    if (session_.flags().shard) return session_.commit();
+    if (!refused_) conclude(end == SweepEnd::interrupted);
+  }
+
+ private:
+  SweepOptions sweep_options() {
+    SweepOptions many;
+    many.first = seeds_.range.first;
+    many.last = seeds_.range.last;
+    many.stride = seeds_.stride;
+    many.processes = session_.flags().jobs;
+    many.until = seeds_.until;
+    many.stall_seconds = session_.flags().stall_limit(validated_.scenario);
+    many.probes = session_.flags().keep == Keep::all;  // for the logs
+    many.run = [this](std::uint64_t seed) { return run(seed); };
+    many.known = [this](std::uint64_t seed) {
+      return session_.shard_results().find(origin_, seed, seeds_.range);
+    };
+    many.repeated = [this](RunRecord& record, const WorkerDeath& death) {
+      if (record.verdict > RunVerdict::inconclusive) return;
+      const std::string text = "the process that ran it " + death.text;
+      if (!death.was_killed) return mark_unrepeatable(record, record, "it crashed");
+      session_.warn("seed " + std::to_string(record.seed) + " was repeated, because " + text);
+    };
+    many.died = [this](std::uint64_t seed, const std::string& message) {
+      return record_of_crash(validated_.scenario, seed, "the process that ran it",
+                             "the process that ran it " + message);
+    };
+    many.take = [this](const RunRecord& record) {
+      return needs_verification(record) ? take(verified(record)) : take(record);
+    };
+    many.tick = [this](std::uint64_t finished) { return tick(finished); };
+    return many;
+  }
+
+  SweepEnd merge(const std::vector<std::uint64_t>& seeds) {
+    seeds_.range = {seeds.front(), seeds.back()};
+    seeds_.until = std::chrono::steady_clock::now();
+    summary_.replan(seeds_.range);
+    for (const std::uint64_t seed : seeds) {
+      if (!sweep_.take(sweep_.known(seed).value())) return SweepEnd::enough;
+    }
+    return SweepEnd::all;
+  }
+
+  // Returns the scenario that `seed` runs. It is valid until the next call.
+  const ValidatedScenario& scenario_of(std::uint64_t seed) {
+    if (!validated_.fuzzer) return validated_;
+    crash_context().validated = &drawn_.emplace(validated_.for_seed(seed));
+    return *drawn_;
+  }
+
+  RunRecord run(std::uint64_t seed) {
+    const ValidatedScenario& own = scenario_of(seed);
+    DetailedRun run(session_, own, seed, false, stacks_);
+    const bool is_first = seed == seeds_.range.first;
+    if (is_first || sim::fold(0, seed) % kDeterminismSampleEvery == 0) run.sample_determinism();
+    if (session_.flags().keep == Keep::all && !Watchdog::interrupted()) {
+      run.examine({!run.passed(), true});
+      run.print_outcome(false);
+    } else {
+      run.confirm_failure();
+    }
+    RunRecord record = run.record();
+    if (own.fuzzer) record.coverage = reached_in(*own.fuzzer, own.scenario, run.result());
+    if (own.draws_faults()) record.fault_effects.clear();  // They cannot be summed over seeds.
+    if ((session_.is_human() || session_.flags().shard) && record.verdict == RunVerdict::pass &&
+        record.expected) {
+      record.checks.clear();  // The summary does not show them.
+      if (!validated_.scenario.each_fault) record.faults.clear();
+    }
+    return record;
+  }
+
+  // Returns true for a failure that will be reported, and that ran after others in its process. A
+  // crash has been repeated in a new process already.
+  bool needs_verification(const RunRecord& record) const {
+    const bool is_failure = record.verdict > RunVerdict::inconclusive && !record.died &&
+                            record.code != kNondeterministicCode &&
+                            record.determinism == protocols::Determinism::full;
+    const bool was_repeated = record.crash && record.crash->ends_process;
+    return is_failure && !was_repeated && record.seed != seeds_.range.first &&
+           summary_.seeds_like(record) < kKeptOfAKind;
+  }
+
+  RunRecord verified(RunRecord record) {
+    const std::optional<RunRecord> alone = run_alone(sweep_, record.seed);
+    if (alone && (alone->verdict != record.verdict || alone->code != record.code)) {
+      mark_unrepeatable(record, *alone, record.title);
+    }
+    return record;
+  }
+
+  // Replaces `record`, which failed with `title` in the sweep, because the seed gave `alone` in a
+  // new process. A second new process distinguishes surviving state from nondeterminism.
+  void mark_unrepeatable(RunRecord& record, const RunRecord& alone, const std::string& title) {
+    const std::optional<RunRecord> again = run_alone(sweep_, record.seed);
+    const bool is_state = !again || again->digest == alone.digest;
+    const std::string text =
+        "seed " + std::to_string(record.seed) + " fails in the sweep and " +
+        (alone.verdict == RunVerdict::pass ? "passes" : "ends differently") + " alone: " +
+        (is_state ? "state survives between runs. Look for static and global variables, including "
+                    "the state of rand()."
+                  : "the code under test is nondeterministic. Look for real clocks and "
+                    "uninitialized memory.") +
+        " In the sweep: " + title;
+    record = record_of_crash(validated_.scenario, record.seed, "unrepeatable", text);
+    record.code = is_state ? kSurvivingStateCode : kNondeterministicCode;
+  }
+
+  bool take(const RunRecord& record) {
+    if (!accept_overrides(session_, validated_, record)) {
+      refused_ = true;
+      return false;
+    }
+    session_.add_run(validated_, record);
+    is_unreliable_ = !runs_external_programs(validated_.scenario.protocol) &&
+                     (record.code == kSurvivingStateCode || record.code == kNondeterministicCode);
+    if (validated_.scenario.each_fault)
+      covered_ += was_injected(*validated_.scenario.each_fault, record);
+    unchecked_ += record.determinism == protocols::Determinism::unchecked;
+    const std::uint64_t of_its_kind = summary_.add(record);
+    std::erase_if(unused_, [&](const std::string& name) {
+      return !record.died &&
+             std::find(record.unused_overrides.begin(), record.unused_overrides.end(), name) ==
+                 record.unused_overrides.end();
+    });
+    const bool is_failure =
+        !record.expected && !summary_.sets_aside(record) && (record.died || !summary_.is_search());
+    const bool goes_on =
+        !summary_.is_settled() && summary_.failed() < session_.flags().failures_max;
+    if (!is_failure || of_its_kind > kKeptOfAKind) return goes_on;
+    failures_.emplace(record.seed, record);
+    // Save the record now in case this process is killed. The remaining files are written with the
+    // summary.
+    if (record.died || session_.flags().keep != Keep::all) {
+      save_record(session_, scenario_of(record.seed), record,
+                  header_text(session_.plain_style(), validated_.scenario, record));
+    }
+    return goes_on && !is_unreliable_;
+  }
+
+  bool tick(std::uint64_t finished) {
+    const std::uint64_t failures =
+        summary_.is_search() ? summary_.with(RunVerdict::violation) : summary_.failed();
+    progress_.update(finished, failures, summary_.simulated_ns());
+    const auto now = std::chrono::steady_clock::now();
+    if (now - committed_ > std::chrono::seconds(1)) {
+      session_.commit();
+      committed_ = now;
+    }
+    return !Watchdog::interrupted();
+  }
+
+  void conclude(bool interrupted) {
+    const auto wall = std::chrono::steady_clock::now() - begin_;
+    const std::int64_t wall_ns = std::chrono::duration_cast<std::chrono::nanoseconds>(wall).count();
+    Watchdog::clear_interrupt();  // let the short final report complete
+    session_.commit();
+    if (seeds_.until || summary_.failed() >= session_.flags().failures_max) summary_.stop();
+    const auto summary = [&](const Style& style) {
+      const std::string confidence = validated_.fuzzer ? fuzz_text()
+                                     : validated_.scenario.each_fault
+                                         ? covered_text()
+                                         : summary_.confidence_text(validated_.failpoints());
+      return summary_.text(style, wall_ns, interrupted) +
+             (is_unreliable_ ? "  stopped, because further results would be unreliable\n"
+                             : confidence) +
+             unchecked_text() + rerun_text();
+    };
+    if (session_.is_human()) session_.show(summary(session_.style()));
+    session_.explain(summary(session_.plain_style()));
+    session_.record_warnings(summary_.warnings_summary(session_.plain_style()));
+    show_failures();
+    if (session_.flags().keep == Keep::all && !summary_.reported_seed()) point_at_last_run();
+    if (!interrupted) {
+      warn_about_unused_overrides(session_, scenario_of(seeds_.range.first), seeds_.range.first,
+                                  unused_, stacks_);
+    }
+    session_.close(validated_, summary_);
+  }
+
+  std::string unchecked_text() const {
+    if (unchecked_ == 0) return {};
+    return "  the determinism of " + counted(unchecked_, "run") + " was not checked\n";
+  }
+
+  std::string fuzz_text() const {
+    return summary_.confidence_text({}) +
+           coverage_text(*validated_.fuzzer, summary_.fuzz_coverage());
+  }
+
+  // Returns true if every fault of the seed's combination was injected. A fault is not injected if
+  // its failpoint is reached too few times.
+  static bool was_injected(const sim::FaultEnumeration& each, const RunRecord& record) {
+    const auto affected_nodes = std::ranges::count_if(
+        record.faults, [&](const auto& fault) { return fault.id.starts_with(each.id + '/'); });
+    return affected_nodes == std::ssize(sim::combination(each, record.seed));
+  }
+  std::string covered_text() const {
+    const sim::FaultEnumeration& each = *validated_.scenario.each_fault;
+    return hanging("  covered  ", grouped(covered_) + " combinations occurred, of " +
+                                      grouped(each.combinations()) + ": " + comma_list(each.kinds) +
+                                      " of " + counted(each.nodes.size(), "node") + ", the first " +
+                                      counted(each.times, "time") + " at each of " +
+                                      counted(each.failpoints.size(), "failpoint") +
+                                      (each.pairs ? ", alone and in pairs" : ""));
+  }
+
+  // Returns the command that repeats a failed time-limited sweep, since the user did not type its
+  // seed range.
+  std::string rerun_text() const {
+    if (!seeds_.until || summary_.failed() == 0) return {};
+    return command_lines("  again    ", session_.rerun_command(validated_, summary_.range()));
+  }
+
+  // Points the latest-run link at the last seed, because workers save their runs in no particular
+  // order.
+  void point_at_last_run() {
+    if (summary_.run() == 0) return;
+    const std::uint64_t seed = seeds_.range.first + summary_.run() - 1;
+    const std::string& runs = session_.flags().runs_dir;
+    update_latest_link(runs, run_folder(runs, single_run_scenario(scenario_of(seed).scenario, seed,
+                                                                  session_.flags().overrides)));
+  }
+
+  // Prints the report of the first failure and saves the first few failures of each kind.
+  void show_failures() {
+    if (seeds_.until && summary_.failed() == 0) return;  // only expected results
+    const std::optional<std::uint64_t> shown = summary_.reported_seed();
+    std::vector<std::uint64_t> seeds;
+    if (shown && !failures_.contains(*shown)) seeds.push_back(*shown);
+    for (const auto& [seed, record] : failures_) seeds.push_back(seed);
+    const bool saves = session_.flags().keep != Keep::none;
+    // After an interrupt, spend at most five seconds on failures that are not shown. The rest keep
+    // only the records already saved.
+    const auto end = std::chrono::steady_clock::now() + std::chrono::seconds(5);
+    for (const std::uint64_t seed : seeds) {
+      const bool is_shown = seed == shown;
+      const bool is_late = session_.is_interrupted() && std::chrono::steady_clock::now() > end;
+      if (is_late && !is_shown) continue;
+      const ValidatedScenario& own = scenario_of(seed);
+      const auto failure = failures_.find(seed);
+      const RunRecord* record = failure != failures_.end() ? &failure->second : nullptr;
+      if (record != nullptr && record->died) {
+        if (is_shown) report_crashed_run(session_, own, *record, summary_.range());
+        continue;
+      }
+      if (!is_shown && session_.flags().keep == Keep::all) continue;  // already saved
+      if (!is_shown && !saves) continue;
+      DetailedRun run(session_, own, seed, false, stacks_);
+      if (Watchdog::interrupted()) return;
+      run.examine({true, saves});
+      if (record == nullptr || !run.passed()) {
+        run.print_outcome(is_shown);
+      } else if (is_shown) {  // The code is nondeterministic.
+        report_crashed_run(session_, own, *record, summary_.range());
+      }
+    }
+  }
+
+  RunSession& session_;
+  const ValidatedScenario& validated_;
+  std::optional<ValidatedScenario> drawn_;  // see scenario_of()
+  SeedChoice seeds_;
+  const RunOrigin origin_;
+  std::uint64_t covered_ = 0;    // `each_fault` combinations that occurred
+  std::uint64_t unchecked_ = 0;  // runs of untraced programs that were not repeated
+  sim::StackPool stacks_;
+  SweepSummary summary_;
+  Progress progress_;
+  std::vector<std::string> unused_;              // overrides that no run has used so far
+  std::map<std::uint64_t, RunRecord> failures_;  // by seed; the first few of each kind
+  SweepOptions sweep_;
+  bool is_unreliable_ = false;  // The last run could not be repeated.
+  bool refused_ = false;
+  std::chrono::steady_clock::time_point begin_ = std::chrono::steady_clock::now();
+  std::chrono::steady_clock::time_point committed_ = begin_;
+};
+
+}  // namespace
+
+void run_all_seeds(RunSession& session, const ValidatedScenario& validated,
+                   const SeedChoice& seeds) {
+  SweepRunner(session, validated, seeds).go();
+}
+
+}  // namespace ordeal::tools

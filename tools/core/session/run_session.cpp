@@ -1,0 +1,270 @@
+#include "tools/core/session/run_session.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <fstream>
+#include <utility>
+
+#include "sim/trace/trace.hpp"
+#include "tools/core/session/referenced_run.hpp"
+#include "tools/analysis/fuzz/fuzzer.hpp"
+#include "tools/core/store/run_folder.hpp"
+#include "tools/core/support/atomic_file.hpp"
+#include "tools/core/support/shell_quote.hpp"
+#include "tools/core/support/version.hpp"
+
+namespace ordeal::tools {
+
+std::string counts_line(std::uint64_t passed, std::uint64_t failed, std::uint64_t skipped,
+                        std::uint64_t stale, std::uint64_t inconclusive) {
+  std::string line = std::to_string(passed) + " passed, " + std::to_string(failed) + " failed";
+  if (inconclusive != 0) line += ", " + std::to_string(inconclusive) + " inconclusive";
+  if (stale != 0) line += ", " + std::to_string(stale) + " stale";
+  if (skipped != 0) line += ", " + std::to_string(skipped) + " skipped";
+  return line + '\n';
+}
+
+RunSession::RunSession(const RunFlags& flags, std::vector<std::string> arguments, Environment& env)
+    : flags_(flags),
+      arguments_(std::move(arguments)),
+      env_(env),
+      style_(style_for(env, flags.color, env.out_is_terminal)),
+      shard_writer_(env.out, flags.time.has_value()) {
+  if (flags.keep == Keep::none) return;
+  database_ =
+      std::make_unique<ResultsDatabase>(std::filesystem::path(flags.runs_dir) / kDatabaseFile);
+}
+
+void RunSession::show(const std::string& report_text) {
+  const bool is_long = std::count(report_text.begin(), report_text.end(), '\n') > 3;
+  if (shown_anything_ && (is_long || last_was_long_)) env_.out << '\n';
+  env_.out << for_terminal(style_, report_text) << std::flush;
+  shown_anything_ = true;
+  last_was_long_ = is_long;
+}
+
+void RunSession::explain(const std::string& report_text) {
+  report_ += (report_.empty() ? "" : "\n") + report_text;
+}
+
+void RunSession::warn(const std::string& text) {
+  if (!warned_.insert(text).second) return;
+  const Style style = style_for(env_, flags_.color, env_.err_is_terminal);
+  env_.err << list_item_line(style.painted(Tint::doubt, "warning:") + ' ', text);
+}
+
+void RunSession::report_diagram(const std::string& problem) {
+  has_diagram_ = true;
+  if (!problem.empty()) return warn(problem + "; the verdict is not affected");
+  if (is_human()) env_.out << command_lines("  diagram  ", *flags_.diagram) << std::flush;
+}
+
+std::string RunSession::overrides_text() const {
+  std::string text;
+  for (const auto& [name, value] : flags_.overrides) {
+    text += (text.empty() ? "" : " ") + name + '=' + value;
+  }
+  return text;
+}
+
+std::string RunSession::find_results() {
+  for (const std::string& place : flags_.results) {
+    if (std::string problem = shard_results_.add(place); !problem.empty()) return problem;
+  }
+  return "";
+}
+
+std::vector<std::uint64_t> RunSession::timed_results(const Scenario& scenario) const {
+  if (flags_.seeds) return {};
+  return shard_results_.timed_seeds(origin_of(scenario));
+}
+
+RunOrigin RunSession::origin_of(const Scenario& scenario) const {
+  return {sim::digest_text(scenario.hash), overrides_text(), sim_version()};
+}
+
+std::string RunSession::rerun_command(const ValidatedScenario& validated, SeedRange seeds) const {
+  std::string command = sim_command((validated.fuzzer ? "fuzz " : "run ") +
+                                    shell_quote(validated.file) + " --" + seeds_text(seeds));
+  sim::Overrides overrides = flags_.overrides;
+  if (const auto& fuzzer = validated.fuzzer) {
+    std::string kinds;
+    for (const std::string& kind : fuzzer->base().fault_kinds) kinds += ',' + kind;
+    if (!kinds.empty()) command += " --faults " + shell_quote(kinds.substr(1));
+    overrides.insert(fuzzer->overrides().begin(), fuzzer->overrides().end());
+  }
+  for (const std::string& set : flags_.sets) command += " --set " + shell_quote(set);
+  for (const std::string& set : validated.sets) command += " --set " + shell_quote(set);
+  for (const auto& [name, value] : overrides) {
+    command += " --override " + shell_quote(name + '=' + value);
+  }
+  if (flags_.budget) command += " --budget " + std::to_string(*flags_.budget);
+  return command;
+}
+
+std::string RunSession::saved_run_command(const std::string& verb,
+                                          const std::string& reference) const {
+  std::string command = sim_command(verb + ' ' + shell_quote(reference));
+  if (flags_.runs_dir_source == "--runs-dir")
+    command += " --runs-dir " + shell_quote(flags_.runs_dir);
+  return command;
+}
+
+void RunSession::add_to_database(const ValidatedScenario& validated, const RunRecord& record) {
+  const auto yaml = [&] {
+    return single_run_scenario(validated.for_seed(record.seed).scenario, record.seed,
+                               flags_.overrides)
+        .resolved;
+  };
+  if (!database_->has_sweep()) {
+    std::string command;
+    for (const std::string& argument : arguments_)
+      command += (command.empty() ? "" : " ") + shell_quote(argument);
+    database_->begin_sweep({validated.scenario.name, validated.scenario.hash, overrides_text(),
+                            command, validated.fuzzer ? "" : yaml()});
+  }
+  database_->add(record, yaml);
+}
+
+void RunSession::add_run(const ValidatedScenario& validated, const RunRecord& record,
+                         const Json& decisions) {
+  if (database_) add_to_database(validated, record);
+  if (is_human()) return;
+  if (flags_.shard) {
+    return shard_writer_.add(origin_of(validated.scenario), record,
+                             validated.scenario.each_fault.has_value());
+  }
+  Json json = to_json(record);
+  if (!decisions.is_null()) json["decisions"] = decisions;
+  if (flags_.format == Format::jsonl) {
+    add_origin(origin_of(validated.scenario), json);
+    env_.out << compact_json(json) << '\n';
+  } else {
+    runs_.push_back(std::move(json));
+  }
+}
+
+TestCase& RunSession::add_case(const ValidatedScenario& validated, TestCase::Status status) {
+  const std::filesystem::path file = validated.scenario.location.file;
+  const std::string folder = file.lexically_normal().parent_path().filename().string();
+  const auto now = std::chrono::steady_clock::now();
+  TestCase& test = cases_.emplace_back();
+  test.folder = folder.empty() ? validated.scenario.protocol : folder;
+  test.name = validated.scenario.name;
+  test.file = file.string();
+  test.status = status;
+  test.wall_ns = std::chrono::duration_cast<std::chrono::nanoseconds>(now - opened_).count();
+  test.report_text = std::exchange(report_, {});
+  test.warnings = std::exchange(warnings_, {});
+  opened_ = now;
+  return test;
+}
+
+void RunSession::skip(const ValidatedScenario& validated, std::uint64_t runs) {
+  skipped_ += std::min(runs, UINT64_MAX - skipped_);
+  add_case(validated, TestCase::Status::skipped);
+}
+
+void RunSession::close(const ValidatedScenario& validated, const SweepSummary& summary) {
+  if (database_) database_->end_sweep();
+  using Status = TestCase::Status;
+  Status status = summary.has_violation() ? Status::failed : Status::error;
+  if (summary.failed() == 0 && is_interrupted()) status = Status::skipped;
+  if (summary.failed() + summary.skipped() + summary.stale() == 0 && !summary.has_inconclusive())
+    status = Status::passed;
+  TestCase& test = add_case(validated, status);
+  test.seeds = summary.run();
+  test.checks = summary.checks();
+  for (const SweepSummary::Kind& kind : summary.failures()) {
+    test.failures.push_back({kind, rerun_command(validated, {kind.first_seed, kind.first_seed})});
+  }
+  passed_ += summary.passed();
+  failed_ += summary.failed();
+  skipped_ += std::min(summary.skipped(), UINT64_MAX - skipped_);
+  stale_ += summary.stale();
+  inconclusive_ += summary.set_aside();
+  if (summary.has_violation()) end_with(ExitCode::violation);
+  if (summary.has_broken()) end_with(ExitCode::broken);
+  if (summary.has_inconclusive()) end_with(ExitCode::inconclusive);
+  if (flags_.format != Format::json) return;
+  Json json = {{"scenario", validated.scenario.name},
+               {"file", validated.file},
+               {"hash", sim::digest_text(validated.scenario.hash)},
+               {"seeds", std::to_string(summary.range().first) + ".." +
+                             std::to_string(summary.range().last)},
+               {"run", summary.run()},
+               {"digest_of_digests", sim::digest_text(summary.digest_of_digests())}};
+  summary.add_confidence(validated.failpoints(), json);
+  scenarios_.push_back(std::move(json));
+}
+
+void RunSession::report_empty(const std::string& folder) {
+  const std::string text = empty_folder_text(folder);
+  warn(text);
+  end_with(ExitCode::inconclusive);
+  empty_folders_.push_back(folder);
+  TestCase& test = cases_.emplace_back();
+  test.folder = test.name = test.file = folder;
+  test.status = TestCase::Status::error;
+  test.report_text = text;
+  const SweepSummary::Kind kind = {RunVerdict::inconclusive, false, "", "", 0, text, 0, 0};
+  test.failures.push_back({kind, sim_command("run " + shell_quote(folder))});
+}
+
+void RunSession::commit() {
+  shard_writer_.flush();
+  if (!database_) return;
+  database_->commit();
+  if (!database_->error().empty()) warn(database_->error() + "; the verdict is not affected");
+}
+
+void RunSession::report_cases() {
+  if (flags_.junit) {
+    std::error_code ignored;  // the write below reports a clearer error
+    std::filesystem::create_directories(std::filesystem::path(*flags_.junit).parent_path(),
+                                        ignored);
+    const std::string problem = write_file_atomically(*flags_.junit, junit_xml(cases_));
+    if (!problem.empty()) {
+      warn(problem);
+      if (exit_ == ExitCode::ok) exit_ = ExitCode::output_lost;
+    }
+  }
+  if (!env_.has("GITHUB_ACTIONS")) return;
+  env_.err << github_annotations(cases_) << std::flush;
+  if (!env_.has("GITHUB_STEP_SUMMARY")) return;
+  std::ofstream(*env_.variable("GITHUB_STEP_SUMMARY"), std::ios::binary | std::ios::app)
+      << github_summary(cases_);
+}
+
+ExitCode RunSession::finish() {
+  commit();
+  report_cases();
+  if (flags_.diagram && !has_diagram_ && !is_interrupted()) {
+    warn("no run was shown, so there is no diagram; --seed N shows one");
+  }
+  database_.reset();  // close the database so that SQLite removes its side files
+  const bool is_lesser = worse(exit_, ExitCode::violation) != exit_;
+  const ExitCode exit = is_interrupted() && is_lesser ? interrupted_by(interrupted_by_) : exit_;
+  if (is_human()) {
+    env_.out << counts_line(passed_, failed_, skipped_, stale_, inconclusive_) << std::flush;
+  } else if (flags_.format == Format::json) {
+    Json document = {{"format", "sim-run"}, {"version", 1}, {"sim", sim_version()}};
+    document["runs"] = std::move(runs_);
+    document["scenarios"] = scenarios_;
+    document["passed"] = passed_;
+    document["failed"] = failed_;
+    document["skipped"] = skipped_;
+    if (inconclusive_ != 0) document["inconclusive"] = inconclusive_;
+    if (stale_ != 0) document["stale"] = stale_;
+    if (scenarios_.size() == 1) {
+      document["digest_of_digests"] = scenarios_[0]["digest_of_digests"];
+    }
+    if (!empty_folders_.empty()) document["empty_folders"] = empty_folders_;
+    document["exit"] = static_cast<int>(exit);
+    env_.out << document.dump(2, ' ', false, Json::error_handler_t::replace) << '\n';
+  }
+  env_.out << std::flush;
+  return exit;
+}
+
+}  // namespace ordeal::tools

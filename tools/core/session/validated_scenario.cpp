@@ -1,0 +1,77 @@
+#include "tools/core/session/validated_scenario.hpp"
+
+#include <utility>
+
+#include "tools/backends/servers/deployment_protocol.hpp"
+#include "tools/analysis/fuzz/fuzzer.hpp"
+#include "tools/core/scenario/load.hpp"
+#include "tools/core/support/usage_error.hpp"
+
+namespace ordeal::tools {
+
+ValidatedScenario ValidatedScenario::for_seed(std::uint64_t seed) const {
+  return fuzzer ? ValidatedScenario{file, fuzzer->draw(seed).scenario, spec, sets, fuzzer} : *this;
+}
+
+bool ValidatedScenario::draws_faults() const {
+  return fuzzer && !fuzzer->base().is_fixed("faults");
+}
+
+std::optional<UsageError> read_sets(const std::vector<std::string>& sets,
+                                    std::vector<SetOption>& options) {
+  for (const std::string& set : sets) {
+    if (read_set_option(set, options.emplace_back())) continue;
+    return UsageError{"CLI006",
+                      "--set takes PATH=VALUE such as network.loss=5%, not \"" + set + '"'};
+  }
+  return std::nullopt;
+}
+
+std::vector<protocols::ProtocolSpec> permitted_protocols(std::vector<protocols::ProtocolSpec> specs,
+                                                         const Environment& env) {
+  std::erase_if(specs,
+                [&](const auto& spec) { return env.no_exec && runs_external_programs(spec.name); });
+  return specs;
+}
+
+ValidatedScenarios read_scenarios(const std::vector<std::string>& files,
+                                  const std::vector<std::string>& sets,
+                                  const std::vector<protocols::ProtocolSpec>& specs,
+                                  Environment& env, const std::string& color,
+                                  const std::string& consequence) {
+  ValidatedScenarios validated;
+  const Style style = style_for(env, color, env.err_is_terminal);
+  std::vector<SetOption> options;
+  if (const auto error = read_sets(sets, options)) {
+    validated.exit = report_usage_error(*error, "", style, env);
+    return validated;
+  }
+  std::vector<Diagnostic> all;
+  std::size_t left_out = 0;
+  const std::vector<protocols::ProtocolSpec> permitted = permitted_protocols(specs, env);
+  for (const std::string& file : files) {
+    LoadedScenario loaded = load_scenario(file, permitted, options, env.shared);
+    for (const Diagnostic& diagnostic : loaded.diagnostics) {
+      env.err << for_terminal(style, render(diagnostic, style.color));
+    }
+    all.insert(all.end(), loaded.diagnostics.begin(), loaded.diagnostics.end());
+    left_out += loaded.omitted_count;
+    if (loaded.scenario) {
+      const protocols::ProtocolSpec* spec =
+          protocols::find_protocol(specs, loaded.scenario->protocol);
+      validated.scenarios.push_back({file, std::move(*loaded.scenario), spec});
+    } else if (validated.exit == ExitCode::ok) {
+      validated.exit = loaded.is_unreadable ? ExitCode::not_found : ExitCode::invalid_file;
+    }
+  }
+  if (!all.empty()) {
+    env.err << summary_text(all, left_out);
+    if (validated.exit != ExitCode::ok)
+      env.err << style.dash().insert(0, 1, ' ') << ' ' << consequence;
+    env.err << '\n';
+  }
+  if (validated.exit != ExitCode::ok) validated.scenarios.clear();
+  return validated;
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,66 @@
+#pragma once
+// Loads and validates scenario files for the subcommands, and prints their diagnostics.
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "protocols/api/protocol_spec.hpp"
+#include "tools/core/scenario/document.hpp"
+#include "tools/core/scenario/scenario.hpp"
+#include "tools/core/scenario/settings.hpp"
+#include "tools/core/support/environment.hpp"
+#include "tools/core/support/exit_code.hpp"
+#include "tools/core/support/usage_error.hpp"
+
+namespace ordeal::tools {
+
+class Fuzzer;
+
+/// A validated scenario together with its protocol.
+struct ValidatedScenario {
+  std::string file;  ///< path as given by the user
+  Scenario scenario;
+  const protocols::ProtocolSpec* spec = nullptr;
+  std::vector<std::string> sets = {};  ///< extra `--set` options, beyond the command line's
+  /// For `sim fuzz`. Then `scenario` is either the fuzzer's base or one that it has drawn.
+  std::shared_ptr<const Fuzzer> fuzzer = {};
+
+  /// Returns the scenario to run with `seed`: the drawn one if there is a fuzzer, or else a copy.
+  ValidatedScenario for_seed(std::uint64_t seed) const;
+  /// Returns true if each seed has faults of its own, so that many of them are bound to miss.
+  bool draws_faults() const;
+
+  /// Returns the failpoints that the scenario's nodes can reach without an operator command.
+  std::vector<std::string> failpoints() const {
+    return names_enabled_by(*spec, settings_with_optional_features(scenario, *spec),
+                            spec->failpoints);
+  }
+};
+
+struct ValidatedScenarios {
+  std::vector<ValidatedScenario> scenarios;  ///< empty unless all are valid
+  /// Otherwise `invalid_file`, `not_found`, or `usage` for a malformed `--set`.
+  ExitCode exit = ExitCode::ok;
+};
+
+/// Parses the PATH=VALUE argument of each `--set` into `options`. Returns nullopt on success.
+std::optional<UsageError> read_sets(const std::vector<std::string>& sets,
+                                    std::vector<SetOption>& options);
+
+/// Returns the protocols that a scenario may use: all of `specs`, except `exec` under --no-exec.
+/// The loader rejects a scenario whose protocol is missing.
+std::vector<protocols::ProtocolSpec> permitted_protocols(std::vector<protocols::ProtocolSpec> specs,
+                                                         const Environment& env);
+
+/// Loads all `files` and prints their errors and warnings to `env.err`, followed by a count. If
+/// there was an error, the count line ends with `consequence`, e.g. "nothing was run".
+ValidatedScenarios read_scenarios(const std::vector<std::string>& files,
+                                  const std::vector<std::string>& sets,
+                                  const std::vector<protocols::ProtocolSpec>& specs,
+                                  Environment& env, const std::string& color,
+                                  const std::string& consequence);
+
+}  // namespace ordeal::tools

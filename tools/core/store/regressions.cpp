@@ -1,0 +1,96 @@
+#include "tools/core/store/regressions.hpp"
+
+#include <system_error>
+#include <utility>
+
+#include "tools/backends/servers/program_files.hpp"
+#include "tools/backends/maelstrom/exec_protocol.hpp"
+#include "tools/core/scenario/brief.hpp"
+#include "tools/core/scenario/find_scenario.hpp"
+#include "tools/core/scenario/load.hpp"
+#include "tools/core/scenario/print.hpp"
+#include "tools/core/store/run_folder.hpp"
+#include "tools/core/support/atomic_file.hpp"
+#include "tools/core/support/shell_quote.hpp"
+#include "tools/core/support/style.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+namespace fs = std::filesystem;
+
+// Returns text that identifies the run, ignoring its name, description and trigger conditions.
+std::string run_alone(Scenario scenario) {
+  scenario.name = "run";
+  scenario.about.clear();
+  scenario.guards->reached.clear();
+  scenario.guards->runs = 1;
+  return resolved_text(scenario);
+}
+
+// Returns the file that already stores the same run, or an empty path.
+fs::path same_run_in(const fs::path& folder, const Scenario& regression,
+                     const protocols::ProtocolSpec& spec) {
+  const std::string wanted = run_alone(regression);
+  for (const fs::path& file : list_scenario_files(folder)) {
+    const LoadedScenario loaded = load_scenario(file, {spec});
+    const bool guards = loaded.scenario && loaded.scenario->guards;
+    if (guards && run_alone(*loaded.scenario) == wanted) return file;
+  }
+  return {};
+}
+
+// Returns an unused name: "raft_stale_read", then "raft_stale_read_2", and so on.
+std::string free_name(const fs::path& folder, const std::string& name) {
+  std::error_code ignored;
+  for (int number = 1;; ++number) {
+    const std::string numbered = number == 1 ? name : name + '_' + std::to_string(number);
+    if (!fs::exists(folder / (numbered + ".yaml"), ignored)) return numbered;
+  }
+}
+
+// Rewrites the relative file names in an `exec` command for a scenario that is stored in `folder`,
+// so that the regression can be run from any working directory.
+void rebase_command(protocols::Settings& settings, const fs::path& folder) {
+  if (!settings.contains(kCommandSetting)) return;
+  std::vector<std::string> command = command_of(settings);
+  std::error_code ignored;
+  for (std::string& argument : command) {
+    if (!argument.starts_with('/') && fs::is_regular_file(argument, ignored)) {
+      argument = relative_file(argument, folder);
+    }
+  }
+  settings[kCommandSetting] = command_setting(command);
+}
+
+std::string comment(const std::string& text) {
+  constexpr std::size_t kColumns = 98;
+  std::string out;
+  for (const std::string& line : wrapped(text, kColumns)) out += "# " + line + '\n';
+  return out;
+}
+
+}  // namespace
+
+SavedRegression save_regression(const fs::path& folder, Scenario regression,
+                                const std::string& since, const protocols::ProtocolSpec& spec) {
+  SavedRegression kept;
+  kept.file = same_run_in(folder, regression, spec);
+  kept.already_existed = !kept.file.empty();
+  if (kept.already_existed) return kept;
+  std::error_code error;
+  fs::create_directories(folder, error);
+  regression.name = free_name(folder, folder_name(regression.name));
+  kept.file = folder / (regression.name + ".yaml");
+  regression.settings = settings_for_folder(regression.settings, folder);
+  if (regression.protocol == kExec) {
+    rebase_command(regression.settings, folder);
+    for (NodeVersion& version : regression.versions) rebase_command(version.settings, folder);
+  }
+  const std::string head = comment(std::exchange(regression.about, "")) + comment(since) +
+                           comment("Run it: " + sim_command("run " + shell_quote(kept.file)));
+  kept.error = write_file_atomically(kept.file, head + brief_text(regression, spec));
+  return kept;
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,150 @@
+#include "tools/core/store/results_db.hpp"
+
+#include <array>
+#include <nlohmann/json.hpp>
+#include <system_error>
+
+#include "sim/trace/trace.hpp"
+#include "tools/core/store/campaign.hpp"
+#include "tools/core/support/log.hpp"
+#include "tools/core/support/version.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+constexpr std::size_t kRowsPerCommit = 1000;  // the most that a killed process can lose
+constexpr std::chrono::seconds kCommitInterval(1);
+constexpr std::uint64_t kExamplesPerCause = 10;
+constexpr std::size_t kCausesMax = 100;  // per sweep; a message may contain a value
+
+constexpr std::array kSchema = {
+    "CREATE TABLE IF NOT EXISTS runs("
+    "scenario TEXT NOT NULL, scenario_hash TEXT NOT NULL, seed INTEGER NOT NULL,"
+    "overrides TEXT NOT NULL, verdict TEXT NOT NULL, code TEXT NOT NULL, digest TEXT NOT NULL,"
+    "events INTEGER NOT NULL, operations INTEGER NOT NULL, ok INTEGER NOT NULL,"
+    "simulated_ms INTEGER NOT NULL, wall_ms REAL NOT NULL, sim_version TEXT NOT NULL,"
+    "PRIMARY KEY(scenario, scenario_hash, seed, overrides)) WITHOUT ROWID",
+    "CREATE TABLE IF NOT EXISTS sweeps(id INTEGER PRIMARY KEY, scenario TEXT, command TEXT,"
+    "sim_version TEXT, started_ms INTEGER, updated_ms INTEGER, is_finished INTEGER, pass INTEGER,"
+    "violation INTEGER, inconclusive INTEGER, broken INTEGER, coverage TEXT, yaml TEXT)",
+    "CREATE TABLE IF NOT EXISTS failures(sweep INTEGER, code TEXT, cause TEXT, verdict TEXT,"
+    "is_expected INTEGER, title TEXT, runs INTEGER, first_seed TEXT, first_ms INTEGER,"
+    "last_ms INTEGER, PRIMARY KEY(sweep, code, cause))",
+    "CREATE TABLE IF NOT EXISTS examples(sweep INTEGER, seed TEXT, code TEXT, cause TEXT, yaml "
+    "TEXT,"
+    "PRIMARY KEY(sweep, seed))"};
+
+}  // namespace
+
+ResultsDatabase::ResultsDatabase(const std::filesystem::path& file) {
+  log_info("opening the campaign database ", file.string());
+  std::error_code ignored;  // SQLite gives a better error
+  std::filesystem::create_directories(file.parent_path(), ignored);
+  try {
+    database_.emplace(file, Sqlite::Mode::create);
+  } catch (const SqliteError& error) {
+    error_ = "cannot open " + file.string() + ": " + error.what();
+    return;
+  }
+  attempt([&] { database_->execute("PRAGMA journal_mode=WAL"); });
+  error_.clear();  // Another process may be enabling WAL mode concurrently, with the same effect.
+  attempt([&] {
+    database_->execute("PRAGMA synchronous=NORMAL");
+    for (const char* table : kSchema) database_->execute(table);
+  });
+}
+
+ResultsDatabase::~ResultsDatabase() { commit(); }
+
+void ResultsDatabase::attempt(const std::function<void()>& work) {
+  try {
+    if (error_.empty()) work();
+  } catch (const SqliteError& error) {
+    error_ = std::string("campaign.sqlite: ") + error.what();
+  }
+}
+
+void ResultsDatabase::begin_sweep(SweepOrigin origin) {
+  origin_ = std::move(origin);
+  totals_ = {};
+  totals_.started_ms = unix_time_ms();
+  committed_at_ = std::chrono::steady_clock::now();
+}
+
+void ResultsDatabase::add(const RunRecord& record, const std::function<std::string()>& yaml) {
+  runs_.push_back({record.scenario, sim::digest_text(origin_->scenario_hash), record.seed,
+                   origin_->overrides, run_verdict_text(record.verdict), record.code,
+                   sim::digest_text(record.digest), record.events, record.operations, record.ok,
+                   record.simulated_ns / 1'000'000,
+                   static_cast<double>(record.wall_ns / 1000) / 1000.0, sim_version()});
+  ++totals_.verdicts[record.verdict];
+  merge_coverage(record.coverage, totals_.coverage);
+  for (const std::string& name : record.failpoints) totals_.coverage["failpoints"][name] = true;
+  for (const RunRecord::FaultSummary& fault : record.faults)
+    totals_.coverage["faults that took effect"][fault.kind] |= fault.has_acted;
+  if (record.verdict != RunVerdict::pass) {
+    Cause cause{record.code, record.failure_name};
+    if (totals_.failures.size() >= kCausesMax && !totals_.failures.contains(cause))
+      cause.second = "other";
+    FailureGroup& group = totals_.failures[cause];
+    group.last_ms = unix_time_ms();
+    if (++group.runs == 1) group = {record, 1, group.last_ms, group.last_ms};
+    if (group.runs <= kExamplesPerCause)
+      examples_.push_back({std::to_string(record.seed), cause.first, cause.second, yaml()});
+  }
+  if (runs_.size() >= kRowsPerCommit ||
+      std::chrono::steady_clock::now() - committed_at_ >= kCommitInterval)
+    commit();
+}
+
+void ResultsDatabase::write_sweep() {
+  if (totals_.id == 0) {
+    totals_.id = database_->execute(
+        "INSERT INTO sweeps(scenario, command, sim_version, started_ms, yaml) VALUES(?,?,?,?,?) "
+        "RETURNING id",
+        {origin_->scenario, origin_->command, sim_version(), totals_.started_ms,
+         origin_->yaml})[0]["id"];
+  }
+  auto& verdicts = totals_.verdicts;
+  database_->execute(
+      "UPDATE sweeps SET updated_ms=?, is_finished=?, pass=?, violation=?, inconclusive=?, "
+      "broken=?,"
+      "coverage=? WHERE id=?",
+      {unix_time_ms(), std::int64_t{totals_.is_finished}, verdicts[RunVerdict::pass],
+       verdicts[RunVerdict::violation], verdicts[RunVerdict::inconclusive],
+       verdicts[RunVerdict::broken], compact_json(totals_.coverage), totals_.id});
+  for (const auto& [cause, group] : totals_.failures) {
+    database_->execute(
+        "INSERT OR REPLACE INTO failures VALUES(?,?,?,?,?,?,?,?,?,?)",
+        {totals_.id, cause.first, cause.second, run_verdict_text(group.first.verdict),
+         std::int64_t{group.first.expected}, group.first.title, group.runs,
+         std::to_string(group.first.seed), group.first_ms, group.last_ms});
+  }
+  for (Row& example : examples_) {
+    example.insert(example.begin(), totals_.id);
+    database_->execute("INSERT OR REPLACE INTO examples VALUES(?,?,?,?,?)", example);
+  }
+}
+
+void ResultsDatabase::commit() {
+  if (!origin_ || (runs_.empty() && !totals_.is_finished)) return;
+  attempt([&] {
+    database_->execute("BEGIN IMMEDIATE");
+    const std::string insert = "INSERT OR REPLACE INTO runs VALUES(?,?,?,?,?,?,?,?,?,?,?,?,?)";
+    for (const Row& run : runs_) database_->execute(insert, run);
+    write_sweep();
+    database_->execute("COMMIT");
+    if (!runs_.empty()) log_debug("committed ", runs_.size(), " runs to the campaign database");
+  });
+  runs_.clear();
+  examples_.clear();
+  committed_at_ = std::chrono::steady_clock::now();
+}
+
+void ResultsDatabase::end_sweep() {
+  totals_.is_finished = true;
+  commit();
+  origin_.reset();
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,199 @@
+#include "tools/core/store/run_folder.hpp"
+
+#include <algorithm>
+#include <array>
+#include <nlohmann/json.hpp>
+#include <system_error>
+#include <utility>
+
+#include "checkers/text/write_jsonl.hpp"
+#include "sim/core/hash.hpp"
+#include "sim/trace/trace.hpp"
+#include "tools/backends/servers/program_files.hpp"
+#include "tools/core/scenario/print.hpp"
+#include "tools/core/support/numbers.hpp"
+#include "tools/core/support/printable.hpp"
+#include "tools/core/support/version.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+namespace fs = std::filesystem;
+
+std::string pretty(const Json& json) {
+  return json.dump(2, ' ', false, Json::error_handler_t::replace) + '\n';
+}
+
+Json manifest_of(const Scenario& scenario, const RunToSave& run, const FolderDraft& draft) {
+  Json manifest = {{"format", "sim-run-folder"},
+                   {"version", 1},
+                   {"argv", run.arguments},
+                   {"sim", sim_version()},
+                   {"compiler", compiler_text()},
+                   {"build", build_text()},
+                   {"determinism", "full"},
+                   {"scenario_file", run.scenario_file},
+                   {"scenario_hash", sim::digest_text(scenario.hash)},
+                   {"overrides", Json::object()}};
+  for (const auto& [name, value] : scenario.overrides) manifest["overrides"][name] = value;
+  for (const auto& [name, hash] : binary_hashes(scenario.settings))
+    manifest["binaries"][name] = hash;
+  manifest.update(to_json(run.record));
+  manifest["files"] = Json::array();
+  for (const auto& [name, bytes] : draft.files()) {
+    manifest["files"].push_back({{"name", name}, {"bytes", bytes}});
+  }
+  return manifest;
+}
+
+void write_history(const RunToSave& run, FolderDraft& draft) {
+  std::ofstream out(draft.file("history.jsonl"), std::ios::binary);
+  const std::string header =
+      compact_json({{"scenario", run.record.scenario}, {"seed", run.record.seed}});
+  checkers::write_jsonl(*run.history, out, header.substr(1, header.size() - 2));
+  out.close();
+  if (!out) draft.fail("cannot write history.jsonl");
+}
+
+// Copies into the draft the files of the folder it replaces, except those that describe the
+// earlier execution: after a change to the protocol they would be stale.
+void preserve_added_files(FolderDraft& draft) {
+  constexpr std::array kGenerated = {"scenario.yaml", "run.json",     "report.txt",
+                                     "history.jsonl", "events.jsonl", kHtmlReportFile};
+  constexpr auto kOptions = fs::copy_options::recursive | fs::copy_options::copy_symlinks;
+  std::error_code ignored;  // another process may be replacing the folder
+  for (const fs::directory_entry& entry : fs::directory_iterator(draft.destination(), ignored)) {
+    const std::string name = entry.path().filename().string();
+    const bool is_generated = name.ends_with(".log") || std::ranges::count(kGenerated, name) != 0;
+    if (is_generated || fs::exists(draft.file(name), ignored)) continue;
+    fs::copy(entry.path(), draft.file(name), kOptions, ignored);
+  }
+}
+
+}  // namespace
+
+std::string folder_name(const std::string& scenario) {
+  std::string name;
+  for (const char c : scenario) {
+    const bool plain = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
+                       c == '-' || c == '_' || (c == '.' && !name.empty());
+    name += plain ? c : '_';
+  }
+  return name;
+}
+
+Scenario single_run_scenario(const Scenario& scenario, std::uint64_t seed,
+                             const sim::Overrides& overrides) {
+  Scenario run = scenario;
+  run.seeds = {seed, seed};
+  for (const auto& [name, value] : overrides) run.overrides[name] = value;
+  run.resolved = resolved_text(run);
+  run.hash = sim::hash_bytes(run.resolved);
+  return run;
+}
+
+fs::path scenario_folder(const fs::path& runs, const std::string& name) {
+  std::string lower = name;  // some file systems ignore case
+  for (char& c : lower) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+  // SQLite keeps campaign.sqlite-wal and other files beside the database.
+  const bool is_reserved = lower == kLatestLink || lower.starts_with(kDatabaseFile);
+  return runs / (folder_name(name) + (is_reserved ? "+" : ""));
+}
+
+fs::path run_folder(const fs::path& runs, const Scenario& run) {
+  const fs::path folder = scenario_folder(runs, run.name) / std::to_string(run.seeds.first);
+  std::error_code ignored;
+  if (!fs::exists(folder, ignored)) return folder;
+  std::string problem;
+  const std::optional<StoredRun> there = read_run(folder, problem);
+  if (there && there->scenario_hash == run.hash) return folder;
+  return folder.string() + '-' + short_digest(run.hash);
+}
+
+RunFolder::RunFolder(fs::path runs, const Scenario& scenario, std::uint64_t seed,
+                     const sim::Overrides& overrides)
+    : runs_(std::move(runs)),
+      scenario_(single_run_scenario(scenario, seed, overrides)),
+      draft_(run_folder(runs_, scenario_)) {}
+
+std::string RunFolder::reference() const {
+  return scenario_.name + '@' + path().filename().string();
+}
+
+void RunFolder::begin_events() {
+  events_file_ = std::ofstream(draft_.file("events.jsonl"), std::ios::binary);
+  events_.emplace(events_file_, scenario_.name, scenario_.seeds.first);
+}
+
+void RunFolder::add_event(std::uint64_t index, const sim::TraceEvent& event, sim::NodeNames names) {
+  if (events_file_) events_->add(index, event, names);
+}
+
+bool RunFolder::finish_events(std::uint64_t digest, bool was_cut_short) {
+  events_->finish(digest);
+  events_file_.close();
+  if (events_file_ && !was_cut_short) return true;
+  std::error_code ignored;
+  fs::remove(draft_.file("events.jsonl"), ignored);
+  return false;
+}
+
+void RunFolder::keep(const RunToSave& run, bool is_newest) {
+  Scenario stored = scenario_;
+  stored.settings = settings_for_folder(stored.settings, path());
+  draft_.write("scenario.yaml", resolved_text(stored));
+  draft_.write("report.txt", Escaper().escape(run.report));
+  if (run.history != nullptr) write_history(run, draft_);
+  if (run_folder(runs_, scenario_) == path()) preserve_added_files(draft_);
+  draft_.write("run.json", pretty(manifest_of(scenario_, run, draft_)));
+  while (error().empty() && !draft_.publish()) {
+    // The destination is occupied, either by this same run or by one that another process has
+    // stored since the name was chosen.
+    const fs::path free = run_folder(runs_, scenario_);
+    if (free != path()) {
+      draft_.move_to(free);
+    } else if (draft_.replace()) {
+      break;
+    }
+  }
+  if (!error().empty() || !is_newest) return;
+  const std::string problem = update_latest_link(runs_, path());
+  if (!problem.empty()) draft_.fail(problem);
+}
+
+std::string update_latest_link(const fs::path& runs, const fs::path& folder) {
+  return replace_symlink(runs / kLatestLink, folder.lexically_relative(runs));
+}
+
+std::optional<StoredRun> read_run(const fs::path& folder, std::string& problem) {
+  std::ifstream in(folder / "run.json", std::ios::binary);
+  if (!in) {
+    problem = "there is no " + (folder / "run.json").string();
+    return std::nullopt;
+  }
+  const Json json = Json::parse(in, nullptr, false);
+  StoredRun stored;
+  stored.folder = folder;
+  try {
+    stored.scenario = json.at("scenario");
+    stored.scenario_file = json.at("scenario_file");
+    stored.seed = json.at("seed");
+    stored.events = json.at("events");
+    stored.sim = json.at("sim");
+    stored.verdict = json.at("verdict");
+    stored.binaries = json.value("binaries", BinaryHashes());
+    stored.is_nondeterministic = json.value("determinism", std::string()) ==
+                                 determinism_text(protocols::Determinism::nondeterministic);
+    if (parse_digest(json.at("digest"), stored.digest) &&
+        parse_digest(json.at("scenario_hash"), stored.scenario_hash)) {
+      return stored;
+    }
+    problem = "its digests are not 16 hexadecimal digits";
+  } catch (const Json::exception& error) {
+    problem = error.what();
+  }
+  problem = (folder / "run.json").string() + " is not a run manifest: " + problem;
+  return std::nullopt;
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,135 @@
+#pragma once
+// Stores a run on disk so that it can be replayed, inspected and shared. The directory
+// runs/<scenario>/<seed>/ contains:
+//
+//   scenario.yaml   the self-contained scenario: all defaults, --set, overrides and seed
+//   run.json        the manifest: the run's inputs and its result
+//   report.txt      the exact terminal output
+//   history.jsonl   the client history, readable by `sim check`
+//   report.html     the report with diagrams, if the run did not pass
+//   minimal.yaml    for a violation, the smallest counterexample found
+//   events.jsonl    the trace (see events_file.hpp), if the run did not pass; otherwise it
+//                   is regenerated on demand, since the arguments determine the run
+//
+// runs/latest is a symbolic link to the newest run. Directories are created atomically. A run never
+// overwrites a run with different arguments; it is stored as runs/<scenario>/<seed>-<hash prefix>
+// instead.
+
+#include <filesystem>
+#include <fstream>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "tools/backends/servers/program_files.hpp"
+#include "tools/core/run/run.hpp"
+#include "tools/core/run/run_record.hpp"
+#include "tools/core/store/events_file.hpp"
+#include "tools/core/support/folder_draft.hpp"
+
+namespace ordeal::tools {
+
+inline constexpr const char* kHtmlReportFile = "report.html";
+
+/// Entries of runs/ that are not the folder of a scenario.
+inline constexpr const char* kLatestLink = "latest";
+inline constexpr const char* kDatabaseFile = "campaign.sqlite";
+
+/// Returns a self-contained scenario for one run, with `seed` set and `overrides` merged in. Two
+/// runs have the same hash exactly when their inputs are the same, regardless of which file and
+/// flags specified them.
+Scenario single_run_scenario(const Scenario& scenario, std::uint64_t seed,
+                             const sim::Overrides& overrides);
+
+/// The data to store for a finished run. Does not own its references.
+struct RunToSave {
+  const RunRecord& record;
+  /// Null if the run crashed its process or the history is not available yet.
+  const checkers::History* history;
+  const std::vector<std::string>& arguments;  ///< the command line; informational
+  std::string scenario_file;                  ///< the path as the user gave it
+  std::string report;
+};
+
+/// Writes the directory of one run.
+class RunFolder {
+ public:
+  /// Starts a draft directory under `runs`. Check error() for failure.
+  RunFolder(std::filesystem::path runs, const Scenario& scenario, std::uint64_t seed,
+            const sim::Overrides& overrides);
+
+  /// Returns the final location, e.g. "runs/raft/17".
+  const std::filesystem::path& path() const { return draft_.destination(); }
+  /// Returns the name by which commands refer to the run, e.g. "raft@17".
+  std::string reference() const;
+
+  /// To store the trace, call begin_events(), add_event() for each event in order, and
+  /// finish_events(). If the run was cut short or writing failed (e.g. the disk is full),
+  /// finish_events() returns false and the run is stored without its trace.
+  void begin_events();
+  void add_event(std::uint64_t index, const sim::TraceEvent& event, sim::NodeNames names);
+  bool finish_events(std::uint64_t digest, bool was_cut_short);
+
+  /// Adds a file beyond the standard ones.
+  void add_file(const std::string& name, const std::string& contents) {
+    draft_.write(name, contents);
+  }
+
+  /// Writes the remaining files, moves the folder into place and, if `is_newest`, points
+  /// runs/latest at it. An existing folder is replaced only on success. If the same run was saved
+  /// before, its minimal.yaml and any files that the user added are preserved.
+  void keep(const RunToSave& run, bool is_newest);
+
+  /// Returns the first error message, or an empty string if nothing has failed.
+  const std::string& error() const { return draft_.error(); }
+
+ private:
+  const std::filesystem::path runs_;
+  const Scenario scenario_;  // the result of single_run_scenario()
+  FolderDraft draft_;
+  std::ofstream events_file_;
+  std::optional<EventsWriter> events_;
+};
+
+/// Converts a scenario name to a directory name of letters, digits, '.', '-' and '_'.
+/// REQUIRES: `scenario` is not empty.
+std::string folder_name(const std::string& scenario);
+
+/// Returns the folder below `runs` for all runs of a scenario. A name that the store uses itself
+/// gets a '+', which no scenario name contains: the scenario "latest" is kept in runs/latest+.
+std::filesystem::path scenario_folder(const std::filesystem::path& runs, const std::string& name);
+
+/// Returns the directory in which `run` is or would be stored.
+/// REQUIRES: `run` was returned by single_run_scenario().
+std::filesystem::path run_folder(const std::filesystem::path& runs, const Scenario& run);
+
+/// Points runs/latest at `folder`, a run directory under `runs`. Returns an error message, or an
+/// empty string on success.
+std::string update_latest_link(const std::filesystem::path& runs,
+                               const std::filesystem::path& folder);
+
+/// The contents of a stored run's manifest.
+struct StoredRun {
+  std::filesystem::path folder;
+  std::string scenario;
+  std::string scenario_file;
+  std::uint64_t seed = 0;
+  std::uint64_t digest = 0;
+  std::uint64_t scenario_hash = 0;  ///< hash of scenario.yaml; see single_run_scenario()
+  std::uint64_t events = 0;
+  std::string sim;  ///< the version of `sim` that produced the run
+  std::string verdict;
+  bool is_nondeterministic = false;  ///< true if the same arguments do not reproduce the run
+  BinaryHashes binaries;             ///< Empty unless the scenario has node groups.
+
+  std::filesystem::path scenario_yaml() const { return folder / "scenario.yaml"; }
+  std::filesystem::path history_file() const { return folder / "history.jsonl"; }
+  std::filesystem::path events_file() const { return folder / "events.jsonl"; }
+};
+
+/// Reads `folder`/run.json. If it is missing or invalid, returns nullopt and stores the reason in
+/// `problem`.
+std::optional<StoredRun> read_run(const std::filesystem::path& folder, std::string& problem);
+
+}  // namespace ordeal::tools

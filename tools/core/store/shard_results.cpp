@@ -1,0 +1,182 @@
+#include "tools/core/store/shard_results.hpp"
+
+#include <algorithm>
+#include <fstream>
+#include <nlohmann/json.hpp>
+#include <stdexcept>
+
+#include "sim/trace/trace.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+namespace fs = std::filesystem;
+
+RunOrigin origin_of(const Json& line) {
+  return {line.at("scenario_hash"), line.value("overrides", std::string()), line.at("sim")};
+}
+
+constexpr std::size_t kBlockRunsMax = 256;
+
+std::string_view warning_code(std::string_view warning) {
+  return warning.substr(0, warning.find(':'));
+}
+
+Json block_json(const std::vector<RunRecord>& block) {
+  RunRecord sums = block.front();
+  sums.checks.clear();
+  sums.faults.clear();
+  sums.warnings.clear();
+  Json runs = Json::array();
+  for (const RunRecord& run : block) {
+    if (&run != &block.front()) add_coverage(run, sums);
+    std::vector<std::ptrdiff_t> warnings;
+    for (const std::string& warning : run.warnings) {
+      const auto first = std::ranges::find(sums.warnings, warning_code(warning), &warning_code);
+      warnings.push_back(first - sums.warnings.begin());
+      if (first == sums.warnings.end()) sums.warnings.push_back(warning);
+    }
+    runs.push_back({run.seed, sim::digest_text(run.digest), run.events, run.simulated_ns,
+                    run.wall_ns / 1000, run.operations, run.ok, warnings});
+  }
+  Json json = to_json(sums);
+  json["runs"] = std::move(runs);
+  return json;
+}
+
+// Returns the records of a line. Throws nlohmann::json exceptions on malformed input.
+std::vector<RunRecord> records_of(const Json& line) {
+  const RunRecord sums = record_from_json(line);
+  if (!line.contains("runs")) return {sums};
+  std::vector<RunRecord> records;
+  for (const Json& run : line["runs"]) {
+    RunRecord& record = records.empty() ? records.emplace_back(sums) : records.emplace_back();
+    record.scenario = sums.scenario;
+    record.expected = sums.expected;
+    record.determinism = sums.determinism;
+    record.seed = run.at(0);
+    parse_digest(run.at(1), record.digest);
+    record.events = run.at(2);
+    record.simulated_ns = run.at(3);
+    record.wall_ns = run.at(4).get<std::int64_t>() * 1000;
+    record.operations = run.at(5);
+    record.ok = run.at(6);
+    record.warnings.clear();
+    for (const std::size_t index : run.at(7)) record.warnings.push_back(line["warnings"].at(index));
+  }
+  return records;
+}
+
+}  // namespace
+
+void add_origin(const RunOrigin& origin, Json& line) {
+  line["scenario_hash"] = origin.scenario_hash;
+  if (!origin.overrides.empty()) line["overrides"] = origin.overrides;
+  line["sim"] = origin.version;
+}
+
+void ShardWriter::write(const RunOrigin& origin, Json line) {
+  add_origin(origin, line);
+  if (is_timed_) line["timed"] = true;
+  out_ << compact_json(line) << '\n' << std::flush;
+}
+
+void ShardWriter::add(const RunOrigin& origin, const RunRecord& record, bool needs_details) {
+  const bool is_plain = record.verdict == RunVerdict::pass && record.unused_overrides.empty() &&
+                        record.bad_overrides.empty() && !needs_details;
+  const bool fits = !block_.empty() && block_.size() < kBlockRunsMax && origin == origin_ &&
+                    record.determinism == block_.front().determinism;
+  if (!is_plain) return write(origin, to_json(record));
+  if (!fits) flush();
+  origin_ = origin;
+  block_.push_back(record);
+}
+
+void ShardWriter::flush() {
+  if (!block_.empty()) write(origin_, block_json(block_));
+  block_.clear();
+}
+
+std::string ShardResults::add(const fs::path& place) {
+  std::error_code error;
+  if (!fs::is_directory(place, error)) return add_file(place);
+  std::vector<fs::path> files;
+  for (const auto& entry : fs::recursive_directory_iterator(place, error)) {
+    if (entry.path().extension() == ".jsonl") files.push_back(entry.path());
+  }
+  if (error) return place.string() + ": " + error.message();
+  if (files.empty()) return place.string() + " has no .jsonl file";
+  std::ranges::sort(files);
+  for (const fs::path& file : files) {
+    if (std::string problem = add_file(file); !problem.empty()) return problem;
+  }
+  return "";
+}
+
+std::string ShardResults::add_file(const fs::path& file) {
+  std::ifstream in(file, std::ios::binary);
+  if (!in) return "cannot read " + file.string();
+  files_.push_back(file);
+  std::uint64_t begin = 0;
+  std::uint64_t number = 1;
+  for (std::string text; std::getline(in, text); begin += text.size() + 1, ++number) {
+    if (in.eof()) break;  // truncated line: the writer was killed
+    try {
+      add_line(Json::parse(text), {files_.size() - 1, begin, {}, false});
+    } catch (const Json::exception&) {
+      return file.string() + ':' + std::to_string(number) +
+             ": expected a run, as `sim run --shard` prints it";
+    }
+  }
+  return "";
+}
+
+// A line that overlaps an earlier one is ignored, because its sums would count runs twice.
+void ShardResults::add_line(const Json& json, Line line) {
+  std::vector<std::uint64_t> seeds;
+  if (!json.contains("runs")) seeds.push_back(json.at("seed"));
+  for (const Json& run : json.value("runs", Json::array())) seeds.push_back(run.at(0));
+  auto& known = runs_[origin_of(json)];
+  const auto is_known = [&](std::uint64_t seed) { return known.contains(seed); };
+  if (seeds.empty() || std::ranges::any_of(seeds, is_known)) return;
+  for (const std::uint64_t seed : seeds) known.emplace(seed, lines_.size());
+  line.seeds = {std::ranges::min(seeds), std::ranges::max(seeds)};
+  line.is_timed = json.value("timed", false);
+  lines_.push_back(line);
+}
+
+std::vector<std::uint64_t> ShardResults::timed_seeds(const RunOrigin& origin) const {
+  std::vector<std::uint64_t> seeds;
+  if (!has(origin)) return seeds;
+  for (const auto& [seed, line] : runs_.at(origin)) {
+    if (lines_[line].is_timed) seeds.push_back(seed);
+  }
+  return seeds;
+}
+
+std::optional<RunRecord> ShardResults::find(const RunOrigin& origin, std::uint64_t seed,
+                                            SeedRange sweep) {
+  const auto runs = runs_.find(origin);
+  if (runs == runs_.end() || !runs->second.contains(seed)) return std::nullopt;
+  const std::size_t index = runs->second.at(seed);
+  const Line& line = lines_[index];
+  if (line.seeds.first < sweep.first || line.seeds.last > sweep.last) return std::nullopt;
+  if (!unclaimed_.contains({index, seed})) {
+    std::ifstream in(files_[line.file], std::ios::binary);
+    in.seekg(static_cast<std::streamoff>(line.offset));
+    std::string text;
+    std::getline(in, text);
+    try {
+      const Json json = Json::parse(text);
+      for (RunRecord& record : records_of(json)) {
+        const std::pair key(index, record.seed);
+        if (origin_of(json) == origin) unclaimed_.emplace(key, std::move(record));
+      }
+    } catch (const Json::exception&) {  // reported below
+    }
+  }
+  if (auto found = unclaimed_.extract({index, seed})) return std::move(found.mapped());
+  throw std::runtime_error(files_[line.file].string() + " has changed while it was read");
+}
+
+}  // namespace ordeal::tools

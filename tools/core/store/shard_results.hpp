@@ -1,0 +1,88 @@
+#pragma once
+// Writes and reads the results that machines exchange with `sim run --shard` and `--results`.
+//
+// The format is JSON Lines. A run that did not simply pass is a line of its own, as in `--format
+// jsonl`. Passing runs are combined into blocks, because a sweep only sums up their details. A
+// block is the record of its first run with the sums of all its runs, and a member "runs" with one
+// array per run: [seed, digest, events, simulated_ns, wall_us, operations, ok, [index of a warning,
+// ...]].
+
+#include <cstdint>
+#include <filesystem>
+#include <map>
+#include <optional>
+#include <ostream>
+#include <string>
+#include <vector>
+
+#include "tools/core/run/run_record.hpp"
+
+namespace ordeal::tools {
+
+/// The inputs of a run other than its seed. Runs with the same origin and seed are identical.
+struct RunOrigin {
+  std::string scenario_hash;
+  std::string overrides;  ///< from the command line: "a=1 b=2"
+  std::string version;    ///< version of `sim`
+
+  auto operator<=>(const RunOrigin&) const = default;
+};
+
+/// Adds `origin` to a run's JSON line, making the line self-contained.
+void add_origin(const RunOrigin& origin, Json& line);
+
+/// Writes the results of one shard.
+class ShardWriter {
+ public:
+  /// `is_timed` marks the results as those of a sweep with `--for`.
+  ShardWriter(std::ostream& out, bool is_timed) : out_(out), is_timed_(is_timed) {}
+
+  /// Writes `record`, or adds it to the current block unless `needs_details` is set.
+  void add(const RunOrigin& origin, const RunRecord& record, bool needs_details);
+  /// Writes the current block, if any.
+  void flush();
+
+ private:
+  void write(const RunOrigin& origin, Json line);
+
+  std::ostream& out_;
+  const bool is_timed_;
+  RunOrigin origin_;  // of the current block
+  std::vector<RunRecord> block_;
+};
+
+/// An index of the results of shards. The records stay in their files.
+class ShardResults {
+ public:
+  /// Indexes a file of results, or all *.jsonl files under a directory. A truncated last line is
+  /// ignored. Returns an error message, or an empty string on success.
+  std::string add(const std::filesystem::path& file_or_folder);
+
+  /// Returns true if any indexed run has this origin.
+  bool has(const RunOrigin& origin) const { return runs_.contains(origin); }
+  /// Returns the seeds that were run with `--for`, in ascending order.
+  std::vector<std::uint64_t> timed_seeds(const RunOrigin& origin) const;
+  /// Returns the record of that run. The first run of a block has the sums of the whole block, so
+  /// returns nullopt if the block extends beyond `sweep`, or if the run is not indexed. Throws
+  /// std::runtime_error if its file has changed since it was indexed.
+  std::optional<RunRecord> find(const RunOrigin& origin, std::uint64_t seed, SeedRange sweep);
+
+ private:
+  struct Line {
+    std::size_t file = 0;  // index into files_
+    std::uint64_t offset = 0;
+    SeedRange seeds;
+    bool is_timed = false;
+  };
+
+  std::string add_file(const std::filesystem::path& file);
+  void add_line(const Json& json, Line line);
+
+  std::vector<std::filesystem::path> files_;
+  std::vector<Line> lines_;
+  std::map<RunOrigin, std::map<std::uint64_t, std::size_t>> runs_;  // seed to index into lines_
+  // The records of the lines that were read, by line and seed, until find() has returned them.
+  std::map<std::pair<std::size_t, std::uint64_t>, RunRecord> unclaimed_;
+};
+
+}  // namespace ordeal::tools

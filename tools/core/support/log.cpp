@@ -1,0 +1,32 @@
+#include "tools/core/support/log.hpp"
+
+#include "sim/log/log.hpp"
+#include "tools/core/support/printable.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+LogLevel log_level = LogLevel::kOff;
+
+}  // namespace
+
+void set_log_level(LogLevel level) {
+  log_level = level;
+  if (level != LogLevel::kOff) sim::real::open_log();  // before a worker redirects standard error
+}
+
+bool is_logged(LogLevel level) { return level <= log_level; }
+
+void write_log(LogLevel level, const std::string& message) {
+  using sim::real::Severity;
+  sim::real::write_log(level == LogLevel::kDebug ? Severity::debug : Severity::info,
+                       Escaper().escape(without_line_feeds(message)));
+}
+
+std::string command_for_log(const std::vector<std::string>& command) {
+  std::string text;
+  for (const std::string& argument : command) text += (text.empty() ? "" : " ") + argument;
+  return text;
+}
+
+}  // namespace ordeal::tools

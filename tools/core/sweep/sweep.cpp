@@ -1,0 +1,202 @@
+#include "tools/core/sweep/sweep.hpp"
+
+#include <poll.h>
+#include <sys/resource.h>
+
+#include <algorithm>
+#include <map>
+#include <system_error>
+#include <thread>
+#include <vector>
+
+#include "tools/core/crash/symbolizer.hpp"
+#include "tools/core/crash/watchdog.hpp"
+#include "tools/core/sweep/worker.hpp"
+#include "tools/core/support/log.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+using Clock = std::chrono::steady_clock;
+
+constexpr std::uint64_t kSeedsAhead = 16'384;  // maximum lead over the next seed to deliver
+// Waking up for each record would cost this process more than handling it. In a long sweep of short
+// runs, it therefore sleeps for this long, and gives each worker enough seeds to stay busy.
+constexpr std::chrono::milliseconds kBatchTime(20);
+constexpr std::int64_t kBatchSeedsMax = 32;
+constexpr int kTickMilliseconds = 100;
+
+// Returns the number of workers whose descriptors fit in the limit on open files; at least 1.
+std::uint64_t workers_max() {
+  constexpr std::uint64_t kDescriptorsPerWorker = 3;  // two, and one for other files
+  constexpr std::uint64_t kReserved = 32;
+  rlimit limit{};
+  ::getrlimit(RLIMIT_NOFILE, &limit);
+  if (limit.rlim_cur < kReserved + kDescriptorsPerWorker) return 1;
+  return (limit.rlim_cur - kReserved) / kDescriptorsPerWorker;
+}
+
+// The worker pool. Assigns seeds to workers and buffers the records that arrive out of order.
+class WorkerPool {
+ public:
+  explicit WorkerPool(const SweepOptions& seeds)
+      : seeds_(seeds), last_index_((seeds.last - seeds.first) / seeds.stride) {
+    const std::uint64_t most = std::min(seed_count({0, last_index_}), workers_max());
+    workers_.resize(
+        std::clamp<std::uint64_t>(static_cast<std::uint64_t>(seeds.processes), 1, most));
+    for (Worker& worker : workers_) start_worker(worker, false);
+  }
+  WorkerPool(const WorkerPool&) = delete;
+  WorkerPool& operator=(const WorkerPool&) = delete;
+  ~WorkerPool() {
+    for (Worker& worker : workers_) worker.terminate();
+  }
+
+  SweepEnd go() {
+    while (true) {
+      assign_seeds();
+      collect_records();
+      const bool goes_on = seeds_.tick(finished_);
+      if (!deliver_records()) return SweepEnd::enough;
+      if (all_given_ && taken_ == given_) return SweepEnd::all;
+      if (!goes_on) return SweepEnd::interrupted;
+    }
+  }
+
+ private:
+  std::uint64_t seed_at(std::uint64_t index) const { return seeds_.first + index * seeds_.stride; }
+
+  void start_worker(Worker& worker, bool probes_first) {
+    std::vector<int> foreign;
+    for (const Worker& other : workers_) {
+      if (other.socket() >= 0) foreign.insert(foreign.end(), {other.socket(), other.stderr_fd()});
+    }
+    worker.start(seeds_, foreign, probes_first);
+  }
+
+  // Returns the next seed that must be run, if it may be started now.
+  std::optional<std::uint64_t> next_seed() {
+    const bool is_late = seeds_.until && Clock::now() >= *seeds_.until;
+    if (is_late && given_ != 0) all_given_ = true;
+    while (!all_given_ && given_ - taken_ < kSeedsAhead) {
+      all_given_ = given_ == last_index_;
+      const std::uint64_t seed = seed_at(given_++);
+      std::optional<RunRecord> record = seeds_.known ? seeds_.known(seed) : std::nullopt;
+      if (!record) return seed;
+      keep(*std::move(record));
+    }
+    return std::nullopt;
+  }
+
+  // Returns the mean time that a worker takes for a seed, or nullopt if too few have finished.
+  std::optional<Clock::duration> seed_time() const {
+    if (received_ < 2 * kBatchSeedsMax * std::ssize(workers_) || all_given_) return std::nullopt;
+    return (Clock::now() - begin_) * std::ssize(workers_) / received_;
+  }
+
+  // Returns the number of seeds that a worker finishes while this process sleeps; possibly none.
+  std::int64_t batch_size() const {
+    const auto time = seed_time();
+    return time ? std::min(kBatchTime / *time, kBatchSeedsMax) : 0;
+  }
+
+  void assign_seeds() {
+    const auto queued = static_cast<std::size_t>(2 + 3 * batch_size());
+    for (std::size_t round = 0; round < queued; ++round) {
+      for (Worker& worker : workers_) {
+        if (worker.pending().size() > round) continue;
+        if (const auto seed = next_seed()) worker.assign(*seed);
+      }
+    }
+  }
+
+  void collect_records() {
+    std::vector<pollfd> descriptors;
+    for (const Worker& worker : workers_) {
+      descriptors.push_back({worker.socket(), POLLIN, 0});
+      descriptors.push_back({worker.stderr_fd(), POLLIN, 0});
+    }
+    const bool can_deliver = early_.contains(seed_at(taken_));
+    if (const std::int64_t batch = batch_size(); batch > 1 && !can_deliver) {
+      std::this_thread::sleep_for(batch * *seed_time());
+    }
+    ::poll(descriptors.data(), descriptors.size(), can_deliver ? 0 : kTickMilliseconds);
+    for (std::size_t i = 0; i < workers_.size(); ++i) {
+      Worker& worker = workers_[i];
+      if (descriptors[2 * i + 1].revents != 0) worker.forward_stderr();
+      if (descriptors[2 * i].revents == 0) continue;
+      for (RunRecord& record : worker.receive()) {
+        ++received_;
+        keep(std::move(record));
+      }
+      if (worker.has_ended()) replace(worker);
+    }
+  }
+
+  void replace(Worker& worker) {
+    std::vector<std::uint64_t> lost = worker.pending();
+    const WorkerDeath death = worker.cause_of_death();
+    log_info("replacing a worker that ", death.text);
+    const bool repeats = !lost.empty() && !seeds_.probes && deaths_.emplace(lost[0], death).second;
+    if (!lost.empty() && !repeats) {
+      deaths_.erase(lost[0]);
+      keep(seeds_.died(lost[0], death.text));
+      lost.erase(lost.begin());
+    }
+    worker.terminate();
+    if (repeats) load_symbols();
+    start_worker(worker, repeats);
+    for (const std::uint64_t seed : lost) worker.assign(seed);
+  }
+
+  void keep(RunRecord record) {
+    ++finished_;
+    const std::uint64_t seed = record.seed;
+    early_.emplace(seed, std::move(record));
+  }
+
+  bool deliver_records() {
+    while (auto next = early_.extract(seed_at(taken_))) {
+      const auto death = deaths_.extract(next.key());
+      if (death && seeds_.repeated) seeds_.repeated(next.mapped(), death.mapped());
+      if (!seeds_.take(next.mapped())) return false;
+      ++taken_;
+    }
+    return true;
+  }
+
+  const SweepOptions& seeds_;
+  const std::uint64_t last_index_;
+  std::vector<Worker> workers_;
+  std::map<std::uint64_t, WorkerDeath> deaths_;  // by seed, for the seeds that are being repeated
+  std::map<std::uint64_t, RunRecord> early_;
+  std::uint64_t given_ = 0;  // This and the next two are numbers of seeds.
+  std::uint64_t taken_ = 0;
+  std::uint64_t finished_ = 0;
+  bool all_given_ = false;
+  std::int64_t received_ = 0;  // records from the workers
+  const Clock::time_point begin_ = Clock::now();
+};
+
+}  // namespace
+
+SweepEnd run_sweep(const SweepOptions& seeds) { return WorkerPool(seeds).go(); }
+
+std::optional<RunRecord> run_alone(const SweepOptions& seeds, std::uint64_t seed) {
+  std::optional<RunRecord> result;
+  SweepOptions one;
+  one.first = one.last = seed;
+  one.stall_seconds = seeds.stall_seconds;
+  one.probes = true;
+  one.run = seeds.run;
+  one.died = seeds.died;
+  one.take = [&](const RunRecord& record) {
+    result = record;
+    return true;
+  };
+  one.tick = [](std::uint64_t) { return Watchdog::interrupted() == 0; };
+  run_sweep(one);
+  return result;
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,107 @@
+#include "tools/core/workload/commands.hpp"
+
+#include <functional>
+#include <stdexcept>
+
+#include "tools/core/support/parse_integer.hpp"
+#include "tools/core/workload/key_chooser.hpp"
+#include "tools/core/workload/workloads.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+constexpr std::string_view kCommandPrefix = "command ";  // Starts each key in Workload::mix.
+
+struct CommandValues {
+  std::map<std::string, std::int64_t> named;
+  std::function<std::uint64_t(std::uint64_t count)> draw_below;
+};
+
+std::string command_placeholder(const std::string& name, const CommandValues& values) {
+  if (values.named.contains(name)) return std::to_string(values.named.at(name));
+  const std::size_t dots = name.find("..");
+  std::uint64_t least = 0, greatest = 0;
+  if (dots == std::string::npos || !parse_unsigned(name.substr(0, dots), least) ||
+      !parse_unsigned(name.substr(dots + 2), greatest) || least > greatest ||
+      greatest - least + 1 == 0) {
+    throw std::invalid_argument('{' + name + '}');
+  }
+  return std::to_string(least + values.draw_below(greatest - least + 1));
+}
+
+std::string expand_command(const std::string& pattern, const CommandValues& values) {
+  std::string line;
+  for (std::size_t at = 0; at < pattern.size(); ++at) {
+    const std::size_t end =
+        pattern[at] != '{'
+            ? std::string::npos
+            : pattern.find_first_not_of("abcdefghijklmnopqrstuvwxyz_.0123456789", at + 1);
+    const std::string name = end == std::string::npos ? "" : pattern.substr(at + 1, end - at - 1);
+    const bool is_number = name.find_first_not_of("0123456789") == std::string::npos;
+    if (is_number || pattern[end] != '}') {
+      line += pattern[at];
+      continue;
+    }
+    const bool is_escaped = line.ends_with('{') && pattern[end + 1] == '}';
+    line += is_escaped ? name : command_placeholder(name, values);
+    at = end;
+  }
+  return line;
+}
+
+class UserCommands final : public Generator {
+ public:
+  UserCommands(const Workload& workload, std::size_t clients)
+      : patterns_(user_commands(workload)), key_chooser_(workload), clients_(clients) {}
+
+  protocols::Operation next(const RequestContext& context) override {
+    sim::require(!patterns_.empty(), "the commands workload has commands");
+    sim::Node& node = context.machine;
+    const std::string& pattern = patterns_[node.draw_below("function", patterns_.size())];
+    const CommandValues values{
+        {{"key", static_cast<std::int64_t>(key_chooser_.draw(node)) + 1},
+         {"value", unique_value(context.issued + 1, context.index, clients_)},
+         {"client", static_cast<std::int64_t>(context.index) + 1}},
+        [&node](std::uint64_t count) { return node.draw_below("range", count); }};
+    return user_command(expand_command(pattern, values));
+  }
+
+  std::vector<protocols::Operation> final_reads() const override { return {}; }
+
+ private:
+  std::vector<std::string> patterns_;
+  KeyChooser key_chooser_;
+  std::size_t clients_;
+};
+
+}  // namespace
+
+protocols::Operation user_command(std::string line) {
+  return {.function = protocols::Function::other, .key = std::move(line), .name = "command"};
+}
+
+bool is_user_command(const protocols::Operation& operation) {
+  return operation.function == protocols::Function::other && operation.name == "command";
+}
+
+void add_user_command(Workload& workload, const std::string& pattern) {
+  expand_command(pattern, {{{"key", 1}, {"value", 1}, {"client", 1}},
+                           [](std::uint64_t count) { return count - 1; }});
+  ++workload.mix[std::string(kCommandPrefix) + pattern];
+}
+
+std::vector<std::string> user_commands(const Workload& workload) {
+  std::vector<std::string> patterns;
+  for (const auto& [name, count] : workload.mix) {
+    if (!name.starts_with(kCommandPrefix)) continue;
+    patterns.insert(patterns.end(), static_cast<std::size_t>(count),
+                    name.substr(kCommandPrefix.size()));
+  }
+  return patterns;
+}
+
+std::unique_ptr<Generator> make_commands(const Workload& workload, std::size_t clients) {
+  return std::make_unique<UserCommands>(workload, clients);
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,29 @@
+#pragma once
+// The `commands` workload draws from the user's own list of commands. It has no checker; it creates
+// state for the recovery check. An operation is written as "command HSET h2 f 101".
+
+#include <string>
+#include <vector>
+
+#include "tools/core/workload/workload_spec.hpp"
+
+namespace ordeal::tools {
+
+inline constexpr const char* kCommandsWorkload = "commands";
+
+/// Returns the operation that sends `line` to the client as it is. `line` is stored as its key.
+protocols::Operation user_command(std::string line);
+bool is_user_command(const protocols::Operation& operation);
+
+/// Adds a command to the workload's mix. Adding it again raises its share. It may contain:
+///   {key}     a number from 1 to `keys`, the same throughout the command
+///   {value}   a number that no other command gets
+///   {client}  the client's number, from 1
+///   {3..7}    a random integer in this range
+/// `{{key}}` stands for `{key}`, and other braces than those around a name are left alone. Throws
+/// std::invalid_argument, with the placeholder, if it is unknown or its range is empty.
+void add_user_command(Workload& workload, const std::string& pattern);
+/// Returns the added commands in alphabetical order, each as often as it was added.
+std::vector<std::string> user_commands(const Workload& workload);
+
+}  // namespace ordeal::tools

@@ -1,0 +1,178 @@
+// The queue and log workloads. A value is dequeued from a queue once, whereas every process reads
+// all messages of a log in order. All inserted values are unique.
+
+#include <array>
+
+#include "tools/core/workload/key_chooser.hpp"
+#include "tools/core/workload/read_budget.hpp"
+#include "tools/core/workload/recording.hpp"
+#include "tools/core/workload/workloads.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+using checkers::Value;
+using protocols::Function;
+using protocols::Operation;
+using protocols::Outcome;
+
+// Generates producer (`put`) and consumer (`take`) operations. The final reads drain every key.
+class ProducerConsumer : public Generator {
+ public:
+  ProducerConsumer(Function put, Function take, const Workload& workload, int put_percent,
+                   std::size_t clients)
+      : put_(put),
+        take_(take),
+        keys_(static_cast<std::size_t>(workload.number("keys"))),
+        key_chooser_(workload),
+        put_percent_(put_percent),
+        clients_(clients),
+        budget_(clients) {}
+
+  Operation next(const RequestContext& context) override {
+    const auto percent = static_cast<int>(context.machine.draw_below("function", 100));
+    const std::string key = key_name(key_chooser_.draw(context.machine));
+    if (percent >= put_percent_ && budget_.allows_read(context)) return {take_, key, 0, 0};
+    return {put_, key, unique_value(context.issued + 1, context.index, clients_), 0};
+  }
+
+  // Each new process polls a log from its beginning.
+  void on_completion(const RequestContext& context, const Operation& /*operation*/,
+                     const Outcome& outcome) override {
+    budget_.spend(context, outcome.parts.size());
+  }
+
+  std::vector<Operation> final_reads() const override {
+    std::vector<Operation> takes = read_all_keys(keys_);
+    for (Operation& take : takes) take.function = take_;
+    return takes;
+  }
+
+  bool has_more_to_read(const Outcome& outcome) const override {
+    return outcome.value.has_value() || !outcome.parts.empty();
+  }
+
+ private:
+  Function put_;
+  Function take_;
+  std::size_t keys_;
+  KeyChooser key_chooser_;
+  int put_percent_;
+  std::size_t clients_;
+  ReadBudget budget_;
+};
+
+// Records operations in Jepsen's format. Invocations are ["send" log value] and ["poll"];
+// successful completions are ["send" log [offset value]] and ["poll" [[log [[offset value] ...]]]].
+class Log : public ProducerConsumer {
+ public:
+  Log(const Workload& workload, int send_percent, std::size_t clients)
+      : ProducerConsumer(Function::send, Function::poll, workload, send_percent, clients) {}
+
+  checkers::Invocation invocation(checkers::HistoryBuilder& history,
+                                  const Operation& operation) const override {
+    checkers::Invocation invocation;
+    invocation.function = history.function(protocols::function_spec(operation).name);
+    const Value word = history.values().string(protocols::function_spec(operation).name);
+    invocation.input =
+        operation.function == Function::send
+            ? list(history, {list(history, {word, history.values().string(operation.key),
+                                            Value::integer(operation.value)})})
+            : list(history, {list(history, {word})});
+    return invocation;
+  }
+
+  Value output(checkers::HistoryBuilder& history, const Operation& operation,
+               const Outcome& outcome) const override {
+    if (outcome.type != protocols::OutcomeType::ok) return invocation(history, operation).input;
+    const Value word = history.values().string(protocols::function_spec(operation).name);
+    const Value log = history.values().string(operation.key);
+    if (operation.function == Function::send) {
+      const Value value = Value::integer(operation.value);
+      const Value sent =
+          outcome.value ? list(history, {Value::integer(*outcome.value), value}) : value;
+      return list(history, {list(history, {word, log, sent})});
+    }
+    std::vector<Value> messages;
+    for (const std::vector<std::int64_t>& message : outcome.parts) {
+      messages.push_back(list_of_integers(history, message));
+    }
+    const Value polled = list(history, {log, history.values().list(messages)});
+    return list(history, {list(history, {word, list(history, {polled})})});
+  }
+
+ protected:
+  static Value list(checkers::HistoryBuilder& history, std::initializer_list<Value> elements) {
+    return history.values().list({elements.begin(), elements.size()});
+  }
+};
+
+// Like Log, with transactions of one to three sends in place of single sends. Their parts are
+// appends, and Outcome::parts holds the offset of each.
+class LogTransactions final : public Log {
+ public:
+  LogTransactions(const Workload& workload, std::size_t clients)
+      : Log(workload, workload.percent("txn"), clients),
+        keys_(static_cast<std::uint64_t>(workload.number("keys"))),
+        sent_(clients) {}
+
+  Operation next(const RequestContext& context) override {
+    Operation single = Log::next(context);
+    if (single.function == Function::poll) return single;
+    Operation transaction{Function::transaction, "", 0, 0};
+    const std::uint64_t parts = context.machine.draw_below("parts", 3) + 1;
+    for (std::uint64_t i = 0; i < parts; ++i) {
+      const std::string key =
+          i == 0 ? single.key : key_name(context.machine.draw_below("key", keys_));
+      const std::int64_t value = unique_value(++sent_[context.index], context.index, sent_.size());
+      transaction.parts.push_back({protocols::MicroFunction::append, key, value});
+    }
+    return transaction;
+  }
+
+  checkers::Invocation invocation(checkers::HistoryBuilder& history,
+                                  const Operation& operation) const override {
+    if (operation.function != Function::transaction) return Log::invocation(history, operation);
+    checkers::Invocation invocation;
+    invocation.function = history.function("txn");
+    invocation.input = output(history, operation, {});
+    return invocation;
+  }
+
+  Value output(checkers::HistoryBuilder& history, const Operation& operation,
+               const Outcome& outcome) const override {
+    if (operation.function != Function::transaction)
+      return Log::output(history, operation, outcome);
+    std::vector<Value> sends;
+    for (const protocols::MicroOperation& part : operation.parts) {
+      Value sent = Value::integer(part.value);
+      const std::size_t i = sends.size();
+      if (i < outcome.parts.size() && !outcome.parts[i].empty())
+        sent = list(history, {Value::integer(outcome.parts[i].front()), sent});
+      sends.push_back(list(
+          history, {history.values().string("send"), history.values().string(part.key), sent}));
+    }
+    return history.values().list(sends);
+  }
+
+ private:
+  std::uint64_t keys_;
+  std::vector<std::uint64_t> sent_;  // messages so far, by client
+};
+
+}  // namespace
+
+std::unique_ptr<Generator> make_queue(const Workload& workload, std::size_t clients) {
+  return std::make_unique<ProducerConsumer>(Function::enqueue, Function::dequeue, workload,
+                                            workload.percent("enqueue"), clients);
+}
+
+std::unique_ptr<Generator> make_log(const Workload& workload, std::size_t clients) {
+  return std::make_unique<Log>(workload, workload.percent("send"), clients);
+}
+
+std::unique_ptr<Generator> make_log_transactions(const Workload& workload, std::size_t clients) {
+  return std::make_unique<LogTransactions>(workload, clients);
+}
+
+}  // namespace ordeal::tools

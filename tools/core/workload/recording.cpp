@@ -1,0 +1,171 @@
+#include "tools/core/workload/recording.hpp"
+
+#include <array>
+#include <vector>
+
+namespace ordeal::tools {
+namespace {
+
+using checkers::Value;
+using protocols::Function;
+using protocols::MicroFunction;
+using protocols::MicroOperation;
+using protocols::Operation;
+using protocols::Outcome;
+using protocols::OutcomeType;
+
+std::string_view micro_function_name(MicroFunction function) {
+  switch (function) {
+    case MicroFunction::read:
+      return "r";
+    case MicroFunction::write:
+      return "w";
+    case MicroFunction::append:
+      return "append";
+    case MicroFunction::add:
+      return "add";
+  }
+  return "?";
+}
+
+// Checkers treat a delete as a write of nil.
+checkers::Function recorded_function(checkers::HistoryBuilder& history,
+                                     const Operation& operation) {
+  if (operation.function == Function::transaction) return checkers::Function::kTxn;
+  if (operation.function == Function::remove) return checkers::Function::kWrite;
+  return history.function(protocols::function_spec(operation).name);
+}
+
+Value read_result(checkers::HistoryBuilder& history, const Outcome& outcome, std::size_t part,
+                  Reads reads) {
+  if (part >= outcome.parts.size() || outcome.parts[part].empty()) return Value::nil();
+  const std::vector<std::int64_t>& seen = outcome.parts[part];
+  const bool is_list = reads == Reads::lists || seen.size() > 1;
+  return is_list ? list_of_integers(history, seen) : Value::integer(seen.front());
+}
+
+// Returns the list of micro-operations. `outcome` is null when recording the invocation.
+Value recorded_parts(checkers::HistoryBuilder& history, const Operation& transaction,
+                     const Outcome* outcome, Reads reads) {
+  checkers::ValuePool& values = history.values();
+  std::vector<Value> parts;
+  for (std::size_t i = 0; i < transaction.parts.size(); ++i) {
+    const MicroOperation& part = transaction.parts[i];
+    Value last = Value::integer(part.value);
+    if (part.function == MicroFunction::read) {
+      last = outcome != nullptr ? read_result(history, *outcome, i, reads) : Value::nil();
+    }
+    const std::array<Value, 3> triple = {values.string(micro_function_name(part.function)),
+                                         values.string(part.key), last};
+    parts.push_back(values.list(triple));
+  }
+  return values.list(parts);
+}
+
+std::string list_text(const std::vector<std::int64_t>& numbers) {
+  std::string text = "[";
+  for (const std::int64_t number : numbers) {
+    text += (text.size() > 1 ? ", " : "") + std::to_string(number);
+  }
+  return text + "]";
+}
+
+}  // namespace
+
+Value recorded_value(checkers::HistoryBuilder& history, const protocols::Value& value) {
+  if (const auto* integer = value.get_if<std::int64_t>()) return Value::integer(*integer);
+  if (const auto* text = value.get_if<std::string>()) return history.values().string(*text);
+  if (const auto* list = value.get_if<protocols::Value::List>()) {
+    std::vector<Value> elements;
+    for (const protocols::Value& each : *list) elements.push_back(recorded_value(history, each));
+    return history.values().list(elements);
+  }
+  return value.is_nil() ? Value::nil() : history.values().string(value.to_text());
+}
+
+Value list_of_integers(checkers::HistoryBuilder& history,
+                       const std::vector<std::int64_t>& numbers) {
+  std::vector<Value> elements;
+  elements.reserve(numbers.size());
+  for (const std::int64_t number : numbers) elements.push_back(Value::integer(number));
+  return history.values().list(elements);
+}
+
+checkers::Invocation recorded_invocation(checkers::HistoryBuilder& history,
+                                         const Operation& operation) {
+  checkers::Invocation invocation;
+  invocation.function = recorded_function(history, operation);
+  if (operation.function == Function::transaction) {
+    invocation.input = recorded_parts(history, operation, nullptr, Reads::values);
+    return invocation;
+  }
+  invocation.key = history.values().string(operation.key);
+  if (protocols::function_spec(operation).syntax != protocols::OperationSyntax::key) {
+    invocation.input = recorded_value(history, operation.any_value());
+  }
+  if (operation.function == Function::cas) {
+    invocation.expected = recorded_value(history, operation.any_expected());
+  }
+  return invocation;
+}
+
+Value recorded_output(checkers::HistoryBuilder& history, const Operation& operation,
+                      const Outcome& outcome, Reads reads) {
+  if (outcome.type != OutcomeType::ok) return Value::nil();
+  if (!outcome.result.is_nil()) {
+    const Value result = recorded_value(history, outcome.result);
+    const bool needs_list = operation.function == Function::read && reads == Reads::lists;
+    return needs_list && !result.is_list() ? history.values().list({&result, 1}) : result;
+  }
+  if (operation.function == Function::transaction) {
+    return recorded_parts(history, operation, &outcome, reads);
+  }
+  if (operation.function == Function::read && reads == Reads::lists) {
+    return list_of_integers(history, outcome.values);
+  }
+  if (outcome.value) return Value::integer(*outcome.value);
+  return outcome.values.empty() ? Value::nil() : list_of_integers(history, outcome.values);
+}
+
+checkers::Completion recorded_completion(OutcomeType type) {
+  switch (type) {
+    case OutcomeType::ok:
+      return checkers::Completion::kOk;
+    case OutcomeType::fail:
+      return checkers::Completion::kFail;
+    case OutcomeType::info:
+      return checkers::Completion::kInfo;
+  }
+  return checkers::Completion::kInfo;
+}
+
+std::string format_request(const Operation& operation) {
+  if (operation.function != Function::transaction) return protocols::operation_text(operation);
+  std::string text = "txn [";
+  for (const MicroOperation& part : operation.parts) {
+    if (&part != &operation.parts.front()) text += ", ";
+    text += std::string(micro_function_name(part.function)) + " " + part.key;
+    if (part.function != MicroFunction::read) text += " " + std::to_string(part.value);
+  }
+  return text + "]";
+}
+
+std::string outcome_text(const Outcome& outcome) {
+  if (outcome.type == OutcomeType::fail) return "fail: " + outcome.error;
+  if (outcome.type == OutcomeType::info) return "info: " + outcome.error;
+  if (!outcome.result.is_nil()) return "ok -> " + outcome.result.to_text();
+  if (!outcome.parts.empty()) {
+    std::string text;
+    for (const std::vector<std::int64_t>& seen : outcome.parts) {
+      text += (text.empty() ? "" : ", ") + list_text(seen);
+    }
+    return "ok -> [" + text + "]";
+  }
+  // Print all sibling values. A single `value` is printed as a scalar, even if `values` repeats it.
+  if (outcome.values.size() > 1 || (!outcome.value && !outcome.values.empty())) {
+    return "ok -> " + list_text(outcome.values);
+  }
+  return outcome.value ? "ok -> " + std::to_string(*outcome.value) : "ok";
+}
+
+}  // namespace ordeal::tools

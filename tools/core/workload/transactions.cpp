@@ -1,0 +1,91 @@
+// Generates short transactions over a small set of hot keys, in the form that Elle needs: every
+// written value is unique, so a read identifies the write that it observed. In `list-append`, keys
+// hold lists, so a read also reveals the order of the appends. In `rw-register`, a read observes
+// only the last write.
+
+#include <algorithm>
+
+#include "tools/core/workload/key_chooser.hpp"
+#include "tools/core/workload/recording.hpp"
+#include "tools/core/workload/workloads.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+using protocols::Function;
+using protocols::MicroFunction;
+using protocols::Operation;
+
+class Transactions final : public Generator {
+ public:
+  Transactions(const Workload& workload, std::size_t clients, MicroFunction change, Reads reads)
+      : keys_(static_cast<std::uint64_t>(workload.number("keys"))),
+        key_chooser_(workload),
+        parts_max_(static_cast<std::uint64_t>(workload.number("parts_max"))),
+        transactions_per_key_(static_cast<std::uint64_t>(workload.number("transactions_per_key"))),
+        read_percent_(workload.percent("read")),
+        change_(change),
+        reads_(reads),
+        written_(clients, 0) {}
+
+  // A client moves to fresh keys based on its own transaction count, so that its operations do not
+  // depend on other clients.
+  Operation next(const RequestContext& context) override {
+    const std::uint64_t first_key = context.issued / transactions_per_key_ * keys_;
+    keys_used_ = std::max(keys_used_, first_key + keys_);
+    Operation transaction{Function::transaction, "", 0, 0};
+    const std::uint64_t parts = context.machine.draw_below("parts", parts_max_) + 1;
+    for (std::uint64_t i = 0; i < parts; ++i) {
+      const auto percent = static_cast<int>(context.machine.draw_below("function", 100));
+      const std::string key = key_name(first_key + key_chooser_.draw(context.machine));
+      if (percent < read_percent_) {
+        transaction.parts.push_back({MicroFunction::read, key, 0});
+      } else {
+        const std::uint64_t k = ++written_[context.index];
+        transaction.parts.push_back(
+            {change_, key, unique_value(k, context.index, written_.size())});
+      }
+    }
+    return transaction;
+  }
+
+  // Reads each key in a separate transaction, so that one permanently locked key does not block the
+  // reads of the others.
+  std::vector<Operation> final_reads() const override {
+    std::vector<Operation> reads;
+    for (std::uint64_t key = 0; key < std::max(keys_used_, keys_); ++key) {
+      Operation read{Function::transaction, "", 0, 0};
+      read.parts = {{MicroFunction::read, key_name(key), 0}};
+      reads.push_back(std::move(read));
+    }
+    return reads;
+  }
+
+  checkers::Value output(checkers::HistoryBuilder& history, const Operation& operation,
+                         const protocols::Outcome& outcome) const override {
+    return recorded_output(history, operation, outcome, reads_);
+  }
+
+ private:
+  std::uint64_t keys_;
+  KeyChooser key_chooser_;
+  std::uint64_t parts_max_;
+  std::uint64_t transactions_per_key_;
+  int read_percent_;
+  MicroFunction change_;
+  Reads reads_;
+  std::vector<std::uint64_t> written_;  // writes so far, by client
+  std::uint64_t keys_used_ = 0;
+};
+
+}  // namespace
+
+std::unique_ptr<Generator> make_list_append(const Workload& workload, std::size_t clients) {
+  return std::make_unique<Transactions>(workload, clients, MicroFunction::append, Reads::lists);
+}
+
+std::unique_ptr<Generator> make_rw_register(const Workload& workload, std::size_t clients) {
+  return std::make_unique<Transactions>(workload, clients, MicroFunction::write, Reads::values);
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,32 @@
+#pragma once
+// Reads and creates answers.yaml, in which a student answers the questions that need no program,
+// one per line.
+
+#include <filesystem>
+#include <string>
+
+#include "tools/course/learn/exercise.hpp"
+#include "tools/core/scenario/document.hpp"
+
+namespace ordeal::tools {
+
+inline constexpr const char* kAnswersFile = "answers.yaml";
+
+/// Returns the initial file: the comment lines in `help`, followed by an empty entry for each
+/// check.
+std::string empty_answers(const Exercise& exercise, const std::string& help);
+
+class Answers {
+ public:
+  /// Reads answers.yaml from `folder`. Errors are reported later, by `answer_to()`.
+  explicit Answers(const std::filesystem::path& folder);
+
+  /// Returns the answer to `check`. If it is missing or the file is malformed, returns null and
+  /// sets `problem` to a message for the student.
+  const Value* answer_to(const std::string& check, std::string& problem) const;
+
+ private:
+  Document document_;
+};
+
+}  // namespace ordeal::tools

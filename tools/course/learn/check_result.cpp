@@ -1,0 +1,99 @@
+#include "tools/course/learn/check_result.hpp"
+
+#include <algorithm>
+#include <filesystem>
+
+#include "checkers/core/codes.hpp"
+#include "sim/core/failure.hpp"
+#include "tools/core/session/execute_run.hpp"
+#include "tools/core/crash/watchdog.hpp"
+#include "tools/backends/maelstrom/exec_protocol.hpp"
+#include "tools/course/learn/orphan_reaper.hpp"
+#include "tools/core/report/sweep_summary.hpp"
+#include "tools/analysis/html/violation_summary.hpp"
+#include "tools/core/run/evidence.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+std::string lines_behind_first(const std::string& text) {
+  const std::size_t end = text.find('\n');
+  return end == std::string::npos ? "" : text.substr(end + 1);
+}
+
+std::string without_folder(std::string text, const std::string& file) {
+  const std::string folder = std::filesystem::path(file).parent_path().string() + '/';
+  for (std::size_t at = 0; (at = text.find(folder, at)) != std::string::npos;) {
+    text.erase(at, folder.size());
+  }
+  return text;
+}
+
+// Fills in the title and the details for a run with an unexpected result.
+void describe_failure(const FinishedRun& run, const std::string& file, ExerciseCheckResult& part) {
+  part.title = run.record.title;
+  part.details = violation_details(run.record);
+  if (const auto& failure = run.result.failure) {
+    part.title = run.record.failure_name;  // omit fiber details
+    part.details = lines_behind_first(failure->message);
+  }
+  for (const protocols::Diagnostic& diagnostic : run.result.findings) {
+    if (diagnostic.title != kUnhandledMessagesTitle) continue;
+    for (const std::string& line : diagnostic.lines) {
+      part.details += (part.details.empty() ? "" : "\n") + line;
+    }
+  }
+  part.title = without_folder(part.title, file);
+  part.details = without_folder(part.details, file);
+}
+
+// Returns true if the run followed its script, some operation succeeded, and the run is
+// inconclusive only because a checker had too few observations or no fault acted. A script states
+// the results that it requires, so a solution may refuse the other reads, and it need not send a
+// message for a fault to act on.
+bool is_allowed_by_script(const Scenario& scenario, const FinishedRun& run) {
+  const auto is_excused = [](const CheckResult& check) {
+    return check.verdict != RunVerdict::inconclusive || check.code == kNoFaultCode ||
+           check.code == checkers::kTooLittleEvidence;
+  };
+  return scenario.workload.is_script_only() && run.record.verdict == RunVerdict::inconclusive &&
+         !run.result.failure && run.result.operations_ok > 0 &&
+         std::ranges::all_of(run.result.checks, is_excused);
+}
+
+}  // namespace
+
+// A run may lack evidence by chance, for example if no fault happens to act. It is replaced by a
+// further seed, unless that happens in a third of the runs, as in any sweep. Only a fuzzed scenario
+// may be so harsh that the clients get no service.
+ExerciseCheckResult run_check(const ValidatedScenario& ready, const ExerciseCheck& check) {
+  constexpr std::uint64_t kSampleMin = 12;  // One run in three is not yet a rate.
+  ExerciseCheckResult part;
+  part.check = &check;
+  sim::StackPool stacks(ready.scenario.stack_size);
+  const std::uint64_t count = seed_count(ready.scenario.seeds);
+  std::uint64_t inconclusive = 0;
+  while (part.runs < count) {
+    const std::uint64_t seed = ready.scenario.seeds.first + part.runs + inconclusive;
+    const OrphanReaper reaper;
+    const FinishedRun run = execute_run(ready.for_seed(seed), {seed, {}, false, false}, stacks);
+    if (Watchdog::interrupted()) return part;
+    const bool has_passed = run.record.expected || is_allowed_by_script(ready.scenario, run);
+    const bool may_be_chance = !has_passed && run.record.verdict == RunVerdict::inconclusive &&
+                               !run.result.failure &&
+                               (ready.fuzzer || run.record.code == kNoFaultCode);
+    inconclusive += may_be_chance;
+    if (may_be_chance &&
+        !are_too_many_inconclusive(inconclusive, std::max(count + inconclusive, kSampleMin)))
+      continue;
+    ++part.runs;
+    if (has_passed) continue;
+    part.failed_seed = seed;
+    describe_failure(run, ready.file, part);
+    return part;
+  }
+  part.is_passed = true;
+  return part;
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,147 @@
+#include "tools/course/learn/course_folder.hpp"
+
+#include <charconv>
+#include <fstream>
+#include <random>
+#include <sstream>
+
+#include "tools/course/learn/submission.hpp"
+#include "tools/core/support/copied_folder.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr const char* kHandouts = "handouts/";
+constexpr const char* kHeldHandouts = "staff/held/";
+constexpr const char* kReleasesFile = "staff/releases.txt";
+
+std::string date_text(std::chrono::sys_days day) {
+  const std::chrono::year_month_day date(day);
+  const auto two = [](unsigned number) {
+    return (number < 10 ? "0" : "") + std::to_string(number);
+  };
+  return std::to_string(static_cast<int>(date.year())) + '-' +
+         two(static_cast<unsigned>(date.month())) + '-' + two(static_cast<unsigned>(date.day()));
+}
+
+void add_handout_folder(FolderDraft& draft, const std::string& name, const Exercise& exercise,
+                        const CourseContext& course_context) {
+  FolderDraft handout(draft.file(name));
+  add_handout(handout, exercise, course_context);
+  if (!handout.publish()) draft.fail(handout.error());
+}
+
+// Adds a handout to `parent` for each language that has starter code. Returns false if none has.
+bool add_handouts(FolderDraft& draft, const std::string& parent, const Exercise& exercise,
+                  CourseContext course_context) {
+  if (exercise.kind != "program") {
+    add_handout_folder(draft, parent + exercise.name(), exercise, course_context);
+    return true;
+  }
+  bool has_starter = false;
+  for (const CourseLanguage& language : course_languages()) {
+    if (!fs::exists(language.starter_of(exercise))) continue;
+    has_starter = true;
+    course_context.language = language.name;
+    add_handout_folder(draft, parent + exercise.name() + '/' + language.name, exercise,
+                       course_context);
+  }
+  return has_starter;
+}
+
+std::string random_text() {
+  std::random_device random;
+  std::string text;
+  for (int i = 0; i < 8; ++i) text += std::to_string(random());
+  return text + '\n';
+}
+
+// The folder is made private first, so that the salt is never readable by other users.
+void add_salt(FolderDraft& draft) {
+  std::error_code error;
+  fs::create_directory(draft.file("staff"), error);
+  if (!error) fs::permissions(draft.file("staff"), fs::perms::owner_all, error);
+  if (!error) draft.write("staff/salt", random_text());
+  const fs::perms read_write = fs::perms::owner_read | fs::perms::owner_write;
+  if (!error) fs::permissions(draft.file("staff/salt"), read_write, error);
+  if (error) draft.fail("cannot make staff/salt private: " + error.message());
+}
+
+}  // namespace
+
+std::optional<std::chrono::sys_days> read_date(const std::string& text) {
+  int year = 0;
+  unsigned month = 0, day = 0;
+  if (text.size() != 10 || text[4] != '-' || text[7] != '-') return std::nullopt;
+  std::from_chars(text.data(), text.data() + 4, year);
+  std::from_chars(text.data() + 5, text.data() + 7, month);
+  std::from_chars(text.data() + 8, text.data() + 10, day);
+  const std::chrono::year_month_day date{std::chrono::year(year), std::chrono::month(month),
+                                         std::chrono::day(day)};
+  return date.ok() && date_text(date) == text ? std::optional(std::chrono::sys_days(date))
+                                              : std::nullopt;
+}
+
+std::vector<int> add_course(FolderDraft& draft, const Course& course, std::chrono::sys_days due,
+                            const CourseContext& course_context) {
+  const auto due_date = [&](const Exercise& each) {
+    return due + std::chrono::weeks(each.week - 1);
+  };
+  add_salt(draft);
+  std::string table = "| | exercise | points | due | start with |\n|---|---|---|---|---|\n";
+  std::string releases = "# The dates from which `sim teach --release` publishes held handouts.\n";
+  std::vector<int> without_starter;
+  for (const Exercise& exercise : course.exercises) {
+    const std::string number = std::to_string(exercise.number());
+    table += "| " + number + " | " + exercise.title + " | " + std::to_string(exercise.points()) +
+             " | " + date_text(due_date(exercise)) + " | `" + sim_command("learn " + number) +
+             "` |\n";
+    const Exercise* earlier = exercise.continues != 0 ? course.find(exercise.continues) : nullptr;
+    if (!add_handouts(draft, earlier ? kHeldHandouts : kHandouts, exercise, course_context)) {
+      without_starter.push_back(exercise.number());
+    } else if (earlier != nullptr) {
+      releases +=
+          date_text(due_date(*earlier) + std::chrono::days(1)) + ' ' + exercise.name() + '\n';
+    }
+  }
+  write_into(draft, "README.md", "# Distributed systems, by simulation\n\n" + table);
+  write_into(draft, kReleasesFile, releases);
+  return without_starter;
+}
+
+ExitCode release_handouts(const fs::path& folder, std::chrono::sys_days today, Environment& env) {
+  const std::string file = folder / kReleasesFile;
+  std::ifstream schedule(file);
+  if (!schedule) {
+    return report_course_error(env, ExitCode::not_found,
+                               "there is no " + file + "; create the course with --due first");
+  }
+  int line_number = 0;
+  for (std::string line; std::getline(schedule, line);) {
+    ++line_number;
+    std::string date, name;
+    if (!(std::istringstream(line) >> date) || date.starts_with('#')) continue;
+    std::istringstream(line) >> date >> name;
+    const auto day = read_date(date);
+    const fs::path held = folder / kHeldHandouts / name, released = folder / kHandouts / name;
+    if (!day || name.empty() || !(fs::exists(held) || fs::exists(released))) {
+      return report_course_error(env, ExitCode::invalid_file,
+                                 file + ':' + std::to_string(line_number) +
+                                     ": expected a date and a folder of " + kHeldHandouts +
+                                     ", such as \"2027-03-02 08_raft_log\"");
+    }
+    if (!fs::exists(held)) continue;
+    std::error_code error;
+    if (*day <= today) fs::rename(held, released, error);
+    if (error) {
+      return report_course_error(env, ExitCode::output_lost,
+                                 "cannot create " + released.string() + ": " + error.message());
+    }
+    env.out << name << (*day <= today ? " is released" : " is held until " + date) << '\n';
+  }
+  return ExitCode::ok;
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,29 @@
+#pragma once
+// Grades one untrusted submission. A program is copied, completed with the node library, and run in
+// a sandbox, so the submitted folder is never changed.
+
+#include <filesystem>
+#include <optional>
+#include <string>
+
+#include "tools/course/learn/confinement.hpp"
+#include "tools/course/learn/kinds.hpp"
+
+namespace ordeal::tools {
+
+/// Returns the reason why no check can run on the submission in `folder`: it is refused, empty or
+/// misplaced. Returns nullopt if it can be graded.
+std::optional<std::string> submission_problem(const Exercise& exercise,
+                                              const std::filesystem::path& folder);
+
+/// Returns the warning for programs that run in lockstep because of `obstacle`.
+std::string lockstep_warning(const std::string& obstacle);
+
+/// Runs all checks and returns the grade in `form`, which must be valid for grade_text(), with the
+/// exit code `ok` for full marks and `violation` otherwise. Any other exit code means that there is
+/// no grade. Warnings and errors go to the context's `env.err`.
+CommandOutput grade_submission(const Exercise& exercise, const std::filesystem::path& folder,
+                               const std::string& form, CourseContext course_context,
+                               const std::optional<std::filesystem::path>& salt);
+
+}  // namespace ordeal::tools

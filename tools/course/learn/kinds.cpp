@@ -1,0 +1,64 @@
+#include "tools/course/learn/kinds.hpp"
+
+#include <algorithm>
+#include <array>
+#include <stdexcept>
+
+#include "tools/analysis/fuzz/fuzz_target.hpp"
+#include "tools/core/support/copied_folder.hpp"
+
+namespace ordeal::tools {
+
+const ExerciseKind* find_exercise_kind(std::string_view name) {
+  static const std::array kinds = {program_kind(), scenario_kind(), rule_kind(), operation_kind()};
+  const auto found = std::ranges::find(kinds, name, &ExerciseKind::name);
+  return found == kinds.end() ? nullptr : &*found;
+}
+
+SubmissionChecker fail_every_check(const std::string& title, const std::string& details) {
+  return [title, details](const ExerciseCheck& check) {
+    ExerciseCheckResult part;
+    part.check = &check;
+    part.title = title;
+    part.details = details;
+    return part;
+  };
+}
+
+std::string add_handout(FolderDraft& draft, const Exercise& exercise,
+                        const CourseContext& course_context) {
+  copy_into(draft, exercise.folder / "README.md", "README.md", {});
+  return find_exercise_kind(exercise.kind)->begin(draft, exercise, course_context);
+}
+
+ValidatedScenario read_check(const Exercise& exercise, const ExerciseCheck& check,
+                             const std::vector<std::string>& sets,
+                             const CourseContext& course_context) {
+  std::vector<std::string> all = sets;
+  if (course_context.seeds) all.push_back("seeds=" + *course_context.seeds);
+  RunFlags flags;
+  flags.files = {(exercise.folder / check.file).string()};
+  flags.sets = sets;
+  const auto plain = [&] {
+    return read_scenarios(flags.files, all, course_context.specs, course_context.env, "auto",
+                          "it is ours");
+  };
+  ValidatedScenarios ready =
+      check.fuzz_seeds == 0
+          ? plain()
+          : read_fuzz_target(flags, check.fault_kinds, course_context.specs, course_context.env);
+  if (ready.scenarios.empty()) throw std::logic_error("the exercise " + exercise.name());
+  ValidatedScenario scenario = std::move(ready.scenarios.front());
+  if (check.fuzz_seeds != 0) {
+    // A plain load parses the range of `--seeds`, which `sim fuzz` does not accept as a key.
+    scenario.scenario.seeds = course_context.seeds ? plain().scenarios.at(0).scenario.seeds
+                                                   : SeedRange{1, check.fuzz_seeds};
+  }
+  const auto offset = course_context.seed_offsets.find(check.name);
+  if (offset == course_context.seed_offsets.end()) return scenario;
+  scenario.scenario.seeds.first += offset->second;
+  scenario.scenario.seeds.last += offset->second;
+  return scenario;
+}
+
+}  // namespace ordeal::tools
