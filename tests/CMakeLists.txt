@@ -2,7 +2,6 @@
 # source file or document, named by its path: `ctest -R sim/core` runs the tests in tests/sim/core. Tests
 # run from the root of the tree, with the built `sim` first on PATH.
 
-find_package(doctest REQUIRED)
 add_library(ordeal_doctest OBJECT main.cpp)
 target_link_libraries(ordeal_doctest PRIVATE ordeal_flags)
 
@@ -116,7 +115,7 @@ endif()
 ordeal_test(killed_shrink nightly ${CMAKE_CURRENT_SOURCE_DIR}/killed_shrink.sh 20)
 ordeal_test(fuzz_protocols unit ${CMAKE_CURRENT_SOURCE_DIR}/fuzz_protocols.sh 40)
 ordeal_test(fuzz_protocols/many nightly ${CMAKE_CURRENT_SOURCE_DIR}/fuzz_protocols.sh 1000)
-ordeal_test(protocols/nakamoto/table nightly ${CMAKE_CURRENT_SOURCE_DIR}/protocols/systems/nakamoto_table.py 1500)
+ordeal_test(protocols/nakamoto/table nightly ${CMAKE_CURRENT_SOURCE_DIR}/protocols/algorithms/nakamoto_table.py 1500)
 ordeal_test(detect nightly ${CMAKE_CURRENT_SOURCE_DIR}/bench/detect --check)
 # The protocols whose equivalent mutants are listed.
 ordeal_test(mutants nightly ${CMAKE_CURRENT_SOURCE_DIR}/mutants/run --count 10

@@ -10,7 +10,7 @@ cmake -DSOURCE="$root" -DFOLDER="$folder/include" -P "$root/tools/package/instal
 
 failed=0
 fail() { echo "sim new --from $protocol: $1"; failed=1; }
-for spec in "$root"/protocols/*/spec.cpp "$root"/protocols/systems/*/spec.cpp; do
+for spec in "$root"/protocols/*/*/spec.cpp; do
   protocol=$(basename "$(dirname "$spec")")
   sim new copy --from "$protocol" >/dev/null
   for header in $(grep -rhoP '^#include "\K[^"]+' copy/src | sort -u); do

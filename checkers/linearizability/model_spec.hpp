@@ -116,6 +116,9 @@ bool add_model(const ModelSpec& model);
 // Returns the model called `name`, or null if there is none.
 const ModelSpec* find_model(std::string_view name);
 
+// Returns true if `name` is that of a model that add_model() did not add.
+bool is_built_in_model(std::string_view name);
+
 // Returns the first model that supports every function in the history, or null if there is none.
 const ModelSpec* first_matching_model(const History& history);
 

@@ -1,13 +1,11 @@
 #pragma once
 
-#include <cstdint>
 #include <memory>
 
 #include "checkers/registry/registry.hpp"
 
 namespace ordeal::checkers {
 
-enum class TxnModel : std::uint8_t;
 class TransactionAnalysis;
 
 // Runs several checkers on one history, and computes the analysis shared by the isolation levels
@@ -17,7 +15,6 @@ class HistoryChecker {
  public:
   // REQUIRES: `history` outlives this object.
   HistoryChecker(const History& history, CheckOptions options);
-  ~HistoryChecker();
 
   const History& history() const { return history_; }
   const CheckOptions& options() const { return options_; }
@@ -30,17 +27,12 @@ class HistoryChecker {
   // REQUIRES: `options` has the same semantics as options().
   Report check(const CheckerSpec& checker, const CheckOptions& options);
 
-  // Returns the shared analysis of the history as transactions of `model`. The reference is valid
-  // until a different model is requested.
-  // REQUIRES: all operations are transactions.
-  TransactionAnalysis& transactions(TxnModel model);
-
  private:
   Report report_of(const CheckerSpec& checker, const CheckOptions& options);
 
   const History& history_;
   CheckOptions options_;
-  std::unique_ptr<TransactionAnalysis> transactions_;
+  std::shared_ptr<TransactionAnalysis> transactions_;
 };
 
 }  // namespace ordeal::checkers

@@ -105,6 +105,10 @@ bool add_model(const ModelSpec& model) {
   return true;
 }
 
+bool is_built_in_model(std::string_view name) {
+  return std::ranges::count(objects::kTable, name, &ModelSpec::name) != 0;
+}
+
 const ModelSpec* find_model(std::string_view name) {
   if (name == "fenced-lock") name = "mutex";  // one model; tokens in the history imply fencing
   const auto row = std::ranges::find(objects::all(), name, &ModelSpec::name);

@@ -8,7 +8,6 @@
 #include "checkers/registry/checker_names.hpp"
 #include "checkers/sessions/sessions.hpp"
 #include "checkers/transactions/check_level.hpp"
-#include "checkers/transactions/transaction_table.hpp"
 #include "checkers/workloads/saga.hpp"
 #include "checkers/workloads/workloads.hpp"
 
@@ -104,12 +103,22 @@ bool fits_level(const History& history) {
 }
 
 template <Level level>
-constexpr CheckerSpec level_row(std::string_view name, std::string_view about) {
+Report check_isolation(const History& history, const CheckOptions& options) {
+  return check_level(history, options, level);
+}
+
+template <SessionModel model>
+Report check_guarantee(const History& history, const CheckOptions& options) {
+  return check_sessions(history, options, model);
+}
+
+template <Level level>
+constexpr CheckerSpec level_spec(std::string_view name, std::string_view about) {
   return {name,
           about,
           &transaction_models,
           &fits_level<level>,
-          &check_level<level>,
+          &check_isolation<level>,
           kTransactionOptions,
           level};
 }
@@ -161,35 +170,37 @@ constexpr std::array kCheckers = {
     CheckerSpec{"linearizable", "operations take effect atomically, in real-time order",
                 &names_of_linearizability_models, &fits_linearizability, &check_linearizable,
                 kObjectOptions},
-    level_row<Level::kStrictSerializable>("strict-serializable",
-                                          "serializable, consistent with real-time order"),
-    level_row<Level::kStrongSessionSerializable>(
+    level_spec<Level::kStrictSerializable>("strict-serializable",
+                                           "serializable, consistent with real-time order"),
+    level_spec<Level::kStrongSessionSerializable>(
         "strong-session-serializable", "serializable, consistent with each process's order"),
-    level_row<Level::kSerializable>("serializable",
-                                    "equivalent to a serial execution of the transactions"),
-    level_row<Level::kStrongSnapshotIsolation>("strong-snapshot-isolation",
-                                               "snapshots include all completed transactions"),
-    level_row<Level::kStrongSessionSnapshotIsolation>(
+    level_spec<Level::kSerializable>("serializable",
+                                     "equivalent to a serial execution of the transactions"),
+    level_spec<Level::kStrongSnapshotIsolation>("strong-snapshot-isolation",
+                                                "snapshots include all completed transactions"),
+    level_spec<Level::kStrongSessionSnapshotIsolation>(
         "strong-session-snapshot-isolation", "snapshots include the process's earlier commits"),
-    level_row<Level::kSnapshotIsolation>("snapshot-isolation",
-                                         "one snapshot per transaction; no lost updates"),
-    level_row<Level::kParallelSnapshotIsolation>(
+    level_spec<Level::kSnapshotIsolation>("snapshot-isolation",
+                                          "one snapshot per transaction; no lost updates"),
+    level_spec<Level::kParallelSnapshotIsolation>(
         "parallel-snapshot-isolation", "snapshots may order independent transactions differently"),
-    level_row<Level::kRepeatableRead>("repeatable-read", "serializable except for predicate reads"),
-    level_row<Level::kPrefixConsistency>("prefix-consistency",
-                                         "each snapshot is a prefix of the commit order"),
-    level_row<Level::kConsistentView>("consistent-view",
-                                      "every transaction sees a consistent state"),
-    level_row<Level::kCausal>("transactional-causal",
-                              "read atomic, and causal dependencies are visible"),
-    level_row<Level::kUpdateAtomic>("update-atomic", "read atomic, and no update is lost"),
-    level_row<Level::kReadAtomic>("read-atomic",
-                                  "all or none of a transaction's writes are visible"),
-    level_row<Level::kCursorStability>("cursor-stability", "read committed, and no update is lost"),
-    level_row<Level::kMonotonicAtomicView>("monotonic-atomic-view",
-                                           "once one write of a transaction is seen, all are"),
-    level_row<Level::kReadCommitted>("read-committed", "no aborted or intermediate reads"),
-    level_row<Level::kReadUncommitted>("read-uncommitted", "no write cycles (G0)"),
+    level_spec<Level::kRepeatableRead>("repeatable-read",
+                                       "serializable except for predicate reads"),
+    level_spec<Level::kPrefixConsistency>("prefix-consistency",
+                                          "each snapshot is a prefix of the commit order"),
+    level_spec<Level::kConsistentView>("consistent-view",
+                                       "every transaction sees a consistent state"),
+    level_spec<Level::kCausal>("transactional-causal",
+                               "read atomic, and causal dependencies are visible"),
+    level_spec<Level::kUpdateAtomic>("update-atomic", "read atomic, and no update is lost"),
+    level_spec<Level::kReadAtomic>("read-atomic",
+                                   "all or none of a transaction's writes are visible"),
+    level_spec<Level::kCursorStability>("cursor-stability",
+                                        "read committed, and no update is lost"),
+    level_spec<Level::kMonotonicAtomicView>("monotonic-atomic-view",
+                                            "once one write of a transaction is seen, all are"),
+    level_spec<Level::kReadCommitted>("read-committed", "no aborted or intermediate reads"),
+    level_spec<Level::kReadUncommitted>("read-uncommitted", "no write cycles (G0)"),
     CheckerSpec{"long-fork", "reads of the same keys agree on the order of writes", &no_models,
                 [](const History& history) { return history.is_transactional(); },
                 &check_long_fork},
@@ -197,26 +208,26 @@ constexpr std::array kCheckers = {
                 &names_of_linearizability_models, &fits_sequential_consistency, &check_sequential,
                 kObjectOptions},
     CheckerSpec{"causal-convergence", "causal, with one order for concurrent writes",
-                &register_model, &fits_registers, &check_sessions<SessionModel::kCausalConvergence>,
-                kSessionOptions},
+                &register_model, &fits_registers,
+                &check_guarantee<SessionModel::kCausalConvergence>, kSessionOptions},
     CheckerSpec{"causal", "a write is visible only with its dependencies", &causal_models,
                 &fits_registers, &check_causal, kCausalOptions, Level::kCausal},
     CheckerSpec{"causal-memory", "for each process, one causal order explains its reads",
-                &register_model, &fits_registers, &check_sessions<SessionModel::kCausalMemory>,
+                &register_model, &fits_registers, &check_guarantee<SessionModel::kCausalMemory>,
                 kSessionOptions},
     CheckerSpec{"pram", "each process's writes are seen in the order issued", &register_model,
-                &fits_registers, &check_sessions<SessionModel::kPram>, kSessionOptions},
+                &fits_registers, &check_guarantee<SessionModel::kPram>, kSessionOptions},
     CheckerSpec{"writes-follow-reads", "a write is ordered after the writes its process read",
-                &register_model, &fits_registers, &check_sessions<SessionModel::kWritesFollowReads>,
-                kSessionOptions},
+                &register_model, &fits_registers,
+                &check_guarantee<SessionModel::kWritesFollowReads>, kSessionOptions},
     CheckerSpec{"monotonic-writes", "a write is ordered after its process's earlier writes",
-                &register_model, &fits_registers, &check_sessions<SessionModel::kMonotonicWrites>,
+                &register_model, &fits_registers, &check_guarantee<SessionModel::kMonotonicWrites>,
                 kSessionOptions},
     CheckerSpec{"monotonic-reads", "a process never reads an older value than before",
-                &register_model, &fits_registers, &check_sessions<SessionModel::kMonotonicReads>,
+                &register_model, &fits_registers, &check_guarantee<SessionModel::kMonotonicReads>,
                 kSessionOptions},
     CheckerSpec{"read-your-writes", "a process sees its own writes", &register_model,
-                &fits_registers, &check_sessions<SessionModel::kReadYourWrites>, kSessionOptions},
+                &fits_registers, &check_guarantee<SessionModel::kReadYourWrites>, kSessionOptions},
     CheckerSpec{"mutex", "one holder at a time; fencing rejects stale holders", &lock_models,
                 &fits_mutex, &check_mutex, " fail "},
     CheckerSpec{"total-queue", "every enqueued element is dequeued exactly once", &no_models,

@@ -64,11 +64,6 @@ bool fits_sessions(const History& history);
 // only if the options enable this. The other models need to know which write was observed, which a
 // failed cas does not reveal.
 Report check_sessions(const History& history, const CheckOptions& options, SessionModel model);
-template <SessionModel model>
-Report check_sessions(const History& history, const CheckOptions& options) {
-  return check_sessions(history, options, model);
-}
-
 // Searches for a linearization of the whole history, using at most `steps_each` steps per
 // operation. A linearization proves every model in this file, and is usually found much faster than
 // an order that ignores real time.

@@ -4,6 +4,7 @@
 
 #include "checkers/core/codes.hpp"
 #include "checkers/history/evidence.hpp"
+#include "checkers/transactions/analysis.hpp"
 #include "checkers/transactions/explain_transactions.hpp"
 #include "checkers/transactions/lattice.hpp"
 #include "checkers/transactions/witness.hpp"
@@ -221,6 +222,13 @@ Report refusal_of(Level level, std::string_view model, std::string why) {
   return report;
 }
 
+Report check_analyzed_level(TransactionAnalysis& analysis, const CheckOptions& options,
+                            Level level) {
+  Report report = refusal_of(level, name_of(analysis.model()), analysis.refusal());
+  if (report.refusal.empty()) LevelCheck(analysis, options, level, report).run();
+  return report;
+}
+
 }  // namespace
 
 Report check_level(const History& history, const CheckOptions& options, Level level) {
@@ -234,13 +242,18 @@ Report check_level(const History& history, const CheckOptions& options, Level le
         "no model is called \"" + options.model + "\"; models: list-append rw-register");
   }
   TransactionAnalysis analysis(history, options, *model);
-  return check_level(analysis, options, level);
+  return check_analyzed_level(analysis, options, level);
 }
 
-Report check_level(TransactionAnalysis& analysis, const CheckOptions& options, Level level) {
-  Report report = refusal_of(level, name_of(analysis.model()), analysis.refusal());
-  if (report.refusal.empty()) LevelCheck(analysis, options, level, report).run();
-  return report;
+Report check_shared_level(const History& history, const CheckOptions& first_options,
+                          const CheckOptions& options, Level level,
+                          std::shared_ptr<TransactionAnalysis>& shared) {
+  const auto model = options.model.empty() ? txn_model_of(history) : txn_model_named(options.model);
+  if (!model) return check_level(history, options, level);
+  if (!shared || shared->model() != *model) {
+    shared = std::make_shared<TransactionAnalysis>(history, first_options, *model);
+  }
+  return check_analyzed_level(*shared, options, level);
 }
 
 }  // namespace ordeal::checkers

@@ -1,9 +1,10 @@
 #pragma once
 
+#include <memory>
+
 #include "checkers/core/verdict.hpp"
 #include "checkers/history/history.hpp"
 #include "checkers/options/check_options.hpp"
-#include "checkers/transactions/analysis.hpp"
 #include "checkers/transactions/levels.hpp"
 
 namespace ordeal::checkers {
@@ -15,13 +16,13 @@ namespace ordeal::checkers {
 // strongest satisfied and weakest violated levels. If the history cannot be checked, the verdict is
 // unknown and `refusal` gives the reason.
 Report check_level(const History& history, const CheckOptions& options, Level level);
-// Like the overload above, but reuses an existing analysis. Use it to check several levels.
-Report check_level(TransactionAnalysis& analysis, const CheckOptions& options, Level level);
 
-// Like the first overload, with the level as a template argument.
-template <Level level>
-Report check_level(const History& history, const CheckOptions& options) {
-  return check_level(history, options, level);
-}
+class TransactionAnalysis;
+
+// Like check_level(), for checking several levels of one history. Keeps the analysis in `shared`,
+// and reuses it as long as the model is the same. The analysis gets the budget of `first_options`.
+Report check_shared_level(const History& history, const CheckOptions& first_options,
+                          const CheckOptions& options, Level level,
+                          std::shared_ptr<TransactionAnalysis>& shared);
 
 }  // namespace ordeal::checkers

@@ -22,4 +22,22 @@ std::vector<sim::NodeId> Cluster::all_nodes() const {
   return all;
 }
 
+std::vector<std::string> names_enabled_by(const ProtocolSpec& spec, const Settings& settings,
+                                          std::vector<std::string> names) {
+  const auto is_enabled = [&](const ConditionalNames& conditional) {
+    const auto setting = std::ranges::find(spec.settings, conditional.setting, &SettingSpec::name);
+    if (setting == spec.settings.end()) return false;  // Needs an admin command or damage.
+    const auto found = settings.find(conditional.setting);
+    const std::string& value = found == settings.end() ? setting->default_value : found->second;
+    return conditional.value.empty() ? value != setting->default_value : value == conditional.value;
+  };
+  for (const ConditionalNames& conditional : spec.conditional_names) {
+    if (is_enabled(conditional)) continue;
+    std::erase_if(names, [&](const std::string& name) {
+      return std::ranges::find(conditional.names, name) != conditional.names.end();
+    });
+  }
+  return names;
+}
+
 }  // namespace ordeal::protocols

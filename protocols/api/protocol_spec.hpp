@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "protocols/api/catalog.hpp"
 #include "protocols/api/client.hpp"
 #include "protocols/api/property.hpp"
 #include "protocols/api/setting_spec.hpp"
@@ -251,8 +252,5 @@ struct ProtocolSpec {
 /// and without admin commands (see ProtocolSpec::conditional_names).
 std::vector<std::string> names_enabled_by(const ProtocolSpec& spec, const Settings& settings,
                                           std::vector<std::string> names);
-
-/// Returns the protocol named `name`, or null if there is none.
-const ProtocolSpec* find_protocol(const std::vector<ProtocolSpec>& specs, const std::string& name);
 
 }  // namespace ordeal::protocols

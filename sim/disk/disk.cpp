@@ -16,7 +16,7 @@ constexpr NamePart kTruncate = "truncate";
 constexpr NamePart kRename = "rename";
 constexpr NamePart kRemove = "remove";
 constexpr NamePart kSync = "sync";
-constexpr NamePart kDelay = "delay";
+constexpr NamePart kSyncDelay = "delay";
 constexpr NamePart kFailed = "failed";
 constexpr NamePart kFlip = "flip";
 
@@ -227,7 +227,7 @@ bool Disk::await_sync(const std::string& name) {
   const std::uint64_t number = ++syncs_;
   kernel_.record(EventKind::disk, node_, kNoNode, fold(number, hash_bytes(name)), kSync);
   const Duration latency = kernel_.decisions().duration(
-      root_ / kSync / number / kDelay, options_.sync_latency,
+      root_ / kSync / number / kSyncDelay, options_.sync_latency,
       [&] { return kernel_.name_of(node_) + "/disk/sync/" + std::to_string(number) + "/delay"; });
   kernel_.wake_at(kernel_.now() + latency, kernel_.waiter());
   kernel_.block();

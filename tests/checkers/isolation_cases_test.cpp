@@ -41,10 +41,12 @@ void certify_all_levels(const History& history, Counts& counts, bool shrink = tr
   CheckOptions options = with_budget(200'000);
   options.shrink = shrink;
   HistoryChecker history_checker(history, options);
+  CheckOptions as_registers = options;
+  as_registers.model = "rw-register";
+  std::shared_ptr<TransactionAnalysis> analysis;
   for (const LevelSpec& row : levels()) {
     CAPTURE(row.name);
-    const Report report =
-        check_level(history_checker.transactions(TxnModel::kRegister), options, row.level);
+    const Report report = check_shared_level(history, options, as_registers, row.level, analysis);
     if (report.verdict == Verdict::kUnknown) continue;
     const Certification made = certify(history_checker, report);
     CAPTURE(report.code);

@@ -1,7 +1,9 @@
 # A document is a Markdown file whose fenced `$ command` blocks are executed as one ctest. Files without
 # such a block are not tested.
 file(GLOB_RECURSE documents RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS
-  ${PROJECT_SOURCE_DIR}/docs/guide/*.md
+  ${PROJECT_SOURCE_DIR}/docs/tutorial/*.md
+  ${PROJECT_SOURCE_DIR}/docs/how_to/*.md
+  ${PROJECT_SOURCE_DIR}/docs/protocols/*.md
   ${PROJECT_SOURCE_DIR}/docs/reference/*.md
   ${PROJECT_SOURCE_DIR}/tests/*.md
   ${PROJECT_SOURCE_DIR}/tests/*.txt)
@@ -17,7 +19,7 @@ foreach(document IN LISTS documents)
   elseif(document STREQUAL docs/how_to/test_an_existing_library.md)
     ordeal_optional_test(libraries ${document} document ${CMAKE_CURRENT_SOURCE_DIR}/with_libraft
       ${CMAKE_CURRENT_SOURCE_DIR}/run_document ${document})
-  elseif(document MATCHES "^(docs/guide/(09|28|52)_.*|tests/workflows/regressions.md)$")  # minutes of compilation
+  elseif(document MATCHES "^(docs/tutorial/(your_own_protocol|build_a_service_on_raft|run_on_real_machines).md|tests/workflows/regressions.md)$")  # minutes of compilation
     ordeal_test(${document} nightly ${CMAKE_CURRENT_SOURCE_DIR}/run_document ${document})
   elseif(document STREQUAL tests/protocols/patterns/services/scenarios.md)  # the guide covers the main ones
     ordeal_test(${document} nightly ${CMAKE_CURRENT_SOURCE_DIR}/run_document ${document})

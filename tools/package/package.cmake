@@ -5,7 +5,8 @@
 
 set(share ${CMAKE_INSTALL_DATADIR}/ordeal)  # /usr/share/doc is left out of many containers
 install(DIRECTORY scenarios DESTINATION ${share} COMPONENT program)
-install(DIRECTORY docs/guide docs/reference docs/design DESTINATION ${share} COMPONENT program
+install(DIRECTORY docs/tutorial docs/how_to docs/protocols docs/reference docs/design
+  DESTINATION ${share}/docs COMPONENT program
   FILES_MATCHING PATTERN "*.md")
 install(DIRECTORY tools/examples/templates protocols DESTINATION ${share} COMPONENT program)  # for `sim new`
 
@@ -39,7 +40,7 @@ install(FILES tools/package/ordeal-tests.cmake ${PROJECT_BINARY_DIR}/share/ordea
 
 # Both the built and the installed program look for their data files in share/ordeal, next to bin/.
 file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/share/ordeal)
-foreach(folder scenarios protocols docs/guide tools/examples/templates tools/course/exercises .github/actions
+foreach(folder scenarios protocols docs tools/examples/templates tools/course/exercises .github/actions
     tools/package/ordeal-tests.cmake)
   cmake_path(GET folder FILENAME name)
   file(CREATE_LINK ${PROJECT_SOURCE_DIR}/${folder} ${PROJECT_BINARY_DIR}/share/ordeal/${name}

@@ -51,7 +51,6 @@ ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "abd";
   spec.needs_node_per_client = true;
-  spec.about = "ABD: a leaderless atomic register, with two majority rounds per read or write";
   spec.paper =
       "H. Attiya, A. Bar-Noy, D. Dolev: Sharing Memory Robustly in Message-Passing "
       "Systems, 1995";

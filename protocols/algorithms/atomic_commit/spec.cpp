@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <memory>
 
-#include "protocols/api/settings.hpp"
-#include "protocols/api/variant.hpp"
 #include "protocols/algorithms/atomic_commit/coordinator.hpp"
 #include "protocols/algorithms/atomic_commit/properties.hpp"
 #include "protocols/algorithms/atomic_commit/site.hpp"
+#include "protocols/api/settings.hpp"
+#include "protocols/api/variant.hpp"
 #include "protocols/lib/state_cell.hpp"
 
 namespace ordeal::protocols::atomic_commit {
@@ -155,7 +155,6 @@ ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "atomic_commit";
   spec.needs_node_per_client = true;
-  spec.about = "non-blocking atomic commit: three-phase commit, quorum-based commit, Paxos Commit";
   spec.paper =
       "D. Skeen: Nonblocking Commit Protocols, 1981, and A Quorum-Based Commit Protocol, 1982; "
       "J. Gray, L. Lamport: Consensus on Transaction Commit, 2006";

@@ -3,14 +3,14 @@
 #include <algorithm>
 #include <memory>
 
-#include "protocols/api/settings.hpp"
-#include "protocols/api/variant.hpp"
 #include "protocols/algorithms/chandy_lamport/apps/locks.hpp"
 #include "protocols/algorithms/chandy_lamport/apps/mutex.hpp"
 #include "protocols/algorithms/chandy_lamport/apps/token.hpp"
 #include "protocols/algorithms/chandy_lamport/apps/transfers.hpp"
 #include "protocols/algorithms/chandy_lamport/apps/work.hpp"
 #include "protocols/algorithms/chandy_lamport/properties.hpp"
+#include "protocols/api/settings.hpp"
+#include "protocols/api/variant.hpp"
 
 namespace ordeal::protocols::chandy_lamport {
 namespace {
@@ -124,8 +124,6 @@ Options options_of(const Cluster& cluster) {
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "chandy_lamport";
-  spec.about =
-      "Chandy-Lamport: consistent global snapshots of a running application, using markers";
   spec.paper =
       "K. M. Chandy, L. Lamport: Distributed Snapshots: Determining Global States of Distributed "
       "Systems, 1985";

@@ -3,11 +3,11 @@
 #include <charconv>
 #include <memory>
 
-#include "protocols/api/settings.hpp"
-#include "protocols/api/variant.hpp"
 #include "protocols/algorithms/gossip/client.hpp"
 #include "protocols/algorithms/gossip/peer.hpp"
 #include "protocols/algorithms/gossip/properties.hpp"
+#include "protocols/api/settings.hpp"
+#include "protocols/api/variant.hpp"
 
 namespace ordeal::protocols::gossip {
 namespace {
@@ -190,7 +190,6 @@ Options options_of(const Cluster& cluster) {
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "gossip";
-  spec.about = "CRDT counters, sets and registers spread by gossip, with SWIM failure detection";
   spec.paper =
       "M. Shapiro and others: Conflict-free Replicated Data Types, 2011; A. Demers and others: "
       "Epidemic Algorithms for Replicated Database Maintenance, 1987; A. Das, I. Gupta, A. "

@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <memory>
 
-#include "protocols/api/settings.hpp"
-#include "protocols/api/variant.hpp"
 #include "protocols/algorithms/isolation/client.hpp"
 #include "protocols/algorithms/isolation/properties.hpp"
 #include "protocols/algorithms/isolation/store.hpp"
+#include "protocols/api/settings.hpp"
+#include "protocols/api/variant.hpp"
 #include "protocols/lib/state_cell.hpp"
 
 namespace ordeal::protocols::isolation {
@@ -138,8 +138,6 @@ Options options_of(const Cluster& cluster) {
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "isolation";
-  spec.about =
-      "a single-node transactional store: isolation by locking, MVCC or optimistic validation";
   spec.paper =
       "K. Eswaran and others, 1976; H. Kung, J. Robinson, 1981; H. Berenson and others, 1995; M. "
       "Cahill, U. Roehm, A. Fekete, 2008";

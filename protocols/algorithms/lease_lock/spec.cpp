@@ -2,10 +2,10 @@
 
 #include <memory>
 
-#include "protocols/api/settings.hpp"
-#include "protocols/api/variant.hpp"
 #include "protocols/algorithms/lease_lock/client.hpp"
 #include "protocols/algorithms/lease_lock/properties.hpp"
+#include "protocols/api/settings.hpp"
+#include "protocols/api/variant.hpp"
 
 namespace ordeal::protocols::lease_lock {
 namespace {
@@ -103,7 +103,6 @@ void watch_states(sim::World& world, const StateCallback& report_state) {
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "lease_lock";
-  spec.about = "a lock service with leases, and fencing tokens to reject stale lock holders";
   spec.paper =
       "C. Gray, D. Cheriton: Leases: An Efficient Fault-Tolerant Mechanism for Distributed File "
       "Cache Consistency, 1989";

@@ -6,10 +6,10 @@
 #include <string_view>
 #include <utility>
 
-#include "protocols/api/settings.hpp"
-#include "protocols/api/variant.hpp"
 #include "protocols/algorithms/lww_quorum/client.hpp"
 #include "protocols/algorithms/lww_quorum/properties.hpp"
+#include "protocols/api/settings.hpp"
+#include "protocols/api/variant.hpp"
 
 namespace ordeal::protocols::lww_quorum {
 namespace {
@@ -175,8 +175,6 @@ Options options_of(const Cluster& cluster) {
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "lww_quorum";
-  spec.about =
-      "a Dynamo-style leaderless store with N, R and W quorums, read repair and hinted handoff";
   spec.paper = "G. DeCandia and others: Dynamo: Amazon's Highly Available Key-value Store, 2007";
   spec.variants = variant_specs(variants());
   spec.prerequisites = prerequisites();

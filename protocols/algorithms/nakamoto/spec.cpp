@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <memory>
 
+#include "protocols/algorithms/nakamoto/properties.hpp"
 #include "protocols/api/settings.hpp"
 #include "protocols/api/variant.hpp"
-#include "protocols/algorithms/nakamoto/properties.hpp"
 
 namespace ordeal::protocols::nakamoto {
 namespace {
@@ -125,7 +125,6 @@ void watch_chains(sim::World& world, const StateCallback& report) {
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "nakamoto";
-  spec.about = "Nakamoto consensus: proof of work, the longest chain, forks and double spends";
   spec.paper = "S. Nakamoto: Bitcoin: A Peer-to-Peer Electronic Cash System, 2008";
   spec.variants = variant_specs(variants());
   spec.settings = setting_specs(settings);

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <memory>
 
+#include "protocols/algorithms/paxos/api.hpp"
 #include "protocols/api/settings.hpp"
 #include "protocols/api/variant.hpp"
 #include "protocols/lib/key_value.hpp"
-#include "protocols/algorithms/paxos/api.hpp"
 
 namespace ordeal::protocols::paxos {
 namespace {
@@ -144,7 +144,6 @@ Options options_of(const Cluster& cluster) {
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "paxos";
-  spec.about = "Multi-Paxos: a replicated key-value store with one consensus instance per command";
   spec.paper = "L. Lamport: Paxos Made Simple, 2001";
   spec.variants = variant_specs(variants());
   spec.prerequisites = {

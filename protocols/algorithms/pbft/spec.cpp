@@ -1,10 +1,10 @@
 #include "protocols/algorithms/pbft/spec.hpp"
 
+#include "protocols/algorithms/pbft/client.hpp"
+#include "protocols/algorithms/pbft/properties.hpp"
 #include "protocols/api/settings.hpp"
 #include "protocols/api/variant.hpp"
 #include "protocols/lib/state_cell.hpp"
-#include "protocols/algorithms/pbft/client.hpp"
-#include "protocols/algorithms/pbft/properties.hpp"
 
 namespace ordeal::protocols::pbft {
 namespace {
@@ -104,7 +104,6 @@ ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "pbft";
   spec.needs_node_per_client = true;
-  spec.about = "PBFT: a key-value store on 3f + 1 replicas, of which f may be Byzantine";
   spec.paper = "M. Castro, B. Liskov: Practical Byzantine Fault Tolerance, 1999";
   spec.variants = variant_specs(variants());
   spec.settings = setting_specs(settings);

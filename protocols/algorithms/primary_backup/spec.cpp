@@ -3,10 +3,10 @@
 #include <memory>
 #include <utility>
 
-#include "protocols/api/settings.hpp"
-#include "protocols/api/variant.hpp"
 #include "protocols/algorithms/primary_backup/properties.hpp"
 #include "protocols/algorithms/primary_backup/view_service.hpp"
+#include "protocols/api/settings.hpp"
+#include "protocols/api/variant.hpp"
 
 namespace ordeal::protocols::primary_backup {
 namespace {
@@ -176,7 +176,6 @@ Options options_of(const Cluster& cluster) {
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "primary_backup";
-  spec.about = "primary-backup or chain replication: synchronous, semi-synchronous or asynchronous";
   spec.paper =
       "N. Budhiraja, K. Marzullo, F. Schneider, S. Toueg: The Primary-Backup Approach, 1993; R. "
       "van Renesse, F. Schneider: Chain Replication, 2004";

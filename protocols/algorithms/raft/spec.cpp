@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <memory>
 
-#include "protocols/api/settings.hpp"
-#include "protocols/lib/key_value.hpp"
 #include "protocols/algorithms/raft/api.hpp"
 #include "protocols/algorithms/raft/variants.hpp"
+#include "protocols/api/settings.hpp"
+#include "protocols/lib/key_value.hpp"
 
 namespace ordeal::protocols::raft {
 namespace {
@@ -237,8 +237,6 @@ Options options_of(const Cluster& cluster) {
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "raft";
-  spec.about =
-      "Raft: a replicated key-value store with an elected leader and a log on every server";
   spec.paper = "D. Ongaro, J. Ousterhout: In Search of an Understandable Consensus Algorithm, 2014";
   spec.variants = variant_specs(variants());
   spec.prerequisites = prerequisites();

@@ -3,13 +3,13 @@
 #include <algorithm>
 #include <memory>
 
-#include "protocols/api/settings.hpp"
-#include "protocols/api/variant.hpp"
-#include "protocols/lib/state_cell.hpp"
 #include "protocols/algorithms/two_phase_commit/blocking.hpp"
 #include "protocols/algorithms/two_phase_commit/client.hpp"
 #include "protocols/algorithms/two_phase_commit/properties.hpp"
 #include "protocols/algorithms/two_phase_commit/site.hpp"
+#include "protocols/api/settings.hpp"
+#include "protocols/api/variant.hpp"
+#include "protocols/lib/state_cell.hpp"
 
 namespace ordeal::protocols::two_phase_commit {
 namespace {
@@ -188,8 +188,6 @@ Options options_of(const Cluster& cluster) {
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "two_phase_commit";
-  spec.about =
-      "a sharded transactional key-value store with two-phase commit and two-phase locking";
   spec.paper =
       "J. Gray: Notes on Data Base Operating Systems, 1978; presumed abort: C. Mohan, "
       "B. Lindsay, R. Obermarck, 1986";

@@ -194,7 +194,6 @@ void watch_states(sim::World& world, const StateCallback& report_state) {
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "data_sync";
-  spec.about = "a cache and an index fed by dual writes, an outbox, CDC or event sourcing";
   spec.paper = "M. Kleppmann: Designing Data-Intensive Applications, 2017, chapter 11";
   spec.groups = groups();
   spec.variants = variant_specs(variants());

@@ -235,7 +235,6 @@ std::size_t brokers_needed(const Settings& values, std::size_t) {
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "messaging";
-  spec.about = "queues, publish-subscribe and direct calls: retries, deduplication and checksums";
   spec.paper = "J. Saltzer, D. Reed and D. Clark: End-to-End Arguments in System Design, 1984";
   spec.variants = variant_specs(variants());
   spec.settings = setting_specs(settings);

@@ -161,7 +161,6 @@ void add_names(ProtocolSpec& spec) {
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "partitioning";
-  spec.about = "ranges, consistent hashing and shuffle sharding: balance, keys moved, rebalancing";
   spec.paper = "D. Karger and others: Consistent Hashing and Random Trees, 1997";
   spec.groups = {{"server", "stores the keys that it owns, without replication"},
                  {"router", "forwards the operations of clients to the servers", 2},

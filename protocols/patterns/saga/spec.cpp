@@ -173,7 +173,6 @@ std::size_t orchestrators_needed(const Settings& values, std::size_t) {
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "saga";
-  spec.about = "sagas: steps in several services, compensation, the pivot and semantic locks";
   spec.paper = "H. Garcia-Molina and K. Salem: Sagas, 1987";
   spec.groups = {{"service", "runs one step of each saga, in the order of the nodes"},
                  {"orchestrator", "logs and drives the sagas; idle in a choreography", 1, 1,

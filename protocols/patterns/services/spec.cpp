@@ -82,7 +82,6 @@ void watch_states(sim::World& world, const StateCallback& report_state) {
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "services";
-  spec.about = "a call graph declared in YAML: queues, timeouts, retries, breakers and caches";
   spec.paper = "N. Bronson and others: Metastable Failures in Distributed Systems, 2021";
   spec.variants = variant_specs(variants());
   spec.workloads = {"requests"};

@@ -179,7 +179,6 @@ std::size_t any_one(const Settings&, std::size_t nodes) { return std::min<std::s
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "upgrades";
-  spec.about = "rolling upgrades: versions with different schemas in messages and stored records";
   spec.paper = "M. Kleppmann: Designing Data-Intensive Applications, 2017, chapter 4";
   spec.groups = {{"server", "reads and updates the records in the store"},
                  {"caller", "sends the clients' operations to the servers", 0, 1000, any_one},

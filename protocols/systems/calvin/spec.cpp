@@ -136,8 +136,6 @@ Options options_of(const Cluster& cluster) {
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "calvin";
-  spec.about =
-      "Calvin: a partitioned store that orders transactions, then runs them deterministically";
   spec.paper =
       "A. Thomson and others: Calvin: Fast Distributed Transactions for Partitioned Database "
       "Systems, 2012";

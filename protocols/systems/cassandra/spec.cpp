@@ -125,7 +125,6 @@ void watch_states(sim::World& world, const StateCallback& report_state) {
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "cassandra";
-  spec.about = "Cassandra: ring changes, lightweight transactions, batches, indexes and views";
   spec.paper = "A. Lakshman, P. Malik: Cassandra: A Decentralized Structured Storage System, 2010";
   spec.variants = variant_specs(variants());
   spec.settings = setting_specs(settings);

@@ -142,7 +142,6 @@ void add_to_spec(ProtocolSpec& spec) {
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "chubby";
-  spec.about = "Chubby: locks and small files on Paxos, with sessions and consistent client caches";
   spec.paper = "M. Burrows: The Chubby lock service for loosely-coupled distributed systems, 2006";
   spec.groups = {{"replica", "the replicas of the cell"},
                  {"files", "the file servers that the locks protect; they check sequencers", 1}};

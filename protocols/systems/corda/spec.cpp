@@ -131,7 +131,6 @@ void add_factories(ProtocolSpec& spec) {
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "corda";
-  spec.about = "a distributed ledger: checkpointed flows between parties, and replicated notaries";
   spec.paper = "M. Hearn and R. G. Brown: Corda: A distributed ledger, 2019";
   spec.groups = {{"party", "holds accounts and runs flows; the first one issues cash"},
                  {"notary", "has a replica of each notary", 3, 1000, majority_of}};

@@ -154,7 +154,6 @@ Options options_of(const Cluster& cluster) { return config_of(cluster).options; 
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "etcd";
-  spec.about = "etcd: a multi-version key-value store with transactions, leases, locks and watches";
   spec.paper = "The etcd Authors: etcd3 API; etcd API guarantees";
   spec.variants = variant_specs(variants());
   spec.settings = setting_specs(settings);

@@ -147,7 +147,6 @@ void watch_cuts(sim::World& world, const CutCallback& report_cut) {
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "flink";
-  spec.about = "Flink on Kafka: barrier snapshots, watermarks, windows and a two-phase commit sink";
   spec.paper = "P. Carbone and others: State Management in Apache Flink, 2017";
   spec.variants = variant_specs(variants());
   spec.settings = setting_specs(settings);

@@ -170,8 +170,6 @@ void add_to_spec(ProtocolSpec& spec) {
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "gfs";
-  spec.about =
-      "the Google File System and HDFS: replicated chunks, leases, versions and record append";
   spec.paper =
       "S. Ghemawat, H. Gobioff, S.-T. Leung: The Google File System, 2003; K. Shvachko et al.: The "
       "Hadoop Distributed File System, 2010";

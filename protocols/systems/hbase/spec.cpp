@@ -167,7 +167,6 @@ ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "hbase";
   spec.needs_node_per_client = true;
-  spec.about = "HBase on ZooKeeper and HDFS: regions, log replay, compaction and fencing";
   spec.paper = "F. Chang et al.: Bigtable: A Distributed Storage System for Structured Data, 2006";
   spec.groups = {{"regionserver", "the region servers, which serve reads and writes"},
                  {"master", "the masters, of which the active one assigns regions", 2},

@@ -143,7 +143,6 @@ ProtocolSpec consumer_group_spec() {
   ProtocolSpec spec;
   spec.name = "consumer_group";
   spec.needs_node_per_client = true;
-  spec.about = "Kafka consumer groups: at-most-once, at-least-once or exactly-once processing";
   spec.paper =
       "G. Wang and others: Consistency and Completeness: Rethinking Distributed Stream Processing "
       "in Apache Kafka, 2021";

@@ -158,7 +158,6 @@ ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "kafka";
   spec.needs_node_per_client = true;
-  spec.about = "Kafka: a replicated log with in-sync replicas, controllers and transactions";
   spec.paper =
       "J. Kreps, N. Narkhede, J. Rao: Kafka: a Distributed Messaging System for Log Processing, "
       "2011";

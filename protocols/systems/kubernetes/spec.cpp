@@ -129,7 +129,6 @@ std::size_t needs_nodes(const Settings&, std::size_t) {
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "kubernetes";
-  spec.about = "Kubernetes on etcd: watch caches, controllers, a scheduler and kubelets";
   spec.paper = "B. Burns and others: Borg, Omega, and Kubernetes, 2016";
   spec.groups = {{"worker", "runs a kubelet and its pods"},
                  {"api", "an API server with its watch cache", 2, 1000, needs_nodes<1>},

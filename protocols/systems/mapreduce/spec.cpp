@@ -198,7 +198,6 @@ void add_engine(ProtocolSpec& spec, SettingsTable<Options> settings,
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "mapreduce";
-  spec.about = "MapReduce: a word count with re-execution, backup tasks and atomic output";
   spec.paper =
       "J. Dean and S. Ghemawat: MapReduce: Simplified Data Processing on Large Clusters, 2004";
   spec.groups = {{"worker", "runs map and reduce tasks", 4},
@@ -211,7 +210,6 @@ ProtocolSpec spec() {
 ProtocolSpec spark_spec() {
   ProtocolSpec spec;
   spec.name = "spark";
-  spec.about = "Spark: an iterative job that recovers lost partitions from their lineage";
   spec.paper =
       "M. Zaharia and others: Resilient Distributed Datasets: A Fault-Tolerant Abstraction for "
       "In-Memory Cluster Computing, 2012";

@@ -196,7 +196,6 @@ Options options_of(const Cluster& cluster) {
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "sharded_store";
-  spec.about = "a consensus group per shard, ranges that split and move, and two-phase commit";
   spec.paper =
       "J. Corbett and others: Spanner: Google's Globally-Distributed Database, 2012; F. Chang and "
       "others: Bigtable, 2006";

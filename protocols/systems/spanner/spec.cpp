@@ -200,7 +200,6 @@ Options options_of(const Cluster& cluster) {
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "spanner";
-  spec.about = "Spanner: replicated MVCC shards, with transactions ordered by TrueTime";
   spec.paper =
       "J. Corbett and others: Spanner: Google's Globally-Distributed Database, 2012; hybrid "
       "clocks: S. Kulkarni and others, 2014";

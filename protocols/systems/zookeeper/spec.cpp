@@ -128,7 +128,6 @@ Options options_of(const Cluster& cluster) {
 ProtocolSpec spec() {
   ProtocolSpec spec;
   spec.name = "zookeeper";
-  spec.about = "ZooKeeper: znodes with updates ordered by Zab and reads served by any server";
   spec.paper =
       "F. Junqueira, B. Reed, M. Serafini: Zab: High-performance broadcast for primary-backup "
       "systems, 2011";

@@ -3,7 +3,7 @@
 
 #include <optional>
 
-#include "tools/core/session/execute_run.hpp"
+#include "tools/analysis/failure/traced_run.hpp"
 #include "tools/analysis/html/explanation.hpp"
 #include "tools/analysis/shrink/shrink.hpp"
 

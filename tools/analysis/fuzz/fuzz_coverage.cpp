@@ -1,13 +1,16 @@
-#include "tools/analysis/fuzz/fuzz_coverage.hpp"
+// Determines and describes what the runs of `sim fuzz` have drawn and exercised.
 
 #include <algorithm>
 
 #include "sim/core/qualified_name.hpp"
 #include "sim/faults/fault_text.hpp"
 #include "sim/faults/registry.hpp"
+#include "tools/analysis/fuzz/fuzzer.hpp"
 #include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/core/scenario/fields.hpp"
+#include "tools/core/session/fuzzing.hpp"
 #include "tools/core/support/numbers.hpp"
+#include "tools/core/support/shell_quote.hpp"
 #include "tools/core/support/style.hpp"
 
 namespace ordeal::tools {
@@ -18,7 +21,58 @@ constexpr const char* kFaultsCategory = "faults";
 constexpr const char* kPropertiesCategory = "properties";
 constexpr const char* kSettingsCategory = "settings";
 
+// Describes the cluster, settings and workload of a drawn scenario, for the report of its run.
+protocols::Diagnostic drawn_configuration(const Scenario& scenario,
+                                          const protocols::ProtocolSpec& spec) {
+  protocols::Diagnostic drawn{"Drawn configuration", {}};
+  std::string cluster = counted(scenario.nodes.size(), "node");
+  std::vector<std::string> sizes;
+  for (const ProtocolGroup& group : scenario.groups) {
+    sizes.push_back(group.name + ": " + std::to_string(group.nodes.size()));
+  }
+  if (sizes.size() > 1) cluster += " (" + comma_list(sizes) + ')';
+  if (scenario.clients.count != 0) {
+    cluster += ", " + counted(static_cast<std::uint64_t>(scenario.clients.count), "client") +
+               ", workload " + scenario.workload.kind;
+  }
+  drawn.lines.push_back(cluster + ", latency " + sim::distribution_text(scenario.network.latency));
+  std::vector<std::string> changed;
+  for (const protocols::SettingSpec& setting : spec.settings) {
+    const auto value = scenario.settings.find(setting.name);
+    if (value == scenario.settings.end() || value->second == setting.default_value) continue;
+    changed.push_back(setting.name + ": " + value->second);
+  }
+  if (!changed.empty()) drawn.lines.push_back("settings " + comma_list(changed));
+  return drawn;
+}
+
 }  // namespace
+
+Scenario drawn_scenario(const Fuzzer& fuzzer, std::uint64_t seed) {
+  return fuzzer.draw(seed).scenario;
+}
+
+bool varies_faults(const Fuzzer& fuzzer) { return !fuzzer.base().is_fixed("faults"); }
+
+void describe_draw(const ValidatedScenario& drawn, bool lists_decisions, RunResult& result) {
+  if (drawn.draws_faults()) {
+    std::erase_if(result.warnings,
+                  [](const auto& text) { return text.starts_with(kNoEffectCode); });
+  }
+  if (result.verdict != RunVerdict::pass) {
+    result.findings.push_back(drawn_configuration(drawn.scenario, *drawn.spec));
+  }
+  if (!lists_decisions) return;
+  const auto decisions = drawn.fuzzer->draw(result.seed, true).decisions;
+  result.decisions.insert(result.decisions.begin(), decisions.begin(), decisions.end());
+}
+
+std::string fuzzer_flags(const Fuzzer& fuzzer, sim::Overrides& overrides) {
+  overrides.insert(fuzzer.overrides().begin(), fuzzer.overrides().end());
+  std::string kinds;
+  for (const std::string& kind : fuzzer.base().fault_kinds) kinds += ',' + kind;
+  return kinds.empty() ? "" : " --faults " + shell_quote(kinds.substr(1));
+}
 
 Coverage reachable_by(const Fuzzer& fuzzer) {
   const FuzzTemplate& base = fuzzer.base();
@@ -92,30 +146,6 @@ std::string coverage_text(const Fuzzer& fuzzer, const Coverage& coverage) {
                     "in the scenario or in --faults to add them");
   }
   return (counts.empty() ? "" : hanging("  covered ", comma_list(counts))) + gaps;
-}
-
-protocols::Diagnostic drawn_configuration(const Scenario& scenario,
-                                          const protocols::ProtocolSpec& spec) {
-  protocols::Diagnostic drawn{"Drawn configuration", {}};
-  std::string cluster = counted(scenario.nodes.size(), "node");
-  std::vector<std::string> sizes;
-  for (const ProtocolGroup& group : scenario.groups) {
-    sizes.push_back(group.name + ": " + std::to_string(group.nodes.size()));
-  }
-  if (sizes.size() > 1) cluster += " (" + comma_list(sizes) + ')';
-  if (scenario.clients.count != 0) {
-    cluster += ", " + counted(static_cast<std::uint64_t>(scenario.clients.count), "client") +
-               ", workload " + scenario.workload.kind;
-  }
-  drawn.lines.push_back(cluster + ", latency " + sim::distribution_text(scenario.network.latency));
-  std::vector<std::string> changed;
-  for (const protocols::SettingSpec& setting : spec.settings) {
-    const auto value = scenario.settings.find(setting.name);
-    if (value == scenario.settings.end() || value->second == setting.default_value) continue;
-    changed.push_back(setting.name + ": " + value->second);
-  }
-  if (!changed.empty()) drawn.lines.push_back("settings " + comma_list(changed));
-  return drawn;
 }
 
 }  // namespace ordeal::tools

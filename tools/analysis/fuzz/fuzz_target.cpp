@@ -8,15 +8,15 @@
 #include <sstream>
 
 #include "tools/analysis/fuzz/fuzz_trial.hpp"
-#include "tools/core/session/referenced_run.hpp"
-#include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/analysis/fuzz/fuzzer.hpp"
+#include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/fields.hpp"
 #include "tools/core/scenario/find_scenario.hpp"
 #include "tools/core/scenario/load.hpp"
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/settings.hpp"
+#include "tools/core/session/referenced_run.hpp"
 #include "tools/core/support/suggest.hpp"
 #include "tools/core/workload/commands.hpp"
 
@@ -28,8 +28,7 @@ constexpr std::uint64_t kSampledDraws = 200;
 
 class FuzzTargetReader {
  public:
-  FuzzTargetReader(RunFlags& flags, const std::vector<protocols::ProtocolSpec>& specs,
-                   Environment& env)
+  FuzzTargetReader(RunFlags& flags, const protocols::ProtocolCatalog& specs, Environment& env)
       : flags_(flags),
         specs_(specs),
         permitted_(permitted_protocols(specs, env)),
@@ -108,11 +107,11 @@ class FuzzTargetReader {
 
   bool find_source() {
     std::vector<std::string> names;
-    for (const protocols::ProtocolSpec& spec : specs_) {
-      if (runs_external_programs(spec.name)) continue;
-      names.push_back(spec.name);
-      if (spec.name != argument_) continue;
-      write_scenario_for(spec);
+    for (const protocols::ProtocolEntry& entry : specs_) {
+      if (runs_external_programs(std::string(entry.name))) continue;
+      names.emplace_back(entry.name);
+      if (entry.name != argument_) continue;
+      write_scenario_for(entry.get());
       return true;
     }
     exit_ = ExitCode::not_found;
@@ -240,8 +239,8 @@ class FuzzTargetReader {
   }
 
   RunFlags& flags_;
-  const std::vector<protocols::ProtocolSpec>& specs_;
-  const std::vector<protocols::ProtocolSpec> permitted_;
+  const protocols::ProtocolCatalog& specs_;
+  const protocols::ProtocolCatalog permitted_;
   Environment& env_;
   const Style style_;
   const std::string argument_;
@@ -255,8 +254,7 @@ class FuzzTargetReader {
 }  // namespace
 
 ValidatedScenarios read_fuzz_target(RunFlags& flags, const std::vector<std::string>& fault_kinds,
-                                    const std::vector<protocols::ProtocolSpec>& specs,
-                                    Environment& env) {
+                                    const protocols::ProtocolCatalog& specs, Environment& env) {
   return FuzzTargetReader(flags, specs, env).read(fault_kinds);
 }
 

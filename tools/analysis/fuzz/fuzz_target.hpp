@@ -14,7 +14,6 @@ namespace ordeal::tools {
 /// overrides named `fuzz/...` from `flags` to the fuzzer. If the protocol does not declare its
 /// messages, performs a few trial runs in a child process to learn them.
 ValidatedScenarios read_fuzz_target(RunFlags& flags, const std::vector<std::string>& fault_kinds,
-                                    const std::vector<protocols::ProtocolSpec>& specs,
-                                    Environment& env);
+                                    const protocols::ProtocolCatalog& specs, Environment& env);
 
 }  // namespace ordeal::tools

@@ -2,23 +2,22 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <thread>
 #include <utility>
 
-#include "tools/core/session/execute_run.hpp"
-#include "tools/core/session/progress.hpp"
-#include "tools/core/crash/watchdog.hpp"
+#include "tools/analysis/shrink/counterexample_text.hpp"
+#include "tools/analysis/shrink/run_minimizer.hpp"
+#include "tools/analysis/shrink/server_shrink.hpp"
 #include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/backends/servers/program_files.hpp"
-#include "tools/analysis/shrink/counterexample_text.hpp"
+#include "tools/core/crash/watchdog.hpp"
 #include "tools/core/run/check_cost.hpp"
 #include "tools/core/run/crash_codes.hpp"
 #include "tools/core/scenario/brief.hpp"
 #include "tools/core/scenario/load.hpp"
 #include "tools/core/scenario/load_checks.hpp"
 #include "tools/core/scenario/print.hpp"
-#include "tools/analysis/shrink/run_minimizer.hpp"
-#include "tools/analysis/shrink/server_shrink.hpp"
+#include "tools/core/session/execute_run.hpp"
+#include "tools/core/session/progress.hpp"
 #include "tools/core/support/atomic_file.hpp"
 
 namespace ordeal::tools {
@@ -101,10 +100,6 @@ std::string counterexample_file_text(const ShrinkResult& counterexample,
          ".\n# It " + failure_text(counterexample.record) + ".\n" +
          (size_of(scenario) <= kBriefItemsMax ? brief_text(scenario, spec)
                                               : resolved_text(scenario));
-}
-
-int processor_count() {
-  return static_cast<int>(std::max(1U, std::thread::hardware_concurrency()));
 }
 
 std::optional<CounterexampleFile> shrink_to_file(const ReferencedRun& run,

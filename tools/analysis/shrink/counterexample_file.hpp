@@ -5,15 +5,13 @@
 #include <optional>
 #include <string>
 
+#include "tools/analysis/shrink/shrink.hpp"
 #include "tools/core/session/referenced_run.hpp"
 #include "tools/core/session/run_config.hpp"
-#include "tools/analysis/shrink/shrink.hpp"
+#include "tools/core/store/run_folder.hpp"
 #include "tools/core/support/exit_code.hpp"
 
 namespace ordeal::tools {
-
-/// The name of the counterexample file in a run's directory.
-inline constexpr const char* kCounterexampleFile = "minimal.yaml";
 
 /// Returns the contents of a counterexample file: a two-line descriptive comment followed by the
 /// scenario in compact form.
@@ -24,10 +22,6 @@ std::string counterexample_file_text(const ShrinkResult& counterexample,
 /// invalid.
 std::optional<Scenario> read_counterexample_file(const std::string& file,
                                                  const protocols::ProtocolSpec& spec);
-
-/// Returns the number of hardware threads (at least 1), which is the number of processes a search
-/// may use.
-int processor_count();
 
 /// Shrinks `run`, whose record is `failure`, within a budget of about one second. Returns the
 /// smallest counterexample found, or nullopt if none reproduced the violation. `known` is the

@@ -1,15 +1,15 @@
 
+#include "tools/analysis/shrink/counterexample_file.hpp"
 #include "tools/commands/check/check_diagram.hpp"
 #include "tools/commands/check/check_files.hpp"
-#include "tools/analysis/shrink/counterexample_file.hpp"
-#include "tools/commands/check/flag_effects.hpp"
-#include "tools/core/session/referenced_run.hpp"
-#include "tools/core/session/run_session.hpp"
-#include "tools/commands/check/stream_observer.hpp"
 #include "tools/commands/check/check_flags.hpp"
 #include "tools/commands/check/check_session.hpp"
+#include "tools/commands/check/flag_effects.hpp"
+#include "tools/commands/check/stream_observer.hpp"
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/cli/usage.hpp"
+#include "tools/core/session/referenced_run.hpp"
+#include "tools/core/session/run_session.hpp"
 #include "tools/core/support/shell_quote.hpp"
 
 namespace ordeal::tools {
@@ -17,7 +17,8 @@ namespace {
 
 // Replaces run references in `words.files`, such as "@last", with the paths of their history files.
 // If a reference has no saved run, prints an error, sets `exit` and returns false.
-bool name_histories(CheckArgs& args, const ProtocolSpecs& specs, Environment& env, ExitCode& exit) {
+bool name_histories(CheckArgs& args, const protocols::ProtocolCatalog& specs, Environment& env,
+                    ExitCode& exit) {
   exit = ExitCode::not_found;
   for (std::string& token : args.files) {
     const auto named = named_file(token, runs_folder(args.runs_dir, env), "history.jsonl", env);
@@ -84,7 +85,8 @@ ExitCode check_and_report(const std::vector<CheckInput>& inputs, bool many,
 
 }  // namespace
 
-ExitCode cmd_check(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
+ExitCode cmd_check(const Args& arguments, const protocols::ProtocolCatalog& specs,
+                   Environment& env) {
   CheckArgs args;
   CommandLine line = check_command_line(args);
   ExitCode exit = ExitCode::ok;

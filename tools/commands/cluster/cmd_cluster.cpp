@@ -2,15 +2,15 @@
 #include <nlohmann/json.hpp>
 
 #include "checkers/text/write_jsonl.hpp"
-#include "tools/core/session/referenced_run.hpp"
-#include "tools/core/session/run_session.hpp"
+#include "tools/backends/cluster/cluster_run.hpp"
+#include "tools/backends/cluster/served_scenario.hpp"
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/cli/run_flags.hpp"
 #include "tools/core/cli/usage.hpp"
-#include "tools/backends/cluster/cluster_run.hpp"
-#include "tools/backends/cluster/served_scenario.hpp"
 #include "tools/core/report/run_report.hpp"
 #include "tools/core/run/check_run.hpp"
+#include "tools/core/session/referenced_run.hpp"
+#include "tools/core/session/run_session.hpp"
 #include "tools/core/support/atomic_file.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/shell_quote.hpp"
@@ -171,7 +171,8 @@ ExitCode run_cluster_seeds(const ValidatedScenario& validated, const ClusterArgs
 
 }  // namespace
 
-ExitCode cmd_cluster(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
+ExitCode cmd_cluster(const Args& arguments, const protocols::ProtocolCatalog& specs,
+                     Environment& env) {
   ClusterArgs args;
   CommandLine line = cluster_command_line(args);
   ExitCode exit = ExitCode::ok;

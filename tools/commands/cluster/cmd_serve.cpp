@@ -5,12 +5,12 @@
 
 #include "protocols/runtime/remote_client.hpp"
 #include "protocols/runtime/server.hpp"
-#include "tools/core/session/referenced_run.hpp"
-#include "tools/core/session/validated_scenario.hpp"
+#include "tools/backends/cluster/served_scenario.hpp"
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/cli/usage.hpp"
-#include "tools/backends/cluster/served_scenario.hpp"
 #include "tools/core/scenario/text_values.hpp"
+#include "tools/core/session/referenced_run.hpp"
+#include "tools/core/session/validated_scenario.hpp"
 #include "tools/core/workload/line_protocol.hpp"
 
 namespace ordeal::tools {
@@ -184,15 +184,15 @@ ExitCode run_client(const ValidatedScenario& validated, const RealNodeArgs& args
 
 }  // namespace
 
-ExitCode with_real_scenario(const std::string& name, const Args& sets, const ProtocolSpecs& specs,
-                            Environment& env,
+ExitCode with_real_scenario(const std::string& name, const Args& sets,
+                            const protocols::ProtocolCatalog& specs, Environment& env,
                             const std::function<ExitCode(const ValidatedScenario&)>& run) {
   const auto named = named_scenarios({name}, runs_folder({}, env), env);
   if (!named) return ExitCode::not_found;
   try {
     if (named->files.size() != 1)
       throw runtime::SetupError(sim::real::kBadFlag, name + " is a folder; name one scenario");
-    const ProtocolSpecs permitted = permitted_protocols(specs, env);
+    const protocols::ProtocolCatalog permitted = permitted_protocols(specs, env);
     const ValidatedScenarios read =
         read_scenarios({named->files[0].file}, sets, permitted, env, "auto", "nothing was run");
     return read.exit == ExitCode::ok ? run(read.scenarios.front()) : read.exit;
@@ -202,7 +202,8 @@ ExitCode with_real_scenario(const std::string& name, const Args& sets, const Pro
   }
 }
 
-ExitCode cmd_serve(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
+ExitCode cmd_serve(const Args& arguments, const protocols::ProtocolCatalog& specs,
+                   Environment& env) {
   RealNodeArgs args;
   CommandLine line = serve_command_line(args);
   ExitCode exit = ExitCode::ok;
@@ -219,7 +220,8 @@ ExitCode cmd_serve(const Args& arguments, const ProtocolSpecs& specs, Environmen
   });
 }
 
-ExitCode cmd_client(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
+ExitCode cmd_client(const Args& arguments, const protocols::ProtocolCatalog& specs,
+                    Environment& env) {
   RealNodeArgs args;
   CommandLine line = client_command_line(args);
   ExitCode exit = ExitCode::ok;

@@ -1,18 +1,18 @@
 #include <nlohmann/json.hpp>
 
+#include "tools/analysis/html/charts.hpp"
+#include "tools/analysis/html/history_report.hpp"
+#include "tools/commands/compare/comparison_text.hpp"
 #include "tools/commands/compare/measured_run.hpp"
-#include "tools/core/session/referenced_run.hpp"
+#include "tools/commands/compare/sweep_curves.hpp"
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/cli/run_flags.hpp"
 #include "tools/core/cli/usage.hpp"
 #include "tools/core/crash/watchdog.hpp"
-#include "tools/commands/compare/comparison_text.hpp"
-#include "tools/analysis/html/charts.hpp"
-#include "tools/analysis/html/history_report.hpp"
-#include "tools/commands/compare/sweep_curves.hpp"
 #include "tools/core/report/run_report.hpp"
 #include "tools/core/scenario/document.hpp"
 #include "tools/core/scenario/load_checks.hpp"
+#include "tools/core/session/referenced_run.hpp"
 #include "tools/core/support/atomic_file.hpp"
 #include "tools/core/support/markup.hpp"
 #include "tools/core/support/shell_quote.hpp"
@@ -63,7 +63,8 @@ struct Side {
 };
 
 std::optional<Side> side_of(const std::string& reference, const Args& sets, const RunFlags& flags,
-                            const ProtocolSpecs& specs, Environment& env, ExitCode& exit) {
+                            const protocols::ProtocolCatalog& specs, Environment& env,
+                            ExitCode& exit) {
   const auto run = referenced_run(reference, flags.runs_dir, flags.color, specs, env, exit, sets);
   if (!run) return std::nullopt;
   std::string name = shell_quote(reference);
@@ -175,8 +176,8 @@ std::vector<std::string> varied_values(const std::string& text) {
 }
 
 // Loads all scenarios before it runs any, so that a wrong value is reported at once.
-ExitCode compare_values(const CompareArgs& args, const RunFlags& flags, const ProtocolSpecs& specs,
-                        Environment& env) {
+ExitCode compare_values(const CompareArgs& args, const RunFlags& flags,
+                        const protocols::ProtocolCatalog& specs, Environment& env) {
   SetOption varied;
   read_set_option(*args.vary, varied);
   const std::vector<std::string> values = varied_values(varied.value);
@@ -237,7 +238,8 @@ std::optional<UsageError> contradiction_in(const CompareArgs& args) {
 
 }  // namespace
 
-ExitCode cmd_compare(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
+ExitCode cmd_compare(const Args& arguments, const protocols::ProtocolCatalog& specs,
+                     Environment& env) {
   CompareArgs args;
   CommandLine line = compare_command_line(args);
   ExitCode exit = ExitCode::ok;

@@ -1,16 +1,16 @@
 #include <algorithm>
 
+#include "tools/analysis/explain/failure_probability_text.hpp"
+#include "tools/analysis/failure/causes.hpp"
 #include "tools/analysis/shrink/counterexample_file.hpp"
-#include "tools/core/session/execute_run.hpp"
+#include "tools/analysis/shrink/counterexample_text.hpp"
+#include "tools/backends/maelstrom/exec_protocol.hpp"
+#include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/cli/reference_flags.hpp"
 #include "tools/core/cli/run_flags.hpp"
 #include "tools/core/cli/usage.hpp"
 #include "tools/core/crash/watchdog.hpp"
-#include "tools/backends/servers/deployment_protocol.hpp"
-#include "tools/backends/maelstrom/exec_protocol.hpp"
-#include "tools/analysis/shrink/counterexample_text.hpp"
-#include "tools/analysis/explain/failure_probability_text.hpp"
 #include "tools/core/report/run_report.hpp"
 #include "tools/core/report/violation_context.hpp"
 #include "tools/core/run/crash_codes.hpp"
@@ -96,7 +96,8 @@ std::string report_of(const Style& style, const CounterexampleFile& found,
 
 }  // namespace
 
-ExitCode cmd_explain(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
+ExitCode cmd_explain(const Args& arguments, const protocols::ProtocolCatalog& specs,
+                     Environment& env) {
   SearchArgs args;
   CommandLine line = explain_command_line(args);
   ExitCode exit = ExitCode::ok;

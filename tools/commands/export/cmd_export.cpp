@@ -1,12 +1,12 @@
-#include "tools/core/session/execute_run.hpp"
-#include "tools/core/session/referenced_run.hpp"
+#include "tools/analysis/export/formats.hpp"
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/cli/reference_flags.hpp"
 #include "tools/core/cli/run_flags.hpp"
 #include "tools/core/cli/usage.hpp"
 #include "tools/core/crash/watchdog.hpp"
-#include "tools/analysis/export/formats.hpp"
 #include "tools/core/scenario/fields.hpp"
+#include "tools/core/session/execute_run.hpp"
+#include "tools/core/session/referenced_run.hpp"
 #include "tools/core/support/atomic_file.hpp"
 #include "tools/core/support/printable.hpp"
 
@@ -59,7 +59,8 @@ std::optional<UsageError> find_format(const ExportArgs& args, const ExportFormat
 
 }  // namespace
 
-ExitCode cmd_export(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
+ExitCode cmd_export(const Args& arguments, const protocols::ProtocolCatalog& specs,
+                    Environment& env) {
   ExportArgs args;
   CommandLine line = export_command_line(args);
   ExitCode exit = ExitCode::ok;

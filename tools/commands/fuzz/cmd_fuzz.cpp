@@ -77,7 +77,8 @@ Args split_at_commas(const std::string& list) {
 
 }  // namespace
 
-ExitCode cmd_fuzz(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
+ExitCode cmd_fuzz(const Args& arguments, const protocols::ProtocolCatalog& specs,
+                  Environment& env) {
   FuzzArgs args;
   CommandLine line = fuzz_command_line(args);
   ExitCode exit = ExitCode::ok;

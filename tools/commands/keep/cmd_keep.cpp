@@ -2,15 +2,15 @@
 #include <filesystem>
 
 #include "tools/analysis/shrink/counterexample_file.hpp"
-#include "tools/core/session/execute_run.hpp"
-#include "tools/core/session/referenced_run.hpp"
+#include "tools/analysis/shrink/new_regression.hpp"
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/cli/reference_flags.hpp"
 #include "tools/core/cli/run_flags.hpp"
 #include "tools/core/cli/usage.hpp"
 #include "tools/core/crash/guarded_run.hpp"
 #include "tools/core/crash/watchdog.hpp"
-#include "tools/analysis/shrink/new_regression.hpp"
+#include "tools/core/session/execute_run.hpp"
+#include "tools/core/session/referenced_run.hpp"
 #include "tools/core/store/regressions.hpp"
 #include "tools/core/support/shell_quote.hpp"
 #include "tools/core/support/version.hpp"
@@ -45,7 +45,8 @@ std::string today() {
 
 // Returns the minimal counterexample that `sim shrink` saved in the run's directory, or else the
 // run's own scenario with its seed. Empty, with `exit` set, if the saved file is invalid.
-std::optional<ValidatedScenario> smallest_of(const ReferencedRun& run, const ProtocolSpecs& specs,
+std::optional<ValidatedScenario> smallest_of(const ReferencedRun& run,
+                                             const protocols::ProtocolCatalog& specs,
                                              const std::string& color, Environment& env,
                                              ExitCode& exit) {
   ValidatedScenario validated = run.scenario;
@@ -83,7 +84,8 @@ ExitCode print_outcome(const SavedRegression& kept, const Scenario& regression, 
 
 }  // namespace
 
-ExitCode cmd_keep(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
+ExitCode cmd_keep(const Args& arguments, const protocols::ProtocolCatalog& specs,
+                  Environment& env) {
   KeepArgs args;
   CommandLine line = keep_command_line(args);
   ExitCode exit = ExitCode::ok;

@@ -4,20 +4,20 @@
 #include <sstream>
 
 #include "sim/process/host.hpp"
-#include "tools/core/session/referenced_run.hpp"
-#include "tools/core/session/run_session.hpp"
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/cli/run_flags.hpp"
 #include "tools/core/cli/usage.hpp"
 #include "tools/core/crash/watchdog.hpp"
+#include "tools/core/session/referenced_run.hpp"
+#include "tools/core/session/run_session.hpp"
+#include "tools/core/support/atomic_file.hpp"
+#include "tools/core/support/parse_integer.hpp"
 #include "tools/course/learn/course.hpp"
 #include "tools/course/learn/grade.hpp"
 #include "tools/course/learn/grader.hpp"
 #include "tools/course/learn/progress.hpp"
 #include "tools/course/learn/submission.hpp"
 #include "tools/course/learn/submitted_files.hpp"
-#include "tools/core/support/atomic_file.hpp"
-#include "tools/core/support/parse_integer.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -65,7 +65,8 @@ CommandLine learn_command_line(LearnArgs& args) {
 // The context and actions of one `sim learn` invocation.
 class Lesson {
  public:
-  Lesson(const LearnArgs& args, const ProtocolSpecs& specs, Environment& env, const Course& course)
+  Lesson(const LearnArgs& args, const protocols::ProtocolCatalog& specs, Environment& env,
+         const Course& course)
       : args_(args),
         env_(env),
         course_(course),
@@ -298,7 +299,8 @@ class Lesson {
 
 }  // namespace
 
-ExitCode cmd_learn(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
+ExitCode cmd_learn(const Args& arguments, const protocols::ProtocolCatalog& specs,
+                   Environment& env) {
   LearnArgs args;
   CommandLine line = learn_command_line(args);
   ExitCode exit = ExitCode::ok;

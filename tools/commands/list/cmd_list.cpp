@@ -9,17 +9,17 @@
 #include "checkers/registry/registry.hpp"
 #include "checkers/transactions/lattice.hpp"
 #include "sim/faults/registry.hpp"
-#include "tools/core/session/referenced_run.hpp"
+#include "tools/commands/list/campaign_text.hpp"
+#include "tools/commands/list/model_difference.hpp"
 #include "tools/core/cli/codes.hpp"
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/cli/usage.hpp"
-#include "tools/commands/list/campaign_text.hpp"
-#include "tools/commands/list/model_difference.hpp"
 #include "tools/core/run/run_record.hpp"
 #include "tools/core/scenario/fields.hpp"
 #include "tools/core/scenario/find_scenario.hpp"
 #include "tools/core/scenario/load.hpp"
 #include "tools/core/scenario/parsers.hpp"
+#include "tools/core/session/referenced_run.hpp"
 #include "tools/core/store/campaign.hpp"
 #include "tools/core/store/sqlite.hpp"
 #include "tools/core/support/suggest.hpp"
@@ -70,7 +70,7 @@ std::string first_sentence(const std::string& about) {
 }
 
 Entry entry_of(const std::string& name, const std::filesystem::path& file,
-               const ProtocolSpecs& specs) {
+               const protocols::ProtocolCatalog& specs) {
   const LoadedScenario loaded = load_scenario(file, specs);
   return {name, loaded.scenario ? first_sentence(loaded.scenario->about)
                                 : "(not readable: " + sim_command("lint") + ")"};
@@ -78,7 +78,8 @@ Entry entry_of(const std::string& name, const std::filesystem::path& file,
 
 // Lists the scenarios under `folder` (default: `scenarios`) by path, followed by the bundled
 // scenarios under the names that `sim run` accepts.
-Entries scenarios_in(const std::string& folder, const Args& shared, const ProtocolSpecs& specs) {
+Entries scenarios_in(const std::string& folder, const Args& shared,
+                     const protocols::ProtocolCatalog& specs) {
   namespace fs = std::filesystem;
   const fs::path here = folder.empty() ? "scenarios" : folder;
   Entries entries;
@@ -139,9 +140,10 @@ void add_structure(const protocols::ProtocolSpec& spec, Entry& entry) {
   if (!components.empty()) entry.parts.push_back({"components", comma_list(components)});
 }
 
-Entries protocols_of(const ProtocolSpecs& specs) {
+Entries protocols_of(const protocols::ProtocolCatalog& specs) {
   Entries entries;
-  for (const protocols::ProtocolSpec& spec : specs) {
+  for (const protocols::ProtocolEntry& protocol : specs) {
+    const protocols::ProtocolSpec& spec = protocol.get();
     Entry entry{spec.name, spec.about + (spec.paper.empty() ? "" : " (" + spec.paper + ')')};
     for (const protocols::VariantSpec& variant : spec.variants) {
       entry.parts.push_back({variant.name, variant.about});
@@ -197,7 +199,7 @@ Entries lattice_entries() {
   return entries;
 }
 
-Entries entries_of(const std::string& what, const ProtocolSpecs& specs) {
+Entries entries_of(const std::string& what, const protocols::ProtocolCatalog& specs) {
   Entries entries;
   if (what == "protocols") return protocols_of(specs);
   if (what == "workloads") {
@@ -326,7 +328,8 @@ ExitCode list_runs(const ListArgs& args, Environment& env) {
 
 }  // namespace
 
-ExitCode cmd_list(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
+ExitCode cmd_list(const Args& arguments, const protocols::ProtocolCatalog& specs,
+                  Environment& env) {
   ListArgs args;
   CommandLine line = list_command_line(args);
   ExitCode exit = ExitCode::ok;

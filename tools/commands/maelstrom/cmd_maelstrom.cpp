@@ -1,9 +1,9 @@
 #include <filesystem>
 
-#include "tools/core/session/referenced_run.hpp"
+#include "tools/commands/maelstrom/maelstrom_test.hpp"
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/cli/usage.hpp"
-#include "tools/commands/maelstrom/maelstrom_test.hpp"
+#include "tools/core/session/referenced_run.hpp"
 #include "tools/core/support/atomic_file.hpp"
 
 namespace ordeal::tools {
@@ -79,7 +79,8 @@ std::optional<UsageError> objection(const MaelstromFlags& flags) {
 
 }  // namespace
 
-ExitCode cmd_maelstrom(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
+ExitCode cmd_maelstrom(const Args& arguments, const protocols::ProtocolCatalog& specs,
+                       Environment& env) {
   MaelstromFlags flags;
   CommandLine line = maelstrom_command_line(flags);
   ExitCode exit = ExitCode::ok;

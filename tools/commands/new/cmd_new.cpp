@@ -100,7 +100,8 @@ void copy_python(const fs::path& shared, const std::string& name, FolderDraft& d
 std::map<std::string, std::string> protocol_folders(const fs::path& shared) {
   std::map<std::string, std::string> folders;
   std::error_code ignored;
-  for (const std::string parent : {"protocols/", "protocols/systems/"}) {
+  for (const std::string parent :
+       {"protocols/algorithms/", "protocols/systems/", "protocols/patterns/"}) {
     for (const auto& entry : fs::directory_iterator(shared / parent, ignored)) {
       const std::string name = entry.path().filename();
       if (fs::exists(entry.path() / "spec.cpp", ignored)) folders[name] = parent + name;
@@ -113,9 +114,11 @@ std::map<std::string, std::string> protocol_folders(const fs::path& shared) {
 void copy_protocol(const fs::path& shared, const std::string& protocol_name,
                    const std::string& name, FolderDraft& draft) {
   const std::string source = protocol_folders(shared).at(protocol_name);
-  Renames renames = {{"#include \"" + source + "/", "#include \""},
-                     {"protocols::" + protocol_name, "protocols::" + name},
-                     {"spec.name = \"" + protocol_name + '"', "spec.name = \"" + name + '"'}};
+  Renames renames = {
+      {"#include \"" + source + "/", "#include \""},
+      {"protocols::" + protocol_name, "protocols::" + name},
+      {"spec.name = \"" + protocol_name + '"',
+       "spec.name = \"" + name + "\";\n  spec.about = \"a copy of " + protocol_name + '"'}};
   for (const char* folder : {"sim/", "protocols/"}) {
     renames.emplace_back(std::string("#include \"") + folder,
                          std::string("#include \"ordeal/") + folder);
@@ -181,7 +184,8 @@ void print_next_steps(const fs::path& shared, const std::string& name, bool is_p
 
 }  // namespace
 
-ExitCode cmd_new(const Args& arguments, const ProtocolSpecs& /*specs*/, Environment& env) {
+ExitCode cmd_new(const Args& arguments, const protocols::ProtocolCatalog& /*specs*/,
+                 Environment& env) {
   NewArgs args;
   CommandLine line = new_command_line(args);
   ExitCode exit = ExitCode::ok;

@@ -1,10 +1,10 @@
-#include "tools/analysis/shrink/counterexample_file.hpp"
 #include "tools/analysis/failure/html_report.hpp"
-#include "tools/core/session/referenced_run.hpp"
+#include "tools/analysis/shrink/counterexample_file.hpp"
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/cli/reference_flags.hpp"
 #include "tools/core/cli/usage.hpp"
 #include "tools/core/crash/watchdog.hpp"
+#include "tools/core/session/referenced_run.hpp"
 #include "tools/core/store/run_folder.hpp"
 #include "tools/core/support/atomic_file.hpp"
 #include "tools/core/support/subprocess.hpp"
@@ -45,7 +45,8 @@ void show_in_browser(const std::string& file, const Environment& env) {
 
 }  // namespace
 
-ExitCode cmd_open(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
+ExitCode cmd_open(const Args& arguments, const protocols::ProtocolCatalog& specs,
+                  Environment& env) {
   OpenArgs args;
   CommandLine line = open_command_line(args);
   ExitCode exit = ExitCode::ok;

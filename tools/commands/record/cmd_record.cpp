@@ -5,15 +5,15 @@
 #include <utility>
 
 #include "checkers/core/codes.hpp"
+#include "tools/backends/record/recording_report.hpp"
 #include "tools/commands/check/check_counts.hpp"
 #include "tools/commands/check/check_diagram.hpp"
 #include "tools/commands/check/check_files.hpp"
-#include "tools/commands/check/stream_observer.hpp"
 #include "tools/commands/check/check_session.hpp"
-#include "tools/core/cli/commands.hpp"
+#include "tools/commands/check/stream_observer.hpp"
 #include "tools/commands/record/record_flags.hpp"
+#include "tools/core/cli/commands.hpp"
 #include "tools/core/cli/usage.hpp"
-#include "tools/backends/record/recording_report.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/printable.hpp"
 #include "tools/core/support/shell_quote.hpp"
@@ -269,7 +269,8 @@ class RecordSession {
 
 }  // namespace
 
-ExitCode cmd_record(const Args& arguments, const ProtocolSpecs& /*specs*/, Environment& env) {
+ExitCode cmd_record(const Args& arguments, const protocols::ProtocolCatalog& /*specs*/,
+                    Environment& env) {
   RecordArgs args;
   CommandLine line = record_command_line(args);
   const auto dashes = std::ranges::find(arguments, "--");

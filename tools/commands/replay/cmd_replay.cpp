@@ -5,17 +5,17 @@
 #include <nlohmann/json.hpp>
 
 #include "sim/trace/trace.hpp"
+#include "tools/analysis/shrink/regression.hpp"
+#include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/commands/replay/debugger.hpp"
-#include "tools/core/session/execute_run.hpp"
-#include "tools/core/session/referenced_run.hpp"
-#include "tools/core/session/run_session.hpp"
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/cli/reference_flags.hpp"
 #include "tools/core/cli/usage.hpp"
 #include "tools/core/crash/watchdog.hpp"
-#include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/core/report/run_report.hpp"
-#include "tools/analysis/shrink/regression.hpp"
+#include "tools/core/session/execute_run.hpp"
+#include "tools/core/session/referenced_run.hpp"
+#include "tools/core/session/run_session.hpp"
 #include "tools/core/store/events_file.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/parse_integer.hpp"
@@ -192,7 +192,8 @@ ExitCode debug(const ReferencedRun& run, const ReplayArgs& args, Args arguments,
 
 }  // namespace
 
-ExitCode cmd_replay(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
+ExitCode cmd_replay(const Args& arguments, const protocols::ProtocolCatalog& specs,
+                    Environment& env) {
   ReplayArgs args;
   CommandLine line = replay_command_line(args);
   ExitCode exit = ExitCode::ok;

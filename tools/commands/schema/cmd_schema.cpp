@@ -16,7 +16,8 @@ CommandLine schema_command_line() {
 
 }  // namespace
 
-ExitCode cmd_schema(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
+ExitCode cmd_schema(const Args& arguments, const protocols::ProtocolCatalog& specs,
+                    Environment& env) {
   CommandLine line = schema_command_line();
   ExitCode exit = ExitCode::ok;
   if (!read_arguments(line, arguments, env, exit)) return exit;

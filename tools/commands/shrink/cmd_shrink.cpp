@@ -1,10 +1,10 @@
 #include "tools/analysis/shrink/counterexample_file.hpp"
+#include "tools/analysis/shrink/counterexample_text.hpp"
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/cli/reference_flags.hpp"
 #include "tools/core/cli/run_flags.hpp"
 #include "tools/core/cli/usage.hpp"
 #include "tools/core/crash/watchdog.hpp"
-#include "tools/analysis/shrink/counterexample_text.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/shell_quote.hpp"
 
@@ -41,7 +41,8 @@ std::string text_of(const CounterexampleFile& found, const std::string& referenc
 
 }  // namespace
 
-ExitCode cmd_shrink(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
+ExitCode cmd_shrink(const Args& arguments, const protocols::ProtocolCatalog& specs,
+                    Environment& env) {
   ShrinkArgs args;
   CommandLine line = shrink_command_line(args);
   ExitCode exit = ExitCode::ok;

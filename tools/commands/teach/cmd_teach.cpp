@@ -7,14 +7,14 @@
 
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/cli/usage.hpp"
+#include "tools/core/support/atomic_file.hpp"
+#include "tools/core/support/parse_integer.hpp"
+#include "tools/core/support/shell_quote.hpp"
 #include "tools/course/learn/class_report.hpp"
 #include "tools/course/learn/course_folder.hpp"
 #include "tools/course/learn/grader.hpp"
 #include "tools/course/learn/orphan_reaper.hpp"
 #include "tools/course/learn/shell.hpp"
-#include "tools/core/support/atomic_file.hpp"
-#include "tools/core/support/parse_integer.hpp"
-#include "tools/core/support/shell_quote.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -92,7 +92,8 @@ std::vector<Grade> grade_all(const std::vector<fs::path>& folders, const std::st
 
 class Staff {
  public:
-  Staff(const TeachArgs& args, const ProtocolSpecs& specs, Environment& env, const Course& course)
+  Staff(const TeachArgs& args, const protocols::ProtocolCatalog& specs, Environment& env,
+        const Course& course)
       : args_(args), specs_(specs), env_(env), course_(course) {}
 
   ExitCode make_course(const fs::path& place) {
@@ -172,14 +173,15 @@ class Staff {
   }
 
   const TeachArgs& args_;
-  const ProtocolSpecs& specs_;
+  const protocols::ProtocolCatalog& specs_;
   Environment& env_;
   const Course& course_;
 };
 
 }  // namespace
 
-ExitCode cmd_teach(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
+ExitCode cmd_teach(const Args& arguments, const protocols::ProtocolCatalog& specs,
+                   Environment& env) {
   TeachArgs args;
   CommandLine line = teach_command_line(args);
   ExitCode exit = ExitCode::ok;

@@ -1,19 +1,19 @@
 #include <algorithm>
 
 #include "sim/trace/trace.hpp"
-#include "tools/core/session/execute_run.hpp"
-#include "tools/core/session/referenced_run.hpp"
-#include "tools/core/session/run_session.hpp"
+#include "tools/backends/servers/deployment_protocol.hpp"
+#include "tools/commands/trace/trace_text.hpp"
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/cli/reference_flags.hpp"
 #include "tools/core/cli/usage.hpp"
 #include "tools/core/crash/guarded_run.hpp"
 #include "tools/core/crash/watchdog.hpp"
-#include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/core/report/run_report.hpp"
-#include "tools/commands/trace/trace_text.hpp"
 #include "tools/core/run/node_states.hpp"
 #include "tools/core/scenario/fields.hpp"
+#include "tools/core/session/execute_run.hpp"
+#include "tools/core/session/referenced_run.hpp"
+#include "tools/core/session/run_session.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/parse_integer.hpp"
 #include "tools/core/support/suggest.hpp"
@@ -211,7 +211,8 @@ ExitCode show_nodes(const ReferencedRun& run, sim::Time at, const std::vector<st
 
 }  // namespace
 
-ExitCode cmd_trace(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
+ExitCode cmd_trace(const Args& arguments, const protocols::ProtocolCatalog& specs,
+                   Environment& env) {
   TraceArgs args;
   CommandLine line = trace_command_line(args);
   ExitCode exit = ExitCode::ok;

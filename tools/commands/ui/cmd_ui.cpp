@@ -1,10 +1,10 @@
 #include <stdexcept>
 
-#include "tools/core/session/referenced_run.hpp"
+#include "tools/commands/ui/web_app.hpp"
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/cli/usage.hpp"
+#include "tools/core/session/referenced_run.hpp"
 #include "tools/core/support/parse_integer.hpp"
-#include "tools/commands/ui/web_app.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -31,7 +31,7 @@ CommandLine ui_command_line(UiArgs& args) {
 
 }  // namespace
 
-ExitCode cmd_ui(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
+ExitCode cmd_ui(const Args& arguments, const protocols::ProtocolCatalog& specs, Environment& env) {
   UiArgs args;
   CommandLine line = ui_command_line(args);
   ExitCode exit = ExitCode::ok;

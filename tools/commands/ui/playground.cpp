@@ -3,12 +3,12 @@
 #include <nlohmann/json.hpp>
 #include <stdexcept>
 
-#include "tools/core/crash/guarded_run.hpp"
 #include "tools/backends/servers/deployment_protocol.hpp"
+#include "tools/commands/ui/frame_recorder.hpp"
+#include "tools/core/crash/guarded_run.hpp"
 #include "tools/core/scenario/load.hpp"
 #include "tools/core/scenario/print.hpp"
 #include "tools/core/support/atomic_file.hpp"
-#include "tools/commands/ui/frame_recorder.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -82,7 +82,8 @@ SetOption expectation_of(const RunResult& result) {
 Json Playground::catalog() const {
   if (base_) return {{"scenario", base_->scenario.name}};
   Json protocols = Json::array();
-  for (const protocols::ProtocolSpec& spec : specs_) {
+  for (const protocols::ProtocolEntry& entry : specs_) {
+    const protocols::ProtocolSpec& spec = entry.get();
     if (runs_external_programs(spec.name)) continue;
     Json variants = Json::array();
     for (const protocols::VariantSpec& variant : spec.variants)

@@ -27,7 +27,7 @@ class Playground {
  public:
   /// If `base` is set, it supplies the nodes, clients, network and checks, but not its faults or
   /// steps.
-  Playground(std::vector<protocols::ProtocolSpec> specs, std::optional<ValidatedScenario> base)
+  Playground(protocols::ProtocolCatalog specs, std::optional<ValidatedScenario> base)
       : specs_(std::move(specs)), base_(std::move(base)) {}
 
   /// Returns the name of the base scenario, or else the protocols and their variants.
@@ -42,7 +42,7 @@ class Playground {
   ValidatedScenario load(const Json& request, const std::vector<SetOption>& more) const;
   std::string base_text(const Json& request) const;
 
-  std::vector<protocols::ProtocolSpec> specs_;
+  protocols::ProtocolCatalog specs_;
   std::optional<ValidatedScenario> base_;
 };
 

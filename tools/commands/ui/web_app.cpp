@@ -16,13 +16,13 @@
 #include "sim/trace/trace.hpp"
 #include "tools/analysis/failure/html_report.hpp"
 #include "tools/analysis/html/common_assets.hpp"
+#include "tools/commands/ui/assets.hpp"
 #include "tools/core/scenario/load.hpp"
 #include "tools/core/store/campaign.hpp"
 #include "tools/core/support/atomic_file.hpp"
 #include "tools/core/support/descriptor.hpp"
 #include "tools/core/support/parse_integer.hpp"
 #include "tools/core/support/shell_quote.hpp"
-#include "tools/commands/ui/assets.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -100,7 +100,7 @@ std::string in_child_process(const std::function<std::string()>& work) {
 
 }  // namespace
 
-WebApp::WebApp(std::filesystem::path runs, const std::vector<protocols::ProtocolSpec>& specs,
+WebApp::WebApp(std::filesystem::path runs, const protocols::ProtocolCatalog& specs,
                std::optional<ValidatedScenario> base)
     : runs_(std::move(runs)),
       specs_(specs),

@@ -17,7 +17,7 @@ class WebApp {
  public:
   /// `runs` is the folder of the campaign, and receives the scenarios that the playground saves.
   /// See Playground for `base`. Draws a new token; throws std::system_error if that fails.
-  WebApp(std::filesystem::path runs, const std::vector<protocols::ProtocolSpec>& specs,
+  WebApp(std::filesystem::path runs, const protocols::ProtocolCatalog& specs,
          std::optional<ValidatedScenario> base);
 
   const std::string& token() const { return token_; }
@@ -30,7 +30,7 @@ class WebApp {
   HttpResponse report(const std::string& reference) const;
 
   std::filesystem::path runs_;
-  std::vector<protocols::ProtocolSpec> specs_;
+  protocols::ProtocolCatalog specs_;
   Playground playground_;
   std::string token_;
 };

@@ -7,14 +7,14 @@
 #include <system_error>
 
 #include "protocols/runtime/server.hpp"
-#include "tools/core/cli/commands.hpp"
-#include "tools/core/cli/usage.hpp"
 #include "tools/backends/cluster/cluster_run.hpp"
-#include "tools/core/crash/watchdog.hpp"
-#include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/backends/drivers/driver_program.hpp"
 #include "tools/backends/maelstrom/exec_protocol.hpp"
+#include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/commands/list/atlas_markdown.hpp"
+#include "tools/core/cli/commands.hpp"
+#include "tools/core/cli/usage.hpp"
+#include "tools/core/crash/watchdog.hpp"
 #include "tools/core/support/log.hpp"
 #include "tools/core/support/printable.hpp"
 #include "tools/core/support/shell_quote.hpp"
@@ -27,7 +27,7 @@ namespace {
 // Returns the path of the guide's first chapter, in the installed files or else relative to the
 // source tree.
 std::string guide(const Environment& env) {
-  const std::filesystem::path chapter = find_shared(env, "guide/01_first_run.md");
+  const std::filesystem::path chapter = find_shared(env, "docs/tutorial/first_run.md");
   if (!chapter.empty()) return chapter.string();
   return "docs/tutorial/first_run.md";
 }
@@ -95,8 +95,8 @@ ExitCode unknown_verb(const std::string& token, Environment& env) {
 }
 
 // Implements `sim help` and `sim help COMMAND`.
-ExitCode help(const std::vector<std::string>& arguments,
-              const std::vector<protocols::ProtocolSpec>& specs, Environment& env) {
+ExitCode help(const std::vector<std::string>& arguments, const protocols::ProtocolCatalog& specs,
+              Environment& env) {
   if (arguments.size() > 1) {
     return report_usage_error({"CLI005", "unexpected argument \"" + arguments[1] + '"'},
                               sim_command("help [COMMAND]"),
@@ -112,7 +112,7 @@ ExitCode help(const std::vector<std::string>& arguments,
 }
 
 // Runs a server for `sim cluster`. `arguments` begins with kServerFlag and the protocol.
-ExitCode run_server(std::vector<std::string> arguments, const ProtocolSpecs& specs) {
+ExitCode run_server(std::vector<std::string> arguments, const protocols::ProtocolCatalog& specs) {
   const protocols::ProtocolSpec* spec = protocols::find_protocol(specs, arguments[1]);
   if (spec == nullptr) return ExitCode::usage;
   std::vector<char*> argv;
@@ -122,7 +122,7 @@ ExitCode run_server(std::vector<std::string> arguments, const ProtocolSpecs& spe
 }
 
 ExitCode dispatch(const std::vector<std::string>& arguments,
-                  const std::vector<protocols::ProtocolSpec>& specs, Environment& env) {
+                  const protocols::ProtocolCatalog& specs, Environment& env) {
   const Style plain = style_for(env, "never", false);
   if (arguments.empty() || arguments[0] == "-h") {
     env.out << for_terminal(plain, greeting(env));
@@ -156,8 +156,8 @@ ExitCode dispatch(const std::vector<std::string>& arguments,
 
 }  // namespace
 
-int run_cli(const std::vector<std::string>& arguments,
-            const std::vector<protocols::ProtocolSpec>& specs, Environment& unescaped) {
+int run_cli(const std::vector<std::string>& arguments, const protocols::ProtocolCatalog& specs,
+            Environment& unescaped) {
   EscapingStream out(unescaped.out);
   EscapingStream err(unescaped.err);
   Environment env{unescaped.in,
@@ -170,9 +170,10 @@ int run_cli(const std::vector<std::string>& arguments,
                   unescaped.terminal};
   terminal() = env.terminal;
   set_log_level(LogLevel::kOff);
-  std::vector<protocols::ProtocolSpec> all_specs = specs;
-  all_specs.push_back(exec_protocol());
-  all_specs.push_back(deployment_protocol());
+  static const protocols::ProtocolSpec external[] = {exec_protocol(), deployment_protocol()};
+  std::vector<protocols::ProtocolEntry> entries(specs.begin(), specs.end());
+  for (const auto& spec : external) entries.push_back({spec.name, spec.about, &spec});
+  const protocols::ProtocolCatalog all_specs(std::move(entries));
   try {
     const ExitCode exit = dispatch(arguments, all_specs, env);
     env.out << std::flush;
@@ -190,7 +191,7 @@ int run_cli(const std::vector<std::string>& arguments,
   }
 }
 
-int run_cli(int argc, char** argv, const std::vector<protocols::ProtocolSpec>& specs) {
+int run_cli(int argc, char** argv, const protocols::ProtocolCatalog& specs) {
   Environment env = process_environment();
   // The `./dev` script invokes sim by a long path and passes the name the user typed in
   // `SIM_PROGRAM`.

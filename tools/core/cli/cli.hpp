@@ -11,18 +11,18 @@
 #include <string>
 #include <vector>
 
-#include "protocols/api/protocol_spec.hpp"
+#include "protocols/api/catalog.hpp"
 #include "tools/core/support/environment.hpp"
 
 namespace ordeal::tools {
 
 /// Runs the command line and returns its exit code (see exit_code.hpp). Results go to stdout,
 /// everything else to stderr.
-int run_cli(int argc, char** argv, const std::vector<protocols::ProtocolSpec>& specs);
+int run_cli(int argc, char** argv, const protocols::ProtocolCatalog& specs);
 
 /// As above, with the streams and environment supplied by the caller, for tests. `arguments`
 /// excludes the program name.
-int run_cli(const std::vector<std::string>& arguments,
-            const std::vector<protocols::ProtocolSpec>& specs, Environment& env);
+int run_cli(const std::vector<std::string>& arguments, const protocols::ProtocolCatalog& specs,
+            Environment& env);
 
 }  // namespace ordeal::tools

@@ -1,12 +1,12 @@
 #include <nlohmann/json.hpp>
 
-#include "tools/core/session/referenced_run.hpp"
-#include "tools/core/session/run_session.hpp"
-#include "tools/core/session/validated_scenario.hpp"
 #include "tools/core/cli/commands.hpp"
 #include "tools/core/cli/run_flags.hpp"
 #include "tools/core/cli/usage.hpp"
 #include "tools/core/scenario/load.hpp"
+#include "tools/core/session/referenced_run.hpp"
+#include "tools/core/session/run_session.hpp"
+#include "tools/core/session/validated_scenario.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -63,7 +63,7 @@ void take(const LoadedScenario& loaded, LintCount& count) {
 }
 
 LintCount lint_all(const NamedScenarios& named, const std::vector<SetOption>& sets,
-                   const ProtocolSpecs& specs, Environment& env) {
+                   const protocols::ProtocolCatalog& specs, Environment& env) {
   LintCount count;
   for (const NamedFile& each : named.files) {
     take(load_scenario(each.file, specs, sets, env.shared), count);
@@ -77,7 +77,8 @@ LintCount lint_all(const NamedScenarios& named, const std::vector<SetOption>& se
 
 }  // namespace
 
-ExitCode cmd_lint(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
+ExitCode cmd_lint(const Args& arguments, const protocols::ProtocolCatalog& specs,
+                  Environment& env) {
   LintArgs args;
   CommandLine line = lint_command_line(args);
   ExitCode exit = ExitCode::ok;

@@ -3,21 +3,21 @@
 #include <algorithm>
 
 #include "checkers/registry/registry.hpp"
+#include "tools/backends/maelstrom/exec_protocol.hpp"
+#include "tools/core/cli/run_flags.hpp"
+#include "tools/core/cli/usage.hpp"
+#include "tools/core/crash/watchdog.hpp"
 #include "tools/core/session/crash_handler.hpp"
 #include "tools/core/session/progress_line.hpp"
 #include "tools/core/session/referenced_run.hpp"
 #include "tools/core/session/run_seeds.hpp"
-#include "tools/core/cli/run_flags.hpp"
-#include "tools/core/cli/usage.hpp"
-#include "tools/core/crash/watchdog.hpp"
-#include "tools/backends/maelstrom/exec_protocol.hpp"
 #include "tools/core/support/log.hpp"
 
 namespace ordeal::tools {
 namespace {
 
 ValidatedScenarios read_named(const std::vector<NamedFile>& named, const RunFlags& flags,
-                              const ProtocolSpecs& specs, Environment& env) {
+                              const protocols::ProtocolCatalog& specs, Environment& env) {
   Args files;
   for (const NamedFile& each : named) files.push_back(each.file);
   ValidatedScenarios validated =
@@ -156,7 +156,7 @@ ExitCode run_scenarios(const RunFlags& flags, const Args& arguments,
   return session.finish();
 }
 
-ExitCode cmd_run(const Args& arguments, const ProtocolSpecs& specs, Environment& env) {
+ExitCode cmd_run(const Args& arguments, const protocols::ProtocolCatalog& specs, Environment& env) {
   RunArgs args;
   CommandLine line = run_command_line(args);
   ExitCode exit = ExitCode::ok;

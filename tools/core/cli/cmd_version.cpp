@@ -17,7 +17,7 @@ CommandLine version_command_line(bool& json) {
 
 }  // namespace
 
-ExitCode cmd_version(const Args& arguments, const ProtocolSpecs&, Environment& env) {
+ExitCode cmd_version(const Args& arguments, const protocols::ProtocolCatalog&, Environment& env) {
   bool json = false;
   CommandLine line = version_command_line(json);
   ExitCode exit = ExitCode::ok;

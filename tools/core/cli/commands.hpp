@@ -14,13 +14,12 @@
 namespace ordeal::tools {
 
 using Args = std::vector<std::string>;
-using ProtocolSpecs = std::vector<protocols::ProtocolSpec>;
 
 /// Describes one subcommand. `run` receives the arguments that follow the subcommand's name.
 struct CommandSpec {
   std::string_view verb;
   std::string_view about;
-  ExitCode (*run)(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
+  ExitCode (*run)(const Args& arguments, const protocols::ProtocolCatalog& specs, Environment& env);
   std::string (*help)();
 };
 
@@ -35,35 +34,51 @@ std::string reference_markdown();
 struct ValidatedScenario;
 /// Loads one scenario for a command that runs real processes, and returns the result of `run`.
 /// Reports an invalid scenario, and a SetupError that `run` throws.
-ExitCode with_real_scenario(const std::string& name, const Args& sets, const ProtocolSpecs& specs,
-                            Environment& env,
+ExitCode with_real_scenario(const std::string& name, const Args& sets,
+                            const protocols::ProtocolCatalog& specs, Environment& env,
                             const std::function<ExitCode(const ValidatedScenario&)>& run);
 
 // Entry points and help texts. Each pair is defined in cmd_<verb>.cpp.
-ExitCode cmd_run(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
-ExitCode cmd_fuzz(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
-ExitCode cmd_replay(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
-ExitCode cmd_shrink(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
-ExitCode cmd_explain(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
-ExitCode cmd_trace(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
-ExitCode cmd_open(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
-ExitCode cmd_ui(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
-ExitCode cmd_compare(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
-ExitCode cmd_keep(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
-ExitCode cmd_learn(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
-ExitCode cmd_teach(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
-ExitCode cmd_new(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
-ExitCode cmd_export(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
-ExitCode cmd_lint(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
-ExitCode cmd_schema(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
-ExitCode cmd_list(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
-ExitCode cmd_record(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
-ExitCode cmd_serve(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
-ExitCode cmd_client(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
-ExitCode cmd_cluster(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
-ExitCode cmd_check(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
-ExitCode cmd_maelstrom(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
-ExitCode cmd_version(const Args& arguments, const ProtocolSpecs& specs, Environment& env);
+ExitCode cmd_run(const Args& arguments, const protocols::ProtocolCatalog& specs, Environment& env);
+ExitCode cmd_fuzz(const Args& arguments, const protocols::ProtocolCatalog& specs, Environment& env);
+ExitCode cmd_replay(const Args& arguments, const protocols::ProtocolCatalog& specs,
+                    Environment& env);
+ExitCode cmd_shrink(const Args& arguments, const protocols::ProtocolCatalog& specs,
+                    Environment& env);
+ExitCode cmd_explain(const Args& arguments, const protocols::ProtocolCatalog& specs,
+                     Environment& env);
+ExitCode cmd_trace(const Args& arguments, const protocols::ProtocolCatalog& specs,
+                   Environment& env);
+ExitCode cmd_open(const Args& arguments, const protocols::ProtocolCatalog& specs, Environment& env);
+ExitCode cmd_ui(const Args& arguments, const protocols::ProtocolCatalog& specs, Environment& env);
+ExitCode cmd_compare(const Args& arguments, const protocols::ProtocolCatalog& specs,
+                     Environment& env);
+ExitCode cmd_keep(const Args& arguments, const protocols::ProtocolCatalog& specs, Environment& env);
+ExitCode cmd_learn(const Args& arguments, const protocols::ProtocolCatalog& specs,
+                   Environment& env);
+ExitCode cmd_teach(const Args& arguments, const protocols::ProtocolCatalog& specs,
+                   Environment& env);
+ExitCode cmd_new(const Args& arguments, const protocols::ProtocolCatalog& specs, Environment& env);
+ExitCode cmd_export(const Args& arguments, const protocols::ProtocolCatalog& specs,
+                    Environment& env);
+ExitCode cmd_lint(const Args& arguments, const protocols::ProtocolCatalog& specs, Environment& env);
+ExitCode cmd_schema(const Args& arguments, const protocols::ProtocolCatalog& specs,
+                    Environment& env);
+ExitCode cmd_list(const Args& arguments, const protocols::ProtocolCatalog& specs, Environment& env);
+ExitCode cmd_record(const Args& arguments, const protocols::ProtocolCatalog& specs,
+                    Environment& env);
+ExitCode cmd_serve(const Args& arguments, const protocols::ProtocolCatalog& specs,
+                   Environment& env);
+ExitCode cmd_client(const Args& arguments, const protocols::ProtocolCatalog& specs,
+                    Environment& env);
+ExitCode cmd_cluster(const Args& arguments, const protocols::ProtocolCatalog& specs,
+                     Environment& env);
+ExitCode cmd_check(const Args& arguments, const protocols::ProtocolCatalog& specs,
+                   Environment& env);
+ExitCode cmd_maelstrom(const Args& arguments, const protocols::ProtocolCatalog& specs,
+                       Environment& env);
+ExitCode cmd_version(const Args& arguments, const protocols::ProtocolCatalog& specs,
+                     Environment& env);
 std::string run_help();
 std::string fuzz_help();
 std::string replay_help();

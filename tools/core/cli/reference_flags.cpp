@@ -50,7 +50,7 @@ std::optional<UsageError> read_search_flags(const SearchArgs& args, const Enviro
 
 std::optional<ReferencedRun> read_reference(
     CommandLine& line, const ReferenceArgs& args, const std::vector<std::string>& arguments,
-    const std::vector<protocols::ProtocolSpec>& specs, Environment& env, ExitCode& exit,
+    const protocols::ProtocolCatalog& specs, Environment& env, ExitCode& exit,
     const std::function<std::optional<UsageError>()>& validate_args) {
   if (!read_arguments(line, arguments, env, exit)) return std::nullopt;
   const std::string color = args.color.value_or("auto");

@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
+#include "tools/core/cli/command_line.hpp"
 #include "tools/core/session/referenced_run.hpp"
 #include "tools/core/session/run_config.hpp"
-#include "tools/core/cli/command_line.hpp"
 
 namespace ordeal::tools {
 
@@ -39,7 +39,7 @@ std::optional<UsageError> read_search_flags(const SearchArgs& args, const Enviro
 /// `exit`.
 std::optional<ReferencedRun> read_reference(
     CommandLine& line, const ReferenceArgs& args, const std::vector<std::string>& arguments,
-    const std::vector<protocols::ProtocolSpec>& specs, Environment& env, ExitCode& exit,
+    const protocols::ProtocolCatalog& specs, Environment& env, ExitCode& exit,
     const std::function<std::optional<UsageError>()>& validate_args = nullptr);
 
 }  // namespace ordeal::tools

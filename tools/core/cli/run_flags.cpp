@@ -1,6 +1,5 @@
 #include "tools/core/cli/run_flags.hpp"
 
-#include "tools/analysis/shrink/counterexample_file.hpp"
 #include "tools/core/scenario/values.hpp"
 #include "tools/core/support/parse_integer.hpp"
 #include "tools/core/support/suggest.hpp"

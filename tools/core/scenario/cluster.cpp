@@ -2,8 +2,8 @@
 #include <filesystem>
 #include <map>
 
-#include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/backends/maelstrom/exec_protocol.hpp"
+#include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/values.hpp"
@@ -170,10 +170,10 @@ void read_protocol(ParseContext& context, const Value& value) {
     return;
   }
   std::vector<std::string> known;
-  for (const protocols::ProtocolSpec& spec : context.specs) {
-    if (spec.name == kDeployment) continue;  // selected by node groups
-    known.push_back(spec.name);
-    if (spec.name == name) context.spec = &spec;
+  for (const protocols::ProtocolEntry& entry : context.specs) {
+    if (entry.name == kDeployment) continue;  // selected by node groups
+    known.emplace_back(entry.name);
+    if (entry.name == name) context.spec = &entry.get();
   }
   context.scenario.protocol = name;
   if (context.spec != nullptr) return;

@@ -77,19 +77,12 @@ void reject_mixed_tracing(ParseContext& context, const YamlLocation& location) {
 // Returns false if the protocol implements no Byzantine behavior, and then reports an error at
 // `location`, unless that is null.
 bool accept_byzantine_fault(ParseContext& context, const YamlLocation* location) {
-  const auto supports = [](const protocols::ProtocolSpec& spec) {
-    return contains(spec.failpoints, sim::kMisbehaving);
-  };
-  if (context.spec == nullptr || supports(*context.spec)) return true;
+  if (context.spec == nullptr || contains(context.spec->failpoints, sim::kMisbehaving)) return true;
   if (location == nullptr) return false;
-  std::vector<std::string> names;
-  for (const protocols::ProtocolSpec& spec : context.specs) {
-    if (supports(spec)) names.push_back(spec.name);
-  }
   context.document.error(
       codes::kNoChange, *location,
       "`byzantine` cannot act on " + context.spec->name + ", which has no Byzantine behavior",
-      names.empty() ? "remove it" : "remove it, or run one of: " + comma_list(names));
+      "remove it, or run a protocol such as pbft");
   return false;
 }
 

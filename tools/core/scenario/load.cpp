@@ -9,8 +9,8 @@
 #include <utility>
 
 #include "sim/core/hash.hpp"
-#include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/backends/maelstrom/exec_protocol.hpp"
+#include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/core/scenario/arrivals.hpp"
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/find_scenario.hpp"
@@ -143,7 +143,7 @@ LoadedScenario finished(const Document& document, std::optional<Scenario> scenar
 }  // namespace
 
 LoadedScenario load_scenario_text(const std::string& name, const std::string& text,
-                                  const std::vector<protocols::ProtocolSpec>& specs,
+                                  const protocols::ProtocolCatalog& specs,
                                   const std::vector<SetOption>& sets) {
   Document document(SourceText(name, text), sets);
   if (!document.has_tree()) return finished(document, std::nullopt);
@@ -164,8 +164,7 @@ LoadedScenario load_scenario_text(const std::string& name, const std::string& te
   return finished(document, std::move(scenario));
 }
 
-LoadedScenario load_scenario(const std::string& name,
-                             const std::vector<protocols::ProtocolSpec>& specs,
+LoadedScenario load_scenario(const std::string& name, const protocols::ProtocolCatalog& specs,
                              const std::vector<SetOption>& sets,
                              const std::vector<std::string>& folders) {
   const std::filesystem::path found = find_scenario(name, folders);

@@ -26,15 +26,14 @@ inline constexpr std::size_t kDiagnosticsMax = 20;
 
 /// Loads the file that find_scenario() finds for `name` and applies the `--set` options in `sets`.
 /// `specs` lists the available protocols. "-" does not mean standard input.
-LoadedScenario load_scenario(const std::string& name,
-                             const std::vector<protocols::ProtocolSpec>& specs,
+LoadedScenario load_scenario(const std::string& name, const protocols::ProtocolCatalog& specs,
                              const std::vector<SetOption>& sets = {},
                              const std::vector<std::string>& folders = {});
 
 /// Like load_scenario(), but parses `text`. `name` is the path shown in source locations. Has no
 /// side effects.
 LoadedScenario load_scenario_text(const std::string& name, const std::string& text,
-                                  const std::vector<protocols::ProtocolSpec>& specs,
+                                  const protocols::ProtocolCatalog& specs,
                                   const std::vector<SetOption>& sets = {});
 
 }  // namespace ordeal::tools

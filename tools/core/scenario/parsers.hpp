@@ -20,7 +20,7 @@ namespace ordeal::tools {
 /// The state shared by the parsers while one scenario is loaded.
 struct ParseContext {
   Document& document;
-  const std::vector<protocols::ProtocolSpec>& specs;
+  const protocols::ProtocolCatalog& specs;
   Scenario& scenario;
   const protocols::ProtocolSpec* spec = nullptr;  ///< null until the protocol is known
   bool nodes_are_known = false;                   ///< if false, node names cannot be validated

@@ -2,8 +2,8 @@
 
 #include <nlohmann/json.hpp>
 
-#include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/backends/maelstrom/exec_protocol.hpp"
+#include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/core/scenario/scenario_keys.hpp"
 #include "tools/core/scenario/value_types.hpp"
 #include "tools/core/workload/workload_spec.hpp"
@@ -28,11 +28,11 @@ std::vector<SchemaChoice> run_choices(const protocols::ProtocolSpec& spec, bool 
 }
 
 // Returns the values of `run` for all protocols. Editors do not suggest the prefix "builtin:".
-ValueType run_type(const std::vector<protocols::ProtocolSpec>& specs, bool is_group) {
+ValueType run_type(const protocols::ProtocolCatalog& specs, bool is_group) {
   std::vector<SchemaChoice> choices;
   std::vector<std::string> prefixed;
-  for (const protocols::ProtocolSpec& spec : specs) {
-    for (const SchemaChoice& choice : run_choices(spec, is_group)) {
+  for (const protocols::ProtocolEntry& entry : specs) {
+    for (const SchemaChoice& choice : run_choices(entry.get(), is_group)) {
       choices.push_back(choice);
       prefixed.push_back("builtin:" + choice.name);
     }
@@ -104,7 +104,7 @@ ValueType protocol_constraints(const protocols::ProtocolSpec& spec) {
 
 }  // namespace
 
-Json scenario_schema(const std::vector<protocols::ProtocolSpec>& specs) {
+Json scenario_schema(const protocols::ProtocolCatalog& specs) {
   const ValueType group_run = types::named("group_run", [&] { return run_type(specs, true); });
   const ValueType nodes = types::when(
       types::list({}), types::list(types::open_map({{"run", group_run}, {"protocol", group_run}})),
@@ -113,8 +113,8 @@ Json scenario_schema(const std::vector<protocols::ProtocolSpec>& specs) {
       types::open_map({{"nodes", nodes}}),
       types::when(types::having("services"), types::having_one({"nodes", "services"}),
                   types::having("nodes"))};
-  for (const protocols::ProtocolSpec& spec : specs)
-    constraints.push_back(protocol_constraints(spec));
+  for (const protocols::ProtocolEntry& entry : specs)
+    constraints.push_back(protocol_constraints(entry.get()));
 
   Json schema = {{"$schema", "http://json-schema.org/draft-07/schema#"}};
   Json definitions = Json::object();

@@ -11,6 +11,6 @@ namespace ordeal::tools {
 /// Returns a JSON Schema (draft-07) that accepts every scenario that load_scenario() accepts for
 /// `specs`. It checks keys and the syntax of values, but not
 /// references between them, such as the names of nodes.
-Json scenario_schema(const std::vector<protocols::ProtocolSpec>& specs);
+Json scenario_schema(const protocols::ProtocolCatalog& specs);
 
 }  // namespace ordeal::tools

@@ -243,8 +243,10 @@ void read_service_graph(ParseContext& context, const Fields& fields) {
   Document& document = context.document;
   const std::size_t errors = document.error_count();
   if (!fields.require("services", kGraphExample) || fields.reject_both("nodes", "services")) return;
-  for (const protocols::ProtocolSpec& spec : context.specs) {  // a user's copy comes last
-    if (contains(spec.workloads, kRequestWorkload)) context.spec = &spec;
+  context.spec = protocols::find_protocol(context.specs, "services");
+  for (const protocols::ProtocolEntry& entry : context.specs) {  // A user's copy takes precedence.
+    if (entry.spec != nullptr && contains(entry.spec->workloads, kRequestWorkload))
+      context.spec = entry.spec;
   }
   if (context.spec == nullptr) {
     document.error(codes::kNoSuchProtocol, fields.location_of("services"),

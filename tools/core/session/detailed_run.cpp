@@ -4,19 +4,15 @@
 #include <functional>
 #include <nlohmann/json.hpp>
 
-#include "tools/analysis/shrink/counterexample_file.hpp"
-#include "tools/analysis/failure/minimal_run.hpp"
-#include "tools/core/crash/watchdog.hpp"
+#include "tools/backends/maelstrom/exec_protocol.hpp"
 #include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/backends/servers/program_files.hpp"
-#include "tools/backends/maelstrom/exec_protocol.hpp"
-#include "tools/analysis/shrink/counterexample_text.hpp"
-#include "tools/analysis/html/run_report_html.hpp"
+#include "tools/core/crash/watchdog.hpp"
 #include "tools/core/report/run_report.hpp"
 #include "tools/core/report/violation_context.hpp"
 #include "tools/core/run/crash_codes.hpp"
-#include "tools/core/scenario/print.hpp"
 #include "tools/core/support/atomic_file.hpp"
+#include "tools/core/support/module_notice.hpp"
 #include "tools/core/support/numbers.hpp"
 #include "tools/core/support/suggest.hpp"
 #include "tools/core/support/usage_error.hpp"
@@ -106,15 +102,18 @@ void DetailedRun::conclude(const RegressionResult& replay) {
   run_.record.wall_ns = wall_ns;
 }
 
+RunAnalysis& DetailedRun::analysis() {
+  if (analysis_) return *analysis_;
+  const ModuleNotice notice(header_text(session_.plain_style(), validated_.scenario, record()));
+  analysis_ = analyze_run(validated_, requested_, run_, stacks_);
+  return *analysis_;
+}
+
 std::uint64_t DetailedRun::trace_again(bool keeps_events) {
   if (!keeps_events) return retrace(validated_, requested_, run_.result, nullptr, stacks_);
   folder_->begin_events();
-  traced_ = empty_traced_run(validated_, run_.result);
-  const OnEvent keep = std::bind_front(&RunFolder::add_event, &*folder_);
-  const std::uint64_t digest =
-      runs_untraced_programs(validated_.scenario)
-          ? replay_stored_events(run_.result, keep, &*traced_)
-          : retrace(validated_, requested_, run_.result, keep, stacks_, &*traced_);
+  is_traced_ = true;
+  const std::uint64_t digest = analysis().trace(std::bind_front(&RunFolder::add_event, &*folder_));
   const bool was_cut_short = Watchdog::interrupted() != 0;
   if (!folder_->finish_events(digest, was_cut_short) && !was_cut_short) {
     session_.warn("no space to save the run's events; " + sim_command("trace") +
@@ -166,8 +165,7 @@ void DetailedRun::examine(ExamineOptions examine_options) {
   if (!examine_options.reruns) confirm_failure();
   if (examine_options.reruns) {
     rerun(examine_options.saves && run_.result.event_count <= kKeptEventsMax);
-    find_causes(validated_, requested_, run_, stacks_);
-    find_waits(validated_, requested_, run_, stacks_);
+    if (record().verdict != RunVerdict::pass) analysis().explain();
   }
   classify_histories(validated_, run_);
 }
@@ -194,19 +192,8 @@ void DetailedRun::find_counterexample() {
   const bool is_small = run_.result.regression_status != RegressionStatus::none;
   if (runs_external_programs(validated_.scenario.protocol))
     return;  // external programs are too slow
-  if (!is_quickly_shrinkable(record()) || !has_time || is_small) return;
-  // `sim shrink` searches for longer, so its file is replaced only by a better one.
-  std::optional<Scenario> known;
-  if (folder_)
-    known = read_counterexample_file(folder_->path() / kCounterexampleFile, *validated_.spec);
-  counterexample_ =
-      quick_shrink(single_run_scenario(validated_.scenario, requested_.seed, requested_.overrides),
-                   *validated_.spec, run_.record, known);
-  if (!counterexample_ || !folder_ ||
-      (known && known->resolved == resolved_text(counterexample_->scenario)))
-    return;
-  folder_->add_file(kCounterexampleFile,
-                    counterexample_file_text(*counterexample_, *validated_.spec));
+  if (!is_shrinkable(record()) || !has_time || is_small) return;
+  counterexample_ = analysis().shrink(folder_ ? &*folder_ : nullptr);
 }
 
 std::string DetailedRun::report_text(const Style& style,
@@ -220,7 +207,7 @@ std::string DetailedRun::report_text(const Style& style,
     }
     commands.push_back(
         {"again", session_.rerun_command(validated_, {requested_.seed, requested_.seed})});
-    if (is_kept && counterexample_) {
+    if (is_kept && !counterexample_.empty()) {
       commands.push_back(
           {"smaller", sim_command("run ") + (folder_->path() / kCounterexampleFile).string()});
     }
@@ -238,20 +225,18 @@ std::string DetailedRun::report_text(const Style& style,
     if (is_kept) commands.push_back({"files", folder_->path().string()});
   }
   return run_report({style, validated_.scenario, run_.result, run_.record, attributions, commands,
-                     counterexample_ ? counterexample_text(*counterexample_) : ""});
+                     counterexample_});
 }
 
 // Writes the diagram to the directory of a run that did not pass, and to the `--diagram` path if
 // requested.
 void DetailedRun::draw(const std::string& report_text, bool is_shown) {
   const bool is_wanted = is_shown && session_.flags().diagram;
-  if (!traced_ && is_wanted) traced_ = traced(validated_, requested_, run_.result, stacks_);
-  if (!traced_ || Watchdog::interrupted()) return;
-  const MinimalRun minimal(validated_, counterexample_, stacks_);
-  const std::string diagram = run_report_html(
-      {validated_.scenario, *validated_.spec, run_.result, run_.record, traced_->space_time,
-       session_.rerun_command(validated_, {requested_.seed, requested_.seed}), report_text,
-       counterexample_ ? &*counterexample_ : nullptr, traced_->counts, minimal.get()});
+  if (!is_traced_ && !is_wanted) return;
+  if (!is_traced_) analysis().trace(nullptr);
+  if (Watchdog::interrupted()) return;
+  const std::string diagram = analysis().html_report(
+      session_.rerun_command(validated_, {requested_.seed, requested_.seed}), report_text);
   if (folder_) folder_->add_file(kHtmlReportFile, diagram);
   if (!is_wanted) return;
   const std::string problem = write_file_atomically(*session_.flags().diagram, diagram);
@@ -261,7 +246,7 @@ void DetailedRun::draw(const std::string& report_text, bool is_shown) {
 void DetailedRun::print_outcome(bool is_shown) {
   if (is_shown && session_.is_human() && !session_.flags().quiet) find_counterexample();
   const std::vector<FaultAttribution> needed =
-      is_shown && !counterexample_ ? attributions() : std::vector<FaultAttribution>();
+      is_shown && counterexample_.empty() ? attributions() : std::vector<FaultAttribution>();
   for (std::size_t i = 0; i < needed.size(); ++i) run_.record.faults[i].needed = needed[i].needed;
   if (is_shown && session_.is_human()) {
     session_.show(session_.flags().quiet

@@ -1,17 +1,16 @@
 #pragma once
 // Examines a single run in detail, prints its report and saves it to a run directory.
 
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
-#include "tools/core/session/execute_run.hpp"
+#include "tools/core/session/run_analysis.hpp"
+#include "tools/core/session/run_seeds.hpp"
 #include "tools/core/session/run_session.hpp"
-#include "tools/analysis/html/space_time.hpp"
-#include "tools/core/sweep/fault_attribution.hpp"
-#include "tools/analysis/shrink/regression.hpp"
-#include "tools/analysis/shrink/shrink.hpp"
 #include "tools/core/store/run_folder.hpp"
+#include "tools/core/sweep/fault_attribution.hpp"
 
 namespace ordeal::tools {
 
@@ -56,6 +55,7 @@ class DetailedRun {
   bool is_nondeterministic() const {
     return result().determinism == protocols::Determinism::nondeterministic;
   }
+  RunAnalysis& analysis();
   std::uint64_t trace_again(bool keeps_events);
   void rerun(bool keeps_events);
   std::vector<FaultAttribution> attributions();
@@ -70,8 +70,9 @@ class DetailedRun {
   ExecuteOptions requested_;
   FinishedRun run_;
   std::optional<RunFolder> folder_;
-  std::optional<ShrinkResult> counterexample_;
-  std::optional<TracedRun> traced_;
+  std::unique_ptr<RunAnalysis> analysis_;  // see analysis()
+  std::string counterexample_;             // its description; empty if there is none
+  bool is_traced_ = false;                 // whether analysis_ has the data for the diagram
 };
 
 /// Saves a run for which only a record is available, either because its process died or because a

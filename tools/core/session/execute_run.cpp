@@ -3,21 +3,17 @@
 #include <algorithm>
 #include <chrono>
 #include <cstdlib>
-#include <deque>
 #include <filesystem>
 #include <fstream>
 #include <functional>
 
-#include "tools/analysis/fuzz/fuzz_coverage.hpp"
+#include "tools/backends/maelstrom/exec_protocol.hpp"
+#include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/core/crash/guarded_run.hpp"
 #include "tools/core/crash/watchdog.hpp"
-#include "tools/backends/servers/deployment_protocol.hpp"
-#include "tools/backends/maelstrom/exec_protocol.hpp"
-#include "tools/analysis/html/run_report_html.hpp"
-#include "tools/backends/servers/server_timeline.hpp"
-#include "tools/analysis/failure/wait_graph.hpp"
 #include "tools/core/run/check_run.hpp"
 #include "tools/core/run/load_metrics.hpp"
+#include "tools/core/session/fuzzing.hpp"
 #include "tools/core/store/events_file.hpp"
 #include "tools/core/support/descriptor.hpp"
 
@@ -32,21 +28,6 @@ RunOptions options_of(const ExecuteOptions& requested, sim::StackPool& stacks) {
   options.list_decisions = requested.decisions;
   options.stacks = &stacks;
   return options;
-}
-
-// Adds the fuzzer's choices to the result of a drawn scenario.
-void describe_draw(const ValidatedScenario& validated, const ExecuteOptions& requested,
-                   RunResult& result) {
-  if (validated.draws_faults()) {
-    std::erase_if(result.warnings,
-                  [](const auto& text) { return text.starts_with(kNoEffectCode); });
-  }
-  if (result.verdict != RunVerdict::pass) {
-    result.findings.push_back(drawn_configuration(validated.scenario, *validated.spec));
-  }
-  if (!requested.decisions) return;
-  const auto decisions = validated.fuzzer->draw(requested.seed, true).decisions;
-  result.decisions.insert(result.decisions.begin(), decisions.begin(), decisions.end());
 }
 
 // Returns an unlinked temporary file, which disappears when the stream is closed. The stream is
@@ -111,56 +92,6 @@ std::optional<std::string> first_divergence(const ValidatedScenario& validated,
   return found.value_or("One run has more events than the other.");
 }
 
-// Installs observers that add to `space_time` the diagram data that trace events lack: node states,
-// clock readings and cuts. A cut is a set of events on different nodes that the diagram connects
-// with a line, such as a global snapshot (see protocols::CutCallback).
-void record_node_states(const protocols::ProtocolSpec& spec, sim::World& world,
-                        SpaceTime& space_time) {
-  if (spec.watch_states) {
-    spec.watch_states(world, [&](const sim::Node& node, const auto& rows) {
-      space_time.add_state(world.trace().count(), node, rows);
-    });
-  }
-  if (spec.watch_cuts) {
-    spec.watch_cuts(world, [&](const std::string& cut, const std::string& words) {
-      space_time.add_cut(world.trace().count(), cut, words);
-    });
-  }
-  const auto look = [&](const sim::Node& node) { space_time.add_clock(world.now(), node); };
-  world.watch_clocks(look);
-  for (std::uint32_t id = 0; id < world.node_count(); ++id) look(world.node(sim::NodeId{id}));
-}
-
-// Extends `options` so that `traced` receives the run's events and the node states reported by the
-// protocol.
-void film(const ValidatedScenario& validated, TracedRun& traced, RunOptions& options) {
-  options.on_event = [&traced, others = options.on_event](
-                         std::uint64_t index, const sim::TraceEvent& event, sim::NodeNames names) {
-    traced.space_time.add(index, event);
-    traced.counts.add(event);
-    if (others) others(index, event, names);
-  };
-  options.on_world = [&, others = options.on_world](sim::World* world) {
-    if (world != nullptr) record_node_states(*validated.spec, *world, traced.space_time);
-    if (others) others(world);
-  };
-}
-
-// Adds the logs and connections around a violation to the diagnostics of `run`.
-void add_server_timeline(const ValidatedScenario& validated, const ExecuteOptions& requested,
-                         FinishedRun& run, sim::StackPool& stacks) {
-  if (run.result.verdict != RunVerdict::violation || Watchdog::interrupted()) return;
-  ServerTimeline timeline(run.result, *run.result.leading_check());
-  const auto add = [&](std::uint64_t, const sim::TraceEvent& event, sim::NodeNames) {
-    timeline.add(event);
-  };
-  retrace(validated, requested, run.result, add, stacks);
-  protocols::Diagnostic diagnostic = timeline.diagnostic();
-  if (diagnostic.lines.empty()) return;
-  run.result.findings.insert(run.result.findings.begin(), std::move(diagnostic));
-  run.record.findings = run.result.findings;
-}
-
 }  // namespace
 
 bool runs_untraced_programs(const Scenario& scenario) {
@@ -177,7 +108,7 @@ FinishedRun execute_run(const ValidatedScenario& validated, const ExecuteOptions
   options.keep_events = options.keep_events || runs_untraced_programs(validated.scenario);
   run.result = run_guarded(validated.scenario, *validated.spec, options, requested.is_reported);
   const auto wall = std::chrono::steady_clock::now() - begin;
-  if (validated.fuzzer) describe_draw(validated, requested, run.result);
+  if (validated.fuzzer) describe_draw(validated, requested.decisions, run.result);
   run.record = record_of(validated.scenario, run.result);
   run.record.metrics = load_metrics(validated.scenario, run.result);
   run.record.wall_ns = std::chrono::duration_cast<std::chrono::nanoseconds>(wall).count();
@@ -186,38 +117,19 @@ FinishedRun execute_run(const ValidatedScenario& validated, const ExecuteOptions
 
 std::uint64_t retrace(const ValidatedScenario& validated, const ExecuteOptions& requested,
                       const RunResult& result, const OnEvent& on_event, sim::StackPool& stacks,
-                      TracedRun* traced) {
+                      const std::function<void(sim::World*)>& on_world) {
   RunOptions options = options_of(requested, stacks);
   options.on_event = on_event;
   options.part = RunPart::trace;
-  if (traced != nullptr) film(validated, *traced, options);
+  options.on_world = on_world;
   return rerun_guarded(validated.scenario, *validated.spec, options, result.failure).digest;
 }
 
-std::uint64_t replay_stored_events(const RunResult& result, const OnEvent& on_event,
-                                   TracedRun* traced) {
+std::uint64_t replay_stored_events(const RunResult& result, const OnEvent& on_event) {
   for (std::size_t i = 0; i < result.events.size(); ++i) {
-    if (traced != nullptr) traced->space_time.add(i + 1, result.events[i]);
-    if (traced != nullptr) traced->counts.add(result.events[i]);
     if (on_event) on_event(i + 1, result.events[i], {&result.node_names});
   }
   return result.digest;
-}
-
-TracedRun empty_traced_run(const ValidatedScenario& validated, const RunResult& result) {
-  return {SpaceTime(focus_point(result), validated.scenario.protocol == kDeployment),
-          EventCounts(bucket_width_of(validated.scenario))};
-}
-
-TracedRun traced(const ValidatedScenario& validated, const ExecuteOptions& requested,
-                 const RunResult& result, sim::StackPool& stacks) {
-  TracedRun traced = empty_traced_run(validated, result);
-  if (result.determinism == protocols::Determinism::nondeterministic) {
-    replay_stored_events(result, nullptr, &traced);
-  } else {
-    retrace(validated, requested, result, nullptr, stacks, &traced);
-  }
-  return traced;
 }
 
 bool is_repeatable(const ValidatedScenario& validated, const ExecuteOptions& requested,
@@ -288,66 +200,6 @@ void mark_nondeterministic(const ValidatedScenario& validated, const ExecuteOpti
 void classify_histories(const ValidatedScenario& validated, FinishedRun& run) {
   classify_histories(validated.scenario, run.result);
   add_model_bounds(run.result, run.record);
-}
-
-void find_causes(const ValidatedScenario& validated, const ExecuteOptions& requested,
-                 FinishedRun& run, sim::StackPool& stacks) {
-  constexpr std::size_t kCausesMax = 8;
-  constexpr std::size_t kRecentMax = 10'000;  // most causes lie within this many events
-  if (validated.scenario.protocol == kDeployment) {
-    return add_server_timeline(validated, requested, run, stacks);
-  }
-  const CheckResult* leading = run.result.leading_check();
-  const bool has_crashed = run.result.has_crashed();
-  if (!has_crashed && (leading == nullptr || !leading->property)) return;
-  std::vector<sim::TraceEvent>& causes = run.result.causes;
-  std::uint64_t wanted =
-      has_crashed ? run.result.failure->event : leading->property->first_violation_event;
-  while (wanted != 0 && causes.size() < kCausesMax && !Watchdog::interrupted()) {
-    std::deque<sim::TraceEvent> recent;  // window that ends at event `wanted`
-    const auto remember = [&](std::uint64_t index, const sim::TraceEvent& event, sim::NodeNames) {
-      if (index > wanted) return;
-      recent.push_back(event);
-      if (recent.size() > kRecentMax) recent.pop_front();
-    };
-    retrace(validated, requested, run.result, remember, stacks);
-    if (recent.empty()) return;
-    const std::uint64_t first = wanted - recent.size() + 1;
-    while (wanted >= first && wanted != 0 && causes.size() < kCausesMax) {
-      causes.push_back(recent[wanted - first]);
-      wanted = causes.back().cause;
-    }
-  }
-}
-
-void find_waits(const ValidatedScenario& validated, const ExecuteOptions& requested,
-                FinishedRun& run, sim::StackPool& stacks) {
-  constexpr sim::Duration kBefore = std::chrono::seconds(1);
-  const CheckResult* leading = run.result.leading_check();
-  if (leading == nullptr || leading->verdict != RunVerdict::violation) return;
-  std::optional<Outage> span = leading->outage;
-  // Exclude the end of the outage, so that the events that ended it are not reported as its cause.
-  if (span && leading->check.served_within) {
-    span->ended = std::min(span->ended, span->began + *leading->check.served_within);
-  }
-  const auto& property = leading->property;
-  if (property && property->kind == protocols::PropertyKind::eventually) {
-    span = {property->first_violation_at - kBefore, property->first_violation_at};
-  }
-  if (!span || Watchdog::interrupted()) return;
-  WaitGraph waits(run.result, validated.scenario.nodes.size(), *span);
-  const auto add = [&](std::uint64_t, const sim::TraceEvent& event, sim::NodeNames) {
-    waits.add(event);
-  };
-  if (run.result.determinism == protocols::Determinism::nondeterministic) {
-    replay_stored_events(run.result, add, nullptr);
-  } else {
-    retrace(validated, requested, run.result, add, stacks);
-  }
-  protocols::Diagnostic diagnostic = waits.diagnostic();
-  if (diagnostic.lines.empty()) return;
-  run.result.findings.push_back(std::move(diagnostic));
-  run.record.findings = run.result.findings;
 }
 
 }  // namespace ordeal::tools

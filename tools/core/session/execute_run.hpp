@@ -4,14 +4,14 @@
 // kept in memory.
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 
-#include "tools/core/session/validated_scenario.hpp"
-#include "tools/analysis/html/space_time.hpp"
 #include "tools/core/run/run.hpp"
 #include "tools/core/run/run_metrics.hpp"
 #include "tools/core/run/run_record.hpp"
+#include "tools/core/session/validated_scenario.hpp"
 
 namespace ordeal::tools {
 
@@ -30,36 +30,21 @@ struct ExecuteOptions {
   bool is_reported = false;  ///< whether a failure will be shown, with a sanitizer's full report
 };
 
-/// The data collected from a run's events for its diagram.
-struct TracedRun {
-  SpaceTime space_time;
-  EventCounts counts;
-};
-
 /// Runs the scenario once with `run_guarded()` and measures the wall-clock time. Passes each
 /// event to `on_event`, if set.
 FinishedRun execute_run(const ValidatedScenario& validated, const ExecuteOptions& requested,
                         sim::StackPool& stacks, const OnEvent& on_event = nullptr);
 
 /// Repeats the run that produced `result` for its trace only, without computing a verdict, and
-/// returns the digest. Passes each event to `on_event`, if set, and adds it to `traced`, if not
-/// null.
+/// returns the digest. Passes each event to `on_event` and the world to `on_world`, if they are
+/// set.
 std::uint64_t retrace(const ValidatedScenario& validated, const ExecuteOptions& requested,
                       const RunResult& result, const OnEvent& on_event, sim::StackPool& stacks,
-                      TracedRun* traced = nullptr);
+                      const std::function<void(sim::World*)>& on_world = nullptr);
 
 /// Like `retrace()`, but uses the events stored in `result`. For nondeterministic runs, which
 /// cannot be repeated.
-std::uint64_t replay_stored_events(const RunResult& result, const OnEvent& on_event,
-                                   TracedRun* traced);
-
-/// Collects the diagram data of a run with `retrace()` or `replay_stored_events()`.
-/// REQUIRES: `result` came from a run with the same `validated` and `requested`.
-TracedRun traced(const ValidatedScenario& validated, const ExecuteOptions& requested,
-                 const RunResult& result, sim::StackPool& stacks);
-
-/// Returns an empty `TracedRun`, ready to receive the events of the run that produced `result`.
-TracedRun empty_traced_run(const ValidatedScenario& validated, const RunResult& result);
+std::uint64_t replay_stored_events(const RunResult& result, const OnEvent& on_event);
 
 /// Checks determinism by repeating the run. Returns true if the digests match. Of a run that takes
 /// more than a few seconds, only the first quarter is repeated.
@@ -84,17 +69,5 @@ void mark_nondeterministic(const ValidatedScenario& validated, const ExecuteOpti
 /// Finds the strongest consistency models that the run's histories satisfy and the weakest that
 /// they violate, and adds them to the result and the record.
 void classify_histories(const ValidatedScenario& validated, FinishedRun& run);
-
-/// If a property or a crash determines the verdict, stores the chain of events that led to it in
-/// `run.result.causes`, for the report. For unmodified servers, whose events have no
-/// such chains, adds their logs and connections to the diagnostics instead. May rerun the scenario.
-void find_causes(const ValidatedScenario& validated, const ExecuteOptions& requested,
-                 FinishedRun& run, sim::StackPool& stacks);
-
-/// If the verdict is due to an outage or a violated `eventually` property, finds the wait-for
-/// relations between nodes during that period and adds them to the result and the record. May rerun
-/// the scenario.
-void find_waits(const ValidatedScenario& validated, const ExecuteOptions& requested,
-                FinishedRun& run, sim::StackPool& stacks);
 
 }  // namespace ordeal::tools

@@ -84,7 +84,7 @@ std::string empty_folder_text(const std::string& folder) {
 std::optional<ReferencedRun> referenced_run(const std::string& text,
                                             const std::optional<std::string>& runs_dir,
                                             const std::string& color,
-                                            const std::vector<protocols::ProtocolSpec>& specs,
+                                            const protocols::ProtocolCatalog& specs,
                                             Environment& env, ExitCode& exit,
                                             const std::vector<std::string>& sets) {
   const std::filesystem::path runs = runs_folder(runs_dir, env);

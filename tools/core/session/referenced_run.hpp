@@ -27,7 +27,7 @@ struct ReferencedRun {
 std::optional<ReferencedRun> referenced_run(const std::string& text,
                                             const std::optional<std::string>& runs_dir,
                                             const std::string& color,
-                                            const std::vector<protocols::ProtocolSpec>& specs,
+                                            const protocols::ProtocolCatalog& specs,
                                             Environment& env, ExitCode& exit,
                                             const std::vector<std::string>& sets = {});
 

@@ -2,17 +2,17 @@
 #include <chrono>
 #include <map>
 
-#include "tools/core/session/crash_handler.hpp"
-#include "tools/core/session/detailed_run.hpp"
-#include "tools/analysis/fuzz/fuzz_coverage.hpp"
-#include "tools/core/session/progress.hpp"
-#include "tools/core/session/run_seeds.hpp"
-#include "tools/core/crash/watchdog.hpp"
 #include "tools/backends/servers/deployment_protocol.hpp"
+#include "tools/core/crash/watchdog.hpp"
 #include "tools/core/report/run_report.hpp"
 #include "tools/core/scenario/fields.hpp"
-#include "tools/core/sweep/sweep.hpp"
+#include "tools/core/session/crash_handler.hpp"
+#include "tools/core/session/detailed_run.hpp"
+#include "tools/core/session/fuzzing.hpp"
+#include "tools/core/session/progress.hpp"
+#include "tools/core/session/run_seeds.hpp"
 #include "tools/core/support/numbers.hpp"
+#include "tools/core/sweep/sweep.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -3,7 +3,7 @@
 // over many seeds, and the replay of a regression.
 
 #include "tools/core/session/run_session.hpp"
-#include "tools/analysis/shrink/regression.hpp"
+#include "tools/core/sweep/regression_replay.hpp"
 
 namespace ordeal::tools {
 

@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "sim/trace/trace.hpp"
+#include "tools/core/session/fuzzing.hpp"
 #include "tools/core/session/referenced_run.hpp"
-#include "tools/analysis/fuzz/fuzzer.hpp"
 #include "tools/core/store/run_folder.hpp"
 #include "tools/core/support/atomic_file.hpp"
 #include "tools/core/support/shell_quote.hpp"
@@ -87,12 +87,7 @@ std::string RunSession::rerun_command(const ValidatedScenario& validated, SeedRa
   std::string command = sim_command((validated.fuzzer ? "fuzz " : "run ") +
                                     shell_quote(validated.file) + " --" + seeds_text(seeds));
   sim::Overrides overrides = flags_.overrides;
-  if (const auto& fuzzer = validated.fuzzer) {
-    std::string kinds;
-    for (const std::string& kind : fuzzer->base().fault_kinds) kinds += ',' + kind;
-    if (!kinds.empty()) command += " --faults " + shell_quote(kinds.substr(1));
-    overrides.insert(fuzzer->overrides().begin(), fuzzer->overrides().end());
-  }
+  if (validated.fuzzer) command += fuzzer_flags(*validated.fuzzer, overrides);
   for (const std::string& set : flags_.sets) command += " --set " + shell_quote(set);
   for (const std::string& set : validated.sets) command += " --set " + shell_quote(set);
   for (const auto& [name, value] : overrides) {

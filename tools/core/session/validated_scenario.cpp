@@ -3,19 +3,18 @@
 #include <utility>
 
 #include "tools/backends/servers/deployment_protocol.hpp"
-#include "tools/analysis/fuzz/fuzzer.hpp"
 #include "tools/core/scenario/load.hpp"
+#include "tools/core/session/fuzzing.hpp"
 #include "tools/core/support/usage_error.hpp"
 
 namespace ordeal::tools {
 
 ValidatedScenario ValidatedScenario::for_seed(std::uint64_t seed) const {
-  return fuzzer ? ValidatedScenario{file, fuzzer->draw(seed).scenario, spec, sets, fuzzer} : *this;
+  return fuzzer ? ValidatedScenario{file, drawn_scenario(*fuzzer, seed), spec, sets, fuzzer}
+                : *this;
 }
 
-bool ValidatedScenario::draws_faults() const {
-  return fuzzer && !fuzzer->base().is_fixed("faults");
-}
+bool ValidatedScenario::draws_faults() const { return fuzzer && varies_faults(*fuzzer); }
 
 std::optional<UsageError> read_sets(const std::vector<std::string>& sets,
                                     std::vector<SetOption>& options) {
@@ -27,18 +26,19 @@ std::optional<UsageError> read_sets(const std::vector<std::string>& sets,
   return std::nullopt;
 }
 
-std::vector<protocols::ProtocolSpec> permitted_protocols(std::vector<protocols::ProtocolSpec> specs,
-                                                         const Environment& env) {
-  std::erase_if(specs,
-                [&](const auto& spec) { return env.no_exec && runs_external_programs(spec.name); });
-  return specs;
+protocols::ProtocolCatalog permitted_protocols(protocols::ProtocolCatalog specs,
+                                               const Environment& env) {
+  std::vector<protocols::ProtocolEntry> entries(specs.begin(), specs.end());
+  std::erase_if(entries, [&](const auto& entry) {
+    return env.no_exec && runs_external_programs(std::string(entry.name));
+  });
+  return protocols::ProtocolCatalog(std::move(entries));
 }
 
 ValidatedScenarios read_scenarios(const std::vector<std::string>& files,
                                   const std::vector<std::string>& sets,
-                                  const std::vector<protocols::ProtocolSpec>& specs,
-                                  Environment& env, const std::string& color,
-                                  const std::string& consequence) {
+                                  const protocols::ProtocolCatalog& specs, Environment& env,
+                                  const std::string& color, const std::string& consequence) {
   ValidatedScenarios validated;
   const Style style = style_for(env, color, env.err_is_terminal);
   std::vector<SetOption> options;
@@ -48,7 +48,7 @@ ValidatedScenarios read_scenarios(const std::vector<std::string>& files,
   }
   std::vector<Diagnostic> all;
   std::size_t left_out = 0;
-  const std::vector<protocols::ProtocolSpec> permitted = permitted_protocols(specs, env);
+  const protocols::ProtocolCatalog permitted = permitted_protocols(specs, env);
   for (const std::string& file : files) {
     LoadedScenario loaded = load_scenario(file, permitted, options, env.shared);
     for (const Diagnostic& diagnostic : loaded.diagnostics) {

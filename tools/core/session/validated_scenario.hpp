@@ -52,15 +52,14 @@ std::optional<UsageError> read_sets(const std::vector<std::string>& sets,
 
 /// Returns the protocols that a scenario may use: all of `specs`, except `exec` under --no-exec.
 /// The loader rejects a scenario whose protocol is missing.
-std::vector<protocols::ProtocolSpec> permitted_protocols(std::vector<protocols::ProtocolSpec> specs,
-                                                         const Environment& env);
+protocols::ProtocolCatalog permitted_protocols(protocols::ProtocolCatalog specs,
+                                               const Environment& env);
 
 /// Loads all `files` and prints their errors and warnings to `env.err`, followed by a count. If
 /// there was an error, the count line ends with `consequence`, e.g. "nothing was run".
 ValidatedScenarios read_scenarios(const std::vector<std::string>& files,
                                   const std::vector<std::string>& sets,
-                                  const std::vector<protocols::ProtocolSpec>& specs,
-                                  Environment& env, const std::string& color,
-                                  const std::string& consequence);
+                                  const protocols::ProtocolCatalog& specs, Environment& env,
+                                  const std::string& color, const std::string& consequence);
 
 }  // namespace ordeal::tools

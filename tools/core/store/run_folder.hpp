@@ -31,6 +31,8 @@
 namespace ordeal::tools {
 
 inline constexpr const char* kHtmlReportFile = "report.html";
+/// The name of the counterexample file in a run's directory.
+inline constexpr const char* kCounterexampleFile = "minimal.yaml";
 
 /// Entries of runs/ that are not the folder of a scenario.
 inline constexpr const char* kLatestLink = "latest";

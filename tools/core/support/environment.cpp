@@ -11,6 +11,7 @@
 #include <iostream>
 #include <sstream>
 #include <system_error>
+#include <thread>
 
 #include "tools/core/support/parse_integer.hpp"
 
@@ -114,6 +115,10 @@ std::filesystem::path find_shared(const Environment& env, const std::string& nam
     if (std::filesystem::exists(path, ignored)) return path;
   }
   return {};
+}
+
+int processor_count() {
+  return static_cast<int>(std::max(1U, std::thread::hardware_concurrency()));
 }
 
 }  // namespace ordeal::tools

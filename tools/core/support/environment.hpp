@@ -22,7 +22,7 @@ struct Environment {
   bool err_is_terminal = false;
   /// Returns the value of an environment variable, or nullopt if it is unset.
   std::function<std::optional<std::string>(const std::string& name)> variable;
-  /// Directories of bundled data such as scenarios/ and guide/, in search order.
+  /// Directories of bundled data such as scenarios/ and docs/, in search order.
   std::vector<std::string> shared = {};
   Terminal terminal = {};
   bool no_exec = false;  ///< --no-exec was given: scenarios must not start external programs
@@ -39,8 +39,12 @@ Environment process_environment();
 /// `terminal` is true and `TERM` is not "dumb". Unicode symbols are used if the locale is UTF-8.
 Style style_for(const Environment& env, const std::string& color, bool terminal);
 
-/// Returns the path of a bundled file or directory such as "guide" or "templates/keeper". Empty if
+/// Returns the path of a bundled file or directory such as "docs" or "templates/keeper". Empty if
 /// it is not found.
 std::filesystem::path find_shared(const Environment& env, const std::string& name);
+
+/// Returns the number of hardware threads (at least 1), which is the number of processes a search
+/// may use.
+int processor_count();
 
 }  // namespace ordeal::tools

@@ -14,6 +14,7 @@ enum class ExitCode : std::uint8_t {
   usage = 64,         ///< invalid command line
   invalid_file = 65,  ///< malformed scenario or history
   not_found = 66,     ///< no such file
+  unavailable = 69,   ///< in a checkout, a module cannot be built or loaded
   bug = 70,           ///< a bug in sim
   output_lost = 74,   ///< output could not be written, e.g. on a full disk
   // The command was stopped early, and no completed run had a violation.

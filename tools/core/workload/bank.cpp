@@ -12,7 +12,6 @@
 namespace ordeal::tools {
 namespace {
 
-using checkers::Value;
 using protocols::Function;
 using protocols::MicroFunction;
 using protocols::MicroOperation;
@@ -79,31 +78,33 @@ class Bank final : public Generator {
                                   const Operation& operation) const override {
     checkers::Invocation invocation = recorded_invocation(history, operation);
     if (is_transfer(operation)) {
-      const std::array<Value, 3> words = {history.values().string(operation.parts[0].key),
-                                          history.values().string(operation.parts[1].key),
-                                          Value::integer(operation.parts[1].value)};
+      const std::array<checkers::Value, 3> words = {
+          history.values().string(operation.parts[0].key),
+          history.values().string(operation.parts[1].key),
+          checkers::Value::integer(operation.parts[1].value)};
       invocation.function = history.function("transfer");
       invocation.input = history.values().list(words);
     } else if (is_audit(operation)) {
       invocation.function = checkers::Function::kRead;
-      invocation.input = Value::nil();
+      invocation.input = checkers::Value::nil();
     }
     return invocation;
   }
 
-  Value output(checkers::HistoryBuilder& history, const Operation& operation,
-               const protocols::Outcome& outcome) const override {
-    if (is_transfer(operation)) return Value::nil();
+  checkers::Value output(checkers::HistoryBuilder& history, const Operation& operation,
+                         const protocols::Outcome& outcome) const override {
+    if (is_transfer(operation)) return checkers::Value::nil();
     if (!is_audit(operation) || outcome.type != protocols::OutcomeType::ok) {
       return recorded_output(history, operation, outcome);
     }
-    std::vector<Value> pairs;
+    std::vector<checkers::Value> pairs;
     for (std::size_t i = 0; i < operation.parts.size() && i < outcome.parts.size(); ++i) {
       const std::vector<std::int64_t>& seen = outcome.parts[i];
-      const std::array<Value, 2> pair = {history.values().string(operation.parts[i].key),
-                                         seen.empty()       ? Value::nil()
-                                         : seen.size() == 1 ? Value::integer(seen.front())
-                                                            : list_of_integers(history, seen)};
+      const std::array<checkers::Value, 2> pair = {history.values().string(operation.parts[i].key),
+                                                   seen.empty() ? checkers::Value::nil()
+                                                   : seen.size() == 1
+                                                       ? checkers::Value::integer(seen.front())
+                                                       : list_of_integers(history, seen)};
       pairs.push_back(history.values().list(pair));
     }
     return history.values().list(pairs);

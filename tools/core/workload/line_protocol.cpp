@@ -10,7 +10,6 @@
 namespace ordeal::tools {
 namespace {
 
-using checkers::Value;
 using protocols::Outcome;
 
 constexpr std::string_view kBetween = " \t,";
@@ -180,7 +179,7 @@ std::string request_line(checkers::HistoryBuilder& history, const checkers::Invo
   const std::string arguments =
       own_arguments(operation, invocation.function, std::string(key_suffix));
   if (!arguments.empty()) return line + arguments;
-  const auto add = [&](Value value, bool is_key) {
+  const auto add = [&](checkers::Value value, bool is_key) {
     if (value.is_nil()) return;
     line += ' ' + values.plain(value);
     if (is_key) line += key_suffix;
@@ -195,7 +194,7 @@ std::string request_line(checkers::HistoryBuilder& history, const checkers::Invo
     add(invocation.input, false);
     return line;
   }
-  for (const Value part : values.elements_of(invocation.input)) {
+  for (const checkers::Value part : values.elements_of(invocation.input)) {
     if (!part.is_list()) {
       add(part, false);
       continue;

@@ -12,7 +12,6 @@
 namespace ordeal::tools {
 namespace {
 
-using checkers::Value;
 using protocols::Function;
 using protocols::Operation;
 using protocols::Outcome;

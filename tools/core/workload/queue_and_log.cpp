@@ -11,7 +11,6 @@
 namespace ordeal::tools {
 namespace {
 
-using checkers::Value;
 using protocols::Function;
 using protocols::Operation;
 using protocols::Outcome;
@@ -73,36 +72,37 @@ class Log : public ProducerConsumer {
                                   const Operation& operation) const override {
     checkers::Invocation invocation;
     invocation.function = history.function(protocols::function_spec(operation).name);
-    const Value word = history.values().string(protocols::function_spec(operation).name);
+    const checkers::Value word = history.values().string(protocols::function_spec(operation).name);
     invocation.input =
         operation.function == Function::send
             ? list(history, {list(history, {word, history.values().string(operation.key),
-                                            Value::integer(operation.value)})})
+                                            checkers::Value::integer(operation.value)})})
             : list(history, {list(history, {word})});
     return invocation;
   }
 
-  Value output(checkers::HistoryBuilder& history, const Operation& operation,
-               const Outcome& outcome) const override {
+  checkers::Value output(checkers::HistoryBuilder& history, const Operation& operation,
+                         const Outcome& outcome) const override {
     if (outcome.type != protocols::OutcomeType::ok) return invocation(history, operation).input;
-    const Value word = history.values().string(protocols::function_spec(operation).name);
-    const Value log = history.values().string(operation.key);
+    const checkers::Value word = history.values().string(protocols::function_spec(operation).name);
+    const checkers::Value log = history.values().string(operation.key);
     if (operation.function == Function::send) {
-      const Value value = Value::integer(operation.value);
-      const Value sent =
-          outcome.value ? list(history, {Value::integer(*outcome.value), value}) : value;
+      const checkers::Value value = checkers::Value::integer(operation.value);
+      const checkers::Value sent =
+          outcome.value ? list(history, {checkers::Value::integer(*outcome.value), value}) : value;
       return list(history, {list(history, {word, log, sent})});
     }
-    std::vector<Value> messages;
+    std::vector<checkers::Value> messages;
     for (const std::vector<std::int64_t>& message : outcome.parts) {
       messages.push_back(list_of_integers(history, message));
     }
-    const Value polled = list(history, {log, history.values().list(messages)});
+    const checkers::Value polled = list(history, {log, history.values().list(messages)});
     return list(history, {list(history, {word, list(history, {polled})})});
   }
 
  protected:
-  static Value list(checkers::HistoryBuilder& history, std::initializer_list<Value> elements) {
+  static checkers::Value list(checkers::HistoryBuilder& history,
+                              std::initializer_list<checkers::Value> elements) {
     return history.values().list({elements.begin(), elements.size()});
   }
 };
@@ -139,16 +139,16 @@ class LogTransactions final : public Log {
     return invocation;
   }
 
-  Value output(checkers::HistoryBuilder& history, const Operation& operation,
-               const Outcome& outcome) const override {
+  checkers::Value output(checkers::HistoryBuilder& history, const Operation& operation,
+                         const Outcome& outcome) const override {
     if (operation.function != Function::transaction)
       return Log::output(history, operation, outcome);
-    std::vector<Value> sends;
+    std::vector<checkers::Value> sends;
     for (const protocols::MicroOperation& part : operation.parts) {
-      Value sent = Value::integer(part.value);
+      checkers::Value sent = checkers::Value::integer(part.value);
       const std::size_t i = sends.size();
       if (i < outcome.parts.size() && !outcome.parts[i].empty())
-        sent = list(history, {Value::integer(outcome.parts[i].front()), sent});
+        sent = list(history, {checkers::Value::integer(outcome.parts[i].front()), sent});
       sends.push_back(list(
           history, {history.values().string("send"), history.values().string(part.key), sent}));
     }

@@ -6,7 +6,6 @@
 namespace ordeal::tools {
 namespace {
 
-using checkers::Value;
 using protocols::Function;
 using protocols::MicroFunction;
 using protocols::MicroOperation;
@@ -36,33 +35,33 @@ checkers::Function recorded_function(checkers::HistoryBuilder& history,
   return history.function(protocols::function_spec(operation).name);
 }
 
-Value read_result(checkers::HistoryBuilder& history, const Outcome& outcome, std::size_t part,
-                  Reads reads) {
-  if (part >= outcome.parts.size() || outcome.parts[part].empty()) return Value::nil();
+checkers::Value read_result(checkers::HistoryBuilder& history, const Outcome& outcome,
+                            std::size_t part, Reads reads) {
+  if (part >= outcome.parts.size() || outcome.parts[part].empty()) return checkers::Value::nil();
   const std::vector<std::int64_t>& seen = outcome.parts[part];
   const bool is_list = reads == Reads::lists || seen.size() > 1;
-  return is_list ? list_of_integers(history, seen) : Value::integer(seen.front());
+  return is_list ? list_of_integers(history, seen) : checkers::Value::integer(seen.front());
 }
 
 // Returns the list of micro-operations. `outcome` is null when recording the invocation.
-Value recorded_parts(checkers::HistoryBuilder& history, const Operation& transaction,
-                     const Outcome* outcome, Reads reads) {
+checkers::Value recorded_parts(checkers::HistoryBuilder& history, const Operation& transaction,
+                               const Outcome* outcome, Reads reads) {
   checkers::ValuePool& values = history.values();
-  std::vector<Value> parts;
+  std::vector<checkers::Value> parts;
   for (std::size_t i = 0; i < transaction.parts.size(); ++i) {
     const MicroOperation& part = transaction.parts[i];
-    Value last = Value::integer(part.value);
+    checkers::Value last = checkers::Value::integer(part.value);
     if (part.function == MicroFunction::read) {
-      last = outcome != nullptr ? read_result(history, *outcome, i, reads) : Value::nil();
+      last = outcome != nullptr ? read_result(history, *outcome, i, reads) : checkers::Value::nil();
     }
-    const std::array<Value, 3> triple = {values.string(micro_function_name(part.function)),
-                                         values.string(part.key), last};
+    const std::array<checkers::Value, 3> triple = {
+        values.string(micro_function_name(part.function)), values.string(part.key), last};
     parts.push_back(values.list(triple));
   }
   return values.list(parts);
 }
 
-std::string list_text(const std::vector<std::int64_t>& numbers) {
+std::string elements_text(const std::vector<std::int64_t>& numbers) {
   std::string text = "[";
   for (const std::int64_t number : numbers) {
     text += (text.size() > 1 ? ", " : "") + std::to_string(number);
@@ -72,22 +71,22 @@ std::string list_text(const std::vector<std::int64_t>& numbers) {
 
 }  // namespace
 
-Value recorded_value(checkers::HistoryBuilder& history, const protocols::Value& value) {
-  if (const auto* integer = value.get_if<std::int64_t>()) return Value::integer(*integer);
+checkers::Value recorded_value(checkers::HistoryBuilder& history, const protocols::Value& value) {
+  if (const auto* integer = value.get_if<std::int64_t>()) return checkers::Value::integer(*integer);
   if (const auto* text = value.get_if<std::string>()) return history.values().string(*text);
   if (const auto* list = value.get_if<protocols::Value::List>()) {
-    std::vector<Value> elements;
+    std::vector<checkers::Value> elements;
     for (const protocols::Value& each : *list) elements.push_back(recorded_value(history, each));
     return history.values().list(elements);
   }
-  return value.is_nil() ? Value::nil() : history.values().string(value.to_text());
+  return value.is_nil() ? checkers::Value::nil() : history.values().string(value.to_text());
 }
 
-Value list_of_integers(checkers::HistoryBuilder& history,
-                       const std::vector<std::int64_t>& numbers) {
-  std::vector<Value> elements;
+checkers::Value list_of_integers(checkers::HistoryBuilder& history,
+                                 const std::vector<std::int64_t>& numbers) {
+  std::vector<checkers::Value> elements;
   elements.reserve(numbers.size());
-  for (const std::int64_t number : numbers) elements.push_back(Value::integer(number));
+  for (const std::int64_t number : numbers) elements.push_back(checkers::Value::integer(number));
   return history.values().list(elements);
 }
 
@@ -109,11 +108,11 @@ checkers::Invocation recorded_invocation(checkers::HistoryBuilder& history,
   return invocation;
 }
 
-Value recorded_output(checkers::HistoryBuilder& history, const Operation& operation,
-                      const Outcome& outcome, Reads reads) {
-  if (outcome.type != OutcomeType::ok) return Value::nil();
+checkers::Value recorded_output(checkers::HistoryBuilder& history, const Operation& operation,
+                                const Outcome& outcome, Reads reads) {
+  if (outcome.type != OutcomeType::ok) return checkers::Value::nil();
   if (!outcome.result.is_nil()) {
-    const Value result = recorded_value(history, outcome.result);
+    const checkers::Value result = recorded_value(history, outcome.result);
     const bool needs_list = operation.function == Function::read && reads == Reads::lists;
     return needs_list && !result.is_list() ? history.values().list({&result, 1}) : result;
   }
@@ -123,8 +122,9 @@ Value recorded_output(checkers::HistoryBuilder& history, const Operation& operat
   if (operation.function == Function::read && reads == Reads::lists) {
     return list_of_integers(history, outcome.values);
   }
-  if (outcome.value) return Value::integer(*outcome.value);
-  return outcome.values.empty() ? Value::nil() : list_of_integers(history, outcome.values);
+  if (outcome.value) return checkers::Value::integer(*outcome.value);
+  return outcome.values.empty() ? checkers::Value::nil()
+                                : list_of_integers(history, outcome.values);
 }
 
 checkers::Completion recorded_completion(OutcomeType type) {
@@ -157,13 +157,13 @@ std::string outcome_text(const Outcome& outcome) {
   if (!outcome.parts.empty()) {
     std::string text;
     for (const std::vector<std::int64_t>& seen : outcome.parts) {
-      text += (text.empty() ? "" : ", ") + list_text(seen);
+      text += (text.empty() ? "" : ", ") + elements_text(seen);
     }
     return "ok -> [" + text + "]";
   }
   // Print all sibling values. A single `value` is printed as a scalar, even if `values` repeats it.
   if (outcome.values.size() > 1 || (!outcome.value && !outcome.values.empty())) {
-    return "ok -> " + list_text(outcome.values);
+    return "ok -> " + elements_text(outcome.values);
   }
   return outcome.value ? "ok -> " + std::to_string(*outcome.value) : "ok";
 }

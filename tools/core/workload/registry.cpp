@@ -8,7 +8,7 @@
 namespace ordeal::tools {
 namespace {
 
-using Names = std::string_view;
+using Name = std::string_view;
 using Functions = protocols::Function;
 using Parts = protocols::MicroFunction;
 
@@ -31,16 +31,16 @@ constexpr std::array kAppendParts = {Parts::read, Parts::append};
 constexpr std::array kLogParts = {Parts::append};
 constexpr std::array kWriteParts = {Parts::read, Parts::write};
 
-constexpr std::array<Names, 1> kRegisterCheckers = {"linearizable"};
-constexpr std::array<Names, 2> kSetCheckers = {"set-full", "linearizable"};
-constexpr std::array<Names, 2> kCounterCheckers = {"counter", "linearizable"};
-constexpr std::array<Names, 3> kQueueCheckers = {"total-queue", "queue", "linearizable"};
-constexpr std::array<Names, 1> kLogCheckers = {"kafka"};
-constexpr std::array<Names, 1> kIdCheckers = {"unique-ids"};
-constexpr std::array<Names, 1> kLockCheckers = {"mutex"};
-constexpr std::array<Names, 1> kWatchCheckers = {"watch"};
-constexpr std::array<Names, 1> kBankCheckers = {"bank"};
-constexpr std::array<Names, 2> kTransactionCheckers = {"strict-serializable", "serializable"};
+constexpr std::array<Name, 1> kRegisterCheckers = {"linearizable"};
+constexpr std::array<Name, 2> kSetCheckers = {"set-full", "linearizable"};
+constexpr std::array<Name, 2> kCounterCheckers = {"counter", "linearizable"};
+constexpr std::array<Name, 3> kQueueCheckers = {"total-queue", "queue", "linearizable"};
+constexpr std::array<Name, 1> kLogCheckers = {"kafka"};
+constexpr std::array<Name, 1> kIdCheckers = {"unique-ids"};
+constexpr std::array<Name, 1> kLockCheckers = {"mutex"};
+constexpr std::array<Name, 1> kWatchCheckers = {"watch"};
+constexpr std::array<Name, 1> kBankCheckers = {"bank"};
+constexpr std::array<Name, 2> kTransactionCheckers = {"strict-serializable", "serializable"};
 
 constexpr WorkloadParameterSpec kKeys = {"keys", 3, 1, 10'000, "the number of keys"};
 constexpr WorkloadParameterSpec kFewKeys = {"keys", 1, 1, 10'000, "the number of keys"};

@@ -12,17 +12,17 @@
 #include <vector>
 
 #include "protocols/api/protocol_spec.hpp"
+#include "tools/core/support/environment.hpp"
+#include "tools/core/support/folder_draft.hpp"
 #include "tools/course/learn/check_result.hpp"
 #include "tools/course/learn/exercise.hpp"
 #include "tools/course/learn/sandbox.hpp"
-#include "tools/core/support/environment.hpp"
-#include "tools/core/support/folder_draft.hpp"
 
 namespace ordeal::tools {
 
 /// The context needed to create a handout or check a submission.
 struct CourseContext {
-  const std::vector<protocols::ProtocolSpec>& specs;
+  const protocols::ProtocolCatalog& specs;
   Environment& env;
   /// The name of one of course_languages(). A check may leave it empty to accept any.
   std::string language = {};

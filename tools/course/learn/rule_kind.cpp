@@ -1,10 +1,10 @@
 #include <algorithm>
 #include <memory>
 
-#include "tools/core/session/execute_run.hpp"
+#include "tools/analysis/failure/causes.hpp"
+#include "tools/core/scenario/fields.hpp"
 #include "tools/course/learn/answers.hpp"
 #include "tools/course/learn/kinds.hpp"
-#include "tools/core/scenario/fields.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -1,13 +1,13 @@
 #include <algorithm>
 #include <memory>
 
-#include "tools/core/session/execute_run.hpp"
 #include "tools/core/crash/watchdog.hpp"
-#include "tools/course/learn/kinds.hpp"
 #include "tools/core/report/sweep_summary.hpp"
 #include "tools/core/scenario/load.hpp"
+#include "tools/core/session/execute_run.hpp"
 #include "tools/core/support/copied_folder.hpp"
 #include "tools/core/support/shell_quote.hpp"
+#include "tools/course/learn/kinds.hpp"
 
 namespace ordeal::tools {
 namespace {
@@ -89,8 +89,7 @@ class ScenarioChecker {
   // Copies the protocol settings that the student changed from their defaults. The others keep the
   // exercise's values.
   void copy_settings(const Scenario& submitted, Scenario& ours) const {
-    const auto spec =
-        std::ranges::find(course_context_.specs, ours.protocol, &protocols::ProtocolSpec::name);
+    const auto* spec = protocols::find_protocol(course_context_.specs, ours.protocol);
     for (const protocols::SettingSpec& row : spec->settings) {
       const std::string& value = submitted.settings.at(row.name);
       if (value != row.default_value) ours.settings[row.name] = value;

@@ -1,0 +1,91 @@
+#include "tools/analysis/failure/causes.hpp"
+
+#include <algorithm>
+#include <deque>
+
+#include "tools/analysis/failure/wait_graph.hpp"
+#include "tools/backends/servers/deployment_protocol.hpp"
+#include "tools/backends/servers/server_timeline.hpp"
+#include "tools/core/crash/watchdog.hpp"
+
+namespace ordeal::tools {
+namespace {
+
+// Adds the logs and connections around a violation to the diagnostics of `run`.
+void add_server_timeline(const ValidatedScenario& validated, const ExecuteOptions& requested,
+                         FinishedRun& run, sim::StackPool& stacks) {
+  if (run.result.verdict != RunVerdict::violation || Watchdog::interrupted()) return;
+  ServerTimeline timeline(run.result, *run.result.leading_check());
+  const auto add = [&](std::uint64_t, const sim::TraceEvent& event, sim::NodeNames) {
+    timeline.add(event);
+  };
+  retrace(validated, requested, run.result, add, stacks);
+  protocols::Diagnostic diagnostic = timeline.diagnostic();
+  if (diagnostic.lines.empty()) return;
+  run.result.findings.insert(run.result.findings.begin(), std::move(diagnostic));
+  run.record.findings = run.result.findings;
+}
+
+}  // namespace
+
+void find_causes(const ValidatedScenario& validated, const ExecuteOptions& requested,
+                 FinishedRun& run, sim::StackPool& stacks) {
+  constexpr std::size_t kCausesMax = 8;
+  constexpr std::size_t kRecentMax = 10'000;  // most causes lie within this many events
+  if (validated.scenario.protocol == kDeployment) {
+    return add_server_timeline(validated, requested, run, stacks);
+  }
+  const CheckResult* leading = run.result.leading_check();
+  const bool has_crashed = run.result.has_crashed();
+  if (!has_crashed && (leading == nullptr || !leading->property)) return;
+  std::vector<sim::TraceEvent>& causes = run.result.causes;
+  std::uint64_t wanted =
+      has_crashed ? run.result.failure->event : leading->property->first_violation_event;
+  while (wanted != 0 && causes.size() < kCausesMax && !Watchdog::interrupted()) {
+    std::deque<sim::TraceEvent> recent;  // window that ends at event `wanted`
+    const auto remember = [&](std::uint64_t index, const sim::TraceEvent& event, sim::NodeNames) {
+      if (index > wanted) return;
+      recent.push_back(event);
+      if (recent.size() > kRecentMax) recent.pop_front();
+    };
+    retrace(validated, requested, run.result, remember, stacks);
+    if (recent.empty()) return;
+    const std::uint64_t first = wanted - recent.size() + 1;
+    while (wanted >= first && wanted != 0 && causes.size() < kCausesMax) {
+      causes.push_back(recent[wanted - first]);
+      wanted = causes.back().cause;
+    }
+  }
+}
+
+void find_waits(const ValidatedScenario& validated, const ExecuteOptions& requested,
+                FinishedRun& run, sim::StackPool& stacks) {
+  constexpr sim::Duration kBefore = std::chrono::seconds(1);
+  const CheckResult* leading = run.result.leading_check();
+  if (leading == nullptr || leading->verdict != RunVerdict::violation) return;
+  std::optional<Outage> span = leading->outage;
+  // Exclude the end of the outage, so that the events that ended it are not reported as its cause.
+  if (span && leading->check.served_within) {
+    span->ended = std::min(span->ended, span->began + *leading->check.served_within);
+  }
+  const auto& property = leading->property;
+  if (property && property->kind == protocols::PropertyKind::eventually) {
+    span = {property->first_violation_at - kBefore, property->first_violation_at};
+  }
+  if (!span || Watchdog::interrupted()) return;
+  WaitGraph waits(run.result, validated.scenario.nodes.size(), *span);
+  const auto add = [&](std::uint64_t, const sim::TraceEvent& event, sim::NodeNames) {
+    waits.add(event);
+  };
+  if (run.result.determinism == protocols::Determinism::nondeterministic) {
+    replay_stored_events(run.result, add);
+  } else {
+    retrace(validated, requested, run.result, add, stacks);
+  }
+  protocols::Diagnostic diagnostic = waits.diagnostic();
+  if (diagnostic.lines.empty()) return;
+  run.result.findings.push_back(std::move(diagnostic));
+  run.record.findings = run.result.findings;
+}
+
+}  // namespace ordeal::tools

@@ -1,0 +1,20 @@
+#pragma once
+// Finds the events and the waits that led to a failure, by repeating its run.
+
+#include "tools/core/session/execute_run.hpp"
+
+namespace ordeal::tools {
+
+/// If a property or a crash determines the verdict, stores the chain of events that led to it in
+/// `run.result.causes`, for the report. For unmodified servers, whose events have no
+/// such chains, adds their logs and connections to the diagnostics instead. May rerun the scenario.
+void find_causes(const ValidatedScenario& validated, const ExecuteOptions& requested,
+                 FinishedRun& run, sim::StackPool& stacks);
+
+/// If the verdict is due to an outage or a violated `eventually` property, finds the wait-for
+/// relations between nodes during that period and adds them to the result and the record. May rerun
+/// the scenario.
+void find_waits(const ValidatedScenario& validated, const ExecuteOptions& requested,
+                FinishedRun& run, sim::StackPool& stacks);
+
+}  // namespace ordeal::tools

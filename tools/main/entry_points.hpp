@@ -1,0 +1,16 @@
+#pragma once
+// Includes the declaration of every function that CMakeLists.txt names as an entry point of a
+// module.
+
+#include "checkers/classification/model_bounds.hpp"
+#include "checkers/sessions/sessions.hpp"
+#include "checkers/transactions/check_level.hpp"
+#include "checkers/verify/verify.hpp"
+#include "checkers/workloads/saga.hpp"
+#include "checkers/workloads/workloads.hpp"
+#include "protocols/built_in.hpp"
+#include "sim/log/log.hpp"
+#include "tools/core/cli/commands.hpp"
+#include "tools/core/session/fuzzing.hpp"
+#include "tools/core/session/run_analysis.hpp"
+#include "tools/core/sweep/regression_replay.hpp"

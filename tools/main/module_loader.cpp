@@ -1,0 +1,164 @@
+// Defines the entry points of all modules for the program `sim-modular`. Each one loads its module
+// on the first call, and forwards to the function of the same name in it. See
+// docs/design/modules.md.
+
+#include <dlfcn.h>
+#include <signal.h>
+#include <spawn.h>
+#include <sys/auxv.h>
+#include <sys/stat.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cstdio>
+#include <cstdlib>
+#include <filesystem>
+#include <iostream>
+#include <string>
+#include <tuple>
+
+#include "tools/core/support/exit_code.hpp"
+#include "tools/core/support/module_notice.hpp"
+#include "tools/main/entry_points.hpp"
+
+namespace ordeal {
+namespace {
+
+namespace fs = std::filesystem;
+
+// Names the program that builds a module. Its arguments are "module", the module's name, and a
+// text to print if there is work to do. `./dev` sets it.
+constexpr const char* kBuilderVariable = "SIM_BUILD_MODULE";
+
+// Returns the time of the file's last change in nanoseconds, or 0 if it does not exist.
+std::int64_t modified_ns(const fs::path& file) {
+  struct stat status {};
+  if (::stat(file.c_str(), &status) != 0) return 0;
+  return status.st_mtim.tv_sec * 1'000'000'000 + status.st_mtim.tv_nsec;
+}
+
+// The file of this program when it started. The builder may replace it.
+struct Core {
+  Core() {
+    std::error_code error;
+    file = fs::read_symlink("/proc/self/exe", error);
+    if (error) file = fs::canonical(reinterpret_cast<const char*>(::getauxval(AT_EXECFN)), error);
+    linked_ns = modified_ns(file);
+  }
+
+  fs::path file;
+  std::int64_t linked_ns = 0;
+};
+const Core core;
+
+// No caller can do without the function that it called, so this ends the process.
+[[noreturn]] void fail_to_load(const std::string& module, const std::string& problem) {
+  std::cout.flush();
+  std::cerr << "error[SIM003]: the module " << module << ' ' << problem << '\n';
+  ::_exit(static_cast<int>(tools::ExitCode::unavailable));
+}
+
+// Runs `builder`, with its output on stderr, and returns true if it succeeded. The watchdog's alarm
+// is held back meanwhile, because a build is not a stall.
+bool build_module(const char* builder, const std::string& module) {
+  std::cout.flush();
+  sigset_t alarm, before, none, all;
+  ::sigemptyset(&alarm);
+  ::sigaddset(&alarm, SIGALRM);
+  ::sigemptyset(&none);
+  ::sigfillset(&all);
+  ::sigprocmask(SIG_BLOCK, &alarm, &before);
+  posix_spawnattr_t attributes;
+  ::posix_spawnattr_init(&attributes);
+  ::posix_spawnattr_setsigmask(&attributes, &none);
+  ::posix_spawnattr_setsigdefault(&attributes, &all);  // A worker ignores Ctrl-C.
+  ::posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF);
+  posix_spawn_file_actions_t actions;
+  ::posix_spawn_file_actions_init(&actions);
+  ::posix_spawn_file_actions_adddup2(&actions, STDERR_FILENO, STDOUT_FILENO);
+  const char* arguments[] = {builder, "module", module.c_str(), tools::ModuleNotice::text().c_str(),
+                             nullptr};
+  pid_t child = 0;
+  int status = ::posix_spawn(&child, builder, &actions, &attributes,
+                             const_cast<char* const*>(arguments), environ);
+  if (status == 0) {
+    status = -1;
+    while (::waitpid(child, &status, 0) < 0 && errno == EINTR) continue;
+  }
+  ::posix_spawn_file_actions_destroy(&actions);
+  ::posix_spawnattr_destroy(&attributes);
+  ::sigprocmask(SIG_SETMASK, &before, nullptr);
+  return status == 0;
+}
+
+// Returns the handle of the module, such as "algorithms/raft", after building it if necessary.
+void* load_module(const std::string& module) {
+  std::string name = module + ".so";
+  std::ranges::replace(name, '/', '_');
+  const fs::path file = core.file.parent_path().parent_path() / "modules" / name;
+  if (void* loaded = ::dlopen(file.c_str(), RTLD_NOW | RTLD_NOLOAD)) return loaded;
+  const char* builder = std::getenv(kBuilderVariable);
+  if (builder != nullptr && !build_module(builder, module)) fail_to_load(module, "was not built");
+  const std::string advice = "; run this command with ./dev sim, which builds it";
+  if (modified_ns(core.file) != core.linked_ns) {
+    fail_to_load(module, "is for a newer build of sim than this process; run the command again");
+  }
+  if (!fs::exists(file)) fail_to_load(module, "is missing (" + file.string() + ')' + advice);
+  if (modified_ns(file) < core.linked_ns) fail_to_load(module, "is older than sim" + advice);
+  // Global symbols give all modules one copy of each template's static data, such as payload_type.
+  void* handle = ::dlopen(file.c_str(), RTLD_NOW | RTLD_GLOBAL);
+  if (handle == nullptr) fail_to_load(module, std::string("cannot be loaded: ") + ::dlerror());
+  return handle;
+}
+
+// Returns the function in `module` that has the same symbol as `stub`.
+void* find_entry_point(const char* module, void* stub) {
+  Dl_info symbol{};
+  ::dladdr(stub, &symbol);
+  void* function = symbol.dli_sname ? ::dlsym(load_module(module), symbol.dli_sname) : nullptr;
+  if (function == nullptr) fail_to_load(module, "lacks an entry point that CMakeLists.txt lists");
+  return function;
+}
+
+template <typename Function>
+struct Signature;
+template <typename Returned, typename... Parameters>
+struct Signature<Returned(Parameters...)> {
+  using Result = Returned;
+  template <std::size_t index>
+  using Parameter = std::tuple_element_t<index, std::tuple<Parameters...>>;
+};
+
+}  // namespace
+
+// ORDEAL_ENTRY_N(MODULE, FUNCTION) defines FUNCTION, which has N parameters.
+// clang-format off
+#define ORDEAL_PARAMETER(f, i) Signature<decltype(f)>::Parameter<i> p##i
+#define ORDEAL_ARGUMENT(i) std::forward<decltype(p##i)>(p##i)
+#define ORDEAL_ENTRY(module, f, parameters, arguments)                                   \
+  Signature<decltype(f)>::Result f parameters {                                          \
+    static void* const function = find_entry_point(module, reinterpret_cast<void*>(&f)); \
+    return reinterpret_cast<decltype(&f)>(function) arguments;                           \
+  }
+#define ORDEAL_PARAMETERS_1(f) ORDEAL_PARAMETER(f, 0)
+#define ORDEAL_PARAMETERS_2(f) ORDEAL_PARAMETERS_1(f), ORDEAL_PARAMETER(f, 1)
+#define ORDEAL_PARAMETERS_3(f) ORDEAL_PARAMETERS_2(f), ORDEAL_PARAMETER(f, 2)
+#define ORDEAL_PARAMETERS_4(f) ORDEAL_PARAMETERS_3(f), ORDEAL_PARAMETER(f, 3)
+#define ORDEAL_PARAMETERS_5(f) ORDEAL_PARAMETERS_4(f), ORDEAL_PARAMETER(f, 4)
+#define ORDEAL_ARGUMENTS_1 ORDEAL_ARGUMENT(0)
+#define ORDEAL_ARGUMENTS_2 ORDEAL_ARGUMENTS_1, ORDEAL_ARGUMENT(1)
+#define ORDEAL_ARGUMENTS_3 ORDEAL_ARGUMENTS_2, ORDEAL_ARGUMENT(2)
+#define ORDEAL_ARGUMENTS_4 ORDEAL_ARGUMENTS_3, ORDEAL_ARGUMENT(3)
+#define ORDEAL_ARGUMENTS_5 ORDEAL_ARGUMENTS_4, ORDEAL_ARGUMENT(4)
+#define ORDEAL_ENTRY_0(m, f) ORDEAL_ENTRY(m, f, (), ())
+#define ORDEAL_ENTRY_1(m, f) ORDEAL_ENTRY(m, f, (ORDEAL_PARAMETERS_1(f)), (ORDEAL_ARGUMENTS_1))
+#define ORDEAL_ENTRY_2(m, f) ORDEAL_ENTRY(m, f, (ORDEAL_PARAMETERS_2(f)), (ORDEAL_ARGUMENTS_2))
+#define ORDEAL_ENTRY_3(m, f) ORDEAL_ENTRY(m, f, (ORDEAL_PARAMETERS_3(f)), (ORDEAL_ARGUMENTS_3))
+#define ORDEAL_ENTRY_4(m, f) ORDEAL_ENTRY(m, f, (ORDEAL_PARAMETERS_4(f)), (ORDEAL_ARGUMENTS_4))
+#define ORDEAL_ENTRY_5(m, f) ORDEAL_ENTRY(m, f, (ORDEAL_PARAMETERS_5(f)), (ORDEAL_ARGUMENTS_5))
+// clang-format on
+
+#include "tools/main/entry_points.inc"
+
+}  // namespace ordeal
