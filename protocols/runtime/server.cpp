@@ -9,10 +9,10 @@
 
 #include "protocols/runtime/host.hpp"
 #include "protocols/runtime/supervision.hpp"
+#include "sim/log/log.hpp"
 #include "sim/real/directory.hpp"
 #include "sim/real/fatal_signals.hpp"
 #include "sim/real/generations.hpp"
-#include "sim/log/log.hpp"
 
 namespace ordeal::protocols::runtime {
 namespace {

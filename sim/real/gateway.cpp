@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
+#include "sim/log/log.hpp"
 #include "sim/real/frame_stream.hpp"
 #include "sim/real/generations.hpp"
-#include "sim/log/log.hpp"
 #include "sim/real/setup_error.hpp"
 
 namespace ordeal::sim::real {

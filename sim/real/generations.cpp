@@ -4,8 +4,8 @@
 #include <limits>
 #include <sstream>
 
-#include "sim/real/directory.hpp"
 #include "sim/log/log.hpp"
+#include "sim/real/directory.hpp"
 #include "sim/real/setup_error.hpp"
 
 namespace ordeal::sim::real {

@@ -69,7 +69,8 @@ double simulated_trips() {
 }
 
 bool broadcast() {
-  return run("sim: 1\nnodes: {count: 5, exec: [python3, tools/examples/templates/python/broadcast.py]}\n"
+  return run("sim: 1\nnodes: {count: 5, exec: [python3, "
+             "tools/examples/templates/python/broadcast.py]}\n"
              "clients: {count: 5}\nworkload: {kind: broadcast, rate: 20/s, final_reads: all}\n"
              "time: {run: 20s, recover: 10s}\n"
              "faults: [{every: 5s..10s, random: [partition], lasts: 2s..5s}]\n")

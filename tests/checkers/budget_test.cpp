@@ -8,11 +8,11 @@
 #include <string>
 #include <vector>
 
+#include "checkers/classification/model_bounds.hpp"
 #include "checkers/core/stop.hpp"
 #include "checkers/linearizability/configuration_cache.hpp"
 #include "checkers/linearizability/model_spec.hpp"
 #include "checkers/registry/checker_names.hpp"
-#include "checkers/classification/model_bounds.hpp"
 #include "checkers/registry/registry.hpp"
 #include "tests/checkers/history_text.hpp"
 #include "tests/checkers/splitmix.hpp"

@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "checkers/text/write_jsonl.hpp"
 #include "checkers/registry/registry.hpp"
+#include "checkers/text/write_jsonl.hpp"
 #include "tests/checkers/read_text.hpp"
 
 namespace ordeal::checkers::testing {

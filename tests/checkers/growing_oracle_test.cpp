@@ -8,8 +8,8 @@
 #include <sstream>
 #include <vector>
 
-#include "checkers/text/write_jsonl.hpp"
 #include "checkers/linearizability/linearizable.hpp"
+#include "checkers/text/write_jsonl.hpp"
 #include "tests/checkers/certified.hpp"
 #include "tests/checkers/splitmix.hpp"
 #include "tests/scale.hpp"

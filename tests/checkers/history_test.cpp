@@ -6,8 +6,8 @@
 #include <sstream>
 
 #include "checkers/formats/read_history.hpp"
-#include "checkers/text/write_jsonl.hpp"
 #include "checkers/history/describe.hpp"
+#include "checkers/text/write_jsonl.hpp"
 #include "tests/checkers/generate_history.hpp"
 #include "tests/checkers/history_text.hpp"
 

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <sstream>
 
-#include "checkers/text/write_jsonl.hpp"
 #include "checkers/registry/certify.hpp"
 #include "checkers/registry/registry.hpp"
+#include "checkers/text/write_jsonl.hpp"
 #include "checkers/verify/verify.hpp"
 #include "tests/checkers/read_text.hpp"
 #include "tests/scale.hpp"

@@ -9,8 +9,8 @@
 #include <map>
 #include <string>
 
-#include "checkers/options/observations.hpp"
 #include "checkers/classification/model_bounds.hpp"
+#include "checkers/options/observations.hpp"
 #include "checkers/registry/registry.hpp"
 #include "tests/checkers/generate_history.hpp"
 #include "tests/checkers/history_text.hpp"

@@ -8,10 +8,10 @@
 #include <sstream>
 #include <vector>
 
-#include "checkers/text/write_jsonl.hpp"
 #include "checkers/linearizability/linearizable.hpp"
 #include "checkers/linearizability/register_refutation.hpp"
 #include "checkers/registry/registry.hpp"
+#include "checkers/text/write_jsonl.hpp"
 #include "tests/checkers/brute_force.hpp"
 #include "tests/checkers/certified.hpp"
 #include "tests/checkers/splitmix.hpp"

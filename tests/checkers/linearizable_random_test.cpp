@@ -8,9 +8,9 @@
 
 #include "checkers/core/codes.hpp"
 #include "checkers/formats/read_history.hpp"
-#include "checkers/text/write_jsonl.hpp"
 #include "checkers/linearizability/linearizable.hpp"
 #include "checkers/registry/registry.hpp"
+#include "checkers/text/write_jsonl.hpp"
 #include "tests/checkers/certified.hpp"
 #include "tests/checkers/generate_history.hpp"
 #include "tests/checkers/history_text.hpp"

@@ -10,8 +10,8 @@
 #include <string_view>
 #include <vector>
 
-#include "checkers/registry/certify.hpp"
 #include "checkers/classification/model_bounds.hpp"
+#include "checkers/registry/certify.hpp"
 #include "checkers/registry/registry.hpp"
 #include "checkers/transactions/check_level.hpp"
 #include "checkers/transactions/lattice.hpp"

@@ -7,9 +7,9 @@
 #include <vector>
 
 #include "checkers/core/codes.hpp"
-#include "checkers/text/event_order.hpp"
 #include "checkers/linearizability/linearizable.hpp"
 #include "checkers/stream/register_window.hpp"
+#include "checkers/text/event_order.hpp"
 #include "tests/checkers/brute_force.hpp"
 #include "tests/checkers/generate_history.hpp"
 

@@ -9,13 +9,13 @@
 #include "protocols/algorithms/consensus/service.hpp"
 #include "protocols/lib/key_value.hpp"
 #include "tools/analysis/fuzz/fuzzer.hpp"
+#include "tools/analysis/shrink/message_faults.hpp"
+#include "tools/analysis/shrink/simplify.hpp"
 #include "tools/core/run/healthy_nodes.hpp"
 #include "tools/core/run/node_states.hpp"
 #include "tools/core/run/regression_conditions.hpp"
 #include "tools/core/scenario/load.hpp"
 #include "tools/core/scenario/print.hpp"
-#include "tools/analysis/shrink/message_faults.hpp"
-#include "tools/analysis/shrink/simplify.hpp"
 
 namespace ordeal::tools::components_test {
 namespace {

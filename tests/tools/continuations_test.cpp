@@ -17,8 +17,8 @@
 
 #include "protocols/api/world_properties.hpp"
 #include "sim/world.hpp"
-#include "tools/analysis/explain/failure_probability_text.hpp"
 #include "tools/analysis/explain/failure_probability.hpp"
+#include "tools/analysis/explain/failure_probability_text.hpp"
 
 namespace ordeal::tools {
 namespace {

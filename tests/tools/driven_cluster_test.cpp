@@ -11,8 +11,8 @@
 #include <vector>
 
 #include "protocols/registry.hpp"
-#include "tools/embed/ordeal.h"
 #include "tools/core/scenario/load.hpp"
+#include "tools/embed/ordeal.h"
 
 namespace ordeal::tools::tests {
 namespace {

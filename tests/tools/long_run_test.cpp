@@ -7,10 +7,10 @@
 
 #include "protocols/lib/replica.hpp"
 #include "protocols/registry.hpp"
+#include "tools/analysis/shrink/explicit_run.hpp"
 #include "tools/core/run/early_end.hpp"
 #include "tools/core/run/run.hpp"
 #include "tools/core/scenario/load.hpp"
-#include "tools/analysis/shrink/explicit_run.hpp"
 
 namespace ordeal::tools {
 namespace {

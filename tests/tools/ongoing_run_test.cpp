@@ -15,8 +15,8 @@
 
 #include "protocols/registry.hpp"
 #include "sim/core/sanitizer.hpp"
-#include "tools/core/run/run.hpp"
 #include "tools/analysis/explain/memory_snapshot.hpp"
+#include "tools/core/run/run.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -4,8 +4,8 @@
 #include <doctest/doctest.h>
 
 #include "protocols/registry.hpp"
-#include "tools/core/scenario/load.hpp"
 #include "tools/analysis/shrink/shrink.hpp"
+#include "tools/core/scenario/load.hpp"
 
 namespace ordeal::tools::shrink_test {
 

@@ -11,12 +11,12 @@
 #include "sim/core/hash.hpp"
 #include "sim/trace/trace.hpp"
 #include "tests/tools/shrink_fixtures.hpp"
-#include "tools/core/scenario/brief.hpp"
-#include "tools/core/scenario/load.hpp"
-#include "tools/core/scenario/print.hpp"
 #include "tools/analysis/shrink/explicit_run.hpp"
 #include "tools/analysis/shrink/message_faults.hpp"
 #include "tools/analysis/shrink/small_cluster_search.hpp"
+#include "tools/core/scenario/brief.hpp"
+#include "tools/core/scenario/load.hpp"
+#include "tools/core/scenario/print.hpp"
 
 namespace ordeal::tools::shrink_test {
 namespace {

@@ -5,13 +5,13 @@
 #include <exception>
 #include <utility>
 
-#include "tools/embed/event_coverage.hpp"
 #include "tools/core/report/run_report.hpp"
 #include "tools/core/scenario/brief.hpp"
 #include "tools/core/scenario/load.hpp"
 #include "tools/core/store/run_folder.hpp"
 #include "tools/core/support/atomic_file.hpp"
 #include "tools/core/support/environment.hpp"
+#include "tools/embed/event_coverage.hpp"
 
 namespace ordeal::tools {
 namespace {

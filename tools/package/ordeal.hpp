@@ -3,6 +3,7 @@
 // calls run_cli(). Installed as "ordeal/ordeal.hpp".
 
 #include "checkers/linearizability/model_spec.hpp"
+#include "protocols/algorithms/consensus/service.hpp"
 #include "protocols/api/client.hpp"
 #include "protocols/api/operation.hpp"
 #include "protocols/api/property.hpp"
@@ -12,7 +13,6 @@
 #include "protocols/api/simple_protocol.hpp"
 #include "protocols/api/variant.hpp"
 #include "protocols/api/world_properties.hpp"
-#include "protocols/algorithms/consensus/service.hpp"
 #include "protocols/lib/call_with_retries.hpp"
 #include "protocols/lib/key_owner.hpp"
 #include "protocols/lib/key_value.hpp"

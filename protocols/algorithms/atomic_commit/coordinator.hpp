@@ -5,10 +5,10 @@
 #include <cstdint>
 #include <vector>
 
-#include "protocols/api/client.hpp"
-#include "protocols/api/protocol_spec.hpp"
 #include "protocols/algorithms/atomic_commit/leader.hpp"
 #include "protocols/algorithms/atomic_commit/options.hpp"
+#include "protocols/api/client.hpp"
+#include "protocols/api/protocol_spec.hpp"
 #include "protocols/lib/retry_transaction.hpp"
 #include "sim/inbox.hpp"
 #include "sim/node.hpp"

@@ -13,9 +13,9 @@
 #include <string>
 #include <vector>
 
+#include "protocols/algorithms/atomic_commit/events.hpp"
 #include "protocols/api/protocol_spec.hpp"
 #include "protocols/api/world_properties.hpp"
-#include "protocols/algorithms/atomic_commit/events.hpp"
 
 namespace ordeal::protocols::atomic_commit {
 

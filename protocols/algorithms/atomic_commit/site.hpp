@@ -1,9 +1,9 @@
 #pragma once
 // Implements non-blocking atomic commitment. A transaction updates keys on several nodes, which
-// must all commit or all abort. In two-phase commit (see protocols/algorithms/two_phase_commit), a participant
-// that has voted yes blocks for as long as the coordinator is down. The four protocols here avoid
-// that. In each, the client is the coordinator and keeps no log, and a participant that times out
-// takes over.
+// must all commit or all abort. In two-phase commit (see protocols/algorithms/two_phase_commit), a
+// participant that has voted yes blocks for as long as the coordinator is down. The four protocols
+// here avoid that. In each, the client is the coordinator and keeps no log, and a participant that
+// times out takes over.
 // - `three_phase`: D. Skeen, "Nonblocking Commit Protocols", 1981. Before any participant commits,
 //   all learn that every vote was yes. It tolerates crashes but treats a timeout as a crash, so a
 //   partition can produce conflicting outcomes.

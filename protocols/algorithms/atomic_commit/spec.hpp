@@ -1,8 +1,8 @@
 #pragma once
 // Registers the atomic commitment protocols with the test harness.
 
-#include "protocols/api/protocol_spec.hpp"
 #include "protocols/algorithms/atomic_commit/options.hpp"
+#include "protocols/api/protocol_spec.hpp"
 
 namespace ordeal::protocols::atomic_commit {
 

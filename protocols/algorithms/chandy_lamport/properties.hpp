@@ -6,9 +6,9 @@
 #include <set>
 #include <string>
 
+#include "protocols/algorithms/chandy_lamport/oracle.hpp"
 #include "protocols/api/protocol_spec.hpp"
 #include "protocols/api/world_properties.hpp"
-#include "protocols/algorithms/chandy_lamport/oracle.hpp"
 
 namespace ordeal::protocols::chandy_lamport {
 

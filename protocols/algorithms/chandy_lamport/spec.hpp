@@ -1,8 +1,8 @@
 #pragma once
 // Registers the Chandy-Lamport algorithm with the test harness.
 
-#include "protocols/api/protocol_spec.hpp"
 #include "protocols/algorithms/chandy_lamport/layer.hpp"
+#include "protocols/api/protocol_spec.hpp"
 
 namespace ordeal::protocols::chandy_lamport {
 

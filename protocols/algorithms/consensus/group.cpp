@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <map>
 
-#include "protocols/api/world_properties.hpp"
 #include "protocols/algorithms/paxos/api.hpp"
 #include "protocols/algorithms/raft/api.hpp"
+#include "protocols/api/world_properties.hpp"
 
 namespace ordeal::protocols::consensus {
 namespace {

@@ -14,8 +14,8 @@
 #include <utility>
 #include <vector>
 
-#include "protocols/api/simple_protocol.hpp"
 #include "protocols/algorithms/consensus/group.hpp"
+#include "protocols/api/simple_protocol.hpp"
 
 namespace ordeal::protocols::consensus {
 

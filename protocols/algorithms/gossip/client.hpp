@@ -4,9 +4,9 @@
 
 #include <string>
 
+#include "protocols/algorithms/gossip/messages.hpp"
 #include "protocols/api/client.hpp"
 #include "protocols/api/protocol_spec.hpp"
-#include "protocols/algorithms/gossip/messages.hpp"
 #include "sim/node.hpp"
 
 namespace ordeal::protocols::gossip {

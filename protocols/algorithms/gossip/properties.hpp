@@ -12,9 +12,9 @@
 #include <utility>
 #include <vector>
 
+#include "protocols/algorithms/gossip/peer.hpp"
 #include "protocols/api/protocol_spec.hpp"
 #include "protocols/api/world_properties.hpp"
-#include "protocols/algorithms/gossip/peer.hpp"
 
 namespace ordeal::protocols::gossip {
 

@@ -1,8 +1,8 @@
 #pragma once
 // Describes the gossip protocol (CRDT replication and membership) to the test harness.
 
-#include "protocols/api/protocol_spec.hpp"
 #include "protocols/algorithms/gossip/options.hpp"
+#include "protocols/api/protocol_spec.hpp"
 
 namespace ordeal::protocols::gossip {
 

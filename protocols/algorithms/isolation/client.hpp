@@ -6,9 +6,9 @@
 #include <optional>
 #include <vector>
 
+#include "protocols/algorithms/isolation/messages.hpp"
 #include "protocols/api/client.hpp"
 #include "protocols/api/protocol_spec.hpp"
-#include "protocols/algorithms/isolation/messages.hpp"
 #include "protocols/lib/retry_transaction.hpp"
 #include "sim/node.hpp"
 

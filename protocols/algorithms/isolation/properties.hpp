@@ -8,9 +8,9 @@
 #include <string>
 #include <vector>
 
-#include "protocols/api/world_properties.hpp"
 #include "protocols/algorithms/isolation/events.hpp"
 #include "protocols/algorithms/isolation/options.hpp"
+#include "protocols/api/world_properties.hpp"
 
 namespace ordeal::protocols::isolation {
 

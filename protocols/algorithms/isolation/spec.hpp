@@ -1,8 +1,8 @@
 #pragma once
 // Describes the transactional store (`isolation`) to the test harness.
 
-#include "protocols/api/protocol_spec.hpp"
 #include "protocols/algorithms/isolation/options.hpp"
+#include "protocols/api/protocol_spec.hpp"
 
 namespace ordeal::protocols::isolation {
 

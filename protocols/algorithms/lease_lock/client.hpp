@@ -6,9 +6,9 @@
 #include <map>
 #include <string>
 
+#include "protocols/algorithms/lease_lock/lock_server.hpp"
 #include "protocols/api/client.hpp"
 #include "protocols/api/protocol_spec.hpp"
-#include "protocols/algorithms/lease_lock/lock_server.hpp"
 #include "sim/node.hpp"
 
 namespace ordeal::protocols::lease_lock {

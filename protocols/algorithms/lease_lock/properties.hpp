@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
-#include "protocols/api/world_properties.hpp"
 #include "protocols/algorithms/lease_lock/messages.hpp"
+#include "protocols/api/world_properties.hpp"
 
 namespace ordeal::protocols::lease_lock {
 

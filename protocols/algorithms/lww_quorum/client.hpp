@@ -10,9 +10,9 @@
 #include <string>
 #include <vector>
 
+#include "protocols/algorithms/lww_quorum/peer.hpp"
 #include "protocols/api/client.hpp"
 #include "protocols/api/protocol_spec.hpp"
-#include "protocols/algorithms/lww_quorum/peer.hpp"
 #include "sim/node.hpp"
 
 namespace ordeal::protocols::lww_quorum {

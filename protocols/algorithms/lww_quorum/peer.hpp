@@ -35,11 +35,11 @@
 #include <utility>
 #include <vector>
 
-#include "protocols/lib/round.hpp"
 #include "protocols/algorithms/lww_quorum/merkle_tree.hpp"
 #include "protocols/algorithms/lww_quorum/messages.hpp"
 #include "protocols/algorithms/lww_quorum/ring.hpp"
 #include "protocols/algorithms/lww_quorum/store.hpp"
+#include "protocols/lib/round.hpp"
 #include "sim/node.hpp"
 
 namespace ordeal::protocols::lww_quorum {

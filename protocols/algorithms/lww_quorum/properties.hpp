@@ -10,10 +10,10 @@
 #include <utility>
 #include <vector>
 
-#include "protocols/api/protocol_spec.hpp"
-#include "protocols/api/world_properties.hpp"
 #include "protocols/algorithms/lww_quorum/events.hpp"
 #include "protocols/algorithms/lww_quorum/peer.hpp"
+#include "protocols/api/protocol_spec.hpp"
+#include "protocols/api/world_properties.hpp"
 
 namespace ordeal::protocols::lww_quorum {
 

@@ -1,8 +1,8 @@
 #pragma once
 // Registers the Dynamo-style store with the test harness.
 
-#include "protocols/api/protocol_spec.hpp"
 #include "protocols/algorithms/lww_quorum/peer.hpp"
+#include "protocols/api/protocol_spec.hpp"
 
 namespace ordeal::protocols::lww_quorum {
 

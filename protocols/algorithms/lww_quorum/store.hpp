@@ -7,9 +7,9 @@
 #include <map>
 #include <string>
 
-#include "protocols/lib/record_file.hpp"
 #include "protocols/algorithms/lww_quorum/messages.hpp"
 #include "protocols/algorithms/lww_quorum/version.hpp"
+#include "protocols/lib/record_file.hpp"
 #include "sim/node.hpp"
 
 namespace ordeal::protocols::lww_quorum {

@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
+#include "protocols/algorithms/nakamoto/miner.hpp"
 #include "protocols/api/protocol_spec.hpp"
 #include "protocols/api/world_properties.hpp"
-#include "protocols/algorithms/nakamoto/miner.hpp"
 
 namespace ordeal::protocols::nakamoto {
 

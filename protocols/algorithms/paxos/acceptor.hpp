@@ -6,10 +6,10 @@
 
 #include <vector>
 
-#include "protocols/lib/record_file.hpp"
-#include "protocols/lib/replicated_log.hpp"
 #include "protocols/algorithms/paxos/messages.hpp"
 #include "protocols/algorithms/paxos/rules.hpp"
+#include "protocols/lib/record_file.hpp"
+#include "protocols/lib/replicated_log.hpp"
 #include "sim/node.hpp"
 
 namespace ordeal::protocols::paxos {

@@ -1,11 +1,11 @@
 #pragma once
-// The interface for building a service on Multi-Paxos. protocols/algorithms/consensus/ wraps it, so that a
-// service can also run on Raft; use this header for options that only Paxos has.
+// The interface for building a service on Multi-Paxos. protocols/algorithms/consensus/ wraps it, so
+// that a service can also run on Raft; use this header for options that only Paxos has.
 
-#include "protocols/api/protocol_spec.hpp"
-#include "protocols/lib/replica.hpp"
 #include "protocols/algorithms/paxos/paxos.hpp"
 #include "protocols/algorithms/paxos/properties.hpp"
+#include "protocols/api/protocol_spec.hpp"
+#include "protocols/lib/replica.hpp"
 
 namespace ordeal::protocols::paxos {
 

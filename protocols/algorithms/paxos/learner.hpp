@@ -7,8 +7,8 @@
 #include <map>
 #include <vector>
 
-#include "protocols/lib/replicated_log.hpp"
 #include "protocols/algorithms/paxos/messages.hpp"
+#include "protocols/lib/replicated_log.hpp"
 #include "sim/node.hpp"
 
 namespace ordeal::protocols::paxos {

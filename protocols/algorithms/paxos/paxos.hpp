@@ -28,13 +28,13 @@
 #include <optional>
 #include <vector>
 
-#include "protocols/lib/replicated_log.hpp"
-#include "protocols/lib/round.hpp"
 #include "protocols/algorithms/paxos/acceptor.hpp"
 #include "protocols/algorithms/paxos/learner.hpp"
 #include "protocols/algorithms/paxos/lease.hpp"
 #include "protocols/algorithms/paxos/messages.hpp"
 #include "protocols/algorithms/paxos/rules.hpp"
+#include "protocols/lib/replicated_log.hpp"
+#include "protocols/lib/round.hpp"
 #include "sim/node.hpp"
 #include "sim/sync.hpp"
 

@@ -10,9 +10,9 @@
 #include <string>
 #include <vector>
 
-#include "protocols/api/world_properties.hpp"
 #include "protocols/algorithms/paxos/events.hpp"
 #include "protocols/algorithms/paxos/paxos.hpp"
+#include "protocols/api/world_properties.hpp"
 
 namespace ordeal::protocols::paxos {
 

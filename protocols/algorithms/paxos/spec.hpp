@@ -1,8 +1,8 @@
 #pragma once
 // Registers Paxos with the test harness.
 
-#include "protocols/api/protocol_spec.hpp"
 #include "protocols/algorithms/paxos/paxos.hpp"
+#include "protocols/api/protocol_spec.hpp"
 
 namespace ordeal::protocols::paxos {
 

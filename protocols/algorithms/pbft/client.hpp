@@ -4,9 +4,9 @@
 #include <optional>
 #include <utility>
 
-#include "protocols/api/protocol_spec.hpp"
 #include "protocols/algorithms/pbft/messages.hpp"
 #include "protocols/algorithms/pbft/options.hpp"
+#include "protocols/api/protocol_spec.hpp"
 
 namespace ordeal::protocols::pbft {
 

@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "protocols/lib/key_value.hpp"
 #include "protocols/algorithms/pbft/signature.hpp"
+#include "protocols/lib/key_value.hpp"
 
 namespace ordeal::protocols::pbft {
 

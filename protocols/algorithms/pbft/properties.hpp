@@ -13,8 +13,8 @@
 #include <utility>
 #include <vector>
 
-#include "protocols/api/world_properties.hpp"
 #include "protocols/algorithms/pbft/replica.hpp"
+#include "protocols/api/world_properties.hpp"
 
 namespace ordeal::protocols::pbft {
 

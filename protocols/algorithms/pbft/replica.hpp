@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
-#include "protocols/lib/record_file.hpp"
 #include "protocols/algorithms/pbft/adversary.hpp"
+#include "protocols/lib/record_file.hpp"
 
 namespace ordeal::protocols::pbft {
 

@@ -17,9 +17,9 @@
 #include <map>
 #include <vector>
 
-#include "protocols/api/world_properties.hpp"
 #include "protocols/algorithms/primary_backup/events.hpp"
 #include "protocols/algorithms/primary_backup/server.hpp"
+#include "protocols/api/world_properties.hpp"
 
 namespace ordeal::protocols::primary_backup {
 

@@ -1,8 +1,8 @@
 #pragma once
 // Describes primary-backup and chain replication (`primary_backup`) to the test harness.
 
-#include "protocols/api/protocol_spec.hpp"
 #include "protocols/algorithms/primary_backup/server.hpp"
+#include "protocols/api/protocol_spec.hpp"
 
 namespace ordeal::protocols::primary_backup {
 

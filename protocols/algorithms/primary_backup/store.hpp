@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "protocols/lib/record_file.hpp"
 #include "protocols/algorithms/primary_backup/messages.hpp"
 #include "protocols/algorithms/primary_backup/rules.hpp"
+#include "protocols/lib/record_file.hpp"
 #include "sim/node.hpp"
 
 namespace ordeal::protocols::primary_backup {

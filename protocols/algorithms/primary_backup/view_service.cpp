@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "protocols/lib/round.hpp"
 #include "protocols/algorithms/primary_backup/events.hpp"
+#include "protocols/lib/round.hpp"
 
 namespace ordeal::protocols::primary_backup {
 

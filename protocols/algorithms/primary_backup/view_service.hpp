@@ -15,9 +15,9 @@
 #include <optional>
 #include <vector>
 
-#include "protocols/lib/replica.hpp"
 #include "protocols/algorithms/primary_backup/messages.hpp"
 #include "protocols/algorithms/primary_backup/server.hpp"
+#include "protocols/lib/replica.hpp"
 
 namespace ordeal::protocols::primary_backup {
 

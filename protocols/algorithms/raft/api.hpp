@@ -1,11 +1,11 @@
 #pragma once
-// The interface for building a service on Raft. protocols/algorithms/consensus/ wraps it, so that a service
-// can also run on Paxos; use this header for options that only Raft has.
+// The interface for building a service on Raft. protocols/algorithms/consensus/ wraps it, so that a
+// service can also run on Paxos; use this header for options that only Raft has.
 
-#include "protocols/api/protocol_spec.hpp"
-#include "protocols/lib/replica.hpp"
 #include "protocols/algorithms/raft/properties.hpp"
 #include "protocols/algorithms/raft/raft.hpp"
+#include "protocols/api/protocol_spec.hpp"
+#include "protocols/lib/replica.hpp"
 
 namespace ordeal::protocols::raft {
 

@@ -1,9 +1,9 @@
 // Implements pre-vote and check quorum (dissertation, sections 9.6, 4.2.3 and 6.2). Pre-vote keeps
 // a server that was partitioned from deposing a healthy leader. Check quorum makes a leader step
 // down when it loses contact with a majority.
-#include "protocols/lib/round.hpp"
 #include "protocols/algorithms/raft/events.hpp"
 #include "protocols/algorithms/raft/raft.hpp"
+#include "protocols/lib/round.hpp"
 
 namespace ordeal::protocols::raft {
 

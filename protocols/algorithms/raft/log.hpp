@@ -13,10 +13,10 @@
 #include <string_view>
 #include <vector>
 
-#include "protocols/lib/frame_file.hpp"
-#include "protocols/lib/replicated_log.hpp"
 #include "protocols/algorithms/raft/indexed_deque.hpp"
 #include "protocols/algorithms/raft/messages.hpp"
+#include "protocols/lib/frame_file.hpp"
+#include "protocols/lib/replicated_log.hpp"
 
 namespace ordeal::protocols::raft {
 

@@ -10,11 +10,11 @@
 #include <utility>
 #include <vector>
 
-#include "protocols/api/world_properties.hpp"
-#include "protocols/lib/session_table.hpp"
 #include "protocols/algorithms/raft/events.hpp"
 #include "protocols/algorithms/raft/indexed_deque.hpp"
 #include "protocols/algorithms/raft/raft.hpp"
+#include "protocols/api/world_properties.hpp"
+#include "protocols/lib/session_table.hpp"
 
 namespace ordeal::protocols::raft {
 

@@ -34,14 +34,14 @@
 #include <string>
 #include <vector>
 
-#include "protocols/lib/replicated_log.hpp"
-#include "protocols/lib/service_messages.hpp"
 #include "protocols/algorithms/raft/log.hpp"
 #include "protocols/algorithms/raft/membership.hpp"
 #include "protocols/algorithms/raft/messages.hpp"
 #include "protocols/algorithms/raft/salvage.hpp"
 #include "protocols/algorithms/raft/snapshot_file.hpp"
 #include "protocols/algorithms/raft/vote_file.hpp"
+#include "protocols/lib/replicated_log.hpp"
+#include "protocols/lib/service_messages.hpp"
 #include "sim/node.hpp"
 #include "sim/sync.hpp"
 

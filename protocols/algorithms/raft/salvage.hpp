@@ -4,8 +4,8 @@
 #include <map>
 #include <optional>
 
-#include "protocols/lib/replicated_log.hpp"
 #include "protocols/algorithms/raft/vote_file.hpp"
+#include "protocols/lib/replicated_log.hpp"
 
 namespace ordeal::protocols::raft {
 

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "protocols/lib/frames.hpp"
 #include "protocols/algorithms/raft/messages.hpp"
+#include "protocols/lib/frames.hpp"
 #include "sim/node.hpp"
 #include "sim/sync.hpp"
 

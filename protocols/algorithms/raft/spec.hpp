@@ -1,8 +1,8 @@
 #pragma once
 // Registers Raft with the test harness.
 
-#include "protocols/api/protocol_spec.hpp"
 #include "protocols/algorithms/raft/raft.hpp"
+#include "protocols/api/protocol_spec.hpp"
 
 namespace ordeal::protocols::raft {
 

@@ -3,8 +3,8 @@
 
 #include <vector>
 
-#include "protocols/api/variant.hpp"
 #include "protocols/algorithms/raft/raft.hpp"
+#include "protocols/api/variant.hpp"
 
 namespace ordeal::protocols::raft {
 

@@ -4,9 +4,9 @@
 #include <limits>
 #include <optional>
 
+#include "protocols/algorithms/raft/messages.hpp"
 #include "protocols/lib/frames.hpp"
 #include "protocols/lib/stable_file.hpp"
-#include "protocols/algorithms/raft/messages.hpp"
 
 namespace ordeal::protocols::raft {
 

@@ -7,10 +7,10 @@
 #include <string>
 #include <vector>
 
+#include "protocols/algorithms/two_phase_commit/messages.hpp"
 #include "protocols/api/client.hpp"
 #include "protocols/api/protocol_spec.hpp"
 #include "protocols/lib/retry_transaction.hpp"
-#include "protocols/algorithms/two_phase_commit/messages.hpp"
 #include "sim/node.hpp"
 
 namespace ordeal::protocols::two_phase_commit {

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "protocols/lib/micro_operation.hpp"
 #include "protocols/algorithms/two_phase_commit/site.hpp"
+#include "protocols/lib/micro_operation.hpp"
 
 namespace ordeal::protocols::two_phase_commit {
 

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
+#include "protocols/algorithms/two_phase_commit/site.hpp"
 #include "protocols/lib/lock_table.hpp"
 #include "protocols/lib/micro_operation.hpp"
-#include "protocols/algorithms/two_phase_commit/site.hpp"
 
 namespace ordeal::protocols::two_phase_commit {
 namespace {

@@ -12,11 +12,11 @@
 #include <utility>
 #include <vector>
 
-#include "protocols/api/protocol_spec.hpp"
-#include "protocols/api/world_properties.hpp"
 #include "protocols/algorithms/two_phase_commit/blocking.hpp"
 #include "protocols/algorithms/two_phase_commit/events.hpp"
 #include "protocols/algorithms/two_phase_commit/options.hpp"
+#include "protocols/api/protocol_spec.hpp"
+#include "protocols/api/world_properties.hpp"
 
 namespace ordeal::protocols::two_phase_commit {
 

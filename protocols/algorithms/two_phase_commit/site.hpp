@@ -38,12 +38,12 @@
 #include <string>
 #include <vector>
 
-#include "protocols/lib/lock_table.hpp"
-#include "protocols/lib/round.hpp"
 #include "protocols/algorithms/two_phase_commit/events.hpp"
 #include "protocols/algorithms/two_phase_commit/messages.hpp"
 #include "protocols/algorithms/two_phase_commit/options.hpp"
 #include "protocols/algorithms/two_phase_commit/wal.hpp"
+#include "protocols/lib/lock_table.hpp"
+#include "protocols/lib/round.hpp"
 #include "sim/node.hpp"
 #include "sim/sync.hpp"
 

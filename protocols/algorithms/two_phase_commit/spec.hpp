@@ -1,8 +1,8 @@
 #pragma once
 // Registers two-phase commit with the test harness.
 
-#include "protocols/api/protocol_spec.hpp"
 #include "protocols/algorithms/two_phase_commit/options.hpp"
+#include "protocols/api/protocol_spec.hpp"
 
 namespace ordeal::protocols::two_phase_commit {
 

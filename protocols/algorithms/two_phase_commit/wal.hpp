@@ -5,8 +5,8 @@
 #include <cstdint>
 #include <vector>
 
-#include "protocols/lib/record_file.hpp"
 #include "protocols/algorithms/two_phase_commit/messages.hpp"
+#include "protocols/lib/record_file.hpp"
 
 namespace ordeal::protocols::two_phase_commit {
 

@@ -14,7 +14,8 @@
 // Files: table (rows), storage (commit log, index, view updates), membership (gossip, ring changes,
 // streaming, repair), replica (reads, writes, the acceptor), coordinator (queries, the batch log),
 // paxos (the proposer), client, properties. The ring comes from lww_quorum, and the failure
-// detector from gossip. The Multi-Paxos of protocols/algorithms/paxos does not apply: there is no log.
+// detector from gossip. The Multi-Paxos of protocols/algorithms/paxos does not apply: there is no
+// log.
 //
 // Differences from Cassandra 4:
 // - One node, the seed, orders ring changes, and replicas ignore requests that were routed with an

@@ -13,8 +13,8 @@
 #include <string>
 #include <vector>
 
-#include "protocols/api/world_properties.hpp"
 #include "protocols/algorithms/consensus/group.hpp"
+#include "protocols/api/world_properties.hpp"
 #include "protocols/systems/etcd/events.hpp"
 
 namespace ordeal::protocols::etcd {

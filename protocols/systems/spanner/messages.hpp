@@ -1,6 +1,7 @@
 #pragma once
-// Defines Spanner's own messages; those of phase 2 are in protocols/algorithms/consensus/commit.hpp. Any
-// message may be delayed, duplicated or lost, so every request is idempotent.
+// Defines Spanner's own messages; those of phase 2 are in
+// protocols/algorithms/consensus/commit.hpp. Any message may be delayed, duplicated or lost, so
+// every request is idempotent.
 
 #include <cstdint>
 #include <map>

@@ -22,9 +22,9 @@
 
 #include "sim/core/decision.hpp"
 #include "sim/core/stack_pool.hpp"
-#include "tools/core/crash/sanitizer_hooks.hpp"
-#include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/analysis/explain/memory_snapshot.hpp"
+#include "tools/backends/servers/deployment_protocol.hpp"
+#include "tools/core/crash/sanitizer_hooks.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "tools/core/run/run.hpp"
 #include "tools/analysis/explain/failure_probability.hpp"
+#include "tools/core/run/run.hpp"
 #include "tools/core/support/style.hpp"
 
 namespace ordeal::tools {

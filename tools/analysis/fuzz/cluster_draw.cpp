@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "sim/faults/crash.hpp"
-#include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/backends/maelstrom/exec_protocol.hpp"
+#include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/core/scenario/topology.hpp"
 
 namespace ordeal::tools {

@@ -4,11 +4,11 @@
 #include <set>
 
 #include "sim/core/qualified_name.hpp"
-#include "tools/core/crash/guarded_run.hpp"
-#include "tools/core/crash/watchdog.hpp"
+#include "tools/analysis/fuzz/fuzzer.hpp"
 #include "tools/backends/servers/deployment.hpp"
 #include "tools/backends/servers/deployment_protocol.hpp"
-#include "tools/analysis/fuzz/fuzzer.hpp"
+#include "tools/core/crash/guarded_run.hpp"
+#include "tools/core/crash/watchdog.hpp"
 #include "tools/core/scenario/values.hpp"
 #include "tools/core/sweep/sweep.hpp"
 

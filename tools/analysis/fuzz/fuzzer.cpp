@@ -5,10 +5,10 @@
 
 #include "checkers/registry/registry.hpp"
 #include "sim/faults/fault_text.hpp"
-#include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/analysis/fuzz/cluster_draw.hpp"
 #include "tools/analysis/fuzz/environment_draw.hpp"
 #include "tools/analysis/fuzz/workload_draw.hpp"
+#include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/print.hpp"
 #include "tools/core/scenario/settings.hpp"

@@ -8,9 +8,9 @@
 #include <string>
 #include <vector>
 
-#include "tools/backends/maelstrom/reported_state.hpp"
 #include "tools/analysis/html/explanation.hpp"
 #include "tools/analysis/html/run_report_html.hpp"
+#include "tools/backends/maelstrom/reported_state.hpp"
 
 namespace ordeal::tools {
 

@@ -3,10 +3,10 @@
 #include <algorithm>
 
 #include "tools/analysis/html/check_report.hpp"
-#include "tools/core/report/exhaustion_text.hpp"
 #include "tools/analysis/html/common_assets.hpp"
 #include "tools/analysis/html/diagram_layout.hpp"
 #include "tools/analysis/html/svg_renderer.hpp"
+#include "tools/core/report/exhaustion_text.hpp"
 #include "tools/core/run/operation_cells.hpp"
 #include "tools/core/support/markup.hpp"
 #include "tools/core/support/numbers.hpp"

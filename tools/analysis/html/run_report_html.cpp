@@ -3,16 +3,16 @@
 #include <algorithm>
 #include <optional>
 
-#include "tools/backends/servers/deployment_protocol.hpp"
-#include "tools/analysis/shrink/counterexample_text.hpp"
 #include "tools/analysis/html/charts.hpp"
 #include "tools/analysis/html/explanation_html.hpp"
 #include "tools/analysis/html/history_report.hpp"
 #include "tools/analysis/html/sequence_diagram.hpp"
 #include "tools/analysis/html/space_time_text.hpp"
 #include "tools/analysis/html/static_diagram.hpp"
-#include "tools/core/report/violation_context.hpp"
 #include "tools/analysis/html/violation_summary.hpp"
+#include "tools/analysis/shrink/counterexample_text.hpp"
+#include "tools/backends/servers/deployment_protocol.hpp"
+#include "tools/core/report/violation_context.hpp"
 #include "tools/core/support/markup.hpp"
 #include "tools/core/support/numbers.hpp"
 

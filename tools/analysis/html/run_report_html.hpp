@@ -9,9 +9,9 @@
 
 #include "tools/analysis/html/explanation.hpp"
 #include "tools/analysis/html/space_time.hpp"
+#include "tools/analysis/shrink/shrink.hpp"
 #include "tools/core/run/run_metrics.hpp"
 #include "tools/core/run/run_record.hpp"
-#include "tools/analysis/shrink/shrink.hpp"
 
 namespace ordeal::tools {
 

@@ -2,13 +2,13 @@
 
 #include <algorithm>
 
+#include "tools/analysis/shrink/explicit_run.hpp"
 #include "tools/core/crash/guarded_run.hpp"
 #include "tools/core/run/check_availability.hpp"
 #include "tools/core/run/check_cost.hpp"
 #include "tools/core/run/crash_codes.hpp"
 #include "tools/core/run/early_end.hpp"
 #include "tools/core/scenario/load_checks.hpp"
-#include "tools/analysis/shrink/explicit_run.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
-#include "tools/core/crash/watchdog.hpp"
-#include "tools/backends/servers/deployment_protocol.hpp"
-#include "tools/core/run/regression_conditions.hpp"
 #include "tools/analysis/shrink/explicit_run.hpp"
+#include "tools/backends/servers/deployment_protocol.hpp"
+#include "tools/core/crash/watchdog.hpp"
+#include "tools/core/run/regression_conditions.hpp"
 
 namespace ordeal::tools {
 

@@ -2,13 +2,13 @@
 
 #include <algorithm>
 
-#include "tools/core/crash/guarded_run.hpp"
-#include "tools/backends/servers/deployment.hpp"
-#include "tools/core/scenario/load.hpp"
-#include "tools/core/scenario/print.hpp"
 #include "tools/analysis/shrink/explicit_run.hpp"
 #include "tools/analysis/shrink/rounding.hpp"
 #include "tools/analysis/shrink/run_minimizer.hpp"
+#include "tools/backends/servers/deployment.hpp"
+#include "tools/core/crash/guarded_run.hpp"
+#include "tools/core/scenario/load.hpp"
+#include "tools/core/scenario/print.hpp"
 
 namespace ordeal::tools {
 namespace {

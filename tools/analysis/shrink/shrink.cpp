@@ -3,15 +3,15 @@
 #include <algorithm>
 #include <tuple>
 
-#include "tools/core/crash/guarded_run.hpp"
-#include "tools/backends/servers/deployment_protocol.hpp"
-#include "tools/core/run/programs.hpp"
-#include "tools/core/scenario/load_checks.hpp"
 #include "tools/analysis/shrink/explicit_run.hpp"
 #include "tools/analysis/shrink/run_minimizer.hpp"
 #include "tools/analysis/shrink/server_shrink.hpp"
 #include "tools/analysis/shrink/simplify.hpp"
 #include "tools/analysis/shrink/small_cluster_search.hpp"
+#include "tools/backends/servers/deployment_protocol.hpp"
+#include "tools/core/crash/guarded_run.hpp"
+#include "tools/core/run/programs.hpp"
+#include "tools/core/scenario/load_checks.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <map>
 
-#include "tools/core/scenario/topology.hpp"
 #include "tools/analysis/shrink/explicit_run.hpp"
 #include "tools/analysis/shrink/rounding.hpp"
+#include "tools/core/scenario/topology.hpp"
 
 namespace ordeal::tools {
 namespace {

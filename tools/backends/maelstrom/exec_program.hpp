@@ -18,13 +18,13 @@
 #include <vector>
 
 #include "sim/node.hpp"
-#include "tools/backends/supervisor/launcher.hpp"
-#include "tools/backends/supervisor/node_errors.hpp"
 #include "tools/backends/maelstrom/node_folder.hpp"
 #include "tools/backends/maelstrom/program_log.hpp"
 #include "tools/backends/maelstrom/reported_state.hpp"
-#include "tools/backends/supervisor/supervision.hpp"
 #include "tools/backends/maelstrom/wire.hpp"
+#include "tools/backends/supervisor/launcher.hpp"
+#include "tools/backends/supervisor/node_errors.hpp"
+#include "tools/backends/supervisor/supervision.hpp"
 
 namespace ordeal::tools {
 

@@ -7,15 +7,15 @@
 #include "protocols/api/settings.hpp"
 #include "tools/backends/maelstrom/exec_client.hpp"
 #include "tools/backends/maelstrom/operator_request.hpp"
-#include "tools/course/checks/paxos_messages.hpp"
-#include "tools/course/checks/raft_properties.hpp"
 #include "tools/backends/maelstrom/services.hpp"
-#include "tools/course/checks/shard_placement.hpp"
 #include "tools/backends/maelstrom/stale_program.hpp"
 #include "tools/backends/maelstrom/topology.hpp"
 #include "tools/backends/maelstrom/traced_program.hpp"
 #include "tools/backends/maelstrom/untraced_program.hpp"
 #include "tools/core/support/comma_list.hpp"
+#include "tools/course/checks/paxos_messages.hpp"
+#include "tools/course/checks/raft_properties.hpp"
+#include "tools/course/checks/shard_placement.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -4,11 +4,11 @@
 
 #include "sim/net/segment.hpp"
 #include "sim/net/transport.hpp"
+#include "tools/backends/maelstrom/exec_protocol.hpp"
 #include "tools/backends/servers/deployment_state.hpp"
 #include "tools/backends/servers/line_client.hpp"
 #include "tools/backends/servers/recovery_check.hpp"
 #include "tools/backends/servers/server.hpp"
-#include "tools/backends/maelstrom/exec_protocol.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -1,8 +1,8 @@
 #include "tools/backends/servers/line_client.hpp"
 
 #include "sim/sync.hpp"
-#include "tools/backends/servers/deployment_state.hpp"
 #include "tools/backends/maelstrom/exec_protocol.hpp"
+#include "tools/backends/servers/deployment_state.hpp"
 #include "tools/core/support/exit_code.hpp"
 #include "tools/core/workload/commands.hpp"
 #include "tools/core/workload/line_protocol.hpp"

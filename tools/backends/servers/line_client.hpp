@@ -1,7 +1,7 @@
 #pragma once
 // Runs a client program as a traced process on a client's node. The program uses the line protocol
-// of `sim record` (tools/core/workload/line_protocol.hpp). It is started before the first request, and
-// killed after an indeterminate operation.
+// of `sim record` (tools/core/workload/line_protocol.hpp). It is started before the first request,
+// and killed after an indeterminate operation.
 
 #include <memory>
 

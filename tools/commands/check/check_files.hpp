@@ -7,14 +7,14 @@
 #include <string>
 #include <vector>
 
+#include "checkers/classification/model_bounds.hpp"
 #include "checkers/formats/function_renaming.hpp"
 #include "checkers/formats/read_history.hpp"
 #include "checkers/registry/certify.hpp"
-#include "checkers/classification/model_bounds.hpp"
 #include "checkers/registry/registry.hpp"
 #include "sim/core/time.hpp"
-#include "tools/commands/check/check_inputs.hpp"
 #include "tools/analysis/html/check_report.hpp"
+#include "tools/commands/check/check_inputs.hpp"
 #include "tools/core/support/environment.hpp"
 
 namespace ordeal::tools {

@@ -2,9 +2,9 @@
 
 #include <utility>
 
+#include "tools/analysis/html/check_report.hpp"
 #include "tools/commands/check/check_diagram.hpp"
 #include "tools/core/cli/usage.hpp"
-#include "tools/analysis/html/check_report.hpp"
 #include "tools/core/run/run_record.hpp"
 #include "tools/core/support/printable.hpp"
 

@@ -5,8 +5,8 @@
 
 #include "tools/commands/check/live_input.hpp"
 #include "tools/commands/check/stream_observer.hpp"
-#include "tools/core/support/stop_signal.hpp"
 #include "tools/core/support/printable.hpp"
+#include "tools/core/support/stop_signal.hpp"
 
 namespace ordeal::tools {
 namespace {

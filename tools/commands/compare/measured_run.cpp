@@ -1,7 +1,7 @@
 #include "tools/commands/compare/measured_run.hpp"
 
-#include "tools/core/session/progress.hpp"
 #include "tools/core/crash/watchdog.hpp"
+#include "tools/core/session/progress.hpp"
 #include "tools/core/sweep/sweep.hpp"
 
 namespace ordeal::tools {

@@ -4,11 +4,11 @@
 #include <optional>
 #include <vector>
 
-#include "tools/core/session/execute_run.hpp"
-#include "tools/core/session/run_config.hpp"
+#include "tools/commands/compare/trace_divergence.hpp"
 #include "tools/core/report/sweep_summary.hpp"
 #include "tools/core/run/run_metrics.hpp"
-#include "tools/commands/compare/trace_divergence.hpp"
+#include "tools/core/session/execute_run.hpp"
+#include "tools/core/session/run_config.hpp"
 #include "tools/core/support/environment.hpp"
 
 namespace ordeal::tools {

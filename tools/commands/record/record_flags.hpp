@@ -5,10 +5,10 @@
 #include <string>
 #include <vector>
 
+#include "tools/backends/record/recorder.hpp"
 #include "tools/commands/check/check_flags.hpp"
 #include "tools/core/cli/command_line.hpp"
 #include "tools/core/cli/commands.hpp"
-#include "tools/backends/record/recorder.hpp"
 
 namespace ordeal::tools {
 

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "tools/core/session/validated_scenario.hpp"
 #include "tools/core/run/run.hpp"
+#include "tools/core/session/validated_scenario.hpp"
 
 namespace ordeal::tools {
 

@@ -3,9 +3,9 @@
 
 #include <vector>
 
+#include "tools/core/cli/commands.hpp"
 #include "tools/core/session/run_config.hpp"
 #include "tools/core/session/validated_scenario.hpp"
-#include "tools/core/cli/commands.hpp"
 
 namespace ordeal::tools {
 

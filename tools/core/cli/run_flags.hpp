@@ -10,9 +10,9 @@
 #include <variant>
 #include <vector>
 
-#include "tools/core/session/run_config.hpp"
 #include "tools/core/cli/command_line.hpp"
 #include "tools/core/scenario/scenario.hpp"
+#include "tools/core/session/run_config.hpp"
 #include "tools/core/support/environment.hpp"
 
 namespace ordeal::tools {

@@ -17,11 +17,11 @@
 #include <sstream>
 #include <system_error>
 
+#include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/core/crash/fatal_error.hpp"
 #include "tools/core/crash/output_capture.hpp"
 #include "tools/core/crash/symbolizer.hpp"
 #include "tools/core/crash/watchdog.hpp"
-#include "tools/backends/servers/deployment_protocol.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -5,9 +5,9 @@
 #include <sstream>
 
 #include "tools/backends/servers/deployment_protocol.hpp"
+#include "tools/backends/servers/server_timeline.hpp"
 #include "tools/core/report/exhaustion_text.hpp"
 #include "tools/core/report/lattice_text.hpp"
-#include "tools/backends/servers/server_timeline.hpp"
 #include "tools/core/report/violation_context.hpp"
 #include "tools/core/report/witness_table.hpp"
 #include "tools/core/run/crash_codes.hpp"

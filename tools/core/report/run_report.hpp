@@ -8,8 +8,8 @@
 
 #include "tools/core/run/run.hpp"
 #include "tools/core/run/run_record.hpp"
-#include "tools/core/sweep/fault_attribution.hpp"
 #include "tools/core/support/style.hpp"
+#include "tools/core/sweep/fault_attribution.hpp"
 
 namespace ordeal::tools {
 

@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "tools/core/run/run.hpp"
-#include "tools/core/sweep/fault_attribution.hpp"
 #include "tools/core/support/style.hpp"
+#include "tools/core/sweep/fault_attribution.hpp"
 
 namespace ordeal::tools {
 

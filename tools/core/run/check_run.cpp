@@ -9,9 +9,9 @@
 #include <string_view>
 #include <utility>
 
+#include "checkers/classification/model_bounds.hpp"
 #include "checkers/core/codes.hpp"
 #include "checkers/registry/certify.hpp"
-#include "checkers/classification/model_bounds.hpp"
 #include "checkers/registry/registry.hpp"
 #include "tools/core/run/certificate_text.hpp"
 #include "tools/core/run/check_availability.hpp"

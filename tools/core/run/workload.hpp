@@ -1,7 +1,8 @@
 #pragma once
 // Runs the clients and records their history. A logical process issues one operation at a
 // time. In a closed loop, each client node runs one process. Under open-loop load (open_loop.cpp),
-// it runs as many as the arrivals require. The operations come from a generator (tools/core/workload/).
+// it runs as many as the arrivals require. The operations come from a generator
+// (tools/core/workload/).
 
 #include <deque>
 #include <memory>

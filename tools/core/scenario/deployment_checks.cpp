@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "tools/backends/servers/deployment.hpp"
 #include "tools/backends/drivers/driver.hpp"
+#include "tools/backends/servers/deployment.hpp"
 #include "tools/core/scenario/codes.hpp"
 #include "tools/core/scenario/parsers.hpp"
 #include "tools/core/scenario/text_values.hpp"

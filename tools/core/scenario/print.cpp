@@ -6,10 +6,10 @@
 
 #include "sim/faults/fault_text.hpp"
 #include "sim/faults/registry.hpp"
+#include "tools/backends/maelstrom/exec_protocol.hpp"
 #include "tools/backends/servers/deployment.hpp"
 #include "tools/backends/servers/deployment_protocol.hpp"
 #include "tools/backends/servers/program_files.hpp"
-#include "tools/backends/maelstrom/exec_protocol.hpp"
 #include "tools/core/scenario/arrivals.hpp"
 #include "tools/core/scenario/cost.hpp"
 #include "tools/core/scenario/fields.hpp"

@@ -2,9 +2,9 @@
 
 #include <unistd.h>
 
-#include "tools/core/session/detailed_run.hpp"
 #include "tools/core/crash/watchdog.hpp"
 #include "tools/core/report/run_report.hpp"
+#include "tools/core/session/detailed_run.hpp"
 
 namespace ordeal::tools {
 

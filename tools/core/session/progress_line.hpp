@@ -2,8 +2,8 @@
 // Shows the progress of a single long run on stderr. The `Watchdog` timer updates it once a second.
 
 #include "sim/world.hpp"
-#include "tools/core/session/run_config.hpp"
 #include "tools/core/scenario/scenario.hpp"
+#include "tools/core/session/run_config.hpp"
 #include "tools/core/support/environment.hpp"
 
 namespace ordeal::tools {

@@ -1,8 +1,8 @@
+#include "tools/core/crash/guarded_run.hpp"
+#include "tools/core/crash/watchdog.hpp"
 #include "tools/core/session/crash_handler.hpp"
 #include "tools/core/session/execute_run.hpp"
 #include "tools/core/session/run_seeds.hpp"
-#include "tools/core/crash/guarded_run.hpp"
-#include "tools/core/crash/watchdog.hpp"
 
 namespace ordeal::tools {
 

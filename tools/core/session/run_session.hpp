@@ -11,11 +11,11 @@
 #include <string>
 #include <vector>
 
-#include "tools/core/session/run_config.hpp"
-#include "tools/core/session/validated_scenario.hpp"
 #include "tools/core/report/sweep_summary.hpp"
 #include "tools/core/report/test_case.hpp"
 #include "tools/core/run/run_record.hpp"
+#include "tools/core/session/run_config.hpp"
+#include "tools/core/session/validated_scenario.hpp"
 #include "tools/core/store/results_db.hpp"
 #include "tools/core/store/shard_results.hpp"
 #include "tools/core/support/environment.hpp"

@@ -1,7 +1,7 @@
 #pragma once
 // Writes and compares events.jsonl, the trace of a run: a header line followed by one event per
-// line (tools/commands/trace/event_line.hpp). Identical runs produce identical bytes. Both operations
-// stream during the run and hold only the current line in memory.
+// line (tools/commands/trace/event_line.hpp). Identical runs produce identical bytes. Both
+// operations stream during the run and hold only the current line in memory.
 
 #include <cstdint>
 #include <istream>

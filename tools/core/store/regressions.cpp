@@ -3,8 +3,8 @@
 #include <system_error>
 #include <utility>
 
-#include "tools/backends/servers/program_files.hpp"
 #include "tools/backends/maelstrom/exec_protocol.hpp"
+#include "tools/backends/servers/program_files.hpp"
 #include "tools/core/scenario/brief.hpp"
 #include "tools/core/scenario/find_scenario.hpp"
 #include "tools/core/scenario/load.hpp"

@@ -11,8 +11,8 @@
 
 #include "tools/core/crash/symbolizer.hpp"
 #include "tools/core/crash/watchdog.hpp"
-#include "tools/core/sweep/worker.hpp"
 #include "tools/core/support/log.hpp"
+#include "tools/core/sweep/worker.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -10,8 +10,8 @@
 #include <string>
 #include <vector>
 
-#include "tools/core/sweep/sweep.hpp"
 #include "tools/core/support/descriptor.hpp"
+#include "tools/core/sweep/sweep.hpp"
 
 namespace ordeal::tools {
 

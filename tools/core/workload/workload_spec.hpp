@@ -1,8 +1,8 @@
 #pragma once
 // Defines the workload registry and the generator interface. Each workload has a registry entry and
 // a small source file. A generator chooses a process's next operation and its encoding in the
-// history; the driver (tools/core/run/workload.hpp) decides which client runs, when, and for how long. A
-// protocol can register its own workloads with add_workload().
+// history; the driver (tools/core/run/workload.hpp) decides which client runs, when, and for how
+// long. A protocol can register its own workloads with add_workload().
 
 #include <cstdint>
 #include <map>

@@ -12,8 +12,8 @@
 
 #include "protocols/api/world_properties.hpp"
 #include "tools/backends/maelstrom/exec_program.hpp"
-#include "tools/course/checks/raft_messages.hpp"
 #include "tools/backends/maelstrom/reported_state.hpp"
+#include "tools/course/checks/raft_messages.hpp"
 
 namespace ordeal::tools {
 

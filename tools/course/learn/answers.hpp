@@ -5,8 +5,8 @@
 #include <filesystem>
 #include <string>
 
-#include "tools/course/learn/exercise.hpp"
 #include "tools/core/scenario/document.hpp"
+#include "tools/course/learn/exercise.hpp"
 
 namespace ordeal::tools {
 

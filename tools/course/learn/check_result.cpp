@@ -5,13 +5,13 @@
 
 #include "checkers/core/codes.hpp"
 #include "sim/core/failure.hpp"
-#include "tools/core/session/execute_run.hpp"
-#include "tools/core/crash/watchdog.hpp"
-#include "tools/backends/maelstrom/exec_protocol.hpp"
-#include "tools/course/learn/orphan_reaper.hpp"
-#include "tools/core/report/sweep_summary.hpp"
 #include "tools/analysis/html/violation_summary.hpp"
+#include "tools/backends/maelstrom/exec_protocol.hpp"
+#include "tools/core/crash/watchdog.hpp"
+#include "tools/core/report/sweep_summary.hpp"
 #include "tools/core/run/evidence.hpp"
+#include "tools/core/session/execute_run.hpp"
+#include "tools/course/learn/orphan_reaper.hpp"
 
 namespace ordeal::tools {
 namespace {

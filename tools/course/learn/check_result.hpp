@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
+#include "tools/core/report/run_report.hpp"
 #include "tools/core/session/validated_scenario.hpp"
 #include "tools/course/learn/exercise.hpp"
-#include "tools/core/report/run_report.hpp"
 
 namespace ordeal::tools {
 

@@ -15,8 +15,8 @@
 #include <string>
 #include <vector>
 
-#include "tools/course/learn/sandbox.hpp"
 #include "tools/core/support/exit_code.hpp"
+#include "tools/course/learn/sandbox.hpp"
 
 namespace ordeal::tools {
 

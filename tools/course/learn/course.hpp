@@ -8,9 +8,9 @@
 #include <string>
 #include <vector>
 
-#include "tools/course/learn/exercise.hpp"
 #include "tools/core/support/environment.hpp"
 #include "tools/core/support/exit_code.hpp"
+#include "tools/course/learn/exercise.hpp"
 
 namespace ordeal::tools {
 

@@ -5,8 +5,8 @@
 #include <random>
 #include <sstream>
 
-#include "tools/course/learn/submission.hpp"
 #include "tools/core/support/copied_folder.hpp"
+#include "tools/course/learn/submission.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -2,14 +2,14 @@
 
 #include <algorithm>
 
-#include "tools/core/crash/watchdog.hpp"
 #include "tools/backends/maelstrom/node_folder.hpp"
+#include "tools/core/crash/watchdog.hpp"
+#include "tools/core/support/atomic_file.hpp"
 #include "tools/course/learn/course.hpp"
 #include "tools/course/learn/grade.hpp"
 #include "tools/course/learn/hidden_seeds.hpp"
 #include "tools/course/learn/submission.hpp"
 #include "tools/course/learn/submitted_files.hpp"
-#include "tools/core/support/atomic_file.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -2,8 +2,8 @@
 
 #include <stdexcept>
 
-#include "tools/course/learn/shell.hpp"
 #include "tools/core/support/shell_quote.hpp"
+#include "tools/course/learn/shell.hpp"
 
 namespace ordeal::tools {
 

@@ -8,9 +8,9 @@
 #include "checkers/history/describe.hpp"
 #include "checkers/linearizability/linearizable.hpp"
 #include "checkers/verify/verify.hpp"
+#include "tools/core/support/parse_integer.hpp"
 #include "tools/course/learn/answers.hpp"
 #include "tools/course/learn/kinds.hpp"
-#include "tools/core/support/parse_integer.hpp"
 
 namespace ordeal::tools {
 namespace {

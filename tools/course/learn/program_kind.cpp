@@ -1,9 +1,9 @@
 #include <stdexcept>
 
-#include "tools/course/learn/kinds.hpp"
-#include "tools/course/learn/submission.hpp"
 #include "tools/core/support/copied_folder.hpp"
 #include "tools/core/support/shell_quote.hpp"
+#include "tools/course/learn/kinds.hpp"
+#include "tools/course/learn/submission.hpp"
 
 namespace ordeal::tools {
 namespace {

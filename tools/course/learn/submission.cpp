@@ -5,12 +5,12 @@
 #include <nlohmann/json.hpp>
 
 #include "sim/core/hash.hpp"
-#include "tools/backends/supervisor/launcher.hpp"
 #include "tools/backends/maelstrom/node_folder.hpp"
-#include "tools/course/learn/shell.hpp"
-#include "tools/course/learn/submitted_files.hpp"
+#include "tools/backends/supervisor/launcher.hpp"
 #include "tools/core/support/atomic_file.hpp"
 #include "tools/core/support/shell_quote.hpp"
+#include "tools/course/learn/shell.hpp"
+#include "tools/course/learn/submitted_files.hpp"
 
 namespace ordeal::tools {
 namespace {

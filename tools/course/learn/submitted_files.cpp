@@ -6,8 +6,8 @@
 #include <array>
 #include <map>
 
-#include "tools/course/learn/submission.hpp"
 #include "tools/core/support/atomic_file.hpp"
+#include "tools/course/learn/submission.hpp"
 
 namespace ordeal::tools {
 namespace {

@@ -9,11 +9,11 @@
 #include <string>
 #include <vector>
 
-#include "protocols/api/client.hpp"
-#include "protocols/lib/key_value.hpp"
 #include "protocols/algorithms/raft/properties.hpp"
 #include "protocols/algorithms/raft/raft.hpp"
 #include "protocols/algorithms/raft/spec.hpp"
+#include "protocols/api/client.hpp"
+#include "protocols/lib/key_value.hpp"
 #include "sim/world.hpp"
 
 namespace ordeal::tests::raft {

@@ -1,9 +1,9 @@
 // Unit tests for the lock table, deadlock detection and the write-ahead log.
 #include <doctest/doctest.h>
 
-#include "protocols/lib/lock_table.hpp"
 #include "protocols/algorithms/two_phase_commit/options.hpp"
 #include "protocols/algorithms/two_phase_commit/wal.hpp"
+#include "protocols/lib/lock_table.hpp"
 #include "sim/world.hpp"
 
 namespace ordeal::tests::two_phase_commit {
