@@ -36,8 +36,8 @@ target_compile_options(ordeal_sim_log_objects PRIVATE -O0)  # spdlog is slow to 
 ordeal_module(sim/real LIBRARY runtime NEEDS sim/log PACKAGES libssl-dev LINKS OpenSSL::SSL)
 
 # The checkers
-ordeal_module(checkers/core CORE
-  WITH checkers/history checkers/options checkers/text checkers/linearizability checkers/shortcuts checkers/registry)
+ordeal_module(checkers/core CORE WITH checkers/history checkers/options checkers/text checkers/linearizability
+  checkers/shortcuts checkers/registry checkers/stream)
 ordeal_module(checkers/graphs)
 ordeal_module(checkers/verify ENTRY checkers::verify_proof/3 checkers::verify_custom_model/4
   checkers::has_reference_model/2 checkers::missing_from_subhistory/3)
@@ -52,7 +52,6 @@ list(TRANSFORM workload_entries REPLACE "^bool ([a-z_]+).*" "checkers::\\1/1")
 ordeal_module(checkers/workloads NEEDS checkers/graphs
   ENTRY ${workload_entries} checkers::check_saga/2 checkers::fits_saga/1)
 ordeal_module(checkers/classification NEEDS checkers/transactions ENTRY checkers::find_model_bounds/3)
-ordeal_module(checkers/stream CORE)
 
 # The protocols
 ordeal_precompiled_headers(protocols protocols/api/fuzz_spec.hpp protocols/api/settings.hpp

@@ -1,1 +1,2 @@
-#include "protocols/paxos/paxos.hpp"
+#include "protocols/algorithms/paxos/paxos.hpp"
+auto entry = built_in<paxos::spec>();

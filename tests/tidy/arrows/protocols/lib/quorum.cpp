@@ -1,1 +1,1 @@
-#include "protocols/raft/raft.hpp"
+#include "protocols/algorithms/raft/raft.hpp"

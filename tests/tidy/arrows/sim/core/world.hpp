@@ -2,4 +2,4 @@
 // The world. Requires nothing.
 // Owns everything.
 #include <boost/context/fiber.hpp>
-#include "protocols/raft/raft.hpp"
+#include "protocols/algorithms/raft/raft.hpp"

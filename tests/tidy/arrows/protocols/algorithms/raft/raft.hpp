@@ -1,0 +1,2 @@
+#include "protocols/algorithms/paxos/paxos.hpp"
+#include "checkers/judge.hpp"

@@ -1,2 +1,0 @@
-#include "protocols/paxos/paxos.hpp"
-#include "checkers/judge.hpp"

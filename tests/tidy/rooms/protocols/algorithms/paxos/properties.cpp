@@ -1,0 +1,2 @@
+#include "protocols/algorithms/paxos/paxos.hpp"
+auto all() { return always("chosen once"); }

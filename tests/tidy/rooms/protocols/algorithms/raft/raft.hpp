@@ -1,0 +1,2 @@
+#include "protocols/algorithms/raft/raft.hpp"
+// Raft, from memory.

@@ -1,2 +1,0 @@
-#include "protocols/paxos/paxos.hpp"
-auto all() { return always("chosen once"); }

@@ -1,2 +1,0 @@
-#include "protocols/raft/raft.hpp"
-// Raft, from memory.
