@@ -90,14 +90,14 @@ if(NOT ORDEAL_SANITIZE)  # documents and sources do not depend on the build, and
   endforeach()
   ordeal_optional_test(servers exercises/go unit ${CMAKE_CURRENT_SOURCE_DIR}/exercises/go 1)
   ordeal_optional_test(servers exercises/go/all nightly ${CMAKE_CURRENT_SOURCE_DIR}/exercises/go 2 3 4 5 6 7 8)
-  set(learn ${CMAKE_CURRENT_SOURCE_DIR}/tools/course/learn)
+  set(learn ${CMAKE_CURRENT_SOURCE_DIR}/tools/learn)
   foreach(mode traced lockstep)
-    ordeal_test(tools/course/learn/sandbox/${mode} unit ${learn}/sandbox_isolation.sh ${mode})
+    ordeal_test(tools/learn/sandbox/${mode} unit ${learn}/sandbox_isolation.sh ${mode})
   endforeach()
-  ordeal_test(tools/course/learn/lockstep_search nightly  # for the salt, see sandbox_isolation.sh
+  ordeal_test(tools/learn/lockstep_search nightly  # for the salt, see sandbox_isolation.sh
     sh -c "sim learn 7 --grade plain --seeds 1..1 --salt /bin/true --folder tools/course/exercises/07_*/solution |
       grep '4 of 4  search'")
-  ordeal_test(tools/course/learn/endless_loop nightly ${learn}/endless_loop.sh)
+  ordeal_test(tools/learn/endless_loop nightly ${learn}/endless_loop.sh)
 endif()
 set(schema_check ${CMAKE_CURRENT_SOURCE_DIR}/tools/schema/fixtures/schema_check.py)
 if(NOT ORDEAL_SANITIZE)
@@ -163,10 +163,10 @@ if(NOT ORDEAL_SANITIZE)
   endforeach()
 endif()
 
-set(replay ${CMAKE_CURRENT_SOURCE_DIR}/tools/backends/maelstrom/replay.sh)
-ordeal_test(tools/backends/maelstrom/replay_python unit ${replay} python)
+set(replay ${CMAKE_CURRENT_SOURCE_DIR}/tools/exec/replay.sh)
+ordeal_test(tools/exec/replay_python unit ${replay} python)
 foreach(language javascript go)
-  ordeal_optional_test(servers tools/backends/maelstrom/replay_${language} unit ${replay} ${language})
+  ordeal_optional_test(servers tools/exec/replay_${language} unit ${replay} ${language})
 endforeach()
 
 ordeal_optional_test(slurm tools/slurm unit ${CMAKE_CURRENT_SOURCE_DIR}/tools/slurm.sh)
