@@ -78,7 +78,7 @@ std::size_t size_of(std::string_view lanes) {
 }
 
 std::string lanes_for_model(std::string_view model, std::string_view lanes) {
-  const bool is_level = find_in_lattice(model)->subject == Subject::kTransactions;
+  const bool is_level = find_in_lattice(model)->subject == Subject::transactions;
   if (!is_level || lanes.find('[') != lanes.npos) return std::string(lanes);
   std::string text;
   std::istringstream words{std::string(lanes)};
@@ -103,12 +103,12 @@ Report checked_by(std::string_view model, std::string_view lanes) {
 
 const AtlasHistory* smallest_between(std::string_view allowing, std::string_view forbidding) {
   const auto is_level = [](std::string_view model) {
-    return find_in_lattice(model)->subject == Subject::kTransactions;
+    return find_in_lattice(model)->subject == Subject::transactions;
   };
   const bool both = is_level(allowing) && is_level(forbidding);
   for (const AtlasHistory& history : both ? atlas_of_transactions() : atlas_of_operations()) {
-    if (checked_by(forbidding, history.lanes).verdict == Verdict::kInvalid &&
-        checked_by(allowing, history.lanes).verdict == Verdict::kValid) {
+    if (checked_by(forbidding, history.lanes).verdict == Verdict::invalid &&
+        checked_by(allowing, history.lanes).verdict == Verdict::valid) {
       return &history;
     }
   }

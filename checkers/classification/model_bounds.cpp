@@ -42,16 +42,16 @@ class ModelBounds {
   // Starts with every model that applies to the history undecided. If the report is from a lattice
   // checker and names an object model, only checkers that support that object model are included.
   ModelBounds(const History& history, const Report& report, Sessions sessions)
-      : sessions_(sessions == Sessions::kBindEveryLevel &&
+      : sessions_(sessions == Sessions::bind_every_level &&
                   (is_in_lattice(report) ? report.model == "rw-register"
-                                         : txn_model_of(history) == TxnModel::kRegister)) {
+                                         : txn_model_of(history) == TxnModel::register_)) {
     for (const LatticeSpec& row : lattice()) {
       const CheckerSpec* checker = find_checker(row.name);
       if (checker == nullptr || !checker->fits(history)) continue;
       const auto models = checker->models();
       const bool supports_model = std::ranges::find(models, report.model) != models.end();
       if (is_in_lattice(report) && !report.model.empty() && !supports_model) continue;
-      statuses_.push_back({row.name, ModelStatus::kUndecided});
+      statuses_.push_back({row.name, ModelStatus::undecided});
     }
   }
 
@@ -61,8 +61,8 @@ class ModelBounds {
     const auto row = std::ranges::find(kImplied, report.code, &Implied::code);
     if (row == kImplied.end()) return;
     for (const LatticeSpec& model : lattice()) {
-      if (model.subject == Subject::kTransactions) {
-        statuses_.push_back({model.name, ModelStatus::kUndecided});
+      if (model.subject == Subject::transactions) {
+        statuses_.push_back({model.name, ModelStatus::undecided});
       }
     }
     for (const std::string_view model : row->violated) {
@@ -74,19 +74,19 @@ class ModelBounds {
   // or violated.
   void learn(const Report& report) {
     if (!report.refusal.empty()) return;
-    if (report.verdict == Verdict::kValid) satisfies(report.checker);
-    if (report.verdict == Verdict::kInvalid) violates(report.checker);
+    if (report.verdict == Verdict::valid) satisfies(report.checker);
+    if (report.verdict == Verdict::invalid) violates(report.checker);
     for (const std::string& model : report.models_satisfied) satisfies(model);
     for (const std::string& model : report.models_violated) violates(model);
   }
 
-  Names satisfied() const { return strongest_models(all(ModelStatus::kSatisfied), sessions_); }
-  Names violated() const { return weakest_models(all(ModelStatus::kViolated), sessions_); }
-  Names undecided() const { return all(ModelStatus::kUndecided); }
+  Names satisfied() const { return strongest_models(all(ModelStatus::satisfied), sessions_); }
+  Names violated() const { return weakest_models(all(ModelStatus::violated), sessions_); }
+  Names undecided() const { return all(ModelStatus::undecided); }
   bool is_empty() const { return statuses_.empty(); }
 
  private:
-  enum class ModelStatus : char { kUndecided, kSatisfied, kViolated };
+  enum class ModelStatus : char { undecided, satisfied, violated };
   struct ModelEntry {
     std::string_view model;
     ModelStatus stand;
@@ -94,13 +94,13 @@ class ModelBounds {
 
   void satisfies(std::string_view model) {
     for (ModelEntry& place : statuses_) {
-      if (model_implies(model, place.model, sessions_)) place.stand = ModelStatus::kSatisfied;
+      if (model_implies(model, place.model, sessions_)) place.stand = ModelStatus::satisfied;
     }
   }
 
   void violates(std::string_view model) {
     for (ModelEntry& place : statuses_) {
-      if (model_implies(place.model, model, sessions_)) place.stand = ModelStatus::kViolated;
+      if (model_implies(place.model, model, sessions_)) place.stand = ModelStatus::violated;
     }
   }
 
@@ -124,7 +124,7 @@ void find_model_bounds(HistoryChecker& history_checker, const ModelBoundsLimits&
                        Report& report) {
   const History& history = history_checker.history();
   if (!report.refusal.empty()) return;
-  if (report.verdict == Verdict::kUnknown &&
+  if (report.verdict == Verdict::unknown &&
       observations_of(history, history_checker.options().semantics).is_empty())
     return;
   // The models of the lattice would take a semaphore or a rate limiter for a mutex.

@@ -92,7 +92,7 @@ std::uint32_t ListStore::add_sharing(std::uint32_t id, std::span<const Value> el
 
 Value ValuePool::string(std::string_view text) {
   std::uint32_t& recent = recent_strings_[recent_slot(text) % recent_strings_.size()];
-  if (recent != 0 && text_of_id(recent - 1) == text) return Value(ValueKind::kString, recent - 1);
+  if (recent != 0 && text_of_id(recent - 1) == text) return Value(ValueKind::string, recent - 1);
   const auto next = static_cast<std::uint32_t>(string_ends_.size());
   const std::uint32_t id = string_index_.find_or_insert(
       hash_text(text), next, [&](std::uint32_t other) { return text_of_id(other) == text; });
@@ -101,7 +101,7 @@ Value ValuePool::string(std::string_view text) {
     string_ends_.push_back(characters_.size());
   }
   recent = id + 1;
-  return Value(ValueKind::kString, id);
+  return Value(ValueKind::string, id);
 }
 
 Value ValuePool::list(std::span<const Value> elements) {
@@ -111,7 +111,7 @@ Value ValuePool::list(std::span<const Value> elements) {
   };
   const std::uint32_t id = list_index_.find_or_insert(hash_elements(elements), next, same);
   if (id == next) lists_.add(elements);
-  return Value(ValueKind::kList, id);
+  return Value(ValueKind::list, id);
 }
 
 Value ValuePool::unindexed_list(std::span<const Value> elements) {
@@ -121,11 +121,11 @@ Value ValuePool::unindexed_list(std::span<const Value> elements) {
   const auto id = static_cast<std::uint32_t>(recent) - 1;
   if (recent != 0 && recent >> 32 == hash >> 32 &&
       std::ranges::equal(lists_.elements(id), elements)) {
-    return Value(ValueKind::kList, id);
+    return Value(ValueKind::list, id);
   }
   const std::uint32_t next = lists_.add(elements);
   recent = (hash >> 32) << 32 | (next + 1);
-  return Value(ValueKind::kList, next);
+  return Value(ValueKind::list, next);
 }
 
 Value ValuePool::version_list(Value key, std::span<const Value> elements) {
@@ -142,7 +142,7 @@ Value ValuePool::version_list(Value key, std::span<const Value> elements) {
     recent.latest = lists_.add_sharing(recent.longest, elements);
     if (elements.size() > held.size()) recent.longest = recent.latest;
   }
-  return Value(ValueKind::kList, recent.latest);
+  return Value(ValueKind::list, recent.latest);
 }
 
 void ValuePool::discard_lists() {
@@ -169,13 +169,13 @@ std::string_view ValuePool::text_of(Value string_value) const {
 
 std::string ValuePool::text(Value value) const {
   switch (value.kind()) {
-    case ValueKind::kNil:
+    case ValueKind::nil:
       return "nil";
-    case ValueKind::kInteger:
+    case ValueKind::integer:
       return std::to_string(value.as_integer());
-    case ValueKind::kString:
+    case ValueKind::string:
       return '"' + std::string(text_of(value)) + '"';
-    case ValueKind::kList:
+    case ValueKind::list:
       break;
   }
   std::string joined = "[";

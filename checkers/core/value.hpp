@@ -13,7 +13,7 @@
 
 namespace ordeal::checkers {
 
-enum class ValueKind : std::uint8_t { kNil, kInteger, kString, kList };
+enum class ValueKind : std::uint8_t { nil, integer, string, list };
 
 // The input or output of an operation: nil, an int64, a string or a list of values. It is 16 bytes
 // and trivially copyable. Strings and lists are ids interned in a ValuePool, so values are compared
@@ -27,13 +27,13 @@ class Value {
  public:
   constexpr Value() = default;
   static constexpr Value nil() { return {}; }
-  static constexpr Value integer(std::int64_t number) { return Value(ValueKind::kInteger, number); }
+  static constexpr Value integer(std::int64_t number) { return Value(ValueKind::integer, number); }
 
   constexpr ValueKind kind() const { return kind_; }
-  constexpr bool is_nil() const { return kind_ == ValueKind::kNil; }
-  constexpr bool is_integer() const { return kind_ == ValueKind::kInteger; }
-  constexpr bool is_string() const { return kind_ == ValueKind::kString; }
-  constexpr bool is_list() const { return kind_ == ValueKind::kList; }
+  constexpr bool is_nil() const { return kind_ == ValueKind::nil; }
+  constexpr bool is_integer() const { return kind_ == ValueKind::integer; }
+  constexpr bool is_string() const { return kind_ == ValueKind::string; }
+  constexpr bool is_list() const { return kind_ == ValueKind::list; }
 
   // REQUIRES: is_integer().
   constexpr std::int64_t as_integer() const { return payload_; }
@@ -52,7 +52,7 @@ class Value {
   friend class ValuePool;
   constexpr Value(ValueKind kind, std::int64_t payload) : kind_(kind), payload_(payload) {}
 
-  ValueKind kind_ = ValueKind::kNil;
+  ValueKind kind_ = ValueKind::nil;
   std::int64_t payload_ = 0;
 };
 

@@ -4,11 +4,11 @@ namespace ordeal::checkers {
 
 std::string_view verdict_name(Verdict verdict) {
   switch (verdict) {
-    case Verdict::kValid:
+    case Verdict::valid:
       return "valid";
-    case Verdict::kUnknown:
+    case Verdict::unknown:
       return "unknown";
-    case Verdict::kInvalid:
+    case Verdict::invalid:
       break;
   }
   return "invalid";

@@ -14,7 +14,7 @@ namespace ordeal::checkers {
 
 // The result of a check, in increasing severity. One invalid key makes the history invalid.
 // Otherwise, one unknown key makes it unknown.
-enum class Verdict : std::uint8_t { kValid, kUnknown, kInvalid };
+enum class Verdict : std::uint8_t { valid, unknown, invalid };
 
 std::string_view verdict_name(Verdict verdict);
 constexpr Verdict worse(Verdict a, Verdict b) { return a < b ? b : a; }
@@ -22,7 +22,7 @@ constexpr Verdict worse(Verdict a, Verdict b) { return a < b ? b : a; }
 // The verdict for one key, or for the entire object if it has no keys.
 struct KeyReport {
   std::string key;  // "" for the nil key
-  Verdict verdict = Verdict::kValid;
+  Verdict verdict = Verdict::valid;
   std::string method;  // "search", "pattern", ...
   std::uint64_t operations = 0;
   std::uint64_t in_doubt = 0;  // info or pending operations, which slow the search
@@ -52,17 +52,17 @@ struct Warning {
 
 // The reason that `from` precedes `to` in a DependencyStep.
 enum class Dependency : std::uint8_t {
-  kWw,        // write dependency: `to` overwrote a write of `from`
-  kWr,        // read dependency: `to` read a write of `from`
-  kRw,        // anti-dependency: `from` did not observe a write of `to`
-  kProcess,   // `from` precedes `to` in the same process
-  kRealtime,  // `from` completed before `to` was invoked
+  ww,        // write dependency: `to` overwrote a write of `from`
+  wr,        // read dependency: `to` read a write of `from`
+  rw,        // anti-dependency: `from` did not observe a write of `to`
+  process,   // `from` precedes `to` in the same process
+  realtime,  // `from` completed before `to` was invoked
 };
 std::string_view dependency_name(Dependency kind);  // "ww", ..., "realtime"
 struct DependencyStep {
   OperationId from = 0;
   OperationId to = 0;
-  Dependency kind = Dependency::kWw;
+  Dependency kind = Dependency::ww;
 };
 
 // The cycle edge that one reason describes, in structured form so that tools need not parse the
@@ -92,7 +92,7 @@ struct Certificate;  // verify/certificate.hpp
 struct Report {
   std::string checker;
   std::string model;
-  Verdict verdict = Verdict::kValid;
+  Verdict verdict = Verdict::valid;
   // If not empty, explains why the check could not run, e.g. the model is unknown or lacks a
   // function. The verdict is then unknown and the remaining fields are unset.
   std::string refusal;

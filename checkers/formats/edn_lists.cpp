@@ -54,7 +54,7 @@ bool EdnScanner::take_micro_operation() {
                      : head.take("[:r ")    ? micro_.read
                      : head.take("[:w ")    ? micro_.write
                                             : Value::nil();
-  if (word.is_nil() || notation_ == Notation::kJson) return false;
+  if (word.is_nil() || notation_ == Notation::json) return false;
   const char* start = at_;
   const std::size_t first = stack_.size();
   at_ += head.at();
@@ -154,7 +154,7 @@ Value EdnScanner::map(std::string_view name_space) {
   for (std::size_t i = 0; i < forms.size() / 2; ++i) {
     const Value key =
         name_space.empty() ? forms[i * 2] : in_namespace(micro_, forms[i * 2], name_space);
-    if (key != forms[i * 2]) forms[i * 2] = recorded(key, ValueSpellings::kUnquoted, opening);
+    if (key != forms[i * 2]) forms[i * 2] = recorded(key, ValueSpellings::unquoted, opening);
     forms[i] = pool_.list(forms.subspan(i * 2, 2));
   }
   stack_.resize(first + forms.size() / 2);

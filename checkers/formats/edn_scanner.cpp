@@ -37,13 +37,13 @@ struct EdnScanner::ByteClasses {
     const auto set = [&](std::string_view bytes, std::uint8_t kind) {
       for (const char c : bytes) of[static_cast<unsigned char>(c)] = kind;
     };
-    for (int c = 'a'; c <= 'z'; ++c) of[c] = of[c - 'a' + 'A'] = kInToken;
-    for (int c = 0x80; c < 0x100; ++c) of[c] = kInToken | kBeyondAscii;
-    for (int c = 0x80; c < 0xC0; ++c) of[c] |= kContinuation;
-    set("0123456789.*+!-_?$%&=<>/'|@", kInToken);
-    set(" ,\t\r\f", kBlank);
-    set({"\n;\0", 3}, kMayBeSkipped);
-    set("#", kInToken | kMayBeSkipped);
+    for (int c = 'a'; c <= 'z'; ++c) of[c] = of[c - 'a' + 'A'] = in_token;
+    for (int c = 0x80; c < 0x100; ++c) of[c] = in_token | beyond_ascii;
+    for (int c = 0x80; c < 0xC0; ++c) of[c] |= continuation;
+    set("0123456789.*+!-_?$%&=<>/'|@", in_token);
+    set(" ,\t\r\f", blank);
+    set({"\n;\0", 3}, may_be_skipped);
+    set("#", in_token | may_be_skipped);
     set(":", of_colon);
   }
   std::uint8_t of[256] = {};
@@ -51,9 +51,9 @@ struct EdnScanner::ByteClasses {
 
 EdnScanner::EdnScanner(ByteSource* bytes, ValuePool& pool, Notation notation)
     : bytes_(bytes), pool_(pool), micro_(pool), notation_(notation) {
-  static constexpr ByteClasses kOfEdn(kInToken);
-  static constexpr ByteClasses kOfJson(kBlank);
-  classes_ = notation == Notation::kJson ? kOfJson.of : kOfEdn.of;
+  static constexpr ByteClasses kOfEdn(in_token);
+  static constexpr ByteClasses kOfJson(blank);
+  classes_ = notation == Notation::json ? kOfJson.of : kOfEdn.of;
   restart(bytes == nullptr ? "" : bytes->window(), {1, 1});
 }
 
@@ -95,7 +95,7 @@ std::string_view EdnScanner::ahead(std::ptrdiff_t count) {
 
 // Advances one byte and updates the line and column.
 void EdnScanner::step() {
-  if (is(kContinuation, *at_)) ++column_0_;
+  if (is(continuation, *at_)) ++column_0_;
   if (*at_++ != '\n') return;
   ++line_;
   column_0_ = at_ - begin_ - 1;
@@ -103,7 +103,7 @@ void EdnScanner::step() {
 
 char EdnScanner::skip_more() {
   while (has(1)) {
-    if (is(kBlank, *at_) || *at_ == '\n') {
+    if (is(blank, *at_) || *at_ == '\n') {
       step();
     } else if (*at_ == ';') {
       while (has(1) && *at_ != '\n') step();
@@ -187,11 +187,11 @@ std::string_view EdnScanner::token() {
   std::uint8_t kinds = 0;
   do {
     const char* next = at_;  // local copy stays in a register; a char may alias at_
-    for (; is(kInToken, *next); ++next) kinds |= classes_[static_cast<unsigned char>(*next)];
+    for (; is(in_token, *next); ++next) kinds |= classes_[static_cast<unsigned char>(*next)];
     at_ = next;
   } while (at_ == end_ && refill(start));
   const std::string_view text(start, at_);
-  if ((kinds & kBeyondAscii) == 0) return text;
+  if ((kinds & beyond_ascii) == 0) return text;
   if (!is_utf8(text))
     TextPosition{line_, here().column - text.size()}.refuse("this word is not UTF-8");
   column_0_ += static_cast<std::ptrdiff_t>(text.size() - code_points_of(text));
@@ -200,7 +200,7 @@ std::string_view EdnScanner::token() {
 
 bool EdnScanner::take_keyword(std::string_view name) {
   if (peek() != ':' || end_ - at_ <= std::ssize(name) + 1) return false;
-  if (std::string_view(at_ + 1, name.size()) != name || is(kInToken, at_[name.size() + 1]))
+  if (std::string_view(at_ + 1, name.size()) != name || is(in_token, at_[name.size() + 1]))
     return false;
   at_ += name.size() + 1;
   return true;
@@ -246,10 +246,10 @@ Value EdnScanner::form(bool is_head) {
   if (c == '{') return map();
   if (c == '"') {
     const TextPosition start = here();
-    return recorded(string(), ValueSpellings::kQuoted, start);
+    return recorded(string(), ValueSpellings::quoted, start);
   }
   if (c == '\\') return character();
-  if (c != '#' && is(kInToken, c)) return word(is_head);
+  if (c != '#' && is(in_token, c)) return word(is_head);
   if (c != '#' && c != '^') refuse_next("a value");
   if (skip_tags() == '#') return hash_form();
   if (at_ == end_) refuse_next("a form after a tag");
@@ -262,7 +262,7 @@ Value EdnScanner::form(bool is_head) {
 Value EdnScanner::number() {
   const bool is_negative = *at_ == '-';
   const ShortNumber digits(is_digit(*at_) ? at_ : at_ + 1);
-  if (digits.is_simple && digits.end != end_ && !is(kInToken, *digits.end)) {
+  if (digits.is_simple && digits.end != end_ && !is(in_token, *digits.end)) {
     at_ = digits.end;
     return Value::integer(is_negative ? -digits.number : digits.number);
   }
@@ -272,10 +272,10 @@ Value EdnScanner::number() {
   const std::string_view text = token();
   const auto other = edn_number(text, pool_);
   if (!other) start.refuse("a number with a leading 0: Clojure would read it as octal");
-  if (spellings_ != nullptr && notation_ == Notation::kJson && other->is_string()) {
+  if (spellings_ != nullptr && notation_ == Notation::json && other->is_string()) {
     if (const auto integer = exact_integer(text)) return Value::integer(*integer);
   }
-  return recorded(*other, ValueSpellings::kUnquoted, start);
+  return recorded(*other, ValueSpellings::unquoted, start);
 }
 
 // Parses a string. A raw string (a regular expression) keeps its backslashes.
@@ -307,7 +307,7 @@ Value EdnScanner::character() {
   ++at_;
   if (!has(1)) refuse_next("a character");
   std::string name;
-  if (!is(kInToken, *at_)) {
+  if (!is(in_token, *at_)) {
     name = *at_;
     step();
   }
@@ -326,14 +326,14 @@ Value EdnScanner::word(bool is_head) {
   const TextPosition start = here();
   const std::string_view text = token();
   if (text.empty()) refuse_next("a name");
-  if (text == "nil" || (notation_ != Notation::kEdn && text == "null")) return Value::nil();
+  if (text == "nil" || (notation_ != Notation::edn && text == "null")) return Value::nil();
   const bool is_operation =
       is_head && depth_ - value_depth_ == 2 && std::ranges::find(kHeads, text) != std::end(kHeads);
   if (is_operation) return pool_.string(text.substr(1));
   // Logs print strings without quotes, so a symbol may well mean the string.
   const bool is_symbol = text[0] != ':' && text != "true" && text != "false";
   const Value value = pool_.string(text);
-  return is_symbol ? value : recorded(value, ValueSpellings::kUnquoted, start);
+  return is_symbol ? value : recorded(value, ValueSpellings::unquoted, start);
 }
 
 // Parses a set #{}, a regular expression #"", a var #'name, ##NaN, or a namespaced map (#:ns{:a 1}
@@ -352,7 +352,7 @@ Value EdnScanner::hash_form() {
   }
   const std::string text(token());
   if (text == "##NaN" || text == "##Inf" || text == "##-Inf")
-    return recorded(pool_.string(text), ValueSpellings::kUnquoted, start);
+    return recorded(pool_.string(text), ValueSpellings::unquoted, start);
   if (kind == '#') start.refuse("only ##NaN, ##Inf and ##-Inf may begin with ##");
   if (text.size() <= 2 || text[2] == ':' || *at_ != '{') {
     start.refuse("#: must begin a namespaced map, #:name{...}");

@@ -11,8 +11,8 @@
 namespace ordeal::checkers {
 
 // The syntax to scan. JSON is parsed as EDN in which null means nil and a colon is whitespace. A
-// table cell may hold either syntax, so in `kCell` null means nil and a colon starts a keyword.
-enum class Notation : std::uint8_t { kEdn, kJson, kCell };
+// table cell may hold either syntax, so in `cell` null means nil and a colon starts a keyword.
+enum class Notation : std::uint8_t { edn, json, cell };
 
 // A streaming parser for EDN, the Clojure data notation in which Jepsen and related tools write
 // histories. Its methods throw ReadError on unexpected input.
@@ -44,9 +44,9 @@ class EdnScanner {
   // end of the input.
   char peek() {
     const char* next = at_;
-    while (is(kBlank, *next)) ++next;
+    while (is(blank, *next)) ++next;
     at_ = next;
-    return is(kMayBeSkipped, *next) ? skip_more() : *next;
+    return is(may_be_skipped, *next) ? skip_more() : *next;
   }
   bool at_end() { return peek() == '\0' && at_ == end_; }
   // Returns the position of the next form.
@@ -108,13 +108,13 @@ class EdnScanner {
   [[noreturn]] void refuse_next(std::string_view what);
 
  private:
-  // Byte classes, as bit flags. `kContinuation` is a UTF-8 continuation byte.
+  // Byte classes, as bit flags. `continuation` is a UTF-8 continuation byte.
   enum ByteClass : std::uint8_t {
-    kContinuation = 1,
-    kBeyondAscii = 2,
-    kInToken = 4,
-    kBlank = 8,
-    kMayBeSkipped = 16
+    continuation = 1,
+    beyond_ascii = 2,
+    in_token = 4,
+    blank = 8,
+    may_be_skipped = 16
   };
   struct ByteClasses;
   static constexpr std::size_t kDepthMax = 64;

@@ -15,14 +15,14 @@ struct EtcdRequest : ValueAccessor {
   void add(std::string_view function, Value key, Value value, bool may_have_happened) const {
     ParsedOperation& operation = operations.begin(record.position);
     for (const OperationField field_id :
-         {OperationField::kClient, OperationField::kCall, OperationField::kReturn}) {
+         {OperationField::client, OperationField::call, OperationField::return_}) {
       operation.set_field({field_id}, record.field(field_id).value,
                           record.field(field_id).position);
     }
-    operation.set_field({OperationField::kFunction}, pool.string(function), record.position);
-    operation.set_field({OperationField::kKey}, key, record.position);
-    operation.set_field({OperationField::kValue}, value, record.position);
-    operation.set_field({OperationField::kOutcome},
+    operation.set_field({OperationField::function}, pool.string(function), record.position);
+    operation.set_field({OperationField::key}, key, record.position);
+    operation.set_field({OperationField::value}, value, record.position);
+    operation.set_field({OperationField::outcome},
                         pool.string(may_have_happened ? "unknown" : "ok"), record.position);
     operations.end();
   }

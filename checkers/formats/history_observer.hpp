@@ -9,9 +9,9 @@ namespace ordeal::checkers {
 
 // Whether the events read so far are in the order of the final history.
 enum class EventOrder : std::uint8_t {
-  kFinal,
-  kSortedSoFar,  // they are, unless a later line has an earlier time
-  kUnsorted,     // the reader will sort them by time
+  final,
+  sorted_so_far,  // they are, unless a later line has an earlier time
+  unsorted,     // the reader will sort them by time
 };
 
 // Watches a history while read_history() reads it. Only the formats with

@@ -27,8 +27,8 @@ class InitialSearch {
  public:
   InitialSearch(History& history, FirstReads reads)
       : history_(history),
-        sees_later_(reads == FirstReads::kAll),
-        may_be_rewritten_(reads == FirstReads::kBeforeAnyWrite) {}
+        sees_later_(reads == FirstReads::all),
+        may_be_rewritten_(reads == FirstReads::before_any_write) {}
 
   std::size_t run() {
     if (!sees_later_ && !history_.has_real_time()) return 0;
@@ -36,8 +36,8 @@ class InitialSearch {
       const bool is_of_registers = each_touch(operation, [&](const Touch& touch) {
         touch.writes ? record_write(operation, touch) : record_read(operation, touch);
       });
-      const bool is_alike = (operation.function == Function::kTxn) ==
-                            (history_.operation(0).function == Function::kTxn);
+      const bool is_alike = (operation.function == Function::txn) ==
+                            (history_.operation(0).function == Function::txn);
       if (!is_of_registers || !is_alike) return 0;
     }
     return settle();
@@ -61,16 +61,16 @@ class InitialSearch {
     const bool is_ok = operation.is_ok();
     const auto key = static_cast<std::uint32_t>(operation.key);
     switch (operation.function) {
-      case Function::kRead:
+      case Function::read:
         if (is_ok) visit(Touch{key, operation.output, false});
         return operation.input.is_nil() && !operation.output.is_list();
-      case Function::kCas:
+      case Function::cas:
         if (is_ok) visit(Touch{key, operation.expected, false});
         [[fallthrough]];
-      case Function::kWrite:
+      case Function::write:
         visit(Touch{key, operation.input, true});
         return !operation.input.is_list();
-      case Function::kTxn:
+      case Function::txn:
         for (const Value one : elements(is_ok ? operation.output : operation.input)) {
           const auto part = elements(one);
           const bool is_specified = part.size() == 3 && part[0].is_string() && !part[2].is_list();
@@ -99,7 +99,7 @@ class InitialSearch {
     const auto seen = seen_.empty() ? seen_.end() : seen_.find({touch.key, touch.value});
     const bool may_be_initial_too = may_be_rewritten_ || touch.value == Value::integer(0);
     // Transactions write unique values, so this write must be the source of the read.
-    const bool is_its_source = !may_be_initial_too || operation.function == Function::kTxn ||
+    const bool is_its_source = !may_be_initial_too || operation.function == Function::txn ||
                                (seen != seen_.end() && operation.invoke_event < seen->second);
     if (seen != seen_.end() && is_its_source) seen_.erase(seen);
   }
@@ -147,8 +147,8 @@ class InitialSearch {
 
 // Returns the number before the operation, if its result shows it; nil if that exceeds 64 bits.
 std::optional<Value> number_before(const Operation& operation) {
-  if (operation.function == Function::kRead) return operation.output;
-  if (operation.function == Function::kAdd) return std::nullopt;  // a set's result is not a count
+  if (operation.function == Function::read) return operation.output;
+  if (operation.function == Function::add) return std::nullopt;  // a set's result is not a count
   const auto after = Counter::number_after(operation);
   if (!after) return std::nullopt;
   const WideInteger before = *after - Counter::delta_of(operation);
@@ -170,7 +170,7 @@ std::size_t find_beginnings_of_counters(History& history) {
       key.added_from = operation.invoke_event;
     } else if (Counter::adds(operation)) {
       key.next_from = std::min(key.next_from, operation.invoke_event);
-    } else if (operation.function != Function::kRead || !operation.input.is_nil()) {
+    } else if (operation.function != Function::read || !operation.input.is_nil()) {
       return 0;
     }
   }

@@ -9,13 +9,13 @@ namespace ordeal::checkers {
 // Selects the reads that may reveal a register's initial value.
 enum class FirstReads : std::uint8_t {
   // Reads that began before any write to their key completed.
-  kBeforeAnyWrite,
-  // Like kBeforeAnyWrite, but the value read must be 0 (the usual default) or a value that no
+  before_any_write,
+  // Like `before_any_write`, but the value read must be 0 (the usual default) or a value that no
   // operation writes to the key.
-  kNeverWritten,
+  never_written,
   // All reads of a value that no operation writes to the key. Even a late read qualifies, because a
   // stale read may still return the initial value.
-  kAll,
+  all,
 };
 
 // Infers the initial values that a history file does not state, and stores them in

@@ -60,7 +60,7 @@ std::string key_mismatch(HistoryBuilder& builder, const Operation& open, Value k
 std::string echo_mismatch(HistoryBuilder& builder, const Operation& open, Value echo) {
   if (echo.is_nil()) return {};
   ValuePool& pool = builder.values();
-  const bool is_cas = open.function == Function::kCas;
+  const bool is_cas = open.function == Function::cas;
   const Value requested = is_cas ? pool.list(std::array{open.expected, open.input}) : open.input;
   if (echo == requested) return {};
   return joined(
@@ -70,12 +70,12 @@ std::string echo_mismatch(HistoryBuilder& builder, const Operation& open, Value 
 Semantics JepsenEvents::semantics() const {
   Semantics semantics;
   semantics.is_initial_specified = false;
-  semantics.negative_balance = NegativeBalance::kForbidden;
-  semantics.failed_adds = FailMeaning::kInDoubt;
-  semantics.duplicates = Duplicates::kAllowed;
-  semantics.unseen_messages = UnseenMessages::kForbidden;
-  semantics.sessions = Sessions::kBindCausalAndSessions;
-  if (has_refused_cas_ && !has_failed_cas_) semantics.failed_cas = FailedCas::kValueDiffered;
+  semantics.negative_balance = NegativeBalance::forbidden;
+  semantics.failed_adds = FailMeaning::in_doubt;
+  semantics.duplicates = Duplicates::allowed;
+  semantics.unseen_messages = UnseenMessages::forbidden;
+  semantics.sessions = Sessions::bind_causal_and_sessions;
+  if (has_refused_cas_ && !has_failed_cas_) semantics.failed_cas = FailedCas::value_differed;
   return semantics;
 }
 
@@ -103,11 +103,11 @@ void JepsenEvents::add(JepsenEvent& event) {
                             pool_.text(process.value));
   }
   const std::int64_t time_ns = time_of(event);
-  if (notation_ != Notation::kEdn) event.value.value = with_log_names(event);
+  if (notation_ != Notation::edn) event.value.value = with_log_names(event);
   normalize_function(event);
   split_key(event);
-  const bool is_invocation = event.type == EventType::kInvoke;
-  if (!has_invocations_) has_invocations_ = is_invocation || event.function != Function::kTxn;
+  const bool is_invocation = event.type == EventType::invoke;
+  if (!has_invocations_) has_invocations_ = is_invocation || event.function != Function::txn;
   if (is_invocation && !*has_invocations_) {
     event.type_position.refuse(
         "an invocation, but the file began with a completion that had none: either all operations "
@@ -123,13 +123,13 @@ void JepsenEvents::add(JepsenEvent& event) {
 EventOrder JepsenEvents::order() const {
   const bool is_by_index = latest_index_ && has_overlap_;
   if (is_by_index || !all_have_times_ || !has_invocations_.value_or(true))
-    return EventOrder::kFinal;
-  return builder.times_go_back() ? EventOrder::kUnsorted : EventOrder::kSortedSoFar;
+    return EventOrder::final;
+  return builder.times_go_back() ? EventOrder::unsorted : EventOrder::sorted_so_far;
 }
 
 void JepsenEvents::finalize_order() {
   if (!builder.times_go_back() || builder.discards_operations()) return;
-  if (order() == EventOrder::kFinal) {
+  if (order() == EventOrder::final) {
     builder.make_times_monotonic();
   } else {
     builder.order_by_time();
@@ -176,7 +176,7 @@ bool JepsenEvents::is_nemesis_event(const JepsenEvent& event) {
   const std::string_view name = micro_.text(process);
   if (name == ":nemesis" || name == "nemesis") return true;
   const bool may_be = name.starts_with(':') || process == Value::integer(-1);
-  return may_be && event.type == EventType::kInfo && builder.open_operation(process) == nullptr &&
+  return may_be && event.type == EventType::info && builder.open_operation(process) == nullptr &&
          !builder.is_retired(process);
 }
 
@@ -201,24 +201,24 @@ void JepsenEvents::normalize_function(JepsenEvent& event) {
     value = micro_.in_canonical_notation(value);
     event.is_transaction = micro_.is_transaction(value);
   }
-  if (!value.is_list() && !event.is_fail_or_info() && event.function < Function::kTxn &&
+  if (!value.is_list() && !event.is_fail_or_info() && event.function < Function::txn &&
       event.function) {
     return;
   }
   const Operation* open = builder.open_operation(event.process.value);
   const bool ends_transaction =
-      event.is_fail_or_info() && open != nullptr && open->function == Function::kTxn;
+      event.is_fail_or_info() && open != nullptr && open->function == Function::txn;
   const bool is_empty = value.is_list() && micro_.parts(value).empty();
   if (ends_transaction || event.is_transaction || (is_empty && !event.function)) {
-    event.function = Function::kTxn;
+    event.function = Function::txn;
   }
   if (!event.function) {
-    if (event.type == EventType::kInvoke || open == nullptr)
+    if (event.type == EventType::invoke || open == nullptr)
       event.position.refuse("the event has no :f");
     event.function = open->function;
     return;
   }
-  if (event.function != Function::kTxn || event.is_transaction || is_empty) return;
+  if (event.function != Function::txn || event.is_transaction || is_empty) return;
   if (event.is_fail_or_info() && has_invocations_ == true) return;
   event.is_kafka_operation = micro_.are_kafka_operations(value);
   if (event.is_kafka_operation) return;
@@ -231,55 +231,55 @@ void JepsenEvents::normalize_function(JepsenEvent& event) {
 // Infers from one event whether values are [key value] tuples. A written pair is ambiguous, but a
 // read is not.
 JepsenEvents::Keying JepsenEvents::keying_shown_by(const JepsenEvent& event) const {
-  if (event.key.present) return Keying::kNone;
-  if (event.type != EventType::kInvoke) return Keying::kUndecided;
+  if (event.key.present) return Keying::none;
+  if (event.type != EventType::invoke) return Keying::undecided;
   const auto parts = micro_.parts(event.value.value);
   const bool is_pair = parts.size() == 2;
   switch (*event.function) {
-    case Function::kRead:
-    case Function::kDequeue:
-    case Function::kPop:
-      return is_pair && parts[1].is_nil() ? Keying::kPairs : Keying::kNone;
-    case Function::kCas:
-      if (!is_pair || !micro_.is_pair(parts[1])) return Keying::kNone;
-      return micro_.is_pair(parts[0]) ? Keying::kUndecided : Keying::kPairs;
-    case Function::kAcquire:
-    case Function::kRelease:
-      return is_pair ? Keying::kPairs : Keying::kNone;
-    case Function::kWrite:
-    case Function::kAdd:
-    case Function::kEnqueue:
-    case Function::kPush:
-    case Function::kAppend:
-    case Function::kRemove:
-      if (!is_pair) return Keying::kNone;
+    case Function::read:
+    case Function::dequeue:
+    case Function::pop:
+      return is_pair && parts[1].is_nil() ? Keying::pairs : Keying::none;
+    case Function::cas:
+      if (!is_pair || !micro_.is_pair(parts[1])) return Keying::none;
+      return micro_.is_pair(parts[0]) ? Keying::undecided : Keying::pairs;
+    case Function::acquire:
+    case Function::release:
+      return is_pair ? Keying::pairs : Keying::none;
+    case Function::write:
+    case Function::add:
+    case Function::enqueue:
+    case Function::push:
+    case Function::append:
+    case Function::remove:
+      if (!is_pair) return Keying::none;
       // Discarded operations cannot be split later. If this guess is wrong, a read is refused.
-      return builder.discards_operations() ? Keying::kPairs : Keying::kUndecided;
+      return builder.discards_operations() ? Keying::pairs : Keying::undecided;
     default:
-      return Keying::kUndecided;
+      return Keying::undecided;
   }
 }
 
 void JepsenEvents::split_key(JepsenEvent& event) {
-  if (event.function == Function::kTxn || event.function == transfer_) return;
+  if (event.function == Function::txn || event.function == transfer_) return;
   Field& value = event.value;
-  if (keying_ == Keying::kUndecided) {
+  if (keying_ == Keying::undecided) {
     keying_ = keying_shown_by(event);
     decided_at_ = event.position.line;
-    if (keying_ == Keying::kPairs) {
-      builder.split_key_value_pairs([](Function function) { return function >= Function::kTxn; });
+    if (keying_ == Keying::pairs) {
+      builder.split_key_value_pairs([](Function function) { return function >= Function::txn; });
     }
   }
-  if (keying_ == Keying::kNone && event.function == Function::kRead &&
-      keying_shown_by(event) == Keying::kPairs) {
+  if (keying_ == Keying::none && event.function == Function::read &&
+      keying_shown_by(event) == Keying::pairs) {
     value.position.refuse("a read of [key nil], but line ", std::to_string(decided_at_),
                           " has a value without a key", kAllOrNone);
   }
-  if (keying_ != Keying::kPairs) return;
+  if (keying_ != Keying::pairs) return;
   if (const auto pair = micro_.parts(value.value); pair.size() == 2) {
     event.key = {true, pair[0], value.position};
     value.value = pair[1];
-  } else if (!event.is_fail_or_info() && event.function < Function::kOther) {
+  } else if (!event.is_fail_or_info() && event.function < Function::other) {
     value.position.refuse("the value ", pool_.text(value.value), " is not [key value], as line ",
                           std::to_string(decided_at_), " has it", kAllOrNone);
   }
@@ -300,13 +300,13 @@ void JepsenEvents::invoke(JepsenEvent& event, std::int64_t time_ns) {
   Value& input = invocation.input;
   // Only the whole history shows whether the argument of a read matters: see
   // normalize_operations().
-  (function == Function::kRead ? invocation.expected : input) = event.value.value;
-  if (function == Function::kTxn && !event.is_kafka_operation)
+  (function == Function::read ? invocation.expected : input) = event.value.value;
+  if (function == Function::txn && !event.is_kafka_operation)
     input = micro_.filled_in(input, true);
   if (function == transfer_) input = as_transfer(micro_, input);
-  if (function == Function::kWrite && !event.value.present)
+  if (function == Function::write && !event.value.present)
     event.position.refuse("a write needs its :value");
-  if (function == Function::kCas) {
+  if (function == Function::cas) {
     if (!micro_.is_pair(input)) event.value.position.refuse("a cas needs a :value [from to]");
     invocation.expected = micro_.parts(input)[0];
     input = micro_.parts(input)[1];
@@ -318,7 +318,7 @@ void JepsenEvents::complete(const JepsenEvent& event, std::int64_t time_ns) {
   CompletionEvent conclusion{time_ns, event.process.value, static_cast<Completion>(event.type)};
   if (const Operation* open = builder.open_operation(conclusion.process)) {
     has_overlap_ = has_overlap_ || open->invoke_event + 1 != builder.next_event();
-    const bool is_failed_cas = event.type == EventType::kFail && open->function == Function::kCas;
+    const bool is_failed_cas = event.type == EventType::fail && open->function == Function::cas;
     has_refused_cas_ = has_refused_cas_ || event.is_refused;
     has_failed_cas_ = has_failed_cas_ || (is_failed_cas && !event.is_refused);
     if (event.function != open->function)
@@ -345,13 +345,13 @@ Value JepsenEvents::output_of(const JepsenEvent& event, const Operation& open) {
     position.refuse("these are not the sends and polls it was invoked with, ",
                     pool_.text(open.input));
   }
-  if (open.function == Function::kTxn) {
+  if (open.function == Function::txn) {
     if (micro_.are_same(open.input, value)) return micro_.filled_in(value, false);
     position.refuse("these are not the micro-operations it was invoked with, ",
                     pool_.text(open.input));
   }
   if (open.function == transfer_) return as_transfer(micro_, value);
-  if (open.function != Function::kWrite && open.function != Function::kCas) return value;
+  if (open.function != Function::write && open.function != Function::cas) return value;
   const std::string problem = echo_mismatch(builder, open, value);
   if (problem.empty()) return Value::nil();
   if (!is_status_value(pool_, value)) position.refuse(problem);

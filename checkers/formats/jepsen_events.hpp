@@ -16,14 +16,14 @@
 namespace ordeal::checkers {
 
 // Jepsen's :type. The first three values match those of Completion.
-enum class EventType : std::uint8_t { kOk, kFail, kInfo, kInvoke };
+enum class EventType : std::uint8_t { ok, fail, info, invoke };
 // Parses "invoke", "ok", "fail" or "info". Returns nullopt for any other name.
 std::optional<EventType> event_type_of(std::string_view name);
 
 // One Jepsen history event, independent of the syntax it was read from.
 struct JepsenEvent {
   TextPosition position;
-  EventType type = EventType::kInvoke;
+  EventType type = EventType::invoke;
   TextPosition type_position;
   std::optional<Function> function;
   TextPosition function_position;
@@ -36,7 +36,7 @@ struct JepsenEvent {
   // Parses the event type, given as a keyword or a string.
   void read_type(EdnScanner& scanner);
   // Returns true for fail and info completions.
-  bool is_fail_or_info() const { return type == EventType::kFail || type == EventType::kInfo; }
+  bool is_fail_or_info() const { return type == EventType::fail || type == EventType::info; }
 };
 
 // Check that a completion's function, key or echoed input matches the pending invocation `open`.
@@ -73,7 +73,7 @@ std::string echo_mismatch(HistoryBuilder& builder, const Operation& open, Value 
 // - A file that contains only completions has no real-time order, and each process is a session.
 class JepsenEvents {
  public:
-  explicit JepsenEvents(Notation notation = Notation::kEdn) : notation_(notation) {
+  explicit JepsenEvents(Notation notation = Notation::edn) : notation_(notation) {
     builder.expect_any_order();
   }
 
@@ -103,7 +103,7 @@ class JepsenEvents {
   ValueSpellings::Occurrences spellings;  // in the key and the value of the next event
 
  private:
-  enum class Keying : std::uint8_t { kUndecided, kNone, kPairs };
+  enum class Keying : std::uint8_t { undecided, none, pairs };
   struct Renamed {
     Value name;
     std::uint64_t times = 0;
@@ -130,7 +130,7 @@ class JepsenEvents {
   MicroOperations micro_{pool_};
   Function transfer_ = builder.function("transfer");
   std::map<std::string, Function, std::less<>> functions_;  // keyed by name in the file
-  Keying keying_ = Keying::kUndecided;
+  Keying keying_ = Keying::undecided;
   std::uint64_t decided_at_ = 0;  // line of the event that determined keying_
   ValueSpellings known_spellings_;
   std::optional<bool> has_processes_;

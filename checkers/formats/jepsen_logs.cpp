@@ -24,7 +24,7 @@ Value with_each(const ValueAccessor& accessor, Value list, const Change& change)
 }  // namespace
 
 Value JepsenEvents::log_name(Value key) const {
-  if (notation_ == Notation::kEdn || !key.is_string()) return key;
+  if (notation_ == Notation::edn || !key.is_string()) return key;
   const auto number = number_in<std::int64_t>(pool_.text_of(key));
   return number && std::to_string(*number) == pool_.text_of(key) ? Value::integer(*number) : key;
 }

@@ -30,7 +30,7 @@ void reject_if_truncated(const History& history, const std::optional<TrailingTok
   for (const Operation& operation : history.operations()) {
     compare(operation.input);
     compare(operation.output);
-    if (operation.function != Function::kTxn || !operation.output.is_list()) continue;
+    if (operation.function != Function::txn || !operation.output.is_list()) continue;
     for (const Value part : pool.elements_of(operation.output)) {
       const auto words = pool.elements_of(part);
       if (words.size() == 3 && words[1] == last->key) compare(words[2]);

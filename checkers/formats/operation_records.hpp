@@ -46,7 +46,7 @@ class OperationRecordBuilder {
   void add_event(EventType type, Time time = std::nullopt);
   void add_complete_operation();
 
-  JepsenEvents events_{Notation::kJson};
+  JepsenEvents events_{Notation::json};
   HistoryBuilder& builder_ = events_.builder;
   ParsedOperation operation_{builder_.values()};
   Value client_ = Value::integer(0);

@@ -31,9 +31,9 @@ std::string our_name_for(std::string_view written) {
 // Maps an HTTP status code to an outcome.
 Completion completion_by_status(std::int64_t status) {
   constexpr std::int64_t kTimeout = 408;
-  if (status >= 200 && status < 300) return Completion::kOk;
+  if (status >= 200 && status < 300) return Completion::ok;
   const bool is_refusal = status >= 400 && status < 500 && status != kTimeout;
-  return is_refusal ? Completion::kFail : Completion::kInfo;
+  return is_refusal ? Completion::fail : Completion::info;
 }
 
 // The word lists here and below are normalized as by normalized_name().
@@ -43,9 +43,9 @@ std::optional<Completion> completion_by_word(std::string_view word) {
   constexpr std::string_view kFail = " fail failed failure false refused rejected aborted ";
   constexpr std::string_view kInfo =
       " info unknown indeterminate indefinite maybe timeout timedout pending error crashed ";
-  if (is_one_of(kOk, word)) return Completion::kOk;
-  if (is_one_of(kFail, word)) return Completion::kFail;
-  return is_one_of(kInfo, word) ? std::optional(Completion::kInfo) : std::nullopt;
+  if (is_one_of(kOk, word)) return Completion::ok;
+  if (is_one_of(kFail, word)) return Completion::fail;
+  return is_one_of(kInfo, word) ? std::optional(Completion::info) : std::nullopt;
 }
 
 std::optional<Phase> phase_by_word(std::string_view word) {
@@ -54,8 +54,8 @@ std::optional<Phase> phase_by_word(std::string_view word) {
   constexpr std::string_view kReturns =
       " return returned response reply complete completed completion end ended finish finished "
       "received ";
-  if (is_one_of(kCalls, word)) return Phase::kCall;
-  return is_one_of(kReturns, word) ? std::optional(Phase::kReturn) : std::nullopt;
+  if (is_one_of(kCalls, word)) return Phase::call;
+  return is_one_of(kReturns, word) ? std::optional(Phase::return_) : std::nullopt;
 }
 
 }  // namespace
@@ -70,12 +70,12 @@ std::string ParsedOperation::normalized_text(Value value) const {
 }
 
 void ParsedOperation::set_field(FieldName name, Value value, TextPosition at, bool is_object) {
-  if (name.field_id == OperationField::kIgnored) return;
+  if (name.field_id == OperationField::ignored) return;
   const bool is_request =
-      name.field_id == OperationField::kFunction || name.field_id == OperationField::kInput;
-  if (is_object && is_request && set_nested_fields(value, FieldScope::kInput, at)) return;
-  if (is_object && name.field_id == OperationField::kOutput &&
-      set_nested_fields(value, FieldScope::kOutput, at))
+      name.field_id == OperationField::function || name.field_id == OperationField::input;
+  if (is_object && is_request && set_nested_fields(value, FieldScope::input, at)) return;
+  if (is_object && name.field_id == OperationField::output &&
+      set_nested_fields(value, FieldScope::output, at))
     return;
   if (!has(name.field_id)) mutable_field(name.field_id) = {true, value, at, name.unit};
 }
@@ -87,18 +87,18 @@ bool ParsedOperation::set_nested_fields(Value object, FieldScope side, TextPosit
   for (const Value entry : accessor_.parts(object)) {
     const auto pair = accessor_.parts(entry);
     FieldName name = field_named(accessor_.text(pair[0]), side);
-    if (name.field_id == OperationField::kIgnored && side == FieldScope::kInput &&
+    if (name.field_id == OperationField::ignored && side == FieldScope::input &&
         accessor_.parts(object).size() == 1) {
       if (!arguments_of(our_name_for(accessor_.text(pair[0])))) return false;
       set_request_fields(pair[0], pair[1], at);
       return true;
     }
     // Go's `ok` says whether a value was found, whereas Rust's `Ok` wraps the value.
-    if (side == FieldScope::kOutput && name.field_id == OperationField::kOutcome) {
-      name.field_id = is_one_of(" true false ", normalized_text(pair[1])) ? OperationField::kFound
-                                                                          : OperationField::kOutput;
+    if (side == FieldScope::output && name.field_id == OperationField::outcome) {
+      name.field_id = is_one_of(" true false ", normalized_text(pair[1])) ? OperationField::found
+                                                                          : OperationField::output;
     }
-    is_known = is_known || name.field_id != OperationField::kIgnored;
+    is_known = is_known || name.field_id != OperationField::ignored;
     set_field(name, pair[1], at);
   }
   return is_known;
@@ -109,14 +109,14 @@ bool ParsedOperation::set_nested_fields(Value object, FieldScope side, TextPosit
 void ParsedOperation::set_request_fields(Value name, Value arguments, TextPosition at) {
   const auto is_known = [&](Value part) {
     return accessor_.is_pair(part) &&
-           field_named(accessor_.text(accessor_.parts(part)[0]), FieldScope::kInput).field_id !=
-               OperationField::kIgnored;
+           field_named(accessor_.text(accessor_.parts(part)[0]), FieldScope::input).field_id !=
+               OperationField::ignored;
   };
   const auto parts = accessor_.parts(arguments);
-  set_field({OperationField::kFunction}, name, at);
+  set_field({OperationField::function}, name, at);
   if (parts.empty() || !std::ranges::all_of(parts, is_known) ||
-      !set_nested_fields(arguments, FieldScope::kInput, at)) {
-    set_field({parts.empty() ? OperationField::kInput : OperationField::kArguments}, arguments, at);
+      !set_nested_fields(arguments, FieldScope::input, at)) {
+    set_field({parts.empty() ? OperationField::input : OperationField::arguments}, arguments, at);
   }
 }
 
@@ -124,8 +124,8 @@ void ParsedOperation::interpret() {
   interpret_type();
   interpret_function();
   interpret_arguments();
-  has_keys_ = has_keys_ || has(OperationField::kKey);
-  if (phase != Phase::kReturn) interpret_input();
+  has_keys_ = has_keys_ || has(OperationField::key);
+  if (phase != Phase::return_) interpret_input();
   interpret_completion();
   interpret_output();
 }
@@ -134,32 +134,32 @@ void ParsedOperation::interpret() {
 // field may also hold the outcome, as in {"event":"ok"}.
 void ParsedOperation::interpret_type() {
   phase.reset();
-  for (const OperationField field_id : {OperationField::kPhase, OperationField::kType}) {
+  for (const OperationField field_id : {OperationField::phase, OperationField::type}) {
     const Field& type = field(field_id);
     if (!has(field_id)) continue;
     const std::string word = normalized_text(type.value);
     const bool ends = completion_by_word(word).has_value();
-    if (ends || !phase) phase = ends ? Phase::kReturn : phase_by_word(word);
+    if (ends || !phase) phase = ends ? Phase::return_ : phase_by_word(word);
     if (ends || !phase_by_word(word))
-      set_field({ends ? OperationField::kOutcome : OperationField::kFunction}, type.value,
+      set_field({ends ? OperationField::outcome : OperationField::function}, type.value,
                 type.position);
   }
   const bool has_end =
-      field(OperationField::kReturn).present || field(OperationField::kDuration).present;
-  if (has(OperationField::kCall) && has_end) phase.reset();
+      field(OperationField::return_).present || field(OperationField::duration).present;
+  if (has(OperationField::call) && has_end) phase.reset();
 }
 
 // Porcupine's key-value example, and recorders derived from it, identify functions by number.
 void ParsedOperation::interpret_function() {
   constexpr std::string_view kNumbered[] = {"read", "write", "append"};
-  const Field& field_id = field(OperationField::kFunction);
+  const Field& field_id = field(OperationField::function);
   const std::int64_t number = field_id.value.is_integer() ? field_id.value.as_integer() : -1;
   if (const std::string digits = number >= 0 ? std::to_string(number) : "";
       renamed_function(digits) != digits) {
     function = our_name_for(digits);
   } else if (number >= 0 && number < std::ssize(kNumbered)) {
     function = kNumbered[number];
-  } else if (field_id.value.is_string() || (phase == Phase::kReturn && field_id.value.is_nil())) {
+  } else if (field_id.value.is_string() || (phase == Phase::return_ && field_id.value.is_nil())) {
     function = our_name_for(accessor_.text(field_id.value));
   } else {
     field_id.position.refuse(R"(expected the operation's function, such as "op":"write")");
@@ -169,18 +169,18 @@ void ParsedOperation::interpret_function() {
 // Interprets positional arguments, such as ["x", 3] for a write or ["x"] for a read. The first is
 // the key unless another field gives it.
 void ParsedOperation::interpret_arguments() {
-  const Field& field_id = field(OperationField::kArguments);
+  const Field& field_id = field(OperationField::arguments);
   if (!field_id.present) return;
   auto arguments =
       field_id.value.is_list() ? accessor_.parts(field_id.value) : std::span(&field_id.value, 1);
   const std::size_t wanted = arguments_of(function).value_or(1);
-  if (!has(OperationField::kKey) && arguments.size() == wanted + 1 && !arguments[0].is_nil()) {
-    mutable_field(OperationField::kKey) = {true, arguments[0], field_id.position};
+  if (!has(OperationField::key) && arguments.size() == wanted + 1 && !arguments[0].is_nil()) {
+    mutable_field(OperationField::key) = {true, arguments[0], field_id.position};
     arguments = arguments.subspan(1);
   }
   const bool is_from_to = wanted == 2 && arguments.size() == 2;
-  if (is_from_to) set_field({OperationField::kExpected}, arguments[0], field_id.position);
-  set_field({OperationField::kInput},
+  if (is_from_to) set_field({OperationField::expected}, arguments[0], field_id.position);
+  set_field({OperationField::input},
             is_from_to || arguments.size() == 1 ? arguments.back() : field_id.value,
             field_id.position);
 }
@@ -188,42 +188,42 @@ void ParsedOperation::interpret_arguments() {
 void ParsedOperation::interpret_input() {
   const bool takes_no_arguments = arguments_of(function) == 0U;
   const Field& field_id =
-      field(field(OperationField::kInput).present || takes_no_arguments ? OperationField::kInput
-                                                                        : OperationField::kValue);
+      field(field(OperationField::input).present || takes_no_arguments ? OperationField::input
+                                                                        : OperationField::value);
   input = field_id.value;
-  if (function == "delete" && !has(OperationField::kKey) && has_keys_)
-    mutable_field(OperationField::kKey) = field_id;
-  if (function == "delete" && field_id.present && !has(OperationField::kKey)) function = "remove";
+  if (function == "delete" && !has(OperationField::key) && has_keys_)
+    mutable_field(OperationField::key) = field_id;
+  if (function == "delete" && field_id.present && !has(OperationField::key)) function = "remove";
   if (function == "delete" ||
-      (function == "remove" && has(OperationField::kKey) && !field_id.present)) {
+      (function == "remove" && has(OperationField::key) && !field_id.present)) {
     function = "write";
     input = Value::nil();
   } else if (takes_no_arguments) {
     // The input is the key or, beside a key, the element of a membership test or a number of
     // permits.
-    const bool is_key = !has(OperationField::kKey) && !input.is_list();
-    if (is_key) mutable_field(OperationField::kKey) = field_id;
+    const bool is_key = !has(OperationField::key) && !input.is_list();
+    if (is_key) mutable_field(OperationField::key) = field_id;
     const bool is_permits = input.is_integer() && is_one_of(" acquire release ", function);
     if (is_key || (function != "read" && !is_permits)) input = Value::nil();
   } else if (function == "write" && !field_id.present) {
     position.refuse("a write needs its input: the value written");
-  } else if (function == "cas" && field(OperationField::kExpected).present) {
-    input = accessor_.pool.list(std::array{field(OperationField::kExpected).value, input});
+  } else if (function == "cas" && field(OperationField::expected).present) {
+    input = accessor_.pool.list(std::array{field(OperationField::expected).value, input});
   } else if (function == "cas" && !accessor_.is_pair(input)) {
     field_id.position.refuse(R"(a cas needs its input [from, to], or an "expected" and a "new")");
   }
 }
 
 void ParsedOperation::interpret_completion() {
-  const Field& field_id = field(OperationField::kOutcome);
+  const Field& field_id = field(OperationField::outcome);
   const std::string word = normalized_text(
-      has(OperationField::kOutcome) ? field_id.value : field(OperationField::kError).value);
+      has(OperationField::outcome) ? field_id.value : field(OperationField::error).value);
   if (is_one_of(" notfound keynotfound errnokey nosuchkey keyerror missing errversion ", word)) {
     // For a read, this response means that the key is absent. Any other operation was rejected and
     // had no effect.
-    completion = function == "read" ? Completion::kOk : Completion::kFail;
-    mutable_field(OperationField::kFound) = {true, accessor_.pool.string("false"), position};
-  } else if (has(OperationField::kOutcome)) {
+    completion = function == "read" ? Completion::ok : Completion::fail;
+    mutable_field(OperationField::found) = {true, accessor_.pool.string("false"), position};
+  } else if (has(OperationField::outcome)) {
     completion = field_id.value.is_integer() ? completion_by_status(field_id.value.as_integer())
                                              : completion_by_word(word);
     if (!completion)
@@ -231,25 +231,25 @@ void ParsedOperation::interpret_completion() {
                                accessor_.pool.text(field_id.value));
   } else {
     const bool has_error =
-        has(OperationField::kError) && !word.empty() && !is_one_of(" false ok none 0 ", word);
-    completion = has_error || field_id.present ? std::optional(Completion::kInfo) : std::nullopt;
+        has(OperationField::error) && !word.empty() && !is_one_of(" false ok none 0 ", word);
+    completion = has_error || field_id.present ? std::optional(Completion::info) : std::nullopt;
   }
 }
 
 void ParsedOperation::interpret_output() {
   const auto arguments = arguments_of(function);
-  const bool is_status_value = arguments ? *arguments == 0 : phase == Phase::kReturn;
+  const bool is_status_value = arguments ? *arguments == 0 : phase == Phase::return_;
   output =
-      field(is_status_value && !field(OperationField::kOutput).present ? OperationField::kValue
-                                                                       : OperationField::kOutput)
+      field(is_status_value && !field(OperationField::output).present ? OperationField::value
+                                                                       : OperationField::output)
           .value;
   if (function == "txn" && output.is_nil()) output = input;
-  const bool is_absent = normalized_text(field(OperationField::kFound).value) == "false";
+  const bool is_absent = normalized_text(field(OperationField::found).value) == "false";
   const bool is_zero = function == "cas" && output == Value::integer(0);
   const bool is_denied = (is_absent || is_zero || normalized_text(output) == "false") &&
-                         completion != Completion::kInfo;
+                         completion != Completion::info;
   is_refused = is_denied && function == "cas";
-  if (is_denied && is_one_of(" cas acquire write ", function)) completion = Completion::kFail;
+  if (is_denied && is_one_of(" cas acquire write ", function)) completion = Completion::fail;
   if (function == "write" || function == "cas" || (function == "read" && is_absent))
     output = Value::nil();
   // The result is in a separate field, so it is not an echo of the input.

@@ -10,7 +10,7 @@
 namespace ordeal::checkers {
 
 // The half of an operation that a record describes, if calls and returns are recorded separately.
-enum class Phase : std::uint8_t { kCall, kReturn };
+enum class Phase : std::uint8_t { call, return_ };
 
 // Interprets one record of the `operations` format, whose field names are chosen by the program
 // that recorded it. docs/reference/operations.md describes how the fields are interpreted.
@@ -60,7 +60,7 @@ class ParsedOperation {
   void interpret_output();
 
   ValueAccessor accessor_;
-  std::array<Field, static_cast<std::size_t>(OperationField::kIgnored)> fields_{};
+  std::array<Field, static_cast<std::size_t>(OperationField::ignored)> fields_{};
   bool has_keys_ = false;  // an operation with a key has been seen
 };
 

@@ -26,12 +26,12 @@ class PlainEventParser {
       Token& token = event.members[event.member_count++];
       if (!take_name(token.name) || (seen >> token.name & 1) != 0) return false;
       seen |= 1U << token.name;
-      const bool is_pair = *at_ == '[' && token.name == PlainEvent::kValue;
+      const bool is_pair = *at_ == '[' && token.name == PlainEvent::Name::value;
       if (!(is_pair ? take_pair(token, event) : take_scalar(token))) return false;
-      const bool needs_word = token.name == PlainEvent::kType || token.name == PlainEvent::kF;
-      if (needs_word && token.kind != (kIsJson ? Kind::kString : Kind::kKeyword)) return false;
+      const bool needs_word = token.name == PlainEvent::Name::type || token.name == PlainEvent::Name::f;
+      if (needs_word && token.kind != (kIsJson ? Kind::string : Kind::keyword)) return false;
       if (take('}')) {
-        constexpr unsigned kRequired = 1U << PlainEvent::kType | 1U << PlainEvent::kF;
+        constexpr unsigned kRequired = 1U << PlainEvent::Name::type | 1U << PlainEvent::Name::f;
         event.size = offset();
         return (seen & kRequired) == kRequired &&
                at_ - begin_ < std::ptrdiff_t{PlainEvent::kBytesMax};
@@ -64,9 +64,9 @@ class PlainEventParser {
     const auto is = [&](const auto& word, PlainEvent::Name meaning) {
       return take(word) && (name = meaning, true);
     };
-    const bool is_known = is("type", kType) || is("time", kTime) || is("value", kValue) ||
-                          is("process", kProcess) || is("f", kF) || is("key", kKey) ||
-                          is("index", kIndex) || is("error", kError) || is("node", kNode);
+    const bool is_known = is("type", type) || is("time", time) || is("value", value) ||
+                          is("process", process) || is("f", f) || is("key", key) ||
+                          is("index", index) || is("error", error) || is("node", node);
     if constexpr (!kIsJson) return is_known && take(' ');
     return is_known && take("\":") && (take(' '), true);
   }
@@ -78,21 +78,21 @@ class PlainEventParser {
     if (is_digit(*next)) {
       const ShortNumber digits(next);
       if (!digits.is_simple) return false;
-      token.kind = Kind::kInteger;
+      token.kind = Kind::integer;
       token.number = digits.number;
       at_ = digits.end;
     } else if (*next == '"') {
       for (++next; *next != '"'; ++next) {
         if (static_cast<signed char>(*next) < ' ' || *next == '\\') return false;
       }
-      token.kind = Kind::kString;
+      token.kind = Kind::string;
       at_ = next + 1;
     } else if (!kIsJson && *next == ':' && next[1] >= 'a' && next[1] <= 'z') {
       for (++next; (*next >= 'a' && *next <= 'z') || *next == '-';) ++next;
-      token.kind = Kind::kKeyword;
+      token.kind = Kind::keyword;
       at_ = next;
     } else if (kIsJson ? take("null") : take("nil")) {
-      token.kind = Kind::kNil;
+      token.kind = Kind::nil;
     } else {
       return false;
     }
@@ -101,13 +101,13 @@ class PlainEventParser {
   }
 
   bool take_pair(Token& token, PlainEvent& event) {
-    token.kind = Kind::kPair;
+    token.kind = Kind::pair;
     token.begin = offset();
     auto& [first, second] = event.pair;
     if (!(take('[') && take_scalar(first) && take_separator() && take_scalar(second) && take(']')))
       return false;
     token.size = static_cast<std::uint16_t>(offset() - token.begin);
-    return first.kind != Kind::kKeyword && second.kind != Kind::kKeyword;
+    return first.kind != Kind::keyword && second.kind != Kind::keyword;
   }
 
   const char* begin_;
@@ -124,8 +124,8 @@ std::size_t line_start_from(std::string_view text, std::size_t at) {
 }  // namespace
 
 Value PlainEvent::interned(const Token& token, const char* event, ValuePool& pool) const {
-  if (token.kind == Kind::kString) return pool.string(token.word(event));
-  if (token.kind == Kind::kKeyword) return pool.string(token.source(event));
+  if (token.kind == Kind::string) return pool.string(token.word(event));
+  if (token.kind == Kind::keyword) return pool.string(token.source(event));
   return pool.list(std::array{value_of(pair[0], event, pool), value_of(pair[1], event, pool)});
 }
 

@@ -17,10 +17,10 @@ namespace ordeal::checkers {
 struct PlainEvent {
   static constexpr std::size_t kBytesMax = 512;
 
-  enum Name : std::uint8_t { kIndex, kTime, kProcess, kType, kF, kKey, kValue, kError, kNode };
+  enum Name : std::uint8_t { index, time, process, type, f, key, value, error, node };
   static constexpr std::size_t kNames = 9;
   // Only "value" can be a pair, and not of keywords.
-  enum class Kind : std::uint8_t { kNil, kInteger, kString, kKeyword, kPair };
+  enum class Kind : std::uint8_t { nil, integer, string, keyword, pair };
   struct Token {
     std::int64_t number;
     std::uint16_t begin;  // offset from the opening brace
@@ -31,7 +31,7 @@ struct PlainEvent {
     std::string_view source(const char* event) const { return {event + begin, size}; }
     // Returns a string without its quotes, or a keyword without its colon.
     std::string_view word(const char* event) const {
-      return {event + begin + 1, size - (kind == Kind::kString ? 2U : 1U)};
+      return {event + begin + 1, size - (kind == Kind::string ? 2U : 1U)};
     }
   };
 
@@ -44,8 +44,8 @@ struct PlainEvent {
   // Returns the value of a token, as the general parsers would. `event` points to the opening
   // brace.
   Value value_of(const Token& token, const char* event, ValuePool& pool) const {
-    if (token.kind == Kind::kInteger) return Value::integer(token.number);
-    if (token.kind == Kind::kNil) return Value::nil();
+    if (token.kind == Kind::integer) return Value::integer(token.number);
+    if (token.kind == Kind::nil) return Value::nil();
     return interned(token, event, pool);
   }
 

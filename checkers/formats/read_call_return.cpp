@@ -22,9 +22,9 @@ struct CalledObject {
   Function put, take;
 };
 constexpr CalledObject kCalledObjects[] = {
-    {"queue", " enq enqueue add push put ", " deq dequeue remove rem pop get ", Function::kEnqueue,
-     Function::kDequeue},
-    {"stack", " push add put ", " pop remove rem get ", Function::kPush, Function::kPop}};
+    {"queue", " enq enqueue add push put ", " deq dequeue remove rem pop get ", Function::enqueue,
+     Function::dequeue},
+    {"stack", " push add put ", " pop remove rem get ", Function::push, Function::pop}};
 
 class CallReturnReader {
  public:

@@ -35,7 +35,7 @@ std::int64_t number_of(std::string_view record, std::size_t index) {
 
 // Tracks the record sequence of a log under one layout, with or without timestamps.
 struct CobraLayout {
-  enum Fit : std::uint8_t { kFits, kCut, kWrongLetter, kWrongTransaction };
+  enum class Fit : std::uint8_t { fits, cut, wrong_letter, wrong_transaction };
 
   std::size_t size_of(char letter) const {
     if (letter == 'S' || letter == 'C' || letter == 'A') return has_times ? 17 : 9;
@@ -45,20 +45,20 @@ struct CobraLayout {
   // REQUIRES: `bytes` is not empty.
   Fit take(std::string_view bytes) {
     const char letter = bytes[0];
-    if (size_of(letter) == 0 || (letter == 'S') == is_open) return kWrongLetter;
-    if (bytes.size() < size_of(letter)) return kCut;
+    if (size_of(letter) == 0 || (letter == 'S') == is_open) return Fit::wrong_letter;
+    if (bytes.size() < size_of(letter)) return Fit::cut;
     const bool is_end = letter == 'C' || letter == 'A';
-    if (is_end && number_of(bytes, 0) != transaction) return kWrongTransaction;
+    if (is_end && number_of(bytes, 0) != transaction) return Fit::wrong_transaction;
     if (letter == 'S') transaction = number_of(bytes, 0);
     is_open = !is_end;
     end += size_of(letter);
-    return kFits;
+    return Fit::fits;
   }
   // Advances past all valid records. Returns true if nothing contradicts the layout.
   bool take_all(std::string_view beginning) {
-    Fit fit = kFits;
-    while (end < beginning.size() && fit == kFits) fit = take(beginning.substr(end));
-    return fit <= kCut;
+    Fit fit = Fit::fits;
+    while (end < beginning.size() && fit == Fit::fits) fit = take(beginning.substr(end));
+    return fit <= Fit::cut;
   }
 
   bool has_times = false;
@@ -86,8 +86,8 @@ class CobraLogs : public LogFiles {
     const Value session = transactions_.session_called(name);
     for (std::string_view record; !(record = bytes.ahead(kRecordMax)).empty() || layout_.is_open;) {
       const std::size_t start = layout_.end;
-      const CobraLayout::Fit fit = record.empty() ? CobraLayout::kCut : layout_.take(record);
-      if (fit != CobraLayout::kFits) refuse_record(record, fit);
+      const CobraLayout::Fit fit = record.empty() ? CobraLayout::Fit::cut : layout_.take(record);
+      if (fit != CobraLayout::Fit::fits) refuse_record(record, fit);
       add_record(record, start, session);
       bytes.skip(layout_.end - start);
     }
@@ -139,11 +139,11 @@ class CobraLogs : public LogFiles {
   [[noreturn]] void refuse_record(std::string_view record, CobraLayout::Fit fit) const {
     const std::string open =
         layout_.is_open ? "transaction " + hex(layout_.transaction) : "a transaction";
-    if (fit == CobraLayout::kCut) {
+    if (fit == CobraLayout::Fit::cut) {
       refuse_byte(layout_.end + record.size(),
                   {"the file ends inside ", open, ": it was cut off", layout_text()});
     }
-    if (fit == CobraLayout::kWrongTransaction) {
+    if (fit == CobraLayout::Fit::wrong_transaction) {
       refuse_byte(layout_.end, {"transaction ", hex(number_of(record, 0)), " ends inside ", open,
                                 layout_text()});
     }

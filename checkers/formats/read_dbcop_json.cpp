@@ -17,7 +17,7 @@ namespace {
 
 class DbcopJsonReader {
  public:
-  explicit DbcopJsonReader(ByteSource& bytes) : json_(&bytes, accessor_.pool, Notation::kJson) {}
+  explicit DbcopJsonReader(ByteSource& bytes) : json_(&bytes, accessor_.pool, Notation::json) {}
 
   HistoryFile read() {
     const TextPosition start = json_.position();

@@ -17,44 +17,44 @@ namespace {
 
 constexpr std::uint64_t kShortestOperationBytes = 64;  // two events
 
-// `kOtherTime` is a time field under a name used by other recorders, such as :timestamp, "ts" or
+// `other_time` is a time field under a name used by other recorders, such as :timestamp, "ts" or
 // "time_ms".
 enum class MemberKind : std::uint8_t {
-  kField,
-  kType,
-  kFunction,
-  kFinal,
-  kHistory,
-  kOtherTime,
-  kOther
+  field,
+  type,
+  function,
+  final,
+  history,
+  other_time,
+  other
 };
 
 struct EventMember {
   std::string_view name;
-  MemberKind kind = MemberKind::kOther;
+  MemberKind kind = MemberKind::other;
   Field JepsenEvent::*field = nullptr;
-  TimeUnit unit = TimeUnit::kUnspecified;
+  TimeUnit unit = TimeUnit::unspecified;
 };
 
 constexpr EventMember kEventMembers[] = {
-    {"type", MemberKind::kType},
-    {"f", MemberKind::kFunction},
-    {"value", MemberKind::kField, &JepsenEvent::value},
-    {"process", MemberKind::kField, &JepsenEvent::process},
-    {"time", MemberKind::kField, &JepsenEvent::time},
-    {"index", MemberKind::kField, &JepsenEvent::index},
-    {"key", MemberKind::kField, &JepsenEvent::key},
-    {"error", MemberKind::kField, &JepsenEvent::error},
-    {"rebalance-log", MemberKind::kField, &JepsenEvent::rebalance_log},
-    {"final?", MemberKind::kFinal},
-    {"history", MemberKind::kHistory}};
+    {"type", MemberKind::type},
+    {"f", MemberKind::function},
+    {"value", MemberKind::field, &JepsenEvent::value},
+    {"process", MemberKind::field, &JepsenEvent::process},
+    {"time", MemberKind::field, &JepsenEvent::time},
+    {"index", MemberKind::field, &JepsenEvent::index},
+    {"key", MemberKind::field, &JepsenEvent::key},
+    {"error", MemberKind::field, &JepsenEvent::error},
+    {"rebalance-log", MemberKind::field, &JepsenEvent::rebalance_log},
+    {"final?", MemberKind::final},
+    {"history", MemberKind::history}};
 
 class EdnReader {
  public:
   EdnReader(ByteSource& bytes, Notation notation)
       : events_(notation),
         scanner_(&bytes, accessor_.pool, notation),
-        plain_(notation == Notation::kJson),
+        plain_(notation == Notation::json),
         observer_(bytes.observer()) {
     events_.builder.reserve(bytes.size_hint() / kShortestOperationBytes);
   }
@@ -105,7 +105,7 @@ class EdnReader {
   // A plain event has no numbers other than integers, and no lists or keywords within lists.
   void record_strings(const Field& field, PlainEvent::Kind kind) {
     const auto spelling =
-        kind == PlainEvent::Kind::kKeyword ? ValueSpellings::kUnquoted : ValueSpellings::kQuoted;
+        kind == PlainEvent::Kind::keyword ? ValueSpellings::unquoted : ValueSpellings::quoted;
     for (const Value value :
          field.value.is_list() ? accessor_.parts(field.value) : std::span(&field.value, 1)) {
       if (value.is_string()) events_.spellings.push_back({value, spelling, field.position});
@@ -134,14 +134,14 @@ class EdnReader {
         (event.*field).present = true;
         (event.*field).value = plain->value_of(token, text.data(), accessor_.pool);
         (event.*field).position = position;
-        if (token.kind >= PlainEvent::Kind::kString && is_data(field))
+        if (token.kind >= PlainEvent::Kind::string && is_data(field))
           record_strings(event.*field, token.kind);
-      } else if (token.name == PlainEvent::kType) {
+      } else if (token.name == PlainEvent::Name::type) {
         const auto type = event_type_of(token.word(text.data()));
         if (!type) return false;
         event.type = *type;
         event.type_position = position;
-      } else if (token.name == PlainEvent::kF) {
+      } else if (token.name == PlainEvent::Name::f) {
         const std::string_view name = token.word(text.data());
         if (name.empty() || name[0] == ':') return false;
         auto& [known_name, function] = recent_functions_[name.size() % recent_functions_.size()];
@@ -182,7 +182,7 @@ class EdnReader {
     if (row != std::end(kEventMembers)) return usual.member = *row;
     const FieldName field_id = field_named(name);
     const MemberKind kind =
-        field_id.field_id == OperationField::kTime ? MemberKind::kOtherTime : MemberKind::kOther;
+        field_id.field_id == OperationField::time ? MemberKind::other_time : MemberKind::other;
     return usual.member = {{}, kind, nullptr, field_id.unit};
   }
 
@@ -193,24 +193,24 @@ class EdnReader {
     const auto once = [&](bool was_given) {
       if (was_given) position.refuse(":", member.name, " is given twice");
     };
-    if (member.kind == MemberKind::kField) {
+    if (member.kind == MemberKind::field) {
       once((event.*member.field).present);
       event.*member.field =
           is_data(member.field) ? scanner_.data_field(events_.spellings) : scanner_.field();
       if (member.field == &JepsenEvent::value) event.is_transaction = scanner_.is_transaction();
-    } else if (member.kind == MemberKind::kType) {
+    } else if (member.kind == MemberKind::type) {
       once(record.has_type);
       record.has_type = true;
       event.read_type(scanner_);
-    } else if (member.kind == MemberKind::kFunction) {
+    } else if (member.kind == MemberKind::function) {
       once(event.function.has_value());
       read_function(event);
-    } else if (member.kind == MemberKind::kFinal) {
+    } else if (member.kind == MemberKind::final) {
       event.is_final = accessor_.text(scanner_.value()) == "true";
-    } else if (member.kind == MemberKind::kOtherTime && !record.other_time.present) {
+    } else if (member.kind == MemberKind::other_time && !record.other_time.present) {
       record.other_time = scanner_.field();
       record.other_time.unit = member.unit;
-    } else if (member.kind == MemberKind::kHistory && is_first_ && !record.has_type &&
+    } else if (member.kind == MemberKind::history && is_first_ && !record.has_type &&
                (scanner_.skip_tags() == '[' || scanner_.peek() == '(')) {
       read_events();
       record.is_test = true;
@@ -243,10 +243,10 @@ class EdnReader {
 
 }  // namespace
 
-HistoryFile read_jepsen_edn(ByteSource& bytes) { return EdnReader(bytes, Notation::kEdn).read(); }
-HistoryFile read_jepsen_json(ByteSource& bytes) { return EdnReader(bytes, Notation::kJson).read(); }
+HistoryFile read_jepsen_edn(ByteSource& bytes) { return EdnReader(bytes, Notation::edn).read(); }
+HistoryFile read_jepsen_json(ByteSource& bytes) { return EdnReader(bytes, Notation::json).read(); }
 HistoryFile read_porcupine(ByteSource& bytes) {
-  return EdnReader(bytes, Notation::kEdn).read(true);
+  return EdnReader(bytes, Notation::edn).read(true);
 }
 
 }  // namespace ordeal::checkers

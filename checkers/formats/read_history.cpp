@@ -214,7 +214,7 @@ HistoryFile read_history(std::istream& input, std::string_view format, HistoryOb
   }
   file.format = name;
   if (file.history && !file.semantics.is_initial_specified &&
-      find_initial_values(*file.history, FirstReads::kNeverWritten) > 0) {
+      find_initial_values(*file.history, FirstReads::never_written) > 0) {
     file.semantics.initial_of_keys = &file.history->initial_values();
   }
   return file;

@@ -96,7 +96,7 @@ std::optional<TrailingToken> last_word_of(const JepsenEvent& event, std::string_
 HistoryFile read_jepsen_log(ByteSource& bytes) {
   LineScanner lines(bytes);
   JepsenEvents events;
-  EdnScanner scanner(nullptr, events.builder.values(), Notation::kEdn);
+  EdnScanner scanner(nullptr, events.builder.values(), Notation::edn);
   std::optional<bool> is_log;
   bool is_of_etcd = false;
   std::optional<TrailingToken> last_word;
@@ -105,7 +105,7 @@ HistoryFile read_jepsen_log(ByteSource& bytes) {
   // value differed, and a missing key reads as nil.
   const auto semantics = [&] {
     Semantics known = is_of_etcd ? Semantics() : events.semantics();
-    if (is_of_etcd) known.failed_cas = FailedCas::kValueDiffered;
+    if (is_of_etcd) known.failed_cas = FailedCas::value_differed;
     return known;
   };
   for (std::string text; lines.next_line();) {
@@ -127,7 +127,7 @@ HistoryFile read_jepsen_log(ByteSource& bytes) {
     // reject_if_truncated() needs all operations.
     if (last_word && events.builder.discards_operations()) lines.expect_newline();
     events.add(event);
-    if (observer != nullptr && !observer->after_event(events.builder, EventOrder::kFinal)) break;
+    if (observer != nullptr && !observer->after_event(events.builder, EventOrder::final)) break;
   }
   // Most lines of a log are skipped. If all were, the file is not a Jepsen log.
   if (!is_log) TextPosition{}.refuse("no line of the file is an operation of a history");

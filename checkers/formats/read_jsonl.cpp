@@ -49,7 +49,7 @@ class JsonlReader {
       if (lines_.at_end()) continue;
       if (empty_line) empty_line->refuse("an empty line between events");
       read_event();
-      if (observer != nullptr && !observer->after_event(builder_, EventOrder::kFinal)) {
+      if (observer != nullptr && !observer->after_event(builder_, EventOrder::final)) {
         promised_.reset();
         break;
       }
@@ -65,24 +65,24 @@ class JsonlReader {
   }
 
  private:
-  enum Name : std::uint8_t {
-    kIndex,
-    kTime,
-    kProcess,
-    kType,
-    kF,
-    kKey,
-    kValue,
-    kError,
-    kNode,
-    kFinal
+  enum class Name : std::uint8_t {
+    index,
+    time,
+    process,
+    type,
+    f,
+    key,
+    value,
+    error,
+    node,
+    final
   };
   static constexpr std::string_view kNames[] = {"index", "time",  "process", "type", "f",
                                                 "key",   "value", "error",   "node", "final"};
   static constexpr std::uint64_t kShortestEventBytes = 48;
 
   void read_header() {
-    enum : std::uint8_t { kFormat, kVersion, kPartial, kRealTime, kOperations };
+    constexpr std::size_t kFormat = 0, kVersion = 1, kPartial = 2, kRealTime = 3, kOperations = 4;
     constexpr std::string_view kOfHeader[] = {"format", "version", "partial", "real_time",
                                               "operations"};
     file_.header = lines_.text();
@@ -117,38 +117,45 @@ class JsonlReader {
                                      : std::min(*promised_, size_hint_ / kShortestEventBytes));
   }
 
+  static std::string_view name_of(Name name) { return kNames[static_cast<std::size_t>(name)]; }
+  const JsonLine::Member& member(Name name) const { return event_[static_cast<std::size_t>(name)]; }
+
+  template <class... Texts>
+  [[noreturn]] void refuse(Name name, const Texts&... texts) const {
+    event_.refuse(static_cast<std::size_t>(name), texts...);
+  }
   void refuse_unless_empty(Name name, const std::string& problem) const {
-    if (!problem.empty()) event_.refuse(name, problem);
+    if (!problem.empty()) refuse(name, problem);
   }
   void refuse_if(const std::optional<HistoryProblem>& problem) const {
     if (problem)
-      event_.refuse(static_cast<Name>(std::ranges::find(kNames, problem->member) - kNames),
+      refuse(static_cast<Name>(std::ranges::find(kNames, problem->member) - kNames),
                     problem->message);
   }
 
-  bool has(Name name) const { return !event_[name].text.empty(); }
+  bool has(Name name) const { return !member(name).text.empty(); }
   // Returns the value of a member, or nil if it is absent.
   Value value_of(Name name) const {
-    if (!event_[name].instead.empty())
-      event_.refuse(name, "\"", kNames[name], "\" cannot be ", event_[name].instead);
-    return event_[name].value;
+    if (!member(name).instead.empty())
+      refuse(name, "\"", name_of(name), "\" cannot be ", member(name).instead);
+    return member(name).value;
   }
   Value required(Name name) const {
-    if (!has(name)) event_.refuse(name, "the event has no \"", kNames[name], "\"");
+    if (!has(name)) refuse(name, "the event has no \"", name_of(name), "\"");
     return value_of(name);
   }
   std::int64_t integer_of(Name name) const {
     if (!required(name).is_integer())
-      event_.refuse(name, "\"", kNames[name], "\" must be an integer");
-    return event_[name].value.as_integer();
+      refuse(name, "\"", name_of(name), "\" must be an integer");
+    return member(name).value.as_integer();
   }
   // Returns a string member. It is already in the builder's pool, so interning it again does not
   // invalidate the view.
   std::string_view text_of(Name name) const {
-    const auto& [text, value, instead] = event_[name];
+    const auto& [text, value, instead] = member(name);
     if (value.is_string()) return pool_.text_of(value);
     if (value.is_nil() && instead.empty()) return {};
-    event_.refuse(name, "\"", kNames[name], "\" must be a string");
+    refuse(name, "\"", name_of(name), "\" must be a string");
   }
 
   void check_extra(const JsonLine::Extra& extra) const {
@@ -165,14 +172,14 @@ class JsonlReader {
   // independently of their contents.
   void skip_to(std::int64_t index) {
     const std::int64_t expected = builder_.next_event();
-    const std::string_view reported = event_[kIndex].text;
-    if (index < 0 || index >= kNever) event_.refuse(kIndex, "index ", reported, " is out of range");
+    const std::string_view reported = member(Name::index).text;
+    if (index < 0 || index >= kNever) refuse(Name::index, "index ", reported, " is out of range");
     if (index < expected) {
-      event_.refuse(kIndex, "index ", reported, " comes after index ", std::to_string(expected - 1),
+      refuse(Name::index, "index ", reported, " comes after index ", std::to_string(expected - 1),
                     ": the line is duplicated or out of order");
     }
     if (index > expected && !is_partial_) {
-      event_.refuse(kIndex, "index jumps to ", reported, ", ", std::to_string(expected),
+      refuse(Name::index, "index jumps to ", reported, ", ", std::to_string(expected),
                     " is missing (an excerpt needs \"partial\":true in its header)");
     }
     builder_.skip_to_event(static_cast<EventNumber>(index));
@@ -189,78 +196,78 @@ class JsonlReader {
   void read_event() {
     parse_line();
     for (const JsonLine::Extra& extra : event_.extras()) check_extra(extra);
-    if (!has(kIndex) && micro_.text(event_[kProcess].value) == "nemesis") {
-      for (const Name name : {kTime, kF, kValue}) required(name);
-      file_.faults.push_back({builder_.next_event(), integer_of(kTime),
-                              std::string(text_of(kValue)), text_of(kF) == "heal"});
+    if (!has(Name::index) && micro_.text(member(Name::process).value) == "nemesis") {
+      for (const Name name : {Name::time, Name::f, Name::value}) required(name);
+      file_.faults.push_back({builder_.next_event(), integer_of(Name::time),
+                              std::string(text_of(Name::value)), text_of(Name::f) == "heal"});
       return;
     }
-    const std::int64_t index = integer_of(kIndex);
-    const std::int64_t time_ns = integer_of(kTime);
+    const std::int64_t index = integer_of(Name::index);
+    const std::int64_t time_ns = integer_of(Name::time);
     skip_to(index);
-    for (const Name name : {kProcess, kType, kF}) required(name);
-    const Value process = value_of(kProcess);
+    for (const Name name : {Name::process, Name::type, Name::f}) required(name);
+    const Value process = value_of(Name::process);
     if (process.is_nil() || process.is_list())
-      event_.refuse(kProcess, "\"process\" must be an integer or a string");
-    if (!value_of(kF).is_string()) event_.refuse(kF, "\"f\" must be a string");
-    const auto type = event_type_of(text_of(kType));
+      refuse(Name::process, "\"process\" must be an integer or a string");
+    if (!value_of(Name::f).is_string()) refuse(Name::f, "\"f\" must be a string");
+    const auto type = event_type_of(text_of(Name::type));
     if (!type)
-      event_.refuse(kType, "type ", event_[kType].text,
+      refuse(Name::type, "type ", member(Name::type).text,
                     R"( is none of "invoke", "ok", "fail", "info")");
-    const Function function = builder_.function(renamed_function(text_of(kF)));
-    if (type == EventType::kInvoke)
-      return invoke({time_ns, process, function, value_of(kKey), value_of(kValue)});
+    const Function function = builder_.function(renamed_function(text_of(Name::f)));
+    if (type == EventType::invoke)
+      return invoke({time_ns, process, function, value_of(Name::key), value_of(Name::value)});
     complete({time_ns, process, static_cast<Completion>(*type)}, function);
   }
 
   void invoke(Invocation invocation) {
-    if (has(kError)) event_.refuse(kError, "an invoke has no \"error\"");
-    if (invocation.function == Function::kRead && !invocation.input.is_nil()) {
-      event_.refuse(kValue,
+    if (has(Name::error)) refuse(Name::error, "an invoke has no \"error\"");
+    if (invocation.function == Function::read && !invocation.input.is_nil()) {
+      refuse(Name::value,
                     "a read is invoked with value null; its result belongs in the ok event");
     }
-    if (invocation.function == Function::kWrite && !has(kValue))
-      event_.refuse(kValue, "a write needs its \"value\"");
-    if (invocation.function == Function::kCas) {
+    if (invocation.function == Function::write && !has(Name::value))
+      refuse(Name::value, "a write needs its \"value\"");
+    if (invocation.function == Function::cas) {
       const auto pair = micro_.parts(invocation.input);
-      if (pair.size() != 2) event_.refuse(kValue, "a cas needs \"value\":[from,to]");
+      if (pair.size() != 2) refuse(Name::value, "a cas needs \"value\":[from,to]");
       invocation.expected = pair[0];
       invocation.input = pair[1];
     }
-    invocation.served_by = text_of(kNode);
-    invocation.is_final = event_[kFinal].text == "true";
+    invocation.served_by = text_of(Name::node);
+    invocation.is_final = member(Name::final).text == "true";
     refuse_if(builder_.invoke(invocation));
   }
 
   void complete(CompletionEvent conclusion, Function function) {
-    const bool is_ok = conclusion.completion == Completion::kOk;
+    const bool is_ok = conclusion.completion == Completion::ok;
     if (const Operation* open = builder_.open_operation(conclusion.process)) {
-      refuse_unless_empty(kF, function_mismatch(builder_, *open, function));
-      if (has(kKey)) refuse_unless_empty(kKey, key_mismatch(builder_, *open, value_of(kKey)));
+      refuse_unless_empty(Name::f, function_mismatch(builder_, *open, function));
+      if (has(Name::key)) refuse_unless_empty(Name::key, key_mismatch(builder_, *open, value_of(Name::key)));
       conclusion.output = output_of(*open, is_ok);
     }
-    if (is_ok && !event_[kError].value.is_nil()) event_.refuse(kError, "an ok has no \"error\"");
-    conclusion.error = text_of(kError);
-    conclusion.served_by = text_of(kNode);
+    if (is_ok && !member(Name::error).value.is_nil()) refuse(Name::error, "an ok has no \"error\"");
+    conclusion.error = text_of(Name::error);
+    conclusion.served_by = text_of(Name::node);
     refuse_if(builder_.complete(conclusion));
   }
 
   // Returns the operation's output. A completion may echo the input, as Jepsen's clients do.
   Value output_of(const Operation& open, bool is_ok) {
-    const Value value = value_of(kValue);
-    if (open.function == Function::kWrite || open.function == Function::kCas) {
-      refuse_unless_empty(kValue, echo_mismatch(builder_, open, value));
+    const Value value = value_of(Name::value);
+    if (open.function == Function::write || open.function == Function::cas) {
+      refuse_unless_empty(Name::value, echo_mismatch(builder_, open, value));
       return Value::nil();
     }
-    if (is_ok && open.function == Function::kRead && !has(kValue)) {
-      event_.refuse(kValue, "an ok read needs its \"value\" (null when it read nothing)");
+    if (is_ok && open.function == Function::read && !has(Name::value)) {
+      refuse(Name::value, "an ok read needs its \"value\" (null when it read nothing)");
     }
     if (is_ok || micro_.are_same_kafka_operations(open.input, value)) return value;
     const bool is_same_transaction =
-        open.function == Function::kTxn && micro_.are_same(open.input, value);
+        open.function == Function::txn && micro_.are_same(open.input, value);
     if (value.is_nil() || is_same_transaction || pool_.is_same(value, open.input))
       return Value::nil();
-    event_.refuse(kValue, "a ", builder_.function_name(open.function),
+    refuse(Name::value, "a ", builder_.function_name(open.function),
                   " that is not ok returns no value");
   }
 

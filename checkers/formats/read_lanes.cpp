@@ -48,7 +48,7 @@ class LanesReader {
     for (const Event& event : events_) build(event);
     HistoryFile file = file_of(builder_.finish());
     file.semantics.initial = Value::integer(0);
-    file.semantics.sessions = Sessions::kBindCausalAndSessions;
+    file.semantics.sessions = Sessions::bind_causal_and_sessions;
     return file;
   }
 
@@ -112,11 +112,11 @@ class LanesReader {
     if (event.is_end) {
       builder_.complete({.process = process, .output = are_transactions_ ? event.steps : step[2]});
     } else if (are_transactions_) {
-      builder_.invoke({0, process, Function::kTxn, {}, micro_.filled_in(event.steps, true)});
+      builder_.invoke({0, process, Function::txn, {}, micro_.filled_in(event.steps, true)});
     } else if (step[0] == micro_.read) {
-      builder_.invoke({0, process, Function::kRead, step[1]});
+      builder_.invoke({0, process, Function::read, step[1]});
     } else {
-      builder_.invoke({0, process, Function::kWrite, step[1], step[2]});
+      builder_.invoke({0, process, Function::write, step[1], step[2]});
     }
   }
 

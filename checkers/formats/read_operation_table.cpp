@@ -42,9 +42,9 @@ struct TableHeader {
     if (const std::size_t at = line.find_first_of(",;\t"); at != line.npos) separator = line[at];
     for (const Cell& cell : cells_of(line, separator)) {
       const OperationField field_id = columns.emplace_back(field_named(cell.text)).field_id;
-      has_function_column = has_function_column || field_id == OperationField::kFunction ||
-                            field_id == OperationField::kType;
-      if (field_id != OperationField::kIgnored) ++known;
+      has_function_column = has_function_column || field_id == OperationField::function ||
+                            field_id == OperationField::type;
+      if (field_id != OperationField::ignored) ++known;
     }
   }
 
@@ -82,7 +82,7 @@ bool looks_like_operation_table(std::string_view beginning) {
 std::optional<TrailingToken> read_operation_table(ByteSource& bytes,
                                                   OperationRecordBuilder& operations) {
   LineScanner line(bytes);
-  EdnScanner scanner(nullptr, operations.values(), Notation::kCell);
+  EdnScanner scanner(nullptr, operations.values(), Notation::cell);
   std::optional<TableHeader> header;
   std::optional<TrailingToken> last_word;
   while (line.next_line()) {
@@ -106,11 +106,11 @@ std::optional<TrailingToken> read_operation_table(ByteSource& bytes,
     }
     // The last cell of an unterminated line may be a truncated time or value.
     const OperationField last =
-        line.is_unterminated() ? header->columns.back().field_id : OperationField::kIgnored;
-    if (last == OperationField::kReturn || last == OperationField::kDuration)
+        line.is_unterminated() ? header->columns.back().field_id : OperationField::ignored;
+    if (last == OperationField::return_ || last == OperationField::duration)
       operations.allow_truncated_time();
-    if ((last == OperationField::kInput || last == OperationField::kOutput ||
-         last == OperationField::kValue) &&
+    if ((last == OperationField::input || last == OperationField::output ||
+         last == OperationField::value) &&
         !operation.field(last).value.is_list()) {
       last_word = {line.position(cells.back().start), Value::nil(), operation.field(last).value};
     }

@@ -20,9 +20,8 @@ bool holds_operations(std::string_view name) {
 }
 
 bool holds_data(OperationField field) {
-  using enum OperationField;
-  return field == kKey || field == kInput || field == kArguments || field == kExpected ||
-         field == kOutput || field == kValue;
+  return field == OperationField::key || field == OperationField::input || field == OperationField::arguments || field == OperationField::expected ||
+         field == OperationField::output || field == OperationField::value;
 }
 
 class OperationFiles : public LogFiles {
@@ -36,7 +35,7 @@ class OperationFiles : public LogFiles {
       last_word_ = read_operation_table(bytes, operations_);
       return;
     }
-    EdnScanner json(&bytes, accessor_.pool, Notation::kJson);
+    EdnScanner json(&bytes, accessor_.pool, Notation::json);
     read_objects(json);
     json.expect_end();
   }
@@ -71,11 +70,11 @@ class OperationFiles : public LogFiles {
       }
       const auto [known, is_new] = meanings_.try_emplace(name.value);
       if (is_new) known->second = field_named(accessor_.text(name.value));
-      const bool is_output = known->second.field_id == OperationField::kOutput;
+      const bool is_output = known->second.field_id == OperationField::output;
       const Field member = holds_data(known->second.field_id)
                                ? json.data_field(is_output ? outputs_ : inputs_)
                                : json.field();
-      if (known->second.field_id == OperationField::kInput &&
+      if (known->second.field_id == OperationField::input &&
           is_etcd_request(accessor_, member.value))
         request = member.value;
       if (is_output) response = member.value;
@@ -143,18 +142,18 @@ bool looks_like_operation_objects(std::string_view beginning) {
     const OperationField field_id = all.emplace_back(field_named(name).field_id);
     value.take_while([](char c) { return c == '"' || c == ':' || is_blank(c); });
     has_event_type |= name == "type" && event_type_of(value.take_until("\""));
-    has_other_words |= (field_id == OperationField::kClient && name != "process") ||
-                       (field_id == OperationField::kFunction && name != "f");
+    has_other_words |= (field_id == OperationField::client && name != "process") ||
+                       (field_id == OperationField::function && name != "f");
     has_value |= name == "value";
   }
   const auto has_field = [&](OperationField field_id) {
     return std::ranges::find(all, field_id) != all.end();
   };
-  if (has_field(OperationField::kCall) || has_field(OperationField::kReturn))
-    return has_field(OperationField::kFunction) || has_field(OperationField::kInput);
+  if (has_field(OperationField::call) || has_field(OperationField::return_))
+    return has_field(OperationField::function) || has_field(OperationField::input);
   const bool has_other_value =
-      (has_field(OperationField::kInput) || has_field(OperationField::kOutput)) && !has_value;
-  return has_field(OperationField::kFunction) &&
+      (has_field(OperationField::input) || has_field(OperationField::output)) && !has_value;
+  return has_field(OperationField::function) &&
          (!has_event_type || has_other_words || has_other_value);
 }
 

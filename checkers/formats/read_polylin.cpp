@@ -15,17 +15,17 @@
 namespace ordeal::checkers {
 namespace {
 
-constexpr OperationField kPolyLinOrder[] = {OperationField::kFunction, OperationField::kValue,
-                                            OperationField::kCall, OperationField::kReturn};
-constexpr OperationField kFptlinOrder[] = {OperationField::kClient, OperationField::kCall,
-                                           OperationField::kReturn, OperationField::kFunction,
-                                           OperationField::kValue};
+constexpr OperationField kPolyLinOrder[] = {OperationField::function, OperationField::value,
+                                            OperationField::call, OperationField::return_};
+constexpr OperationField kFptlinOrder[] = {OperationField::client, OperationField::call,
+                                           OperationField::return_, OperationField::function,
+                                           OperationField::value};
 
 Value read_polylin_word(LineScanner& line, OperationField field_id, ValuePool& pool) {
   const std::size_t start = line.at();
   const std::string_view word = line.take_until(" \t");
   const auto number = number_in<std::int64_t>(word);
-  if (field_id == OperationField::kFunction) {
+  if (field_id == OperationField::function) {
     if (word.empty() || number || !is_utf8(word))
       line.refuse_at(start, "expected a method, such as enq");
     return pool.string(word);
@@ -33,7 +33,7 @@ Value read_polylin_word(LineScanner& line, OperationField field_id, ValuePool& p
   if (!number)
     line.refuse_at(start,
                    "expected a whole number: an operation is a line `METHOD VALUE START END`");
-  return field_id == OperationField::kValue && number == -1 ? Value::nil()
+  return field_id == OperationField::value && number == -1 ? Value::nil()
                                                             : Value::integer(*number);
 }
 

@@ -37,7 +37,7 @@ std::vector<ScheduleEvent> read_schedule_events(LineScanner& line, const MicroOp
       if (open.emplace(name, events.size()).second) events.push_back({name});
       if (is_end) {
         events.push_back(
-            {name, events[open[name]].steps, kind == 'c' ? Completion::kOk : Completion::kFail});
+            {name, events[open[name]].steps, kind == 'c' ? Completion::ok : Completion::fail});
         open.erase(name);
         continue;
       }
@@ -68,12 +68,12 @@ HistoryFile read_schedule(ByteSource& bytes) {
   const MicroOperations micro(builder.values());
   for (const auto& [transaction, steps, end] : read_schedule_events(line, micro)) {
     const Value done = micro.pool.unindexed_list(steps);
-    if (!end) builder.invoke({0, transaction, Function::kTxn, {}, micro.filled_in(done, true)});
-    if (end) builder.complete({0, transaction, *end, end == Completion::kOk ? done : Value::nil()});
+    if (!end) builder.invoke({0, transaction, Function::txn, {}, micro.filled_in(done, true)});
+    if (end) builder.complete({0, transaction, *end, end == Completion::ok ? done : Value::nil()});
   }
   HistoryFile file = file_of(builder.finish());
   file.semantics.is_initial_specified = false;
-  file.semantics.sessions = Sessions::kBindCausalAndSessions;
+  file.semantics.sessions = Sessions::bind_causal_and_sessions;
   return file;
 }
 

@@ -54,32 +54,32 @@ class ViperLogs : public LogFiles {
     beginning.take_while([](char c) { return is_space(c) || c == '{'; });
     const Value session = transactions_.session_called(name);
     EdnScanner scanner(&bytes, accessor_.pool,
-                       beginning.peek() == '"' ? Notation::kJson : Notation::kEdn);
+                       beginning.peek() == '"' ? Notation::json : Notation::edn);
     while (!scanner.at_end()) {
       read_transaction(scanner);
-      steps_.push_back({Kind::kCommit, session, {}});
+      steps_.push_back({Kind::commit, session, {}});
     }
   }
 
   HistoryFile make_history() override {
     for (const Step& step : steps_) {
       const auto& [kind, key, value, found] = step;
-      if (kind == Kind::kCommit) transactions_.end(key);
-      if (kind == Kind::kWrite) transactions_.add(false, key, value);
-      if (kind == Kind::kFailedWrite) transactions_.add_failed_write(key, value);
-      if (kind == Kind::kRead) transactions_.add(true, key, value);
+      if (kind == Kind::commit) transactions_.end(key);
+      if (kind == Kind::write) transactions_.add(false, key, value);
+      if (kind == Kind::failed_write) transactions_.add_failed_write(key, value);
+      if (kind == Kind::read) transactions_.add(true, key, value);
       for (const Value missing : missing_in(step)) transactions_.add(true, missing, Value::nil());
     }
     HistoryFile file = transactions_.finish();
     file.semantics.is_initial_specified = false;
-    if (find_initial_values(*file.history, FirstReads::kAll) > 0) {
+    if (find_initial_values(*file.history, FirstReads::all) > 0) {
       file.semantics.initial_of_keys = &file.history->initial_values();
     }
     return file;
   }
 
  private:
-  enum class Kind : std::uint8_t { kRead, kWrite, kFailedWrite, kRange, kCommit };
+  enum class Kind : std::uint8_t { read, write, failed_write, range, commit };
   // For a range, `key` and `value` hold the first and last key, and the next `found` steps are its
   // rows. For a commit, `key` holds the session.
   struct Step {
@@ -146,9 +146,9 @@ class ViperLogs : public LogFiles {
   bool is_nil(Value value) const { return value.is_nil() || accessor_.word(value) == "nil"; }
 
   void add(Kind kind, Value key, Value value) {
-    if (kind == Kind::kRead && (value == Value::integer(0) || is_nil(value))) value = Value::nil();
+    if (kind == Kind::read && (value == Value::integer(0) || is_nil(value))) value = Value::nil();
     steps_.push_back({kind, key, value});
-    if (kind != Kind::kRead) written_keys_.insert(key);
+    if (kind != Kind::read) written_keys_.insert(key);
   }
 
   // add_steps() and add_range() return false if a part is malformed.
@@ -158,8 +158,8 @@ class ViperLogs : public LogFiles {
     if (!is_scalar(key) || value.is_list() || read.is_list()) return false;
     if (succeeded != "true" && succeeded != "false" && !outcome.is_nil()) return false;
     const bool only_reads = accessor_.word(name) == "r";
-    if (accessor_.word(name) != "w") add(Kind::kRead, key, only_reads ? value : read);
-    if (!only_reads) add(succeeded == "false" ? Kind::kFailedWrite : Kind::kWrite, key, value);
+    if (accessor_.word(name) != "w") add(Kind::read, key, only_reads ? value : read);
+    if (!only_reads) add(succeeded == "false" ? Kind::failed_write : Kind::write, key, value);
     return only_reads || is_scalar(value);
   }
 
@@ -169,14 +169,14 @@ class ViperLogs : public LogFiles {
     const Value last = is_nil(parts[2]) ? Value::integer(Limits::max()) : parts[2];
     if (!first.is_integer() || !last.is_integer() || !parts[3].is_list() || !parts[4].is_list())
       return false;
-    steps_.push_back({Kind::kRange, first, last,
+    steps_.push_back({Kind::range, first, last,
                       accessor_.parts(parts[3]).size() + accessor_.parts(parts[4]).size()});
     for (const Value rows : {parts[3], parts[4]}) {
       for (const Value row : accessor_.parts(rows)) {
         const Value key = accessor_.member(row, "id");
         const Value value = accessor_.member(row, "val");
         if (key < first || last < key || !is_scalar(value)) return false;
-        add(Kind::kRead, key, value);
+        add(Kind::read, key, value);
       }
     }
     return true;
@@ -186,7 +186,7 @@ class ViperLogs : public LogFiles {
   // did not return. Empty for other kinds of steps.
   // REQUIRES: `range` is an element of steps_.
   std::vector<Value> missing_in(const Step& range) const {
-    if (range.kind != Kind::kRange) return {};
+    if (range.kind != Kind::range) return {};
     ValueIndex found;
     for (const Step& row : std::span(&range + 1, range.found)) found.id_of(row.key);
     std::vector<Value> missing;

@@ -39,7 +39,7 @@ struct Field {
   bool present = false;
   Value value = {};
   TextPosition position = {};
-  TimeUnit unit = TimeUnit::kUnspecified;  // for a time whose field name gives a unit
+  TimeUnit unit = TimeUnit::unspecified;  // for a time whose field name gives a unit
 };
 
 // Returns a HistoryFile that holds `history` and `semantics`.

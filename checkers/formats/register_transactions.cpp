@@ -34,9 +34,9 @@ void RegisterTransactions::add_complete(Value session, bool commits, std::vector
   if (parts.empty()) return;
   const Value done = values().unindexed_list(parts);
   parts.clear();
-  builder_.invoke({.process = session, .function = Function::kTxn, .input = done});
+  builder_.invoke({.process = session, .function = Function::txn, .input = done});
   builder_.complete(
-      {0, session, commits ? Completion::kOk : Completion::kFail, commits ? done : Value::nil()});
+      {0, session, commits ? Completion::ok : Completion::fail, commits ? done : Value::nil()});
 }
 
 HistoryFile RegisterTransactions::finish(Value initial) {

@@ -12,7 +12,7 @@ namespace ordeal::checkers {
 // "1.5" or "true", so a history that has both is refused.
 class ValueSpellings {
  public:
-  enum Spelling : std::uint8_t { kUnquoted = 1, kQuoted = 2 };
+  enum Spelling : std::uint8_t { unquoted = 1, quoted = 2 };
   struct Occurrence {
     Value value;  // a string
     Spelling spelling;
@@ -26,7 +26,7 @@ class ValueSpellings {
   void record(Occurrences& occurrences, const ValuePool& pool) {
     for (const auto& [value, spelling, position] : occurrences) {
       if (value.pool_id() >= spellings_.size()) spellings_.resize(value.pool_id() + std::size_t{1});
-      if ((spellings_[value.pool_id()] |= spelling) != (kUnquoted | kQuoted)) continue;
+      if ((spellings_[value.pool_id()] |= spelling) != (unquoted | quoted)) continue;
       position.refuse(
           "the history has both the value ", pool.plain(value), " and the string ",
           pool.text(value),

@@ -13,13 +13,13 @@ inline constexpr std::uint32_t kNoNode = std::numeric_limits<std::uint32_t>::max
 
 // The kind of dependency that orders the source transaction of an edge before its target.
 enum class EdgeKind : std::uint8_t {
-  kWw,        // write dependency: the target overwrote the source's version
-  kWr,        // read dependency: the target read the source's version
-  kRw,        // anti-dependency: the target overwrote the version that the source read
-  kProcess,   // the source precedes the target in the same process
-  kRealtime,  // the source completed before the target was invoked
-  kGate,      // enters an auxiliary node on an anti-dependency path, to save edges
-  kChain,     // likewise on paths of other kinds; see with_shortcut_edges()
+  ww,        // write dependency: the target overwrote the source's version
+  wr,        // read dependency: the target read the source's version
+  rw,        // anti-dependency: the target overwrote the version that the source read
+  process,   // the source precedes the target in the same process
+  realtime,  // the source completed before the target was invoked
+  gate,      // enters an auxiliary node on an anti-dependency path, to save edges
+  chain,     // likewise on paths of other kinds; see with_shortcut_edges()
 };
 
 using EdgeKinds = std::uint8_t;  // a bit set of EdgeKind

@@ -51,7 +51,7 @@ std::vector<IncrementalClosure::Step> IncrementalClosure::find_path(NodeId from,
     for (const Link& link : links_[node]) {
       const NodeId next = link.out_edge.to();
       if (link.assumption >= end || !reaches(next, to)) continue;
-      const bool is_free = link.out_edge.kind() == EdgeKind::kGate;
+      const bool is_free = link.out_edge.kind() == EdgeKind::gate;
       const std::uint32_t there = cost + (link.assumption > 0 ? kCostOfTaken : is_free ? 0 : 1);
       if (there >= costs[next]) continue;
       costs[next] = there;

@@ -19,16 +19,16 @@ NodeId add_order_edges(const History& history, const std::vector<bool>& happened
       return !running.empty() && running.top().first < operation.invoke_event;
     };
     if (is_one_over()) {
-      if (instant != kNoNode) edges.push_back({instant, OutEdge(node_count, EdgeKind::kRealtime)});
+      if (instant != kNoNode) edges.push_back({instant, OutEdge(node_count, EdgeKind::realtime)});
       instant = node_count++;
     }
     for (; is_one_over(); running.pop()) {
-      edges.push_back({running.top().second, OutEdge(instant, EdgeKind::kRealtime)});
+      edges.push_back({running.top().second, OutEdge(instant, EdgeKind::realtime)});
     }
     OperationId& previous = latest[static_cast<std::size_t>(operation.process)];
-    if (previous != kNoNode) edges.push_back({previous, OutEdge(id, EdgeKind::kProcess)});
+    if (previous != kNoNode) edges.push_back({previous, OutEdge(id, EdgeKind::process)});
     previous = id;
-    if (instant != kNoNode) edges.push_back({instant, OutEdge(id, EdgeKind::kRealtime)});
+    if (instant != kNoNode) edges.push_back({instant, OutEdge(id, EdgeKind::realtime)});
     if (operation.is_ok() && history.has_real_time()) running.emplace(operation.complete_event, id);
   }
   return node_count;

@@ -7,8 +7,8 @@
 
 namespace ordeal::checkers {
 
-// Appends process-order edges (kProcess, from each operation to the next of its process) and
-// real-time edges (kRealtime) to `edges`. Operations not marked in `happened` get no edges. Returns
+// Appends process-order edges (`process`, from each operation to the next of its process) and
+// real-time edges (`realtime`) to `edges`. Operations not marked in `happened` get no edges. Returns
 // the total number of nodes.
 //
 // Real-time edges pass through a chain of auxiliary nodes that represent points in time and are

@@ -14,10 +14,10 @@ constexpr std::size_t kEdgeVisitsMax = 4'000'000;  // total for one shortest_cyc
 // Picks the kind to report among parallel edges: the first in EdgeKind order, except that
 // anti-dependencies come last.
 EdgeKind kind_between(const Digraph& graph, NodeId from, NodeId to, EdgeKinds kinds) {
-  EdgeKind best = EdgeKind::kRw;
+  EdgeKind best = EdgeKind::rw;
   for (const OutEdge out_edge : graph.from(from)) {
-    if (out_edge.to() != to || !out_edge.is_in(kinds) || out_edge.kind() == EdgeKind::kRw) continue;
-    if (best == EdgeKind::kRw || out_edge.kind() < best) best = out_edge.kind();
+    if (out_edge.to() != to || !out_edge.is_in(kinds) || out_edge.kind() == EdgeKind::rw) continue;
+    if (best == EdgeKind::rw || out_edge.kind() < best) best = out_edge.kind();
   }
   return best;
 }
@@ -27,7 +27,7 @@ EdgeKind kind_between(const Digraph& graph, NodeId from, NodeId to, EdgeKinds ki
 std::vector<PathStep> shortest_path(const Digraph& graph, NodeId start, NodeId end,
                                     const PathOptions& rules) {
   const EdgeKinds zero_cost_kinds =
-      rules.zero_cost_kinds | bit(EdgeKind::kGate) | bit(EdgeKind::kChain);
+      rules.zero_cost_kinds | bit(EdgeKind::gate) | bit(EdgeKind::chain);
   // `start` is not given a distance, so that a cycle can return to it.
   std::vector<std::uint32_t> distance(graph.size(), kNoNode);
   std::vector<NodeId> came_from(graph.size(), kNoNode);
@@ -96,9 +96,9 @@ std::vector<DependencyStep> to_dependency_steps(std::vector<PathStep> cycle,
   for (const PathStep& step : cycle) {
     if (is_operation(step.from)) from = original[step.from];
     // The gate edge between the two nodes of one operation is not a dependency step.
-    if (!is_operation(step.to) || step.kind == EdgeKind::kGate) continue;
+    if (!is_operation(step.to) || step.kind == EdgeKind::gate) continue;
     const auto kind = static_cast<Dependency>(step.kind);
-    const bool is_order = kind == Dependency::kProcess || kind == Dependency::kRealtime;
+    const bool is_order = kind == Dependency::process || kind == Dependency::realtime;
     if (is_order && !steps.empty() && steps.back().kind == kind) {
       steps.back().to = original[step.to];
     } else {

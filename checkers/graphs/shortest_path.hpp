@@ -17,14 +17,14 @@ namespace ordeal::checkers {
 struct PathStep {
   NodeId from = 0;
   NodeId to = 0;
-  EdgeKind kind = EdgeKind::kWw;
+  EdgeKind kind = EdgeKind::ww;
 };
 
 // Specifies which edges a path may use and what they cost.
 struct PathOptions {
   EdgeKinds kinds = kAllEdges;  // the edge kinds that a path may use
   // Edge kinds with zero cost. Edges into auxiliary nodes always have zero cost.
-  EdgeKinds zero_cost_kinds = bit(EdgeKind::kProcess) | bit(EdgeKind::kRealtime);
+  EdgeKinds zero_cost_kinds = bit(EdgeKind::process) | bit(EdgeKind::realtime);
 };
 
 // Returns a shortest path from `start` to `end` over the edges that `rules` allows, or an empty

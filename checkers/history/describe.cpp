@@ -31,11 +31,11 @@ std::string operation_text(const History& history, const Operation& operation) {
   std::string text(history.function_name(operation.function));
   const std::string key = history.key_text(operation.key);
   if (!key.empty()) text += ' ' + key;
-  if (operation.function == Function::kCas) {
+  if (operation.function == Function::cas) {
     text += ' ' + history.value_text(operation.expected) + " -> ";
     return text + history.value_text(operation.input);
   }
-  if (operation.function == Function::kWrite)
+  if (operation.function == Function::write)
     return text + " = " + history.value_text(operation.input);
   if (!operation.input.is_nil()) text += ' ' + history.value_text(operation.input);
   return text;
@@ -59,7 +59,7 @@ std::string transaction_text(const History& history, const Operation& operation)
 
 std::string subject_text(const History& history, const Operation& operation) {
   const std::string process = history.process_text(operation.process);
-  if (operation.function != Function::kRead) {
+  if (operation.function != Function::read) {
     return operation_text(history, operation) + " by " + process;
   }
   const std::string key = history.key_text(operation.key);
@@ -69,7 +69,7 @@ std::string subject_text(const History& history, const Operation& operation) {
 std::string result_text(const History& history, const Operation& operation) {
   if (operation.is_fail()) return "failed";
   if (operation.is_info()) return "unknown";
-  const bool returns_value = operation.function == Function::kRead || !operation.output.is_nil();
+  const bool returns_value = operation.function == Function::read || !operation.output.is_nil();
   return returns_value ? "-> " + history.value_text(operation.output) : "ok";
 }
 

@@ -33,7 +33,7 @@ void add_evidence(const OutcomeCounts& counts, const History& history, Report& r
     report.evidence.emplace_back(name + " ok", count[0]);
     report.evidence.emplace_back(name + " fail", count[1]);
     report.evidence.emplace_back(name + " info", count[2]);
-    const bool is_informative = refusals_are_evidence && function == Function::kCas && count[1] > 0;
+    const bool is_informative = refusals_are_evidence && function == Function::cas && count[1] > 0;
     if (count[0] > 0 || is_informative || is_empty) continue;
     report.warnings.push_back({std::string(kTooLittleEvidence),
                                "0 of " + std::to_string(count[1] + count[2]) + ' ' + name +

@@ -12,49 +12,49 @@ struct FieldNamesSpec {
 };
 
 constexpr FieldNamesSpec kNames[] = {
-    {OperationField::kClient,
+    {OperationField::client,
      " client clientid process processid proc thread threadid tid worker workerid session "
      "sessionid actor goroutine user userid username connection conn connid "},
-    {OperationField::kCall,
+    {OperationField::call,
      " call called start started begin began invoke invoked invocation inv tstart tcall tinv "},
-    {OperationField::kReturn,
+    {OperationField::return_,
      " return returned end ended complete completed completion finish finished stop stopped tend "
      "treturn tres "},
-    {OperationField::kDuration, " duration latency elapsed took "},
-    {OperationField::kFunction,
+    {OperationField::duration, " duration latency elapsed took "},
+    {OperationField::function,
      " operation op f fn func function method action command cmd optype operationtype "},
-    {OperationField::kType, " type kind "},
-    {OperationField::kPhase, " event phase stage "},
-    {OperationField::kTime, " time ts timestamp at t "},
-    {OperationField::kKey, " key k register "},
-    {OperationField::kInput,
+    {OperationField::type, " type kind "},
+    {OperationField::phase, " event phase stage "},
+    {OperationField::time, " time ts timestamp at t "},
+    {OperationField::key, " key k register "},
+    {OperationField::input,
      " input in argument arg written new newvalue desired update to request req "},
-    {OperationField::kArguments, " arguments args params parameters "},
-    {OperationField::kExpected, " expected expect old oldvalue from compare "},
-    {OperationField::kOutput,
+    {OperationField::arguments, " arguments args params parameters "},
+    {OperationField::expected, " expected expect old oldvalue from compare "},
+    {OperationField::output,
      " output out result res response resp reply answer ret returnvalue returnedvalue "},
-    {OperationField::kValue, " value val v "},
-    {OperationField::kFound, " found exists "},
-    {OperationField::kOutcome, " outcome status ok success succeeded committed "},
-    {OperationField::kError, " error err exception "}};
+    {OperationField::value, " value val v "},
+    {OperationField::found, " found exists "},
+    {OperationField::outcome, " outcome status ok success succeeded committed "},
+    {OperationField::error, " error err exception "}};
 
 // Splits off a unit suffix, as in start_ms, StartNs or end_us.
 std::pair<std::string_view, TimeUnit> without_unit(std::string_view name) {
   constexpr std::pair<std::string_view, TimeUnit> kUnits[] = {
-      {"nanoseconds", TimeUnit::kNanoseconds},
-      {"nanos", TimeUnit::kNanoseconds},
-      {"ns", TimeUnit::kNanoseconds},
-      {"micros", TimeUnit::kMicroseconds},
-      {"us", TimeUnit::kMicroseconds},
-      {"millis", TimeUnit::kMilliseconds},
-      {"ms", TimeUnit::kMilliseconds},
-      {"seconds", TimeUnit::kSeconds},
-      {"sec", TimeUnit::kSeconds},
-      {"s", TimeUnit::kSeconds}};
+      {"nanoseconds", TimeUnit::nanoseconds},
+      {"nanos", TimeUnit::nanoseconds},
+      {"ns", TimeUnit::nanoseconds},
+      {"micros", TimeUnit::microseconds},
+      {"us", TimeUnit::microseconds},
+      {"millis", TimeUnit::milliseconds},
+      {"ms", TimeUnit::milliseconds},
+      {"seconds", TimeUnit::seconds},
+      {"sec", TimeUnit::seconds},
+      {"s", TimeUnit::seconds}};
   for (const auto& [ending, unit] : kUnits) {
     if (name.ends_with(ending)) return {name.substr(0, name.size() - ending.size()), unit};
   }
-  return {name, TimeUnit::kUnspecified};
+  return {name, TimeUnit::unspecified};
 }
 
 // Strips a time suffix, as in started_at, start_time or start_ts.
@@ -68,12 +68,12 @@ std::string_view without_time(std::string_view name) {
 OperationField field_with_normalized_name(std::string_view name) {
   const auto row = std::ranges::find_if(
       kNames, [&](const FieldNamesSpec& names) { return is_one_of(names.names, name); });
-  return row == std::end(kNames) ? OperationField::kIgnored : row->field_id;
+  return row == std::end(kNames) ? OperationField::ignored : row->field_id;
 }
 
 bool is_time(OperationField field_id) {
-  return field_id == OperationField::kCall || field_id == OperationField::kReturn ||
-         field_id == OperationField::kDuration || field_id == OperationField::kTime;
+  return field_id == OperationField::call || field_id == OperationField::return_ ||
+         field_id == OperationField::duration || field_id == OperationField::time;
 }
 
 }  // namespace
@@ -99,8 +99,8 @@ FieldName field_named(std::string_view name, FieldScope side) {
   const std::string plain = normalized_name(name);
   if (plain.empty()) return {};
   const OperationField field_id = field_with_normalized_name(plain);
-  if (side == FieldScope::kTopLevel) {
-    if (field_id != OperationField::kIgnored) return {field_id};
+  if (side == FieldScope::top_level) {
+    if (field_id != OperationField::ignored) return {field_id};
     const auto [rest, unit] = without_unit(plain);
     for (const std::string_view name_of_time : {rest, without_time(rest)}) {
       const OperationField time = field_with_normalized_name(name_of_time);
@@ -109,9 +109,9 @@ FieldName field_named(std::string_view name, FieldScope side) {
     return {};
   }
   // Fields nested in an input or output are never times or clients.
-  if (is_time(field_id) || field_id == OperationField::kClient) return {};
-  if (field_id == OperationField::kValue)
-    return {side == FieldScope::kInput ? OperationField::kInput : OperationField::kOutput};
+  if (is_time(field_id) || field_id == OperationField::client) return {};
+  if (field_id == OperationField::value)
+    return {side == FieldScope::input ? OperationField::input : OperationField::output};
   return {field_id};
 }
 

@@ -11,38 +11,38 @@ namespace ordeal::checkers {
 
 // The role of a field in a recorded operation, as inferred from the field's name.
 enum class OperationField : std::uint8_t {
-  kClient,
-  kCall,
-  kReturn,
-  kDuration,
-  kFunction,
-  kKey,
-  kInput,
-  kArguments,  // positional: key, value
-  kExpected,   // the expected value of a cas
-  kOutput,
-  kValue,    // the value written or read
-  kFound,    // whether a read found a value
-  kOutcome,  // ok, fail or info
-  kError,
-  kType,     // a function, an outcome or a phase
-  kPhase,    // whether the line is an invocation or a completion
-  kTime,     // time of an invocation or completion line
-  kIgnored,  // an ignored field
+  client,
+  call,
+  return_,
+  duration,
+  function,
+  key,
+  input,
+  arguments,  // positional: key, value
+  expected,   // the expected value of a cas
+  output,
+  value,    // the value written or read
+  found,    // whether a read found a value
+  outcome,  // ok, fail or info
+  error,
+  type,     // a function, an outcome or a phase
+  phase,    // whether the line is an invocation or a completion
+  time,     // time of an invocation or completion line
+  ignored,  // an ignored field
 };
 
 // The information that the name of a field conveys.
 struct FieldName {
-  OperationField field_id = OperationField::kIgnored;
-  TimeUnit unit = TimeUnit::kUnspecified;  // for a time, as in start_ms
+  OperationField field_id = OperationField::ignored;
+  TimeUnit unit = TimeUnit::unspecified;  // for a time, as in start_ms
 };
 
 // Where a field appears: at the top level of the record, or nested in its input or output.
-enum class FieldScope : std::uint8_t { kTopLevel, kInput, kOutput };
+enum class FieldScope : std::uint8_t { top_level, input, output };
 
 // Returns the role of the field called `name`. Ignores case and punctuation, so ClientId, client_id
 // and client-id are equivalent.
-FieldName field_named(std::string_view name, FieldScope side = FieldScope::kTopLevel);
+FieldName field_named(std::string_view name, FieldScope side = FieldScope::top_level);
 
 // Returns the letters and digits of `name` in lower case.
 std::string normalized_name(std::string_view name);

@@ -12,11 +12,11 @@ namespace {
 constexpr std::uint64_t kSmallIntegers = 64;  // always looked up without hashing
 
 bool are_transactions(std::span<const Operation> operations) {
-  const auto is_one = [](const Operation& each) { return each.function == Function::kTxn; };
+  const auto is_one = [](const Operation& each) { return each.function == Function::txn; };
   return !operations.empty() && std::ranges::all_of(operations, is_one);
 }
 
-constexpr std::array<std::string_view, static_cast<std::size_t>(Function::kOther)> kFunctionNames =
+constexpr std::array<std::string_view, static_cast<std::size_t>(Function::other)> kFunctionNames =
     {"read", "write", "cas",     "append",  "add",       "remove",    "enqueue",       "dequeue",
      "push", "pop",   "acquire", "release", "increment", "decrement", "fetch-and-add", "txn"};
 
@@ -24,7 +24,7 @@ constexpr std::array<std::string_view, static_cast<std::size_t>(Function::kOther
 // further functions map to kOneTooMany and are rejected.
 constexpr std::size_t kOthersMax = 1024;
 constexpr auto kOneTooMany =
-    static_cast<Function>(static_cast<std::size_t>(Function::kOther) + kOthersMax);
+    static_cast<Function>(static_cast<std::size_t>(Function::other) + kOthersMax);
 
 constexpr std::uint64_t kReserveMax = std::uint64_t{1} << 24;
 
@@ -34,8 +34,8 @@ std::string name_of_process(const ValuePool& values, Value process) {
 }
 
 std::string_view name_of_function(const std::vector<std::string>& others, Function function) {
-  if (function < Function::kOther) return known_function_name(function);
-  return others[static_cast<std::size_t>(function) - static_cast<std::size_t>(Function::kOther)];
+  if (function < Function::other) return known_function_name(function);
+  return others[static_cast<std::size_t>(function) - static_cast<std::size_t>(Function::other)];
 }
 
 // Explains why a process cannot invoke an operation while `before` is pending or indeterminate.
@@ -59,11 +59,11 @@ std::string_view known_function_name(Function function) {
 
 std::string_view completion_name(Completion completion) {
   switch (completion) {
-    case Completion::kOk:
+    case Completion::ok:
       return "ok";
-    case Completion::kFail:
+    case Completion::fail:
       return "fail";
-    case Completion::kInfo:
+    case Completion::info:
       break;
   }
   return "info";
@@ -102,7 +102,7 @@ std::string_view History::function_name(Function function) const {
 }
 
 std::string_view History::text(TextId id) const {
-  if (id == TextId::kNone) return {};
+  if (id == TextId::none) return {};
   return names_->values.text_of_id(static_cast<std::uint32_t>(id));
 }
 
@@ -154,9 +154,9 @@ History History::with_nil_as(Value value, bool in_reads) const {
   History copy = *this;
   for (Operation& operation : copy.operations_) {
     const Function function = operation.function;
-    if (in_reads && function == Function::kRead && operation.is_ok()) replace(operation.output);
-    if (function == Function::kWrite || function == Function::kCas) replace(operation.input);
-    if (function == Function::kCas) replace(operation.expected);
+    if (in_reads && function == Function::read && operation.is_ok()) replace(operation.output);
+    if (function == Function::write || function == Function::cas) replace(operation.input);
+    if (function == Function::cas) replace(operation.expected);
   }
   return copy;
 }
@@ -235,7 +235,7 @@ void HistoryBuilder::split_key_value_pairs(bool (*is_complete)(Function)) {
   };
   for (Operation& operation : history_.operations_) {
     if (is_complete(operation.function)) continue;
-    const bool is_cas = operation.function == Function::kCas;
+    const bool is_cas = operation.function == Function::cas;
     const auto requested = pair_in(operation.input);
     if (requested.empty()) continue;
     const Value key = is_cas ? operation.expected : requested[0];
@@ -254,11 +254,11 @@ std::optional<HistoryProblem> HistoryBuilder::invoke(const Invocation& invocatio
                                    " distinct functions unknown to any model"};
   }
   Client& client = client_of(invocation.process);
-  if (client.stage != Stage::kIdle) {
+  if (client.stage != Stage::idle) {
     return not_idle(process_text(invocation.process), history_.operations_[*client.latest],
-                    client.stage == Stage::kBusy);
+                    client.stage == Stage::busy);
   }
-  client.stage = Stage::kBusy;
+  client.stage = Stage::busy;
   if (!discards_operations_ || !client.latest) {
     client.latest = static_cast<OperationId>(history_.operations_.size());
     history_.operations_.emplace_back();
@@ -287,7 +287,7 @@ std::optional<HistoryProblem> HistoryBuilder::invoke(const Invocation& invocatio
 std::optional<HistoryProblem> HistoryBuilder::complete(const CompletionEvent& conclusion) {
   if (auto problem = check_time(conclusion.time_ns)) return problem;
   Client& client = client_of(conclusion.process);
-  if (client.stage != Stage::kBusy) {
+  if (client.stage != Stage::busy) {
     std::string message = "process " + process_text(conclusion.process);
     if (client.latest) {
       const Operation& before = history_.operations_[*client.latest];
@@ -310,7 +310,7 @@ std::optional<HistoryProblem> HistoryBuilder::complete(const CompletionEvent& co
   if (!conclusion.served_by.empty()) {
     operation.served_by = TextId{names_->values.string(conclusion.served_by).pool_id()};
   }
-  client.stage = conclusion.completion == Completion::kInfo ? Stage::kRetired : Stage::kIdle;
+  client.stage = conclusion.completion == Completion::info ? Stage::retired : Stage::idle;
   latest_ns_ = conclusion.time_ns;
   history_.times_ = history_.times_ || latest_ns_ > 0;
   if (listener_) listener_(operation);
@@ -319,7 +319,7 @@ std::optional<HistoryProblem> HistoryBuilder::complete(const CompletionEvent& co
 
 const Operation* HistoryBuilder::open_operation(Value process) {
   const Client& client = client_of(process);
-  return client.stage == Stage::kBusy ? &history_.operations_[*client.latest] : nullptr;
+  return client.stage == Stage::busy ? &history_.operations_[*client.latest] : nullptr;
 }
 
 History HistoryBuilder::finish() {

@@ -150,7 +150,7 @@ struct HistoryProblem {
 struct Invocation {
   std::int64_t time_ns = 0;
   Value process = {};
-  Function function = Function::kRead;
+  Function function = Function::read;
   Value key = {};
   Value input = {};
   Value expected = {};
@@ -162,7 +162,7 @@ struct Invocation {
 struct CompletionEvent {
   std::int64_t time_ns = 0;
   Value process = {};
-  Completion completion = Completion::kOk;
+  Completion completion = Completion::ok;
   Value output = {};
   std::string_view error = {};
   std::string_view served_by = {};
@@ -253,7 +253,7 @@ class HistoryBuilder {
   // Returns the process's outstanding operation, or null if it has none.
   const Operation* open_operation(Value process);
   // Returns true if the process's last operation ended in info, so that it can issue no more.
-  bool is_retired(Value process) { return client_of(process).stage == Stage::kRetired; }
+  bool is_retired(Value process) { return client_of(process).stage == Stage::retired; }
   std::string process_text(Value process) const;
   Value key_of(const Operation& operation) const;
   std::size_t operation_count() const { return operation_count_; }
@@ -263,9 +263,9 @@ class HistoryBuilder {
 
  private:
   class NewOrder;
-  enum class Stage : std::uint8_t { kIdle, kBusy, kRetired };
+  enum class Stage : std::uint8_t { idle, busy, retired };
   struct Client {
-    Stage stage = Stage::kIdle;
+    Stage stage = Stage::idle;
     std::optional<OperationId> latest;
   };
 

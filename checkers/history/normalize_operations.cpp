@@ -33,9 +33,9 @@ constexpr std::pair<std::string_view, Words> kSpellings[] = {
 
 // Functions that by their name return the new total, even if it equals their input.
 constexpr std::pair<std::string_view, Function> kSums[] = {
-    {"addandget", Function::kIncrement},  // not kAdd: a set's add returns no total
-    {"incrementandget", Function::kIncrement},
-    {"decrementandget", Function::kDecrement}};
+    {"addandget", Function::increment},  // not `add`: a set's add returns no total
+    {"incrementandget", Function::increment},
+    {"decrementandget", Function::decrement}};
 
 // Names that identify a queue, and names that mean enqueue or dequeue only alongside those.
 constexpr Words kQueueTakes = " dequeue poll take receive recv consume pollfirst popleft ";
@@ -63,10 +63,10 @@ class OperationNormalizer {
   OperationNormalizer(std::span<Operation> operations, const ValuePool& pool,
                       const ValueIndex& keys, const std::vector<std::string>& others)
       : operations_(operations), pool_(pool), keys_(keys) {
-    names_.resize(static_cast<std::size_t>(Function::kOther) + others.size());
+    names_.resize(static_cast<std::size_t>(Function::other) + others.size());
     is_used_.resize(names_.size());
     for (std::size_t i = 0; i < names_.size(); ++i) {
-      const std::size_t known = static_cast<std::size_t>(Function::kOther);
+      const std::size_t known = static_cast<std::size_t>(Function::other);
       names_[i] = normalized_name(i < known ? known_function_name(static_cast<Function>(i))
                                             : std::string_view(others[i - known]));
     }
@@ -76,18 +76,18 @@ class OperationNormalizer {
   void settle() {
     call_sums();
     if (is_queue()) {
-      call(kQueuePuts, Function::kEnqueue);
-      call(kMayPut, Function::kEnqueue);
-      call(kQueueTakes, Function::kDequeue);
-      call(kMayTake, Function::kDequeue);
+      call(kQueuePuts, Function::enqueue);
+      call(kMayPut, Function::enqueue);
+      call(kQueueTakes, Function::dequeue);
+      call(kMayTake, Function::dequeue);
     } else if (is_set()) {
-      call(kSetAdds, Function::kAdd);
-      call(kSetRemoves, Function::kRemove);
-      call(kQueries, Function::kRead);
+      call(kSetAdds, Function::add);
+      call(kSetRemoves, Function::remove);
+      call(kQueries, Function::read);
     } else if (is_all_of(kDeletes, {kRegister, kPutsIfAbsent})) {
-      call(kDeletes, Function::kWrite);
+      call(kDeletes, Function::write);
     }
-    call(kPutsIfAbsent, Function::kCas);
+    call(kPutsIfAbsent, Function::cas);
     if (is_all_of(kSetAdds, {kSetRemoves, kQueries, " read "})) settle_membership_reads();
     const bool counts = is_counter();
     const std::vector<bool> echoes = functions_that_echo();
@@ -124,10 +124,10 @@ class OperationNormalizer {
       for (Operation& operation : operations_) {
         if (number(operation.function) != i) continue;
         operation.function = function;
-        if (function == Function::kWrite) operation.output = Value::nil();  // was a delete
-        if (function == Function::kCas && names_[i] == "setnx") {
+        if (function == Function::write) operation.output = Value::nil();  // was a delete
+        if (function == Function::cas && names_[i] == "setnx") {
           status_of_setnx(operation);
-        } else if (function == Function::kCas) {
+        } else if (function == Function::cas) {
           put_if_absent(operation);
         }
       }
@@ -169,7 +169,7 @@ class OperationNormalizer {
     const bool has_words = is_all_of(kQueries, {kSetAdds, kSetRemoves, " read "}) ||
                            is_all_of(kSetRemoves, {kSetAdds, " read "});
     return has_words && std::ranges::all_of(operations_, [](const Operation& operation) {
-             return operation.function == Function::kRead || !operation.input.is_nil();
+             return operation.function == Function::read || !operation.input.is_nil();
            });
   }
 
@@ -178,7 +178,7 @@ class OperationNormalizer {
   void settle_membership_reads() {
     std::optional<KeyId> only_key;  // the nil key, if no add or remove has another one
     for (const Operation& operation : operations_) {
-      if (operation.function == Function::kRead) continue;
+      if (operation.function == Function::read) continue;
       only_key = key_of(operation).is_nil() ? std::optional(operation.key) : std::nullopt;
       if (!only_key) break;
     }
@@ -187,7 +187,7 @@ class OperationNormalizer {
     bool returns_elements = false;
     bool zero_is_element = false;  // and not the answer "absent"
     for (Operation& read : operations_) {
-      if (read.function != Function::kRead || !read.input.is_nil()) continue;
+      if (read.function != Function::read || !read.input.is_nil()) continue;
       const Value element = read.expected.is_nil() && only_key ? key_of(read) : read.expected;
       if (element.is_nil() || element.is_list()) continue;
       tests.emplace_back(&read, element);
@@ -217,8 +217,8 @@ class OperationNormalizer {
   bool repeats_sums(const std::vector<std::pair<Operation*, Value>>& reads) const {
     std::set<Value> added = {Value::integer(0)};
     for (const Operation& operation : operations_) {
-      if (operation.function == Function::kRemove) return false;
-      if (operation.function == Function::kAdd) added.insert(operation.input);
+      if (operation.function == Function::remove) return false;
+      if (operation.function == Function::add) added.insert(operation.input);
     }
     bool has_sum = false;
     for (const auto& [read, argument] : reads) {
@@ -235,14 +235,14 @@ class OperationNormalizer {
 
   // Returns true if a function name implies a counter, or a read without input returned an integer.
   bool is_counter() const {
-    constexpr Function kCounts[] = {Function::kIncrement, Function::kDecrement,
-                                    Function::kFetchAdd};
+    constexpr Function kCounts[] = {Function::increment, Function::decrement,
+                                    Function::fetch_add};
     if (!sums_.empty()) return true;
     if (std::ranges::any_of(kCounts, [&](Function each) { return is_used_[number(each)]; })) {
       return true;
     }
     return std::ranges::any_of(operations_, [](const Operation& operation) {
-      return operation.function == Function::kRead && operation.input.is_nil() &&
+      return operation.function == Function::read && operation.input.is_nil() &&
              operation.output.is_integer();
     });
   }
@@ -251,7 +251,7 @@ class OperationNormalizer {
   // Always false for fetch-and-add, which returns the old value.
   std::vector<bool> functions_that_echo() const {
     std::vector<bool> echoes(names_.size(), true);
-    echoes[number(Function::kFetchAdd)] = false;
+    echoes[number(Function::fetch_add)] = false;
     for (std::size_t i = 0; i < operations_.size(); ++i) {
       const Operation& operation = operations_[i];
       if (!operation.is_ok() || operation.output.is_nil() || is_sum(i)) continue;
@@ -263,7 +263,7 @@ class OperationNormalizer {
   // Redis SETNX returns 1 on success and 0 on failure.
   static void status_of_setnx(Operation& operation) {
     if (operation.is_ok() && operation.output == Value::integer(0)) {
-      operation.completion = Completion::kFail;
+      operation.completion = Completion::fail;
     }
     operation.output = Value::nil();
   }
@@ -274,9 +274,9 @@ class OperationNormalizer {
     if (!operation.is_ok() || is_status_value(pool_, reported)) return;
     operation.output = Value::nil();
     if (reported.is_nil()) {  // clients disagree on whether nil means success
-      operation.completion = Completion::kInfo;
+      operation.completion = Completion::info;
     } else if (reported != operation.input) {
-      operation.function = Function::kRead;
+      operation.function = Function::read;
       operation.input = Value::nil();
       operation.output = reported;
     }
@@ -284,13 +284,13 @@ class OperationNormalizer {
 
   void settle_result(Operation& operation, bool counts, bool echoes) const {
     const Function function = operation.function;
-    const bool is_membership_test = function == Function::kRead && !operation.input.is_nil();
+    const bool is_membership_test = function == Function::read && !operation.input.is_nil();
     const bool changes_set =
-        !counts && (function == Function::kAdd || function == Function::kRemove);
-    const bool takes = function == Function::kDequeue || function == Function::kPop;
-    const bool reads = function == Function::kRead || function == Function::kTxn;
+        !counts && (function == Function::add || function == Function::remove);
+    const bool takes = function == Function::dequeue || function == Function::pop;
+    const bool reads = function == Function::read || function == Function::txn;
     if (!operation.is_ok() || operation.output.is_nil()) return;
-    if (!is_membership_test && (takes || reads || function >= Function::kOther)) return;
+    if (!is_membership_test && (takes || reads || function >= Function::other)) return;
     // An echoed input is not a status, even if it is `false`.
     const bool is_echo = !is_membership_test && operation.output == operation.input;
     const auto truth = is_echo ? std::nullopt : truth_of(pool_, operation.output);
@@ -299,7 +299,7 @@ class OperationNormalizer {
     } else if (!is_membership_test &&
                (echoes || (!is_echo && is_status_value(pool_, operation.output)))) {
       operation.output = Value::nil();
-      if (truth == false) operation.completion = Completion::kFail;
+      if (truth == false) operation.completion = Completion::fail;
     }
   }
 
@@ -329,10 +329,10 @@ bool is_status_value(const ValuePool& pool, Value value) {
 void normalize_operations(std::span<Operation> operations, const ValuePool& pool,
                           const ValueIndex& keys, const std::vector<std::string>& others) {
   const bool is_transactional =
-      !operations.empty() && operations.front().function == Function::kTxn;
+      !operations.empty() && operations.front().function == Function::txn;
   if (!is_transactional) OperationNormalizer(operations, pool, keys, others).settle();
   for (Operation& operation : operations) {
-    if (operation.function == Function::kRead) operation.expected = Value::nil();
+    if (operation.function == Function::read) operation.expected = Value::nil();
   }
 }
 

@@ -33,7 +33,7 @@ bool is_status_value(const ValuePool& pool, Value value);
 // - If a function only ever returned its own input, its results are dropped, unless its name says
 //   that it returns a value, as add-and-get and increment-and-get do.
 //
-// `others` holds the names of the functions numbered Function::kOther and above.
+// `others` holds the names of the functions numbered Function::other and above.
 void normalize_operations(std::span<Operation> operations, const ValuePool& pool,
                           const ValueIndex& keys, const std::vector<std::string>& others);
 

@@ -8,7 +8,7 @@
 namespace ordeal::checkers {
 
 void report_occurrence(const History& history, const Occurrence& occurrence, Report& report) {
-  report.verdict = Verdict::kInvalid;
+  report.verdict = Verdict::invalid;
   report.code = occurrence.code;
   report.title = title_of(occurrence.code);
   report.culprit = occurrence.operations.front();
@@ -27,7 +27,7 @@ std::vector<OperationId> ascending(std::vector<OperationId> ids) {
 
 std::string opening_text(const History& history, const Operation& operation) {
   std::string text = subject_text(history, operation);
-  if (operation.function == Function::kRead) text.front() = 'T';
+  if (operation.function == Function::read) text.front() = 'T';
   return text;
 }
 

@@ -189,15 +189,15 @@ void HistoryBuilder::set_latest_times(std::int64_t invoked_ns,
   latest.completed_ns = completed_ns.value_or(0);
   if (!completed_ns) {
     latest.complete_event = kNever;
-    latest.completion = Completion::kInfo;
-    clients_[static_cast<std::size_t>(latest.process)].stage = Stage::kRetired;
+    latest.completion = Completion::info;
+    clients_[static_cast<std::size_t>(latest.process)].stage = Stage::retired;
   }
   history_.times_ = history_.times_ || completed_ns.value_or(invoked_ns) > 0;
 }
 
 void HistoryBuilder::mark_indeterminate(std::span<const OperationId> ids) {
   for (const OperationId id : ids) {
-    history_.operations_[id].completion = Completion::kInfo;
+    history_.operations_[id].completion = Completion::info;
     history_.operations_[id].output = Value::nil();
   }
 }

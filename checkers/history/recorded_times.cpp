@@ -130,19 +130,19 @@ std::optional<std::int64_t> date_in(std::string_view text) {
 }  // namespace
 
 std::optional<std::int64_t> RecordedTimes::nanoseconds(Value value, TimeUnit unit) {
-  if (value.is_integer() && unit == TimeUnit::kUnspecified && !ns_per_unit_)
+  if (value.is_integer() && unit == TimeUnit::unspecified && !ns_per_unit_)
     return value.as_integer();
   const std::string_view text =
       value.is_string() ? builder_.values().text_of(value) : std::string_view();
   const auto full = value.is_integer() ? value.as_integer() : number_in<std::int64_t>(text);
-  const bool is_specified = unit != TimeUnit::kUnspecified;
+  const bool is_specified = unit != TimeUnit::unspecified;
   if (full) {
     const double scale = is_specified ? nanoseconds_in(unit) : ns_per_unit_.value_or(1);
     return scale == 1 ? full : rounded_down(static_cast<double>(*full) * scale);
   }
   const auto number = number_in<double>(text);
   if (!number) return date_in(text);
-  if (unit == TimeUnit::kSeconds) {
+  if (unit == TimeUnit::seconds) {
     if (const auto exact = exact_seconds(text)) return exact;
   }
   if (is_specified) return rounded_down(*number * nanoseconds_in(unit));

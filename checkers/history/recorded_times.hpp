@@ -10,11 +10,11 @@ namespace ordeal::checkers {
 
 // The unit of a time field, if its name gives one, as in start_ms.
 enum class TimeUnit : std::uint8_t {
-  kUnspecified,
-  kNanoseconds,
-  kMicroseconds,
-  kMilliseconds,
-  kSeconds
+  unspecified,
+  nanoseconds,
+  microseconds,
+  milliseconds,
+  seconds
 };
 
 // Converts the timestamps of a file to nanoseconds.
@@ -30,7 +30,7 @@ class RecordedTimes {
 
   // Converts `value` to nanoseconds. Returns nullopt if it is not a time or does not fit in 64
   // bits.
-  std::optional<std::int64_t> nanoseconds(Value value, TimeUnit unit = TimeUnit::kUnspecified);
+  std::optional<std::int64_t> nanoseconds(Value value, TimeUnit unit = TimeUnit::unspecified);
 
  private:
   HistoryBuilder& builder_;

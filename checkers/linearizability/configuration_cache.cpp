@@ -25,7 +25,7 @@ bool ConfigurationCache::covers(std::uint32_t entry, std::span<const std::uint64
 ConfigurationCache::Visit ConfigurationCache::visit(std::uint32_t rank, std::uint32_t state,
                                                     std::span<const std::uint64_t> live,
                                                     std::span<const std::uint64_t> used) {
-  if (bytes() + bytes_to_grow() >= bytes_max_ || count_ >= kNone - 1) return Visit::kFull;
+  if (bytes() + bytes_to_grow() >= bytes_max_ || count_ >= kNone - 1) return Visit::full;
   const std::uint64_t head = (std::uint64_t{rank} << 32) | state;
   std::uint64_t hash = mix64(head);
   for (const std::uint64_t word : live) hash = mix64(hash ^ word);
@@ -40,22 +40,22 @@ ConfigurationCache::Visit ConfigurationCache::visit(std::uint32_t rank, std::uin
     std::copy(live.begin(), live.end(), words + 1);
     if (used_words_ > 0) *newest_.add() = kNone;
   } else if (used_words_ == 0) {
-    return Visit::kSeen;
+    return Visit::seen;
   }
   ++count_;
-  if (used_words_ == 0) return Visit::kNew;
+  if (used_words_ == 0) return Visit::inserted;
   for (std::uint32_t entry = *newest_.row(key); entry != kNone; entry = *older_.row(entry)) {
     ++comparisons_;
     if (covers(entry, used)) {
       --count_;
-      return Visit::kSeen;
+      return Visit::seen;
     }
   }
   const auto entry = static_cast<std::uint32_t>(older_.size());
   *older_.add() = *newest_.row(key);
   *newest_.row(key) = entry;
   std::copy(used.begin(), used.end(), used_.add());
-  return Visit::kNew;
+  return Visit::inserted;
 }
 
 }  // namespace ordeal::checkers

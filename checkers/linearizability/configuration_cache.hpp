@@ -58,7 +58,7 @@ class Rows {
 // is reached at the same point on every platform.
 class ConfigurationCache {
  public:
-  enum class Visit : std::uint8_t { kNew, kSeen, kFull };
+  enum class Visit : std::uint8_t { inserted, seen, full };
 
   // `live` and `used` are the bit sets of the linearized overlapping and optional operations.
   // REQUIRES: the `live` and `used` spans passed to visit() always have these sizes.
@@ -68,7 +68,7 @@ class ConfigurationCache {
         keys_(1 + live_words),
         used_(used_words == 0 ? 1 : used_words) {}
 
-  // Inserts the configuration and returns kNew. Returns kSeen if it is a known dead end, or kFull
+  // Inserts the configuration and returns `inserted`. Returns `seen` if it is a known dead end, or `full`
   // if the memory limit is reached.
   Visit visit(std::uint32_t rank, std::uint32_t state, std::span<const std::uint64_t> live,
               std::span<const std::uint64_t> used);

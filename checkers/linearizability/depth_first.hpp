@@ -28,24 +28,24 @@ class SearchBudget {
               std::span<const std::uint64_t> used) {
     using Visit = ConfigurationCache::Visit;
     const bool has_capacity = cache_.bytes() + bytes < limits_.memory_max;
-    const Visit visit = has_capacity ? cache_.visit(rank, state, live, used) : Visit::kFull;
-    if (visit == Visit::kFull) exhausted_ = BudgetKind::kMemory;
-    return visit == Visit::kNew;
+    const Visit visit = has_capacity ? cache_.visit(rank, state, live, used) : Visit::full;
+    if (visit == Visit::full) exhausted_ = BudgetKind::memory;
+    return visit == Visit::inserted;
   }
 
   // Returns true once the step, memory or time budget has run out.
   bool is_exhausted() {
-    if (spent() > limits_.steps_max) exhausted_ = BudgetKind::kSteps;
-    if (stop_.is_over()) exhausted_ = BudgetKind::kTime;
-    return exhausted_ != BudgetKind::kNotExhausted;
+    if (spent() > limits_.steps_max) exhausted_ = BudgetKind::steps;
+    if (stop_.is_over()) exhausted_ = BudgetKind::time;
+    return exhausted_ != BudgetKind::not_exhausted;
   }
 
   // Returns the outcome of the search. A search that found no order is invalid, or unknown if a
   // budget ran out.
   SearchOutcome outcome(bool is_valid) const {
     const Verdict other =
-        exhausted_ == BudgetKind::kNotExhausted ? Verdict::kInvalid : Verdict::kUnknown;
-    return {.verdict = is_valid ? Verdict::kValid : other,
+        exhausted_ == BudgetKind::not_exhausted ? Verdict::invalid : Verdict::unknown;
+    return {.verdict = is_valid ? Verdict::valid : other,
             .exhausted = exhausted_,
             .steps = spent(),
             .configurations = cache_.size()};
@@ -57,7 +57,7 @@ class SearchBudget {
   SearchLimits limits_;
   ConfigurationCache cache_;
   StopPoll stop_;
-  BudgetKind exhausted_ = BudgetKind::kNotExhausted;
+  BudgetKind exhausted_ = BudgetKind::not_exhausted;
 };
 
 // Backtracking depth-first search, shared by all searches over object models. `SearchState`

@@ -12,13 +12,13 @@ namespace {
 using Naming = ObjectExplanation::Naming;
 
 std::string name_of(const History& history, const Operation& operation, Naming naming) {
-  if (naming == Naming::kFull) return subject_text(history, operation);
+  if (naming == Naming::full) return subject_text(history, operation);
   const std::string process = history.process_text(operation.process);
-  if (naming == Naming::kTransaction) {
+  if (naming == Naming::transaction) {
     return process + ": (" + transaction_text(history, operation) + ')';
   }
-  if (operation.function != Function::kRead) return operation_text(history, operation);
-  return naming == Naming::kOneRead ? "the read" : "the read by " + process;
+  if (operation.function != Function::read) return operation_text(history, operation);
+  return naming == Naming::one_read ? "the read" : "the read by " + process;
 }
 
 // Returns the quoted text starting at character `from`, eliding the middle if it is long.
@@ -56,7 +56,7 @@ std::string filled(const History& history, const ObjectReason& reason, std::stri
   std::string name = name_of(history, operation, naming);
   const bool begins_sentence = gap.data() == reason.form + 1;
   // capitalize "the read"
-  if (begins_sentence && operation.function == Function::kRead) name[0] = 'T';
+  if (begins_sentence && operation.function == Function::read) name[0] = 'T';
   return name;
 }
 
@@ -78,10 +78,10 @@ std::string list_of(const History& history, std::span<const OperationId> ids,
   for (const OperationId id : ids) {
     if (!text.empty()) text += ", ";
     const Operation& operation = history.operation(id);
-    const bool is_transaction = operation.function == Function::kTxn && operation.input.is_list();
+    const bool is_transaction = operation.function == Function::txn && operation.input.is_list();
     text += is_transaction ? '(' + transaction_text(history, operation) + ')'
                            : operation_text(history, operation);
-    if (operation.is_ok() && operation.function == Function::kRead) {
+    if (operation.is_ok() && operation.function == Function::read) {
       text += ' ' + result_text(history, operation);
     }
     if (names_processes) text += " by " + history.process_text(operation.process);
@@ -94,8 +94,8 @@ void explain_by_dead_end(const ObjectWitness& witness, Report& report) {
   const History& history = witness.history;
   const SearchTask& task = witness.task;
   const SearchOutcome outcome = search_in_real_time(task);
-  report.culprit = outcome.verdict == Verdict::kInvalid ? outcome.stuck_at : witness.members.back();
-  if (outcome.verdict != Verdict::kInvalid) {
+  report.culprit = outcome.verdict == Verdict::invalid ? outcome.stuck_at : witness.members.back();
+  if (outcome.verdict != Verdict::invalid) {
     return report.reasons.push_back("No order explains these " +
                                     std::to_string(witness.members.size()) +
                                     " operations: this was decided without trying them.");

@@ -27,7 +27,7 @@ struct ObjectWitness {
 
   const Operation& op(OperationId id) const { return history.operation(id); }
   bool takes_part(OperationId id) const {
-    return task.model.part(op(id), task.semantics) != Participation::kNone;
+    return task.model.part(op(id), task.semantics) != Participation::none;
   }
 };
 
@@ -64,16 +64,16 @@ Value as_number(Integer number) {
 struct ObjectExplanation {
   // How operations are named in the sentences.
   enum class Naming : std::uint8_t {
-    kFull,         // "write x = 3 by c2", "the read of x by c1"
-    kBrief,        // "write x = 3", "the read by c1"
-    kOneRead,      // "write x = 3", "the read"
-    kTransaction,  // "c1: (r x -> 3)"
+    full,         // "write x = 3 by c2", "the read of x by c1"
+    brief,        // "write x = 3", "the read by c1"
+    one_read,      // "write x = 3", "the read"
+    transaction,  // "c1: (r x -> 3)"
   };
 
   std::string_view code = {};  // see codes.hpp; empty if the rule does not apply
   OperationId culprit = 0;
   std::vector<ObjectReason> reasons = {};
-  Naming naming = Naming::kFull;
+  Naming naming = Naming::full;
 };
 
 // Fills in the report's code, title, culprit and reasons using the first of the model's rules that

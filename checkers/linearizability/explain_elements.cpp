@@ -41,10 +41,10 @@ class Elements {
 
   bool is_source(OperationId id) const {
     const Function function = op(id).function;
-    return function == Function::kEnqueue || function == Function::kPush ||
-           function == Function::kAdd || function == Function::kAppend;
+    return function == Function::enqueue || function == Function::push ||
+           function == Function::add || function == Function::append;
   }
-  bool is_read(OperationId id) const { return op(id).function == Function::kRead; }
+  bool is_read(OperationId id) const { return op(id).function == Function::read; }
   bool reads_all(OperationId id) const { return is_read(id) && op(id).input.is_nil(); }
   bool precedes(OperationId a, OperationId b) const {
     return op(a).is_ok() && op(a).complete_event < op(b).invoke_event;
@@ -87,9 +87,9 @@ class Elements {
     }
     members.push_back(id);
     const bool takes =
-        operation.function == Function::kDequeue || operation.function == Function::kPop;
+        operation.function == Function::dequeue || operation.function == Function::pop;
     if (is_source(id)) of(operation.input).sources.push_back(id);
-    if (operation.function == Function::kRemove) of(operation.input).may_be_removed = true;
+    if (operation.function == Function::remove) of(operation.input).may_be_removed = true;
     if (takes && !operation.is_ok()) doubt_begins = std::min(doubt_begins, operation.invoke_event);
     if (!operation.is_ok()) return;
     if (takes) of(operation.output).takes.push_back(id);
@@ -171,7 +171,7 @@ ObjectExplanation object_rules::element_duplicated(const ObjectWitness& witness)
     for (const Value value : all.seen_by(id)) {
       const Elements::Ids& sources = all.of(value).sources;
       const Elements::Ids& takes = all.of(value).takes;
-      const bool is_of_set = !sources.empty() && all.op(sources[0]).function == Function::kAdd;
+      const bool is_of_set = !sources.empty() && all.op(sources[0]).function == Function::add;
       const std::int64_t put = is_of_set ? 1 : std::ssize(sources);
       const std::int64_t seen =
           std::max(std::ranges::count(all.seen_by(id), value), std::ssize(takes));
@@ -351,9 +351,9 @@ ObjectExplanation object_rules::held_twice(const ObjectWitness& witness) {
   // Each successful acquire, and the earliest event at which its release can take effect.
   std::vector<std::pair<OperationId, EventNumber>> holds;
   for (const OperationId id : all.members) {
-    if (all.op(id).function != Function::kAcquire || !all.op(id).is_ok()) continue;
+    if (all.op(id).function != Function::acquire || !all.op(id).is_ok()) continue;
     const auto release = std::ranges::find_if(all.members, [&](OperationId other) {
-      return all.op(other).function == Function::kRelease &&
+      return all.op(other).function == Function::release &&
              all.op(other).process == all.op(id).process &&
              all.op(other).effect_before() > all.op(id).invoke_event;
     });

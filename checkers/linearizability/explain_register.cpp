@@ -18,15 +18,15 @@ class RefutationReasons {
         refutation_(refutation),
         model_{witness.task.semantics},
         culprit_(refutation.culprit),
-        is_read_(witness.op(culprit_).function == Function::kRead),
+        is_read_(witness.op(culprit_).function == Function::read),
         value_(*model_.observed(witness.op(culprit_))),
-        found_{refutation.code, culprit_, {}, ObjectExplanation::Naming::kOneRead} {}
+        found_{refutation.code, culprit_, {}, ObjectExplanation::Naming::one_read} {}
 
   ObjectExplanation find() {
-    if (refutation_.kind == RefutationKind::kNeverWritten) explain_never_written();
-    if (refutation_.kind == RefutationKind::kOverwritten)
+    if (refutation_.kind == RefutationKind::never_written) explain_never_written();
+    if (refutation_.kind == RefutationKind::overwritten)
       explain_overwritten(*refutation_.overwriter);
-    if (refutation_.kind == RefutationKind::kExcessCas) explain_excess_cas();
+    if (refutation_.kind == RefutationKind::excess_cas) explain_excess_cas();
     return found_;
   }
 
@@ -62,8 +62,8 @@ class RefutationReasons {
   }
 
   void explain_overwritten(OperationId overwriter) {
-    const bool saw = op(overwriter).function == Function::kRead;
-    if (saw || refutation_.sighting) found_.naming = ObjectExplanation::Naming::kBrief;
+    const bool saw = op(overwriter).function == Function::read;
+    if (saw || refutation_.sighting) found_.naming = ObjectExplanation::Naming::brief;
     const Value newer = saw ? op(overwriter).output : op(overwriter).input;
     add_reason(
         {saw ? "{0} returned {2} ({0:ended}) before {1} began ({1:began}), so {1} must see {2} or "
@@ -90,7 +90,7 @@ class RefutationReasons {
     std::erase_if(
         sources, [&](OperationId id) { return op(id).invoke_event > op(culprit_).complete_event; });
     if (const auto sighting = refutation_.sighting) {
-      return add_reason({op(*sighting).function == Function::kRead
+      return add_reason({op(*sighting).function == Function::read
                              ? "Nothing wrote {0} again: its only write, {1}, had taken effect by "
                                "{2:ended}, when {2} returned it, before {3} began ({3:began})."
                              : "Nothing wrote {0} again: its only write, {1}, had taken effect by "
@@ -182,7 +182,7 @@ ObjectReason if_written_first(const ObjectWitness& witness, const ValueZone& old
       "({2:ended}): before {3} began ({3:began}).",
       "If {0} was written first, {1} had replaced it when {2}, which returned {1}, ended "
       "({2:ended}): before {3}, which returned {0}, began ({3:began})."};
-  const auto reads = [&](OperationId id) { return witness.op(id).function == Function::kRead; };
+  const auto reads = [&](OperationId id) { return witness.op(id).function == Function::read; };
   return {kForms[(reads(newer.first->id) ? 2U : 0U) + (reads(older.last->id) ? 1U : 0U)],
           {older.value, newer.value, newer.first->id, older.last->id}};
 }
@@ -201,13 +201,13 @@ ObjectExplanation object_rules::alternating_reads(const ObjectWitness& witness) 
       if (a->first->completed > b->last->invoked || b->first->completed > a->last->invoked)
         continue;
       const OperationId last = std::max(a->last->id, b->last->id);
-      return {witness.op(last).function == Function::kCas ? kImpossibleCas : kValueReappeared,
+      return {witness.op(last).function == Function::cas ? kImpossibleCas : kValueReappeared,
               last,
               {{"Each of {0} and {1} was written once.", {a->value, b->value}},
                if_written_first(witness, *a, *b),
                if_written_first(witness, *b, *a),
                {"So one of the two came back after it had been replaced."}},
-              ObjectExplanation::Naming::kBrief};
+              ObjectExplanation::Naming::brief};
     }
   }
   return {};
@@ -225,7 +225,7 @@ ObjectExplanation object_rules::impossible_read_in_transaction(const ObjectWitne
           kStaleRead,
           reader,
           {{"{0} read {1} of {2:key} ({0:ended}).", {reader, seen.second, seen.first}}},
-          ObjectExplanation::Naming::kTransaction};
+          ObjectExplanation::Naming::transaction};
       if (sources.empty() && seen.second != semantics.initial_of(seen.first)) {
         found.code = kUnwrittenValue;
         found.reasons.push_back(

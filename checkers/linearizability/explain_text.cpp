@@ -38,7 +38,7 @@ class TextReasons {
 
   OperationId id(Position position) const { return task_.id(position); }
   bool is_read(Position position) const {
-    return task_.operation(position).function == Function::kRead;
+    return task_.operation(position).function == Function::read;
   }
   // Returns `position` if it is a read, otherwise the first read that observes that write, or
   // kNoOperationId if there is none.
@@ -67,7 +67,7 @@ class TextReasons {
         found.code = kElementDuplicated;
         return add_reason({"{0} happened once, and appears twice.", {id(*at)}});
       }
-      if (at != decomposition.writes.begin() && task_.operation(*at).function == Function::kWrite) {
+      if (at != decomposition.writes.begin() && task_.operation(*at).function == Function::write) {
         return add_reason({"{0} replaces the entire previous string.", {id(*at)}});
       }
     }

@@ -73,7 +73,7 @@ CheckedKey check_key(const History& history, const ModelSpec& model, const Check
   key.steps = outcome->steps;
   key.configurations = outcome->configurations;
   std::vector<OperationId> order = std::move(outcome->order);
-  if (key.verdict == Verdict::kValid && options.keep_order) key.order = std::move(order);
+  if (key.verdict == Verdict::valid && options.keep_order) key.order = std::move(order);
   return {std::move(key), std::move(*outcome)};
 }
 
@@ -99,7 +99,7 @@ class KeyChecks {
         checked[i] = check(first + i, is_brief(first + i) ? kStepsOfFirstLook : options_.steps_max);
       });
       for (std::size_t key = first; key < first + checked.size(); ++key) {
-        if (is_brief(key) && checked[key - first].report.verdict == Verdict::kUnknown) {
+        if (is_brief(key) && checked[key - first].report.verdict == Verdict::unknown) {
           hard.push_back(key);
           report_.keys[key] = std::move(checked[key - first].report);
         } else {
@@ -115,11 +115,11 @@ class KeyChecks {
   static constexpr std::size_t kKeysPerGroup = 4'096;
 
   void check_hard_keys(std::span<const std::size_t> hard) {
-    while (!hard.empty() && report_.verdict != Verdict::kInvalid) {
+    while (!hard.empty() && report_.verdict != Verdict::invalid) {
       std::vector<CheckedKey> checked(std::min(worker_count(), hard.size()));
       for_each_in_parallel(checked.size(),
                            [&](std::size_t i) { checked[i] = check(hard[i], options_.steps_max); });
-      for (std::size_t i = 0; i < checked.size() && report_.verdict != Verdict::kInvalid; ++i) {
+      for (std::size_t i = 0; i < checked.size() && report_.verdict != Verdict::invalid; ++i) {
         add(hard[i], std::move(checked[i]));
       }
       hard = hard.subspan(checked.size());
@@ -143,11 +143,11 @@ class KeyChecks {
 
   void add(std::size_t key, CheckedKey checked) {
     const KeyReport& added = report_.keys[key] = std::move(checked.report);
-    if (added.verdict == Verdict::kUnknown && !report_.exhausted) {
+    if (added.verdict == Verdict::unknown && !report_.exhausted) {
       report_.exhausted = exhaustion_of(checked.outcome.exhausted, options_, added,
                                         advice_for(history_, added, checked.outcome.stuck_at));
     }
-    if (added.verdict == Verdict::kInvalid && report_.verdict != Verdict::kInvalid) {
+    if (added.verdict == Verdict::invalid && report_.verdict != Verdict::invalid) {
       report_.key = added.key;
       report_violation(history_, model_, options_of(key), keys_[key], checked.outcome, report_);
     }
@@ -185,7 +185,7 @@ Report check_linearizable(const History& history, const CheckOptions& options,
                        ? refusal_of(model, history)
                        : "the history has no real-time order (it records only each process's "
                          "order), and linearizability requires it";
-  if (!report.refusal.empty()) return report.verdict = Verdict::kUnknown, report;
+  if (!report.refusal.empty()) return report.verdict = Verdict::unknown, report;
   CheckOptions own = options;
   own.semantics.values = &history.values();
   KeyChecks(history, model, own, report).run();
@@ -193,8 +193,8 @@ Report check_linearizable(const History& history, const CheckOptions& options,
   for (const KeyReport& key : report.keys) {
     if (options.keep_order) orders.push_back(key.order);
   }
-  count_evidence(history, report, options.semantics.failed_cas == FailedCas::kValueDiffered);
-  attach_proof(history, model, own, ObjectOrder::kRealTime, std::move(orders), report);
+  count_evidence(history, report, options.semantics.failed_cas == FailedCas::value_differed);
+  attach_proof(history, model, own, ObjectOrder::real_time, std::move(orders), report);
   return report;
 }
 
@@ -205,7 +205,7 @@ Report check_linearizable(const History& history, const CheckOptions& options) {
   Report report;
   report.checker = "linearizable";
   report.model = options.model;
-  report.verdict = Verdict::kUnknown;
+  report.verdict = Verdict::unknown;
   report.refusal = options.model.empty() ? "no model supports all functions in this history (" +
                                                functions_of(history) + ')'
                                          : "no model is called \"" + options.model + '"';

@@ -56,17 +56,17 @@ bool has_function(const ModelSpec& model, Function function) {
 // wrong type.
 bool has_shape(const Operation& operation, ReadShape shape) {
   const Value output = operation.output;
-  if (operation.function != Function::kRead || !operation.is_ok()) return true;
+  if (operation.function != Function::read || !operation.is_ok()) return true;
   if (output.is_nil() || !operation.input.is_nil()) return true;
-  return (shape != ReadShape::kInteger || output.is_integer()) &&
-         (shape != ReadShape::kString || output.is_string()) &&
-         (shape != ReadShape::kList || output.is_list());
+  return (shape != ReadShape::integer || output.is_integer()) &&
+         (shape != ReadShape::string || output.is_string()) &&
+         (shape != ReadShape::list || output.is_list());
 }
 
 // Returns true if an add returned a total, as a counter does. A set's add returns 0 or 1.
 bool returned_sum(const Operation& operation) {
   const Value reported = operation.output;
-  return operation.function == Function::kAdd && operation.is_ok() && reported.is_integer() &&
+  return operation.function == Function::add && operation.is_ok() && reported.is_integer() &&
          reported != Value::integer(0) && reported != Value::integer(1);
 }
 
@@ -92,18 +92,18 @@ Misfit misfit_of(ReadShape shape, const Operation& operation, const ValuePool& p
   const Value output = operation.is_ok() ? operation.output : Value::nil();
   const bool is_read_right = has_shape(operation, shape);
   switch (shape) {
-    case ReadShape::kInteger:
+    case ReadShape::integer:
       for (const Value number : {input, output}) {
         if (exceeds_64_bits(pool, number)) return {"supports integers of up to 64 bits", number};
       }
       if (!is_read_right) return {"reads numbers", output};
       if (!output.is_nil() && !output.is_integer()) return {"returns numbers", output};
-      if (input.is_nil() && operation.function != Function::kAdd) return {};
+      if (input.is_nil() && operation.function != Function::add) return {};
       return {input.is_integer() ? "" : "adds numbers", input};
-    case ReadShape::kString:  // integers are accepted as strings
+    case ReadShape::string:  // integers are accepted as strings
       if (!is_read_right && !output.is_integer()) return {"reads texts", output};
       return {input.is_list() ? "writes texts" : "", input};
-    case ReadShape::kRegisters:
+    case ReadShape::registers:
       for (const Value list : {input, output}) {
         if (is_of_registers(pool, list)) continue;
         return {"has lists of [\"r\" key value] and [\"w\" key value]", list};
@@ -123,9 +123,9 @@ SearchTask ModelSpec::task(Operations operations, Ids ids, const Semantics& sema
   for (const OperationId id : ids) {
     const Operation& operation = operations[id];
     const Participation its_part = part(operation, semantics);
-    if (its_part == Participation::kRequired) {
+    if (its_part == Participation::required) {
       task.participants.push_back({id, operation.invoke_event, operation.complete_event});
-    } else if (its_part == Participation::kOptional && !read_only(operation, semantics)) {
+    } else if (its_part == Participation::optional && !read_only(operation, semantics)) {
       task.participants.push_back({id, operation.invoke_event, kNever});
     }
   }
@@ -167,14 +167,14 @@ const ModelSpec* first_matching_model(const History& history) {
   // A history of only list reads does not identify the object, which could be a set, a bank or a
   // register of lists.
   if (std::ranges::all_of(all,
-                          [](const Operation& op) { return op.function == Function::kRead; }) &&
+                          [](const Operation& op) { return op.function == Function::read; }) &&
       std::ranges::any_of(all, &Value::is_list, &Operation::output)) {
     return nullptr;
   }
   for (const ModelSpec& model : linearizability_models()) {
     const auto fits = [&](const Operation& operation) {
       return has_function(model, operation.function) && has_shape(operation, model.extras.reads) &&
-             (model.extras.reads != ReadShape::kList || !returned_sum(operation));
+             (model.extras.reads != ReadShape::list || !returned_sum(operation));
     };
     if (std::ranges::all_of(all, fits)) return &model;
   }

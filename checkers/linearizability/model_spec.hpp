@@ -16,7 +16,7 @@ namespace ordeal::checkers {
 
 // The type that a model's reads return. Used to distinguish models with the same functions and to
 // detect ill-typed operations.
-enum class ReadShape : std::uint8_t { kAnything, kInteger, kString, kList, kRegisters };
+enum class ReadShape : std::uint8_t { anything, integer, string, list, registers };
 
 struct ObjectExplanation;  // explain.hpp
 struct ObjectWitness;
@@ -24,7 +24,7 @@ using ObjectRule = ObjectExplanation (*)(const ObjectWitness& witness);
 
 // Optional optimizations and explanation rules for a model. Verdicts are correct without them.
 struct ModelExtras {
-  ReadShape reads = ReadShape::kAnything;
+  ReadShape reads = ReadShape::anything;
   // Specialized algorithms (see shortcuts/shortcuts.hpp). `decide` is tried before the search and
   // returns nullopt if it does not apply. `search` replaces search_in_real_time().
   std::optional<SearchOutcome> (*decide)(const SearchTask& task) = nullptr;

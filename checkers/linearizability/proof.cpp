@@ -22,7 +22,7 @@ std::vector<OperationId> changes_beside(const History& history, const ModelSpec&
   for (OperationId id = 0; id < history.operations().size(); ++id) {
     const Operation& other = history.operation(id);
     if (other.invoke_event >= proof.until) break;
-    if (!is_of_part[object_of(id)] || model.part(other, semantics) == Participation::kNone)
+    if (!is_of_part[object_of(id)] || model.part(other, semantics) == Participation::none)
       continue;
     const bool is_member = std::ranges::binary_search(proof.part, id);
     if (!is_member && !model.read_only(other, semantics)) changes.push_back(id);
@@ -40,7 +40,7 @@ void fill_part(const History& history, const ModelSpec& model, const Semantics& 
     proof.part.push_back(member.id);
     if (member.is_required()) last_end = std::max(last_end, member.completed);
   }
-  if (order == ObjectOrder::kRealTime) proof.until = last_end;
+  if (order == ObjectOrder::real_time) proof.until = last_end;
   const VerdictClaim claim{report.checker, report.model, semantics, report.verdict};
   // Added operations may require others, so iterate to a fixed point. The verifier does not search
   // a subhistory larger than kSubhistoryMax, unless it can check it by summation.
@@ -59,10 +59,10 @@ void fill_part(const History& history, const ModelSpec& model, const Semantics& 
 
 void attach_proof(const History& history, const ModelSpec& model, const CheckOptions& options,
                   ObjectOrder order, std::vector<std::vector<OperationId>> orders, Report& report) {
-  if (!options.keep_order || report.verdict == Verdict::kUnknown) return;
+  if (!options.keep_order || report.verdict == Verdict::unknown) return;
   Certificate proof;
   proof.is_of_objects = true;
-  if (report.verdict == Verdict::kValid) {
+  if (report.verdict == Verdict::valid) {
     proof.orders = std::move(orders);
   } else {
     fill_part(history, model, options.semantics, order, report, proof);
@@ -78,8 +78,8 @@ Verification verify_by_model(const History& history, const VerdictClaim& claim,
   own.can_do = [&](std::span<const OperationId> order) {
     return model.replay(history.operations(), order, switches, history.values()).has_value();
   };
-  own.must_happen = [&](OperationId id) { return part(id) == Participation::kRequired; };
-  own.may_happen = [&](OperationId id) { return part(id) != Participation::kNone; };
+  own.must_happen = [&](OperationId id) { return part(id) == Participation::required; };
+  own.may_happen = [&](OperationId id) { return part(id) != Participation::none; };
   own.changes = [&](OperationId id) { return !model.read_only(history.operation(id), switches); };
   return verify_custom_model(history, claim, certificate, own);
 }

@@ -69,10 +69,10 @@ class RegisterFacts {
       if (facts.first_sighting == nullptr) facts.first_sighting = &observer;
       if (auto refutation = refute(observer, facts)) return refutation;
       const Operation& operation = task_.operations[observer.id];
-      if (operation.function != Function::kCas || operation.expected == operation.input) continue;
+      if (operation.function != Function::cas || operation.expected == operation.input) continue;
       if (facts.replacers.size() == facts.writers.size() + (observer.value == kInitial)) {
         return Refutation{
-            RefutationKind::kExcessCas, kImpossibleCas, observer.id, {}, {}, facts.replacers};
+            RefutationKind::excess_cas, kImpossibleCas, observer.id, {}, {}, facts.replacers};
       }
       facts.replacers.push_back(observer.id);
     }
@@ -104,7 +104,7 @@ class RegisterFacts {
       std::vector<Participant>& writers = facts_[value].writers;
       const EventNumber before = writers.empty() ? 0 : writers.back().completed;
       writers.emplace_back(participant).completed = std::max(before, participant.completed);
-      Showings& showings = operation.function == Function::kCas ? changes_by_cas_ : writes_;
+      Showings& showings = operation.function == Function::cas ? changes_by_cas_ : writes_;
       if (participant.is_required()) showings.add(participant, value);
     }
     const auto observed = model.observed(operation);
@@ -118,18 +118,18 @@ class RegisterFacts {
         std::ranges::lower_bound(facts.writers, observer.completed, {}, &Participant::invoked);
     const auto sources = end - facts.writers.begin();
     const auto code = [&](std::string_view of_read) {
-      return task_.operations[observer.id].function == Function::kCas ? kImpossibleCas : of_read;
+      return task_.operations[observer.id].function == Function::cas ? kImpossibleCas : of_read;
     };
     if (sources == 0 && observer.value != kInitial) {
-      return Refutation{RefutationKind::kNeverWritten, code(kUnwrittenValue), observer.id};
+      return Refutation{RefutationKind::never_written, code(kUnwrittenValue), observer.id};
     }
     if (const auto by = overwriter(observer, sources == 0 ? 0 : std::prev(end)->completed)) {
-      return Refutation{RefutationKind::kOverwritten, code(kStaleRead), observer.id, by};
+      return Refutation{RefutationKind::overwritten, code(kStaleRead), observer.id, by};
     }
     if (sources != 1 || observer.value == kInitial) return std::nullopt;
     const auto by = overwriter(observer, facts.first_sighting->completed);
     if (!by) return std::nullopt;
-    return Refutation{RefutationKind::kOverwritten, code(kValueReappeared), observer.id, by,
+    return Refutation{RefutationKind::overwritten, code(kValueReappeared), observer.id, by,
                       facts.first_sighting->id};
   }
 

@@ -15,20 +15,20 @@ namespace ordeal::checkers {
 // the observed value and were invoked before the observer completed. Each kind is sound for any
 // history:
 //
-// - kNeverWritten: The observer has no source, and the value is not the initial value.
-// - kOverwritten: `overwriter` wrote or observed a different value and completed before the
+// - `never_written`: The observer has no source, and the value is not the initial value.
+// - `overwritten`: `overwriter` wrote or observed a different value and completed before the
 //   observer was invoked. Every source took effect before `overwriter` was invoked: either the
 //   source had completed, or it is the only source and `sighting`, which observed its value, had
 //   completed.
-// - kExcessCas: More ok cas operations replaced a value than there were writes of it (plus one for
+// - `excess_cas`: More ok cas operations replaced a value than there were writes of it (plus one for
 //   the initial value). `replacers` lists these cas operations, excluding the culprit.
-enum class RefutationKind : std::uint8_t { kNeverWritten, kOverwritten, kExcessCas };
+enum class RefutationKind : std::uint8_t { never_written, overwritten, excess_cas };
 
 // A proof that a register history is not linearizable; see RefutationKind.
 struct Refutation {
-  RefutationKind kind = RefutationKind::kNeverWritten;
+  RefutationKind kind = RefutationKind::never_written;
   std::string_view code;    // LIN001 to LIN004, see codes.hpp
-  OperationId culprit = 0;  // the observer; for kExcessCas, the first excess cas
+  OperationId culprit = 0;  // the observer; for `excess_cas`, the first excess cas
   std::optional<OperationId> overwriter = {};
   std::optional<OperationId> sighting = {};
   std::vector<OperationId> replacers = {};

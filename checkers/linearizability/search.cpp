@@ -299,7 +299,7 @@ std::vector<std::uint32_t> SearchTask::by_completion() const {
 SearchOutcome refuted_by(std::vector<OperationId> suspects) {
   std::ranges::sort(suspects);
   suspects.erase(std::unique(suspects.begin(), suspects.end()), suspects.end());
-  return {.verdict = Verdict::kInvalid, .suspects = std::move(suspects)};
+  return {.verdict = Verdict::invalid, .suspects = std::move(suspects)};
 }
 
 SearchOutcome search_in_real_time(const SearchTask& task) {

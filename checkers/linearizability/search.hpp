@@ -38,7 +38,7 @@ struct SearchLimits {
 struct Participant {
   OperationId id = 0;
   EventNumber invoked = 0;
-  EventNumber completed = kNever;  // kNever if optional
+  EventNumber completed = kNever;  // `kNever` if optional
 
   bool is_required() const { return completed != kNever; }
 };
@@ -46,7 +46,7 @@ struct Participant {
 // Whether a legal order must respect real time (linearizability) or only process order (sequential
 // consistency). In the latter case a process may observe a write that was invoked later or was
 // overwritten long ago.
-enum class ObjectOrder : std::uint8_t { kRealTime, kProcess };
+enum class ObjectOrder : std::uint8_t { real_time, process };
 
 struct ModelSpec;
 
@@ -70,7 +70,7 @@ struct SearchTask {
 // The result of a search or specialized algorithm. Valid and invalid are definitive. Unknown means
 // that a limit was reached.
 struct SearchOutcome {
-  Verdict verdict = Verdict::kUnknown;
+  Verdict verdict = Verdict::unknown;
   // If valid, a legal order. Otherwise, for the two searches below, the longest legal prefix found.
   std::vector<OperationId> order = {};
   // If invalid, ascending ids of operations that are invalid together with their dependencies.
@@ -78,7 +78,7 @@ struct SearchOutcome {
   std::string_view pattern = {};  // anomaly code of the suspects, if known
   // If there are no suspects, the operation whose completion no attempted order got past.
   OperationId stuck_at = 0;
-  BudgetKind exhausted = BudgetKind::kNotExhausted;
+  BudgetKind exhausted = BudgetKind::not_exhausted;
   std::uint64_t steps = 0;
   std::uint64_t configurations = 0;
 };

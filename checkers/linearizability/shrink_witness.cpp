@@ -55,7 +55,7 @@ class WitnessShrinker {
   static constexpr std::uint64_t kStepsOfDecision = 4;  // approximate cost per operation
   static constexpr std::size_t kTriedMax = 256;  // larger sets are not tried member by member
 
-  bool keeps_time() const { return violation_.order == ObjectOrder::kRealTime; }
+  bool keeps_time() const { return violation_.order == ObjectOrder::real_time; }
   bool may_try() const { return steps_left_ > 0 && !is_stopped(); }
 
   Ids begun_before(std::span<const OperationId> ids, EventNumber end) const {
@@ -80,8 +80,8 @@ class WitnessShrinker {
     }
     steps_left_ -=
         std::min(steps_left_, set.size() * kStepsOfDecision + (outcome ? outcome->steps : 0));
-    has_given_up_ |= outcome && outcome->verdict == Verdict::kUnknown;
-    if (!outcome || outcome->verdict != Verdict::kInvalid) return std::nullopt;
+    has_given_up_ |= outcome && outcome->verdict == Verdict::unknown;
+    if (!outcome || outcome->verdict != Verdict::invalid) return std::nullopt;
     if (all[outcome->stuck_at].complete_event > violation_.end) return std::nullopt;
     return outcome->pattern;
   }

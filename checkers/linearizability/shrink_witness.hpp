@@ -14,7 +14,7 @@ struct ObjectViolation {
   // A subset whose dependency closure is invalid. If the model does not declare dependencies, the
   // subset must already be closed.
   std::vector<OperationId> suspects;
-  ObjectOrder order = ObjectOrder::kRealTime;
+  ObjectOrder order = ObjectOrder::real_time;
   // Used for models that do not declare dependencies. The suspects are the operations invoked
   // before this event, and no order of them gets past the completions up to it. The witness must
   // preserve that property, because a later completion may be impossible merely because its source

@@ -11,7 +11,7 @@ std::optional<TextStates> TextStates::of(const SearchTask& task) {
   if (!states.sort_texts()) return std::nullopt;
   const bool has_repeated = std::ranges::count(states.is_repeated_, true) > 0;
   for (std::uint32_t read = 0; read < task.size() && states.impossible_.empty(); ++read) {
-    if (task.operation(read).function != Function::kRead) continue;
+    if (task.operation(read).function != Function::read) continue;
     if (has_repeated && states.shows_repeated(read)) {
       states.has_all_reads_ = false;
     } else {
@@ -28,7 +28,7 @@ TextStates::TextStates(const SearchTask& task)
       is_repeated_(task.size()),
       next_(task.size() + 1, kNoOperationId) {
   for (std::uint32_t write = 0; write < task.size(); ++write) {
-    if (task.operation(write).function == Function::kRead) continue;
+    if (task.operation(write).function == Function::read) continue;
     texts_[write] = KeyValue{task.semantics}.text_of(task.operation(write).input);
     by_text_.push_back(write);
     if (task.participants[write].is_required()) zone_positions_[write].chain = write + 1;
@@ -63,7 +63,7 @@ void TextStates::follow(std::uint32_t read) {
   for (std::size_t at = 0; at < text.size(); at += texts_[state - 1].size()) {
     const std::uint32_t write = write_at(state, std::string_view(text).substr(at));
     const bool is_put =
-        write != kNoOperationId && task_.operation(write).function == Function::kWrite;
+        write != kNoOperationId && task_.operation(write).function == Function::write;
     if (write == kNoOperationId || (is_put && state != kNothingYet))
       return impossible_.push_back(read);
     const bool is_new = zone_positions_[write].shown_by == kNoOperationId;

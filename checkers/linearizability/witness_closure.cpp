@@ -20,7 +20,7 @@ WitnessClosure::WitnessClosure(const History& history, const ModelSpec& model,
     : history_(history),
       model_(model),
       semantics_(semantics),
-      keeps_time_(order == ObjectOrder::kRealTime) {
+      keeps_time_(order == ObjectOrder::real_time) {
   std::map<std::pair<KeyId, Value>, std::int64_t> releases;  // by lock and holder
   for (const OperationId id : ids) {
     ValueDependencies uses = model.uses(op(id), semantics);
@@ -46,7 +46,7 @@ const ValueDependencies& WitnessClosure::uses(OperationId id) const {
   if (uses.releases_lock) uses.needs.front().first = uses.changes.front().first = held_.at(id);
   if (!takes_part(id)) {
     uses.needs.clear();
-  } else if (uses.match == ValueDependencies::Match::kPartOfText) {
+  } else if (uses.match == ValueDependencies::Match::part_of_text) {
     uses.needs = parts_of(uses.needs.front().second);
   }
   return uses;
@@ -87,7 +87,7 @@ std::vector<ValueDependencies::Name> WitnessClosure::parts_of(Value text) const 
 }
 
 EventNumber WitnessClosure::end_of(OperationId id) const {
-  return model_.part(op(id), semantics_) == Participation::kRequired ? op(id).complete_event
+  return model_.part(op(id), semantics_) == Participation::required ? op(id).complete_event
                                                                      : kNever;
 }
 
@@ -99,11 +99,11 @@ bool WitnessClosure::is_grouped(OperationId id) const {
   return !own.changes.empty() && has(own.needs, own.changes.front());
 }
 
-// Returns the updates that match `need`. For an observer with Match::kAnotherValue, returns all
+// Returns the updates that match `need`. For an observer with Match::another_value, returns all
 // updates of the register.
 std::span<const WitnessClosure::Change> WitnessClosure::changes_of(
     OperationId observer, const ValueDependencies::Name& need) const {
-  const bool is_any = uses(observer).match == ValueDependencies::Match::kAnotherValue;
+  const bool is_any = uses(observer).match == ValueDependencies::Match::another_value;
   const std::vector<Change>& all = is_any ? by_place_ : changes_;
   const ValueDependencies::Name name(need.first, is_any ? Value::nil() : need.second);
   return {std::ranges::lower_bound(all, Change{op(observer).key, name, 0}),
@@ -113,7 +113,7 @@ std::span<const WitnessClosure::Change> WitnessClosure::changes_of(
 WitnessClosure::Ids WitnessClosure::sources(OperationId observer,
                                             const ValueDependencies::Name& need) const {
   const EventNumber end = keeps_time_ && model_.updates_overwrite ? end_of(observer) : kNever;
-  const bool is_another = uses(observer).match == ValueDependencies::Match::kAnotherValue;
+  const bool is_another = uses(observer).match == ValueDependencies::Match::another_value;
   Ids all;
   for (const Change& change : changes_of(observer, need)) {
     if (op(change.id).invoke_event >= end) break;
@@ -147,11 +147,11 @@ WitnessClosure::Ids WitnessClosure::needed_for(OperationId observer,
   std::erase_if(needed, [&](OperationId source) { return is_overwritten(source, by); });
   const ValueDependencies::Match match = uses(observer).match;
   // The value has no source, so include the closest candidate write for the explanation.
-  if (needed.empty() && keeps_time_ && match != ValueDependencies::Match::kAnotherValue) {
+  if (needed.empty() && keeps_time_ && match != ValueDependencies::Match::another_value) {
     const std::span<const Change> failed_or_late = changes_of(observer, need);
     const Value initial = need.first.is_nil() ? semantics_.initial_of(op(observer).key)
                                               : semantics_.initial_of(need.first);
-    if (match == ValueDependencies::Match::kPartOfText) {
+    if (match == ValueDependencies::Match::part_of_text) {
       for (const Change& change : failed_or_late) needed.push_back(change.id);
     } else if (latest != kNoOperationId) {
       needed.push_back(latest);
@@ -191,7 +191,7 @@ WitnessClosure::Ids WitnessClosure::closed(std::span<const OperationId> members,
 
 bool WitnessClosure::is_proof(std::span<const OperationId> members) const {
   const WitnessClosure alone(history_, model_, semantics_, members,
-                             keeps_time_ ? ObjectOrder::kRealTime : ObjectOrder::kProcess);
+                             keeps_time_ ? ObjectOrder::real_time : ObjectOrder::process);
   EventNumber last_end = keeps_time_ ? 0 : kNever;  // operations invoked later explain nothing
   for (const OperationId id : members) {
     if (end_of(id) != kNever) last_end = std::max(last_end, end_of(id));
@@ -239,7 +239,7 @@ bool WitnessClosure::is_needed(std::span<const OperationId> members, OperationId
     if (other == id || op(other).key != op(id).key) return false;
     const ValueDependencies& theirs = uses(other);
     return std::ranges::any_of(changes, [&](const ValueDependencies::Name& name) {
-      if (theirs.match != ValueDependencies::Match::kAnotherValue) return has(theirs.needs, name);
+      if (theirs.match != ValueDependencies::Match::another_value) return has(theirs.needs, name);
       const bool is_late = keeps_time_ && op(id).invoke_event >= end_of(other);
       const ValueDependencies::Name& avoided = theirs.needs.front();
       return !is_late && takes_part(id) && avoided.first == name.first && avoided != name;

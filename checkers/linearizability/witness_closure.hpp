@@ -24,7 +24,7 @@ class WitnessClosure {
   using Ids = std::vector<OperationId>;  // ascending
 
   WitnessClosure(const History& history, const ModelSpec& model, const Semantics& semantics,
-                 std::span<const OperationId> ids, ObjectOrder order = ObjectOrder::kRealTime);
+                 std::span<const OperationId> ids, ObjectOrder order = ObjectOrder::real_time);
 
   // Returns `members` plus their transitive dependencies. If `overwritten` is true, also includes
   // sources that a member certainly overwrote. For a value with no source, includes the closest
@@ -43,7 +43,7 @@ class WitnessClosure {
   bool is_needed(std::span<const OperationId> members, OperationId id) const;
 
   bool takes_part(OperationId id) const {
-    return model_.part(op(id), semantics_) != Participation::kNone;
+    return model_.part(op(id), semantics_) != Participation::none;
   }
   const ValueDependencies& uses(OperationId id) const;
 

@@ -77,7 +77,7 @@ std::optional<ZoneConflict> order_zones(const SearchTask& task,
 
 SearchOutcome decide_by_zones(const SearchTask& task,
                               std::span<const ZonePosition> zone_positions) {
-  SearchOutcome valid{.verdict = Verdict::kValid};
+  SearchOutcome valid{.verdict = Verdict::valid};
   const auto conflict = order_zones(task, zone_positions, valid.order);
   if (!conflict) return valid;
   std::vector<std::uint32_t> positions = {conflict->earlier, conflict->later};

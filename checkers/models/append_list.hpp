@@ -17,7 +17,7 @@ struct AppendList {
   State initial() const { return {}; }
 
   bool step(State& list, const Operation& operation) const {
-    if (operation.function == Function::kAppend) return list.push_back(operation.input), true;
+    if (operation.function == Function::append) return list.push_back(operation.input), true;
     if (!operation.is_ok()) return true;
     if (!operation.output.is_list() || semantics.values == nullptr) return list.empty();
     const auto returned = semantics.values->elements_of(operation.output);
@@ -26,7 +26,7 @@ struct AppendList {
 
   bool is_anonymous() const { return true; }
   bool is_read_only(const Operation& operation) const {
-    return operation.function == Function::kRead;
+    return operation.function == Function::read;
   }
 
   ValueDependencies uses(const Operation& operation) const {

@@ -11,7 +11,7 @@
 namespace ordeal::checkers {
 
 // Determines which element a Container removes next.
-enum class Discipline : std::uint8_t { kFifo, kLifo, kSmallest };
+enum class Discipline : std::uint8_t { fifo, lifo, smallest };
 
 // Models a FIFO queue (enqueue, dequeue), a stack (push, pop), or a priority queue (enqueue,
 // dequeue) that returns the smallest Value first. A put (enqueue or push) adds a value. An ok take
@@ -27,14 +27,14 @@ struct Container {
   bool step(State& inside, const Operation& operation) const {
     if (is_put(operation)) {
       auto at = inside.end();
-      if constexpr (kDiscipline == Discipline::kSmallest) {
+      if constexpr (kDiscipline == Discipline::smallest) {
         at = std::upper_bound(inside.begin(), inside.end(), operation.input, std::greater<>());
       }
       inside.insert(at, operation.input);
       return true;
     }
     if (inside.empty()) return !operation.is_ok() || operation.output.is_nil();
-    const auto next = kDiscipline == Discipline::kFifo ? inside.begin() : std::prev(inside.end());
+    const auto next = kDiscipline == Discipline::fifo ? inside.begin() : std::prev(inside.end());
     if (operation.is_ok() && *next != operation.output) return false;
     inside.erase(next);
     return true;
@@ -63,12 +63,12 @@ struct Container {
   }
 
   static bool is_put(const Operation& operation) {
-    return operation.function == Function::kEnqueue || operation.function == Function::kPush;
+    return operation.function == Function::enqueue || operation.function == Function::push;
   }
 };
 
-using Queue = Container<Discipline::kFifo>;
-using Stack = Container<Discipline::kLifo>;
-using PriorityQueue = Container<Discipline::kSmallest>;
+using Queue = Container<Discipline::fifo>;
+using Stack = Container<Discipline::lifo>;
+using PriorityQueue = Container<Discipline::smallest>;
 
 }  // namespace ordeal::checkers

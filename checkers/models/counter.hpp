@@ -46,23 +46,23 @@ struct Counter {
   // Returns true if the operation is a counter update.
   static bool adds(const Operation& operation) {
     const Function function = operation.function;
-    return function == Function::kAdd || function == Function::kIncrement ||
-           function == Function::kDecrement || function == Function::kFetchAdd;
+    return function == Function::add || function == Function::increment ||
+           function == Function::decrement || function == Function::fetch_add;
   }
 
   static WideInteger delta_of(const Operation& operation) {
-    if (operation.function == Function::kRead) return 0;
-    const bool is_decrement = operation.function == Function::kDecrement;
+    if (operation.function == Function::read) return 0;
+    const bool is_decrement = operation.function == Function::decrement;
     if (operation.input.is_integer()) {
       const WideInteger amount = operation.input.as_integer();
       return is_decrement ? -amount : amount;
     }
-    return operation.function == Function::kAdd ? 0 : is_decrement ? -1 : 1;
+    return operation.function == Function::add ? 0 : is_decrement ? -1 : 1;
   }
 
   // Returns true if the operation's result reveals the count.
   static bool reveals_count(const Operation& operation) {
-    const bool reads = operation.function == Function::kRead;
+    const bool reads = operation.function == Function::read;
     return operation.is_ok() && (reads || !operation.output.is_nil());
   }
 
@@ -71,7 +71,7 @@ struct Counter {
   static std::optional<WideInteger> number_after(const Operation& operation) {
     if (!operation.output.is_integer()) return std::nullopt;
     const WideInteger reported = operation.output.as_integer();
-    return operation.function == Function::kFetchAdd ? reported + delta_of(operation) : reported;
+    return operation.function == Function::fetch_add ? reported + delta_of(operation) : reported;
   }
 };
 

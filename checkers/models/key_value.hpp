@@ -15,27 +15,27 @@ struct KeyValue {
   State initial() const { return {}; }
 
   bool step(State& text, const Operation& operation) const {
-    if (operation.function == Function::kRead) {
+    if (operation.function == Function::read) {
       if (!operation.is_ok()) return true;
       const bool is_text = operation.output.is_string() && semantics.values != nullptr;
       return is_text ? text == semantics.values->text_of(operation.output)
                      : text == text_of(operation.output);
     }
-    if (operation.function == Function::kWrite) text.clear();
+    if (operation.function == Function::write) text.clear();
     text += text_of(operation.input);
     return true;
   }
 
   bool is_anonymous() const { return true; }
   bool is_read_only(const Operation& operation) const {
-    return operation.function == Function::kRead;
+    return operation.function == Function::read;
   }
 
   // A read depends on every write whose string is a substring of its result.
   ValueDependencies uses(const Operation& operation) const {
     if (!is_read_only(operation)) return {{}, {{Value::nil(), operation.input}}};
     if (!operation.is_ok()) return {};
-    return {{{Value::nil(), operation.output}}, {}, ValueDependencies::Match::kPartOfText};
+    return {{{Value::nil(), operation.output}}, {}, ValueDependencies::Match::part_of_text};
   }
 
   std::string text(const State& text, const ValuePool& /*pool*/) const { return '"' + text + '"'; }

@@ -45,11 +45,11 @@ struct ValueDependencies {
   using Name = std::pair<Value, Value>;
   std::vector<Name> needs;
   std::vector<Name> changes;
-  // Which changes satisfy a needed name: those with the same name (kEqual), those with any other
-  // value of the register (kAnotherValue), or those whose value is a substring of the needed value
-  // (kPartOfText).
-  enum class Match : std::uint8_t { kEqual, kAnotherValue, kPartOfText };
-  Match match = Match::kEqual;
+  // Which changes satisfy a needed name: those with the same name (`equal`), those with any other
+  // value of the register (`another_value`), or those whose value is a substring of the needed value
+  // (`part_of_text`).
+  enum class Match : std::uint8_t { equal, another_value, part_of_text };
+  Match match = Match::equal;
   // Set only for locks, where the name is the holder. True if the operation releases the lock, so
   // that the next critical section gets a different name.
   std::optional<bool> releases_lock = {};
@@ -76,7 +76,7 @@ inline ValueDependencies uses_of_elements(const Operation& operation, bool is_re
 //     using State = std::int64_t;
 //     State initial() const { return 0; }
 //     bool step(State& count, const Operation& operation) const {
-//       if (operation.function == Function::kIncrement) return count += 1, true;
+//       if (operation.function == Function::increment) return count += 1, true;
 //       return !operation.is_ok() || operation.output == Value::integer(count);
 //     }
 //   };

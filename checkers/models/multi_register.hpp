@@ -90,7 +90,7 @@ struct MultiRegister {
 
   // Returns true if `value` is a nil read result that matches any value.
   bool is_unread(Value value) const {
-    return value.is_nil() && semantics.nil_read == NilRead::kMatchesAnything;
+    return value.is_nil() && semantics.nil_read == NilRead::matches_anything;
   }
 
   // Returns the index of `key`, or the index at which to insert it.

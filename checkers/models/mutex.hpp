@@ -26,7 +26,7 @@ struct Mutex {
 
   bool step(State& lock, const Operation& operation) const {
     const auto process = static_cast<std::uint32_t>(operation.process);
-    if (operation.function == Function::kRelease) {
+    if (operation.function == Function::release) {
       if (lock.holder != process) return false;
       lock.holder = State::kFree;
       return true;
@@ -45,7 +45,7 @@ struct Mutex {
     const auto process = static_cast<std::int64_t>(operation.process);
     const ValueDependencies::Name name(Value::nil(), Value::integer(process));
     return {
-        {name}, {name}, ValueDependencies::Match::kEqual, operation.function == Function::kRelease};
+        {name}, {name}, ValueDependencies::Match::equal, operation.function == Function::release};
   }
 
   // Omits the holder: a ProcessId is an internal index, and only the history has its name.

@@ -19,16 +19,16 @@ struct Set {
   State initial() const { return {}; }
 
   bool step(State& elements, const Operation& operation) const {
-    if (operation.function == Function::kRead && operation.input.is_nil()) {
+    if (operation.function == Function::read && operation.input.is_nil()) {
       return !operation.is_ok() || elements == listed(operation.output);
     }
     const auto at = std::lower_bound(elements.begin(), elements.end(), operation.input);
     const bool inside = at != elements.end() && *at == operation.input;
     bool is_positive = inside;
-    if (operation.function == Function::kAdd) {
+    if (operation.function == Function::add) {
       is_positive = !inside;
       if (!inside) elements.insert(at, operation.input);
-    } else if (operation.function == Function::kRemove && inside) {
+    } else if (operation.function == Function::remove && inside) {
       elements.erase(at);
     }
     if (!operation.is_ok() || operation.output.is_nil()) return true;
@@ -37,7 +37,7 @@ struct Set {
 
   // Returns whether a membership read found its element, or an add or a remove changed the set.
   static bool returned_true(const Operation& operation) {
-    const bool returns_element = operation.function == Function::kRead &&
+    const bool returns_element = operation.function == Function::read &&
                                  operation.output == operation.input &&
                                  operation.output != Value::integer(0);
     return returns_element || operation.output == Value::integer(1);
@@ -45,7 +45,7 @@ struct Set {
 
   bool is_anonymous() const { return true; }
   bool is_read_only(const Operation& operation) const {
-    return operation.function == Function::kRead;
+    return operation.function == Function::read;
   }
 
   ValueDependencies uses(const Operation& operation) const {

@@ -9,8 +9,8 @@ namespace ordeal::checkers {
 // Returns true if `operation` is a dequeue that failed with one of the errors that Jepsen's clients
 // use for an empty queue. Unless it is a final read, a failure without an error means the same.
 inline bool found_queue_empty(const History& history, const Operation& operation) {
-  if (operation.function != Function::kDequeue || !operation.is_fail()) return false;
-  if (operation.error == TextId::kNone) return !operation.is_final;
+  if (operation.function != Function::dequeue || !operation.is_fail()) return false;
+  if (operation.error == TextId::none) return !operation.is_final;
   return is_one_of(" empty exhausted ", normalized_name(history.text(operation.error)));
 }
 

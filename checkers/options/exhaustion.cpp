@@ -15,11 +15,11 @@ BudgetReport exhaustion_of(BudgetKind kind, const CheckOptions& options, const K
                       .limit = options.steps_max,
                       .setting = "budget",
                       .advice = std::move(advice)};
-  if (kind == BudgetKind::kMemory) {
+  if (kind == BudgetKind::memory) {
     report.budget = "bytes of memory";
     report.limit = options.memory_max;
     report.setting = "memory";
-  } else if (kind == BudgetKind::kTime || is_stopped()) {
+  } else if (kind == BudgetKind::time || is_stopped()) {
     report.budget = "time";
     report.limit = 0;
     report.setting = "time";

@@ -9,7 +9,7 @@
 namespace ordeal::checkers {
 
 // The budget that a check exhausted, if any.
-enum class BudgetKind : std::uint8_t { kNotExhausted, kSteps, kMemory, kTime };
+enum class BudgetKind : std::uint8_t { not_exhausted, steps, memory, time };
 
 // Builds the explanation of why a key (or the entire history) has no verdict. If a StopWhen ended
 // the check, the exhausted budget is time, whose limit is not known here. `advice` is printed after

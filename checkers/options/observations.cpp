@@ -33,13 +33,13 @@ bool Observations::is_write(Value micro_operation) const {
 
 bool Observations::is_update(const Operation& operation) const {
   using enum Function;
-  if (operation.function == kTxn) {
+  if (operation.function == txn) {
     return operation.input.is_list() &&
            std::ranges::any_of(values_.elements_of(operation.input),
                                [&](Value part) { return is_write(part); });
   }
-  constexpr std::array kUpdates = {kWrite, kCas,       kAppend,    kAdd,     kEnqueue,
-                                   kPush,  kIncrement, kDecrement, kFetchAdd};
+  constexpr std::array kUpdates = {write, cas,       append,    add,     enqueue,
+                                   push,  increment, decrement, fetch_add};
   return std::ranges::count(kUpdates, operation.function) != 0;
 }
 
@@ -51,12 +51,12 @@ bool Observations::shows_data(const Operation& operation) const {
     return !value.is_nil() && value != Value::integer(0);
   };
   switch (operation.function) {
-    case Function::kRead:
+    case Function::read:
       return is_data(operation.output) && operation.output != semantics_.initial_of(operation.key);
-    case Function::kDequeue:
-    case Function::kPop:
+    case Function::dequeue:
+    case Function::pop:
       return is_data(operation.output);
-    case Function::kTxn:
+    case Function::txn:
       return !operation.output.is_list() ||
              std::ranges::any_of(values_.elements_of(operation.output), [&](Value part) {
                return !part.is_list() || is_write(part) || values_.elements_of(part).empty() ||
@@ -68,29 +68,29 @@ bool Observations::shows_data(const Operation& operation) const {
 }
 
 bool Observations::observes(const Operation& operation) const {
-  if (operation.function == Function::kCas && operation.is_fail()) {
-    return semantics_.failed_cas == FailedCas::kValueDiffered &&
-           semantics_.fail == FailMeaning::kNeverHappened;
+  if (operation.function == Function::cas && operation.is_fail()) {
+    return semantics_.failed_cas == FailedCas::value_differed &&
+           semantics_.fail == FailMeaning::never_happened;
   }
   if (!operation.is_ok() || !is_model_known_) return operation.is_ok();
   switch (operation.function) {
-    case Function::kRead:
-      return !operation.output.is_nil() || semantics_.nil_read == NilRead::kValueWasNil;
-    case Function::kTxn:
+    case Function::read:
+      return !operation.output.is_nil() || semantics_.nil_read == NilRead::value_was_nil;
+    case Function::txn:
       return operation.output.is_list() &&
              !std::ranges::all_of(values_.elements_of(operation.output),
                                   [&](Value part) { return is_write(part); });
-    case Function::kAdd:
-    case Function::kRemove:
-    case Function::kIncrement:
-    case Function::kDecrement:
-    case Function::kFetchAdd:
+    case Function::add:
+    case Function::remove:
+    case Function::increment:
+    case Function::decrement:
+    case Function::fetch_add:
       return !operation.output.is_nil();
-    case Function::kWrite:
-    case Function::kAppend:
-    case Function::kEnqueue:
-    case Function::kPush:
-    case Function::kRelease:
+    case Function::write:
+    case Function::append:
+    case Function::enqueue:
+    case Function::push:
+    case Function::release:
       return false;
     default:
       return true;
@@ -98,7 +98,7 @@ bool Observations::observes(const Operation& operation) const {
 }
 
 void Observations::withdraw_unsupported_verdict(Report& report) const {
-  if (report.verdict != Verdict::kValid) return;
+  if (report.verdict != Verdict::valid) return;
   const auto unread = std::ranges::count_if(final_reads_, [](auto key) { return !key.second; });
   constexpr std::uint64_t kUpdatesMin = 10;
   const bool has_stayed_empty = !has_data_ && updates_ >= kUpdatesMin;
@@ -117,8 +117,8 @@ void Observations::withdraw_unsupported_verdict(Report& report) const {
   // If nothing succeeded, count_evidence() has given the reason.
   if (!reason.empty())
     report.warnings.insert(report.warnings.begin(), {std::string(kTooLittleEvidence), reason});
-  report.verdict = Verdict::kUnknown;
-  for (KeyReport& key : report.keys) key.verdict = Verdict::kUnknown;
+  report.verdict = Verdict::unknown;
+  for (KeyReport& key : report.keys) key.verdict = Verdict::unknown;
   report.models_satisfied.clear();
 }
 

@@ -59,7 +59,7 @@ std::vector<std::pair<std::string, std::string>> switches_of(const Semantics& se
 }
 
 std::vector<std::pair<std::string, std::string>> add_switches_of(const Semantics& semantics) {
-  const bool in_doubt = semantics.fail == FailMeaning::kInDoubt;
+  const bool in_doubt = semantics.fail == FailMeaning::in_doubt;
   return {{"fail", name_in(kFail, semantics.fail)},
           {"failed-adds", name_in(kFail, in_doubt ? semantics.fail : semantics.failed_adds)}};
 }

@@ -13,50 +13,50 @@ namespace ordeal::checkers {
 
 // The meaning of a `fail` completion.
 enum class FailMeaning : std::uint8_t {
-  kNeverHappened,  // the operation did not and will not take effect
-  kInDoubt,        // the client may be wrong, so treat it as info
+  never_happened,  // the operation did not and will not take effect
+  in_doubt,        // the client may be wrong, so treat it as info
 };
 
 // The information that a failed cas gives about the register's value.
 enum class FailedCas : std::uint8_t {
-  kNoInformation,  // it can fail for any reason (Knossos, Jepsen)
-  kValueDiffered,  // the value differed at some point during the cas (Porcupine's etcd model)
+  no_information,  // it can fail for any reason (Knossos, Jepsen)
+  value_differed,  // the value differed at some point during the cas (Porcupine's etcd model)
 };
 
 // The meaning of an ok read that returned nil.
 enum class NilRead : std::uint8_t {
-  kValueWasNil,      // the value was nil
-  kMatchesAnything,  // the client did not learn the value (Knossos)
+  value_was_nil,      // the value was nil
+  matches_anything,  // the client did not learn the value (Knossos)
 };
 
 // Whether a bank account may have a negative balance.
 enum class NegativeBalance : std::uint8_t {
-  kAllowed,    // transfers do not check the balance
-  kForbidden,  // a transfer that exceeds the balance fails (Jepsen)
+  allowed,    // transfers do not check the balance
+  forbidden,  // a transfer that exceeds the balance fails (Jepsen)
 };
 
 // Whether an acknowledged message may remain unpolled at the end of a Kafka-style history.
 enum class UnseenMessages : std::uint8_t {
-  kAllowed,    // a consumer may not have polled it yet
-  kForbidden,  // the workload polls until it has seen all messages (Jepsen)
+  allowed,    // a consumer may not have polled it yet
+  forbidden,  // the workload polls until it has seen all messages (Jepsen)
 };
 
 // Whether a total queue may deliver an element twice, or one read of a set return it twice.
 enum class Duplicates : std::uint8_t {
-  kForbidden,
-  kAllowed,  // at-least-once delivery (Jepsen)
+  forbidden,
+  allowed,  // at-least-once delivery (Jepsen)
 };
 
 // Whether to assume a per-key ordering guarantee for rw-register transactions, as Elle's options
 // do. The resulting version order is trusted, not checked.
-enum class KeyAssumption : std::uint8_t { kNo, kYes };
+enum class KeyAssumption : std::uint8_t { no, yes };
 
 // The isolation levels at which process (session) order constrains register transactions. At those
 // levels, later reads within a transaction also never observe an older state, as in Biswas and
 // Enea's read committed.
 enum class Sessions : std::uint8_t {
-  kBindEveryLevel,         // for session-only recorders: AWDIT, PolySI, Cobra, dbcop
-  kBindCausalAndSessions,  // causal, strong-session and strong levels: Adya, Elle
+  bind_every_level,         // for session-only recorders: AWDIT, PolySI, Cobra, dbcop
+  bind_causal_and_sessions,  // causal, strong-session and strong levels: Adya, Elle
 };
 
 // The conventions on which existing checkers silently disagree, so that the same file can be
@@ -68,22 +68,22 @@ struct Semantics {
   Value initial;
   const InitialValues* initial_of_keys = nullptr;  // the history's per-key values, or null
   bool is_initial_specified = true;  // if false, read_history() infers it from the first reads
-  FailMeaning fail = FailMeaning::kNeverHappened;
-  FailedCas failed_cas = FailedCas::kNoInformation;
-  NilRead nil_read = NilRead::kValueWasNil;
-  NegativeBalance negative_balance = NegativeBalance::kAllowed;
+  FailMeaning fail = FailMeaning::never_happened;
+  FailedCas failed_cas = FailedCas::no_information;
+  NilRead nil_read = NilRead::value_was_nil;
+  NegativeBalance negative_balance = NegativeBalance::allowed;
   // Whether a failed add or enqueue may have taken effect regardless of `fail`, as Jepsen assumes.
-  FailMeaning failed_adds = FailMeaning::kNeverHappened;
-  Duplicates duplicates = Duplicates::kForbidden;  // for `total-queue`
-  UnseenMessages unseen_messages = UnseenMessages::kAllowed;
-  Sessions sessions = Sessions::kBindEveryLevel;       // for rw-register; list-append follows Elle
-  KeyAssumption wfr_keys = KeyAssumption::kYes;        // writes follow reads within a transaction
-  KeyAssumption sequential_keys = KeyAssumption::kNo;  // each key's versions follow process order
+  FailMeaning failed_adds = FailMeaning::never_happened;
+  Duplicates duplicates = Duplicates::forbidden;  // for `total-queue`
+  UnseenMessages unseen_messages = UnseenMessages::allowed;
+  Sessions sessions = Sessions::bind_every_level;       // for rw-register; list-append follows Elle
+  KeyAssumption wfr_keys = KeyAssumption::yes;        // writes follow reads within a transaction
+  KeyAssumption sequential_keys = KeyAssumption::no;  // each key's versions follow process order
   // Whether each key's versions follow real-time order.
-  KeyAssumption linearizable_keys = KeyAssumption::kNo;
+  KeyAssumption linearizable_keys = KeyAssumption::no;
   // The switch "duplicates" sets this too. It is a separate field because the default differs:
   // Jepsen allows duplicates in a queue, but not in a set.
-  Duplicates set_duplicates = Duplicates::kForbidden;
+  Duplicates set_duplicates = Duplicates::forbidden;
   // The history's value pool, for models that inspect strings and lists. Not a switch.
   const ValuePool* values = nullptr;
 
@@ -125,23 +125,23 @@ std::span<const std::string_view> switch_values(std::string_view name);
 
 // Returns true if this add or enqueue may have taken effect.
 constexpr bool may_have_added(const Operation& operation, const Semantics& semantics) {
-  return !operation.is_fail() || semantics.fail == FailMeaning::kInDoubt ||
-         semantics.failed_adds == FailMeaning::kInDoubt;
+  return !operation.is_fail() || semantics.fail == FailMeaning::in_doubt ||
+         semantics.failed_adds == FailMeaning::in_doubt;
 }
 
 // How an operation participates in the search for a legal order.
 enum class Participation : std::uint8_t {
-  kRequired,  // takes effect once between its invocation and its completion
-  kOptional,  // takes effect once after its invocation, or never
-  kNone,      // imposes no constraint
+  required,  // takes effect once between its invocation and its completion
+  optional,  // takes effect once after its invocation, or never
+  none,      // imposes no constraint
 };
 
 // Returns the participation implied by the outcome alone. This is the default for models without
 // part().
 constexpr Participation participation_by_outcome(const Operation& operation, FailMeaning fail) {
-  if (operation.is_ok()) return Participation::kRequired;
-  if (operation.is_fail() && fail == FailMeaning::kNeverHappened) return Participation::kNone;
-  return Participation::kOptional;
+  if (operation.is_ok()) return Participation::required;
+  if (operation.is_fail() && fail == FailMeaning::never_happened) return Participation::none;
+  return Participation::optional;
 }
 
 }  // namespace ordeal::checkers

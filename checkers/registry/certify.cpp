@@ -11,8 +11,8 @@ Certification certify(const History& history, const CheckOptions& options, const
 }
 
 Certification certify(HistoryChecker& history_checker, const Report& report) {
-  constexpr auto kUnproved = Verification::Outcome::kNotVerified;
-  if (report.verdict == Verdict::kUnknown) return {{}, {kUnproved, "there is no verdict"}};
+  constexpr auto kUnproved = Verification::Outcome::not_verified;
+  if (report.verdict == Verdict::unknown) return {{}, {kUnproved, "there is no verdict"}};
   CheckOptions options = history_checker.options();
   std::shared_ptr<const Certificate> proof = report.proof;
   if (proof == nullptr && !options.keep_order) {

@@ -13,7 +13,7 @@ HistoryChecker::HistoryChecker(const History& history, CheckOptions options)
 
 Report HistoryChecker::check(const CheckerSpec& checker, const CheckOptions& options) {
   Report report = report_of(checker, options);
-  if (report.verdict != Verdict::kValid) return report;
+  if (report.verdict != Verdict::valid) return report;
   const bool is_model_known =
       find_model(report.model) == nullptr || is_built_in_model(report.model);
   observations_of(history_, options.semantics, is_model_known).withdraw_unsupported_verdict(report);

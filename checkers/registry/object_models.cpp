@@ -20,25 +20,24 @@ namespace {
 // The built-in object models, with their functions, specialized algorithms and explanation rules.
 namespace objects {
 
-using enum Function;
 using namespace object_rules;
 using namespace shortcuts;
 
-constexpr std::array kOfRegister = {kRead, kWrite};
-constexpr std::array kOfCasRegister = {kRead, kWrite, kCas};
-constexpr std::array kOfQueue = {kEnqueue, kDequeue};
-constexpr std::array kOfStack = {kPush, kPop};
-constexpr std::array kOfMutex = {kAcquire, kRelease};
-constexpr std::array kOfSet = {kRead, kAdd, kRemove};
-constexpr std::array kOfCounter = {kRead, kAdd, kIncrement, kDecrement, kFetchAdd};
-constexpr std::array kOfList = {kRead, kAppend};
-constexpr std::array kOfText = {kRead, kWrite, kAppend};
-constexpr std::array kOfRegisters = {kTxn};
+constexpr std::array kOfRegister = {Function::read, Function::write};
+constexpr std::array kOfCasRegister = {Function::read, Function::write, Function::cas};
+constexpr std::array kOfQueue = {Function::enqueue, Function::dequeue};
+constexpr std::array kOfStack = {Function::push, Function::pop};
+constexpr std::array kOfMutex = {Function::acquire, Function::release};
+constexpr std::array kOfSet = {Function::read, Function::add, Function::remove};
+constexpr std::array kOfCounter = {Function::read, Function::add, Function::increment, Function::decrement, Function::fetch_add};
+constexpr std::array kOfList = {Function::read, Function::append};
+constexpr std::array kOfText = {Function::read, Function::write, Function::append};
+constexpr std::array kOfRegisters = {Function::txn};
 
 template <ObjectRule... kRule>
 constexpr std::array<ObjectRule, sizeof...(kRule)> kRules = {kRule...};
 
-constexpr ModelExtras kRegisterExtras = {ReadShape::kAnything, decide_register, search_register,
+constexpr ModelExtras kRegisterExtras = {ReadShape::anything, decide_register, search_register,
                                          kRules<register_pattern, alternating_reads>};
 
 // In order of preference: a history is checked against the first model that supports all its
@@ -58,7 +57,7 @@ constexpr std::array kTable = {
         {.decide = decide_stack,
          .rules = kRules<element_never_added, element_duplicated, falsely_empty, buried>}),
     make_model_spec<PriorityQueue>("priority-queue", "smallest first: enqueue, dequeue", kOfQueue,
-                                   {.reads = ReadShape::kInteger,  // no other values have an order
+                                   {.reads = ReadShape::integer,  // no other values have an order
                                     .decide = decide_priority_queue,
                                     .rules = kRules<element_never_added, element_duplicated,
                                                     falsely_empty, smaller_element_skipped>}),
@@ -66,26 +65,26 @@ constexpr std::array kTable = {
                            kOfMutex, {.rules = kRules<held_twice>}),
     make_model_spec<Set>(
         "set", "a set: add, remove, read (all elements, or membership)", kOfSet,
-        {.reads = ReadShape::kList,
+        {.reads = ReadShape::list,
          .decide = decide_set,
          .rules = kRules<element_never_added, element_duplicated, missed, sets_disagree>}),
     make_model_spec<Counter>(
         "counter", "a number: add, increment, decrement, fetch-and-add, read", kOfCounter,
-        {.reads = ReadShape::kInteger, .decide = decide_counter, .rules = kRules<impossible_sum>}),
+        {.reads = ReadShape::integer, .decide = decide_counter, .rules = kRules<impossible_sum>}),
     make_model_spec<AppendList>("append-list", "an append-only list: append, read", kOfList,
-                                {.reads = ReadShape::kList,
+                                {.reads = ReadShape::list,
                                  .decide = decide_append_list,
                                  .rules = kRules<element_never_added, element_duplicated, missed,
                                                  listed_out_of_order, lists_disagree>,
                                  .merged_states = read_prefixes_of_lists}),
     make_model_spec<KeyValue>("kv", "a string per key: read (get), write (put), append", kOfText,
-                              {.reads = ReadShape::kString,
+                              {.reads = ReadShape::string,
                                .decide = decide_text,
                                .rules = kRules<impossible_text>,
                                .merged_states = read_prefixes_of_texts}),
     make_model_spec<MultiRegister>(
         "multi-register", "several registers: txn (reads and writes)", kOfRegisters,
-        {.reads = ReadShape::kRegisters, .rules = kRules<impossible_read_in_transaction>}),
+        {.reads = ReadShape::registers, .rules = kRules<impossible_read_in_transaction>}),
 };
 
 // Returns the built-in models followed by those from add_model().

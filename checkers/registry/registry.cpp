@@ -129,8 +129,8 @@ Report check_causal(const History& history, const CheckOptions& options) {
   const bool registers =
       options.model.empty() ? !history.is_transactional()
                             : options.model.ends_with("register") && options.model != "rw-register";
-  return registers ? check_sessions(history, options, SessionModel::kCausal)
-                   : check_level(history, options, Level::kCausal);
+  return registers ? check_sessions(history, options, SessionModel::causal)
+                   : check_level(history, options, Level::causal);
 }
 
 // Users request Jepsen's `sequential` workload by the name of the consistency model, so dispatch on
@@ -138,7 +138,7 @@ Report check_causal(const History& history, const CheckOptions& options) {
 Report check_sequential(const History& history, const CheckOptions& options) {
   return options.model.empty() && fits_sequential_inserts(history)
              ? check_sequential_inserts(history, options)
-             : check_sessions(history, options, SessionModel::kSequential);
+             : check_sessions(history, options, SessionModel::sequential);
 }
 
 constexpr std::array kCheckers = {
@@ -170,37 +170,37 @@ constexpr std::array kCheckers = {
     CheckerSpec{"linearizable", "operations take effect atomically, in real-time order",
                 &names_of_linearizability_models, &fits_linearizability, &check_linearizable,
                 kObjectOptions},
-    level_spec<Level::kStrictSerializable>("strict-serializable",
+    level_spec<Level::strict_serializable>("strict-serializable",
                                            "serializable, consistent with real-time order"),
-    level_spec<Level::kStrongSessionSerializable>(
+    level_spec<Level::strong_session_serializable>(
         "strong-session-serializable", "serializable, consistent with each process's order"),
-    level_spec<Level::kSerializable>("serializable",
+    level_spec<Level::serializable>("serializable",
                                      "equivalent to a serial execution of the transactions"),
-    level_spec<Level::kStrongSnapshotIsolation>("strong-snapshot-isolation",
+    level_spec<Level::strong_snapshot_isolation>("strong-snapshot-isolation",
                                                 "snapshots include all completed transactions"),
-    level_spec<Level::kStrongSessionSnapshotIsolation>(
+    level_spec<Level::strong_session_snapshot_isolation>(
         "strong-session-snapshot-isolation", "snapshots include the process's earlier commits"),
-    level_spec<Level::kSnapshotIsolation>("snapshot-isolation",
+    level_spec<Level::snapshot_isolation>("snapshot-isolation",
                                           "one snapshot per transaction; no lost updates"),
-    level_spec<Level::kParallelSnapshotIsolation>(
+    level_spec<Level::parallel_snapshot_isolation>(
         "parallel-snapshot-isolation", "snapshots may order independent transactions differently"),
-    level_spec<Level::kRepeatableRead>("repeatable-read",
+    level_spec<Level::repeatable_read>("repeatable-read",
                                        "serializable except for predicate reads"),
-    level_spec<Level::kPrefixConsistency>("prefix-consistency",
+    level_spec<Level::prefix_consistency>("prefix-consistency",
                                           "each snapshot is a prefix of the commit order"),
-    level_spec<Level::kConsistentView>("consistent-view",
+    level_spec<Level::consistent_view>("consistent-view",
                                        "every transaction sees a consistent state"),
-    level_spec<Level::kCausal>("transactional-causal",
+    level_spec<Level::causal>("transactional-causal",
                                "read atomic, and causal dependencies are visible"),
-    level_spec<Level::kUpdateAtomic>("update-atomic", "read atomic, and no update is lost"),
-    level_spec<Level::kReadAtomic>("read-atomic",
+    level_spec<Level::update_atomic>("update-atomic", "read atomic, and no update is lost"),
+    level_spec<Level::read_atomic>("read-atomic",
                                    "all or none of a transaction's writes are visible"),
-    level_spec<Level::kCursorStability>("cursor-stability",
+    level_spec<Level::cursor_stability>("cursor-stability",
                                         "read committed, and no update is lost"),
-    level_spec<Level::kMonotonicAtomicView>("monotonic-atomic-view",
+    level_spec<Level::monotonic_atomic_view>("monotonic-atomic-view",
                                             "once one write of a transaction is seen, all are"),
-    level_spec<Level::kReadCommitted>("read-committed", "no aborted or intermediate reads"),
-    level_spec<Level::kReadUncommitted>("read-uncommitted", "no write cycles (G0)"),
+    level_spec<Level::read_committed>("read-committed", "no aborted or intermediate reads"),
+    level_spec<Level::read_uncommitted>("read-uncommitted", "no write cycles (G0)"),
     CheckerSpec{"long-fork", "reads of the same keys agree on the order of writes", &no_models,
                 [](const History& history) { return history.is_transactional(); },
                 &check_long_fork},
@@ -209,25 +209,25 @@ constexpr std::array kCheckers = {
                 kObjectOptions},
     CheckerSpec{"causal-convergence", "causal, with one order for concurrent writes",
                 &register_model, &fits_registers,
-                &check_guarantee<SessionModel::kCausalConvergence>, kSessionOptions},
+                &check_guarantee<SessionModel::causal_convergence>, kSessionOptions},
     CheckerSpec{"causal", "a write is visible only with its dependencies", &causal_models,
-                &fits_registers, &check_causal, kCausalOptions, Level::kCausal},
+                &fits_registers, &check_causal, kCausalOptions, Level::causal},
     CheckerSpec{"causal-memory", "for each process, one causal order explains its reads",
-                &register_model, &fits_registers, &check_guarantee<SessionModel::kCausalMemory>,
+                &register_model, &fits_registers, &check_guarantee<SessionModel::causal_memory>,
                 kSessionOptions},
     CheckerSpec{"pram", "each process's writes are seen in the order issued", &register_model,
-                &fits_registers, &check_guarantee<SessionModel::kPram>, kSessionOptions},
+                &fits_registers, &check_guarantee<SessionModel::pram>, kSessionOptions},
     CheckerSpec{"writes-follow-reads", "a write is ordered after the writes its process read",
                 &register_model, &fits_registers,
-                &check_guarantee<SessionModel::kWritesFollowReads>, kSessionOptions},
+                &check_guarantee<SessionModel::writes_follow_reads>, kSessionOptions},
     CheckerSpec{"monotonic-writes", "a write is ordered after its process's earlier writes",
-                &register_model, &fits_registers, &check_guarantee<SessionModel::kMonotonicWrites>,
+                &register_model, &fits_registers, &check_guarantee<SessionModel::monotonic_writes>,
                 kSessionOptions},
     CheckerSpec{"monotonic-reads", "a process never reads an older value than before",
-                &register_model, &fits_registers, &check_guarantee<SessionModel::kMonotonicReads>,
+                &register_model, &fits_registers, &check_guarantee<SessionModel::monotonic_reads>,
                 kSessionOptions},
     CheckerSpec{"read-your-writes", "a process sees its own writes", &register_model,
-                &fits_registers, &check_guarantee<SessionModel::kReadYourWrites>, kSessionOptions},
+                &fits_registers, &check_guarantee<SessionModel::read_your_writes>, kSessionOptions},
     CheckerSpec{"mutex", "one holder at a time; fencing rejects stale holders", &lock_models,
                 &fits_mutex, &check_mutex, " fail "},
     CheckerSpec{"total-queue", "every enqueued element is dequeued exactly once", &no_models,

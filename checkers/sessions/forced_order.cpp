@@ -16,7 +16,7 @@ Path merged(const Path& path) {
   Path steps;
   for (const PathStep& step : path) {
     const bool has_next =
-        step.kind == EdgeKind::kProcess && !steps.empty() && steps.back().kind == step.kind;
+        step.kind == EdgeKind::process && !steps.empty() && steps.back().kind == step.kind;
     has_next ? void(steps.back().to = step.to) : steps.push_back(step);
   }
   return steps;
@@ -28,7 +28,7 @@ Path path_between(const Digraph& graph, NodeId from, NodeId to) {
 
 // Returns a short cycle. Process order is acyclic, so every cycle contains a wr or ww edge.
 Path short_cycle(const Digraph& graph) {
-  const EdgeKinds others = bit(EdgeKind::kWr) | bit(EdgeKind::kWw);
+  const EdgeKinds others = bit(EdgeKind::wr) | bit(EdgeKind::ww);
   return merged(shortest_cycle(graph, edges_on_cycles(graph, kAllEdges, others), {}));
 }
 
@@ -39,7 +39,7 @@ void report_step(const SessionTable& table, NodeId from, NodeId to, Dependency k
   const DependencyStep step = {table.node(from).id, table.node(to).id, kind};
   const std::string key = table.history().key_text(KeyId{table.node(to).key});
   explained.steps.push_back(
-      {explained.reasons.size(), step, kind == Dependency::kProcess ? "" : key});
+      {explained.reasons.size(), step, kind == Dependency::process ? "" : key});
   explained.reasons.push_back(std::move(reason));
   explained.operations.insert(explained.operations.end(), {step.from, step.to});
 }
@@ -48,11 +48,11 @@ void report_step(const SessionTable& table, NodeId from, NodeId to, Dependency k
 // its own write.
 void explain_cause(const SessionTable& table, const PathStep& step, Occurrence& explained) {
   const auto [from, to, kind] = step;
-  if (kind == EdgeKind::kWr) {
-    report_step(table, from, to, Dependency::kWr, table.opening(to) + " saw " + table.ending(from),
+  if (kind == EdgeKind::wr) {
+    report_step(table, from, to, Dependency::wr, table.opening(to) + " saw " + table.ending(from),
                 explained);
   } else if (table.node(from).id != table.node(to).id) {
-    report_step(table, from, to, Dependency::kProcess,
+    report_step(table, from, to, Dependency::process,
                 "After " + table.inside(from) + " its process went on with " + table.ending(to),
                 explained);
   }
@@ -75,7 +75,7 @@ std::span<const ForcedEdge> first_contradiction(const SessionTable& table,
 Digraph graph_with(const SessionTable& table, std::vector<Edge> edges,
                    std::span<const ForcedEdge> forced) {
   for (const ForcedEdge& edge : forced) {
-    edges.push_back({edge.earlier, OutEdge(edge.later, EdgeKind::kWw)});
+    edges.push_back({edge.earlier, OutEdge(edge.later, EdgeKind::ww)});
   }
   return {table.size(), edges};
 }
@@ -96,7 +96,7 @@ Occurrence explain_overwritten_read(const SessionTable& table, const Digraph& ca
                            path_between(causes, edge.earlier, edge.read)}) {
     for (const PathStep& step : path) explain_cause(table, step, explained);
   }
-  report_step(table, edge.read, edge.earlier, Dependency::kRw,
+  report_step(table, edge.read, edge.earlier, Dependency::rw,
               "So " + table.inside(edge.read) + " depends on " + table.inside(edge.earlier) +
                   (is_initial ? " and saw the initial value."
                               : ", which overwrote its source, " + table.ending(edge.later)),
@@ -120,7 +120,7 @@ Occurrence explain_forced_cycle(const SessionTable& table, const std::vector<Edg
     });
     if (std::ranges::find(used, edge) != used.end()) return;
     used.push_back(edge);
-    report_step(table, step.from, step.to, Dependency::kWw,
+    report_step(table, step.from, step.to, Dependency::ww,
                 table.opening(step.from) + " had to come before " + table.inside(step.to) +
                     ", because " + table.inside(edge->read) +
                     " came after the former and saw the latter.",
@@ -130,7 +130,7 @@ Occurrence explain_forced_cycle(const SessionTable& table, const std::vector<Edg
       !forced.empty() && forced.back().later == kNoNode ? &forced.back() : nullptr;
   for (const PathStep& step :
        initial ? path_to_read(initial) : short_cycle(graph_with(table, edges, forced))) {
-    step.kind == EdgeKind::kWw ? explain_forced(step) : explain_cause(table, step, explained);
+    step.kind == EdgeKind::ww ? explain_forced(step) : explain_cause(table, step, explained);
   }
   // Without a read of the initial value, the culprit is the last read that forces an edge.
   NodeId culprit = initial ? initial->read : kNoNode;
@@ -140,13 +140,13 @@ Occurrence explain_forced_cycle(const SessionTable& table, const std::vector<Edg
     }
     for (const PathStep& step : path_to_read(used[i])) {
       explained.operations.push_back(table.node(step.to).id);
-      if (step.kind == EdgeKind::kWw) explain_forced(step);
+      if (step.kind == EdgeKind::ww) explain_forced(step);
     }
   }
   if (culprit != kNoNode)
     explained.operations.insert(explained.operations.begin(), table.node(culprit).id);
   if (initial) {
-    report_step(table, initial->read, initial->earlier, Dependency::kRw,
+    report_step(table, initial->read, initial->earlier, Dependency::rw,
                 table.opening(initial->read) + " came after a write of its key all the same.",
                 explained);
   } else {

@@ -131,7 +131,7 @@ class ReaderOrder {
 
 SessionResult decide_reader_orders(const SessionTable& table, const SessionQuery& query) {
   const History& history = table.history();
-  const bool is_pram = query.model == SessionModel::kPram;
+  const bool is_pram = query.model == SessionModel::pram;
   if (!is_pram) {
     const Digraph causes(table.size(), table.edges());
     if (!topological_order(causes)) return {explain_causal_cycle(table, causes)};

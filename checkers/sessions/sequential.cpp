@@ -30,15 +30,15 @@ class AsTransactions {
       const std::uint32_t at = position_of(table_.members(), id);
       const bool counts = at != kNoNode && table_.has_happened(at) &&
                           (table_.members()[at].source != kUnknownSource ||
-                           history_.operation(id).function != Function::kRead);
+                           history_.operation(id).function != Function::read);
       const Value process = copied(history_.process_value(history_.operation(id).process));
       const auto parts = [&](bool with_results) {
         return builder_.values().list(counts ? parts_of(table_.members()[at], with_results)
                                              : std::vector<Value>());
       };
-      builder_.invoke({.process = process, .function = Function::kTxn, .input = parts(false)});
+      builder_.invoke({.process = process, .function = Function::txn, .input = parts(false)});
       builder_.complete({.process = process,
-                         .completion = counts ? Completion::kOk : Completion::kFail,
+                         .completion = counts ? Completion::ok : Completion::fail,
                          .output = counts ? parts(true) : Value::nil()});
     }
     History history = builder_.finish();
@@ -84,7 +84,7 @@ class AsTransactions {
       if (is_initial && !seen.is_nil()) initial_values_[key] = seen;
       add("r", with_results ? seen : Value::nil());
     }
-    if (operation.function != Function::kRead) add("w", written(member.id));
+    if (operation.function != Function::read) add("w", written(member.id));
     return parts;
   }
 
@@ -116,9 +116,9 @@ SessionResult decide_sequential(const SessionTable& table, const SessionQuery& q
   options.model = "rw-register";
   options.semantics = {};
   options.semantics.initial_of_keys = &transactions.initial_values();
-  const Report report = check_level(transactions, options, Level::kStrongSessionSerializable);
-  SessionResult decision{.is_undecided = report.verdict == Verdict::kUnknown};
-  if (report.verdict == Verdict::kValid && report.proof) decision.proof = *report.proof;
+  const Report report = check_level(transactions, options, Level::strong_session_serializable);
+  SessionResult decision{.is_undecided = report.verdict == Verdict::unknown};
+  if (report.verdict == Verdict::valid && report.proof) decision.proof = *report.proof;
   // Take the reasons from the anomaly rather than from the report, whose extra sentence about
   // isolation levels applies only to transactions.
   for (const AnomalyReport& anomaly : report.anomalies) {

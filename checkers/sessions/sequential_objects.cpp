@@ -40,7 +40,7 @@ class SequentialObjects {
     if (!order && !finds_small_part()) order = search_all(full);
     full.verdict = report_.verdict;
     report_.keys.push_back(std::move(full));
-    attach_proof(history_, model_, options_, ObjectOrder::kProcess, {order.value_or(Ids())},
+    attach_proof(history_, model_, options_, ObjectOrder::process, {order.value_or(Ids())},
                  report_);
   }
 
@@ -65,7 +65,7 @@ class SequentialObjects {
   // the operations on one value, and the operations on one object. This finds many violations even
   // when another object is too hard to search.
   bool finds_small_part() {
-    const WitnessClosure closure(history_, model_, options_.semantics, all_, ObjectOrder::kProcess);
+    const WitnessClosure closure(history_, model_, options_.semantics, all_, ObjectOrder::process);
     // Each attempt gets a few steps per operation. Attempts that may run longer also draw on one
     // shared budget.
     const auto fails_within = [&](std::span<const OperationId> members, std::uint64_t& steps_left) {
@@ -74,7 +74,7 @@ class SequentialObjects {
       const std::uint64_t allowed = std::max<std::uint64_t>(steps_left, kFewSteps * part.size());
       const SearchOutcome outcome = search(part, std::min(allowed, kStepsPerTry));
       steps_left -= std::min(steps_left, outcome.steps);
-      if (outcome.verdict != Verdict::kInvalid) return false;
+      if (outcome.verdict != Verdict::invalid) return false;
       return report_violation(part), true;
     };
     std::uint64_t shared = options_.steps_max;
@@ -113,7 +113,7 @@ class SequentialObjects {
   Ids search_all(KeyReport& full) {
     std::vector<Ids> parts = history_.by_key();
     if (parts.size() > 1) parts.push_back(all_);
-    SearchOutcome outcome{.verdict = Verdict::kValid};
+    SearchOutcome outcome{.verdict = Verdict::valid};
     for (const Ids& ids : parts) {
       // Once single objects have exhausted the budget, the remaining objects share a second budget.
       const bool is_used_up = full.steps >= options_.steps_max;
@@ -121,10 +121,10 @@ class SequentialObjects {
           ids, options_.steps_max / (is_used_up && &ids != &parts.back() ? parts.size() : 1));
       full.steps += outcome.steps;
       full.configurations += outcome.configurations;
-      if (outcome.verdict == Verdict::kInvalid) return report_violation(ids), Ids();
+      if (outcome.verdict == Verdict::invalid) return report_violation(ids), Ids();
     }
     report_.verdict = outcome.verdict;
-    if (outcome.verdict == Verdict::kUnknown) {
+    if (outcome.verdict == Verdict::unknown) {
       report_.exhausted =
           exhaustion_of(outcome.exhausted, options_, full, ", or have fewer processes");
     }
@@ -134,9 +134,9 @@ class SequentialObjects {
   // Shrinks `suspects` to a witness and reports its longest legal order, along with each process's
   // next operation, which cannot extend that order.
   void report_violation(const Ids& suspects) {
-    shrink_witness(history_, model_, options_, {suspects, suspects, ObjectOrder::kProcess},
+    shrink_witness(history_, model_, options_, {suspects, suspects, ObjectOrder::process},
                    report_);
-    report_.verdict = Verdict::kInvalid;
+    report_.verdict = Verdict::invalid;
     report_.code = kNotSequential;
     report_.title = title_of(kNotSequential);
     const Ids order = search(report_.witness, options_.steps_max).order;
@@ -147,7 +147,7 @@ class SequentialObjects {
     for (const OperationId id : report_.witness) {
       const Operation& operation = history_.operation(id);
       const auto process = static_cast<std::size_t>(operation.process);
-      if (model_.part(operation, options_.semantics) != Participation::kRequired) continue;
+      if (model_.part(operation, options_.semantics) != Participation::required) continue;
       if (is_specified[process] || std::ranges::count(order, id) > 0) continue;
       is_specified[process] = true;
       if (!report_.culprit) report_.culprit = id;
@@ -192,9 +192,9 @@ Report check_sequential_objects(const History& history, const CheckOptions& opti
   report.model = model != nullptr ? model->name : options.model;
   report.refusal = model != nullptr ? refusal_of(*model, history)
                                     : "no model supports all functions in this history";
-  if (!report.refusal.empty()) return report.verdict = Verdict::kUnknown, report;
+  if (!report.refusal.empty()) return report.verdict = Verdict::unknown, report;
   report.switches = switches_of(options.semantics, history);
-  count_evidence(history, report, options.semantics.failed_cas == FailedCas::kValueDiffered);
+  count_evidence(history, report, options.semantics.failed_cas == FailedCas::value_differed);
   SequentialObjects(history, options, *model, report).evaluate();
   return report;
 }

@@ -51,15 +51,15 @@ class GuaranteeScan {
     for (NodeId id = table_.begin(reader_); id < table_.begin(reader_ + 1) && !violation_; ++id) {
       const SessionNode& node = table_.node(id);
       if (node.is_write) {
-        if (model_ == SessionModel::kReadYourWrites) learn(id, id, id);
+        if (model_ == SessionModel::read_your_writes) learn(id, id, id);
         continue;
       }
       evaluate(id);
       if (node.writer == kNoNode) continue;
-      if (model_ == SessionModel::kMonotonicReads) {
+      if (model_ == SessionModel::monotonic_reads) {
         learn(node.writer, id, id);
         last_read_[node.key] = {reader_, node.writer, id, id};
-      } else if (model_ != SessionModel::kReadYourWrites) {
+      } else if (model_ != SessionModel::read_your_writes) {
         follow(id);
       }
     }
@@ -83,7 +83,7 @@ class GuaranteeScan {
          ++position) {
       const NodeId before = table_.begin(write.session) + position;
       const SessionNode& node = table_.node(before);
-      const bool wanted = node.is_write == (model_ == SessionModel::kMonotonicWrites);
+      const bool wanted = node.is_write == (model_ == SessionModel::monotonic_writes);
       const NodeId known = node.is_write ? before : node.writer;
       if (wanted && known != kNoNode) learn(known, before, read);
     }
@@ -102,7 +102,7 @@ class GuaranteeScan {
       return report(bound, read);
     }
     const VersionBound& last = last_read_[node.key];
-    const bool comes_back = model_ == SessionModel::kMonotonicReads && last.reader == reader_ &&
+    const bool comes_back = model_ == SessionModel::monotonic_reads && last.reader == reader_ &&
                             last.write != node.writer && bound.reader == reader_ &&
                             bound.write == node.writer;
     if (!comes_back) return;

@@ -8,7 +8,7 @@ namespace ordeal::checkers {
 namespace {
 
 Value value_seen(const Operation& read) {
-  return read.function == Function::kCas ? read.expected : read.output;
+  return read.function == Function::cas ? read.expected : read.output;
 }
 
 }  // namespace
@@ -25,12 +25,12 @@ SessionSources::SessionSources(const History& history, const Semantics& semantic
   for (OperationId id = 0; id < history.operations().size(); ++id) {
     const Operation& operation = history.operation(id);
     all_members_.push_back({id, kUnknownSource});
-    if (operation.function == Function::kRead) continue;
-    if (operation.function != Function::kCas && operation.function != Function::kWrite) {
+    if (operation.function == Function::read) continue;
+    if (operation.function != Function::cas && operation.function != Function::write) {
       refuse(id, "this model supports only registers: read, write, cas");
       return;
     }
-    const bool never = operation.is_fail() && semantics.fail == FailMeaning::kNeverHappened;
+    const bool never = operation.is_fail() && semantics.fail == FailMeaning::never_happened;
     (never ? failed_ : written_).push_back({operation.key, operation.input, id});
   }
   for (auto* all : {&written_, &failed_}) std::sort(all->begin(), all->end());
@@ -53,9 +53,9 @@ void SessionSources::find_sources() {
   for (std::size_t i = 0; i < open.size(); ++i) {
     const OperationId id = open[i];
     const Operation& read = history_.operation(id);
-    const bool learned_nothing = read.function == Function::kRead && read.output.is_nil() &&
-                                 semantics_.nil_read == NilRead::kMatchesAnything;
-    if (read.function == Function::kWrite || learned_nothing) continue;
+    const bool learned_nothing = read.function == Function::read && read.output.is_nil() &&
+                                 semantics_.nil_read == NilRead::matches_anything;
+    if (read.function == Function::write || learned_nothing) continue;
     const std::vector<OperationId> sources = candidates(id, 2);
     const OperationId no_source = history_.is_partial() ? kUnknownSource : kMissingSource;
     all_members_[id].source = sources.empty() ? no_source : sources.front();

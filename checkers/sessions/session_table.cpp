@@ -58,7 +58,7 @@ void SessionTable::build_nodes() {
       if (source != kUnknownSource && source != kMissingSource) {
         nodes_.push_back({id, session_count(), next() - size(), key, false, source});
       }
-      if (operation.function == Function::kRead) continue;
+      if (operation.function == Function::read) continue;
       writes_by_key_[key].push_back(write_node[at] = next());
       nodes_.push_back({id, session_count(), next() - size(), key, true, kNoNode});
     }
@@ -72,20 +72,20 @@ void SessionTable::build_nodes() {
 std::vector<Edge> SessionTable::edges(std::uint32_t only_reader) const {
   std::vector<Edge> edges;
   for (NodeId id = 0; id < size(); ++id) {
-    if (nodes_[id].position > 0) edges.push_back({id - 1, OutEdge(id, EdgeKind::kProcess)});
+    if (nodes_[id].position > 0) edges.push_back({id - 1, OutEdge(id, EdgeKind::process)});
   }
   for (NodeId id = 0; id < size(); ++id) {
     const SessionNode& node = nodes_[id];
     const bool counts = only_reader == kNoNode || only_reader == node.session;
     if (counts && node.writer != kNoNode)
-      edges.push_back({node.writer, OutEdge(id, EdgeKind::kWr)});
+      edges.push_back({node.writer, OutEdge(id, EdgeKind::wr)});
   }
   return edges;
 }
 
 std::string SessionTable::result(NodeId id, const char* comma) const {
   const Operation& operation = history_.operation(nodes_[id].id);
-  if (operation.function != Function::kRead) return "";
+  if (operation.function != Function::read) return "";
   return ", which returned " + history_.value_text(operation.output) + comma;
 }
 

@@ -25,15 +25,15 @@ constexpr std::uint64_t kMemoryPerPart = std::uint64_t{1} << 26;
 SessionQuery query_for(SessionModel model) {
   using enum SessionModel;
   const SessionQuery all[] = {
-      {kReadYourWrites, "read-your-writes", kMissedOwnWrite, &decide_guarantee},
-      {kMonotonicReads, "monotonic-reads", kReadWentBack, &decide_guarantee},
-      {kMonotonicWrites, "monotonic-writes", kWritesReordered, &decide_guarantee},
-      {kWritesFollowReads, "writes-follow-reads", kCauseMissed, &decide_guarantee},
-      {kCausal, "causal", kOverwrittenRead, &decide_causal},
-      {kCausalConvergence, "causal-convergence", kConvergenceViolation, &decide_causal_convergence},
-      {kCausalMemory, "causal-memory", kCausalMemoryViolation, &decide_reader_orders, true},
-      {kPram, "pram", kPramViolation, &decide_reader_orders, true},
-      {kSequential, "sequential-consistency", kNotSequential, &decide_sequential, true}};
+      {read_your_writes, "read-your-writes", kMissedOwnWrite, &decide_guarantee},
+      {monotonic_reads, "monotonic-reads", kReadWentBack, &decide_guarantee},
+      {monotonic_writes, "monotonic-writes", kWritesReordered, &decide_guarantee},
+      {writes_follow_reads, "writes-follow-reads", kCauseMissed, &decide_guarantee},
+      {causal, "causal", kOverwrittenRead, &decide_causal},
+      {causal_convergence, "causal-convergence", kConvergenceViolation, &decide_causal_convergence},
+      {causal_memory, "causal-memory", kCausalMemoryViolation, &decide_reader_orders, true},
+      {pram, "pram", kPramViolation, &decide_reader_orders, true},
+      {sequential, "sequential-consistency", kNotSequential, &decide_sequential, true}};
   return *std::ranges::find(all, model, &SessionQuery::model);
 }
 
@@ -44,7 +44,7 @@ std::optional<SourceOutcome> outcome_in_real_time(const SessionSources& sources,
   constexpr std::uint64_t kLongLook = 16;  // steps per operation if values repeat
   // An indeterminate failed operation could take effect after the next operation of its process,
   // which none of these models allows.
-  options.semantics.fail = FailMeaning::kNeverHappened;
+  options.semantics.fail = FailMeaning::never_happened;
   auto order = find_linearization(sources.history(), options, *find_model("cas-register"),
                                   sources.are_ambiguous() ? kLongLook : 1);
   if (!order) return std::nullopt;
@@ -60,9 +60,9 @@ SourceOutcome outcome_of(const SessionSources& sources, const SessionQuery& quer
   if (auto found = is_hard ? outcome_in_real_time(sources, query.options) : std::nullopt) {
     return std::move(*found);
   }
-  if (is_stopped()) return {BudgetKind::kTime};
+  if (is_stopped()) return {BudgetKind::time};
   SourceOutcome outcome = search_sources(sources, sources.all_members(), query);
-  if (is_hard || outcome.exhausted == BudgetKind::kNotExhausted || is_stopped()) return outcome;
+  if (is_hard || outcome.exhausted == BudgetKind::not_exhausted || is_stopped()) return outcome;
   return outcome_in_real_time(sources, query.options).value_or(outcome);
 }
 
@@ -112,7 +112,7 @@ Certificate proof_by_witness(const History& history, const Report& report) {
 bool has_informative_failure(const History& history, const Semantics& semantics) {
   const ModelSpec& model = *find_model("cas-register");
   return std::ranges::any_of(history.operations(), [&](const Operation& operation) {
-    return operation.is_fail() && model.part(operation, semantics) == Participation::kRequired;
+    return operation.is_fail() && model.part(operation, semantics) == Participation::required;
   });
 }
 
@@ -123,18 +123,18 @@ Report check_sessions(const History& history, const CheckOptions& options, Sessi
   const bool is_of_registers =
       sources.refusal().empty() &&
       (options.model.empty() || options.model == "register" || options.model == "cas-register");
-  if (model == SessionModel::kSequential && (!is_of_registers || sources.are_ambiguous())) {
+  if (model == SessionModel::sequential && (!is_of_registers || sources.are_ambiguous())) {
     return check_sequential_objects(history, options);
   }
   SessionQuery query = query_for(model);
   query.options = options;
-  query.options.semantics.failed_cas = FailedCas::kNoInformation;  // no wr source
+  query.options.semantics.failed_cas = FailedCas::no_information;  // no wr source
   Report report;
   report.checker = query.checker;
   report.model = "register";
   report.refusal = sources.refusal();
   if (!report.refusal.empty()) {
-    report.verdict = Verdict::kUnknown;
+    report.verdict = Verdict::unknown;
     return report;
   }
   report.switches = switches_of(query.options.semantics, history);
@@ -142,13 +142,13 @@ Report check_sessions(const History& history, const CheckOptions& options, Sessi
   SourceOutcome outcome = outcome_of(sources, query);
   // A violation found without the failed cas operations remains a violation with them. Any other
   // result requires a state-space search that includes them.
-  if (model == SessionModel::kSequential && !outcome.decision.violation &&
+  if (model == SessionModel::sequential && !outcome.decision.violation &&
       has_informative_failure(history, options.semantics)) {
     return check_sequential_objects(history, options);
   }
   std::optional<Certificate> proof = std::move(outcome.decision.proof);
-  if (outcome.exhausted != BudgetKind::kNotExhausted) {
-    report.verdict = Verdict::kUnknown;
+  if (outcome.exhausted != BudgetKind::not_exhausted) {
+    report.verdict = Verdict::unknown;
     report.exhausted =
         exhaustion_of(outcome.exhausted, options, whole_history_report(history, report, ""),
                       ", or have fewer processes");
@@ -162,9 +162,9 @@ Report check_sessions(const History& history, const CheckOptions& options, Sessi
 }
 
 bool fits_sessions(const History& history) {
-  const auto is_read = [](const Operation& one) { return one.function == Function::kRead; };
+  const auto is_read = [](const Operation& one) { return one.function == Function::read; };
   const auto fits = [&](const Operation& one) {
-    return is_read(one) || one.function == Function::kWrite || one.function == Function::kCas;
+    return is_read(one) || one.function == Function::write || one.function == Function::cas;
   };
   return std::ranges::all_of(history.operations(), fits) &&
          !std::ranges::all_of(history.operations(), is_read);
@@ -180,16 +180,16 @@ std::optional<std::vector<OperationId>> find_linearization(const History& histor
   if (!history.has_real_time()) return std::nullopt;
   options.shrink = false;
   // An indeterminate failed operation may violate process order, which only the order reveals.
-  options.keep_order |= options.semantics.fail == FailMeaning::kInDoubt;
+  options.keep_order |= options.semantics.fail == FailMeaning::in_doubt;
   options.steps_max = std::min(options.steps_max, steps_each * history.operations().size());
   const Report report = check_linearizable(history, options, model);
-  if (report.verdict != Verdict::kValid) return std::nullopt;
+  if (report.verdict != Verdict::valid) return std::nullopt;
   if (!options.keep_order) return std::vector<OperationId>();
   const auto count = static_cast<NodeId>(history.operations().size());
   std::vector<bool> is_there(count);
   std::vector<Edge> edges;
   const auto chain = [&](OperationId& latest, OperationId id) {
-    if (latest != kNoNode) edges.push_back({latest, OutEdge(id, EdgeKind::kProcess)});
+    if (latest != kNoNode) edges.push_back({latest, OutEdge(id, EdgeKind::process)});
     is_there[latest = id] = true;
   };
   for (const KeyReport& key : report.keys) {

@@ -22,30 +22,30 @@ struct ModelSpec;
 // closure of process order and the wr (reads-from) relation.
 enum class SessionModel : std::uint8_t {
   // After writing w, a process reads no value older than w.
-  kReadYourWrites,
+  read_your_writes,
   // After reading w, a process reads no value older than w, and does not read w again once it has
   // read another value.
-  kMonotonicReads,
+  monotonic_reads,
   // If a process writes w and then w2, another process that has read w2 reads no value older than
   // w.
-  kMonotonicWrites,
+  monotonic_writes,
   // If a process reads w and then writes w2, another process that has read w2 reads no value older
   // than w.
-  kWritesFollowReads,
+  writes_follow_reads,
   // No read returns a value that was overwritten in its causal past. This does not imply monotonic
   // reads, because each read may order concurrent writes differently.
-  kCausal,
+  causal,
   // Causal consistency, where all processes also agree on one order of concurrent writes.
-  kCausalConvergence,
+  causal_convergence,
   // For each process, a single order consistent with the causal order explains all its reads.
-  kCausalMemory,
-  // Like `kCausalMemory`, but the order need only respect process order: the writes that another
+  causal_memory,
+  // Like `causal_memory`, but the order need only respect process order: the writes that another
   // process observed need not precede that process's own writes.
-  kPram,
+  pram,
   // A single order of all operations respects process order and explains all results (Lamport
   // 1979). Checking it is NP-hard. This model also supports objects other than registers; see
   // sequential_objects.hpp.
-  kSequential,
+  sequential,
 };
 
 // Returns true if the history contains only reads, writes and cas operations, and at least one
@@ -53,14 +53,14 @@ enum class SessionModel : std::uint8_t {
 bool fits_sessions(const History& history);
 
 // Checks `history` against `model` and returns the report. Takes O(operations * processes) time,
-// except for `kSequential`.
+// except for `sequential`.
 //
 // If a value was written to a key more than once (counting the initial value), a read has several
 // possible sources. The history then satisfies the model if it does so for some choice of sources,
 // with each read treated as if only its source had written the value. The number of choices can be
 // exponential; the verdict is unknown if `options.steps_max` or `options.memory_max` is exceeded.
 //
-// Only `kSequential` uses a failed cas as evidence that the register held a different value, and
+// Only `sequential` uses a failed cas as evidence that the register held a different value, and
 // only if the options enable this. The other models need to know which write was observed, which a
 // failed cas does not reveal.
 Report check_sessions(const History& history, const CheckOptions& options, SessionModel model);

@@ -22,7 +22,7 @@ Occurrence explain_unwritten(const SessionSources& sources, OperationId id) {
   const History& history = sources.history();
   const Operation& read = history.operation(id);
   const std::string seen =
-      opening_text(history, read) + (read.function == Function::kCas
+      opening_text(history, read) + (read.function == Function::cas
                                          ? " succeeded."
                                          : " returned " + history.value_text(read.output) + '.');
   const OperationId failed = sources.failed_write(id);
@@ -73,7 +73,7 @@ class SourceSearch {
     for (const std::uint32_t at : ambiguous_) certain[at].source = kUnknownSource;
     SessionResult first = evaluate_assignment(certain);
     if (first.violation) return {.decision = first, .core = ascending(first.violation->operations)};
-    if (first.is_undecided) return {BudgetKind::kSteps};
+    if (first.is_undecided) return {BudgetKind::steps};
     if (ambiguous_.empty()) return {.decision = std::move(first)};
     std::vector<NodeId> line(members_.size());
     std::iota(line.begin(), line.end(), NodeId{0});
@@ -99,11 +99,11 @@ class SourceSearch {
   SourceOutcome search(OrderSolver& solver) {
     SourceOutcome outcome;
     for (steps_ = 0; choose(solver);) {
-      if (is_stopped()) return {BudgetKind::kTime};
-      if (steps_ + solver.steps() > query_.options.steps_max) return {BudgetKind::kSteps};
-      if (solver.bytes() > query_.options.memory_max) return {BudgetKind::kMemory};
+      if (is_stopped()) return {BudgetKind::time};
+      if (steps_ + solver.steps() > query_.options.steps_max) return {BudgetKind::steps};
+      if (solver.bytes() > query_.options.memory_max) return {BudgetKind::memory};
       SessionResult decision = evaluate_assignment(members_);
-      if (decision.is_undecided) return {BudgetKind::kSteps};
+      if (decision.is_undecided) return {BudgetKind::steps};
       if (!decision.violation) {
         for (const std::uint32_t at : ambiguous_) {
           if (decision.proof)

@@ -10,7 +10,7 @@ namespace ordeal::checkers {
 
 // The result of a search for an assignment of sources to reads.
 struct SourceOutcome {
-  BudgetKind exhausted = BudgetKind::kNotExhausted;  // any other value means undecided
+  BudgetKind exhausted = BudgetKind::not_exhausted;  // any other value means undecided
   // The result for the satisfying assignment or, if none exists, for the most plausible assignment.
   SessionResult decision = {};
   // If no assignment satisfies the model: a sorted set of operations that violates it under every

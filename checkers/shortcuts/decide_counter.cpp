@@ -38,7 +38,7 @@ class LateAdds {
         if (reported_[at] <= count_ || !place_add()) return refuted_until(now);
       }
     }
-    return {.verdict = Verdict::kValid, .order = std::move(order_)};
+    return {.verdict = Verdict::valid, .order = std::move(order_)};
   }
 
  private:

@@ -28,7 +28,7 @@ class GrowingChain {
     std::vector<std::uint64_t> reads;  // (size, position) pairs
     for (std::uint32_t at = 0; at < task_.size(); ++at) {
       const Operation& operation = task_.operation(at);
-      if (operation.function == Function::kRead) {
+      if (operation.function == Function::read) {
         reads.push_back(keyed(elements_of(at).size(), at));
         continue;
       }
@@ -94,7 +94,7 @@ class GrowingChain {
 // which is the common case. Returns the remaining operations as sorted (element, position) pairs.
 std::vector<std::uint64_t> place_by_invocation(const SearchTask& task,
                                                std::vector<LinearizedOperation>& placed) {
-  enum class Element : std::uint8_t { kOutside, kInside, kNotLegal };
+  enum class Element : std::uint8_t { outside, inside, not_legal };
   ValueIndex values;
   std::vector<Element> elements;
   std::vector<std::uint64_t> others;
@@ -104,13 +104,13 @@ std::vector<std::uint64_t> place_by_invocation(const SearchTask& task,
     others.push_back(keyed(values.id_of(operation.input), at));
     elements.resize(values.size());
     Element& element = elements[key_of(others.back())];
-    if (element == Element::kNotLegal) continue;
-    state.assign(element == Element::kInside ? 1 : 0, operation.input);
+    if (element == Element::not_legal) continue;
+    state.assign(element == Element::inside ? 1 : 0, operation.input);
     const bool is_legal = Set{task.semantics}.step(state, operation);
-    element = !is_legal ? Element::kNotLegal : state.empty() ? Element::kOutside : Element::kInside;
+    element = !is_legal ? Element::not_legal : state.empty() ? Element::outside : Element::inside;
   }
   std::erase_if(others, [&](std::uint64_t both) {
-    if (elements[key_of(both)] == Element::kNotLegal) return false;
+    if (elements[key_of(both)] == Element::not_legal) return false;
     return placed.emplace_back(task.id(item_of(both)), 0, task.id(item_of(both))), true;
   });
   std::ranges::sort(others);
@@ -133,16 +133,16 @@ SearchOutcome decide_by_element(const SearchTask& task) {
     SearchOutcome outcome = search_in_real_time(element);
     outcome.steps = steps += std::max(outcome.steps, free) - free;
     for (const Participant& member : element.participants) {
-      if (outcome.verdict != Verdict::kInvalid) break;
+      if (outcome.verdict != Verdict::invalid) break;
       if (member.invoked < task.operations[outcome.stuck_at].complete_event)
         outcome.suspects.push_back(member.id);
     }
-    if (outcome.verdict != Verdict::kValid) return outcome;
+    if (outcome.verdict != Verdict::valid) return outcome;
     OperationId latest = 0;  // linearize each right after the latest invocation so far
     for (const OperationId id : outcome.order)
       placed.emplace_back(latest = std::max(latest, id), placed.size(), id);
   }
-  return {.verdict = Verdict::kValid, .order = in_order(std::move(placed)), .steps = steps};
+  return {.verdict = Verdict::valid, .order = in_order(std::move(placed)), .steps = steps};
 }
 
 }  // namespace
@@ -153,7 +153,7 @@ std::optional<SearchOutcome> decide_text(const SearchTask& task) {
   if (!states->impossible().empty())
     return refuted_at(task, states->zone_positions(), states->impossible());
   SearchOutcome outcome = decide_by_zones(task, states->zone_positions());
-  if (outcome.verdict == Verdict::kValid && !states->has_all_reads()) return std::nullopt;
+  if (outcome.verdict == Verdict::valid && !states->has_all_reads()) return std::nullopt;
   return outcome;
 }
 
@@ -166,9 +166,9 @@ std::optional<SearchOutcome> decide_set(const SearchTask& task) {
   bool is_by_element = false;
   for (const Participant& participant : task.participants) {
     const Operation& operation = task.operations[participant.id];
-    const bool is_read = operation.function == Function::kRead;
+    const bool is_read = operation.function == Function::read;
     if (is_read) (operation.input.is_nil() ? reads_entire_set : is_by_element) = true;
-    is_by_element |= operation.function == Function::kRemove;
+    is_by_element |= operation.function == Function::remove;
   }
   if (!reads_entire_set) return decide_by_element(task);
   return is_by_element ? std::nullopt : GrowingChain(task, false).decide();

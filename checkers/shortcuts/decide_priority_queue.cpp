@@ -42,7 +42,7 @@ class SmallestFirst {
   }
 
   SearchOutcome valid() {
-    return {.verdict = Verdict::kValid, .order = in_order(std::move(placed_))};
+    return {.verdict = Verdict::valid, .order = in_order(std::move(placed_))};
   }
 
  private:
@@ -90,15 +90,15 @@ class RepeatedValues {
     const std::span<const PointInterval> in_doubt = container_.takes_in_doubt;
     for (const std::span<const PointInterval> eager : {in_doubt.first(0), in_doubt}) {
       for (const PairingStrategy strategy :
-           {PairingStrategy::kPutSooner, PairingStrategy::kTakeLater}) {
+           {PairingStrategy::put_sooner, PairingStrategy::take_later}) {
         SearchOutcome outcome = decide_with(eager, strategy, container_.never);
-        if (outcome.verdict == Verdict::kValid || (in_doubt.empty() && !has_guessed_))
+        if (outcome.verdict == Verdict::valid || (in_doubt.empty() && !has_guessed_))
           return outcome;
       }
     }
     const LinearizationPoint cleared_from = in_doubt.empty() ? container_.never : in_doubt[0].first;
-    SearchOutcome at_best = decide_with({}, PairingStrategy::kRelaxed, cleared_from);
-    return at_best.verdict == Verdict::kValid ? std::nullopt : std::optional(at_best);
+    SearchOutcome at_best = decide_with({}, PairingStrategy::relaxed, cleared_from);
+    return at_best.verdict == Verdict::valid ? std::nullopt : std::optional(at_best);
   }
 
  private:

@@ -85,7 +85,7 @@ SearchOutcome line_up(const ContainerOperations& container,
     placed.push_back({put_at, 2 * turn, presence.put.id});
     if (presence.is_taken()) placed.push_back({taken_at, 2 * turn + 1, presence.take.id});
   }
-  return {.verdict = Verdict::kValid, .order = in_order(std::move(placed))};
+  return {.verdict = Verdict::valid, .order = in_order(std::move(placed))};
 }
 
 }  // namespace

@@ -117,7 +117,7 @@ class RegisterChains {
 
 std::optional<SearchOutcome> decide_register(const SearchTask& task) {
   std::optional<SearchOutcome> outcome = RegisterChains(task).decide();
-  if (outcome && outcome->verdict == Verdict::kValid) return outcome;
+  if (outcome && outcome->verdict == Verdict::valid) return outcome;
   // A known anomaly pattern gives a better witness, and can be found even if values repeat.
   std::optional<Refutation> pattern = refute_register(task);
   if (!pattern) return outcome;

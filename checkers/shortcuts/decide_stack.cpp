@@ -101,7 +101,7 @@ SearchOutcome take_apart(const ContainerOperations& container,
     depths.remove(**bottom);
     pending.erase(bottom);
   }
-  return {.verdict = Verdict::kValid, .order = in_order(std::move(placed))};
+  return {.verdict = Verdict::valid, .order = in_order(std::move(placed))};
 }
 
 SearchOutcome pile_up(const ContainerOperations& container,

@@ -61,9 +61,9 @@ class Pairing {
     pairs.has_guessed |= !taken_.empty() && (taken_.size() > 1 || !putters.empty());
     if (taken_.empty() && putters.empty()) {
       pairs.has_all_puts = false;
-    } else if (taken_.empty() || (manner_ == PairingStrategy::kPutSooner && !putters.empty())) {
+    } else if (taken_.empty() || (manner_ == PairingStrategy::put_sooner && !putters.empty())) {
       pair(putters);
-    } else if (manner_ == PairingStrategy::kRelaxed) {
+    } else if (manner_ == PairingStrategy::relaxed) {
       takers.pop();
       ++owed_;
     } else {
@@ -76,7 +76,7 @@ class Pairing {
   }
 
   PairingStrategy manner_;
-  std::size_t owed_ = 0;  // for `kRelaxed`: takes that still lack their own put
+  std::size_t owed_ = 0;  // for `relaxed`: takes that still lack their own put
   std::vector<Taken> taken_;
 };
 

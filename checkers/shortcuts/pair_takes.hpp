@@ -10,10 +10,10 @@ namespace ordeal::checkers::shortcuts {
 
 // The strategy for a take (dequeue) that must complete while no copy of its value is in the
 // priority queue. A put is an enqueue.
-// - `kPutSooner`: use a pending put.
-// - `kTakeLater`: use the copy of an earlier take that can still be delayed.
-// - `kRelaxed`: let both takes have that copy (a relaxation).
-enum class PairingStrategy : std::uint8_t { kPutSooner, kTakeLater, kRelaxed };
+// - `put_sooner`: use a pending put.
+// - `take_later`: use the copy of an earlier take that can still be delayed.
+// - `relaxed`: let both takes have that copy (a relaxation).
+enum class PairingStrategy : std::uint8_t { put_sooner, take_later, relaxed };
 
 // The result of `pair_takes()`.
 struct Pairs {
@@ -31,7 +31,7 @@ struct Pairs {
 //
 // A put is delayed until its completion, and is taken immediately if a take is pending then. A take
 // removes a copy that is in the queue, or waits until a put or the take itself completes. Among
-// pending operations, the first to complete goes first. With `kRelaxed`, no value stays longer
+// pending operations, the first to complete goes first. With `relaxed`, no value stays longer
 // than in any legal order, so an invalid verdict under that strategy is definitive.
 //
 // REQUIRES: `puts` and `takes` are sorted by invocation.

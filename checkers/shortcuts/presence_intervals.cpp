@@ -9,7 +9,7 @@ namespace {
 
 // Selects which of the otherwise untaken values are assigned to the indeterminate takes. `kAll` is
 // a relaxation that assumes one indeterminate take per value, each as early as the first.
-enum class Doubt : std::uint8_t { kFirstPut, kSmallest, kLastPut, kAll };
+enum class Doubt : std::uint8_t { first_put, smallest, last_put, all };
 
 std::vector<PresenceInterval> with_takes_in_doubt(const ContainerOperations& container,
                                                   std::vector<PresenceInterval> presences,
@@ -21,14 +21,14 @@ std::vector<PresenceInterval> with_takes_in_doubt(const ContainerOperations& con
   std::sort(left.begin(), left.end(), [&](const PresenceInterval* a, const PresenceInterval* b) {
     const auto key = [&](const PresenceInterval* presence) {
       const Value value = container.operations[presence->put.id].input;
-      return std::pair(doubt == Doubt::kSmallest ? value : Value::nil(), presence->put.last);
+      return std::pair(doubt == Doubt::smallest ? value : Value::nil(), presence->put.last);
     };
-    return doubt == Doubt::kLastPut ? key(b) < key(a) : key(a) < key(b);
+    return doubt == Doubt::last_put ? key(b) < key(a) : key(a) < key(b);
   });
-  if (doubt != Doubt::kAll) left.resize(std::min(left.size(), container.takes_in_doubt.size()));
+  if (doubt != Doubt::all) left.resize(std::min(left.size(), container.takes_in_doubt.size()));
   for (std::size_t at = 0; at < left.size(); ++at) {
     *left[at] =
-        PresenceInterval(left[at]->put, container.takes_in_doubt[doubt == Doubt::kAll ? 0 : at]);
+        PresenceInterval(left[at]->put, container.takes_in_doubt[doubt == Doubt::all ? 0 : at]);
   }
   return presences;
 }
@@ -138,9 +138,9 @@ std::optional<SearchOutcome> decide_by_presence_intervals(
   if (!impossible) return std::nullopt;
   if (!impossible->empty()) return refuted_by(*impossible);
   if (container.takes_in_doubt.empty()) return decide(container, std::move(presences));
-  for (const Doubt doubt : {Doubt::kFirstPut, Doubt::kSmallest, Doubt::kLastPut, Doubt::kAll}) {
+  for (const Doubt doubt : {Doubt::first_put, Doubt::smallest, Doubt::last_put, Doubt::all}) {
     SearchOutcome outcome = decide(container, with_takes_in_doubt(container, presences, doubt));
-    if ((outcome.verdict == Verdict::kValid) != (doubt == Doubt::kAll)) return outcome;
+    if ((outcome.verdict == Verdict::valid) != (doubt == Doubt::all)) return outcome;
   }
   return std::nullopt;
 }

@@ -48,7 +48,7 @@ class ReadPrefixes final : public ModelStates {
   explicit ReadPrefixes(const SearchTask& task) : parts_{task.semantics.values} {
     for (std::uint32_t position = 0; position < task.size(); ++position) {
       const Operation& operation = task.operation(position);
-      if (operation.function != Function::kRead || !operation.is_ok()) continue;
+      if (operation.function != Function::read || !operation.is_ok()) continue;
       results_.push_back({operation.key, parts_.read(operation.output)});
     }
     std::ranges::sort(results_, [](const Result& a, const Result& b) {
@@ -63,10 +63,10 @@ class ReadPrefixes final : public ModelStates {
 
   bool step(const Operation& operation) override {
     ++steps_;
-    if (operation.function == Function::kRead) {
+    if (operation.function == Function::read) {
       return !operation.is_ok() || is_content(parts_.read(operation.output));
     }
-    if (operation.function == Function::kWrite) start(operation.key);
+    if (operation.function == Function::write) start(operation.key);
     append(parts_.written(operation.input));
     return true;
   }

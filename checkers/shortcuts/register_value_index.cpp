@@ -15,12 +15,12 @@ RegisterValueIndex::RegisterValueIndex(const SearchTask& task, const Frontier& f
   for (std::uint32_t at = 0; at < frontier.size(); ++at) {
     const Operation& operation = task.operations[frontier[at].id];
     Entry& entry = entries_.emplace_back();
-    if (operation.function == Function::kRead) entry.seen = values.id_of(operation.output);
-    if (operation.function == Function::kCas) entry.seen = values.id_of(operation.expected);
-    if (model.is_evidence(operation)) entry.kind = Kind::kSeesAnother;
+    if (operation.function == Function::read) entry.seen = values.id_of(operation.output);
+    if (operation.function == Function::cas) entry.seen = values.id_of(operation.expected);
+    if (model.is_evidence(operation)) entry.kind = Kind::sees_another;
     has_failed_cas_ |= model.is_evidence(operation);
     if (model.is_read_only(operation)) continue;
-    entry.kind = entry.seen == kNoOperationId ? Kind::kWrites : Kind::kReplaces;
+    entry.kind = entry.seen == kNoOperationId ? Kind::writes : Kind::replaces;
     entry.made = values.id_of(operation.input);
   }
   values_.resize(values.size());
@@ -31,8 +31,8 @@ void RegisterValueIndex::list_by_value() {
   for (std::uint32_t at = 0; at < entries_.size(); ++at) {
     const Entry& entry = entries_[at];
     if (entry.changes()) values_[entry.made].value_writers.push_back({frontier_[at].invoked, at});
-    if (entry.kind == Kind::kReplaces) values_[entry.seen].is_replaced = true;
-    const bool observes = entry.kind == Kind::kSees || entry.kind == Kind::kReplaces;
+    if (entry.kind == Kind::replaces) values_[entry.seen].is_replaced = true;
+    const bool observes = entry.kind == Kind::sees || entry.kind == Kind::replaces;
     if (observes && frontier_[at].is_required()) values_[entry.seen].observers.push_back({at});
   }
   for (OfValue& value : values_) {

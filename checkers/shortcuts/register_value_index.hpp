@@ -13,21 +13,21 @@ namespace ordeal::checkers::shortcuts {
 // REQUIRES: the frontier outlives this object.
 class RegisterValueIndex {
  public:
-  // How an operation uses the register: it observes a value (`kSees`), observes that the value
-  // differs from the expected one (`kSeesAnother`, a failed cas), writes (`kWrites`), or observes
-  // and writes (`kReplaces`, a cas).
-  enum class Kind : std::uint8_t { kSees, kSeesAnother, kWrites, kReplaces };
+  // How an operation uses the register: it observes a value (`sees`), observes that the value
+  // differs from the expected one (`sees_another`, a failed cas), writes (`writes`), or observes
+  // and writes (`replaces`, a cas).
+  enum class Kind : std::uint8_t { sees, sees_another, writes, replaces };
 
   // One operation, with the ids of the values that it observes (`seen`) and writes (`made`).
   struct Entry {
-    Kind kind = Kind::kSees;
-    std::uint32_t seen = kNoOperationId;  // for `kSeesAnother`, the value that was not found
+    Kind kind = Kind::sees;
+    std::uint32_t seen = kNoOperationId;  // for `sees_another`, the value that was not found
     std::uint32_t made = kNoOperationId;
 
-    bool writes() const { return kind == Kind::kWrites; }
-    bool changes() const { return writes() || kind == Kind::kReplaces; }
+    bool writes() const { return kind == Kind::writes; }
+    bool changes() const { return writes() || kind == Kind::replaces; }
     bool sees(std::uint32_t value) const {
-      return !writes() && (seen == value) == (kind != Kind::kSeesAnother);
+      return !writes() && (seen == value) == (kind != Kind::sees_another);
     }
     friend bool operator==(const Entry&, const Entry&) = default;
   };
@@ -36,7 +36,7 @@ class RegisterValueIndex {
   RegisterValueIndex(const SearchTask& task, const Frontier& frontier, std::uint64_t& visit_count);
 
   const Entry& operator[](std::uint32_t entry) const { return entries_[entry]; }
-  // Returns true if any operation is of kind `kSeesAnother`.
+  // Returns true if any operation is of kind `sees_another`.
   bool has_failed_cas() const { return has_failed_cas_; }
 
   // Returns the first rank at or after `from` that observes `value` and is not yet linearized, or

@@ -74,7 +74,7 @@ StreamViolation explain_window(const History& names, CheckOptions options, KeyId
   violation.report.evidence.clear();  // these would describe only the window
   violation.report.warnings.clear();
   const Register model{options.semantics};
-  if (violation.report.verdict == Verdict::kInvalid && forgotten > 0 &&
+  if (violation.report.verdict == Verdict::invalid && forgotten > 0 &&
       depends_on_earlier_values(violation, model)) {
     mention_forgotten(forgotten, model, violation);
   }

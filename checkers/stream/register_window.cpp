@@ -37,13 +37,13 @@ void avoid_indeterminate(const WindowContext& context, std::span<const Operation
   if (certain == order.size() || operations[order[certain]].is_pending()) return;
   std::vector<OperationId> ids(order.begin(), order.begin() + static_cast<std::ptrdiff_t>(certain));
   for (OperationId id = 0; id < operations.size(); ++id) {
-    const bool is_optional = context.model.part(operations[id]) == Participation::kOptional;
+    const bool is_optional = context.model.part(operations[id]) == Participation::optional;
     if (!is_optional || operations[id].is_pending()) ids.push_back(id);
   }
   std::ranges::sort(ids);
   ids.erase(std::unique(ids.begin(), ids.end()), ids.end());
   SearchOutcome outcome = linearize(context, operations, ids);
-  if (outcome.verdict == Verdict::kValid) order = std::move(outcome.order);
+  if (outcome.verdict == Verdict::valid) order = std::move(outcome.order);
 }
 
 }  // namespace
@@ -63,11 +63,11 @@ void rewind_to(EventNumber event, std::vector<Operation>& operations) {
   std::ranges::sort(operations, {}, &Operation::invoke_event);
   for (Operation& operation : operations) {
     if (operation.complete_event <= event) continue;
-    operation.completion = Completion::kInfo;
+    operation.completion = Completion::info;
     operation.complete_event = kNever;
     operation.completed_ns = 0;
     operation.output = Value::nil();
-    operation.error = operation.served_by = TextId::kNone;
+    operation.error = operation.served_by = TextId::none;
   }
 }
 
@@ -75,9 +75,9 @@ void RegisterWindow::complete(const Operation& operation, const Register& model)
   const auto at =
       std::ranges::lower_bound(operations_, operation.invoke_event, {}, &Operation::invoke_event);
   const Participation part = model.part(operation);
-  if (part != Participation::kRequired && model.is_read_only(operation)) {
+  if (part != Participation::required && model.is_read_only(operation)) {
     operations_.erase(at);  // it neither changes nor reveals the value
-  } else if (part == Participation::kOptional) {
+  } else if (part == Participation::optional) {
     indeterminate_.emplace(operation.input, operation);
     operations_.erase(at);
   } else {
@@ -97,7 +97,7 @@ bool RegisterWindow::is_valid_in_simple_order(WindowContext& context, Value& res
   std::vector<OperationId>& order = context.order;
   order.clear();
   for (OperationId id = 0; id < operations_.size(); ++id) {
-    if (context.model.part(operations_[id]) == Participation::kRequired) order.push_back(id);
+    if (context.model.part(operations_[id]) == Participation::required) order.push_back(id);
   }
   const auto is_legal = [&] {
     result = start_;
@@ -132,8 +132,8 @@ std::vector<Operation> RegisterWindow::relevant_operations(const Register& model
 
 RegisterWindow::Checked RegisterWindow::check(WindowContext& context, Discard discard) {
   context.model.semantics.initial = start_;
-  if (Value result; discard != Discard::kPrefix && is_valid_in_simple_order(context, result)) {
-    if (discard == Discard::kNothing) return {.cost = operations_.size()};
+  if (Value result; discard != Discard::prefix && is_valid_in_simple_order(context, result)) {
+    if (discard == Discard::nothing) return {.cost = operations_.size()};
     for (const Operation& each : operations_) {
       record_discarded(context, each, &each == operations_.data());
     }
@@ -144,10 +144,10 @@ RegisterWindow::Checked RegisterWindow::check(WindowContext& context, Discard di
   const std::vector<Operation> operations = relevant_operations(context.model);
   const std::size_t indeterminate = operations.size() - operations_.size();
   SearchOutcome outcome = linearize(context, operations, all_ids(operations));
-  if (outcome.verdict == Verdict::kValid && discard != Discard::kNothing) {
+  if (outcome.verdict == Verdict::valid && discard != Discard::nothing) {
     avoid_indeterminate(context, operations, outcome.order);
     const WindowOrder window{context.model, operations, outcome.order};
-    const bool is_all = discard == Discard::kAll && certain_prefix(window) == window.order.size();
+    const bool is_all = discard == Discard::all && certain_prefix(window) == window.order.size();
     const std::size_t length = is_all ? window.order.size() : cut_before_write(window);
     discard_prefix(context, operations, window.order.first(length));
   }
@@ -177,8 +177,8 @@ void RegisterWindow::discard_prefix(WindowContext& context, std::span<const Oper
   for (OperationId id = 0; id < operations.size(); ++id) {
     const Operation& operation = operations[id];
     const Participation part = model.part(operation);
-    const bool is_indeterminate = part == Participation::kOptional && !operation.is_pending();
-    if (!is_discarded[id] && (part != Participation::kNone || operation.is_pending())) {
+    const bool is_indeterminate = part == Participation::optional && !operation.is_pending();
+    if (!is_discarded[id] && (part != Participation::none || operation.is_pending())) {
       if (!is_indeterminate) operations_.push_back(operation);
       continue;
     }
@@ -201,7 +201,7 @@ EventNumber RegisterWindow::first_invalid_event(WindowContext& context) const {
   return *std::partition_point(completions.begin(), completions.end() - 1, [&](EventNumber event) {
     std::vector<Operation> prefix = operations;
     rewind_to(event, prefix);
-    return linearize(context, prefix, all_ids(prefix)).verdict != Verdict::kInvalid;
+    return linearize(context, prefix, all_ids(prefix)).verdict != Verdict::invalid;
   });
 }
 

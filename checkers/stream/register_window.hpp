@@ -50,16 +50,16 @@ class RegisterWindow {
  public:
   // The operations that check() may discard if the window is linearizable.
   enum class Discard : std::uint8_t {
-    kNothing,
-    kPrefix,  // see cut_before_write()
+    nothing,
+    prefix,  // see cut_before_write()
     // Everything but unused indeterminate operations.
     // REQUIRES: the latest event completed an ok operation that determines the value, and that
     // overlaps no other operation.
-    kAll,
+    all,
   };
   struct Checked {
-    Verdict verdict = Verdict::kValid;
-    BudgetKind exhausted = BudgetKind::kNotExhausted;
+    Verdict verdict = Verdict::valid;
+    BudgetKind exhausted = BudgetKind::not_exhausted;
     std::uint64_t cost = 0;  // estimated cost of checking the window again, in operations
   };
 

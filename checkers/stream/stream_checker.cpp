@@ -20,7 +20,7 @@ constexpr std::size_t kRegisterFunctions = 3;       // read, write and cas
 // Returns true if a write or cas reported `false`, which means that it failed; see
 // normalize_operations().
 bool returned_false(const Operation& operation, const ValuePool& pool) {
-  return operation.output.is_string() && operation.function != Function::kRead &&
+  return operation.output.is_string() && operation.function != Function::read &&
          operation.is_ok() && operation.output != operation.input &&
          pool.text_of(operation.output) == "false";
 }
@@ -69,7 +69,7 @@ struct StreamChecker::State {
   KeyReport report_of(const Key& key) const {
     KeyReport report;
     report.key = names.key_text(key.id);
-    report.verdict = key.is_unknown ? Verdict::kUnknown : Verdict::kValid;
+    report.verdict = key.is_unknown ? Verdict::unknown : Verdict::valid;
     report.method = "stream";
     report.operations = key.operations;
     report.in_doubt = key.operations - key.determinate;
@@ -104,7 +104,7 @@ void StreamChecker::add(const Operation& operation) {
     return complete(state.key(operation.key), operation);
   }
   Operation failed = operation;
-  failed.completion = Completion::kFail;
+  failed.completion = Completion::fail;
   failed.output = Value::nil();
   complete(state.key(operation.key), failed);
 }
@@ -112,11 +112,11 @@ void StreamChecker::add(const Operation& operation) {
 bool StreamChecker::accepts(const Operation& operation) {
   State& state = *state_;
   const Function function = operation.function;
-  const bool is_cas = function == Function::kCas;
+  const bool is_cas = function == Function::cas;
   std::string problem;
   if (operation.invoke_event >= kNever - 1) {
     problem = "a history can have at most " + std::to_string(kNever - 1) + " events";
-  } else if (function > Function::kCas || (is_cas && state.options.model == "register")) {
+  } else if (function > Function::cas || (is_cas && state.options.model == "register")) {
     problem = "the model " + state.model_at(kNever) + " has no \"" +
               std::string(state.names.function_name(function)) + "\" (event " +
               std::to_string(operation.invoke_event) + ')';
@@ -135,7 +135,7 @@ void StreamChecker::invoke(Key& key, const Operation& operation) {
     key.id = operation.key;
     key.window = RegisterWindow(state_->options.semantics.initial_of(operation.key));
   }
-  ++state_->count(operation.function, Completion::kInfo);
+  ++state_->count(operation.function, Completion::info);
   state_->observations.add_invocation(operation);
   ++key.operations;
   ++key.pending;
@@ -146,7 +146,7 @@ void StreamChecker::invoke(Key& key, const Operation& operation) {
 void StreamChecker::complete(Key& key, const Operation& operation) {
   using Discard = RegisterWindow::Discard;
   State& state = *state_;
-  --state.count(operation.function, Completion::kInfo);
+  --state.count(operation.function, Completion::info);
   ++state.count(operation.function, operation.completion);
   state.observations.add_completion(operation);
   key.determinate += !operation.is_info();
@@ -156,26 +156,26 @@ void StreamChecker::complete(Key& key, const Operation& operation) {
   key.window.complete(operation, state.context.model);
   ++key.unchecked;
   // Waiting for as many completions as the last attempt cost keeps the total time linear.
-  Discard discard = Discard::kNothing;
+  Discard discard = Discard::nothing;
   if (++key.since_discard > key.discard_cost && overlaps_none && operation.is_ok() &&
-      state.context.model.part(operation) == Participation::kRequired) {
-    discard = Discard::kAll;
+      state.context.model.part(operation) == Participation::required) {
+    discard = Discard::all;
   } else if (key.since_discard >= key.discard_cost + state.stream.batch) {
-    discard = Discard::kPrefix;
+    discard = Discard::prefix;
   } else if (!state.stream.is_eager || key.is_costly()) {
     if (!std::exchange(key.is_listed, true)) state.changed.push_back(key.id);
     return;
   }
   const RegisterWindow::Checked checked = key.window.check(state.context, discard);
-  if (checked.verdict == Verdict::kInvalid) return report_first_violation();
+  if (checked.verdict == Verdict::invalid) return report_first_violation();
   key.unchecked = 0;
   key.check_cost = checked.cost;
-  if (discard != Discard::kNothing) key.since_discard = 0, key.discard_cost = checked.cost;
-  if (checked.verdict == Verdict::kUnknown) {
+  if (discard != Discard::nothing) key.since_discard = 0, key.discard_cost = checked.cost;
+  if (checked.verdict == Verdict::unknown) {
     give_up(key, exhaustion_of(checked.exhausted, state.options, state.report_of(key), ""));
   } else if (key.window.size() * sizeof(Operation) > state.options.memory_max) {
     give_up(key,
-            exhaustion_of(BudgetKind::kMemory, state.options, state.report_of(key),
+            exhaustion_of(BudgetKind::memory, state.options, state.report_of(key),
                           ", or write unique values, so that old operations can be discarded"));
   }
 }
@@ -193,10 +193,10 @@ void StreamChecker::check_changed(bool skips_costly) {
     Key& key = state.key(id);
     if (key.unchecked > 0 && !violation_) {
       if (skips_costly && key.is_costly()) return false;
-      const auto checked = key.window.check(state.context, RegisterWindow::Discard::kNothing);
-      if (checked.verdict == Verdict::kValid) {
+      const auto checked = key.window.check(state.context, RegisterWindow::Discard::nothing);
+      if (checked.verdict == Verdict::valid) {
         key.unchecked = 0;
-      } else if (checked.verdict == Verdict::kInvalid) {
+      } else if (checked.verdict == Verdict::invalid) {
         report_first_violation();
       } else {
         give_up(key, exhaustion_of(checked.exhausted, state.options, state.report_of(key), ""));
@@ -213,8 +213,8 @@ void StreamChecker::report_first_violation() {
   std::optional<std::pair<EventNumber, KeyId>> first;
   for (Key& key : state.keys) {
     if (key.unchecked == 0) continue;
-    const auto checked = key.window.check(state.context, RegisterWindow::Discard::kNothing);
-    if (checked.verdict != Verdict::kInvalid) continue;
+    const auto checked = key.window.check(state.context, RegisterWindow::Discard::nothing);
+    if (checked.verdict != Verdict::invalid) continue;
     const std::pair found(key.window.first_invalid_event(state.context), key.id);
     if (!first || found < *first) first = found;
   }
@@ -224,11 +224,11 @@ void StreamChecker::report_first_violation() {
     options.model = state.model_at(first->first);
     violation_ = explain_window(state.names, options, key.id, key.window, state.context.discarded,
                                 first->first);
-    if (violation_->report.verdict == Verdict::kInvalid) return;
+    if (violation_->report.verdict == Verdict::invalid) return;
     violation_.reset();
   }
   // Repeating the search for the report exceeded the budget.
-  give_up(key, exhaustion_of(BudgetKind::kSteps, state.options, state.report_of(key), ""));
+  give_up(key, exhaustion_of(BudgetKind::steps, state.options, state.report_of(key), ""));
 }
 
 std::uint64_t StreamChecker::retained_count() const {
@@ -246,7 +246,7 @@ Report StreamChecker::finish() {
   report.model = state.model_at(kNever);
   report.switches = switches_of(state.options.semantics, state.names);
   report.refusal = refusal_;
-  report.verdict = Verdict::kUnknown;
+  report.verdict = Verdict::unknown;
   if (!refusal_.empty()) return report;
   std::vector<const Key*> used;
   for (const Key& key : state.keys) {
@@ -260,9 +260,9 @@ Report StreamChecker::finish() {
     if (count[0] + count[1] + count[2] > 0) counts[static_cast<Function>(function)] = count;
   }
   add_evidence(counts, state.names, report,
-               state.options.semantics.failed_cas == FailedCas::kValueDiffered);
+               state.options.semantics.failed_cas == FailedCas::value_differed);
   report.exhausted = exhausted_;
-  if (!exhausted_) report.verdict = Verdict::kValid;
+  if (!exhausted_) report.verdict = Verdict::valid;
   state.observations.withdraw_unsupported_verdict(report);
   return report;
 }

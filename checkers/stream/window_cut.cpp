@@ -10,15 +10,15 @@ namespace {
 constexpr int kCutAttemptsMax = 128;  // with few distinct values, most attempts fail
 
 bool is_required(const Register& model, const Operation& operation) {
-  return model.part(operation) == Participation::kRequired;
+  return model.part(operation) == Participation::required;
 }
 
 bool is_optional(const Register& model, const Operation& operation) {
-  return model.part(operation) == Participation::kOptional;
+  return model.part(operation) == Participation::optional;
 }
 
 // Returns, for each position of the order, an event by which its operation takes effect in all
-// linearizations, or kNever. For an indeterminate operation that is the only source of its value,
+// linearizations, or `kNever`. For an indeterminate operation that is the only source of its value,
 // this is the earliest such event among the value's observers.
 std::vector<EventNumber> deadlines_of(const WindowOrder& window) {
   const Register& model = window.model;
@@ -31,7 +31,7 @@ std::vector<EventNumber> deadlines_of(const WindowOrder& window) {
   }
   if (sources.empty()) return deadlines;
   for (const Operation& operation : window.operations) {
-    if (model.is_read_only(operation) || model.part(operation) == Participation::kNone) continue;
+    if (model.is_read_only(operation) || model.part(operation) == Participation::none) continue;
     if (const auto known = sources.find(operation.input); known != sources.end()) ++known->second;
   }
   EventNumber observed_by = kNever;  // for the value that the register has at this position
@@ -53,7 +53,7 @@ class CutSearch {
   explicit CutSearch(const WindowOrder& window)
       : window_(window), model_(window.model), deadlines_(deadlines_of(window)) {
     for (const Operation& operation : window.operations) {
-      if (!operation.is_pending() || operation.function == Function::kWrite) continue;
+      if (!operation.is_pending() || operation.function == Function::write) continue;
       oldest_pending_ = std::min(oldest_pending_, operation.invoke_event);
     }
   }
@@ -66,7 +66,7 @@ class CutSearch {
     std::size_t length = 0;
     while (length < deadlines_.size() && deadlines_[length] < last_fence_begins) ++length;
     for (int attempts = 0; length > 0 && attempts < kCutAttemptsMax; --length) {
-      if (at(length).function != Function::kWrite) continue;
+      if (at(length).function != Function::write) continue;
       if (is_independent(length)) return length;
       ++attempts;
     }
@@ -132,7 +132,7 @@ class CutSearch {
     for (std::size_t size = 0; size != visible.size();) {
       size = visible.size();
       for (const Operation& cas : window_.operations) {
-        if (cas.function != Function::kCas || !is_optional(model_, cas)) continue;
+        if (cas.function != Function::cas || !is_optional(model_, cas)) continue;
         if (std::ranges::count(visible, cas.expected) > 0) add(cas.input);
       }
     }

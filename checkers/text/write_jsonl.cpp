@@ -32,17 +32,17 @@ void add_event_line(std::string& out, const History& history, const Operation& o
   const Value key = history.key_value(operation.key);
   if (!key.is_nil()) add_json_value(out += ",\"key\":", pool, key);
   out += ",\"value\":";
-  if (operation.function == Function::kCas) {
+  if (operation.function == Function::cas) {
     add_json_list(out, pool, std::array{operation.expected, operation.input});
   } else {
-    const bool is_result = is_completion && operation.function != Function::kWrite;
+    const bool is_result = is_completion && operation.function != Function::write;
     add_json_value(out, pool, is_result ? operation.output : operation.input);
   }
-  if (is_completion && operation.error != TextId::kNone) {
+  if (is_completion && operation.error != TextId::none) {
     add_json_text(out += ",\"error\":", history.text(operation.error));
   }
   // The node is written with the completion, or with the invocation if the operation is pending.
-  if ((is_completion || operation.is_pending()) && operation.served_by != TextId::kNone) {
+  if ((is_completion || operation.is_pending()) && operation.served_by != TextId::none) {
     add_json_text(out += ",\"node\":", history.text(operation.served_by));
   }
   if (!is_completion && operation.is_final) out += ",\"final\":true";

@@ -38,7 +38,7 @@ Subgraph with_unobserved_in_order(const TransactionFacts& facts, const Subgraph&
       return std::pair(components.count - components.of[txn], facts.table.completed(txn));
     });
     for (std::size_t i = 1; i < writers.size(); ++i) {
-      edges.push_back({writers[i - 1], OutEdge(writers[i], EdgeKind::kWw)});
+      edges.push_back({writers[i - 1], OutEdge(writers[i], EdgeKind::ww)});
     }
   }
   return {Digraph(dependencies.graph.size(), edges), dependencies.original};
@@ -61,8 +61,8 @@ bool has_doubtful_order(const TransactionFacts& facts, const TransactionFacts& c
 // through a stronger level.
 Level searched_for(Level level) {
   if (requires_order(level) || readers_are_independent(level)) return level;
-  return level == Level::kReadUncommitted ? Level::kReadCommitted
-                                          : Level::kParallelSnapshotIsolation;
+  return level == Level::read_uncommitted ? Level::read_committed
+                                          : Level::parallel_snapshot_isolation;
 }
 
 }  // namespace
@@ -73,7 +73,7 @@ TransactionAnalysis::TransactionAnalysis(const History& history, const CheckOpti
       sessions_(options.semantics.sessions),
       is_selected_(selected != nullptr),
       refusal_(table_.refusal()) {
-  const bool has_lists = model == TxnModel::kListAppend;
+  const bool has_lists = model == TxnModel::list_append;
   if (refusal_.empty() && has_lists && !table_.duplicate_writes().empty()) {
     refusal_ = text_of_duplicate(table_);
   }
@@ -83,7 +83,7 @@ TransactionAnalysis::TransactionAnalysis(const History& history, const CheckOpti
   if (facts_->is_ambiguous) certain_.emplace(certain_facts(*facts_));
   find_lost_updates(certain(), log_);
   if (!has_lists) assume_orders(certain_ ? *certain_ : *facts_, options.semantics, log_);
-  dependencies_ = dependency_graph(certain(), options.semantics.wfr_keys == KeyAssumption::kYes);
+  dependencies_ = dependency_graph(certain(), options.semantics.wfr_keys == KeyAssumption::yes);
   find_cycles(options.steps_max);
   if (has_unobserved_pair_) try_likely_append_order();
 }
@@ -104,14 +104,14 @@ void TransactionAnalysis::find_cycles(std::uint64_t steps_max) {
 // Tries the likely order of the unobserved appends. It usually works, and then no level needs a
 // search.
 void TransactionAnalysis::try_likely_append_order() {
-  for (const Level level : {Level::kStrongSnapshotIsolation, Level::kStrongSessionSnapshotIsolation,
-                            Level::kSnapshotIsolation}) {
+  for (const Level level : {Level::strong_snapshot_isolation, Level::strong_session_snapshot_isolation,
+                            Level::snapshot_isolation}) {
     if (proved_level_ || is_refuted(view_of(false), level)) continue;
     const OrderRule rule = rule_for(level, false);
     std::vector<TxnId> order = sorted(rule, rule.kinds());
     if (order.empty()) continue;
     proved_level_ = level;
-    searches_[rule].order = {Verdict::kValid, BudgetKind::kNotExhausted, std::move(order)};
+    searches_[rule].order = {Verdict::valid, BudgetKind::not_exhausted, std::move(order)};
   }
 }
 
@@ -134,8 +134,8 @@ void TransactionAnalysis::force_orders(View& view) const {
 }
 
 bool TransactionAnalysis::applies_process_order(Level level) const {
-  return model() == TxnModel::kRegister &&
-         (sessions_ == Sessions::kBindEveryLevel || requires_process_order(level));
+  return model() == TxnModel::register_ &&
+         (sessions_ == Sessions::bind_every_level || requires_process_order(level));
 }
 
 bool TransactionAnalysis::needs_search(Level level) const {
@@ -154,7 +154,7 @@ OrderRule TransactionAnalysis::rule_for(Level level, bool sessions) const {
 // In a partial history, garbage reads do not count, because the writer may have been cut off.
 bool TransactionAnalysis::is_refuted(const View& view, Level level) const {
   const AnomalySet forbidden = forbidden_by(level, view.sessions);
-  return view.log.has_any(history().is_partial() ? forbidden.without(Anomaly::kGarbageRead)
+  return view.log.has_any(history().is_partial() ? forbidden.without(Anomaly::garbage_read)
                                                  : forbidden);
 }
 
@@ -164,7 +164,7 @@ bool TransactionAnalysis::is_refuted(const View& view, Level level) const {
 LevelOutcome TransactionAnalysis::checked_by(Level level, const CheckOptions& options) {
   if (facts_->has_lists()) return checked_in(view_of(false), level, options);
   LevelOutcome bound = checked_in(view_of(true), level, options);
-  if (applies_process_order(level) || bound.verdict == Verdict::kValid) return bound;
+  if (applies_process_order(level) || bound.verdict == Verdict::valid) return bound;
   return checked_in(view_of(false), level, options);
 }
 
@@ -187,7 +187,7 @@ LevelOutcome TransactionAnalysis::checked_in(View& view, Level level, const Chec
     if (!needs_search(level) && options.keep_order) sort_for(view, level, check_outcome);
   }
   if (view.log.has_any(forbidden_by(level, view.sessions)))
-    check_outcome.verdict = Verdict::kInvalid;
+    check_outcome.verdict = Verdict::invalid;
   return check_outcome;
 }
 
@@ -199,10 +199,10 @@ std::optional<Level> TransactionAnalysis::level_with_order(View& view, Level lev
                                                            const CheckOptions& options) {
   using enum Level;
   const Level wanted = searched_for(level);
-  std::vector<Level> ladder = {kSerializable, kSnapshotIsolation};
+  std::vector<Level> ladder = {serializable, snapshot_isolation};
   if (view.sessions) {
-    ladder = {kStrictSerializable, kStrongSnapshotIsolation, kStrongSessionSerializable,
-              kStrongSessionSnapshotIsolation};
+    ladder = {strict_serializable, strong_snapshot_isolation, strong_session_serializable,
+              strong_session_snapshot_isolation};
   }
   std::erase_if(ladder,
                 [&](Level each) { return is_selected_ || !implies(each, wanted, view.sessions); });
@@ -211,14 +211,14 @@ std::optional<Level> TransactionAnalysis::level_with_order(View& view, Level lev
     CheckOptions some = options;
     some.steps_max = std::min(
         options.steps_max, std::max(options.steps_max / share, kFirstSteps * table_.micro_end()));
-    Verdict verdict = Verdict::kInvalid;
+    Verdict verdict = Verdict::invalid;
     for (const Level each : ladder) {
       if (is_refuted(view, each)) continue;
       verdict = order_for(rule_for(each, view.sessions), some).verdict;
-      if (verdict == Verdict::kValid) return each;
-      if (verdict == Verdict::kInvalid) force_orders(view);
+      if (verdict == Verdict::valid) return each;
+      if (verdict == Verdict::invalid) force_orders(view);
     }
-    if (verdict == Verdict::kInvalid) break;
+    if (verdict == Verdict::invalid) break;
     force_orders(view);  // may refute the level much sooner than the search
   }
   return std::nullopt;
@@ -229,24 +229,24 @@ std::optional<Level> TransactionAnalysis::level_with_order(View& view, Level lev
 const ValueOrder& TransactionAnalysis::order_for(const OrderRule& rule,
                                                  const CheckOptions& options) {
   auto& [order, search] = searches_[rule];
-  if (order.exhausted != BudgetKind::kSteps || table_.size() > options.steps_max) return order;
+  if (order.exhausted != BudgetKind::steps || table_.size() > options.steps_max) return order;
   if (search == nullptr) {
     if (likely_.empty()) likely_ = likely_order(*facts_);
     const std::vector<Edge> versions = version_edges(certain());
     if (is_serial(*facts_, rule, versions, likely_))
-      return order = {Verdict::kValid, BudgetKind::kNotExhausted, likely_};
+      return order = {Verdict::valid, BudgetKind::not_exhausted, likely_};
     search = search_value_order(*facts_, rule, versions, likely_);
   }
   order = search->resume(options);
-  if (order.exhausted != BudgetKind::kSteps) search.reset();
+  if (order.exhausted != BudgetKind::steps) search.reset();
   return order;
 }
 
 void TransactionAnalysis::explain_failed_search(const View& view, Level level,
                                                 LevelOutcome& check_outcome) {
   const ValueOrder& found = searches_[rule_for(searched_for(level), view.sessions)].order;
-  check_outcome.verdict = Verdict::kUnknown;
-  if (found.verdict == Verdict::kUnknown && !is_refuted(view, searched_for(level))) {
+  check_outcome.verdict = Verdict::unknown;
+  if (found.verdict == Verdict::unknown && !is_refuted(view, searched_for(level))) {
     check_outcome.exhausted = found.exhausted;
   } else if (has_doubtful_order(*facts_, certain())) {
     check_outcome.unclear =
@@ -259,7 +259,7 @@ void TransactionAnalysis::explain_failed_search(const View& view, Level level,
         std::string(spec_of(searched_for(level)).name) +
         ", which does not prove that the history violates " + std::string(spec_of(level).name);
   } else {
-    check_outcome.verdict = Verdict::kInvalid;
+    check_outcome.verdict = Verdict::invalid;
     check_outcome.core = found.transactions;
   }
 }
@@ -270,14 +270,14 @@ void TransactionAnalysis::explain_failed_search(const View& view, Level level,
 void TransactionAnalysis::sort_for(const View& view, Level level,
                                    LevelOutcome& check_outcome) const {
   OrderRule rule = rule_for(level, view.sessions);
-  const OrderRule serial{TimestampRule::kSinglePoint, rule.sessions, rule.realtime};
+  const OrderRule serial{TimestampRule::single_point, rule.sessions, rule.realtime};
   if (facts_->has_lists()) {
-    if (rule.timestamp_rule == TimestampRule::kParallel)
-      rule.timestamp_rule = TimestampRule::kSnapshots;
+    if (rule.timestamp_rule == TimestampRule::parallel)
+      rule.timestamp_rule = TimestampRule::snapshots;
     const bool has_snapshots =
-        rule.timestamp_rule == TimestampRule::kPrefix ||
-        (rule.has_snapshot_point() && !is_refuted(view, Level::kSnapshotIsolation));
-    if (!view.log.has_any(forbidden_by(Level::kSerializable, false))) {
+        rule.timestamp_rule == TimestampRule::prefix ||
+        (rule.has_snapshot_point() && !is_refuted(view, Level::snapshot_isolation));
+    if (!view.log.has_any(forbidden_by(Level::serializable, false))) {
       check_outcome.order = sorted(serial, rule.kinds());
     }
     if (check_outcome.order.empty() && has_snapshots)
@@ -285,11 +285,11 @@ void TransactionAnalysis::sort_for(const View& view, Level level,
     if (!check_outcome.order.empty()) return;
   }
   check_outcome.is_commit_order = true;
-  const bool follows_reads = level != Level::kReadUncommitted;
+  const bool follows_reads = level != Level::read_uncommitted;
   const unsigned kinds =
-      bit(EdgeKind::kWw) | (follows_reads ? bit(EdgeKind::kWr) : 0U) | bit(EdgeKind::kProcess);
-  const OrderRule commits{rule.separates_writers() ? TimestampRule::kParallel
-                                                   : TimestampRule::kSinglePoint};
+      bit(EdgeKind::ww) | (follows_reads ? bit(EdgeKind::wr) : 0U) | bit(EdgeKind::process);
+  const OrderRule commits{rule.separates_writers() ? TimestampRule::parallel
+                                                   : TimestampRule::single_point};
   check_outcome.order = view.commit_order && follows_reads
                             ? *view.commit_order
                             : sorted(commits, static_cast<EdgeKinds>(kinds & rule.kinds()));
@@ -302,7 +302,7 @@ std::vector<TxnId> TransactionAnalysis::sorted(const OrderRule& rule, EdgeKinds 
   Subgraph made;
   if (rule.separates_writers()) {
     graph = &(made = with_unobserved_in_order(*facts_, *graph,
-                                              kinds | bit(EdgeKind::kRw) | bit(EdgeKind::kGate)));
+                                              kinds | bit(EdgeKind::rw) | bit(EdgeKind::gate)));
   }
   if (rule.has_snapshot_point()) graph = &(made = split_read_write_nodes(*graph, rule));
   std::vector<TxnId> order;

@@ -17,7 +17,7 @@ struct LevelOutcome {
   AnomalyLog log;  // all anomalies found, including those that the level allows
   // True if the anomalies and the order assume that process order applies to every level.
   bool sessions = false;
-  Verdict verdict = Verdict::kValid;
+  Verdict verdict = Verdict::valid;
   // An order that proves the level. Set if the verdict is valid and either a search was needed or
   // `CheckOptions::keep_order` is true. A transaction with separate snapshot and commit points
   // appears twice.
@@ -30,7 +30,7 @@ struct LevelOutcome {
   std::vector<TxnId> core = {};
   // If the verdict is unknown: the budget that ran out, or else (`unclear`) the reason why no
   // budget would suffice.
-  BudgetKind exhausted = BudgetKind::kNotExhausted;
+  BudgetKind exhausted = BudgetKind::not_exhausted;
   std::string unclear = {};
 };
 

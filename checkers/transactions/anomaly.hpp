@@ -11,50 +11,50 @@ namespace ordeal::checkers {
 // graph: five classes, each in three variants (dependencies only, with process order, and with
 // real-time order).
 enum class Anomaly : std::uint8_t {
-  kG0,            // write cycle: ww only
-  kG1c,           // circular information flow: ww and wr
-  kGSingle,       // read skew: exactly one rw
-  kGNonadjacent,  // several rw, no two of them adjacent (long fork)
-  kG2,            // anti-dependency cycle: any rw (write skew)
-  kG0Process,
-  kG1cProcess,
-  kGSingleProcess,
-  kGNonadjacentProcess,
-  kG2Process,
-  kG0Realtime,
-  kG1cRealtime,
-  kGSingleRealtime,
-  kGNonadjacentRealtime,
-  kG2Realtime,
-  kG1a,                 // aborted read
-  kG1b,                 // intermediate read
-  kDirtyUpdate,         // a committed version is based on an aborted version
-  kLostUpdate,          // two transactions read the same version and both overwrite it
-  kFracturedRead,       // only some of a transaction's writes were observed
-  kNonRepeatableRead,   // two reads of a key in one transaction differ (fuzzy read)
-  kInternal,            // a read contradicts its own transaction's reads or writes
-  kOwnWriteMissed,      // a transaction did not observe its own latest write
-  kFutureRead,          // a transaction read a value before writing it
-  kGarbageRead,         // a read returned a value that no transaction wrote
-  kDuplicateElements,   // a list contains the same element twice
-  kIncompatibleOrder,   // neither of two reads of a list is a prefix of the other
-  kCyclicVersions,      // the version order of a key has a cycle
-  kNonMonotonicRead,    // a later read in a transaction observed an older state
-  kCausalityViolation,  // a transaction missed a write that it causally depends on
-  kPrefixViolation,     // a write was observed without all earlier commits
-  kNoOrder,             // no order of the transactions explains their reads
+  g0,            // write cycle: ww only
+  g1c,           // circular information flow: ww and wr
+  g_single,       // read skew: exactly one rw
+  g_nonadjacent,  // several rw, no two of them adjacent (long fork)
+  g2,            // anti-dependency cycle: any rw (write skew)
+  g0_process,
+  g1c_process,
+  g_single_process,
+  g_nonadjacent_process,
+  g2_process,
+  g0_realtime,
+  g1c_realtime,
+  g_single_realtime,
+  g_nonadjacent_realtime,
+  g2_realtime,
+  g1a,                 // aborted read
+  g1b,                 // intermediate read
+  dirty_update,         // a committed version is based on an aborted version
+  lost_update,          // two transactions read the same version and both overwrite it
+  fractured_read,       // only some of a transaction's writes were observed
+  non_repeatable_read,   // two reads of a key in one transaction differ (fuzzy read)
+  internal,            // a read contradicts its own transaction's reads or writes
+  own_write_missed,      // a transaction did not observe its own latest write
+  future_read,          // a transaction read a value before writing it
+  garbage_read,         // a read returned a value that no transaction wrote
+  duplicate_elements,   // a list contains the same element twice
+  incompatible_order,   // neither of two reads of a list is a prefix of the other
+  cyclic_versions,      // the version order of a key has a cycle
+  non_monotonic_read,    // a later read in a transaction observed an older state
+  causality_violation,  // a transaction missed a write that it causally depends on
+  prefix_violation,     // a write was observed without all earlier commits
+  no_order,             // no order of the transactions explains their reads
 };
 inline constexpr std::size_t kAnomalyCount = 32;
 
 // The edges that a cycle may use in addition to ww, wr and rw dependencies.
-enum class CycleVariant : std::uint8_t { kDependenciesOnly, kProcess, kRealtime };
+enum class CycleVariant : std::uint8_t { dependencies_only, process, realtime };
 
 // Returns the given variant of a cycle class.
-// REQUIRES: `base_class` is one of `kG0` through `kG2`.
+// REQUIRES: `base_class` is one of `g0` through `g2`.
 constexpr Anomaly cycle_anomaly(Anomaly base_class, CycleVariant variant) {
   return static_cast<Anomaly>(static_cast<int>(base_class) + 5 * static_cast<int>(variant));
 }
-constexpr bool is_cycle(Anomaly anomaly) { return anomaly <= Anomaly::kG2Realtime; }
+constexpr bool is_cycle(Anomaly anomaly) { return anomaly <= Anomaly::g2_realtime; }
 
 // The name and diagnostic code of an anomaly.
 struct AnomalySpec {

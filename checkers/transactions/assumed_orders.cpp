@@ -60,17 +60,17 @@ class KeyOrder {
     };
     std::vector<Edge> edges;
     for (const AssumedOrder& order : orders_) {
-      edges.push_back({node_of(order.from), OutEdge(node_of(order.to), EdgeKind::kWw)});
+      edges.push_back({node_of(order.from), OutEdge(node_of(order.to), EdgeKind::ww)});
     }
     for (const auto& [txn, first, last] : accesses_) {
       if (!writes_follow_reads || first == kNone || first == txn || last != txn) continue;
-      edges.push_back({node_of(first), OutEdge(node_of(txn), EdgeKind::kWw)});
+      edges.push_back({node_of(first), OutEdge(node_of(txn), EdgeKind::ww)});
     }
     const Digraph graph(static_cast<NodeId>(writers.size()), edges);
     const auto cycle = shortest_cycle(graph, edges_on_cycles(graph, kAllEdges, kAllEdges), {});
     if (cycle.empty()) return false;
     const auto steps = to_dependency_steps(cycle, writers, facts_.table.size());
-    if (AnomalyInstance* instance = log_.add_cycle(Anomaly::kCyclicVersions, steps)) {
+    if (AnomalyInstance* instance = log_.add_cycle(Anomaly::cyclic_versions, steps)) {
       instance->key = key_;
       instance->assumed = orders_;
     }
@@ -85,7 +85,7 @@ class KeyOrder {
     if (after.first != kNone) {
       orders_.push_back({before.last, after.first, key_, before.txn, after.txn});
     } else if (AnomalyInstance* instance =
-                   log_.add(Anomaly::kCyclicVersions, {after.txn, before.txn}, key_)) {
+                   log_.add(Anomaly::cyclic_versions, {after.txn, before.txn}, key_)) {
       instance->evidence = {before.last};  // the initial version reappeared
     }
   }
@@ -100,8 +100,8 @@ class KeyOrder {
 }  // namespace
 
 void assume_orders(TransactionFacts& facts, const Semantics& semantics, AnomalyLog& log) {
-  const bool is_sequential = semantics.sequential_keys == KeyAssumption::kYes;
-  const bool is_linearizable = semantics.linearizable_keys == KeyAssumption::kYes;
+  const bool is_sequential = semantics.sequential_keys == KeyAssumption::yes;
+  const bool is_linearizable = semantics.linearizable_keys == KeyAssumption::yes;
   if (!is_sequential && !is_linearizable) return;
   std::vector<KeyOrder> keys;
   for (std::uint32_t key = 0; key < facts.table.key_count(); ++key)
@@ -117,7 +117,7 @@ void assume_orders(TransactionFacts& facts, const Semantics& semantics, AnomalyL
   for (KeyOrder& key : keys) {
     if (is_sequential) key.follow_processes();
     if (is_linearizable && facts.table.history().has_real_time()) key.follow_real_time();
-    if (key.find_cycle(semantics.wfr_keys == KeyAssumption::kYes)) continue;
+    if (key.find_cycle(semantics.wfr_keys == KeyAssumption::yes)) continue;
     facts.assumed.insert(facts.assumed.end(), key.orders().begin(), key.orders().end());
   }
   const auto position = [](const AssumedOrder& order) {

@@ -29,7 +29,7 @@ class LevelCheck {
         history_(analysis.history()),
         options_(options),
         level_(level),
-        sessions_(analysis.applies_process_order(Level::kReadUncommitted)),
+        sessions_(analysis.applies_process_order(Level::read_uncommitted)),
         check_outcome_(analysis.checked_by(level, options)),
         report_(report) {}
 
@@ -37,20 +37,20 @@ class LevelCheck {
     report_.verdict = check_outcome_.verdict;
     if (!check_outcome_.core.empty()) {
       witness_ =
-          shrink_to_witness(examination_, level_, Anomaly::kNoOrder, check_outcome_.core, options_);
+          shrink_to_witness(examination_, level_, Anomaly::no_order, check_outcome_.core, options_);
       log_no_order(examination_, level_, witness_.transactions, options_, check_outcome_.log);
     }
     record_switches();
     report_whole_history();
     const AnomalyInstance* worst =
-        report_.verdict == Verdict::kInvalid ? &instance_to_explain() : nullptr;
+        report_.verdict == Verdict::invalid ? &instance_to_explain() : nullptr;
     for (const AnomalyInstance& instance : check_outcome_.log.instances()) {
       const Explanation explained = explain_anomaly(examination_.certain(), instance);
       list_anomaly(instance, explained);
       if (&instance == worst) report_violation(instance, explained);
     }
     report_models();
-    if (options_.keep_order && report_.verdict == Verdict::kValid) prove_order();
+    if (options_.keep_order && report_.verdict == Verdict::valid) prove_order();
   }
 
  private:
@@ -66,9 +66,9 @@ class LevelCheck {
     using enum Anomaly;
     const bool is_bound = examination_.applies_process_order(level);
     AnomalySet forbidden = forbidden_by(level, is_bound);
-    if (implies(level, level_, sessions_)) forbidden = forbidden | kNoOrder;
+    if (implies(level, level_, sessions_)) forbidden = forbidden | no_order;
     for (const Anomaly rests_on_it :
-         {kFracturedRead, kNonMonotonicRead, kCausalityViolation, kPrefixViolation}) {
+         {fractured_read, non_monotonic_read, causality_violation, prefix_violation}) {
       if (check_outcome_.sessions && !is_bound) forbidden = forbidden.without(rests_on_it);
     }
     return forbidden & check_outcome_.log.found();
@@ -87,20 +87,20 @@ class LevelCheck {
     const auto violated = levels_with([&](Level level) { return !violations_of(level).empty(); });
     for (const auto name : weakest_models(violated, sessions_))
       report_.models_violated.emplace_back(name);
-    if (report_.verdict == Verdict::kUnknown) return;
+    if (report_.verdict == Verdict::unknown) return;
     const auto satisfied = levels_with([&](Level level) { return is_satisfied(level); });
     for (const auto name : strongest_models(satisfied, sessions_))
       report_.models_satisfied.emplace_back(name);
   }
 
   void record_switches() {
-    const bool never = options_.semantics.fail == FailMeaning::kNeverHappened;
+    const bool never = options_.semantics.fail == FailMeaning::never_happened;
     report_.switches = {
         {"initial", initial_text(options_.semantics, history_)},
         {"fail", never ? "never-happened" : "in-doubt"},
         {"in-doubt", "happened-if-seen"},
         {"sessions", sessions_ ? "bind-every-level" : "bind-causal-and-session-levels"}};
-    if (examination_.model() != TxnModel::kRegister) return;
+    if (examination_.model() != TxnModel::register_) return;
     std::ranges::move(key_switches_of(options_.semantics), std::back_inserter(report_.switches));
   }
 
@@ -118,12 +118,12 @@ class LevelCheck {
       doubt = "the history has no real-time order (it records only each process's order), and " +
               report_.checker + " requires it; strong-session-serializable does not";
     }
-    if (report_.verdict != Verdict::kInvalid && !doubt.empty()) {
-      report_.verdict = Verdict::kUnknown;
+    if (report_.verdict != Verdict::invalid && !doubt.empty()) {
+      report_.verdict = Verdict::unknown;
       report_.warnings.push_back({std::string(kTooLittleEvidence), doubt});
     }
     report_.keys.push_back(whole_history_report(history_, report_, "dependencies"));
-    if (report_.verdict != Verdict::kUnknown || !doubt.empty()) return;
+    if (report_.verdict != Verdict::unknown || !doubt.empty()) return;
     report_.exhausted =
         exhaustion_of(check_outcome_.exhausted, options_, report_.keys.front(),
                       ": a valid order of the transactions was neither found nor ruled out");
@@ -149,7 +149,7 @@ class LevelCheck {
     return *std::ranges::min_element(
         check_outcome_.log.instances(), {}, [&](const AnomalyInstance& instance) {
           const bool may_be_cut =
-              history_.is_partial() && instance.anomaly == Anomaly::kGarbageRead;
+              history_.is_partial() && instance.anomaly == Anomaly::garbage_read;
           return std::tuple(!violations.has(instance.anomaly), may_be_cut,
                             instance.transactions.size());
         });
@@ -162,7 +162,7 @@ class LevelCheck {
     report_.named = explained.named;
     report_.reasons = explained.reasons;
     report_.steps = explained.steps;
-    if (instance.anomaly != Anomaly::kNoOrder) {
+    if (instance.anomaly != Anomaly::no_order) {
       const auto forbidding =
           levels_with([&](Level level) { return violations_of(level).has(instance.anomaly); });
       std::string names;
@@ -217,7 +217,7 @@ Report refusal_of(Level level, std::string_view model, std::string why) {
   Report report;
   report.checker = spec_of(level).name;
   report.model = model;
-  report.verdict = Verdict::kUnknown;
+  report.verdict = Verdict::unknown;
   report.refusal = std::move(why);
   return report;
 }

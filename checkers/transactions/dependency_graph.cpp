@@ -29,7 +29,7 @@ class DependencyEdges {
     if (!facts_.has_lists()) gather_successors(writes_follow_reads);
     for (const ExternalRead& read : facts_.reads.all()) {
       const bool has_source = read.version != kNone && facts_.table.is_written(read.version);
-      if (has_source) add(facts_.source_of(read), read.txn, EdgeKind::kWr);
+      if (has_source) add(facts_.source_of(read), read.txn, EdgeKind::wr);
       facts_.has_lists() ? add_misses_of_list(read) : add_misses_of_register(read);
     }
     return {node_count_, edges_};
@@ -51,7 +51,7 @@ class DependencyEdges {
       if (!facts_.table.is_final(read.version)) continue;
       if (facts_.final_write(read.txn, read.key) == kNone) continue;
       replaced.push_back(&read);
-      add(facts_.source_of(read), read.txn, EdgeKind::kWw);
+      add(facts_.source_of(read), read.txn, EdgeKind::ww);
     }
     successors_ = {facts_.table.write_count(), [&](const auto& follow) {
                      for (const ExternalRead* read : replaced) follow(read->version, read->txn);
@@ -63,8 +63,8 @@ class DependencyEdges {
 
   void add_misses_of_register(const ExternalRead& read) {
     if (read.version == kNone) return miss_all(read, facts_.writers[read.key]);
-    if (!facts_.table.is_final(read.version)) add(read.txn, facts_.source_of(read), EdgeKind::kRw);
-    for (const TxnId writer : successors_[read.version]) add(read.txn, writer, EdgeKind::kRw);
+    if (!facts_.table.is_final(read.version)) add(read.txn, facts_.source_of(read), EdgeKind::rw);
+    for (const TxnId writer : successors_[read.version]) add(read.txn, writer, EdgeKind::rw);
   }
 
   void add_misses_of_list(const ExternalRead& read) {
@@ -72,7 +72,7 @@ class DependencyEdges {
     for (std::uint32_t position = read.length; position < facts_.versions[read.key].size();
          ++position) {
       const TxnId next = live_writer(facts_, read.key, position);
-      if (next != kNone) return add(read.txn, next, EdgeKind::kRw);
+      if (next != kNone) return add(read.txn, next, EdgeKind::rw);
     }
     miss_all(read, facts_.unobserved[read.key]);
   }
@@ -83,7 +83,7 @@ class DependencyEdges {
   // REQUIRES: `writers` is sorted, and is the same for all reads of the key.
   void miss_all(const ExternalRead& read, std::span<const TxnId> writers) {
     if (writers.size() <= kWritersWithoutGates) {
-      for (const TxnId writer : writers) add(read.txn, writer, EdgeKind::kRw);
+      for (const TxnId writer : writers) add(read.txn, writer, EdgeKind::rw);
       return;
     }
     NodeId& first = first_gate_[read.key];
@@ -91,9 +91,9 @@ class DependencyEdges {
     const auto count = static_cast<NodeId>(writers.size());
     const auto at =
         static_cast<NodeId>(std::ranges::lower_bound(writers, read.txn) - writers.begin());
-    if (at == count || writers[at] != read.txn) return add(read.txn, first, EdgeKind::kGate);
-    if (at + 1 < count) add(read.txn, first + at + 1, EdgeKind::kGate);
-    if (at > 0) add(read.txn, first + count + at - 1, EdgeKind::kGate);
+    if (at == count || writers[at] != read.txn) return add(read.txn, first, EdgeKind::gate);
+    if (at + 1 < count) add(read.txn, first + at + 1, EdgeKind::gate);
+    if (at > 0) add(read.txn, first + count + at - 1, EdgeKind::gate);
   }
 
   NodeId add_gates(std::span<const TxnId> writers) {
@@ -102,10 +102,10 @@ class DependencyEdges {
     for (NodeId i = 0; i < count; ++i) {
       const NodeId later = first + i;
       const NodeId earlier = later + count;
-      add(later, writers[i], EdgeKind::kRw);
-      add(earlier, writers[i], EdgeKind::kRw);
-      if (i + 1 < count) add(later, later + 1, EdgeKind::kGate);
-      if (i > 0) add(earlier, earlier - 1, EdgeKind::kGate);
+      add(later, writers[i], EdgeKind::rw);
+      add(earlier, writers[i], EdgeKind::rw);
+      if (i + 1 < count) add(later, later + 1, EdgeKind::gate);
+      if (i > 0) add(earlier, earlier - 1, EdgeKind::gate);
     }
     return first;
   }
@@ -143,15 +143,15 @@ NodeId add_chains_of_lists(const TransactionFacts& facts, const Subgraph& part, 
   for (NodeId i = 0; i < appends.size(); ++i) {
     const auto [position, writer] = appends[i];
     const NodeId before = node_before(position);
-    if (before != kNone) edges.push_back({before, OutEdge(writer, EdgeKind::kWw)});
-    if (before != kNone) edges.push_back({before, OutEdge(first + i, EdgeKind::kChain)});
-    edges.push_back({writer, OutEdge(first + i, EdgeKind::kChain)});
+    if (before != kNone) edges.push_back({before, OutEdge(writer, EdgeKind::ww)});
+    if (before != kNone) edges.push_back({before, OutEdge(first + i, EdgeKind::chain)});
+    edges.push_back({writer, OutEdge(first + i, EdgeKind::chain)});
   }
   for (const auto& [read, reader] : reads) {
     const WriteId own = facts.final_write(read->txn, read->key);
     if (read->length == kNone || (own != kNone && facts.position[own] < read->length)) continue;
     const NodeId before = node_before({read->key, read->length});
-    if (before != kNone) edges.push_back({before, OutEdge(reader, EdgeKind::kWr)});
+    if (before != kNone) edges.push_back({before, OutEdge(reader, EdgeKind::wr)});
   }
   return first + static_cast<NodeId>(appends.size());
 }
@@ -168,7 +168,7 @@ Subgraph dependency_graph(const TransactionFacts& facts, bool writes_follow_read
 std::vector<Edge> version_edges(const TransactionFacts& facts) {
   std::vector<Edge> edges;
   const auto add = [&](TxnId from, TxnId to) {
-    if (from != kNone && from != to) edges.push_back({from, OutEdge(to, EdgeKind::kWw)});
+    if (from != kNone && from != to) edges.push_back({from, OutEdge(to, EdgeKind::ww)});
   };
   for (const AssumedOrder& order : facts.assumed) add(order.from, order.to);
   for (std::uint32_t key = 0; key < facts.versions.row_count(); ++key) {
@@ -187,16 +187,16 @@ Subgraph with_shortcut_edges(const TransactionFacts& facts, const Subgraph& part
   NodeId node_count = graph.size();
   // Auxiliary node that leads to all later transactions of the same process.
   std::vector<NodeId> later(graph.size(), kNone);
-  for (const Edge& edge : graph.edges(bit(EdgeKind::kProcess))) later[edge.from] = node_count++;
+  for (const Edge& edge : graph.edges(bit(EdgeKind::process))) later[edge.from] = node_count++;
   std::vector<Edge> edges;
   for (const auto& [from, out_edge] : graph.edges(kAllEdges)) {
     const NodeId to = out_edge.to();
-    if (out_edge.kind() == EdgeKind::kProcess) {
-      edges.push_back({from, OutEdge(later[from], EdgeKind::kChain)});
+    if (out_edge.kind() == EdgeKind::process) {
+      edges.push_back({from, OutEdge(later[from], EdgeKind::chain)});
       edges.push_back({later[from], out_edge});
-      if (later[to] != kNone) edges.push_back({later[from], OutEdge(later[to], EdgeKind::kChain)});
-    } else if (out_edge.kind() == EdgeKind::kRealtime && part.original[to] >= facts.table.size()) {
-      edges.push_back({from, OutEdge(to, EdgeKind::kChain)});
+      if (later[to] != kNone) edges.push_back({later[from], OutEdge(later[to], EdgeKind::chain)});
+    } else if (out_edge.kind() == EdgeKind::realtime && part.original[to] >= facts.table.size()) {
+      edges.push_back({from, OutEdge(to, EdgeKind::chain)});
     } else {
       edges.push_back({from, out_edge});
     }

@@ -28,7 +28,7 @@ std::vector<Edge> version_edges(const TransactionFacts& facts);
 // the shortest explanations. For example, if one process runs T1 to T9, T1 reaches T9 in one
 // process-order step instead of eight.
 //
-// A shortcut is a path of `kChain` edges through auxiliary nodes, ending in an edge that has the
+// A shortcut is a path of `chain` edges through auxiliary nodes, ending in an edge that has the
 // kind of the step.
 //
 // REQUIRES: `facts.writes` is filled in (see `gather_writes()`).

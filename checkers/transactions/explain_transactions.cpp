@@ -19,7 +19,7 @@ class AnomalyExplainer : TransactionFormatter {
 
   Explanation run() {
     const bool has_few_cases =
-        instance_.cases.size() <= kCasesMax || instance_.anomaly != Anomaly::kNoOrder;
+        instance_.cases.size() <= kCasesMax || instance_.anomaly != Anomaly::no_order;
     if (!instance_.cycle.empty() && instance_.write == kNone) {
       for (const DependencyStep& step : instance_.cycle) introduce(step.from);
       explain_cycle(instance_.cycle);
@@ -53,36 +53,36 @@ class AnomalyExplainer : TransactionFormatter {
 
   // Returns the sentence for an anomaly that is explained without a cycle.
   std::string sentence() const {
-    if (instance_.anomaly == Anomaly::kNoOrder) {
+    if (instance_.anomaly == Anomaly::no_order) {
       return "in whichever order these " + std::to_string(instance_.transactions.size()) +
              " transactions came, and whichever writer of its value each read observed, one of "
              "them missed a write that the level makes it see";
     }
     if (instance_.other_write != kNone) return sentence_of_two_writes();
     const bool is_about_write =
-        instance_.write != kNone && instance_.anomaly != Anomaly::kFutureRead;
+        instance_.write != kNone && instance_.anomaly != Anomaly::future_read;
     return is_about_write ? sentence_of_write() : sentence_of_key();
   }
 
   std::string sentence_of_key() const {
     const std::string it = key(instance_.key);
     switch (instance_.anomaly) {
-      case Anomaly::kFutureRead:
+      case Anomaly::future_read:
         return "T1 read from " + it + " a value that it wrote only afterwards";
-      case Anomaly::kNonRepeatableRead:
+      case Anomaly::non_repeatable_read:
         return "T1 read " + it + " twice without writing there, and it had changed in between";
-      case Anomaly::kOwnWriteMissed:
+      case Anomaly::own_write_missed:
         return "T1 had written " + it + ", and then read something else there";
-      case Anomaly::kLostUpdate:
+      case Anomaly::lost_update:
         return "T1 and T2 read the same version of " + it +
                ", and both replaced it: neither saw the other, so one update is lost";
-      case Anomaly::kIncompatibleOrder:
+      case Anomaly::incompatible_order:
         return "T1 and " + name(instance_.transactions.back()) + " read " + it +
                ", and neither list is the beginning of the other" + divergence_text();
-      case Anomaly::kCyclicVersions:
+      case Anomaly::cyclic_versions:
         return "T1 read the initial version of " + it +
                ", and comes after T2, which accessed a later version";
-      case Anomaly::kInternal:
+      case Anomaly::internal:
         return "T1 read " + it + ", and the result contradicts T1's own earlier reads or writes";
       default:
         return "T1 shows it at " + it;
@@ -93,15 +93,15 @@ class AnomalyExplainer : TransactionFormatter {
     const TxnId writer = table_.writer(instance_.write);
     const std::string observed = "T1 observed the " + written(instance_.write);
     switch (instance_.anomaly) {
-      case Anomaly::kG1a:
+      case Anomaly::g1a:
         return observed + " by " + name(writer) +
                ", which failed: its writes must never be visible";
-      case Anomaly::kG1b:
+      case Anomaly::g1b:
         return observed + " by " + name(writer) + ", which " + name(writer) +
                " itself replaced before it was done";
-      case Anomaly::kDuplicateElements:
+      case Anomaly::duplicate_elements:
         return observed + " twice; it was " + (writer == kNone ? "not done at all" : "done once");
-      case Anomaly::kGarbageRead:
+      case Anomaly::garbage_read:
         return "T1 observed " + write_text(table_, instance_.write) +
                ", which no transaction of the history wrote";
       default:
@@ -112,19 +112,19 @@ class AnomalyExplainer : TransactionFormatter {
   std::string sentence_of_two_writes() const {
     const WriteId first = instance_.write;
     const WriteId second = instance_.other_write;
-    if (instance_.anomaly == Anomaly::kDirtyUpdate) {
+    if (instance_.anomaly == Anomaly::dirty_update) {
       return "T1 failed, but " + attributed_write(second) + " was done on top of " +
              attributed_write(first) + ", as the read of " +
              name(facts_.longest_reader[instance_.key]) + " shows";
     }
-    if (instance_.anomaly == Anomaly::kCyclicVersions) {
+    if (instance_.anomaly == Anomaly::cyclic_versions) {
       return name(table_.writer(first)) + " appended " + write_text(table_, first) +
              " before it appended " + value(second) +
              ", and T1 observed the latter without the former ahead of it";
     }
     if (first != second)
       return "T1 observed " + attributed_write(first) + ", but not T2's " + written(second);
-    const bool is_later = instance_.anomaly == Anomaly::kNonMonotonicRead;
+    const bool is_later = instance_.anomaly == Anomaly::non_monotonic_read;
     return "T1 observed " + attributed_write(first) +
            (is_later ? ", and later no longer" : " in one read, and not in another");
   }
@@ -133,7 +133,7 @@ class AnomalyExplainer : TransactionFormatter {
   // other`. Returns an empty string if they do not.
   std::string divergence_text() const {
     const auto is_list = [&](const MicroOperation& micro) {
-      return micro.kind == MicroKind::kRead && micro.key == instance_.key && micro.target != kNone;
+      return micro.kind == MicroKind::read && micro.key == instance_.key && micro.target != kNone;
     };
     for (const MicroOperation& one : table_.micro_operations(instance_.transactions.front())) {
       for (const MicroOperation& other : table_.micro_operations(instance_.transactions.back())) {
@@ -190,7 +190,7 @@ class AnomalyExplainer : TransactionFormatter {
     for (const DependencyStep& step : cycle) {
       const auto supposed = std::ranges::find_if(supposed_, [&](const Supposed& each) {
         return each.step.from == step.from && each.step.to == step.to &&
-               step.kind == Dependency::kWw;
+               step.kind == Dependency::ww;
       });
       const bool is_supposed = supposed != supposed_.end();
       const bool is_last = &step == &cycle.back();
@@ -209,16 +209,16 @@ class AnomalyExplainer : TransactionFormatter {
   Reason reason(const DependencyStep& step) {
     const auto [from, to, kind] = step;
     switch (kind) {
-      case Dependency::kProcess:
+      case Dependency::process:
         return {history_.process_text(table_.process(from)) + " did " + name(from) + " before " +
                 name(to)};
-      case Dependency::kRealtime:
+      case Dependency::realtime:
         return {name(from) + " was over before " + name(to) + " began"};
-      case Dependency::kWr:
+      case Dependency::wr:
         return why_observed(from, to);
-      case Dependency::kWw:
+      case Dependency::ww:
         return facts_.has_lists() ? why_appended_later(from, to) : why_written_later(from, to);
-      case Dependency::kRw:
+      case Dependency::rw:
         break;
     }
     return facts_.has_lists() ? why_append_missed(from, to) : why_write_missed(from, to);
@@ -246,11 +246,11 @@ class AnomalyExplainer : TransactionFormatter {
 
   Reason why_appended_later(TxnId from, TxnId to) {
     for (const MicroOperation& later : table_.micro_operations(to)) {
-      if (later.kind != MicroKind::kWrite) continue;
+      if (later.kind != MicroKind::write) continue;
       const std::uint32_t position = facts_.position[later.target];
       WriteId before = kNone;
       for (const MicroOperation& micro : table_.micro_operations(from)) {
-        const bool is_append = micro.kind == MicroKind::kWrite && micro.key == later.key;
+        const bool is_append = micro.kind == MicroKind::write && micro.key == later.key;
         if (is_append && facts_.position[micro.target] < position) before = micro.target;
       }
       if (before == kNone) continue;
@@ -267,7 +267,7 @@ class AnomalyExplainer : TransactionFormatter {
   Reason why_append_missed(TxnId reader, TxnId writer) {
     for (const ExternalRead& read : facts_.reads[reader]) {
       for (const MicroOperation& micro : table_.micro_operations(writer)) {
-        if (micro.kind != MicroKind::kWrite || micro.key != read.key) continue;
+        if (micro.kind != MicroKind::write || micro.key != read.key) continue;
         const std::uint32_t position = facts_.position[micro.target];
         if (read.length == kNone || position < read.length) continue;
         if (position != kNone) explained_.evidence.push_back(facts_.longest_reader[read.key]);

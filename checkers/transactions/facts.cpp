@@ -31,7 +31,7 @@ void gather_writes(TransactionFacts& facts) {
   for (TxnId txn = 0; txn < table.size(); ++txn) {
     const auto all = table.micro_operations(txn);
     for (auto micro = all.rbegin(); micro != all.rend() && facts.happened[txn]; ++micro) {
-      if (micro->kind == MicroKind::kWrite && std::exchange(last_writer[micro->key], txn) != txn) {
+      if (micro->kind == MicroKind::write && std::exchange(last_writer[micro->key], txn) != txn) {
         facts.writes.add({micro->key, micro->target});
       }
     }
@@ -70,7 +70,7 @@ void find_lost_updates(const TransactionFacts& facts, AnomalyLog& log) {
   for (const ExternalRead& read : facts.reads.all()) {
     if (!read.is_replaced) continue;
     TxnId& first = replacers[read.version == kNone ? table.write_count() + read.key : read.version];
-    if (first != kNone) log.add(Anomaly::kLostUpdate, {first, read.txn}, read.key);
+    if (first != kNone) log.add(Anomaly::lost_update, {first, read.txn}, read.key);
     if (first == kNone) first = read.txn;
   }
 }

@@ -64,7 +64,7 @@ struct TransactionFacts {
   // If true, a read of an initial value that was also written counts as observing that write.
   bool takes_initial_as_written = false;
 
-  bool has_lists() const { return table.model() == TxnModel::kListAppend; }
+  bool has_lists() const { return table.model() == TxnModel::list_append; }
   // Returns the writer of the version that `read` observed, or `kNone` if there is none.
   // REQUIRES: the facts are not ambiguous.
   TxnId source_of(const ExternalRead& read) const {

@@ -36,8 +36,8 @@ class KnownWrites {
   // first. Returns a topological order of its wr and process-order edges, or an empty vector if
   // they form a cycle.
   const std::vector<NodeId>& look_at(const Subgraph& part) {
-    const EdgeKinds process = sessions_ ? bit(EdgeKind::kProcess) : 0;
-    const EdgeKinds kinds = bit(EdgeKind::kWr) | bit(EdgeKind::kChain) | process;
+    const EdgeKinds process = sessions_ ? bit(EdgeKind::process) : 0;
+    const EdgeKinds kinds = bit(EdgeKind::wr) | bit(EdgeKind::chain) | process;
     original_ = part.original;
     members_ = {original_.begin(), std::ranges::lower_bound(original_, table_.size())};
     // Only lists have wr dependencies that pass through auxiliary nodes.
@@ -52,10 +52,10 @@ class KnownWrites {
   bool log_miss(Anomaly anomaly, AnomalyLog& log) {
     missed_.clear();
     forcing_.clear();
-    if (anomaly == Anomaly::kCausalityViolation) {
+    if (anomaly == Anomaly::causality_violation) {
       if (!order_.empty()) know_by_chains();
     } else {
-      const bool is_atomic = anomaly == Anomaly::kFracturedRead;
+      const bool is_atomic = anomaly == Anomaly::fractured_read;
       ++round_;
       for (const TxnId reader : members_) know_by_reads(reader, is_atomic);
       if (is_atomic && sessions_ && !facts_.has_lists()) know_by_processes();
@@ -71,7 +71,7 @@ class KnownWrites {
     std::vector<Edge> edges = known_.edges(kAllEdges);
     for (const Edge& edge : version_edges(facts_)) edges.push_back(edge);
     for (const KnownWrite& known : forcing_) {
-      edges.push_back({known.writer, OutEdge(source_of(known), EdgeKind::kWw)});
+      edges.push_back({known.writer, OutEdge(source_of(known), EdgeKind::ww)});
     }
     const Digraph graph(known_.size(), edges);
     if (auto order = topological_order(graph)) return std::move(*order);
@@ -86,7 +86,7 @@ class KnownWrites {
       return {};
     }
     const Subgraph part = with_shortcut_edges(facts_, cyclic_parts(graph).front());
-    const auto closing = edges_on_cycles(part.graph, kAllEdges, bit(EdgeKind::kWw));
+    const auto closing = edges_on_cycles(part.graph, kAllEdges, bit(EdgeKind::ww));
     const auto cycle = shortest_cycle(part.graph, closing, {kAllEdges, 0});
     const auto steps = to_dependency_steps(cycle, part.original, table_.size());
     if (AnomalyInstance* instance = log.add_cycle(anomaly, steps)) add_forced_steps(*instance);
@@ -259,16 +259,16 @@ class KnownWrites {
   // Returns the dependency path from the known writer to the reader.
   std::vector<DependencyStep> path_of(const KnownWrite& known, Anomaly anomaly) const {
     const TxnId reader = read_of(known).txn;
-    if (anomaly != Anomaly::kCausalityViolation) {
+    if (anomaly != Anomaly::causality_violation) {
       return {
-          {known.writer, reader, known.known_by != kNone ? Dependency::kWr : Dependency::kProcess}};
+          {known.writer, reader, known.known_by != kNone ? Dependency::wr : Dependency::process}};
     }
     auto path = shortest_path(known_, node_of(known.writer), node_of(reader), {});
     // Relabel steps within a process, even wr steps, so that they merge into one.
     for (PathStep& step : path) {
       const bool is_direct = step.from < step.to && step.to < members_.size();
       if (is_direct && table_.process(members_[step.from]) == table_.process(members_[step.to])) {
-        step.kind = EdgeKind::kProcess;
+        step.kind = EdgeKind::process;
       }
     }
     return to_dependency_steps(path, original_, table_.size());
@@ -285,7 +285,7 @@ class KnownWrites {
       cycle = std::move(path);
       if (cycle.size() == 1) break;
     }
-    cycle.insert(cycle.begin(), {read_of(*best).txn, best->writer, Dependency::kRw});
+    cycle.insert(cycle.begin(), {read_of(*best).txn, best->writer, Dependency::rw});
     AnomalyInstance& instance = *log.add_cycle(anomaly, cycle);
     if (best->known_by == kNone) return;
     instance.write = best->observed;
@@ -299,7 +299,7 @@ class KnownWrites {
       const auto known = std::ranges::find_if(forcing_, [&](const KnownWrite& each) {
         return each.writer == step.from && source_of(each) == step.to;
       });
-      if (step.kind != Dependency::kWw || known == forcing_.end()) continue;
+      if (step.kind != Dependency::ww || known == forcing_.end()) continue;
       instance.forced.push_back({step.from, step.to, read_of(*known).txn, read_of(*known).key,
                                  path_of(*known, instance.anomaly)});
     }
@@ -347,8 +347,8 @@ void find_missed_appends(const TransactionFacts& facts, std::span<const Subgraph
   KnownWrites known(facts, true);
   for (const Subgraph& component : components) {
     known.look_at(component);
-    if (known.log_miss(kFracturedRead, log)) known.log_miss(kNonMonotonicRead, log);
-    if (!log.found().has(kCausalityViolation)) known.log_miss(kCausalityViolation, log);
+    if (known.log_miss(fractured_read, log)) known.log_miss(non_monotonic_read, log);
+    if (!log.found().has(causality_violation)) known.log_miss(causality_violation, log);
   }
 }
 
@@ -358,8 +358,8 @@ std::vector<TxnId> force_version_orders(const TransactionFacts& facts, const Sub
   KnownWrites known(facts, sessions);
   const std::vector<NodeId>& by_reads = known.look_at(dependencies);
   if (by_reads.empty()) return {};  // G1c was already logged
-  for (const Anomaly anomaly : {kCausalityViolation, kFracturedRead, kNonMonotonicRead}) {
-    if (anomaly == kCausalityViolation && !sessions) continue;
+  for (const Anomaly anomaly : {causality_violation, fractured_read, non_monotonic_read}) {
+    if (anomaly == causality_violation && !sessions) continue;
     if (known.log_miss(anomaly, log)) continue;
     if (auto order = known.force_orders(anomaly, log); !order.empty()) return order;
   }

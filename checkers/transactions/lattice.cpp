@@ -12,7 +12,7 @@ namespace {
 
 LatticeSpec alone(std::string_view name, std::string_view about,
                   std::vector<std::string_view> implies) {
-  return {name, about, Subject::kSingleObjects, std::move(implies)};
+  return {name, about, Subject::single_objects, std::move(implies)};
 }
 
 // Returns the single-operation models, each with its immediately weaker models.
@@ -45,18 +45,18 @@ bool has_between(Level level, Level weaker) {
 }
 
 LatticeSpec row_of_level(const LevelSpec& level) {
-  LatticeSpec row{level.name, level.about, Subject::kTransactions, {}};
+  LatticeSpec row{level.name, level.about, Subject::transactions, {}};
   for (const LevelSpec& weaker : levels()) {
     if (weaker.level == level.level || !implies(level.level, weaker.level, false)) continue;
     if (!has_between(level.level, weaker.level)) row.implies.push_back(weaker.name);
   }
   std::reverse(row.implies.begin(), row.implies.end());
   // A single-operation transaction is equivalent to that operation.
-  if (level.level == Level::kStrictSerializable) row.implies.emplace_back("linearizable");
-  if (level.level == Level::kStrongSessionSerializable) {
+  if (level.level == Level::strict_serializable) row.implies.emplace_back("linearizable");
+  if (level.level == Level::strong_session_serializable) {
     row.implies.emplace_back("sequential-consistency");
   }
-  if (level.level == Level::kCausal) row.implies.emplace_back("causal-convergence");
+  if (level.level == Level::causal) row.implies.emplace_back("causal-convergence");
   return row;
 }
 

@@ -9,8 +9,8 @@ namespace ordeal::checkers {
 
 // The kind of operations that a consistency model applies to.
 enum class Subject : std::uint8_t {
-  kTransactions,   // reads and writes of multiple keys
-  kSingleObjects,  // operations on a single key
+  transactions,   // reads and writes of multiple keys
+  single_objects,  // operations on a single key
 };
 
 // A consistency model in the lattice. This is distinct from an object model (register, queue, ...),
@@ -18,7 +18,7 @@ enum class Subject : std::uint8_t {
 struct LatticeSpec {
   std::string_view name;  // also the name of its checker
   std::string_view about;
-  Subject subject = Subject::kSingleObjects;
+  Subject subject = Subject::single_objects;
   // The immediately weaker models, each of which allows every history that this one allows. Between
   // isolation levels, this assumes that process order constrains only the levels that explicitly
   // require it (as for list-append).
@@ -30,7 +30,7 @@ struct LatticeSpec {
 // (transactions/levels.cpp), and lattice.cpp lists the rest.
 //
 // A test checks that a history accepted by a model is accepted by every model that it implies.
-// There is one exception: if failed operations are indeterminate (FailMeaning::kInDoubt),
+// There is one exception: if failed operations are indeterminate (FailMeaning::in_doubt),
 // linearizability lets one take effect after later operations of its process, whereas the
 // session-based models do not.
 std::span<const LatticeSpec> lattice();

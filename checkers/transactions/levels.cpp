@@ -6,40 +6,39 @@ namespace ordeal::checkers {
 namespace {
 
 using enum Anomaly;
-using enum Level;
 
 constexpr std::array<LevelSpec, kLevelCount> kLevelSpecs = {{
-    {kReadUncommitted, "read-uncommitted",
+    {Level::read_uncommitted, "read-uncommitted",
      "no write cycles (G0); a transaction sees its own writes (Adya; Elle requires this only from "
      "read-atomic up)"},
-    {kReadCommitted, "read-committed",
+    {Level::read_committed, "read-committed",
      "no aborted or intermediate reads; a transaction sees its own writes (Adya; Elle requires "
      "this only from read-atomic up)"},
-    {kMonotonicAtomicView, "monotonic-atomic-view",
+    {Level::monotonic_atomic_view, "monotonic-atomic-view",
      "once one write of a transaction is seen, all are"},
-    {kCursorStability, "cursor-stability", "read committed, and no update is lost"},
-    {kReadAtomic, "read-atomic", "all or none of a transaction's writes are visible"},
-    {kUpdateAtomic, "update-atomic", "read atomic, and no update is lost"},
-    {kCausal, "transactional-causal",
+    {Level::cursor_stability, "cursor-stability", "read committed, and no update is lost"},
+    {Level::read_atomic, "read-atomic", "all or none of a transaction's writes are visible"},
+    {Level::update_atomic, "update-atomic", "read atomic, and no update is lost"},
+    {Level::causal, "transactional-causal",
      "read atomic, and a transaction is visible only with its causal dependencies"},
-    {kConsistentView, "consistent-view", "every transaction sees a consistent state"},
-    {kPrefixConsistency, "prefix-consistency",
+    {Level::consistent_view, "consistent-view", "every transaction sees a consistent state"},
+    {Level::prefix_consistency, "prefix-consistency",
      "every transaction sees a prefix of the commit order"},
-    {kRepeatableRead, "repeatable-read",
+    {Level::repeatable_read, "repeatable-read",
      "serializable except for predicate reads; repeated reads agree (Elle checks only first "
      "reads)"},
-    {kParallelSnapshotIsolation, "parallel-snapshot-isolation",
+    {Level::parallel_snapshot_isolation, "parallel-snapshot-isolation",
      "snapshots may order independent transactions differently"},
-    {kSnapshotIsolation, "snapshot-isolation",
+    {Level::snapshot_isolation, "snapshot-isolation",
      "every transaction reads one snapshot; concurrent transactions write disjoint keys"},
-    {kStrongSessionSnapshotIsolation, "strong-session-snapshot-isolation",
+    {Level::strong_session_snapshot_isolation, "strong-session-snapshot-isolation",
      "snapshot isolation; snapshots include the process's earlier commits"},
-    {kStrongSnapshotIsolation, "strong-snapshot-isolation",
+    {Level::strong_snapshot_isolation, "strong-snapshot-isolation",
      "snapshot isolation; snapshots include all previously completed transactions"},
-    {kSerializable, "serializable", "equivalent to a serial execution of the transactions"},
-    {kStrongSessionSerializable, "strong-session-serializable",
+    {Level::serializable, "serializable", "equivalent to a serial execution of the transactions"},
+    {Level::strong_session_serializable, "strong-session-serializable",
      "serializable, consistent with each process's order"},
-    {kStrictSerializable, "strict-serializable", "serializable, consistent with real-time order"},
+    {Level::strict_serializable, "strict-serializable", "serializable, consistent with real-time order"},
 }};
 
 // The anomalies that each level forbids, including those that weaker levels forbid. `kPredicates`
@@ -49,28 +48,28 @@ constexpr AnomalySet kPredicates = AnomalySet(static_cast<Anomaly>(63));
 constexpr AnomalySet kCursors = AnomalySet(static_cast<Anomaly>(62));
 // At every level, a transaction observes its own writes (Adya 1999, section 4.2). Elle requires
 // this only for read atomic and stronger levels.
-constexpr AnomalySet kRu = kG0 | kDuplicateElements | kCyclicVersions | kOwnWriteMissed;
+constexpr AnomalySet kRu = g0 | duplicate_elements | cyclic_versions | own_write_missed;
 constexpr AnomalySet kRc =
-    kRu | kG1a | kG1b | kG1c | kDirtyUpdate | kIncompatibleOrder | kGarbageRead | kFutureRead;
-constexpr AnomalySet kMav = kRc | kNonMonotonicRead;
-constexpr AnomalySet kCs = kRc | kLostUpdate | kCursors;
-constexpr AnomalySet kRa = kMav | kInternal | kNonRepeatableRead | kFracturedRead;
-constexpr AnomalySet kUa = kRa | kLostUpdate;
-constexpr AnomalySet kSessionFlow = kG0Process | kG1cProcess;
-constexpr AnomalySet kCc = kRa | kCausalityViolation | kSessionFlow;
+    kRu | g1a | g1b | g1c | dirty_update | incompatible_order | garbage_read | future_read;
+constexpr AnomalySet kMav = kRc | non_monotonic_read;
+constexpr AnomalySet kCs = kRc | lost_update | kCursors;
+constexpr AnomalySet kRa = kMav | internal | non_repeatable_read | fractured_read;
+constexpr AnomalySet kUa = kRa | lost_update;
+constexpr AnomalySet kSessionFlow = g0_process | g1c_process;
+constexpr AnomalySet kCc = kRa | causality_violation | kSessionFlow;
 constexpr AnomalySet kCv =
-    kMav | kCs | kNonRepeatableRead | kFracturedRead | kGSingle | kPredicates;
-constexpr AnomalySet kPc = kRa | kPrefixViolation;
+    kMav | kCs | non_repeatable_read | fractured_read | g_single | kPredicates;
+constexpr AnomalySet kPc = kRa | prefix_violation;
 constexpr AnomalySet kRr =
-    kMav | kCs | kNonRepeatableRead | kFracturedRead | kGSingle | kGNonadjacent | kG2;
+    kMav | kCs | non_repeatable_read | fractured_read | g_single | g_nonadjacent | g2;
 constexpr AnomalySet kPsi = kUa | kCv;
-constexpr AnomalySet kSi = kPsi | kPc | kGNonadjacent;
-constexpr AnomalySet kSsSi = kSi | kCc | kGSingleProcess | kGNonadjacentProcess;
+constexpr AnomalySet kSi = kPsi | kPc | g_nonadjacent;
+constexpr AnomalySet kSsSi = kSi | kCc | g_single_process | g_nonadjacent_process;
 constexpr AnomalySet kStrongSi =
-    kSsSi | kG0Realtime | kG1cRealtime | kGSingleRealtime | kGNonadjacentRealtime;
+    kSsSi | g0_realtime | g1c_realtime | g_single_realtime | g_nonadjacent_realtime;
 constexpr AnomalySet kSer = kSi | kRr;
-constexpr AnomalySet kSsSer = kSer | kSsSi | kG2Process;
-constexpr AnomalySet kStrict = kSsSer | kStrongSi | kG2Realtime;
+constexpr AnomalySet kSsSer = kSer | kSsSi | g2_process;
+constexpr AnomalySet kStrict = kSsSer | kStrongSi | g2_realtime;
 
 constexpr std::array<AnomalySet, kLevelCount> kForbidden = {
     kRu, kRc,  kMav, kCs,   kRa,       kUa,  kCc,    kCv,    kPc,
@@ -80,11 +79,11 @@ constexpr std::array<AnomalySet, kLevelCount> kForbidden = {
 constexpr auto kForbiddenInSessions = [] {
   std::array<AnomalySet, kLevelCount> sets = kForbidden;
   for (AnomalySet& set : sets) {
-    for (const Anomaly plain : {kG0, kG1c, kGSingle, kGNonadjacent, kG2}) {
-      if (set.has(plain)) set = set | cycle_anomaly(plain, CycleVariant::kProcess);
+    for (const Anomaly plain : {g0, g1c, g_single, g_nonadjacent, g2}) {
+      if (set.has(plain)) set = set | cycle_anomaly(plain, CycleVariant::process);
     }
-    if (set.has(kG1c)) set = set | kNonMonotonicRead;
-    if (set.has(kGSingle) || set.has(kPrefixViolation)) set = set | kCausalityViolation;
+    if (set.has(g1c)) set = set | non_monotonic_read;
+    if (set.has(g_single) || set.has(prefix_violation)) set = set | causality_violation;
   }
   return sets;
 }();
@@ -99,7 +98,7 @@ AnomalySet forbidden_by(Level level, bool sessions) {
   return (sessions ? kForbiddenInSessions : kForbidden)[static_cast<std::size_t>(level)];
 }
 
-bool requires_order(Level level) { return level >= kConsistentView; }
+bool requires_order(Level level) { return level >= Level::consistent_view; }
 
 bool implies(Level a, Level b, bool sessions) {
   const AnomalySet of_a = forbidden_by(a, sessions);

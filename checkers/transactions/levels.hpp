@@ -11,23 +11,23 @@ namespace ordeal::checkers {
 // The isolation levels and stronger consistency models, weakest first: no level implies a later
 // one.
 enum class Level : std::uint8_t {
-  kReadUncommitted,
-  kReadCommitted,
-  kMonotonicAtomicView,
-  kCursorStability,
-  kReadAtomic,
-  kUpdateAtomic,
-  kCausal,
-  kConsistentView,
-  kPrefixConsistency,
-  kRepeatableRead,
-  kParallelSnapshotIsolation,
-  kSnapshotIsolation,
-  kStrongSessionSnapshotIsolation,
-  kStrongSnapshotIsolation,
-  kSerializable,
-  kStrongSessionSerializable,
-  kStrictSerializable,
+  read_uncommitted,
+  read_committed,
+  monotonic_atomic_view,
+  cursor_stability,
+  read_atomic,
+  update_atomic,
+  causal,
+  consistent_view,
+  prefix_consistency,
+  repeatable_read,
+  parallel_snapshot_isolation,
+  snapshot_isolation,
+  strong_session_snapshot_isolation,
+  strong_snapshot_isolation,
+  serializable,
+  strong_session_serializable,
+  strict_serializable,
 };
 inline constexpr std::size_t kLevelCount = 17;
 
@@ -56,24 +56,24 @@ bool implies(Level a, Level b, bool sessions);
 bool requires_order(Level level);
 
 // Returns true if `level` allows stale reads. A commit order proves such a level.
-constexpr bool level_allows_stale_reads(Level level) { return level <= Level::kCausal; }
+constexpr bool level_allows_stale_reads(Level level) { return level <= Level::causal; }
 
 // Returns true for the levels at which a transaction observes every write that it overwrites, but
 // transactions may disagree on the order of other writes.
 constexpr bool observes_overwritten_writes(Level level) {
-  return level == Level::kConsistentView || level == Level::kParallelSnapshotIsolation;
+  return level == Level::consistent_view || level == Level::parallel_snapshot_isolation;
 }
 
 // Returns true if process order applies to `level` even when it does not apply to all levels.
 constexpr bool requires_process_order(Level level) {
-  return level == Level::kCausal || level == Level::kStrongSessionSnapshotIsolation ||
-         level == Level::kStrongSnapshotIsolation || level == Level::kStrongSessionSerializable ||
-         level == Level::kStrictSerializable;
+  return level == Level::causal || level == Level::strong_session_snapshot_isolation ||
+         level == Level::strong_snapshot_isolation || level == Level::strong_session_serializable ||
+         level == Level::strict_serializable;
 }
 
 // Returns true if `level` needs real-time order; see `History::has_real_time()`.
 constexpr bool needs_real_time(Level level) {
-  return level == Level::kStrictSerializable || level == Level::kStrongSnapshotIsolation;
+  return level == Level::strict_serializable || level == Level::strong_snapshot_isolation;
 }
 
 }  // namespace ordeal::checkers

@@ -50,7 +50,7 @@ class ListReads {
     for (TxnId txn = 0; txn < table_.size(); ++txn) {
       facts_.happened.push_back(table_.is_ok(txn));
       for (const MicroOperation& micro : table_.micro_operations(txn)) {
-        if (micro.kind != MicroKind::kRead) continue;
+        if (micro.kind != MicroKind::read) continue;
         if (elements_of(micro).size() <= longest_[micro.key].size()) continue;
         longest_[micro.key] = elements_of(micro);
         facts_.longest_reader[micro.key] = txn;
@@ -65,7 +65,7 @@ class ListReads {
     if (table_.is_written(write)) {
       facts_.happened[writer] = true;
     } else {
-      log_.add(writer == kNone ? Anomaly::kGarbageRead : Anomaly::kG1a, {reader, writer}, key,
+      log_.add(writer == kNone ? Anomaly::garbage_read : Anomaly::g1a, {reader, writer}, key,
                write);
     }
   }
@@ -76,7 +76,7 @@ class ListReads {
       facts_.versions.add(write);
       facts_.position.resize(table_.write_count(), kNone);
       if (facts_.position[write] != kNone) {
-        log_.add(Anomaly::kDuplicateElements, {facts_.longest_reader[key], table_.writer(write)},
+        log_.add(Anomaly::duplicate_elements, {facts_.longest_reader[key], table_.writer(write)},
                  key, write);
       }
       facts_.position[write] = std::min(facts_.position[write], position);
@@ -93,7 +93,7 @@ class ListReads {
       if (writer == kNone) continue;
       if (table_.is_failed(writer)) aborted = write;
       if (aborted == kNone || !table_.is_ok(writer)) continue;
-      log_.add(Anomaly::kDirtyUpdate, {table_.writer(aborted), writer, reader}, key, aborted,
+      log_.add(Anomaly::dirty_update, {table_.writer(aborted), writer, reader}, key, aborted,
                write);
       aborted = kNone;
     }
@@ -106,9 +106,9 @@ class ListReads {
       if (writer == kNone || table_.is_final(write) || !facts_.happened[writer]) continue;
       bool is_after = false;
       for (const MicroOperation& micro : table_.micro_operations(writer)) {
-        if (micro.kind != MicroKind::kWrite || micro.key != key) continue;
+        if (micro.kind != MicroKind::write || micro.key != key) continue;
         if (is_after && facts_.position[micro.target] < facts_.position[write]) {
-          log_.add(Anomaly::kCyclicVersions, {facts_.longest_reader[key], writer}, key, write,
+          log_.add(Anomaly::cyclic_versions, {facts_.longest_reader[key], writer}, key, write,
                    micro.target);
         }
         is_after = is_after || micro.target == write;
@@ -121,7 +121,7 @@ class ListReads {
     for (TxnId txn = 0; txn < table_.size(); ++txn) {
       for (const MicroOperation& micro : table_.micro_operations(txn)) {
         const bool is_it =
-            micro.kind == MicroKind::kWrite && facts_.position[micro.target] == kNone;
+            micro.kind == MicroKind::write && facts_.position[micro.target] == kNone;
         if (is_it && facts_.happened[txn] && table_.is_final(micro.target)) add(micro.key, txn);
       }
     }
@@ -134,8 +134,8 @@ class ListReads {
       Touch& touch = touches_[all[at].key];
       if (touch.txn != txn) touch = {txn};
       previous_[at] = std::exchange(touch.latest, at);
-      if (all[at].kind == MicroKind::kRead) examine_read(txn, at, touch);
-      if (all[at].kind != MicroKind::kWrite) continue;
+      if (all[at].kind == MicroKind::read) examine_read(txn, at, touch);
+      if (all[at].kind != MicroKind::write) continue;
       if (touch.own == kNone && touch.read != kNone) fact_of(touch).is_replaced = true;
       touch.own = all[at].target;
     }
@@ -170,21 +170,21 @@ class ListReads {
     if (source == read.txn) {
       // An earlier append at this position is duplicated or out of order; that is logged elsewhere.
       const bool is_future = shows_later_append(table_.micro_operations(read.txn), read.first_at);
-      if (is_future) log_.add(Anomaly::kFutureRead, {read.txn}, read.key);
+      if (is_future) log_.add(Anomaly::future_read, {read.txn}, read.key);
       return;
     }
     if (touch.read != kNone && read.length < fact_of(touch).length) {
       const WriteId lost = facts_.versions[read.key][read.length];
       const TxnId writer = table_.writer(lost);
       if (writer != kNone && writer != read.txn) {
-        log_.add(Anomaly::kNonMonotonicRead, {read.txn, writer}, read.key, lost, lost);
+        log_.add(Anomaly::non_monotonic_read, {read.txn, writer}, read.key, lost, lost);
       }
     }
     if (read.length != kNone)
       touch.read = static_cast<std::uint32_t>(facts_.reads.open_row().size());
     facts_.reads.add(read);
     if (source != kNone && table_.is_written(read.version) && !table_.is_final(read.version)) {
-      log_.add(Anomaly::kG1b, {read.txn, source}, read.key, read.version);
+      log_.add(Anomaly::g1b, {read.txn, source}, read.key, read.version);
     }
   }
 
@@ -193,18 +193,18 @@ class ListReads {
   bool agrees_with_itself(std::span<const MicroOperation> all, std::uint32_t read) const {
     Elements rest = elements_of(all[read]);
     std::uint32_t at = previous_[read];
-    for (; at != kNone && all[at].kind == MicroKind::kWrite; at = previous_[at]) {
+    for (; at != kNone && all[at].kind == MicroKind::write; at = previous_[at]) {
       if (rest.empty() || rest.back() != value_of(all[at].target)) return false;
       rest = rest.first(rest.size() - 1);
     }
-    return at == kNone || all[at].kind == MicroKind::kUnknownRead ||
+    return at == kNone || all[at].kind == MicroKind::unknown_read ||
            std::ranges::equal(elements_of(all[at]), rest);
   }
 
   Elements without_own_appends(std::span<const MicroOperation> all, std::uint32_t read) const {
     Elements rest = elements_of(all[read]);
     for (std::uint32_t at = previous_[read]; at != kNone && !rest.empty(); at = previous_[at]) {
-      if (all[at].kind != MicroKind::kWrite) continue;
+      if (all[at].kind != MicroKind::write) continue;
       if (rest.back() != value_of(all[at].target)) break;
       rest = rest.first(rest.size() - 1);
     }
@@ -213,7 +213,7 @@ class ListReads {
 
   bool shows_later_append(std::span<const MicroOperation> all, std::uint32_t read) const {
     return std::ranges::any_of(all.subspan(read), [&](const MicroOperation& later) {
-      return later.kind == MicroKind::kWrite && later.key == all[read].key &&
+      return later.kind == MicroKind::write && later.key == all[read].key &&
              std::ranges::count(elements_of(all[read]), value_of(later.target)) > 0;
     });
   }
@@ -227,22 +227,22 @@ class ListReads {
     const bool is_future = shows_later_append(all, at);
     const bool is_own_missed =
         touch.own != kNone && (elements.empty() || elements.back() != value_of(touch.own));
-    if (touch.own == kNone) log_.add(Anomaly::kNonRepeatableRead, {txn}, key);
-    log_.add(Anomaly::kInternal, {txn}, key);
-    if (is_future) log_.add(Anomaly::kFutureRead, {txn}, key);
-    if (is_own_missed) log_.add(Anomaly::kOwnWriteMissed, {txn}, key);
+    if (touch.own == kNone) log_.add(Anomaly::non_repeatable_read, {txn}, key);
+    log_.add(Anomaly::internal, {txn}, key);
+    if (is_future) log_.add(Anomaly::future_read, {txn}, key);
+    if (is_own_missed) log_.add(Anomaly::own_write_missed, {txn}, key);
     return !is_future && !is_own_missed;
   }
 
   void report_misfit(TxnId txn, std::uint32_t key, Elements elements) {
-    log_.add(Anomaly::kIncompatibleOrder, {txn, facts_.longest_reader[key]}, key);
+    log_.add(Anomaly::incompatible_order, {txn, facts_.longest_reader[key]}, key);
     std::vector<WriteId> seen;
     for (const Value element : elements) seen.push_back(table_.write_of(key, element));
     for (const WriteId write : seen) examine_element(txn, write);
     std::ranges::sort(seen);
     const auto twice = std::ranges::adjacent_find(seen);
     if (twice == seen.end()) return;
-    log_.add(Anomaly::kDuplicateElements, {txn, table_.writer(*twice)}, key, *twice);
+    log_.add(Anomaly::duplicate_elements, {txn, table_.writer(*twice)}, key, *twice);
   }
 
   TransactionTable& table_;

@@ -14,45 +14,45 @@ namespace ordeal::checkers {
 // Which logical timestamps (points in the order) a transaction has, and at which of them it reads
 // and writes.
 enum class TimestampRule : std::uint8_t {
-  kSinglePoint,  // serializability: reads and writes happen at a single point
+  single_point,  // serializability: reads and writes happen at a single point
   // Snapshot isolation: a transaction reads at its snapshot and writes at its later commit. Of two
   // writers of a key, the first commits before the second takes its snapshot.
-  kSnapshots,
-  kPrefix,  // prefix consistency: like `kSnapshots`, but writers of a key may overlap
+  snapshots,
+  prefix,  // prefix consistency: like `snapshots`, but writers of a key may overlap
   // Parallel snapshot isolation: a transaction has only a commit point. It depends, transitively,
   // on the transactions that it reads from or overwrites, and misses none of their writes.
-  kParallel,
+  parallel,
 };
 
-// The transactions whose writes a reader must observe. With `kByTimestamps`, `TimestampRule` alone
+// The transactions whose writes a reader must observe. With `by_timestamps`, `TimestampRule` alone
 // determines them.
 enum class VisibilityRule : std::uint8_t {
-  kByTimestamps,
-  kUnconstrained,  // read committed
-  kEarlierReads,   // monotonic atomic view: the sources of its earlier reads
-  kAllReads,       // read atomic: all its sources, and earlier transactions of its process
+  by_timestamps,
+  unconstrained,  // read committed
+  earlier_reads,   // monotonic atomic view: the sources of its earlier reads
+  all_reads,       // read atomic: all its sources, and earlier transactions of its process
 };
 
 // The constraints that an order of the transactions must satisfy.
 struct OrderRule {
-  TimestampRule timestamp_rule = TimestampRule::kSinglePoint;
+  TimestampRule timestamp_rule = TimestampRule::single_point;
   bool sessions = false;  // the order respects process order
   bool realtime = false;  // the order respects real-time order
-  VisibilityRule visibility = VisibilityRule::kByTimestamps;
+  VisibilityRule visibility = VisibilityRule::by_timestamps;
 
   auto operator<=>(const OrderRule&) const = default;
   bool has_snapshot_point() const {
-    return timestamp_rule == TimestampRule::kSnapshots || timestamp_rule == TimestampRule::kPrefix;
+    return timestamp_rule == TimestampRule::snapshots || timestamp_rule == TimestampRule::prefix;
   }
   // Returns true if the second of two writers of a key must observe the first, although the level
   // is weaker than serializability.
   bool separates_writers() const {
-    return timestamp_rule == TimestampRule::kSnapshots ||
-           timestamp_rule == TimestampRule::kParallel;
+    return timestamp_rule == TimestampRule::snapshots ||
+           timestamp_rule == TimestampRule::parallel;
   }
   bool allows_stale_reads() const {
-    return timestamp_rule == TimestampRule::kParallel ||
-           visibility != VisibilityRule::kByTimestamps;
+    return timestamp_rule == TimestampRule::parallel ||
+           visibility != VisibilityRule::by_timestamps;
   }
   // Returns the kinds of dependency graph edges that constrain the order.
   EdgeKinds kinds() const;
@@ -61,8 +61,8 @@ struct OrderRule {
 // Returns true if `level` allows stale reads and one reader's observations do not constrain other
 // readers.
 constexpr bool readers_are_independent(Level level) {
-  return level == Level::kReadCommitted || level == Level::kMonotonicAtomicView ||
-         level == Level::kReadAtomic;
+  return level == Level::read_committed || level == Level::monotonic_atomic_view ||
+         level == Level::read_atomic;
 }
 
 // Returns the constraints on an order that proves `level`. If `sessions` is true, process order
@@ -71,16 +71,16 @@ OrderRule rule_of(Level level, bool sessions);
 
 // Returns a graph whose cycles are exactly the cycles of `subgraph` that `rule` forbids, so that a
 // topological order of it satisfies the rule (Cerone and Gotsman 2016; Cerone, Gotsman and Yang
-// 2017 for `kPrefix`).
+// 2017 for `prefix`).
 //
-// Node n is split into a read node 2n and a write node 2n + 1, joined by a `kGate` edge. An
+// Node n is split into a read node 2n and a write node 2n + 1, joined by a `gate` edge. An
 // anti-dependency leads from a read node to a write node, and any other edge from a write node to a
-// read node; with `kPrefix`, ww edges lead to a write node.
+// read node; with `prefix`, ww edges lead to a write node.
 //
 // For example, the write skew T1 -rw-> T2 -rw-> T1 becomes reads(T1) -> writes(T2) and reads(T2) ->
 // writes(T1). This is not a cycle, so snapshot isolation allows it.
 //
-// With `kParallel`, 2n is instead reached by paths without an anti-dependency, and 2n + 1 by paths
+// With `parallel`, 2n is instead reached by paths without an anti-dependency, and 2n + 1 by paths
 // with at most one. A forbidden cycle is then a path from 2n to 2n + 1 through another node.
 Subgraph split_read_write_nodes(const Subgraph& subgraph, const OrderRule& rule);
 
@@ -92,13 +92,13 @@ void split_edge(NodeId from, OutEdge out_edge, TimestampRule timestamp_rule, con
   const auto add_between = [&](NodeId from_offset, NodeId to_offset) {
     add(Edge{2 * from + from_offset, OutEdge(2 * out_edge.to() + to_offset, kind)});
   };
-  const bool is_anti_dependency = kind == EdgeKind::kRw || kind == EdgeKind::kGate;
-  if (timestamp_rule == TimestampRule::kSinglePoint) return add_between(1, 0);
-  if (is_anti_dependency) return add_between(0, kind == EdgeKind::kRw ? 1 : 0);
-  if (timestamp_rule == TimestampRule::kParallel) add_between(0, 0);
-  const bool ends_at_write = timestamp_rule == TimestampRule::kParallel ||
-                             kind == EdgeKind::kChain ||
-                             (timestamp_rule == TimestampRule::kPrefix && kind == EdgeKind::kWw);
+  const bool is_anti_dependency = kind == EdgeKind::rw || kind == EdgeKind::gate;
+  if (timestamp_rule == TimestampRule::single_point) return add_between(1, 0);
+  if (is_anti_dependency) return add_between(0, kind == EdgeKind::rw ? 1 : 0);
+  if (timestamp_rule == TimestampRule::parallel) add_between(0, 0);
+  const bool ends_at_write = timestamp_rule == TimestampRule::parallel ||
+                             kind == EdgeKind::chain ||
+                             (timestamp_rule == TimestampRule::prefix && kind == EdgeKind::ww);
   add_between(1, ends_at_write ? 1 : 0);
 }
 

@@ -60,10 +60,10 @@ class CaseSearch {
   // Returns the edges implied if `pair.second` overwrites `pair.first`: the ww edge, and rw edges
   // from the readers of the first to the second.
   std::vector<PathStep> steps_of(Pair pair) const {
-    std::vector<PathStep> steps = {{pair.first, pair.second, EdgeKind::kWw}};
+    std::vector<PathStep> steps = {{pair.first, pair.second, EdgeKind::ww}};
     for (const ExternalRead& read : readers_[pair.first]) {
       if (read.txn == pair.second || facts_.final_write(pair.second, read.key) == kNone) continue;
-      steps.push_back({read.txn, pair.second, EdgeKind::kRw});
+      steps.push_back({read.txn, pair.second, EdgeKind::rw});
     }
     return steps;
   }
@@ -74,7 +74,7 @@ class CaseSearch {
     split_edge(step.from, OutEdge(step.to, step.kind), timestamp_rule_, [&](const Edge& edge) {
       ends = {edge.out_edge.to(), edge.from};
     });
-    if (timestamp_rule_ == TimestampRule::kParallel) ends.first = 2 * step.to;
+    if (timestamp_rule_ == TimestampRule::parallel) ends.first = 2 * step.to;
     return ends;
   }
 

@@ -27,9 +27,9 @@ class SkewSearch {
       const NodeId node = open.back();
       open.pop_back();
       for (const OutEdge out_edge : graph_.from(node)) {
-        if (out_edge.kind() == EdgeKind::kGate) open.push_back(out_edge.to());
-        if (out_edge.kind() != EdgeKind::kRw || rank(out_edge.to()) > rank(reader)) continue;
-        candidates.push_back({reader, out_edge.to(), EdgeKind::kRw});
+        if (out_edge.kind() == EdgeKind::gate) open.push_back(out_edge.to());
+        if (out_edge.kind() != EdgeKind::rw || rank(out_edge.to()) > rank(reader)) continue;
+        candidates.push_back({reader, out_edge.to(), EdgeKind::rw});
       }
     }
   }

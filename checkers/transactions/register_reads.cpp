@@ -66,11 +66,11 @@ class RegisterReads {
     facts_.happened[txn] = true;
     const auto all = table_.micro_operations(txn);
     for (std::uint32_t at = 0; at < all.size(); ++at) {
-      if (all[at].kind == MicroKind::kUnknownRead) continue;
+      if (all[at].kind == MicroKind::unknown_read) continue;
       Key& key = keys_[all[at].key];
       const bool is_first = key.txn != txn;
       if (is_first) key = {key.initial, key.write_of_nil, txn};
-      if (all[at].kind == MicroKind::kRead) {
+      if (all[at].kind == MicroKind::read) {
         examine_read(read_of(txn, at), key, is_first);
         continue;
       }
@@ -98,9 +98,9 @@ class RegisterReads {
       if (key.read != kNone) facts_.reads.open_row()[key.read].last_at = read.last_at;
       return;
     }
-    if (!is_first && !key.is_own) log_.add(Anomaly::kNonRepeatableRead, {read.txn}, read.key);
-    if (!is_first) log_.add(Anomaly::kInternal, {read.txn}, read.key);
-    if (key.is_own) log_.add(Anomaly::kOwnWriteMissed, {read.txn}, read.key);
+    if (!is_first && !key.is_own) log_.add(Anomaly::non_repeatable_read, {read.txn}, read.key);
+    if (!is_first) log_.add(Anomaly::internal, {read.txn}, read.key);
+    if (key.is_own) log_.add(Anomaly::own_write_missed, {read.txn}, read.key);
     const bool is_fact = !is_explained_outside(read) && examine_source(read);
     if (key.is_own) return;
     key.version = read.version;
@@ -128,19 +128,19 @@ class RegisterReads {
     if (read.may_be_initial || std::ranges::any_of(facts_.sources_of(read), is_other)) return true;
     const TxnId writer = table_.writer(read.version);
     if (writer == read.txn && is_written_before(read)) return false;  // own write missed
-    const Anomaly anomaly = writer == kNone            ? Anomaly::kGarbageRead
-                            : writer == read.txn       ? Anomaly::kFutureRead
-                            : table_.is_failed(writer) ? Anomaly::kG1a
-                                                       : Anomaly::kG1b;
+    const Anomaly anomaly = writer == kNone            ? Anomaly::garbage_read
+                            : writer == read.txn       ? Anomaly::future_read
+                            : table_.is_failed(writer) ? Anomaly::g1a
+                                                       : Anomaly::g1b;
     log_.add(anomaly, {read.txn, writer}, read.key, read.version);
-    if (anomaly == Anomaly::kG1b) facts_.happened[writer] = true;
-    return anomaly == Anomaly::kG1b;
+    if (anomaly == Anomaly::g1b) facts_.happened[writer] = true;
+    return anomaly == Anomaly::g1b;
   }
 
   bool is_written_before(const ExternalRead& read) const {
     const auto before = table_.micro_operations(read.txn).first(read.first_at);
     return std::ranges::any_of(before, [&](const MicroOperation& micro) {
-      return micro.kind == MicroKind::kWrite && micro.target == read.version;
+      return micro.kind == MicroKind::write && micro.target == read.version;
     });
   }
 

@@ -13,7 +13,7 @@ namespace ordeal::checkers {
 class ReplayedKeys {
  public:
   struct State {
-    WriteId version = kNone;  // the latest write; kNone for the initial version
+    WriteId version = kNone;  // the latest write; `kNone` for the initial version
     std::uint32_t index = 0;  // index of that write among all final writes
     TxnId holder = kNone;     // with snapshots: a writer that has begun and not yet committed
   };

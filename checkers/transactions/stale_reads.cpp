@@ -11,7 +11,7 @@ namespace ordeal::checkers {
 StaleReads::StaleReads(const TransactionFacts& facts, const OrderRule& rule,
                        const OrderSolver& solver)
     : facts_(facts), solver_(solver), visibility_(rule.visibility) {
-  if (rule.sessions && visibility_ == VisibilityRule::kAllReads) {
+  if (rule.sessions && visibility_ == VisibilityRule::all_reads) {
     own_writer_.assign(facts.reads.all().size(), kNone);
     each_read_after_own_process(facts, [&](const ExternalRead& read, TxnId writer) {
       own_writer_[facts.reads.index_of(read)] = writer;
@@ -67,13 +67,13 @@ bool StaleReads::has_sources(TxnId reader) {
 std::vector<StaleReads::Miss> StaleReads::misses(TxnId reader, std::span<const TxnId> sources) {
   const auto reads = facts_.reads[reader];
   steps_ += reads.size();
-  if (reads.empty() || visibility_ == VisibilityRule::kUnconstrained) return {};
+  if (reads.empty() || visibility_ == VisibilityRule::unconstrained) return {};
   const std::uint32_t first = facts_.reads.index_of(reads.front());
   const auto by_key = std::span(by_key_).subspan(first, reads.size());
   const auto key_of = [&](std::uint32_t at) { return reads[at].key; };
   std::vector<Miss> all;
   const auto compare = [&](TxnId writer, std::uint32_t at, std::uint32_t known_by) {
-    if (visibility_ == VisibilityRule::kEarlierReads &&
+    if (visibility_ == VisibilityRule::earlier_reads &&
         reads[at].last_at <= reads[known_by].first_at)
       return;
     if (sources[at] == kNone || solver_.position(sources[at]) < solver_.position(writer)) {

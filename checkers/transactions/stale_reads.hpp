@@ -10,7 +10,7 @@
 
 namespace ordeal::checkers {
 
-// Returns the transactions that the read may have observed; kNone stands for the initial version.
+// Returns the transactions that the read may have observed; `kNone` stands for the initial version.
 std::vector<TxnId> possible_sources(const TransactionFacts& facts, const ExternalRead& read);
 
 // Checks whether a commit order explains reads that may be stale and may have several possible

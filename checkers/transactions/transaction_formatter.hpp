@@ -64,9 +64,9 @@ class TransactionFormatter {
   static constexpr std::size_t kMicroOperationsMax = 8;  // printed per transaction
 
   std::string text_of(const MicroOperation& micro) const {
-    if (micro.kind == MicroKind::kWrite) return verb() + ' ' + write_text(table_, micro.target);
+    if (micro.kind == MicroKind::write) return verb() + ' ' + write_text(table_, micro.target);
     const std::string read = "read " + key(micro.key);
-    if (micro.kind == MicroKind::kUnknownRead) return read;
+    if (micro.kind == MicroKind::unknown_read) return read;
     if (!facts_.has_lists())
       return read + " -> " + (micro.target == kNone ? "nil" : value(micro.target));
     return read + " -> " +

@@ -40,19 +40,19 @@ TxnModel txn_model_of(const History& history) {
       const Value head = pool.elements_of(micro)[0];
       if (!head.is_string()) continue;
       const std::string_view word = pool.text_of(head);
-      if (word == "append") return TxnModel::kListAppend;
-      if (word == "w" || word == "write") return TxnModel::kRegister;
+      if (word == "append") return TxnModel::list_append;
+      if (word == "w" || word == "write") return TxnModel::register_;
     }
   }
-  return reads_lists(history) ? TxnModel::kListAppend : TxnModel::kRegister;
+  return reads_lists(history) ? TxnModel::list_append : TxnModel::register_;
 }
 
 std::string_view name_of(TxnModel model) {
-  return model == TxnModel::kListAppend ? "list-append" : "rw-register";
+  return model == TxnModel::list_append ? "list-append" : "rw-register";
 }
 
 std::optional<TxnModel> txn_model_named(std::string_view name) {
-  for (const TxnModel model : {TxnModel::kListAppend, TxnModel::kRegister}) {
+  for (const TxnModel model : {TxnModel::list_append, TxnModel::register_}) {
     if (name_of(model) == name) return model;
   }
   return std::nullopt;
@@ -72,13 +72,13 @@ TransactionTable::MicroName TransactionTable::micro_name_of(Value value) {
   for (const Spelling& known : spellings_) {
     if (known.text == value) return known.word;
   }
-  if (!value.is_string()) return MicroName::kUnknown;
+  if (!value.is_string()) return MicroName::unknown;
   const std::string_view text = history_->values().text_of(value);
-  MicroName word = MicroName::kUnknown;
-  if (text == "r" || text == "read") word = MicroName::kRead;
-  if (text == "w" || text == "write") word = MicroName::kWrite;
-  if (text == "append") word = MicroName::kAppend;
-  if (word != MicroName::kUnknown) spellings_.push_back({value, word});
+  MicroName word = MicroName::unknown;
+  if (text == "r" || text == "read") word = MicroName::read;
+  if (text == "w" || text == "write") word = MicroName::write;
+  if (text == "append") word = MicroName::append;
+  if (word != MicroName::unknown) spellings_.push_back({value, word});
   return word;
 }
 
@@ -90,13 +90,13 @@ bool TransactionTable::refuse(TxnId txn, const std::string& why) {
 
 bool TransactionTable::read_transaction(TxnId txn) {
   const Operation& operation = history_->operation(txn);
-  if (operation.function != Function::kTxn) {
+  if (operation.function != Function::txn) {
     return refuse(txn, "not a transaction but \"" +
                            std::string(history_->function_name(operation.function)) + '"');
   }
-  const bool is_doubtful = operation.is_fail() && fail_ == FailMeaning::kInDoubt;
+  const bool is_doubtful = operation.is_fail() && fail_ == FailMeaning::in_doubt;
   rows_.push_back({micro_end(), operation.process, operation.invoke_event, operation.complete_event,
-                   is_doubtful ? Completion::kInfo : operation.completion});
+                   is_doubtful ? Completion::info : operation.completion});
   const bool results_known = operation.is_ok() && operation.output.is_list();
   const Value list = results_known ? operation.output : operation.input;
   if (list.is_nil()) return true;
@@ -113,15 +113,15 @@ bool TransactionTable::read_transaction(TxnId txn) {
 bool TransactionTable::read_micro_operation(TxnId txn, Value value, bool results_known) {
   const auto parts =
       value.is_list() ? history_->values().elements_of(value) : std::span<const Value>();
-  const MicroName word = parts.empty() ? MicroName::kUnknown : micro_name_of(parts[0]);
-  if (word == MicroName::kUnknown || parts.size() < 2 || parts.size() > 3) {
+  const MicroName word = parts.empty() ? MicroName::unknown : micro_name_of(parts[0]);
+  if (word == MicroName::unknown || parts.size() < 2 || parts.size() > 3) {
     return refuse(txn,
                   "expected [\"r\" KEY RESULT], [\"w\" KEY VALUE] or [\"append\" KEY VALUE], "
                   "not " +
                       history_->value_text(value));
   }
-  const bool appends = model_ == TxnModel::kListAppend;
-  if (word != MicroName::kRead && (word == MicroName::kAppend) != appends) {
+  const bool appends = model_ == TxnModel::list_append;
+  if (word != MicroName::read && (word == MicroName::append) != appends) {
     return refuse(txn, history_->value_text(value) + " is not a micro-operation of the model " +
                            (appends ? "list-append" : "rw-register"));
   }
@@ -129,10 +129,10 @@ bool TransactionTable::read_micro_operation(TxnId txn, Value value, bool results
   micro.key = keys_.id_of(parts[1]);
   if (micro.key == last_writer_.size()) last_writer_.push_back(kNone);
   const Value third = parts.size() == 3 ? parts[2] : Value::nil();
-  if (word != MicroName::kRead) {
+  if (word != MicroName::read) {
     read_write(txn, micro, third);
   } else if (!results_known) {
-    micro.kind = MicroKind::kUnknownRead;
+    micro.kind = MicroKind::unknown_read;
   } else if (!read_result(txn, micro, third)) {
     return false;
   }
@@ -141,7 +141,7 @@ bool TransactionTable::read_micro_operation(TxnId txn, Value value, bool results
 }
 
 void TransactionTable::read_write(TxnId txn, MicroOperation& micro, Value value) {
-  micro.kind = MicroKind::kWrite;
+  micro.kind = MicroKind::write;
   micro.target = write_of(micro.key, value);
   WriteRecord& write = writes_[micro.target];
   // A value written again after its first writer failed is a retry, so the later writer counts.
@@ -154,7 +154,7 @@ void TransactionTable::read_write(TxnId txn, MicroOperation& micro, Value value)
 
 bool TransactionTable::read_result(TxnId txn, MicroOperation& micro, Value result) {
   if (result.is_nil()) return true;
-  if (model_ == TxnModel::kRegister) {
+  if (model_ == TxnModel::register_) {
     micro.target = write_of(micro.key, result);
     return true;
   }
@@ -183,7 +183,7 @@ WriteId TransactionTable::write_of(std::uint32_t key, Value value) {
 void TransactionTable::mark_final_writes(TxnId txn) {
   for (std::uint32_t i = micro_end(); i-- > rows_[txn].first;) {
     const MicroOperation& micro = micro_[i];
-    if (micro.kind != MicroKind::kWrite || last_writer_[micro.key] == txn) continue;
+    if (micro.kind != MicroKind::write || last_writer_[micro.key] == txn) continue;
     last_writer_[micro.key] = txn;
     if (writer(micro.target) == txn && !is_failed(txn)) final_[micro.target] = true;
   }

@@ -22,12 +22,12 @@ using ListId = std::uint32_t;
 
 // The data type of the keys: append-only lists, whose reads also reveal all earlier versions, or
 // read-write registers.
-enum class TxnModel : std::uint8_t { kListAppend, kRegister };
+enum class TxnModel : std::uint8_t { list_append, register_ };
 
 enum class MicroKind : std::uint8_t {
-  kRead,         // the result is known
-  kUnknownRead,  // the transaction is not ok, or no result was recorded
-  kWrite,        // a write or an append
+  read,         // the result is known
+  unknown_read,  // the transaction is not ok, or no result was recorded
+  write,        // a write or an append
 };
 
 // One read, write or append within a transaction. For a write, `target` is its `WriteId`. For a
@@ -36,7 +36,7 @@ enum class MicroKind : std::uint8_t {
 struct MicroOperation {
   std::uint32_t key = 0;
   std::uint32_t target = kNone;
-  MicroKind kind = MicroKind::kRead;
+  MicroKind kind = MicroKind::read;
 };
 
 // One value of a key and its writer. `writer` is `kNone` if the value was read but never written.
@@ -50,7 +50,7 @@ struct WriteRecord {
 // numbered in order of first appearance, and there are no per-transaction allocations. Uses 20
 // bytes per transaction, 12 per micro-operation and 33 per write.
 //
-// REQUIRES: the history outlives this object, and all its operations are `Function::kTxn`.
+// REQUIRES: the history outlives this object, and all its operations are `Function::txn`.
 class TransactionTable {
  public:
   // Parses `history`. A micro-operation is a list `["r" KEY RESULT]`, `["w" KEY VALUE]` or
@@ -58,7 +58,7 @@ class TransactionTable {
   // other. If one is malformed, `refusal()` describes the error and the table must not be used.
   // `fail` selects whether failed transactions are treated as indeterminate.
   TransactionTable(const History& history, TxnModel model,
-                   FailMeaning fail = FailMeaning::kNeverHappened);
+                   FailMeaning fail = FailMeaning::never_happened);
 
   const History& history() const { return *history_; }
   TxnModel model() const { return model_; }
@@ -67,8 +67,8 @@ class TransactionTable {
   std::uint32_t size() const { return static_cast<std::uint32_t>(rows_.size()); }
   std::uint32_t key_count() const { return static_cast<std::uint32_t>(keys_.size()); }
   Completion completion(TxnId txn) const { return rows_[txn].completion; }
-  bool is_ok(TxnId txn) const { return completion(txn) == Completion::kOk; }
-  bool is_failed(TxnId txn) const { return completion(txn) == Completion::kFail; }
+  bool is_ok(TxnId txn) const { return completion(txn) == Completion::ok; }
+  bool is_failed(TxnId txn) const { return completion(txn) == Completion::fail; }
   ProcessId process(TxnId txn) const { return rows_[txn].process; }
   EventNumber invoked(TxnId txn) const { return rows_[txn].invoked; }
   EventNumber completed(TxnId txn) const { return rows_[txn].completed; }
@@ -112,13 +112,13 @@ class TransactionTable {
     ProcessId process{};
     EventNumber invoked = 0;
     EventNumber completed = kNever;
-    Completion completion = Completion::kInfo;
+    Completion completion = Completion::info;
   };
 
-  enum class MicroName : std::uint8_t { kUnknown, kRead, kWrite, kAppend };
+  enum class MicroName : std::uint8_t { unknown, read, write, append };
   struct Spelling {
     Value text;
-    MicroName word = MicroName::kUnknown;
+    MicroName word = MicroName::unknown;
   };
 
   MicroName micro_name_of(Value value);

@@ -24,26 +24,26 @@ class LazySearch final : public ValueOrderSearch {
       : facts_(facts),
         table_(facts.table),
         rule_(rule),
-        is_parallel_(rule.timestamp_rule == TimestampRule::kParallel),
+        is_parallel_(rule.timestamp_rule == TimestampRule::parallel),
         timestamp_rule_(rule.has_snapshot_point() ? 2 : 1),
         solver_(line_of(likely)),
         keys_(table_.key_count()) {
-    if (rule.visibility != VisibilityRule::kByTimestamps) stale_.emplace(facts, rule, solver_);
+    if (rule.visibility != VisibilityRule::by_timestamps) stale_.emplace(facts, rule, solver_);
     begin(versions);
   }
 
   ValueOrder resume(const CheckOptions& options) override {
     while (!solver_.is_contradictory()) {
-      if (solver_.bytes() > options.memory_max) return {Verdict::kUnknown, BudgetKind::kMemory};
+      if (solver_.bytes() > options.memory_max) return {Verdict::unknown, BudgetKind::memory};
       const std::uint64_t steps = solver_.steps() + played_ + (stale_ ? stale_->steps() : 0);
       if (is_stopped() || steps > options.steps_max) return {};
       stale_ ? repair_stale_reads() : repair_reads();
       if (is_right_)
-        return {Verdict::kValid, BudgetKind::kNotExhausted, transactions_of(solver_.order())};
+        return {Verdict::valid, BudgetKind::not_exhausted, transactions_of(solver_.order())};
     }
     std::vector<TxnId> core = transactions_of(solver_.core());
     core.erase(std::unique(core.begin(), core.end()), core.end());
-    return {Verdict::kInvalid, BudgetKind::kNotExhausted, std::move(core)};
+    return {Verdict::invalid, BudgetKind::not_exhausted, std::move(core)};
   }
 
  private:
@@ -55,7 +55,7 @@ class LazySearch final : public ValueOrderSearch {
   NodeId writing(TxnId txn) const { return timestamp_rule_ * txn + timestamp_rule_ - 1; }
   // Returns the node of `txn` before which earlier writers of its keys must have committed.
   NodeId beginning_to_write(TxnId txn) const {
-    return rule_.timestamp_rule == TimestampRule::kPrefix ? writing(txn) : reading(txn);
+    return rule_.timestamp_rule == TimestampRule::prefix ? writing(txn) : reading(txn);
   }
   NodeId before_key(std::uint32_t key) const { return timestamp_rule_ * table_.size() + key; }
   // Returns the transaction of `node`, or `kNone` for a key node or an uncommitted transaction.
@@ -205,7 +205,7 @@ class LazySearch final : public ValueOrderSearch {
     for (const FinalWrite& write : facts_.writes[txn]) {
       ++played_;
       ReplayedKeys::State& key = keys_.change(write.key, next_place_);
-      if (rule_.timestamp_rule == TimestampRule::kSnapshots)
+      if (rule_.timestamp_rule == TimestampRule::snapshots)
         hold(key.holder, txn, node == writing(txn));
       if (node != writing(txn)) continue;
       if (is_parallel_ && key.version != kNone) next_writer_[key.index] = txn;
@@ -384,7 +384,7 @@ class LazySearch final : public ValueOrderSearch {
   bool is_parallel_;
   std::uint32_t timestamp_rule_;  // nodes per transaction
   OrderSolver solver_;
-  std::optional<StaleReads> stale_;  // set unless the rule has `VisibilityRule::kByTimestamps`
+  std::optional<StaleReads> stale_;  // set unless the rule has `VisibilityRule::by_timestamps`
   // By index of a read with several sources: a statement for each possible source. Only looked up.
   std::unordered_map<std::uint32_t, std::vector<Literal>> choices_;
   // Results of the latest replay.

@@ -20,8 +20,8 @@ std::vector<TxnId> likely_order(const TransactionFacts& facts);
 
 // The result of a `ValueOrderSearch`.
 struct ValueOrder {
-  Verdict verdict = Verdict::kUnknown;
-  BudgetKind exhausted = BudgetKind::kSteps;  // the reason for an unknown verdict
+  Verdict verdict = Verdict::unknown;
+  BudgetKind exhausted = BudgetKind::steps;  // the reason for an unknown verdict
   // If valid: the order, with each transaction listed twice if it has separate snapshot and commit
   // points. If invalid: a sorted set of transactions that has no valid order, regardless of the
   // other transactions.

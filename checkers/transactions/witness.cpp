@@ -59,15 +59,15 @@ void add_context(const TransactionFacts& facts, bool has_no_order, std::vector<T
 
 // Returns a cycle class that covers the cycles of all `cases`.
 Anomaly anomaly_of(const std::vector<CertifiedCase>& cases) {
-  Anomaly plain = Anomaly::kGSingle;
-  CycleVariant variant = CycleVariant::kDependenciesOnly;
+  Anomaly plain = Anomaly::g_single;
+  CycleVariant variant = CycleVariant::dependencies_only;
   for (const CertifiedCase& each : cases) {
     const auto count = [&](Dependency kind) {
       return std::ranges::count(each.cycle, kind, &DependencyStep::kind);
     };
-    if (count(Dependency::kRw) > 1) plain = Anomaly::kGNonadjacent;
-    if (count(Dependency::kProcess) > 0) variant = std::max(variant, CycleVariant::kProcess);
-    if (count(Dependency::kRealtime) > 0) variant = CycleVariant::kRealtime;
+    if (count(Dependency::rw) > 1) plain = Anomaly::g_nonadjacent;
+    if (count(Dependency::process) > 0) variant = std::max(variant, CycleVariant::process);
+    if (count(Dependency::realtime) > 0) variant = CycleVariant::realtime;
   }
   return cycle_anomaly(plain, variant);
 }
@@ -76,7 +76,7 @@ Anomaly anomaly_of(const std::vector<CertifiedCase>& cases) {
 
 TransactionWitness shrink_to_witness(const TransactionAnalysis& full, Level level, Anomaly anomaly,
                                      std::vector<TxnId> suspects, const CheckOptions& options) {
-  const bool has_no_order = anomaly == Anomaly::kNoOrder;
+  const bool has_no_order = anomaly == Anomaly::no_order;
   add_context(full.facts(), has_no_order, suspects);
   if (!options.shrink || (suspects.size() > kSuspectsMax && !has_no_order))
     return {std::move(suspects), false};
@@ -116,7 +116,7 @@ void log_no_order(const TransactionAnalysis& full, Level level, const std::vecto
       step = {witness[step.from], witness[step.to], step.kind};
   }
   AnomalyInstance& instance =
-      *log.add(has_lists && !cases.empty() ? anomaly_of(cases) : Anomaly::kNoOrder);
+      *log.add(has_lists && !cases.empty() ? anomaly_of(cases) : Anomaly::no_order);
   instance.transactions = witness;
   instance.cases = std::move(cases);
 }
@@ -130,25 +130,25 @@ std::shared_ptr<Certificate> certificate_of(const TransactionFacts& facts,
   // depends.
   for (const ForcedOrder& order : instance.forced) {
     proof->cases.push_back({order.to, order.from, {}});
-    proof->cases.push_back({0, 0, {{order.reader, order.from, Dependency::kRw}}});
+    proof->cases.push_back({0, 0, {{order.reader, order.from, Dependency::rw}}});
     std::ranges::copy(order.path, std::back_inserter(proof->cases.back().cycle));
   }
   if (!instance.forced.empty()) {
     proof->cases.push_back({0, 0, instance.cycle});
   } else if (!instance.cases.empty()) {
     proof->cases = instance.cases;
-  } else if (instance.anomaly == kNoOrder) {
+  } else if (instance.anomaly == no_order) {
     if (facts.has_lists()) return nullptr;
     proof->part = instance.transactions;
   } else if (!instance.cycle.empty() && !(facts.has_lists() && instance.write != kNone)) {
     proof->cycle = instance.cycle;
   } else if (facts.is_ambiguous &&
-             (kG1a | kG1b | kFutureRead | kGarbageRead).has(instance.anomaly)) {
+             (g1a | g1b | future_read | garbage_read).has(instance.anomaly)) {
     proof->part = {instance.transactions.front()};  // no transaction can have committed that value
   } else {
     proof->anomaly = spec_of(instance.anomaly).name;
     proof->shown_by = instance.transactions;
-    if (instance.anomaly == kDirtyUpdate)
+    if (instance.anomaly == dirty_update)
       proof->shown_by.resize(3, facts.longest_reader[instance.key]);
   }
   std::erase(evidence, kNone);

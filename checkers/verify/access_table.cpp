@@ -59,16 +59,16 @@ const std::vector<AccessTable::Written>& AccessTable::written() const {
 
 bool AccessTable::has_supported_operations() const {
   return std::ranges::all_of(history_.operations(), [&](const Operation& operation) {
-    if (kind_ != Kind::kRegisters) return operation.function == Function::kTxn;
-    return operation.function == Function::kRead || operation.function == Function::kWrite ||
-           operation.function == Function::kCas;
+    if (kind_ != Kind::registers) return operation.function == Function::txn;
+    return operation.function == Function::read || operation.function == Function::write ||
+           operation.function == Function::cas;
   });
 }
 
 bool AccessTable::never_happened(OperationId id) const {
-  const bool changes_nothing = operation(id).function == Function::kRead;
+  const bool changes_nothing = operation(id).function == Function::read;
   return operation(id).is_fail() &&
-         (switches_.fail == FailMeaning::kNeverHappened || changes_nothing);
+         (switches_.fail == FailMeaning::never_happened || changes_nothing);
 }
 
 bool AccessTable::is_seen_by_any(OperationId id, std::set<OperationId>& visited) const {
@@ -103,7 +103,7 @@ void AccessTable::add_steps(OperationId id) {
         step.writes || (!is_ignored && !ignored_reads_.contains(std::pair(step.key, step.value)));
     if (counts) all_.push_back(step);
   };
-  if (kind_ != Kind::kRegisters) {
+  if (kind_ != Kind::registers) {
     const std::size_t first = all_.size();
     for (const Value value : elements(one.is_ok() ? one.output : one.input)) {
       const auto parts = elements(value);
@@ -114,11 +114,11 @@ void AccessTable::add_steps(OperationId id) {
     annotate_own_writes(std::span(all_).subspan(first));
   } else if (!never_happened(id)) {
     const Value key = history_.key_value(one.key);
-    const bool is_read = one.function == Function::kRead;
+    const bool is_read = one.function == Function::read;
     const bool is_uninformative =
-        !one.is_ok() || (one.output.is_nil() && switches_.nil_read == NilRead::kMatchesAnything);
+        !one.is_ok() || (one.output.is_nil() && switches_.nil_read == NilRead::matches_anything);
     if (is_read && !is_uninformative) add({false, key, one.output});
-    if (one.function == Function::kCas) add({false, key, one.expected});
+    if (one.function == Function::cas) add({false, key, one.expected});
     if (!is_read) add({true, key, one.input});
   }
 }

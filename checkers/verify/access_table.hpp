@@ -30,7 +30,7 @@ struct KeyAccess {
 // instead of the checkers' tables, so that a bug in those cannot affect both.
 class AccessTable {
  public:
-  enum class Kind { kRegisters, kTransactions, kListTransactions };
+  enum class Kind { registers, transactions, list_transactions };
 
   // REQUIRES: `history` outlives this object.
   AccessTable(const History& history, Semantics switches, Kind kind);
@@ -52,11 +52,11 @@ class AccessTable {
 
   const History& history() const { return history_; }
   Value initial_of(Value key) const { return switches_.initial_of(key); }
-  bool are_lists() const { return kind_ == Kind::kListTransactions; }
+  bool are_lists() const { return kind_ == Kind::list_transactions; }
   // Returns true if every isolation level must respect process order and the order of a
   // transaction's reads.
   bool sessions_apply_to_all_levels() const {
-    return !are_lists() && switches_.sessions == Sessions::kBindEveryLevel;
+    return !are_lists() && switches_.sessions == Sessions::bind_every_level;
   }
   OperationId size() const { return static_cast<OperationId>(history_.operations().size()); }
   const Operation& operation(OperationId id) const { return history_.operation(id); }
@@ -64,7 +64,7 @@ class AccessTable {
     return static_cast<std::size_t>(operation(id).process);
   }
   bool is_subhistory() const { return is_subhistory_; }
-  bool writes_follow_reads() const { return switches_.wfr_keys == KeyAssumption::kYes; }  // per key
+  bool writes_follow_reads() const { return switches_.wfr_keys == KeyAssumption::yes; }  // per key
   bool has_supported_operations() const;  // true if every operation matches the `Kind`
   bool never_happened(OperationId id) const;
   // Returns true if the operation is ok, or is indeterminate and was observed by an operation that

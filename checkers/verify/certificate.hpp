@@ -69,8 +69,8 @@ inline constexpr std::size_t kSubhistoryMax = 1'000;
 
 // The result of checking a certificate.
 struct Verification {
-  enum class Outcome : std::uint8_t { kVerified, kRefused, kNotVerified };
-  Outcome outcome = Outcome::kNotVerified;
+  enum class Outcome : std::uint8_t { verified, refused, not_verified };
+  Outcome outcome = Outcome::not_verified;
   std::string why;  // why the certificate was refused, or why it was not checked
 };
 

@@ -21,15 +21,15 @@ inline constexpr OperationId kNoWriter = ~OperationId{0};
 
 inline std::string name(OperationId id) { return "operation " + std::to_string(id); }
 inline Verification refused(std::string why) {
-  return {Verification::Outcome::kRefused, std::move(why)};
+  return {Verification::Outcome::refused, std::move(why)};
 }
 inline Verification not_verified(std::string why) {
-  return {Verification::Outcome::kNotVerified, std::move(why)};
+  return {Verification::Outcome::not_verified, std::move(why)};
 }
-// Returns `kVerified` if `problem` is nullopt, and otherwise `kRefused` with its message.
+// Returns `verified` if `problem` is nullopt, and otherwise `refused` with its message.
 inline Verification verified_unless(MaybeError problem) {
   if (problem) return refused(std::move(*problem));
-  return {Verification::Outcome::kVerified, {}};
+  return {Verification::Outcome::verified, {}};
 }
 
 // How often an operation must appear in an order: exactly `count` times or, unless `must` is true,

@@ -56,7 +56,7 @@ struct FinalReads {
   explicit FinalReads(const History& history) {
     std::map<ProcessId, EventNumber> last;
     for (const Operation& operation : history.operations()) {
-      const bool is_read = operation.function == Function::kRead;
+      const bool is_read = operation.function == Function::read;
       if (is_read) last[operation.process] = operation.invoke_event;
       if (operation.is_final) named.insert(operation.invoke_event);
       if (!is_read) added = std::max(added, operation.invoke_event);
@@ -78,23 +78,23 @@ struct FinalReads {
 bool is_counter_operation(const History& history, const Operation& operation) {
   using enum Function;
   const Function f = operation.function;
-  if (f != kRead && f != kAdd && f != kIncrement && f != kDecrement && f != kFetchAdd) return false;
-  if (operation.input.is_nil() ? f == kAdd : !operation.input.is_integer()) return false;
+  if (f != read && f != add && f != increment && f != decrement && f != fetch_add) return false;
+  if (operation.input.is_nil() ? f == add : !operation.input.is_integer()) return false;
   if (!operation.output.is_string()) return !operation.output.is_list();
   const std::string_view text = history.values().text_of(operation.output);
   const bool is_word = text.find_first_of("0123456789") != (text.starts_with('-') ? 1u : 0u) ||
                        text.find_first_not_of("0123456789.eE+-/M") != text.npos;
-  return f == kRead && (is_word || text.find('.') != text.rfind('.'));
+  return f == read && (is_word || text.find('.') != text.rfind('.'));
 }
 
 }  // namespace
 
 ExactSum amount_added(const Operation& operation) {
   const Function function = operation.function;
-  if (function == Function::kRead) return 0;
-  const ExactSum usual = function == Function::kAdd ? 0 : 1;
+  if (function == Function::read) return 0;
+  const ExactSum usual = function == Function::add ? 0 : 1;
   const ExactSum amount = operation.input.is_integer() ? operation.input.as_integer() : usual;
-  return function == Function::kDecrement ? -amount : amount;
+  return function == Function::decrement ? -amount : amount;
 }
 
 // Every read must sum to the total, and may contain only accounts that appear in a transfer or in
@@ -105,7 +105,7 @@ CheckOutcome reference_check_bank(const History& history, const VerdictClaim& cl
   std::set<std::string> accounts;  // as text, because JSON quotes the integer keys of an object
   const auto name_of = [&](Value account) { return history.values().plain(account); };
   for (const Operation& operation : history.operations()) {
-    if (operation.function == Function::kRead) {
+    if (operation.function == Function::read) {
       const bool is_informative = operation.is_ok() && operation.output.is_list();
       if (is_informative) reads.push_back(balances_of(history, operation));
       continue;
@@ -128,7 +128,7 @@ CheckOutcome reference_check_bank(const History& history, const VerdictClaim& cl
   if (knows_accounts) {
     for (const auto& [account, balance] : *model) accounts.insert(name_of(account));
   }
-  const bool forbids_debts = claim.switches.negative_balance == NegativeBalance::kForbidden;
+  const bool forbids_debts = claim.switches.negative_balance == NegativeBalance::forbidden;
   return violated_if(std::ranges::any_of(reads, [&](const Balances& read) {
     const bool is_wrong = std::ranges::any_of(read, [&](const auto& row) {
       return row.second.is_nil() || (forbids_debts && row.second.as_integer() < 0) ||
@@ -168,7 +168,7 @@ CheckOutcome reference_check_counter(const History& history, const VerdictClaim&
   };
   std::map<KeyId, Counter> counters;
   for (const Operation& operation : history.operations()) {
-    if (!is_counter_operation(history, operation)) return CheckOutcome::kUndetermined;
+    if (!is_counter_operation(history, operation)) return CheckOutcome::undetermined;
     const ExactSum amount = amount_added(operation);
     Counter& counter = counters[operation.key];
     if (operation.is_ok()) {
@@ -186,11 +186,11 @@ CheckOutcome reference_check_counter(const History& history, const VerdictClaim&
   }
   const FinalReads final(history);
   return violated_if(std::ranges::any_of(history.operations(), [&](const Operation& read) {
-    const bool is_read = read.function == Function::kRead;
+    const bool is_read = read.function == Function::read;
     const bool may_miss = claim.model == "eventual" && !final.has(read);
     const EventNumber known = may_miss ? 0 : read.invoke_event;
     if (!read.is_ok() || (!is_read && read.output.is_nil())) return false;
-    if (read.output.is_nil() && claim.switches.nil_read == NilRead::kMatchesAnything) return false;
+    if (read.output.is_nil() && claim.switches.nil_read == NilRead::matches_anything) return false;
     const Counter& counter = counters.at(read.key);
     const ExactSum own = amount_added(read);
     const ExactSum up = counter.certain_up.before(known) + (own > 0 ? own : 0);
@@ -201,7 +201,7 @@ CheckOutcome reference_check_counter(const History& history, const VerdictClaim&
     const ExactSum highest = begin + down + counter.possible_up.before(read.complete_event);
     if (read.output.is_nil()) return lowest > 0 || highest < 0;
     if (!read.output.is_integer()) return true;
-    const bool returns_previous = read.function == Function::kFetchAdd;
+    const bool returns_previous = read.function == Function::fetch_add;
     const ExactSum number = read.output.as_integer() + (returns_previous ? own : 0);
     const ExactSum more = number - begin;
     return number < lowest || number > highest ||

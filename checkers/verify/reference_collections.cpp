@@ -73,8 +73,8 @@ CheckOutcome reference_check_set(const History& history, const VerdictClaim& cla
   EventNumber final_from = kNever;
   const auto counts = [&](const Operation& read) {
     const bool is_uninformative =
-        read.output.is_nil() && claim.switches.nil_read == NilRead::kMatchesAnything;
-    return read.function == Function::kRead && read.is_ok() && !is_uninformative;
+        read.output.is_nil() && claim.switches.nil_read == NilRead::matches_anything;
+    return read.function == Function::read && read.is_ok() && !is_uninformative;
   };
   for (OperationId id = 0; id < history.operations().size(); ++id) {
     const Operation& operation = history.operation(id);
@@ -83,7 +83,7 @@ CheckOutcome reference_check_set(const History& history, const VerdictClaim& cla
   for (OperationId id = 0; id < history.operations().size(); ++id) {
     const Operation& operation = history.operation(id);
     Set& set = sets[operation.key];
-    if (operation.function == Function::kRead) set.last_attempt = operation.invoke_event;
+    if (operation.function == Function::read) set.last_attempt = operation.invoke_event;
     if (operation.is_final) final_from = std::min(final_from, operation.invoke_event);
     if (operation.is_final && counts(operation)) {
       const auto elements = elements_in(history, operation.output);
@@ -93,27 +93,27 @@ CheckOutcome reference_check_set(const History& history, const VerdictClaim& cla
       const bool is_looked_at =
           claim.checker == "set-full" || operation.is_final || last_read[operation.key] == id;
       if (is_looked_at) record_read(history, operation, set);
-    } else if (operation.function == Function::kAdd && may_have_added(operation, claim.switches)) {
+    } else if (operation.function == Function::add && may_have_added(operation, claim.switches)) {
       Member& member = set.member_of(operation.input);
       member.was_added = true;
       member.first_try = std::min(member.first_try, operation.invoke_event);
       if (operation.is_ok()) member.known = std::min(member.known, operation.complete_event);
     }
   }
-  const bool forbids_duplicates = claim.switches.set_duplicates == Duplicates::kForbidden;
+  const bool forbids_duplicates = claim.switches.set_duplicates == Duplicates::forbidden;
   const bool forbids_staleness = claim.model == "no-stale-reads";
-  CheckOutcome outcome = CheckOutcome::kSatisfied;
+  CheckOutcome outcome = CheckOutcome::satisfied;
   for (const auto& [key, set] : sets) {
-    if (forbids_duplicates && set.has_twice) return CheckOutcome::kViolated;
+    if (forbids_duplicates && set.has_twice) return CheckOutcome::violated;
     for (std::uint32_t at = 0; at < set.members.size(); ++at) {
       if (is_broken(set, set.index.value_of(at), set.members[at], forbids_staleness))
-        return CheckOutcome::kViolated;
+        return CheckOutcome::violated;
       if (!is_missing_at_end(set, set.members[at])) continue;
       const bool has_final_state =
           final_from != kNever ? set.reads.back() >= final_from
                                : claim.checker == "set-full" || set.last_attempt < set.last_end;
-      if (has_final_state) return CheckOutcome::kViolated;
-      outcome = CheckOutcome::kUndetermined;
+      if (has_final_state) return CheckOutcome::violated;
+      outcome = CheckOutcome::undetermined;
     }
   }
   return outcome;

@@ -38,20 +38,20 @@ bool differ(const std::multiset<Value>& one, const std::multiset<Value>& other,
 bool has_diverged(const History& history, const VerdictClaim& claim, const Members& members) {
   std::map<KeyId, Replicas> keys;
   for (const Operation& operation : history.operations()) {
-    const bool is_read = operation.function == Function::kRead;
+    const bool is_read = operation.function == Function::read;
     keys[operation.key].has_numbers |=
         is_read && operation.is_ok() && operation.output.is_integer();
   }
   for (const Operation& update : history.operations()) {
-    if (update.function == Function::kRead) continue;
+    if (update.function == Function::read) continue;
     Replicas& key = keys[update.key];
     key.settled =
         std::max(key.settled, update.is_pending() ? update.invoke_event : update.complete_event);
     if (!update.is_info()) continue;
     key.in_doubt.insert(update.input);
     const bool overwrites =
-        update.function == Function::kWrite || update.function == Function::kCas;
-    const bool adds = update.function == Function::kAdd || update.function == Function::kAppend;
+        update.function == Function::write || update.function == Function::cas;
+    const bool adds = update.function == Function::add || update.function == Function::append;
     key.has_doubtful |= !overwrites && (!adds || key.has_numbers);
   }
   std::map<KeyId, std::multiset<Value>> first;
@@ -59,9 +59,9 @@ bool has_diverged(const History& history, const VerdictClaim& claim, const Membe
   for (OperationId id = 0; id < members.size(); ++id) {
     const Operation& read = history.operation(id);
     const Replicas& key = keys[read.key];
-    const bool is_read = members[id] && read.function == Function::kRead && read.is_ok();
+    const bool is_read = members[id] && read.function == Function::read && read.is_ok();
     const bool is_uninformative =
-        read.output.is_nil() && claim.switches.nil_read == NilRead::kMatchesAnything;
+        read.output.is_nil() && claim.switches.nil_read == NilRead::matches_anything;
     if (!is_read || is_uninformative || read.invoke_event < key.settled || key.has_doubtful)
       continue;
     if (has_final && !read.is_final) continue;

@@ -12,7 +12,7 @@ namespace {
 struct ReadOrUpdate {
   OperationId id;
   const Operation* operation;
-  Function function;  // kRead, kWrite, kAdd or kAppend
+  Function function;  // `read`, `write`, `add` or `append`
   Value value;
 };
 
@@ -61,7 +61,7 @@ struct EventualKey {
     if (!read.value.is_integer()) return !read.value.is_nil();
     __extension__ __int128 least = initial.is_integer() ? initial.as_integer() : 0, most = least;
     for (const ReadOrUpdate& add : updates) {
-      if (add.function != Function::kAdd || !has_begun(add)) continue;
+      if (add.function != Function::add || !has_begun(add)) continue;
       const std::int64_t amount = add.value.is_integer() ? add.value.as_integer() : 1;
       (amount < 0 ? least : most) += amount;
     }
@@ -80,7 +80,7 @@ struct EventualKey {
     return claim->model != "any-order" && earlier.is_ok() &&
            has_update([&](const ReadOrUpdate& update) {
              const Operation& later = *update.operation;
-             return update.function == Function::kWrite && later.is_ok() &&
+             return update.function == Function::write && later.is_ok() &&
                     earlier.complete_event < later.invoke_event &&
                     (claim->model == "real-time" || later.process == earlier.process);
            });
@@ -112,7 +112,7 @@ std::map<Value, EventualKey> eventual_keys(const History& history, const Verdict
   const auto add = [&](Value name, Value initial, const ReadOrUpdate& access) {
     EventualKey& key =
         keys.try_emplace(name, EventualKey{&history, &claim, initial, {}, {}}).first->second;
-    if (access.function != Function::kRead) {
+    if (access.function != Function::read) {
       key.updates.push_back(access);
     } else if (access.operation->is_ok()) {
       key.reads.push_back(access);
@@ -120,10 +120,10 @@ std::map<Value, EventualKey> eventual_keys(const History& history, const Verdict
   };
   for (OperationId id = 0; id < history.operations().size(); ++id) {
     const Operation& one = history.operation(id);
-    if (one.function != Function::kTxn) {
+    if (one.function != Function::txn) {
       add(history.key_value(one.key), claim.switches.initial_of(one.key),
-          {id, &one, one.function == Function::kCas ? Function::kWrite : one.function,
-           one.function == Function::kRead ? one.output : one.input});
+          {id, &one, one.function == Function::cas ? Function::write : one.function,
+           one.function == Function::read ? one.output : one.input});
       continue;
     }
     for (const Value part :
@@ -131,22 +131,22 @@ std::map<Value, EventualKey> eventual_keys(const History& history, const Verdict
       const auto triple = elements_in(history, part);
       const std::string_view name =
           triple[0].is_string() ? history.values().text_of(triple[0]) : "";
-      const Function function = name == "r"   ? Function::kRead
-                                : name == "w" ? Function::kWrite
-                                              : Function::kAppend;
+      const Function function = name == "r"   ? Function::read
+                                : name == "w" ? Function::write
+                                              : Function::append;
       add(triple[1], claim.switches.initial_of(triple[1]), {id, &one, function, triple[2]});
     }
   }
   const bool has_adds =
-      std::ranges::count(history.operations(), Function::kAdd, &Operation::function) != 0;
+      std::ranges::count(history.operations(), Function::add, &Operation::function) != 0;
   const bool only_reads_zero = std::ranges::none_of(history.operations(), [](const Operation& one) {
-    return one.function != Function::kRead ||
+    return one.function != Function::read ||
            (one.is_ok() && !one.output.is_nil() && one.output != Value::integer(0));
   });
   for (auto& [name, key] : keys) {
     key.is_counter =
         (has_adds || (claim.model == "weak" && only_reads_zero)) &&
-        std::ranges::count(key.updates, Function::kWrite, &ReadOrUpdate::function) == 0 &&
+        std::ranges::count(key.updates, Function::write, &ReadOrUpdate::function) == 0 &&
         std::ranges::any_of(key.reads, [](auto& read) { return read.value.is_integer(); });
   }
   return keys;

@@ -8,26 +8,26 @@ namespace ordeal::checkers {
 struct ReferenceLevel {
   // The widest class of dependency cycles that the level forbids; each class includes the earlier
   // ones. In order: G0, G1c, G-single, G-nonadjacent and G2.
-  enum class Cycle { kWrites, kFlow, kSingleAntiDependency, kNonadjacentAntiDependencies, kAny };
+  enum class Cycle { writes, flow, single_anti_dependency, nonadjacent_anti_dependencies, any };
   // The order that the level respects in addition to the dependencies.
-  enum class Order { kFree, kProcess, kRealtime };
+  enum class Order { free, process, realtime };
   // The points at which a transaction appears in an order.
   enum class TimestampRule {
-    kSinglePoint,        // one point for its reads and writes
-    kSnapshotAndCommit,  // a snapshot and a later commit
-    kOverlapping,        // like `kSnapshotAndCommit`, but others may write its keys in between
-    kCommit,             // only its commit; reads may be stale
-    kVersions,           // only its writes; reads are unconstrained
+    single_point,        // one point for its reads and writes
+    snapshot_and_commit,  // a snapshot and a later commit
+    overlapping,        // like `snapshot_and_commit`, but others may write its keys in between
+    commit,             // only its commit; reads may be stale
+    versions,           // only its writes; reads are unconstrained
   };
   // Families of non-cycle anomalies; verify_anomaly.cpp lists their members.
   enum Family : unsigned {
-    kShape = 1,         // inconsistent version order, or a missed own write
-    kDirty = 2,         // a read of uncommitted data
-    kNonMonotonic = 4,  // a later read observes an older state
-    kFractured = 8,     // two reads disagree about another transaction
-    kInternal = 16,     // a transaction contradicts its own reads or writes
-    kLostUpdate = 32,
-    kCausal = 64,  // a read misses a write that precedes it by wr and process order
+    shape = 1,         // inconsistent version order, or a missed own write
+    dirty = 2,         // a read of uncommitted data
+    non_monotonic = 4,  // a later read observes an older state
+    fractured = 8,     // two reads disagree about another transaction
+    internal = 16,     // a transaction contradicts its own reads or writes
+    lost_update = 32,
+    causal = 64,  // a read misses a write that precedes it by wr and process order
   };
 
   std::string_view name;
@@ -37,9 +37,9 @@ struct ReferenceLevel {
   unsigned families;
 
   bool forbids(Family family) const { return (families & family) != 0; }
-  bool requires_order() const { return timestamp_rule <= TimestampRule::kOverlapping; }
+  bool requires_order() const { return timestamp_rule <= TimestampRule::overlapping; }
   bool keeps_processes(bool applies_to_all_levels) const {
-    return applies_to_all_levels || order != Order::kFree;
+    return applies_to_all_levels || order != Order::free;
   }
 };
 

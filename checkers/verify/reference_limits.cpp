@@ -30,7 +30,7 @@ std::int64_t permits_in_use(const History& history, const VerdictClaim& claim,
     if (one->is_info()) is_retired[one->process] = is_owned;
     if (one->key != now.key) continue;
     std::int64_t& unmatched = released[one->process];
-    if (one->function == Function::kRelease) {
+    if (one->function == Function::release) {
       unmatched += may_have_happened(*one, claim) ? amount_of_permits(*one) : 0;
     } else if (one->is_ok() && one->complete_event <= now.complete_event) {
       const std::int64_t matched = std::min(unmatched, amount_of_permits(*one));
@@ -63,7 +63,7 @@ int compare_ids(const History& history, Value a, Value b) {
 
 CheckOutcome reference_check_semaphore(const History& history, const VerdictClaim& claim) {
   return violated_if(std::ranges::any_of(history.operations(), [&](const Operation& one) {
-    return one.function == Function::kAcquire && one.is_ok() &&
+    return one.function == Function::acquire && one.is_ok() &&
            permits_in_use(history, claim, one) > claim.quota.permits;
   }));
 }
@@ -84,10 +84,10 @@ CheckOutcome reference_check_rate_limit(const History& history, const VerdictCla
       const LimitProduct span_ns = last.completed_ns - first->invoked_ns;
       const bool is_one_window = !is_bucket && span_ns < quota.window_ns;
       if ((granted - burst) * quota.window_ns > (is_one_window ? 0 : quota.permits * span_ns))
-        return CheckOutcome::kViolated;
+        return CheckOutcome::violated;
     }
   }
-  return CheckOutcome::kSatisfied;
+  return CheckOutcome::satisfied;
 }
 
 CheckOutcome reference_check_monotonic_ids(const History& history, const VerdictClaim& claim) {
@@ -100,10 +100,10 @@ CheckOutcome reference_check_monotonic_ids(const History& history, const Verdict
       const bool is_ordered =
           claim.model == "real-time" ? a.complete_event < b.invoke_event : a.process == b.process;
       const int order = compare_ids(history, a.output, b.output);
-      if (order == 0 || (is_ordered && order > 0)) return CheckOutcome::kViolated;
+      if (order == 0 || (is_ordered && order > 0)) return CheckOutcome::violated;
     }
   }
-  return CheckOutcome::kSatisfied;
+  return CheckOutcome::satisfied;
 }
 
 }  // namespace ordeal::checkers

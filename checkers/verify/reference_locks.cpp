@@ -42,8 +42,8 @@ class ReferenceLocks {
 
   Token token_of(const Operation& one) const {
     const auto parts = elements_in(history_, one.input);
-    const bool writes = one.function == Function::kWrite && !parts.empty();
-    const Value token = one.function == Function::kAcquire ? one.output
+    const bool writes = one.function == Function::write && !parts.empty();
+    const Value token = one.function == Function::acquire ? one.output
                         : writes                           ? parts[0]
                                                            : Value();
     return token.is_integer() ? Token(token.as_integer()) : std::nullopt;
@@ -54,12 +54,12 @@ class ReferenceLocks {
   bool begins(OperationId id) {
     const Operation& one = operation(id);
     Lock& lock = locks_[one.key];
-    before_[id] = one.function == Function::kAcquire ? lock.granted : lock.written;
-    if (one.function != Function::kRelease) return false;
+    before_[id] = one.function == Function::acquire ? lock.granted : lock.written;
+    if (one.function != Function::release) return false;
     const auto is_own = [&](OperationId held) { return operation(held).process == one.process; };
     if (std::ranges::none_of(lock.holders, is_own)) {
       return one.is_ok() && members_[id] && !is_lease() &&
-             claim_.switches.fail == FailMeaning::kNeverHappened;
+             claim_.switches.fail == FailMeaning::never_happened;
     }
     if (may_have_happened(one, claim_)) std::erase_if(lock.holders, is_own);
     return false;
@@ -68,7 +68,7 @@ class ReferenceLocks {
   bool ends(OperationId id) {
     const Operation& one = operation(id);
     Lock& lock = locks_[one.key];
-    const bool acquires = one.function == Function::kAcquire;
+    const bool acquires = one.function == Function::acquire;
     if (acquires) {
       const auto counts = [&](OperationId held) { return members_[held]; };
       const bool is_held = std::ranges::any_of(lock.holders, counts);

@@ -18,7 +18,7 @@ class ReferenceLogs {
       : history_(history),
         members_(members),
         entries_(history, claim, members),
-        forbids_unseen_(claim.switches.unseen_messages == UnseenMessages::kForbidden) {
+        forbids_unseen_(claim.switches.unseen_messages == UnseenMessages::forbidden) {
     for (const Operation& operation : history.operations()) {
       has_subscribe_ |= is_called(history, operation, "subscribe");
     }

@@ -6,27 +6,28 @@
 namespace ordeal::checkers {
 namespace {
 
-using enum ReferenceModel::Shape;
 
-struct Row {
+using Shape = ReferenceModel::Shape;
+
+struct ModelEntry {
   std::string_view model;
-  ReferenceModel::Shape shape;
+  Shape shape;
   std::string_view functions;
 };
 constexpr std::string_view kOfCounter = "read add increment decrement fetch-and-add";
-constexpr Row kRows[] = {
-    {"register", kRegister, "read write"}, {"cas-register", kRegister, "read write cas"},
-    {"queue", kQueue, "enqueue dequeue"},  {"priority-queue", kHeap, "enqueue dequeue"},
-    {"stack", kStack, "push pop"},         {"mutex", kLock, "acquire release"},
-    {"set", kSet, "read add remove"},      {"counter", kCounter, kOfCounter},
-    {"append-list", kList, "read append"}, {"kv", kText, "read write append"},
-    {"multi-register", kRegisters, "txn"}};
+constexpr ModelEntry kModelEntries[] = {
+    {"register", Shape::register_, "read write"}, {"cas-register", Shape::register_, "read write cas"},
+    {"queue", Shape::queue, "enqueue dequeue"},  {"priority-queue", Shape::heap, "enqueue dequeue"},
+    {"stack", Shape::stack, "push pop"},         {"mutex", Shape::lock, "acquire release"},
+    {"set", Shape::set, "read add remove"},      {"counter", Shape::counter, kOfCounter},
+    {"append-list", Shape::list, "read append"}, {"kv", Shape::text, "read write append"},
+    {"multi-register", Shape::registers, "txn"}};
 
 }  // namespace
 
 ReferenceModel::ReferenceModel(const History& history, std::string_view model, Semantics switches)
     : history_(history), switches_(switches) {
-  for (const Row& row : kRows) {
+  for (const ModelEntry& row : kModelEntries) {
     if (row.model != model) continue;
     shape_ = row.shape;
     functions_ = row.functions;
@@ -34,45 +35,45 @@ ReferenceModel::ReferenceModel(const History& history, std::string_view model, S
 }
 
 bool ReferenceModel::has(Function function) const {
-  return function < Function::kOther &&
+  return function < Function::other &&
          functions_.find(known_function_name(function)) != functions_.npos;
 }
 
 EffectStatus ReferenceModel::effect_status(const Operation& operation) const {
-  const bool is_read = operation.function == Function::kRead;
+  const bool is_read = operation.function == Function::read;
   if (operation.is_ok()) {
-    const bool learned = shape_ != kRegister || !is_read || !operation.output.is_nil() ||
-                         switches_.nil_read == NilRead::kValueWasNil;
-    return learned ? EffectStatus::kHappened : EffectStatus::kIgnored;
+    const bool learned = shape_ != Shape::register_ || !is_read || !operation.output.is_nil() ||
+                         switches_.nil_read == NilRead::value_was_nil;
+    return learned ? EffectStatus::happened : EffectStatus::ignored;
   }
-  if (shows_difference(operation)) return EffectStatus::kHappened;
-  const bool never = operation.is_fail() && switches_.fail == FailMeaning::kNeverHappened;
-  return never || is_read ? EffectStatus::kIgnored : EffectStatus::kMayHaveHappened;
+  if (shows_difference(operation)) return EffectStatus::happened;
+  const bool never = operation.is_fail() && switches_.fail == FailMeaning::never_happened;
+  return never || is_read ? EffectStatus::ignored : EffectStatus::may_have_happened;
 }
 
 bool ReferenceModel::shows_difference(const Operation& operation) const {
-  return operation.function == Function::kCas && operation.is_fail() &&
-         switches_.fail == FailMeaning::kNeverHappened &&
-         switches_.failed_cas == FailedCas::kValueDiffered;
+  return operation.function == Function::cas && operation.is_fail() &&
+         switches_.fail == FailMeaning::never_happened &&
+         switches_.failed_cas == FailedCas::value_differed;
 }
 
 bool ReferenceModel::has_separate_values() const {
-  return shape_ == kQueue || shape_ == kStack || shape_ == kHeap || shape_ == kSet ||
-         shape_ == kList;
+  return shape_ == Shape::queue || shape_ == Shape::stack || shape_ == Shape::heap || shape_ == Shape::set ||
+         shape_ == Shape::list;
 }
 
 bool ReferenceModel::changes(const Operation& operation) const {
   const bool takes =
-      operation.function == Function::kDequeue || operation.function == Function::kPop;
+      operation.function == Function::dequeue || operation.function == Function::pop;
   if (takes && operation.is_ok()) return !operation.output.is_nil();
-  const bool stays = operation.function == Function::kCas && operation.expected == operation.input;
+  const bool stays = operation.function == Function::cas && operation.expected == operation.input;
   const auto reads = [&](Value part) { return is_read(part); };
-  if (shape_ == kRegisters) return !std::ranges::all_of(elements(operation.input), reads);
-  return operation.function != Function::kRead && !stays && !shows_difference(operation);
+  if (shape_ == Shape::registers) return !std::ranges::all_of(elements(operation.input), reads);
+  return operation.function != Function::read && !stays && !shows_difference(operation);
 }
 
 bool ReferenceModel::replaces(const Operation& operation) const {
-  return changes(operation) && operation.function != Function::kAppend;
+  return changes(operation) && operation.function != Function::append;
 }
 
 bool ReferenceModel::is_read(Value part) const {
@@ -80,7 +81,7 @@ bool ReferenceModel::is_read(Value part) const {
 }
 
 bool ReferenceModel::shows(Value read, Value written) const {
-  if (shape_ != kText) return read == written;
+  if (shape_ != Shape::text) return read == written;
   return text(read).find(text(written)) != std::string::npos;
 }
 
@@ -93,34 +94,34 @@ std::string ReferenceModel::text(Value value) const {
 }
 
 bool ReferenceObject::perform(const ReferenceModel& rules, const Operation& operation) {
-  const bool reads = operation.function == Function::kRead;
+  const bool reads = operation.function == Function::read;
   switch (rules.shape()) {
-    case kRegister:
+    case Shape::register_:
       if (reads) return operation.output == line_.front();
       if (rules.shows_difference(operation)) return operation.expected != line_.front();
-      if (operation.function == Function::kCas && operation.expected != line_.front()) return false;
+      if (operation.function == Function::cas && operation.expected != line_.front()) return false;
       line_.front() = operation.input;
       return true;
-    case kQueue:
-    case kStack:
-    case kHeap:
+    case Shape::queue:
+    case Shape::stack:
+    case Shape::heap:
       return take(rules, operation);
-    case kSet:
+    case Shape::set:
       return perform_on_set(rules, operation);
-    case kList:
+    case Shape::list:
       if (reads) return std::ranges::equal(rules.elements(operation.output), line_);
       line_.push_back(operation.input);
       return true;
-    case kCounter:
+    case Shape::counter:
       return perform_on_counter(rules, operation);
-    case kText:
+    case Shape::text:
       if (reads) return rules.text(operation.output) == text_;
-      if (operation.function == Function::kWrite) text_.clear();
+      if (operation.function == Function::write) text_.clear();
       text_ += rules.text(operation.input);
       return true;
-    case kLock:
+    case Shape::lock:
       return perform_on_lock(operation);
-    case kRegisters:
+    case Shape::registers:
       return perform_on_registers(rules, operation);
     default:
       return false;
@@ -129,15 +130,15 @@ bool ReferenceObject::perform(const ReferenceModel& rules, const Operation& oper
 
 // Applies a put or a take. The container types differ only in which value is removed next.
 bool ReferenceObject::take(const ReferenceModel& rules, const Operation& operation) {
-  const bool is_heap = rules.shape() == kHeap;
-  if (operation.function == Function::kEnqueue || operation.function == Function::kPush) {
+  const bool is_heap = rules.shape() == Shape::heap;
+  if (operation.function == Function::enqueue || operation.function == Function::push) {
     is_heap ? void(heap_.insert(operation.input)) : line_.push_back(operation.input);
     return true;
   }
   if (is_heap ? heap_.empty() : line_.empty()) {
     return !operation.is_ok() || operation.output.is_nil();
   }
-  const bool is_stack = rules.shape() == kStack;
+  const bool is_stack = rules.shape() == Shape::stack;
   const Value next = is_heap ? *heap_.begin() : is_stack ? line_.back() : line_.front();
   if (is_heap) {
     heap_.erase(heap_.begin());
@@ -148,18 +149,18 @@ bool ReferenceObject::take(const ReferenceModel& rules, const Operation& operati
 }
 
 bool ReferenceObject::perform_on_set(const ReferenceModel& rules, const Operation& operation) {
-  if (operation.function == Function::kRead && operation.input.is_nil()) {
+  if (operation.function == Function::read && operation.input.is_nil()) {
     const auto all = rules.elements(operation.output);
     std::vector<Value> read(all.begin(), all.end());
     std::ranges::sort(read);
     return std::ranges::equal(read, heap_);
   }
   const bool was_inside = heap_.contains(operation.input);
-  const bool adds = operation.function == Function::kAdd;
+  const bool adds = operation.function == Function::add;
   if (adds && !was_inside) heap_.insert(operation.input);
-  if (operation.function == Function::kRemove) heap_.erase(operation.input);
+  if (operation.function == Function::remove) heap_.erase(operation.input);
   const bool reported = operation.is_ok() && !operation.output.is_nil();
-  const bool is_echo = operation.function == Function::kRead && operation.output == operation.input;
+  const bool is_echo = operation.function == Function::read && operation.output == operation.input;
   if (reported && is_echo && operation.input != Value::integer(0)) return was_inside;
   return !reported || operation.output == Value::integer(was_inside != adds ? 1 : 0);
 }
@@ -167,7 +168,7 @@ bool ReferenceObject::perform_on_set(const ReferenceModel& rules, const Operatio
 bool ReferenceObject::perform_on_counter(const ReferenceModel& rules, const Operation& operation) {
   const ExactSum before = number_;
   number_ += amount_added(operation);
-  const ExactSum expected = operation.function == Function::kFetchAdd ? before : number_;
+  const ExactSum expected = operation.function == Function::fetch_add ? before : number_;
   return !rules.returns_number(operation) ||
          (operation.output.is_integer() && operation.output.as_integer() == expected);
 }
@@ -188,7 +189,7 @@ bool ReferenceObject::perform_on_registers(const ReferenceModel& rules,
 
 bool ReferenceObject::perform_on_lock(const Operation& operation) {
   const auto process = static_cast<std::int64_t>(operation.process) + 1;
-  const bool acquires = operation.function == Function::kAcquire;
+  const bool acquires = operation.function == Function::acquire;
   if (number_ != (acquires ? 0 : process)) return false;
   number_ = acquires ? process : 0;
   if (!acquires || !operation.is_ok() || !operation.output.is_integer()) return true;

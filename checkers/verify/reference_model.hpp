@@ -20,7 +20,7 @@ namespace ordeal::checkers {
 __extension__ using ExactSum = __int128;
 
 // Whether an operation certainly took effect, may have taken effect, or can be ignored.
-enum class EffectStatus : std::uint8_t { kHappened, kMayHaveHappened, kIgnored };
+enum class EffectStatus : std::uint8_t { happened, may_have_happened, ignored };
 
 // The verifier's own definition of the operations of an object model. It is independent of the
 // checker's models and is kept as simple as possible.
@@ -30,19 +30,19 @@ class ReferenceModel {
   ReferenceModel(const History& history, std::string_view model, Semantics switches);
 
   enum class Shape {
-    kUnknown,
-    kRegister,
-    kQueue,
-    kStack,
-    kHeap,
-    kSet,
-    kList,
-    kCounter,
-    kText,
-    kLock,
-    kRegisters
+    unknown,
+    register_,
+    queue,
+    stack,
+    heap,
+    set,
+    list,
+    counter,
+    text,
+    lock,
+    registers
   };
-  Shape shape() const { return shape_; }  // `kUnknown` if there is no such model
+  Shape shape() const { return shape_; }  // `unknown` if there is no such model
   // Returns true if the model supports `function`.
   bool has(Function function) const;
   EffectStatus effect_status(const Operation& operation) const;
@@ -58,18 +58,18 @@ class ReferenceModel {
   bool replaces(const Operation& operation) const;
   // Returns true if a counter operation returned the counter's value.
   static bool returns_number(const Operation& operation) {
-    const bool reads = operation.function == Function::kRead;
+    const bool reads = operation.function == Function::read;
     return operation.is_ok() && (reads || !operation.output.is_nil());
   }
   // Returns true if a write stays visible until another write overwrites it, as for registers and
   // strings.
   bool updates_overwrite() const {
-    return shape_ == Shape::kRegister || shape_ == Shape::kRegisters || shape_ == Shape::kText;
+    return shape_ == Shape::register_ || shape_ == Shape::registers || shape_ == Shape::text;
   }
   // `is_read()` returns true if the micro-operation `part` is a read. `may_be_unread()` returns
   // true if a nil result may mean that the result is unknown.
   bool is_read(Value part) const;
-  bool may_be_unread() const { return switches_.nil_read == NilRead::kMatchesAnything; }
+  bool may_be_unread() const { return switches_.nil_read == NilRead::matches_anything; }
   // Returns true if `written` equals `read` or, for strings, is a substring of it.
   bool shows(Value read, Value written) const;
   template <class Key>
@@ -83,7 +83,7 @@ class ReferenceModel {
  private:
   const History& history_;
   Semantics switches_;
-  Shape shape_ = Shape::kUnknown;
+  Shape shape_ = Shape::unknown;
   std::string_view functions_;
 };
 
@@ -94,9 +94,9 @@ ExactSum amount_added(const Operation& operation);
 class ReferenceObject {
  public:
   ReferenceObject(const ReferenceModel& rules, KeyId key) : line_(1, rules.initial_of(key)) {
-    const bool counts = rules.shape() == ReferenceModel::Shape::kCounter;
+    const bool counts = rules.shape() == ReferenceModel::Shape::counter;
     if (counts && line_.front().is_integer()) number_ = line_.front().as_integer();
-    if (rules.shape() != ReferenceModel::Shape::kRegister) line_.clear();
+    if (rules.shape() != ReferenceModel::Shape::register_) line_.clear();
   }
   // Applies `operation`. Returns false if it is illegal in this state or would have returned a
   // different result.

@@ -33,7 +33,7 @@ struct Queue {
 bool found_end(const History& history, const Operation& take) {
   if (take.is_ok()) return is_drain(history, take) || take.output.is_nil();
   if (!take.is_fail() || is_drain(history, take)) return false;
-  if (take.error == TextId::kNone) return !take.is_final;
+  if (take.error == TextId::none) return !take.is_final;
   std::string error;  // its letters and digits, in lower case
   for (const char c : history.text(take.error)) {
     const char lower = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
@@ -44,7 +44,7 @@ bool found_end(const History& history, const Operation& take) {
 
 void record(const History& history, const VerdictClaim& claim, const Operation& operation,
             Queue& queue) {
-  if (operation.function == Function::kEnqueue) {
+  if (operation.function == Function::enqueue) {
     if (!may_have_added(operation, claim.switches)) return;
     Item& item = queue.items[operation.input];
     item.in.push_back(operation.invoke_event);
@@ -89,24 +89,24 @@ bool came_too_soon(Item& item, bool has_real_time, bool may_come_twice) {
 // it, or the last attempt to empty the queue failed.
 CheckOutcome reference_check_queue(const History& history, const VerdictClaim& claim) {
   const bool may_come_twice =
-      claim.checker != "queue" && claim.switches.duplicates == Duplicates::kAllowed;
+      claim.checker != "queue" && claim.switches.duplicates == Duplicates::allowed;
   std::map<KeyId, Queue> queues;
   for (const Operation& operation : history.operations()) {
     record(history, claim, operation, queues[operation.key]);
   }
-  CheckOutcome check_outcome = CheckOutcome::kSatisfied;
+  CheckOutcome check_outcome = CheckOutcome::satisfied;
   for (auto& [key, queue] : queues) {
     std::uint64_t missing = 0;
     for (auto& [value, item] : queue.items) {
       if (came_too_soon(item, history.has_real_time(), may_come_twice))
-        return CheckOutcome::kViolated;
+        return CheckOutcome::violated;
       missing += item.certain > item.out.size() ? item.certain - item.out.size() : 0;
     }
     if (claim.checker == "queue" || missing == 0) continue;
     const bool may_be_inside = queue.unserved && queue.emptied < queue.filled;
     if (!may_be_inside && !queue.has_doubtful_drain && missing > queue.in_doubt)
-      return CheckOutcome::kViolated;
-    check_outcome = CheckOutcome::kUndetermined;
+      return CheckOutcome::violated;
+    check_outcome = CheckOutcome::undetermined;
   }
   return check_outcome;
 }

@@ -14,14 +14,14 @@ class ReferenceElement {
   ReferenceElement(const History& history, const VerdictClaim& claim, KeyId key, Value value)
       : history_(history), value_(value), add_wins_(claim.model == "add-wins") {
     for (const Operation& one : history.operations()) {
-      const bool reads_all = one.function == Function::kRead && one.input.is_nil();
+      const bool reads_all = one.function == Function::read && one.input.is_nil();
       if (one.key != key || (one.input != value && !reads_all)) continue;
-      const bool knows_nil = reads_all && claim.switches.nil_read == NilRead::kValueWasNil;
-      if (one.function == Function::kAdd && may_have_added(one, claim.switches))
+      const bool knows_nil = reads_all && claim.switches.nil_read == NilRead::value_was_nil;
+      if (one.function == Function::add && may_have_added(one, claim.switches))
         adds_.push_back(&one);
-      if (one.function == Function::kRemove && may_have_happened(one, claim))
+      if (one.function == Function::remove && may_have_happened(one, claim))
         removes_.push_back(&one);
-      if (one.function == Function::kRead && one.is_ok() && (knows_nil || !one.output.is_nil()))
+      if (one.function == Function::read && one.is_ok() && (knows_nil || !one.output.is_nil()))
         reads_.push_back(&one);
     }
   }
@@ -47,7 +47,7 @@ class ReferenceElement {
   static bool must_see(const Operation& later, const Operation& update) {
     return ends_before(update, later) && update.output != Value::integer(0) &&
            (later.process == update.process ||
-            (later.is_final && later.function == Function::kRead));
+            (later.is_final && later.function == Function::read));
   }
   bool finds(const Operation& read) const {
     if (read.input.is_nil()) return std::ranges::count(elements_in(history_, read.output), value_);
@@ -110,7 +110,7 @@ class ReferenceElement {
 CheckOutcome reference_check_replicated_set(const History& history, const VerdictClaim& claim) {
   std::set<std::pair<KeyId, Value>> elements;
   for (const Operation& one : history.operations()) {
-    if (one.function != Function::kRead || !one.input.is_nil()) {
+    if (one.function != Function::read || !one.input.is_nil()) {
       elements.emplace(one.key, one.input);
       continue;
     }

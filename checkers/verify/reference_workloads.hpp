@@ -8,9 +8,9 @@
 
 namespace ordeal::checkers {
 
-// Whether a history satisfies a workload's invariants. `kUndetermined` means that the history does
+// Whether a history satisfies a workload's invariants. `undetermined` means that the history does
 // not determine this.
-enum class CheckOutcome : std::uint8_t { kSatisfied, kUndetermined, kViolated };
+enum class CheckOutcome : std::uint8_t { satisfied, undetermined, violated };
 
 // By operation: true if it belongs to the sub-history named by a certificate.
 using Members = std::vector<bool>;
@@ -51,13 +51,13 @@ inline bool is_called(const History& history, const Operation& operation, std::s
   return history.function_name(operation.function) == name;
 }
 inline bool may_have_happened(const Operation& operation, const VerdictClaim& claim) {
-  return !operation.is_fail() || claim.switches.fail == FailMeaning::kInDoubt;
+  return !operation.is_fail() || claim.switches.fail == FailMeaning::in_doubt;
 }
 inline std::span<const Value> elements_in(const History& history, Value list) {
   return list.is_list() ? history.values().elements_of(list) : std::span<const Value>();
 }
 constexpr CheckOutcome violated_if(bool is_broken) {
-  return is_broken ? CheckOutcome::kViolated : CheckOutcome::kSatisfied;
+  return is_broken ? CheckOutcome::violated : CheckOutcome::satisfied;
 }
 
 }  // namespace ordeal::checkers

@@ -9,7 +9,7 @@ namespace {
 // Returns the value that `operation` added, removed or queried, or nil if it is unknown.
 Value value_of(const Operation& operation) {
   const Function function = operation.function;
-  return function == Function::kDequeue || function == Function::kPop ? operation.output
+  return function == Function::dequeue || function == Function::pop ? operation.output
                                                                       : operation.input;
 }
 
@@ -31,7 +31,7 @@ SubhistoryClosure::SubhistoryClosure(const History& history, const ReferenceMode
     values_.insert(value_of(member));
     if (end_of(member) != kNever) last_end_ = std::max(last_end_, end_of(member));
   }
-  if (rules_.shape() == ReferenceModel::Shape::kLock) find_lock_groups();
+  if (rules_.shape() == ReferenceModel::Shape::lock) find_lock_groups();
 }
 
 std::vector<OperationId> SubhistoryClosure::missing() const {
@@ -40,7 +40,7 @@ std::vector<OperationId> SubhistoryClosure::missing() const {
     const Operation& other = history_.operation(id);
     const bool matters = keys_.contains(other.key) && other.invoke_event < last_end_ &&
                          rules_.changes(other) &&
-                         rules_.effect_status(other) != EffectStatus::kIgnored;
+                         rules_.effect_status(other) != EffectStatus::ignored;
     if (matters && !std::ranges::binary_search(part_, id) && is_needed(id)) all.push_back(id);
   }
   return all;
@@ -53,14 +53,14 @@ void SubhistoryClosure::find_lock_groups() {
   for (const Operation& operation : history_.operations()) {
     std::size_t& now = count[{operation.process, operation.key}];
     lock_group_of_.emplace_back(operation.process, now);
-    const bool is_over = operation.function == Function::kRelease;
-    now += is_over && rules_.effect_status(operation) == EffectStatus::kHappened ? 1 : 0;
+    const bool is_over = operation.function == Function::release;
+    now += is_over && rules_.effect_status(operation) == EffectStatus::happened ? 1 : 0;
   }
   for (const OperationId id : part_) held_.insert(lock_group_of_[id]);
 }
 
 EventNumber SubhistoryClosure::end_of(const Operation& operation) const {
-  const bool happened = rules_.effect_status(operation) == EffectStatus::kHappened;
+  const bool happened = rules_.effect_status(operation) == EffectStatus::happened;
   return happened && operation.complete_event <= until_ ? operation.complete_event : kNever;
 }
 
@@ -74,9 +74,9 @@ bool SubhistoryClosure::is_needed(OperationId id) const {
   if (rules_.has_separate_values()) {
     return value_of(other).is_nil() || values_.contains(value_of(other));
   }
-  if (rules_.shape() == ReferenceModel::Shape::kLock) return held_.contains(lock_group_of_[id]);
+  if (rules_.shape() == ReferenceModel::Shape::lock) return held_.contains(lock_group_of_[id]);
   const auto may_see = [&](const Operation* observer) {
-    if (rules_.shape() == ReferenceModel::Shape::kRegisters) return saw_some(*observer, other);
+    if (rules_.shape() == ReferenceModel::Shape::registers) return saw_some(*observer, other);
     return could_see(*observer, other) && !is_overwritten(other, *observer);
   };
   return !rules_.updates_overwrite() || std::ranges::any_of(members_, may_see);
@@ -114,8 +114,8 @@ bool SubhistoryClosure::writes(const Operation& operation, Value key,
 bool SubhistoryClosure::could_see(const Operation& observer, const Operation& writer) const {
   if (writer.invoke_event >= end_of(observer)) return false;
   if (rules_.shows_difference(observer)) return writer.input != observer.expected;
-  if (observer.function == Function::kCas) return writer.input == observer.expected;
-  return observer.function == Function::kRead && rules_.shows(observer.output, writer.input);
+  if (observer.function == Function::cas) return writer.input == observer.expected;
+  return observer.function == Function::read && rules_.shows(observer.output, writer.input);
 }
 
 bool SubhistoryClosure::is_overwritten(const Operation& writer, const Operation& observer) const {

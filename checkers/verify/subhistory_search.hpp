@@ -26,8 +26,8 @@ class SubhistorySearch {
                    const EndOf& end_of)
       : history_(history), part_(part), is_sequential_(is_sequential), end_of_(end_of) {}
 
-  // Searches from the initial state `begin`. Returns `kVerified` if no order exists, `kRefused` if
-  // one does, and `kNotVerified` if there are too many orders to try.
+  // Searches from the initial state `begin`. Returns `verified` if no order exists, `refused` if
+  // one does, and `not_verified` if there are too many orders to try.
   Verification verify(const World& begin) {
     if (is_explained({std::vector<bool>(part_.size()), begin})) {
       return refused("the subhistory has a legal order");

@@ -19,7 +19,7 @@ struct VerdictClaim {
   std::string_view checker;  // e.g. "linearizable", "snapshot-isolation"
   std::string_view model;    // e.g. "register", "queue"
   Semantics switches;
-  Verdict verdict = Verdict::kValid;       // never `kUnknown`
+  Verdict verdict = Verdict::valid;       // never `unknown`
   std::optional<std::int64_t> total = {};  // the bank's total balance, if configured
   Quota quota = {};                        // the parameters of a semaphore or a rate limit
 };
@@ -38,8 +38,8 @@ struct VerdictClaim {
 // For example, if c1 reads x -> 0 after c0's write x=1 has completed, the certificate is {write,
 // read}.
 //
-// Returns `kVerified` only if the claim is proved, `kRefused` if the certificate does not prove it,
-// and `kNotVerified` if the sub-history has too many orders to try.
+// Returns `verified` only if the claim is proved, `refused` if the certificate does not prove it,
+// and `not_verified` if the sub-history has too many orders to try.
 Verification verify_linearizability(const History& history, const VerdictClaim& claim,
                                     const Certificate& certificate);
 

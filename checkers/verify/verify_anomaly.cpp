@@ -21,21 +21,21 @@ class ShownAnomaly {
     using enum ReferenceLevel::Family;
     const auto has_twice = [&](const KeyAccess& read) { return txns_.has_duplicate_element(read); };
     const auto has_half = [&](const KeyAccess& read) { return is_half(read); };
-    if (name == "own-write-missed") return {{kShape, any_value(&KeyAccess::misses_own)}};
-    if (name == "duplicate-elements") return {{kShape, any_value(has_twice)}};
-    if (name == "cyclic-versions") return {{kShape, turns_appends()}};
-    if (name == "G1a") return {{kDirty, txns_.never_happened(second_) && sees_only(second_)}};
-    if (name == "G1b") return {{kDirty, any_value(has_half)}};
-    if (name == "garbage-read") return {{kDirty, reads_garbage()}};
-    if (name == "future-read") return {{kDirty, reads_its_future()}};
-    if (name == "incompatible-order") return {{kDirty, txns_.are_lists() && reads_differ()}};
-    if (name == "dirty-update") return {{kDirty, builds_on_aborted()}};
-    if (name == "non-monotonic-read") return {{kNonMonotonic, sees_half(true)}};
-    if (name == "fractured-read") return {{kFractured, sees_half(false)}};
+    if (name == "own-write-missed") return {{shape, any_value(&KeyAccess::misses_own)}};
+    if (name == "duplicate-elements") return {{shape, any_value(has_twice)}};
+    if (name == "cyclic-versions") return {{shape, turns_appends()}};
+    if (name == "G1a") return {{dirty, txns_.never_happened(second_) && sees_only(second_)}};
+    if (name == "G1b") return {{dirty, any_value(has_half)}};
+    if (name == "garbage-read") return {{dirty, reads_garbage()}};
+    if (name == "future-read") return {{dirty, reads_its_future()}};
+    if (name == "incompatible-order") return {{dirty, txns_.are_lists() && reads_differ()}};
+    if (name == "dirty-update") return {{dirty, builds_on_aborted()}};
+    if (name == "non-monotonic-read") return {{non_monotonic, sees_half(true)}};
+    if (name == "fractured-read") return {{fractured, sees_half(false)}};
     if (name == "non-repeatable-read")
-      return {{kFractured, has_non_repeatable_read(txns_, first_)}};
-    if (name == "internal") return {{kInternal, contradicts_itself(txns_, first_)}};
-    if (name == "lost-update") return {{kLostUpdate, loses_update()}};
+      return {{fractured, has_non_repeatable_read(txns_, first_)}};
+    if (name == "internal") return {{internal, contradicts_itself(txns_, first_)}};
+    if (name == "lost-update") return {{lost_update, loses_update()}};
     return std::nullopt;
   }
 

@@ -28,7 +28,7 @@ class ProvedCases {
     for (const auto& [first, second] :
          {std::pair(one.first, one.second), std::pair(one.second, one.first)}) {
       if (!both_write(first, second)) return "the two writers of a case share no key";
-      taken_.push_back({first, second, Dependency::kWw});
+      taken_.push_back({first, second, Dependency::ww});
       if (auto problem = verify_next()) return problem;
       taken_.pop_back();
     }

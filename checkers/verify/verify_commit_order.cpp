@@ -23,8 +23,8 @@ class CommitOrder {
       : txns_(txns),
         level_(level),
         is_bound_(level.keeps_processes(txns.sessions_apply_to_all_levels())),
-        is_atomic_(level.forbids(ReferenceLevel::kFractured)),
-        is_causal_(level.forbids(ReferenceLevel::kCausal)),
+        is_atomic_(level.forbids(ReferenceLevel::fractured)),
+        is_causal_(level.forbids(ReferenceLevel::causal)),
         position_(txns.size(), kNowhere),
         clocks_(is_causal_ ? txns.size() : 0) {}
 
@@ -40,7 +40,7 @@ class CommitOrder {
     if (!problem && txns_.are_lists()) problem = check_list_prefixes(txns_, order);
     if (problem) return refused(*problem);
     return verified_unless(
-        check_internal_consistency(txns_, order, level_.forbids(ReferenceLevel::kInternal)));
+        check_internal_consistency(txns_, order, level_.forbids(ReferenceLevel::internal)));
   }
 
  private:
@@ -87,7 +87,7 @@ class CommitOrder {
   // Returns the possible writer lists of `read`. There are several only for registers, at levels
   // where one transaction's observations do not constrain others.
   std::vector<std::vector<OperationId>> possible_sources(const KeyAccess& read) const {
-    if (txns_.are_lists() || is_causal_ || level_.forbids(ReferenceLevel::kLostUpdate)) {
+    if (txns_.are_lists() || is_causal_ || level_.forbids(ReferenceLevel::lost_update)) {
       const auto only = txns_.sources(read);
       return only ? std::vector(1, *only) : std::vector<std::vector<OperationId>>();
     }
@@ -126,7 +126,7 @@ class CommitOrder {
     // Unless process order applies to every level, earlier reads count only for monotonic atomic
     // view and stronger levels.
     const bool is_free =
-        !txns_.sessions_apply_to_all_levels() && !level_.forbids(ReferenceLevel::kNonMonotonic);
+        !txns_.sessions_apply_to_all_levels() && !level_.forbids(ReferenceLevel::non_monotonic);
     const std::size_t binding = is_causal_ ? 0 : is_atomic_ ? looks.size() : is_free ? 0 : at;
     for (std::size_t i = 0; i < binding; ++i) {
       for (const OperationId writer : looks[i].seen) {
@@ -148,7 +148,7 @@ class CommitOrder {
   // Returns true if the level forbids lost updates and another transaction read and overwrote the
   // same version of a key.
   bool loses_update(OperationId id, const std::vector<Look>& looks) {
-    if (!level_.forbids(ReferenceLevel::kLostUpdate)) return false;
+    if (!level_.forbids(ReferenceLevel::lost_update)) return false;
     std::map<Value, OperationId> versions;  // by key: the last version read
     for (const Look& look : looks) {
       const bool replaces = look.read.own == 0 && txns_.writes_key(id, look.read.key);
@@ -177,22 +177,22 @@ class CommitOrder {
 Verification verify_commit_order(const AccessTable& txns, const ReferenceLevel& level,
                                  const Certificate& certificate) {
   using TimestampRule = ReferenceLevel::TimestampRule;
-  if (level.timestamp_rule != TimestampRule::kCommit &&
-      level.timestamp_rule != TimestampRule::kVersions) {
+  if (level.timestamp_rule != TimestampRule::commit &&
+      level.timestamp_rule != TimestampRule::versions) {
     return refused("a commit order does not prove this level");
   }
   if (certificate.orders.size() != 1) return refused("expected exactly one order");
   const auto& order = certificate.orders.front();
-  if (level.timestamp_rule == TimestampRule::kVersions) {
+  if (level.timestamp_rule == TimestampRule::versions) {
     const MaybeError problem = check_version_order(txns, level, order);
     if (!problem) return verified_unless(problem);
     // If values repeat, only the read committed check can choose among sources. It is stricter, so
     // passing it suffices.
     const Verification stronger =
         CommitOrder(txns, *find_reference_level("read-committed")).verify(order);
-    return stronger.outcome == Verification::Outcome::kVerified ? stronger : refused(*problem);
+    return stronger.outcome == Verification::Outcome::verified ? stronger : refused(*problem);
   }
-  const bool has_parallel_snapshots = level.cycle == ReferenceLevel::Cycle::kSingleAntiDependency;
+  const bool has_parallel_snapshots = level.cycle == ReferenceLevel::Cycle::single_anti_dependency;
   return has_parallel_snapshots ? verify_parallel_order(txns, level, order)
                                 : CommitOrder(txns, level).verify(order);
 }

@@ -87,11 +87,11 @@ Verification verify_custom_model(const History& history, const VerdictClaim& cla
   if (!is_sequential && !history.has_real_time()) {
     return refused("the history has no real-time order");
   }
-  if (claim.verdict == Verdict::kValid) {
+  if (claim.verdict == Verdict::valid) {
     return verified_unless(
         problem_with_own_orders(history, model, is_sequential, certificate.orders));
   }
-  if (claim.verdict == Verdict::kUnknown)
+  if (claim.verdict == Verdict::unknown)
     return refused("the certificate does not support the verdict");
   if (auto problem = check_members(history, certificate.part)) return refused(*problem);
   if (certificate.part.size() > kSubhistoryMax) {

@@ -32,7 +32,6 @@ class ProvedCycle {
   }
 
  private:
-  using enum Dependency;
   using Cycle = ReferenceLevel::Cycle;
   using Order = ReferenceLevel::Order;
 
@@ -41,22 +40,22 @@ class ProvedCycle {
       return std::ranges::count(cycle_, kind, &DependencyStep::kind);
     };
     const bool is_bound = level_.keeps_processes(txns_.sessions_apply_to_all_levels());
-    if (count(kRealtime) > 0 && level_.order != Order::kRealtime) return false;
-    if (count(kProcess) > 0 && !is_bound) return false;
+    if (count(Dependency::realtime) > 0 && level_.order != Order::realtime) return false;
+    if (count(Dependency::process) > 0 && !is_bound) return false;
     bool is_apart = true;
     for (std::size_t i = 0; i < cycle_.size(); ++i) {
-      is_apart &= cycle_[i].kind != kRw || cycle_[(i + 1) % cycle_.size()].kind != kRw;
+      is_apart &= cycle_[i].kind != Dependency::rw || cycle_[(i + 1) % cycle_.size()].kind != Dependency::rw;
     }
-    if (level_.timestamp_rule == ReferenceLevel::TimestampRule::kOverlapping && is_led_to_misses())
+    if (level_.timestamp_rule == ReferenceLevel::TimestampRule::overlapping && is_led_to_misses())
       return true;
     // The reader missed a write that precedes it by wr dependencies and process order alone.
-    if (level_.forbids(ReferenceLevel::kCausal) && count(kRw) == 1 && count(kWw) == 0) return true;
+    if (level_.forbids(ReferenceLevel::causal) && count(Dependency::rw) == 1 && count(Dependency::ww) == 0) return true;
     if (misses_visible_write()) return true;
-    const Cycle cycle = count(kRw) > 1
-                            ? (is_apart ? Cycle::kNonadjacentAntiDependencies : Cycle::kAny)
-                        : count(kRw) == 1 ? Cycle::kSingleAntiDependency
-                        : count(kWr) > 0  ? Cycle::kFlow
-                                          : Cycle::kWrites;
+    const Cycle cycle = count(Dependency::rw) > 1
+                            ? (is_apart ? Cycle::nonadjacent_anti_dependencies : Cycle::any)
+                        : count(Dependency::rw) == 1 ? Cycle::single_anti_dependency
+                        : count(Dependency::wr) > 0  ? Cycle::flow
+                                          : Cycle::writes;
     return cycle <= level_.cycle;
   }
 
@@ -64,7 +63,7 @@ class ProvedCycle {
   bool is_led_to_misses() const {
     for (std::size_t i = 0; i < cycle_.size(); ++i) {
       const Dependency led_by = cycle_[(i + cycle_.size() - 1) % cycle_.size()].kind;
-      if (cycle_[i].kind == kRw && led_by != kWr && led_by != kProcess) return false;
+      if (cycle_[i].kind == Dependency::rw && led_by != Dependency::wr && led_by != Dependency::process) return false;
     }
     return true;
   }
@@ -73,11 +72,11 @@ class ProvedCycle {
   // it had already read from. For read atomic and stronger levels, any transaction that it reads
   // from, or an earlier one in its process, counts too.
   bool misses_visible_write() const {
-    if (cycle_.size() != 2 || level_.cycle < Cycle::kFlow) return false;
-    const auto& [reader, missed, kind] = cycle_[cycle_[0].kind == kRw ? 0 : 1];
+    if (cycle_.size() != 2 || level_.cycle < Cycle::flow) return false;
+    const auto& [reader, missed, kind] = cycle_[cycle_[0].kind == Dependency::rw ? 0 : 1];
     const auto is = [&](Dependency one) { return cycle_[0].kind == one || cycle_[1].kind == one; };
-    if (level_.forbids(ReferenceLevel::kFractured)) return is(kRw) && (is(kWr) || is(kProcess));
-    if (!txns_.sessions_apply_to_all_levels() && !level_.forbids(ReferenceLevel::kNonMonotonic))
+    if (level_.forbids(ReferenceLevel::fractured)) return is(Dependency::rw) && (is(Dependency::wr) || is(Dependency::process));
+    if (!txns_.sessions_apply_to_all_levels() && !level_.forbids(ReferenceLevel::non_monotonic))
       return false;
     bool is_known = false;
     for (const KeyAccess& read : txns_.external_reads(reader)) {
@@ -97,20 +96,20 @@ class ProvedCycle {
     const Operation& from = txns_.operation(step.from);
     const Operation& to = txns_.operation(step.to);
     switch (step.kind) {
-      case kProcess:
+      case Dependency::process:
         return from.process == to.process && step.from < step.to;
-      case kRealtime:
+      case Dependency::realtime:
         return txns_.history().has_real_time() && from.is_ok() &&
                from.complete_event < to.invoke_event;
-      case kWr:
+      case Dependency::wr:
         return any_write_and_read(
             step.from, step.to, [&](const KeyAccess& write, const KeyAccess& read) {
               return txns_.sees(read, write.value) && is_only_writer(step.from, write);
             });
-      case kWw:
+      case Dependency::ww:
         if (is_taken(step)) return true;
         return txns_.are_lists() ? replaces_in_list(step) : replaces_what_it_read(step);
-      case kRw:
+      case Dependency::rw:
         return any_write_and_read(step.to, step.from,
                                   [&](const KeyAccess& write, const KeyAccess& read) {
                                     return txns_.are_lists() ? !txns_.sees(read, write.value)
@@ -173,7 +172,7 @@ class ProvedCycle {
     if (txns_.is_initial(read)) return true;
     const auto source = txns_.writer(read.key, read.value);
     if (!source) return false;  // the value does not identify a version
-    if (is_taken({*source, writer, kWw})) return true;
+    if (is_taken({*source, writer, Dependency::ww})) return true;
     bool is_known = false;
     for (const KeyAccess& other : txns_.external_reads(writer)) {
       is_known |= other.key == read.key && other.value == read.value;

@@ -37,7 +37,7 @@ class ReferenceGuarantee {
       for (const OperationId id : session) {
         if (done_[id].seen && !keeps(id, *done_[id].seen, reader))
           return name(id) + " violates the guarantee";
-        if (done_[id].writes && model_ == ReferenceSessionModel::kReadYourWrites) learn(id, reader);
+        if (done_[id].writes && model_ == ReferenceSessionModel::read_your_writes) learn(id, reader);
       }
     }
     return std::nullopt;
@@ -91,18 +91,18 @@ class ReferenceGuarantee {
     if (seen == kNoWriter) return !reader.knows_key[key];
     const OperationId known_end = reader.known_end[done_[seen].series];
     if (seen + 1 < known_end) return false;
-    if (model_ == ReferenceSessionModel::kMonotonicReads) {
+    if (model_ == ReferenceSessionModel::monotonic_reads) {
       learn(seen, reader);
       const bool has_left_it = std::exchange(reader.last_seen[key], seen) != seen;
       return !has_left_it || seen + 1 != known_end;
     }
     const std::size_t writer = steps_.process_of(seen);
-    if (model_ == ReferenceSessionModel::kReadYourWrites || writer == steps_.process_of(read))
+    if (model_ == ReferenceSessionModel::read_your_writes || writer == steps_.process_of(read))
       return true;
     const std::vector<OperationId>& other = sessions_[writer];
     for (std::size_t& at = reader.followed[writer]; at < other.size() && other[at] <= seen; ++at) {
       const Done& before = done_[other[at]];
-      if (model_ == ReferenceSessionModel::kWritesFollowReads) {
+      if (model_ == ReferenceSessionModel::writes_follow_reads) {
         learn(before.seen.value_or(kNoWriter), reader);
       } else if (other[at] == seen) {
         break;

@@ -13,13 +13,13 @@ Verification verified(const History& history, const VerdictClaim& claim,
   if (!are_lists && claim.model != "rw-register")
     return refused("the verifier does not know this model");
   using enum AccessTable::Kind;
-  const AccessTable txns(history, claim.switches, are_lists ? kListTransactions : kTransactions);
+  const AccessTable txns(history, claim.switches, are_lists ? list_transactions : transactions);
   if (!txns.has_supported_operations()) return refused("not all operations are transactions");
-  if (claim.verdict == Verdict::kValid) {
+  if (claim.verdict == Verdict::valid) {
     if (certificate.is_commit_order) return verify_commit_order(txns, *level, certificate);
     return verified_unless(check_transaction_order(txns, *level, certificate));
   }
-  if (claim.verdict != Verdict::kInvalid)
+  if (claim.verdict != Verdict::invalid)
     return refused("the certificate does not support the verdict");
   if (!certificate.part.empty()) return verify_no_order(txns, *level, certificate.part);
   if (!certificate.cases.empty()) {
@@ -40,10 +40,10 @@ Verification verify_isolation(const History& history, const VerdictClaim& claim,
   // Assumptions about keys are not verified: an order may violate them, and a cycle may depend on
   // them. Only a violation that is proved without them counts as verified.
   const bool assumes =
-      claim.model == "rw-register" && (claim.switches.sequential_keys == KeyAssumption::kYes ||
-                                       claim.switches.linearizable_keys == KeyAssumption::kYes);
-  const bool is_proved = claim.verdict == Verdict::kInvalid &&
-                         verification.outcome == Verification::Outcome::kVerified;
+      claim.model == "rw-register" && (claim.switches.sequential_keys == KeyAssumption::yes ||
+                                       claim.switches.linearizable_keys == KeyAssumption::yes);
+  const bool is_proved = claim.verdict == Verdict::invalid &&
+                         verification.outcome == Verification::Outcome::verified;
   return assumes && !is_proved ? not_verified("per-key ordering assumptions are not verified")
                                : verification;
 }

@@ -19,10 +19,10 @@ class TransactionOrderSearch {
                          const std::vector<OperationId>& part)
       : txns_(txns),
         has_snapshot_point_(level.requires_order() &&
-                            level.timestamp_rule != ReferenceLevel::TimestampRule::kSinglePoint),
-        may_overlap_(level.timestamp_rule == ReferenceLevel::TimestampRule::kOverlapping),
+                            level.timestamp_rule != ReferenceLevel::TimestampRule::single_point),
+        may_overlap_(level.timestamp_rule == ReferenceLevel::TimestampRule::overlapping),
         kept_{level.keeps_processes(txns.sessions_apply_to_all_levels()),
-              level.order == ReferenceLevel::Order::kRealtime} {
+              level.order == ReferenceLevel::Order::realtime} {
     for (const OperationId id : part) {
       Member member{id, {}, {}};
       for (const KeyAccess& read : txns.external_reads(id)) {
@@ -32,13 +32,13 @@ class TransactionOrderSearch {
       members_.push_back(std::move(member));
       is_contradictory_ |= level.requires_order() && contradicts_itself(txns, id);
     }
-    stages_.assign(members_.size(), Stage::kWaits);
+    stages_.assign(members_.size(), Stage::waits);
   }
 
   bool has_order() {
     if (is_contradictory_) return false;
     const bool is_over = std::ranges::all_of(members_, [&](const Member& member) {
-      return !txns_.operation(member.id).is_ok() || stage_of(member) == Stage::kIsOver;
+      return !txns_.operation(member.id).is_ok() || stage_of(member) == Stage::is_over;
     });
     if (is_over) return true;
     if (tries_ >= kOrdersMax || !dead_.insert({stages_, state_}).second) return false;
@@ -47,14 +47,14 @@ class TransactionOrderSearch {
       Stage& stage = stage_of(member);
       const Stage before = stage;
       const bool may_go_on =
-          before == Stage::kHasBegun || (before == Stage::kWaits && may_begin(member));
+          before == Stage::has_begun || (before == Stage::waits && may_begin(member));
       if (!may_go_on) continue;
       const auto held = state_;
-      const bool ends = before == Stage::kHasBegun || !has_snapshot_point_;
+      const bool ends = before == Stage::has_begun || !has_snapshot_point_;
       if (ends) {
         for (const auto& [key, value] : member.writes) state_[key] = value;
       }
-      stage = ends ? Stage::kIsOver : Stage::kHasBegun;
+      stage = ends ? Stage::is_over : Stage::has_begun;
       if (has_order()) return true;
       stage = before;
       state_ = held;
@@ -65,7 +65,7 @@ class TransactionOrderSearch {
   bool were_all_tried() const { return tries_ < kOrdersMax; }
 
  private:
-  enum class Stage : char { kWaits, kHasBegun, kIsOver };
+  enum class Stage : char { waits, has_begun, is_over };
   struct Member {
     OperationId id;
     std::vector<KeyAccess> reads;
@@ -96,13 +96,13 @@ class TransactionOrderSearch {
       const bool are_of_one = kept_.of_processes && earlier.process == one.process;
       const bool is_first = (are_of_one && other.id < member.id) ||
                             (kept_.of_real_time && earlier.complete_event < one.invoke_event);
-      if (earlier.is_ok() && is_first && stage_of(other) != Stage::kIsOver) return false;
+      if (earlier.is_ok() && is_first && stage_of(other) != Stage::is_over) return false;
       // An indeterminate transaction may be omitted, but cannot overlap or follow the next
       // transaction of its process.
-      const bool is_beside = other.id < member.id && stage_of(other) == Stage::kHasBegun;
-      const bool is_behind = other.id > member.id && stage_of(other) != Stage::kWaits;
+      const bool is_beside = other.id < member.id && stage_of(other) == Stage::has_begun;
+      const bool is_behind = other.id > member.id && stage_of(other) != Stage::waits;
       if (are_of_one && (is_beside || is_behind)) return false;
-      const bool overlap = !may_overlap_ && stage_of(other) == Stage::kHasBegun &&
+      const bool overlap = !may_overlap_ && stage_of(other) == Stage::has_begun &&
                            std::ranges::any_of(member.writes, [&](const auto& write) {
                              return other.writes.contains(write.first);
                            });
@@ -134,8 +134,8 @@ Verification verify_no_order(const AccessTable& txns, const ReferenceLevel& leve
   if (auto problem = check_members(txns.history(), part)) return refused(*problem);
   // A value that was never committed cannot be read, even if the level does not require an order.
   const bool needs_order =
-      level.requires_order() || (part.size() == 1 && level.forbids(ReferenceLevel::kDirty));
-  if (level.cycle == ReferenceLevel::Cycle::kSingleAntiDependency && !needs_order) {
+      level.requires_order() || (part.size() == 1 && level.forbids(ReferenceLevel::dirty));
+  if (level.cycle == ReferenceLevel::Cycle::single_anti_dependency && !needs_order) {
     return not_verified("orders are not enumerated for parallel snapshot isolation");
   }
   if (!needs_order || txns.are_lists()) return refused("the level does not require an order");

@@ -25,8 +25,8 @@ class ReferenceObjects {
   bool may_still(OperationId id) const {
     const Operation& operation = history_->operation(id);
     const auto object = held_.find(operation.key);
-    if (rules_->shape() != ReferenceModel::Shape::kList || object == held_.end()) return true;
-    return operation.function != Function::kRead ||
+    if (rules_->shape() != ReferenceModel::Shape::list || object == held_.end()) return true;
+    return operation.function != Function::read ||
            object->second.may_become(rules_->elements(operation.output));
   }
   friend bool operator<(const ReferenceObjects& a, const ReferenceObjects& b) {
@@ -63,8 +63,8 @@ MaybeError problem_with_orders(const History& history, const ReferenceModel& rul
   std::vector<OccurrenceCount> occurrences;
   for (const Operation& operation : history.operations()) {
     const EffectStatus effect_status = rules.effect_status(operation);
-    occurrences.push_back({effect_status == EffectStatus::kIgnored ? 0U : 1U,
-                           effect_status == EffectStatus::kHappened});
+    occurrences.push_back({effect_status == EffectStatus::ignored ? 0U : 1U,
+                           effect_status == EffectStatus::happened});
   }
   std::vector<OperationId> full;
   for (const auto& order : orders) full.insert(full.end(), order.begin(), order.end());
@@ -104,10 +104,10 @@ Verification verify_part(const History& history, const ReferenceModel& rules, bo
     const Operation& member = history.operation(id);
     const bool is_of_two = member.key != history.operation(part.front()).key;
     if (is_of_two && !is_sequential) return refused("the subhistory spans two keys");
-    if (rules.effect_status(member) == EffectStatus::kIgnored)
+    if (rules.effect_status(member) == EffectStatus::ignored)
       return refused(name(id) + " did not happen");
   }
-  const bool adds_up = !is_sequential && rules.shape() == ReferenceModel::Shape::kCounter;
+  const bool adds_up = !is_sequential && rules.shape() == ReferenceModel::Shape::counter;
   const auto too_large = [] {
     return not_verified("the subhistory is too large to enumerate its orders");
   };
@@ -122,7 +122,7 @@ Verification verify_part(const History& history, const ReferenceModel& rules, bo
   const auto end_of = [&](OperationId id) {
     const Operation& member = history.operation(id);
     if (!is_sequential) return needs.end_of(member);
-    return rules.effect_status(member) == EffectStatus::kHappened ? member.complete_event : kNever;
+    return rules.effect_status(member) == EffectStatus::happened ? member.complete_event : kNever;
   };
   return SubhistorySearch<ReferenceObjects, decltype(end_of)>(history, part, is_sequential, end_of)
       .verify(objects);
@@ -131,7 +131,7 @@ Verification verify_part(const History& history, const ReferenceModel& rules, bo
 Verification verify_objects(const History& history, const VerdictClaim& claim,
                             const Certificate& certificate, bool is_sequential) {
   const ReferenceModel rules(history, claim.model, claim.switches);
-  if (rules.shape() == ReferenceModel::Shape::kUnknown) {
+  if (rules.shape() == ReferenceModel::Shape::unknown) {
     return refused("the verifier does not know this model");
   }
   if (!is_sequential && !history.has_real_time()) {
@@ -139,15 +139,15 @@ Verification verify_objects(const History& history, const VerdictClaim& claim,
   }
   for (const Operation& operation : history.operations()) {
     if (!rules.has(operation.function)) return refused("the model does not support every function");
-    const bool counts = rules.shape() == ReferenceModel::Shape::kCounter;
+    const bool counts = rules.shape() == ReferenceModel::Shape::counter;
     const auto is_number = [](Value value) { return value.is_integer() || value.is_nil(); };
     if (counts && !(is_number(operation.input) && is_number(operation.output)))
       return refused("a counter has only integers");
   }
-  if (claim.verdict == Verdict::kValid) {
+  if (claim.verdict == Verdict::valid) {
     return verified_unless(problem_with_orders(history, rules, is_sequential, certificate.orders));
   }
-  if (claim.verdict == Verdict::kUnknown)
+  if (claim.verdict == Verdict::unknown)
     return refused("the certificate does not support the verdict");
   if (auto problem = check_members(history, certificate.part)) return refused(*problem);
   return verify_part(history, rules, is_sequential, certificate);
@@ -175,7 +175,7 @@ std::vector<OperationId> missing_from_subhistory(const History& history, const V
 }
 
 bool has_reference_model(const History& history, std::string_view model) {
-  return ReferenceModel(history, model, {}).shape() != ReferenceModel::Shape::kUnknown;
+  return ReferenceModel(history, model, {}).shape() != ReferenceModel::Shape::unknown;
 }
 
 }  // namespace ordeal::checkers

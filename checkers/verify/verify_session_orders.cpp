@@ -131,12 +131,12 @@ MaybeError check_session_orders(const AccessTable& steps, ReferenceSessionModel 
   if (orders.size() == 1 && !certificate.is_by_process) {
     return problem_with_replay(steps, orders.front(), std::nullopt, false);
   }
-  const bool needs_one = model == kSequential || model == kCausalConvergence;
+  const bool needs_one = model == sequential || model == causal_convergence;
   if (!certificate.is_by_process || needs_one)
     return "this kind of certificate does not apply to the model";
   if (orders.size() != steps.history().process_count()) return "expected one order per process";
   const bool needs_causes =
-      model == kCausalMemory || model == kCausal || model == kWritesFollowReads;
+      model == causal_memory || model == causal || model == writes_follow_reads;
   std::vector<bool> happened;
   for (std::size_t process = 0; process < orders.size(); ++process) {
     if (auto problem = problem_with_replay(steps, orders[process], process, needs_causes))
@@ -151,8 +151,8 @@ MaybeError check_session_orders(const AccessTable& steps, ReferenceSessionModel 
 
 MaybeError check_causal_order(const AccessTable& steps, ReferenceSessionModel model,
                               const Certificate& certificate) {
-  const bool converges = model == ReferenceSessionModel::kCausalConvergence;
-  if (!converges && model != ReferenceSessionModel::kCausal)
+  const bool converges = model == ReferenceSessionModel::causal_convergence;
+  if (!converges && model != ReferenceSessionModel::causal)
     return "this kind of certificate does not apply to the model";
   if (certificate.orders.size() != 1) return "expected exactly one order";
   return CausalOrderOfAll(steps, converges).verify(certificate.orders.front());

@@ -31,18 +31,18 @@ class RegisterOrderSearch {
 
   bool is_of(ReferenceSessionModel model) {
     const Steps all = such_as([](std::size_t) { return true; });
-    is_cas_atomic_ = model == ReferenceSessionModel::kSequential;
+    is_cas_atomic_ = model == ReferenceSessionModel::sequential;
     if (is_cas_atomic_) return has_order(all, all);
-    if (model != ReferenceSessionModel::kPram && !add_causes()) return false;
-    if (model == ReferenceSessionModel::kCausalConvergence) return converges();
+    if (model != ReferenceSessionModel::pram && !add_causes()) return false;
+    if (model == ReferenceSessionModel::causal_convergence) return converges();
     for (std::size_t i = 0; i < steps_.size(); ++i) {
       const Steps own = such_as([&](std::size_t j) { return same_process(i, j); });
       const Steps writes = such_as([&](std::size_t j) { return steps_[j].writes; });
       // PRAM orders all writes together with one process's steps. The causal models order the
       // causal past of a step, and must explain either that step alone or its whole process.
       const Steps chosen =
-          model == ReferenceSessionModel::kPram ? own | writes : Steps(steps_[i].before).set(i);
-      if (!has_order(chosen, model == ReferenceSessionModel::kCausal ? Steps().set(i) : own))
+          model == ReferenceSessionModel::pram ? own | writes : Steps(steps_[i].before).set(i);
+      if (!has_order(chosen, model == ReferenceSessionModel::causal ? Steps().set(i) : own))
         return false;
     }
     return true;

@@ -118,13 +118,13 @@ std::optional<ReferenceSessionModel> find_session_model(std::string_view checker
 
 Verification verify_sessions(const History& history, const VerdictClaim& claim,
                              const Certificate& certificate) {
-  AccessTable steps(history, claim.switches, AccessTable::Kind::kRegisters);
+  AccessTable steps(history, claim.switches, AccessTable::Kind::registers);
   if (!steps.has_supported_operations())
     return refused("not all operations are register operations");
   const auto model = find_session_model(claim.checker);
-  if (!model || claim.verdict == Verdict::kUnknown)
+  if (!model || claim.verdict == Verdict::unknown)
     return refused("the certificate does not support the verdict");
-  if (claim.verdict == Verdict::kInvalid) {
+  if (claim.verdict == Verdict::invalid) {
     const std::vector<OperationId>& part = certificate.part;
     if (auto problem = check_members(history, part)) return refused(*problem);
     if (part.size() > kSessionSubhistoryMax)
@@ -133,7 +133,7 @@ Verification verify_sessions(const History& history, const VerdictClaim& claim,
   }
   const ReferenceModel rules(history, "cas-register", claim.switches);
   const auto counts = [&](const Operation& one) { return rules.shows_difference(one); };
-  if (*model == ReferenceSessionModel::kSequential &&
+  if (*model == ReferenceSessionModel::sequential &&
       std::ranges::any_of(history.operations(), counts)) {
     return refused("the order omits a failed cas that observed a different value");
   }

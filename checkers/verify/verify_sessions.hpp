@@ -9,20 +9,20 @@ namespace ordeal::checkers {
 
 // The verifier's own enumeration of the session models. The four session guarantees come first.
 enum class ReferenceSessionModel {
-  kReadYourWrites,
-  kMonotonicReads,
-  kMonotonicWrites,
-  kWritesFollowReads,
-  kCausal,
-  kCausalConvergence,
-  kCausalMemory,
-  kPram,
-  kSequential,
+  read_your_writes,
+  monotonic_reads,
+  monotonic_writes,
+  writes_follow_reads,
+  causal,
+  causal_convergence,
+  causal_memory,
+  pram,
+  sequential,
 };
 // Returns the model for the checker name `checker`, or nullopt if it is not a session model.
 std::optional<ReferenceSessionModel> find_session_model(std::string_view checker);
 constexpr bool is_guarantee(ReferenceSessionModel model) {
-  return model < ReferenceSessionModel::kCausal;
+  return model < ReferenceSessionModel::causal;
 }
 
 // Checks a certificate of a valid verdict that consists of a single order of all operations, or one

@@ -23,7 +23,7 @@ MaybeError problem_when_played(const AccessTable& txns, const ReferenceLevel& le
     const bool ends = !begins || !has_snapshot_point;
     for (const KeyAccess& write : txns.steps(id)) {
       if (!write.writes) continue;
-      if (!ends && level.timestamp_rule != ReferenceLevel::TimestampRule::kOverlapping) {
+      if (!ends && level.timestamp_rule != ReferenceLevel::TimestampRule::overlapping) {
         const auto [holder, is_free] = holders.emplace(write.key, id);
         if (!is_free && holder->second != id) return name(id) + " overlaps a writer of its keys";
       }
@@ -42,13 +42,13 @@ MaybeError check_transaction_order(const AccessTable& txns, const ReferenceLevel
   using enum ReferenceLevel::Order;
   if (certificate.orders.size() != 1) return "expected exactly one order";
   const bool has_snapshot_point = certificate.has_snapshots;
-  if (has_snapshot_point && level.cycle == ReferenceLevel::Cycle::kAny) {
+  if (has_snapshot_point && level.cycle == ReferenceLevel::Cycle::any) {
     return "the level does not allow separate snapshot and commit points";
   }
-  if (level.order == kRealtime && !txns.history().has_real_time())
+  if (level.order == realtime && !txns.history().has_real_time())
     return "the history has no real-time order";
   const RequiredOrders kept{level.keeps_processes(txns.sessions_apply_to_all_levels()),
-                            level.order == kRealtime};
+                            level.order == realtime};
   const auto& order = certificate.orders.front();
   const auto occurrences = txns.occurrences(has_snapshot_point ? 2 : 1);
   if (auto problem = check_positions(txns.history(), order, occurrences, kept)) return problem;

@@ -70,17 +70,17 @@ Verification verify_workload(const History& history, const VerdictClaim& claim,
                              const Certificate& certificate) {
   const ReferenceWorkload* workload = find_reference_workload(claim.checker);
   if (workload == nullptr) return refused("the verifier does not know this workload");
-  if (claim.verdict == Verdict::kUnknown)
+  if (claim.verdict == Verdict::unknown)
     return refused("the certificate does not support the verdict");
   const CheckOutcome full = check_outcome_of(*workload, history, claim, nullptr);
-  if (claim.verdict == Verdict::kValid) {
-    if (full != CheckOutcome::kSatisfied)
+  if (claim.verdict == Verdict::valid) {
+    if (full != CheckOutcome::satisfied)
       return refused("the reference checker does not find the history valid");
     return verified_unless(std::nullopt);
   }
   if (auto problem = check_members(history, certificate.part)) return refused(*problem);
-  if (full != CheckOutcome::kViolated) return refused("the reference checker finds no violation");
-  if (check_outcome_of(*workload, history, claim, &certificate.part) != CheckOutcome::kViolated) {
+  if (full != CheckOutcome::violated) return refused("the reference checker finds no violation");
+  if (check_outcome_of(*workload, history, claim, &certificate.part) != CheckOutcome::violated) {
     return refused("the subhistory alone has no violation");
   }
   return verified_unless(std::nullopt);

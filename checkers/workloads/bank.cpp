@@ -20,7 +20,7 @@ bool is_balances(const History& history, Value value, bool allows_nil) {
 }
 
 bool is_of_bank(const History& history, const Operation& operation) {
-  if (operation.function != Function::kRead) return has_function(history, operation, "transfer");
+  if (operation.function != Function::read) return has_function(history, operation, "transfer");
   return !operation.is_ok() || operation.output.is_nil() ||
          is_balances(history, operation.output, true);
 }
@@ -40,7 +40,7 @@ class BankCheck : WorkloadCheck {
   Report run() {
     for (const OperationId id : ids()) {
       const Operation& one = operation(id);
-      if (one.function == Function::kRead) {
+      if (one.function == Function::read) {
         if (one.is_ok() && one.output.is_list()) reads_.push_back({id, total_of(one.output)});
         continue;
       }
@@ -48,7 +48,7 @@ class BankCheck : WorkloadCheck {
       for (std::size_t i = 0; i < parts.size() && i < 2; ++i) accounts_.insert(name_of(parts[i]));
     }
     settle_total();
-    const bool allows_debts = options_.semantics.negative_balance == NegativeBalance::kAllowed;
+    const bool allows_debts = options_.semantics.negative_balance == NegativeBalance::allowed;
     allow(kBankNegativeBalance, allows_debts);
     report_.switches = {
         {"total", decimal_text(total_) + (options_.total ? "" : " (of most reads)")},
@@ -152,7 +152,7 @@ bool fits_bank(const History& history) {
   bool returns_balances = false;
   bool returns_other = false;
   for (const Operation& operation : history.operations()) {
-    if (operation.function != Function::kRead) {
+    if (operation.function != Function::read) {
       if (!has_function(history, operation, "transfer")) return false;
       transfers = true;
     } else if (operation.is_ok()) {

@@ -9,7 +9,7 @@ namespace ordeal::checkers {
 namespace {
 
 bool is_no_transaction(const History& /*history*/, const Operation& operation) {
-  return operation.function != Function::kTxn;
+  return operation.function != Function::txn;
 }
 
 class ConvergenceCheck : WorkloadCheck {
@@ -24,7 +24,7 @@ class ConvergenceCheck : WorkloadCheck {
                        "the final reads cannot be identified"}) {}
 
   Report run() {
-    if (!history_.operations().empty() && !has_any(history_, Function::kRead)) {
+    if (!history_.operations().empty() && !has_any(history_, Function::read)) {
       refuse("this model compares reads of keys, and the history has none");
     }
     check_each_key([&](const Ids& ids) { check_reads(ids, updates_of(ids)); });
@@ -47,19 +47,19 @@ class ConvergenceCheck : WorkloadCheck {
   Updates updates_of(const Ids& ids) const {
     const bool is_number = std::ranges::any_of(ids, [&](OperationId id) {
       const Operation& read = operation(id);
-      return read.function == Function::kRead && read.is_ok() && read.output.is_integer();
+      return read.function == Function::read && read.is_ok() && read.output.is_integer();
     });
     Updates updates;
     for (const OperationId id : ids) {
       const Operation& update = operation(id);
       const Function function = update.function;
-      if (function == Function::kRead) continue;
+      if (function == Function::read) continue;
       updates.end =
           std::max(updates.end, update.is_pending() ? update.invoke_event : update.complete_event);
       if (!update.is_info()) continue;
       updates.in_doubt.push_back(update.input);
-      const bool writes = function == Function::kWrite || function == Function::kCas;
-      const bool adds = function == Function::kAdd || function == Function::kAppend;
+      const bool writes = function == Function::write || function == Function::cas;
+      const bool adds = function == Function::add || function == Function::append;
       updates.may_do_anything |= !writes && (!adds || is_number);
     }
     return updates;
@@ -71,7 +71,7 @@ class ConvergenceCheck : WorkloadCheck {
     bool is_doubtful = false;
     for (const OperationId id : ids) {
       const Operation& read = operation(id);
-      if (read.function != Function::kRead || !has_learned(read)) continue;
+      if (read.function != Function::read || !has_learned(read)) continue;
       if (read.invoke_event < updates.end || (marks_final_reads_ && !read.is_final)) continue;
       if (!first) first = id;
       is_compared = *first != id;
@@ -89,7 +89,7 @@ class ConvergenceCheck : WorkloadCheck {
     compared_ += is_compared;
     doubtful_ += is_doubtful;
     Verdict& verdict = report_.keys.back().verdict;
-    if (is_doubtful || !is_compared) verdict = worse(verdict, Verdict::kUnknown);
+    if (is_doubtful || !is_compared) verdict = worse(verdict, Verdict::unknown);
   }
 
   // Returns the symmetric difference of the elements of `a` and `b`. A value that is not a list
@@ -123,7 +123,7 @@ Report check_convergence(const History& history, const CheckOptions& options) {
 }
 
 bool fits_convergence(const History& history) {
-  return has_only(history, &is_no_transaction) && has_any(history, Function::kRead) &&
+  return has_only(history, &is_no_transaction) && has_any(history, Function::read) &&
          history.has_real_time();
 }
 

@@ -27,7 +27,7 @@ constexpr std::string_view kEventual = "eventual";
 constexpr OperationId kNoOperation = std::numeric_limits<OperationId>::max();
 
 bool reads_or_adds(const Operation& operation) {
-  return operation.function == Function::kRead || Counter::adds(operation);
+  return operation.function == Function::read || Counter::adds(operation);
 }
 
 // A read may return a word, which is an anomaly (CNT003). A list or a map, in contrast, shows that
@@ -35,8 +35,8 @@ bool reads_or_adds(const Operation& operation) {
 bool is_of_counter(const History& history, const Operation& operation) {
   const Value input = operation.input, output = operation.output;
   const bool has_amount =
-      input.is_integer() || (input.is_nil() && operation.function != Function::kAdd);
-  const bool is_word = operation.function == Function::kRead && output.is_string() &&
+      input.is_integer() || (input.is_nil() && operation.function != Function::add);
+  const bool is_word = operation.function == Function::read && output.is_string() &&
                        !is_unsupported_number(history, output);
   return reads_or_adds(operation) && has_amount &&
          (output.is_integer() || output.is_nil() || is_word);
@@ -79,7 +79,7 @@ class CounterCheck : WorkloadCheck {
       const Operation& operation = history_.operation(id);
       is_final_[id] = operation.is_final;
       is_any_marked = is_any_marked || operation.is_final;
-      if (operation.function == Function::kRead) {
+      if (operation.function == Function::read) {
         last[static_cast<std::size_t>(operation.process)] = id;
       } else {
         added = std::max(
@@ -222,7 +222,7 @@ Report check_counter(const History& history, const CheckOptions& options) {
 bool fits_counter(const History& history) {
   bool adds = false;
   for (const Operation& operation : history.operations()) {
-    const bool is_add = operation.function != Function::kRead;
+    const bool is_add = operation.function != Function::read;
     const bool reveals_count = operation.is_ok() && !operation.output.is_nil();
     const bool is_number =
         operation.output.is_integer() || exceeds_64_bits(history.values(), operation.output);

@@ -14,8 +14,8 @@ namespace {
 
 bool reads_or_stores(const History& history, const Operation& operation) {
   using enum Function;
-  if (operation.function != kTxn) {
-    return std::ranges::count(std::array{kRead, kWrite, kCas, kAdd, kAppend}, operation.function);
+  if (operation.function != txn) {
+    return std::ranges::count(std::array{read, write, cas, add, append}, operation.function);
   }
   return std::ranges::all_of(list_items(history, operation.input), [&](Value part) {
     const auto triple = list_items(history, part);
@@ -29,7 +29,7 @@ bool reads_or_stores(const History& history, const Operation& operation) {
 // Returns true if the history consists of reads of 0 or nil, as that of an idle counter does.
 bool only_reads_zero(const History& history) {
   return std::ranges::all_of(history.operations(), [](const Operation& one) {
-    return one.function == Function::kRead &&
+    return one.function == Function::read &&
            (!one.is_ok() || one.output.is_nil() || one.output == Value::integer(0));
   });
 }
@@ -86,11 +86,11 @@ class EventualConsistencyCheck : WorkloadCheck {
 
   void add_accesses(OperationId id) {
     const Operation& one = operation(id);
-    if (one.function != Function::kTxn) {
+    if (one.function != Function::txn) {
       Key& key = keys_[history_.key_value(one.key)];
       key.initial = options_.semantics.initial_of(one.key);
-      if (one.function == Function::kRead) return add_read(key, {id, one.output});
-      const bool overwrites = one.function == Function::kWrite || one.function == Function::kCas;
+      if (one.function == Function::read) return add_read(key, {id, one.output});
+      const bool overwrites = one.function == Function::write || one.function == Function::cas;
       return add_update(key, {id, one.input, overwrites});
     }
     for (const Value part : items(one.is_ok() && one.output.is_list() ? one.output : one.input)) {
@@ -114,7 +114,7 @@ class EventualConsistencyCheck : WorkloadCheck {
 
   void add_update(Key& key, const Access& update) const {
     const Operation& one = operation(update.id);
-    key.has_adds |= one.function == Function::kAdd;
+    key.has_adds |= one.function == Function::add;
     key.has_overwrites |= update.overwrites;
     key.settled = std::max(key.settled, one.is_pending() ? one.invoke_event : one.complete_event);
     if (is_weak() || may_have_happened(one)) key.updates.emplace(update.value, update);
@@ -249,7 +249,7 @@ class EventualConsistencyCheck : WorkloadCheck {
   }
 
   const bool marks_final_reads_ = std::ranges::any_of(history_.operations(), &Operation::is_final);
-  const bool has_adds_ = has_any(history_, Function::kAdd);
+  const bool has_adds_ = has_any(history_, Function::add);
   const bool only_reads_zero_ = only_reads_zero(history_);
   std::map<Value, Key> keys_;
   std::uint64_t values_read_ = 0;

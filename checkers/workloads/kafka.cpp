@@ -33,7 +33,7 @@ class KafkaCheck : WorkloadCheck {
                         kKafkaInternalPollSkip, kKafkaSendBack, kKafkaInternalSendBack,
                         kKafkaPrecommittedRead, kKafkaCycle, kKafkaUnseen}}),
         table_(history, options.semantics.fail),
-        forbids_unseen_(options.semantics.unseen_messages == UnseenMessages::kForbidden) {}
+        forbids_unseen_(options.semantics.unseen_messages == UnseenMessages::forbidden) {}
 
   Report run() {
     settle_consumers();
@@ -136,7 +136,7 @@ class KafkaCheck : WorkloadCheck {
       const LogTable::Sender* sender = table_.sender_of(one);
       const bool is_wrong =
           sender == nullptr ||
-          (sender->sending == LogTable::SendOutcome::kFailed && operation(one.id).is_ok());
+          (sender->sending == LogTable::SendOutcome::failed && operation(one.id).is_ok());
       if (!is_wrong || !evaluated.emplace(one.key, one.value).second) continue;
       const std::string seen = process_label(one.id) + " polled " + message(one) +
                                (one.offset ? " at " + at(one) : " of " + log_of(one)) + '.';
@@ -310,9 +310,9 @@ class KafkaCheck : WorkloadCheck {
     for (const LogEntry& poll : table_.polls()) {
       const LogTable::Sender* sender = table_.sender_of(poll);
       if (sender == nullptr || !sender->is_only_one || sender->id == poll.id) continue;
-      if (sender->sending == LogTable::SendOutcome::kFailed || !operation(poll.id).is_ok())
+      if (sender->sending == LogTable::SendOutcome::failed || !operation(poll.id).is_ok())
         continue;
-      edges.push_back({sender->id, OutEdge(poll.id, EdgeKind::kWr)});
+      edges.push_back({sender->id, OutEdge(poll.id, EdgeKind::wr)});
     }
     std::vector<bool> happened;
     for (const Operation& one : history_.operations()) {
@@ -323,7 +323,7 @@ class KafkaCheck : WorkloadCheck {
       Occurrence shown{kKafkaCycle, {}};
       const auto count = static_cast<NodeId>(happened.size());
       // Every cycle contains a wr edge, since the other orders are acyclic.
-      const auto polls = edges_on_cycles(part.graph, kAllEdges, bit(EdgeKind::kWr));
+      const auto polls = edges_on_cycles(part.graph, kAllEdges, bit(EdgeKind::wr));
       const auto cycle = shortest_cycle(part.graph, polls, {kAllEdges, 0});
       for (const DependencyStep& step : to_dependency_steps(cycle, part.original, count)) {
         report_step(step, shown);
@@ -335,12 +335,12 @@ class KafkaCheck : WorkloadCheck {
   void report_step(const DependencyStep& step, Occurrence& shown) const {
     std::string key;
     std::string reason =
-        step.kind == Dependency::kProcess
+        step.kind == Dependency::process
             ? " came before " + process_label(step.to) + ", in the order of its process."
             : " was over before " + process_label(step.to) + " began.";
     for (const LogEntry& poll : table_.of(step.to).polls) {
       const LogTable::Sender* sender = table_.sender_of(poll);
-      if (step.kind != Dependency::kWr || sender == nullptr || sender->id != step.from) continue;
+      if (step.kind != Dependency::wr || sender == nullptr || sender->id != step.from) continue;
       key = log_of(poll);
       reason = " sent " + message(poll) + " to " + key + ", and " + process_label(step.to) +
                " polled it.";
@@ -377,7 +377,7 @@ bool fits_kafka(const History& history) {
   return std::ranges::any_of(history.operations(), [&](const Operation& operation) {
     const std::string_view name = history.function_name(operation.function);
     if (name == "send" || name == "poll") return true;
-    if (operation.function != Function::kTxn || !is_first_transaction) return false;
+    if (operation.function != Function::txn || !is_first_transaction) return false;
     const std::string word = word_of_first(history, operation.input);
     is_first_transaction = word.empty();
     return word == "send" || word == "poll";

@@ -87,12 +87,12 @@ void LogTable::find_senders(FailMeaning fail) {
   is_committed_.assign(history_.operations().size(), false);
   for (const LogEntry& send : sends_) {
     const Operation& operation = history_.operation(send.id);
-    const bool never = operation.is_fail() && fail == FailMeaning::kNeverHappened;
-    const SendOutcome sending = operation.is_ok() ? SendOutcome::kSent
-                                : never           ? SendOutcome::kFailed
-                                                  : SendOutcome::kMaybe;
+    const bool never = operation.is_fail() && fail == FailMeaning::never_happened;
+    const SendOutcome sending = operation.is_ok() ? SendOutcome::sent
+                                : never           ? SendOutcome::failed
+                                                  : SendOutcome::maybe;
     const bool is_seen = polled_.contains({send.key, send.value});
-    if (sending == SendOutcome::kSent || (sending == SendOutcome::kMaybe && is_seen))
+    if (sending == SendOutcome::sent || (sending == SendOutcome::maybe && is_seen))
       is_committed_[send.id] = true;
     const auto [known, is_first] =
         senders_.emplace(Message(send.key, send.value), Sender{send.id, sending, true});

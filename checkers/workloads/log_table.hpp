@@ -40,11 +40,11 @@ struct LogOperation {
 class LogTable {
  public:
   using Message = std::pair<Value, Value>;  // (key, value)
-  enum class SendOutcome : std::uint8_t { kSent, kMaybe, kFailed };
+  enum class SendOutcome : std::uint8_t { sent, maybe, failed };
   // An operation that sent a message. `is_only_one` is false if the message was sent repeatedly.
   struct Sender {
     OperationId id = 0;
-    SendOutcome sending = SendOutcome::kFailed;
+    SendOutcome sending = SendOutcome::failed;
     bool is_only_one = true;
   };
   struct OffsetRange {

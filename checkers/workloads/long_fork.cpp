@@ -24,7 +24,7 @@ bool is_read_or_write(const History& history, Value part) {
 bool reads_or_writes_one(const History& history, const Operation& txn) {
   const auto is_read = [&](Value part) { return is_micro_operation(history, part, "r"); };
   const auto parts = list_items(history, txn.input);
-  return txn.function == Function::kTxn && !parts.empty() &&
+  return txn.function == Function::txn && !parts.empty() &&
          (parts.size() == 1 ? is_read_or_write(history, parts[0])
                             : std::ranges::all_of(parts, is_read));
 }

@@ -13,18 +13,18 @@ namespace {
 std::optional<std::int64_t> token_of(const History& history, const Operation& operation) {
   const auto parts = list_items(history, operation.input);
   Value token;
-  if (operation.function == Function::kAcquire && operation.is_ok()) token = operation.output;
-  if (operation.function == Function::kWrite && parts.size() == 2) token = parts[0];
+  if (operation.function == Function::acquire && operation.is_ok()) token = operation.output;
+  if (operation.function == Function::write && parts.size() == 2) token = parts[0];
   return token.is_integer() ? std::optional(token.as_integer()) : std::nullopt;
 }
 
 bool takes_or_frees(const Operation& operation) {
-  return operation.function == Function::kAcquire || operation.function == Function::kRelease;
+  return operation.function == Function::acquire || operation.function == Function::release;
 }
 
 bool is_of_lock(const History& history, const Operation& operation) {
   const bool has_unusable_token =
-      operation.function == Function::kAcquire && is_unsupported_number(history, operation.output);
+      operation.function == Function::acquire && is_unsupported_number(history, operation.output);
   return (takes_or_frees(operation) && !has_unusable_token) || token_of(history, operation);
 }
 
@@ -54,7 +54,7 @@ class MutexCheck : WorkloadCheck {
       check_token_reuse(ids);
     });
     const bool was_acquired = std::ranges::any_of(ids(), [&](OperationId id) {
-      return operation(id).is_ok() && operation(id).function != Function::kRelease;
+      return operation(id).is_ok() && operation(id).function != Function::release;
     });
     return finish(was_acquired ? "" : "no acquire succeeded");
   }
@@ -75,20 +75,20 @@ class MutexCheck : WorkloadCheck {
   void begin(OperationId id, Lock& lock) {
     const Operation& release = operation(id);
     greatest_before_[id] = lock.greatest[release.function];
-    if (release.function != Function::kRelease) return;
+    if (release.function != Function::release) return;
     const auto is_own = [&](OperationId held) {
       return operation(held).process == release.process;
     };
     if (std::ranges::any_of(lock.holders, is_own)) {
       if (may_have_happened(release)) std::erase_if(lock.holders, is_own);
-    } else if (release.is_ok() && options_.semantics.fail == FailMeaning::kNeverHappened) {
+    } else if (release.is_ok() && options_.semantics.fail == FailMeaning::never_happened) {
       found(kMutexReleasedUnheld, {id},
             {text(id) + " succeeded.", "That process did not hold the lock."});
     }
   }
 
   void end(OperationId id, Lock& lock) {
-    const bool acquires = operation(id).function == Function::kAcquire;
+    const bool acquires = operation(id).function == Function::acquire;
     if (acquires && !lock.holders.empty()) {
       const OperationId holder = lock.holders.front();
       found(kMutexHeldTwice, {id, holder},
@@ -113,7 +113,7 @@ class MutexCheck : WorkloadCheck {
   void check_token_reuse(const Ids& ids) {
     std::map<std::int64_t, OperationId> granted;
     for (const OperationId id : ids) {
-      if (operation(id).function != Function::kAcquire || !token(id)) continue;
+      if (operation(id).function != Function::acquire || !token(id)) continue;
       const OperationId first = granted.emplace(*token(id), id).first->second;
       if (first == id) continue;
       found(kMutexTokenTwice, {id, first},
@@ -134,9 +134,9 @@ Report check_mutex(const History& history, const CheckOptions& options) {
 
 bool fits_mutex(const History& history) {
   const auto fits = [](const History&, const Operation& one) {
-    return takes_or_frees(one) || (one.function == Function::kWrite && one.input.is_list());
+    return takes_or_frees(one) || (one.function == Function::write && one.input.is_list());
   };
-  return has_only(history, fits) && has_any(history, Function::kAcquire) && history.has_real_time();
+  return has_only(history, fits) && has_any(history, Function::acquire) && history.has_real_time();
 }
 
 }  // namespace ordeal::checkers

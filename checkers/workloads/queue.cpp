@@ -8,12 +8,12 @@ namespace ordeal::checkers {
 namespace {
 
 bool has_queue_function(const History& history, const Operation& operation) {
-  return operation.function == Function::kEnqueue || operation.function == Function::kDequeue ||
+  return operation.function == Function::enqueue || operation.function == Function::dequeue ||
          has_function(history, operation, "drain");
 }
 
 bool is_of_queue(const History& history, const Operation& operation) {
-  if (operation.function == Function::kEnqueue) return !operation.input.is_nil();
+  if (operation.function == Function::enqueue) return !operation.input.is_nil();
   if (!has_function(history, operation, "drain")) return has_queue_function(history, operation);
   return !operation.is_ok() || operation.output.is_list() || operation.output.is_nil();
 }
@@ -34,7 +34,7 @@ class QueueCheck : WorkloadCheck {
   Report run() {
     report_.switches = add_switches_of(options_.semantics);
     if (is_total_) {
-      const bool allows = options_.semantics.duplicates == Duplicates::kAllowed;
+      const bool allows = options_.semantics.duplicates == Duplicates::allowed;
       report_.switches.emplace_back("duplicates", allows ? "allowed" : "forbidden");
       allow(kQueueDuplicateElement, allows);
     }
@@ -67,8 +67,8 @@ class QueueCheck : WorkloadCheck {
     bool drain_in_doubt = false;
     for (const OperationId id : ids) {
       const Operation& one = operation(id);
-      const bool drains = one.function != Function::kDequeue;
-      if (one.function == Function::kEnqueue) {
+      const bool drains = one.function != Function::dequeue;
+      if (one.function == Function::enqueue) {
         Element& element = elements.of(one.input);
         (may_have_added(one, options_.semantics) ? element.enqueues : element.failed).push_back(id);
         element.certain += one.is_ok();
@@ -100,11 +100,11 @@ class QueueCheck : WorkloadCheck {
     bool is_last_unserved = false;
     for (const OperationId id : ids) {
       const Operation& one = operation(id);
-      if (one.function == Function::kEnqueue) {
+      if (one.function == Function::enqueue) {
         was_emptied = was_emptied && !one.is_ok();
         continue;
       }
-      const bool drains = one.function != Function::kDequeue;
+      const bool drains = one.function != Function::dequeue;
       const bool says_empty = found_queue_empty(history_, one);
       was_emptied |= says_empty || (one.is_ok() && (drains || one.output.is_nil()));
       is_last_unserved = !one.is_ok() && !says_empty;
@@ -171,7 +171,7 @@ Report check_total_queue(const History& history, const CheckOptions& options) {
 }
 
 bool fits_queue(const History& history) {
-  return has_any(history, Function::kEnqueue) && has_only(history, &has_queue_function);
+  return has_any(history, Function::enqueue) && has_only(history, &has_queue_function);
 }
 
 }  // namespace ordeal::checkers

@@ -18,7 +18,7 @@ namespace ordeal::checkers {
 namespace {
 
 bool is_rate_limited_request(const History& history, const Operation& operation) {
-  return operation.function == Function::kAcquire && has_valid_permits(operation) &&
+  return operation.function == Function::acquire && has_valid_permits(operation) &&
          !is_unsupported_number(history, operation.input);
 }
 

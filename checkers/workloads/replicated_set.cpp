@@ -20,9 +20,9 @@ namespace ordeal::checkers {
 namespace {
 
 bool is_of_replicated_set(const History&, const Operation& operation) {
-  if (operation.function == Function::kRead)
+  if (operation.function == Function::read)
     return !operation.input.is_nil() || operation.output.is_list() || operation.output.is_nil();
-  return (operation.function == Function::kAdd || operation.function == Function::kRemove) &&
+  return (operation.function == Function::add || operation.function == Function::remove) &&
          !operation.input.is_nil();
 }
 
@@ -105,7 +105,7 @@ class ReplicatedSetCheck : WorkloadCheck {
     Ids full_reads;
     for (const OperationId id : ids) {
       const Operation& one = operation(id);
-      if (one.function != Function::kRead) {
+      if (one.function != Function::read) {
         note_update(id, elements.of(one.input));
       } else if (one.input.is_nil() && has_learned(one)) {
         full_reads.push_back(id);
@@ -126,7 +126,7 @@ class ReplicatedSetCheck : WorkloadCheck {
   }
 
   void note_update(OperationId id, Element& element) const {
-    const bool adds = operation(id).function == Function::kAdd;
+    const bool adds = operation(id).function == Function::add;
     if (adds ? may_have_added(operation(id), options_.semantics)
              : may_have_happened(operation(id))) {
       element.operations.push_back(id);
@@ -138,11 +138,11 @@ class ReplicatedSetCheck : WorkloadCheck {
 
   void visit(OperationId id, const Element& element, Visibility& visibility) {
     View& view = visibility.views[operation(id).process];
-    if (operation(id).function == Function::kRead) {
+    if (operation(id).function == Function::read) {
       returns(id, element.value) ? check_present(id, element, visibility)
                                  : check_absent(id, element, view);
       if (operation(id).is_final) check_convergence(id, element, visibility);
-    } else if (is_certain(id) && operation(id).function == Function::kAdd) {
+    } else if (is_certain(id) && operation(id).function == Function::add) {
       view.live.emplace(id, id);
     } else if (is_certain(id)) {
       view.live.merge(view.missed);
@@ -273,7 +273,7 @@ class ReplicatedSetCheck : WorkloadCheck {
                           {sighting_text(add, cause.seen_in.value_or(add))}};
     const std::string when = " (" + completed(cause.by) + ") ";
     occurrence.reasons.push_back(
-        operation(cause.by).function == Function::kRead
+        operation(cause.by).function == Function::read
             ? opening(cause.by) + when + "then missed the element, so a remove cancelled that add."
         : cause.seen_in
             ? text(cause.by) + when + "had seen that add, and cancelled it."
@@ -306,7 +306,7 @@ Report check_replicated_set(const History& history, const CheckOptions& options)
 }
 
 bool fits_replicated_set(const History& history) {
-  return has_only(history, &is_of_replicated_set) && has_any(history, Function::kRemove) &&
+  return has_only(history, &is_of_replicated_set) && has_any(history, Function::remove) &&
          history.has_real_time();
 }
 

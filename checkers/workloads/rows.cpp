@@ -20,22 +20,22 @@ bool is_key_with_rows(const History& history, Value output) {
 }
 
 bool has_read_rows(const Operation& read) {
-  return read.function == Function::kRead && read.is_ok() && !read.output.is_nil();
+  return read.function == Function::read && read.is_ok() && !read.output.is_nil();
 }
 
 // Returns true if `operation` writes a scalar, or is a read whose result is absent or satisfies
 // `has_shape`.
 template <bool (*has_shape)(const History&, Value)>
 bool is_of_rows(const History& history, const Operation& operation) {
-  if (operation.function == Function::kWrite) {
+  if (operation.function == Function::write) {
     return !operation.input.is_nil() && !operation.input.is_list();
   }
   return has_read_rows(operation) ? has_shape(history, operation.output)
-                                  : operation.function == Function::kRead;
+                                  : operation.function == Function::read;
 }
 
 bool fits_rows(const History& history, OperationTest test) {
-  return has_only(history, test) && has_any(history, Function::kWrite) &&
+  return has_only(history, test) && has_any(history, Function::write) &&
          std::ranges::any_of(history.operations(), &has_read_rows);
 }
 
@@ -51,7 +51,7 @@ class CausalReverseCheck : WorkloadCheck {
 
   Report run() {
     for (const OperationId id : ids()) {
-      if (operation(id).function == Function::kWrite) record_write(id);
+      if (operation(id).function == Function::write) record_write(id);
     }
     for (auto& [key, rows] : keys_) {
       std::ranges::sort(rows.acknowledged, {},
@@ -124,7 +124,7 @@ Report check_sequential_inserts(const History& history, const CheckOptions& opti
   std::map<Value, OperationId> writes;  // by the key written
   for (const OperationId id : check.ids()) {
     const Operation& write = history.operation(id);
-    if (write.function == Function::kWrite) writes.emplace(write.input, id);
+    if (write.function == Function::write) writes.emplace(write.input, id);
   }
   bool saw_rows = false;
   for (const OperationId id : check.ids()) {

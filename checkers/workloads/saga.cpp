@@ -96,7 +96,7 @@ class SagaCheck : public WorkloadCheck {
     check_order(steps);
     if (doubt_.empty()) return;
     KeyReport& row = report_.keys.back();
-    if (row.verdict == Verdict::kValid) row.verdict = Verdict::kUnknown;
+    if (row.verdict == Verdict::valid) row.verdict = Verdict::unknown;
     if (undecided_count_++ == 0) first_doubt_ = "saga " + row.key + ' ' + doubt_;
   }
 

@@ -13,7 +13,7 @@ namespace ordeal::checkers {
 namespace {
 
 bool is_of_semaphore(const History& history, const Operation& operation) {
-  return (operation.function == Function::kAcquire || operation.function == Function::kRelease) &&
+  return (operation.function == Function::acquire || operation.function == Function::release) &&
          has_valid_permits(operation) && !is_unsupported_number(history, operation.input);
 }
 
@@ -66,7 +66,7 @@ class SemaphoreCheck : WorkloadCheck {
     Semaphore semaphore;
     bool is_violated = false;
     each_event(ids, [&](OperationId id, bool begins) {
-      const bool acquires = operation(id).function == Function::kAcquire;
+      const bool acquires = operation(id).function == Function::acquire;
       if (!is_violated && acquires && !begins) is_violated = !acquire(id, semaphore);
       if (!acquires && begins && may_have_happened(operation(id))) release(id, semaphore);
     });

@@ -9,9 +9,9 @@ namespace {
 
 bool is_of_set(const History& /*history*/, const Operation& operation) {
   const bool reads_all =
-      operation.function == Function::kRead && operation.input.is_nil() &&
+      operation.function == Function::read && operation.input.is_nil() &&
       (!operation.is_ok() || operation.output.is_list() || operation.output.is_nil());
-  return reads_all || (operation.function == Function::kAdd && !operation.input.is_nil());
+  return reads_all || (operation.function == Function::add && !operation.input.is_nil());
 }
 
 class SetCheck : WorkloadCheck {
@@ -32,7 +32,7 @@ class SetCheck : WorkloadCheck {
     if (is_full_) choose_model("eventual", {"eventual", "no-stale-reads"});
     allow(kSetStaleElement, report_.model != "no-stale-reads");
     allow(kSetNeverRead, true);
-    if (options_.semantics.set_duplicates == Duplicates::kAllowed) {
+    if (options_.semantics.set_duplicates == Duplicates::allowed) {
       report_.switches.emplace_back("duplicates", "allowed");
       allow(kSetDuplicateElement, true);
     }
@@ -78,7 +78,7 @@ class SetCheck : WorkloadCheck {
     Ids reads;
     for (const OperationId id : ids) {
       const Operation& one = operation(id);
-      if (one.function == Function::kAdd) {
+      if (one.function == Function::add) {
         record_add(id, elements.of(one.input));
       } else if (has_learned(one)) {
         if (!is_full_ && !reads.empty() && !operation(reads.back()).is_final) reads.pop_back();
@@ -102,7 +102,7 @@ class SetCheck : WorkloadCheck {
     unread_ += !is_last_final && is_undecided;
     for (const OperationId id : ids) {
       const Operation& read = operation(id);
-      if (read.function != Function::kRead || !has_learned(read) || id == previous) continue;
+      if (read.function != Function::read || !has_learned(read) || id == previous) continue;
       const bool is_concurrent = read.complete_event > operation(previous).invoke_event;
       if (read.is_final || (first_final_ == kNever && is_concurrent))
         compare_with_last(id, previous, elements.all);
@@ -115,7 +115,7 @@ class SetCheck : WorkloadCheck {
     if (last == kNoOperationId) return true;  // reported as SET006
     if (first_final_ != kNever) return operation(last).invoke_event >= first_final_;
     return is_full_ || std::ranges::none_of(ids, [&](OperationId id) {
-             return operation(id).function == Function::kRead &&
+             return operation(id).function == Function::read &&
                     operation(id).invoke_event > end_of(last);
            });
   }
@@ -254,7 +254,7 @@ bool fits_set(const History& history) {
   std::vector<std::pair<KeyId, Value>> added;
   bool has_list = false;
   for (const Operation& operation : history.operations()) {
-    const bool adds = operation.function == Function::kAdd;
+    const bool adds = operation.function == Function::add;
     if (adds) added.emplace_back(operation.key, operation.input);
     has_list |= !adds && operation.is_ok() && operation.output.is_list();
   }

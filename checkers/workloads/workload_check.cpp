@@ -39,7 +39,7 @@ WorkloadCheck::WorkloadCheck(const History& history, const CheckOptions& options
     const Operation& other = operation(id);
     if (rules.has(history, other)) continue;
     const bool is_informative =
-        other.is_ok() && !other.output.is_nil() && other.function != Function::kTxn;
+        other.is_ok() && !other.output.is_nil() && other.function != Function::txn;
     refuse(std::string(rules.has_text) + ", but not " + operation_text(history, other) +
            (is_informative ? " -> " + short_text(history, other.output) : "") + " (operation " +
            std::to_string(id) + ')');
@@ -48,7 +48,7 @@ WorkloadCheck::WorkloadCheck(const History& history, const CheckOptions& options
 
 void WorkloadCheck::refuse(const std::string& why) {
   if (!is_refused()) report_.refusal = why;
-  report_.verdict = Verdict::kUnknown;
+  report_.verdict = Verdict::unknown;
 }
 
 void WorkloadCheck::choose_model(std::string_view usual,
@@ -93,7 +93,7 @@ void WorkloadCheck::each_event(const Ids& ids,
 void WorkloadCheck::found(std::string_view code, const std::function<Occurrence()>& describe) {
   Kind& kind = kind_of(code);
   if (kind.count++ == 0) kind.first = describe();
-  if (is_by_key_ && kind.is_forbidden) report_.keys.back().verdict = Verdict::kInvalid;
+  if (is_by_key_ && kind.is_forbidden) report_.keys.back().verdict = Verdict::invalid;
 }
 
 void WorkloadCheck::found(std::string_view code, Ids operations, std::vector<std::string> reasons) {
@@ -115,22 +115,22 @@ Report WorkloadCheck::finish(const std::string& missing) {
     report_.anomalies.push_back({std::string(row.name), std::string(row.code),
                                  std::string(row.title), kind.count, kind.is_forbidden,
                                  kind.first.operations, kind.first.reasons, kind.first.steps});
-    if (!kind.is_forbidden || report_.verdict == Verdict::kInvalid) continue;
+    if (!kind.is_forbidden || report_.verdict == Verdict::invalid) continue;
     report_occurrence(history_, kind.first, report_);
     report_.witness_is_minimal = true;
   }
-  if (!missing.empty() && report_.verdict == Verdict::kValid) {
-    report_.verdict = Verdict::kUnknown;
+  if (!missing.empty() && report_.verdict == Verdict::valid) {
+    report_.verdict = Verdict::unknown;
     report_.warnings.insert(report_.warnings.begin(), {std::string(kTooLittleEvidence), missing});
   }
-  if (!what_passes_.empty() && report_.verdict == Verdict::kValid) {
+  if (!what_passes_.empty() && report_.verdict == Verdict::valid) {
     report_.warnings.push_back(
         {"EVD050", "only necessary conditions were checked: " + std::string(what_passes_)});
   }
   if (!is_by_key_) report_.keys.push_back(whole_history_report(history_, report_, method_));
   // The certificate needs no extra work: the verifier rechecks the definition and, for a violation,
   // the witness.
-  if (report_.verdict != Verdict::kUnknown) {
+  if (report_.verdict != Verdict::unknown) {
     Certificate proof;
     proof.part = report_.witness;
     report_.proof = std::make_shared<const Certificate>(std::move(proof));
@@ -140,11 +140,11 @@ Report WorkloadCheck::finish(const std::string& missing) {
 
 bool WorkloadCheck::has_learned(const Operation& read) const {
   return read.is_ok() &&
-         (!read.output.is_nil() || options_.semantics.nil_read != NilRead::kMatchesAnything);
+         (!read.output.is_nil() || options_.semantics.nil_read != NilRead::matches_anything);
 }
 
 bool WorkloadCheck::may_have_happened(const Operation& operation) const {
-  return !operation.is_fail() || options_.semantics.fail == FailMeaning::kInDoubt;
+  return !operation.is_fail() || options_.semantics.fail == FailMeaning::in_doubt;
 }
 
 std::string WorkloadCheck::process_label(OperationId id) const {

@@ -18,14 +18,14 @@
 namespace ordeal::checkers::testing {
 namespace {
 
-enum class Outcome : char { kOk, kFailed, kPending };
+enum class Outcome : char { ok, failed, pending };
 
 // One candidate operation. Values are written as nil, 7, "a" or [1 2].
 struct Small {
   const char* function;
   const char* input;
   const char* output;
-  Outcome outcome = Outcome::kOk;
+  Outcome outcome = Outcome::ok;
   const char* expected = "nil";
 };
 
@@ -40,12 +40,12 @@ std::vector<Small> of_container(const char* put, const char* take) {
           {take, "nil", "1"},
           {take, "nil", "2"},
           {take, "nil", "nil"},
-          {put, "1", "nil", Outcome::kPending},
-          {take, "nil", "nil", Outcome::kPending}};
+          {put, "1", "nil", Outcome::pending},
+          {take, "nil", "nil", Outcome::pending}};
 }
 
-constexpr Outcome kFailed = Outcome::kFailed;
-constexpr Outcome kPending = Outcome::kPending;
+constexpr Outcome kFailed = Outcome::failed;
+constexpr Outcome kPending = Outcome::pending;
 
 const Alphabet kAlphabets[] = {
     {"register",
@@ -61,7 +61,7 @@ const Alphabet kAlphabets[] = {
       {"read", "nil", "1"},
       {"read", "nil", "2"},
       {"read", "nil", "nil"},
-      {"cas", "2", "2", Outcome::kOk, "1"},
+      {"cas", "2", "2", Outcome::ok, "1"},
       {"cas", "2", "2", kFailed, "1"},
       {"cas", "2", "nil", kPending, "1"}}},
     {"queue", of_container("enqueue", "dequeue")},
@@ -122,7 +122,7 @@ Value value_of(ValuePool& pool, std::string_view text) {
 // REQUIRES: at most 32 operations, all on one object.
 class AllOrders {
  public:
-  enum class Keep { kRealTime, kProcesses };
+  enum class Keep { real_time, processes };
   AllOrders(const History& history, const ReferenceModel& rules, Keep keep)
       : operations_(history.operations()), rules_(rules), keep_(keep) {}
 
@@ -133,11 +133,11 @@ class AllOrders {
     bool is_done = true;
     for (std::size_t i = 0; i < operations_.size(); ++i) {
       is_done = is_done &&
-                (has(gone, i) || rules_.effect_status(operations_[i]) != EffectStatus::kHappened);
+                (has(gone, i) || rules_.effect_status(operations_[i]) != EffectStatus::happened);
     }
     if (is_done) return true;
     for (std::size_t i = 0; i < operations_.size(); ++i) {
-      if (has(gone, i) || rules_.effect_status(operations_[i]) == EffectStatus::kIgnored) continue;
+      if (has(gone, i) || rules_.effect_status(operations_[i]) == EffectStatus::ignored) continue;
       std::uint32_t after = gone | (1U << i);
       ReferenceObject next = object;
       if (may_come(gone, i, after) && next.perform(rules_, operations_[i]) &&
@@ -155,8 +155,8 @@ class AllOrders {
     for (std::size_t j = 0; j < operations_.size(); ++j) {
       const Operation& other = operations_[j];
       if (j == i || has(gone, j)) continue;
-      const bool must = rules_.effect_status(other) == EffectStatus::kHappened;
-      if (keep_ == Keep::kRealTime) {
+      const bool must = rules_.effect_status(other) == EffectStatus::happened;
+      if (keep_ == Keep::real_time) {
         if (must && other.complete_event < operation.invoke_event) return false;
       } else if (j < i && other.process == operation.process) {
         if (must) return false;
@@ -198,7 +198,7 @@ class AllHistories {
   void add_event() {
     if (chosen_.size() == count_ && open() == 0) evaluate();
     for (std::size_t i = 0; i < chosen_.size(); ++i) {
-      if (chosen_[i].is_over || chosen_[i].what->outcome == Outcome::kPending) continue;
+      if (chosen_[i].is_over || chosen_[i].what->outcome == Outcome::pending) continue;
       chosen_[i].is_over = true;
       events_.push_back({i, false});
       add_event();
@@ -221,7 +221,7 @@ class AllHistories {
   std::size_t open() const {
     std::size_t count = 0;
     for (const Chosen& one : chosen_) {
-      count += !one.is_over && one.what->outcome != Outcome::kPending;
+      count += !one.is_over && one.what->outcome != Outcome::pending;
     }
     return count;
   }
@@ -249,9 +249,9 @@ class AllHistories {
                         .input = value_of(pool, one.what->input),
                         .expected = value_of(pool, one.what->expected)});
       } else {
-        const bool is_ok = one.what->outcome == Outcome::kOk;
+        const bool is_ok = one.what->outcome == Outcome::ok;
         builder.complete({.process = process,
-                          .completion = is_ok ? Completion::kOk : Completion::kFail,
+                          .completion = is_ok ? Completion::ok : Completion::fail,
                           .output = value_of(pool, one.what->output)});
       }
     }
@@ -266,9 +266,9 @@ class AllHistories {
     CheckOptions options;
     options.model = alphabet_.model;
     options.shrink = false;
-    const bool is_linear = AllOrders(made, rules, AllOrders::Keep::kRealTime).has_one_that_fits();
+    const bool is_linear = AllOrders(made, rules, AllOrders::Keep::real_time).has_one_that_fits();
     const bool is_sequential =
-        AllOrders(made, rules, AllOrders::Keep::kProcesses).has_one_that_fits();
+        AllOrders(made, rules, AllOrders::Keep::processes).has_one_that_fits();
     compare(made, find_checker("linearizable")->check(made, options), is_linear);
     compare(made, check_sequential_objects(made, options), is_sequential);
     compare(made, find_checker("sequential-consistency")->check(made, options), is_sequential);
@@ -278,11 +278,11 @@ class AllHistories {
 
   static void compare(const History& made, const Report& report, bool accepts) {
     if (!report.refusal.empty()) return;
-    if (report.verdict == (accepts ? Verdict::kValid : Verdict::kInvalid)) return;
+    if (report.verdict == (accepts ? Verdict::valid : Verdict::invalid)) return;
     const std::string text = text_of(made);
     CAPTURE(report.checker);
     CAPTURE(text);
-    REQUIRE(accepts == (report.verdict == Verdict::kValid));
+    REQUIRE(accepts == (report.verdict == Verdict::valid));
   }
 
   const Alphabet& alphabet_;

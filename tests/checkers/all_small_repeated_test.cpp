@@ -20,21 +20,21 @@ namespace {
 
 // One candidate operation. The value 0 stands for the initial value, nil.
 struct Kind {
-  Function function = Function::kRead;
+  Function function = Function::read;
   std::int64_t value = 0;  // the value read or written
-  Completion completion = Completion::kOk;
+  Completion completion = Completion::ok;
   std::int64_t expected = 0;
 };
 
-constexpr Kind kKinds[] = {{Function::kRead, 1},
-                           {Function::kRead, 2},
-                           {Function::kWrite, 1},
-                           {Function::kWrite, 2},
-                           {Function::kRead, 0},
-                           {Function::kWrite, 0},
-                           {Function::kWrite, 1, Completion::kInfo},
-                           {Function::kWrite, 1, Completion::kFail},
-                           {Function::kCas, 1, Completion::kOk, 2}};
+constexpr Kind kKinds[] = {{Function::read, 1},
+                           {Function::read, 2},
+                           {Function::write, 1},
+                           {Function::write, 2},
+                           {Function::read, 0},
+                           {Function::write, 0},
+                           {Function::write, 1, Completion::info},
+                           {Function::write, 1, Completion::fail},
+                           {Function::cas, 1, Completion::ok, 2}};
 
 class AllRepeated {
  public:
@@ -57,7 +57,7 @@ class AllRepeated {
       const bool is_retired =
           std::any_of(planned_.begin(), planned_.begin() + static_cast<std::ptrdiff_t>(at),
                       [&](const PlannedOperation& one) {
-                        return one.process == process && one.kind.completion == Completion::kInfo;
+                        return one.process == process && one.kind.completion == Completion::info;
                       });
       if (is_retired) continue;
       for (const Kind& kind : kinds_) {
@@ -76,13 +76,13 @@ class AllRepeated {
     for (const auto& [process, kind] : planned_) {
       Invocation invocation{.process = Value::integer(process)};
       invocation.function = kind.function;
-      if (kind.function != Function::kRead) invocation.input = value_of(kind.value);
-      if (kind.function == Function::kCas) invocation.expected = value_of(kind.expected);
+      if (kind.function != Function::read) invocation.input = value_of(kind.value);
+      if (kind.function == Function::cas) invocation.expected = value_of(kind.expected);
       builder.invoke(invocation);
       CompletionEvent end;
       end.process = invocation.process;
       end.completion = kind.completion;
-      if (kind.function == Function::kRead) end.output = value_of(kind.value);
+      if (kind.function == Function::read) end.output = value_of(kind.value);
       builder.complete(end);
     }
     return builder.finish();
@@ -97,7 +97,7 @@ class AllRepeated {
          {"causal-convergence", "causal-memory", "causal", "pram", "writes-follow-reads",
           "monotonic-writes", "monotonic-reads", "read-your-writes"}) {
       const Report report = find_checker(model)->check(made, options);
-      const Verdict wanted = oracle_of_repeated(made, model) ? Verdict::kValid : Verdict::kInvalid;
+      const Verdict wanted = oracle_of_repeated(made, model) ? Verdict::valid : Verdict::invalid;
       if (report.verdict == wanted) continue;
       const std::string name = model;
       const std::string text = text_of(made);

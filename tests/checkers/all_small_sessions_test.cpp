@@ -24,7 +24,7 @@ struct SmallStep {
   std::int64_t process = 0;
   bool is_read = false;
   bool is_of_first_key = true;
-  Completion completion = Completion::kOk;
+  Completion completion = Completion::ok;
   std::size_t read = 0;  // 0 for nil
 };
 
@@ -51,7 +51,7 @@ class AllSessions {
         operations_[at] = {process, true, is_first};
         choose_operation(at + 1);
         for (const Completion completion :
-             {Completion::kOk, Completion::kFail, Completion::kInfo}) {
+             {Completion::ok, Completion::fail, Completion::info}) {
           operations_[at] = {process, false, is_first, completion};
           choose_operation(at + 1);
         }
@@ -62,7 +62,7 @@ class AllSessions {
   bool is_retired(std::int64_t process, std::size_t at) const {
     for (std::size_t i = 0; i < at; ++i) {
       const SmallStep& one = operations_[i];
-      if (one.process == process && one.completion == Completion::kInfo) return true;
+      if (one.process == process && one.completion == Completion::info) return true;
     }
     return false;
   }
@@ -86,7 +86,7 @@ class AllSessions {
     for (std::size_t i = 0; i < operations_.size(); ++i) {
       const SmallStep& one = operations_[i];
       Invocation invocation{.process = Value::integer(one.process)};
-      invocation.function = one.is_read ? Function::kRead : Function::kWrite;
+      invocation.function = one.is_read ? Function::read : Function::write;
       invocation.key = builder.values().string(one.is_of_first_key ? "x" : "y");
       if (!one.is_read) invocation.input = Value::integer(static_cast<std::int64_t>(i) + 1);
       builder.invoke(invocation);
@@ -107,12 +107,12 @@ class AllSessions {
       const Report report = find_checker(model)->check(made, options);
       if (!report.refusal.empty()) continue;
       const bool accepts = oracle_of_sessions(made, model);
-      if (report.verdict == (accepts ? Verdict::kValid : Verdict::kInvalid)) continue;
+      if (report.verdict == (accepts ? Verdict::valid : Verdict::invalid)) continue;
       const std::string name = model;
       const std::string text = text_of(made);
       CAPTURE(name);
       CAPTURE(text);
-      REQUIRE(accepts == (report.verdict == Verdict::kValid));
+      REQUIRE(accepts == (report.verdict == Verdict::valid));
     }
   }
 

@@ -26,7 +26,7 @@ struct Step {
 
 struct Txn {
   std::vector<Step> steps;
-  Completion completion = Completion::kOk;
+  Completion completion = Completion::ok;
 };
 
 // A sequence of events, each given as the index of the transaction that starts or ends.
@@ -71,7 +71,7 @@ class AllTransactions {
       number_writes();
       return choose_reads(0, 0);
     }
-    for (const Completion completion : {Completion::kOk, Completion::kFail, Completion::kInfo}) {
+    for (const Completion completion : {Completion::ok, Completion::fail, Completion::info}) {
       txns_[at].completion = completion;
       choose_completions(at + 1);
     }
@@ -91,7 +91,7 @@ class AllTransactions {
     if (at == txns_.size()) return choose_order();
     if (step == txns_[at].steps.size()) return choose_reads(at + 1, 0);
     Step& read = txns_[at].steps[step];
-    if (!read.is_read || txns_[at].completion != Completion::kOk) return choose_reads(at, step + 1);
+    if (!read.is_read || txns_[at].completion != Completion::ok) return choose_reads(at, step + 1);
     std::vector<std::int64_t> written;
     for (const Txn& txn : txns_) {
       for (const Step& other : txn.steps) {
@@ -128,7 +128,7 @@ class AllTransactions {
     for (std::size_t i = 0; i < txns_.size(); ++i) overlapping.push_back(i);
     evaluate(one_by_one, {0, 1, 2});
     evaluate(overlapping, {0, 1, 2});
-    if (txns_[0].completion != Completion::kInfo) evaluate(one_by_one, {0, 0, 1});
+    if (txns_[0].completion != Completion::info) evaluate(one_by_one, {0, 0, 1});
   }
 
   void evaluate(const Order& order, const std::vector<std::int64_t>& processes) {
@@ -173,16 +173,16 @@ class AllTransactions {
                bool (*by)(const History&, const std::string&)) {
     const Report report = evaluate.check(*find_checker(level));
     const bool accepts = by(evaluate.history(), level);
-    if (report.verdict == (accepts ? Verdict::kValid : Verdict::kInvalid)) return;
+    if (report.verdict == (accepts ? Verdict::valid : Verdict::invalid)) return;
     // No transaction succeeded, so there is nothing to check.
-    if (accepts && report.verdict == Verdict::kUnknown && !report.exhausted) return;
+    if (accepts && report.verdict == Verdict::unknown && !report.exhausted) return;
     // No transaction succeeded, so there is nothing to check.
-    if (accepts && report.verdict == Verdict::kUnknown && !report.exhausted) return;
+    if (accepts && report.verdict == Verdict::unknown && !report.exhausted) return;
     const std::string name = level;
     const std::string text = text_of(evaluate.history());
     CAPTURE(name);
     CAPTURE(text);
-    REQUIRE(accepts == (report.verdict == Verdict::kValid));
+    REQUIRE(accepts == (report.verdict == Verdict::valid));
   }
 
   History history(const Order& order, const std::vector<std::int64_t>& processes) const {
@@ -193,12 +193,12 @@ class AllTransactions {
       if (!has_begun[i]) {
         has_begun[i] = true;
         builder.invoke({.process = process,
-                        .function = Function::kTxn,
+                        .function = Function::txn,
                         .input = list_of(builder.values(), txns_[i], false)});
         continue;
       }
       CompletionEvent conclusion{.process = process, .completion = txns_[i].completion};
-      if (conclusion.completion == Completion::kOk) {
+      if (conclusion.completion == Completion::ok) {
         conclusion.output = list_of(builder.values(), txns_[i], true);
       }
       builder.complete(conclusion);

@@ -25,7 +25,7 @@ namespace {
 using Names = std::vector<std::string_view>;
 
 bool is_level(std::string_view model) {
-  return find_in_lattice(model)->subject == Subject::kTransactions;
+  return find_in_lattice(model)->subject == Subject::transactions;
 }
 
 // Returns true if `model` depends on real time. The enumerated histories have only process order.
@@ -34,7 +34,7 @@ bool is_about_time(std::string_view model) {
          model == "strong-snapshot-isolation";
 }
 
-enum class Of : std::uint8_t { kOperations, kTransactions, kBoth };
+enum class Of : std::uint8_t { operations, transactions, both };
 
 // Computes every set of models that some history satisfies, with the size of the smallest such
 // history.
@@ -42,13 +42,13 @@ class Enumeration {
  public:
   Enumeration(Of of, std::size_t size_max) : size_max_(size_max) {
     for (const LatticeSpec& row : lattice()) {
-      const bool is_wanted = of == Of::kBoth || is_level(row.name) == (of == Of::kTransactions);
+      const bool is_wanted = of == Of::both || is_level(row.name) == (of == Of::transactions);
       if (!is_wanted || is_about_time(row.name)) continue;
       models_.push_back(row.name);
       checkers_.push_back(find_checker(row.name));
     }
     for (std::size_t size = 1; size <= size_max; ++size) {
-      SmallLanes(size, of == Of::kTransactions).for_each([&](const std::string& lanes) {
+      SmallLanes(size, of == Of::transactions).for_each([&](const std::string& lanes) {
         sizes_.try_emplace(allowing(lanes), size);
       });
     }
@@ -93,10 +93,10 @@ class Enumeration {
         if (is_level(models_[i]) != is_level(like)) continue;
         // A history without reads is allowed, although it is too little evidence for a verdict.
         const Verdict verdict = lanes.find('r') == lanes.npos
-                                    ? Verdict::kValid
+                                    ? Verdict::valid
                                     : history_checker.check(*checkers_[i]).verdict;
-        if (verdict == Verdict::kUnknown) FAIL(std::string(models_[i]), " of ", lanes);
-        if (verdict == Verdict::kValid) allowed |= std::uint64_t{1} << i;
+        if (verdict == Verdict::unknown) FAIL(std::string(models_[i]), " of ", lanes);
+        if (verdict == Verdict::valid) allowed |= std::uint64_t{1} << i;
       }
     }
     return allowed;
@@ -116,13 +116,13 @@ std::size_t size_wanted(std::size_t usual, [[maybe_unused]] std::size_t nightly)
 #endif
 }
 
-// Compares the atlas with the enumeration for each pair of models. For `kBoth`, checks only pairs
+// Compares the atlas with the enumeration for each pair of models. For `both`, checks only pairs
 // of one isolation level and one single-operation model, because more histories can distinguish two
 // levels.
 void check_pairs(const Enumeration& all, Of of) {
   for (const std::string_view row : all.models()) {
     for (const std::string_view column : all.models()) {
-      if (row == column || (of == Of::kBoth && is_level(row) == is_level(column))) continue;
+      if (row == column || (of == Of::both && is_level(row) == is_level(column))) continue;
       const std::string pair = std::string(row) + ", not " + std::string(column);
       CAPTURE(pair);
       CHECK(all.agrees(smallest_between(row, column), all.size_between({row}, column)));
@@ -141,19 +141,19 @@ void check_surprises(const Enumeration& all) {
 }  // namespace
 
 TEST_CASE("single operations: each atlas history is the smallest that separates its models") {
-  const Enumeration all(Of::kOperations, size_wanted(4, kEnumeratedOperations));
-  check_pairs(all, Of::kOperations);
+  const Enumeration all(Of::operations, size_wanted(4, kEnumeratedOperations));
+  check_pairs(all, Of::operations);
   check_surprises(all);
 }
 
 TEST_CASE("transactions: each atlas history is the smallest that separates its models") {
-  const Enumeration all(Of::kTransactions, size_wanted(4, kEnumeratedTransactions));
-  check_pairs(all, Of::kTransactions);
+  const Enumeration all(Of::transactions, size_wanted(4, kEnumeratedTransactions));
+  check_pairs(all, Of::transactions);
   check_surprises(all);
 }
 
 TEST_CASE("a level and a single-operation model: the atlas history is the smallest") {
-  check_pairs(Enumeration(Of::kBoth, size_wanted(3, kEnumeratedOfBoth)), Of::kBoth);
+  check_pairs(Enumeration(Of::both, size_wanted(3, kEnumeratedOfBoth)), Of::both);
 }
 
 TEST_CASE("the lattice has all unrefuted implications except those about predicates or cursors") {
@@ -184,9 +184,9 @@ TEST_CASE("each listed non-implication between models has a valid counterexample
     CAPTURE(surprise.history.lanes);
     for (const std::string_view model : surprise.together) {
       CAPTURE(model);
-      CHECK(checked_by(model, surprise.history.lanes).verdict == Verdict::kValid);
+      CHECK(checked_by(model, surprise.history.lanes).verdict == Verdict::valid);
     }
-    CHECK(checked_by(surprise.missed, surprise.history.lanes).verdict == Verdict::kInvalid);
+    CHECK(checked_by(surprise.missed, surprise.history.lanes).verdict == Verdict::invalid);
   }
 }
 
@@ -198,7 +198,7 @@ TEST_CASE("causal selects transactional-causal for a history of transactions") {
   options.semantics = file.semantics;
   const Report report = HistoryChecker(*file.history, options).check(*find_checker("causal"));
   CHECK(report.checker == "transactional-causal");
-  CHECK(report.verdict == Verdict::kInvalid);
+  CHECK(report.verdict == Verdict::invalid);
 }
 
 }  // namespace ordeal::checkers::testing

@@ -76,7 +76,7 @@ class BlindTransactions {
     past_.push_back(now);
     builder_.invoke({.time_ns = ++now_,
                      .process = Value::integer(static_cast<std::int64_t>(process)),
-                     .function = Function::kTxn,
+                     .function = Function::txn,
                      .input = builder_.values().list(requested)});
   }
 
@@ -141,7 +141,7 @@ inline History any_reads_of_any_writes(const ChoiceShape& shape, std::uint64_t s
     }
     builder.invoke({.time_ns = i + 1,
                     .process = Value::integer(i),
-                    .function = Function::kTxn,
+                    .function = Function::txn,
                     .input = builder.values().list(requested)});
     responses.push_back(builder.values().list(responded));
   }

@@ -5,15 +5,15 @@
 namespace ordeal::checkers::testing {
 namespace {
 
-enum class Fate { kMust, kMay, kNever };
+enum class Fate { must, may, never };
 
 Fate fate_of(const Operation& operation, const Semantics& semantics) {
-  if (operation.is_ok()) return Fate::kMust;
-  if (operation.is_info()) return Fate::kMay;
-  if (semantics.fail == FailMeaning::kInDoubt) return Fate::kMay;
+  if (operation.is_ok()) return Fate::must;
+  if (operation.is_info()) return Fate::may;
+  if (semantics.fail == FailMeaning::in_doubt) return Fate::may;
   const bool counts =
-      operation.function == Function::kCas && semantics.failed_cas == FailedCas::kValueDiffered;
-  return counts ? Fate::kMust : Fate::kNever;
+      operation.function == Function::cas && semantics.failed_cas == FailedCas::value_differed;
+  return counts ? Fate::must : Fate::never;
 }
 
 // Tries every operation that may follow the operations already placed.
@@ -21,14 +21,14 @@ bool try_orders(std::span<const Operation> operations, const std::vector<Fate>& 
                 std::vector<bool>& placed, Value current, const Semantics& semantics) {
   bool all_placed = true;
   for (std::size_t i = 0; i < operations.size(); ++i) {
-    if (fates[i] == Fate::kMust && !placed[i]) all_placed = false;
+    if (fates[i] == Fate::must && !placed[i]) all_placed = false;
   }
   if (all_placed) return true;
   for (std::size_t i = 0; i < operations.size(); ++i) {
-    if (placed[i] || fates[i] == Fate::kNever) continue;
+    if (placed[i] || fates[i] == Fate::never) continue;
     bool is_next = true;
     for (std::size_t j = 0; j < operations.size(); ++j) {
-      if (fates[j] == Fate::kMust && !placed[j] &&
+      if (fates[j] == Fate::must && !placed[j] &&
           operations[j].complete_event < operations[i].invoke_event) {
         is_next = false;
       }
@@ -36,13 +36,13 @@ bool try_orders(std::span<const Operation> operations, const std::vector<Fate>& 
     if (!is_next) continue;
     const Operation& operation = operations[i];
     Value after = current;
-    if (operation.function == Function::kRead) {
+    if (operation.function == Function::read) {
       const bool unlearned =
-          operation.output.is_nil() && semantics.nil_read == NilRead::kMatchesAnything;
+          operation.output.is_nil() && semantics.nil_read == NilRead::matches_anything;
       if (operation.is_ok() && !unlearned && operation.output != current) continue;
-    } else if (operation.function == Function::kWrite) {
+    } else if (operation.function == Function::write) {
       after = operation.input;
-    } else if (operation.is_fail() && fates[i] == Fate::kMust) {
+    } else if (operation.is_fail() && fates[i] == Fate::must) {
       if (current == operation.expected) continue;
     } else {
       if (current != operation.expected) continue;

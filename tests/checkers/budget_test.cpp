@@ -39,15 +39,15 @@ History hard_history() {
       const Value value = Value::integer(static_cast<std::int64_t>(rng.below(100)));
       const bool reads = rng.below(2) == 0;
       client.open = Invocation{.process = process,
-                               .function = reads ? Function::kRead : Function::kWrite,
+                               .function = reads ? Function::read : Function::write,
                                .input = reads ? Value() : value};
       builder.invoke(*client.open);
       ++begun;
     } else if (!client.seen) {
-      if (client.open->function == Function::kWrite) held = client.open->input;
+      if (client.open->function == Function::write) held = client.open->input;
       client.seen = held;
     } else {
-      const bool reads = client.open->function == Function::kRead;
+      const bool reads = client.open->function == Function::read;
       builder.complete({.process = process, .output = reads ? *client.seen : Value()});
       client = {};
     }
@@ -71,7 +71,7 @@ TEST_CASE("a hard key does not delay finding a violation on an easy key") {
   constexpr std::int64_t kClients = 30;
   for (std::int64_t client = 0; client < kClients; ++client) {
     builder.invoke({.process = Value::integer(client),
-                    .function = Function::kAppend,
+                    .function = Function::append,
                     .key = text("hard"),
                     .input = text(std::to_string(client))});
   }
@@ -85,7 +85,7 @@ TEST_CASE("a hard key does not delay finding a violation on an easy key") {
   options.model = "kv";
   options.steps_max = 1'000'000;
   const Report report = evaluated(builder.finish(), "linearizable", options);
-  CHECK(report.verdict == Verdict::kInvalid);
+  CHECK(report.verdict == Verdict::invalid);
   CHECK(report.key == "easy");
   CHECK(report.keys.front().steps < 100'000);
   CHECK_FALSE(report.exhausted);
@@ -96,7 +96,7 @@ TEST_CASE("a cancelled check returns unknown with time as the reason") {
   options.steps_max = 20'000;
   const History history = hard_history();
   const Report patient = evaluated(history, "linearizable", options);
-  CHECK(patient.verdict == Verdict::kUnknown);
+  CHECK(patient.verdict == Verdict::unknown);
   REQUIRE(patient.exhausted);
   CHECK(patient.exhausted->setting == "budget");
   const std::uint64_t requests_max = 3;
@@ -104,7 +104,7 @@ TEST_CASE("a cancelled check returns unknown with time as the reason") {
   {
     const StopWhen stop([&] { return ++requested > requests_max; });
     const Report report = evaluated(history, "linearizable");
-    CHECK(report.verdict == Verdict::kUnknown);
+    CHECK(report.verdict == Verdict::unknown);
     REQUIRE(report.exhausted);
     CHECK(report.exhausted->setting == "time");
     CHECK(report.exhausted->operations == 20'000);
@@ -127,8 +127,8 @@ TEST_CASE("cancellation never causes a wrong verdict, at worst a larger witness"
       if (!checker.fits(stale)) continue;
       HistoryChecker history_checker(stale, {});
       Report report = history_checker.check(checker);
-      const Verdict truth = checker.name == "linearizable" ? Verdict::kInvalid : Verdict::kValid;
-      CHECK((report.verdict == truth || report.verdict == Verdict::kUnknown));
+      const Verdict truth = checker.name == "linearizable" ? Verdict::invalid : Verdict::valid;
+      CHECK((report.verdict == truth || report.verdict == Verdict::unknown));
       find_model_bounds(history_checker, {}, report);
     }
   }
@@ -138,7 +138,7 @@ TEST_CASE("memory exhaustion is not reported as step exhaustion") {
   CheckOptions options;
   options.memory_max = 20'000;
   const Report report = evaluated(hard_history(), "linearizable", options);
-  CHECK(report.verdict == Verdict::kUnknown);
+  CHECK(report.verdict == Verdict::unknown);
   REQUIRE(report.exhausted);
   CHECK(report.exhausted->setting == "memory");
   CHECK(report.exhausted->limit == 20'000);
@@ -152,7 +152,7 @@ TEST_CASE("a cache stays within its memory limit, even while its index is resize
     const std::array<std::uint64_t, 2> live = {i, i};
     const std::array<std::uint64_t, 1> used = {1};
     const auto visit = cache.visit(i, 0, live, used);
-    if (visit == ConfigurationCache::Visit::kFull) break;
+    if (visit == ConfigurationCache::Visit::full) break;
     REQUIRE(wanted < kMax);
   }
   CHECK(cache.bytes() > kMax / 3);

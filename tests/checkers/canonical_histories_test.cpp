@@ -22,7 +22,7 @@ using Codes = std::set<std::string, std::less<>>;
 void add_found(const char* checker, const char* model, const History& history, Codes& codes) {
   CheckOptions options;
   options.model = model;
-  options.semantics.negative_balance = NegativeBalance::kForbidden;
+  options.semantics.negative_balance = NegativeBalance::forbidden;
   options.quota = {.permits = 1, .window_ns = 10'000'000'000};
   const Report report = find_checker(checker)->check(history, options);
   CAPTURE(checker);

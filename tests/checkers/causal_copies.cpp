@@ -122,7 +122,7 @@ class Copies {
     for (std::size_t i = 0; i < plan_.copies; ++i) {
       if (i == write.copy && copy.clock_entry[i] + 1 != write.after[i]) return false;
       const bool waits = i != write.copy && copy.clock_entry[i] < write.after[i];
-      if (waits && plan_.delivery != Delivery::kInOrder) return false;
+      if (waits && plan_.delivery != Delivery::in_order) return false;
     }
     return true;
   }
@@ -131,14 +131,14 @@ class Copies {
     copy.clock_entry[write.copy] = write.after[write.copy];
     copy.lamport = std::max(copy.lamport, write.stamp.first);
     const bool wins =
-        plan_.delivery != Delivery::kLatestWins || copy.held[write.key].first < write.stamp;
+        plan_.delivery != Delivery::latest_wins || copy.held[write.key].first < write.stamp;
     if (wins) copy.held[write.key] = {write.stamp, write.value};
   }
 
   void begin(std::size_t process, bool writes, std::size_t key, Value value) {
     Invocation requested{.process = Value::integer(static_cast<std::int64_t>(process))};
     requested.key = builder_.values().string("k" + std::to_string(key));
-    requested.function = writes ? Function::kWrite : Function::kRead;
+    requested.function = writes ? Function::write : Function::read;
     if (writes) requested.input = value;
     builder_.invoke(requested);
     ends_[process] = {.process = requested.process, .output = writes ? Value::nil() : value};

@@ -8,14 +8,14 @@
 namespace ordeal::checkers::testing {
 
 // Selects how register replicas apply remote writes:
-// - `kLatestWins`: in causal order, and the highest Lamport timestamp wins (causal convergence).
-// - `kLastComes`: in causal order, and the last write delivered wins (causal memory).
-// - `kInOrder`: in FIFO order per sending replica only (PRAM).
-enum class Delivery : std::uint8_t { kLatestWins, kLastComes, kInOrder };
+// - `latest_wins`: in causal order, and the highest Lamport timestamp wins (causal convergence).
+// - `last_comes`: in causal order, and the last write delivered wins (causal memory).
+// - `in_order`: in FIFO order per sending replica only (PRAM).
+enum class Delivery : std::uint8_t { latest_wins, last_comes, in_order };
 
 // Configures the history that causal_copies() generates.
 struct CopiesPlan {
-  Delivery delivery = Delivery::kLatestWins;
+  Delivery delivery = Delivery::latest_wins;
   std::size_t operations = 10'000;
   std::size_t copies = 5;
   std::size_t processes = 10;  // each process uses one replica

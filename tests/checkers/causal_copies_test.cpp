@@ -53,7 +53,7 @@ TEST_CASE("causal replicas: planted anomalies are found and have small witnesses
       CAPTURE(planted);
       CAPTURE(model);
       const Report report = evaluated(model, history, 10'000'000);
-      CHECK(report.verdict == Verdict::kInvalid);
+      CHECK(report.verdict == Verdict::invalid);
       CHECK(report.witness.size() <= 8);
       CHECK(problem_with(history, {}, report) == "");
     }
@@ -70,7 +70,7 @@ TEST_CASE("causal replicas: reads are matched to writes when five values repeat"
     CAPTURE(seed);
     const History history = causal_copies(seed, plan);
     const Report report = evaluated("causal-convergence", history, 20'000'000);
-    REQUIRE(report.verdict == Verdict::kValid);
+    REQUIRE(report.verdict == Verdict::valid);
     CHECK(problem_with(history, {}, report) == "");
   }
 }
@@ -82,7 +82,7 @@ TEST_CASE("a session or workload violation has a subhistory as its certificate")
   for (const char* checker : {"pram", "monotonic-reads", "sequential-consistency", "convergence"}) {
     CAPTURE(checker);
     const Report report = find_checker(checker)->check(history, options);
-    CHECK(report.verdict == Verdict::kInvalid);
+    CHECK(report.verdict == Verdict::invalid);
     REQUIRE(report.proof);
     CHECK(report.proof->part == report.witness);
   }

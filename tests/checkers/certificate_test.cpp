@@ -29,11 +29,11 @@ CheckOptions draw_options(std::string_view model, const History& history, Splitm
   options.model = model;
   options.keep_order = true;
   options.semantics.values = &history.values();
-  if (rng.chance(20)) options.semantics.fail = FailMeaning::kInDoubt;
+  if (rng.chance(20)) options.semantics.fail = FailMeaning::in_doubt;
   if (!model.ends_with("register")) return options;
   if (rng.chance(20)) options.semantics.initial = Value::integer(0);
-  if (rng.chance(20)) options.semantics.failed_cas = FailedCas::kValueDiffered;
-  if (rng.chance(20)) options.semantics.nil_read = NilRead::kMatchesAnything;
+  if (rng.chance(20)) options.semantics.failed_cas = FailedCas::value_differed;
+  if (rng.chance(20)) options.semantics.nil_read = NilRead::matches_anything;
   return options;
 }
 
@@ -47,7 +47,7 @@ class Tampering {
         claim_{"linearizable", options.model, options.semantics, verdict} {}
 
   bool accepts(const Certificate& certificate) const {
-    return verify_linearizability(history_, claim_, certificate).outcome == Outcome::kVerified;
+    return verify_linearizability(history_, claim_, certificate).outcome == Outcome::verified;
   }
 
   // Applies the definition of linearizability with the checkers' models. Each key must have one
@@ -61,9 +61,9 @@ class Tampering {
         if (order[i] >= times.size() || times[order[i]]++ > 0) return false;
         const Operation& operation = history_.operation(order[i]);
         if (operation.key != history_.operation(order.front()).key) return false;
-        if (part_of(order[i]) == Participation::kNone || is_uninformative(order[i])) return false;
+        if (part_of(order[i]) == Participation::none || is_uninformative(order[i])) return false;
         for (std::size_t j = 0; j < i; ++j) {
-          if (part_of(order[i]) == Participation::kRequired &&
+          if (part_of(order[i]) == Participation::required &&
               operation.complete_event < history_.operation(order[j]).invoke_event) {
             return false;
           }
@@ -76,7 +76,7 @@ class Tampering {
       }
     }
     for (OperationId id = 0; id < times.size(); ++id) {
-      if (times[id] == 0 && part_of(id) == Participation::kRequired) return false;
+      if (times[id] == 0 && part_of(id) == Participation::required) return false;
     }
     return true;
   }
@@ -84,7 +84,7 @@ class Tampering {
   // Returns true if the search finds the certificate's sub-history invalid on its own.
   bool fails_alone(const Certificate& certificate) const {
     return model_.search(history_.operations(), certificate.part, options_.semantics, {}).verdict ==
-           Verdict::kInvalid;
+           Verdict::invalid;
   }
 
   void tamper_with_orders(const Certificate& good, Splitmix& rng) const {
@@ -140,7 +140,7 @@ class Tampering {
 
   // Checks that no sub-history of a linearizable history is accepted as proof of a violation.
   void claim_parts(Splitmix& rng) {
-    claim_.verdict = Verdict::kInvalid;
+    claim_.verdict = Verdict::invalid;
     for (std::uint64_t turn = 0; turn < 40; ++turn) {
       Certificate certificate;
       const std::uint64_t percent = 20 + rng.below(80);
@@ -171,8 +171,8 @@ class Tampering {
 
   // Returns true for an indeterminate read, which the verifier does not allow in an order.
   bool is_uninformative(OperationId id) const {
-    return part_of(id) == Participation::kOptional &&
-           history_.operation(id).function == Function::kRead;
+    return part_of(id) == Participation::optional &&
+           history_.operation(id).function == Function::read;
   }
 
   const History& history_;
@@ -196,9 +196,9 @@ TEST_CASE("single objects: every verdict is certified, and no tampered certifica
       const CheckOptions options = draw_options(model.name, history, rng);
       const Report report = check_linearizable(history, options);
       const Certification made = certify(history, options, report);
-      REQUIRE_MESSAGE(made.verification.outcome == Outcome::kVerified, made.verification.why);
+      REQUIRE_MESSAGE(made.verification.outcome == Outcome::verified, made.verification.why);
       Tampering tampering(history, options, report.verdict);
-      if (report.verdict == Verdict::kValid) {
+      if (report.verdict == Verdict::valid) {
         ++valid;
         tampering.tamper_with_orders(made.certificate, rng);
         tampering.claim_parts(rng);
@@ -207,7 +207,7 @@ TEST_CASE("single objects: every verdict is certified, and no tampered certifica
         CHECK(tampering.fails_alone(made.certificate));
         tampering.tamper_with_part(made.certificate, rng);
       }
-      const Verdict other = report.verdict == Verdict::kValid ? Verdict::kInvalid : Verdict::kValid;
+      const Verdict other = report.verdict == Verdict::valid ? Verdict::invalid : Verdict::valid;
       CHECK_FALSE(Tampering(history, options, other).accepts(made.certificate));
     }
     CHECK(valid > histories_wanted(kHistories) / 10);
@@ -217,35 +217,35 @@ TEST_CASE("single objects: every verdict is certified, and no tampered certifica
 
 TEST_CASE("a certificate is rejected when the model does not apply") {
   HistoryBuilder builder;
-  builder.invoke({.process = Value::integer(0), .function = Function::kRead});
+  builder.invoke({.process = Value::integer(0), .function = Function::read});
   builder.complete({.process = Value::integer(0), .output = Value::integer(7)});
   const History history = builder.finish();
   Certificate part;
   part.part = {0};
   const auto outcome = [&](std::string_view model) {
-    return verify_linearizability(history, {"linearizable", model, {}, Verdict::kInvalid}, part)
+    return verify_linearizability(history, {"linearizable", model, {}, Verdict::invalid}, part)
         .outcome;
   };
-  CHECK(outcome("register") == Outcome::kVerified);
-  CHECK(outcome("queue") == Outcome::kRefused);
-  CHECK(outcome("no-such-model") == Outcome::kRefused);
+  CHECK(outcome("register") == Outcome::verified);
+  CHECK(outcome("queue") == Outcome::refused);
+  CHECK(outcome("no-such-model") == Outcome::refused);
 }
 
 TEST_CASE("a certificate that is too large to check is reported as unverified") {
   HistoryBuilder builder;
   for (std::int64_t i = 0; i < 24; ++i) {
     builder.invoke({.process = Value::integer(i),
-                    .function = Function::kAdd,
+                    .function = Function::add,
                     .input = Value::integer(1 << i)});
   }
-  builder.invoke({.process = Value::integer(24), .function = Function::kRead});
+  builder.invoke({.process = Value::integer(24), .function = Function::read});
   for (std::int64_t i = 0; i < 24; ++i) builder.complete({.process = Value::integer(i)});
   builder.complete({.process = Value::integer(24), .output = Value::integer(-1)});
   const History history = builder.finish();
   Certificate part;
   for (OperationId id = 0; id < 25; ++id) part.part.push_back(id);
-  const VerdictClaim claim{"linearizable", "counter", {}, Verdict::kInvalid};
-  CHECK(verify_linearizability(history, claim, part).outcome == Outcome::kNotVerified);
+  const VerdictClaim claim{"linearizable", "counter", {}, Verdict::invalid};
+  CHECK(verify_linearizability(history, claim, part).outcome == Outcome::not_verified);
 }
 
 // If only one of the two writes were included, the read that contains both would wrongly appear
@@ -258,9 +258,9 @@ TEST_CASE("a subhistory includes both writes of a string that was written twice"
   CheckOptions options;
   options.model = "kv";
   const Report report = check_linearizable(history, options);
-  CHECK(report.verdict == Verdict::kInvalid);
+  CHECK(report.verdict == Verdict::invalid);
   CHECK(report.witness == std::vector<OperationId>{0, 1, 2});
-  CHECK(certify(history, options, report).verification.outcome == Outcome::kVerified);
+  CHECK(certify(history, options, report).verification.outcome == Outcome::verified);
 }
 
 TEST_CASE("a low counter read after 3,000 additions is verified by summing them") {
@@ -275,18 +275,18 @@ TEST_CASE("a low counter read after 3,000 additions is verified by summing them"
     CheckOptions options;
     options.model = "counter";
     const Report report = check_linearizable(history, options);
-    CHECK(report.verdict == (sum[3] == '1' ? Verdict::kValid : Verdict::kInvalid));
+    CHECK(report.verdict == (sum[3] == '1' ? Verdict::valid : Verdict::invalid));
     const Certification made = certify(history, options, report);
-    CHECK_MESSAGE(made.verification.outcome == Outcome::kVerified, made.verification.why);
+    CHECK_MESSAGE(made.verification.outcome == Outcome::verified, made.verification.why);
     // The certificate must be rejected once an operation is removed or the history is cut short.
-    if (report.verdict == Verdict::kValid) continue;
-    VerdictClaim claim{"linearizable", "counter", options.semantics, Verdict::kInvalid};
+    if (report.verdict == Verdict::valid) continue;
+    VerdictClaim claim{"linearizable", "counter", options.semantics, Verdict::invalid};
     Certificate less = made.certificate;
     less.part.erase(less.part.begin());
-    CHECK(verify_linearizability(history, claim, less).outcome == Outcome::kRefused);
+    CHECK(verify_linearizability(history, claim, less).outcome == Outcome::refused);
     Certificate early = made.certificate;
     early.until = 6'000;
-    CHECK(verify_linearizability(history, claim, early).outcome == Outcome::kRefused);
+    CHECK(verify_linearizability(history, claim, early).outcome == Outcome::refused);
   }
 }
 

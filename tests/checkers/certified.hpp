@@ -11,14 +11,14 @@ namespace ordeal::checkers::testing {
 inline std::string problem_with(const History& history, const CheckOptions& options,
                                 const Report& report) {
   const Verification verification = certify(history, options, report).verification;
-  if (verification.outcome == Verification::Outcome::kVerified) return {};
+  if (verification.outcome == Verification::Outcome::verified) return {};
   return "certificate: " + verification.why;
 }
 
 // Returns true if a certificate was produced and the verifier rejects it.
 inline bool is_refused(const History& history, const CheckOptions& options, const Report& report) {
   const Verification verification = certify(history, options, report).verification;
-  return verification.outcome == Verification::Outcome::kRefused;
+  return verification.outcome == Verification::Outcome::refused;
 }
 
 }  // namespace ordeal::checkers::testing

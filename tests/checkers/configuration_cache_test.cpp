@@ -17,13 +17,13 @@ TEST_CASE("configurations with the same hash are distinguished") {
   std::uint32_t new_ones = 0;
   for (std::uint32_t i = 0; i < kMany; ++i) {
     const std::array<std::uint64_t, 1> live = {i % 7};
-    new_ones += cache.visit(i, i % 13, live, {}) == Visit::kNew;
+    new_ones += cache.visit(i, i % 13, live, {}) == Visit::inserted;
   }
   CHECK(new_ones == kMany);
   CHECK(cache.size() == kMany);
   const std::array<std::uint64_t, 1> live = {5 % 7};
-  CHECK(cache.visit(5, 5, live, {}) == Visit::kSeen);
-  CHECK(cache.visit(5, 6, live, {}) == Visit::kNew);
+  CHECK(cache.visit(5, 5, live, {}) == Visit::seen);
+  CHECK(cache.visit(5, 6, live, {}) == Visit::inserted);
 }
 
 TEST_CASE("the cache subsumes configurations that used more optional operations, not fewer") {
@@ -32,24 +32,24 @@ TEST_CASE("the cache subsumes configurations that used more optional operations,
     const std::array<std::uint64_t, 1> words = {used};
     return cache.visit(1, 1, {}, words);
   };
-  CHECK(visit(0b0110) == Visit::kNew);
-  CHECK(visit(0b0110) == Visit::kSeen);
-  CHECK(visit(0b1110) == Visit::kSeen);
-  CHECK(visit(0b0101) == Visit::kNew);
-  CHECK(visit(0b0010) == Visit::kNew);
-  CHECK(visit(0b0011) == Visit::kSeen);
+  CHECK(visit(0b0110) == Visit::inserted);
+  CHECK(visit(0b0110) == Visit::seen);
+  CHECK(visit(0b1110) == Visit::seen);
+  CHECK(visit(0b0101) == Visit::inserted);
+  CHECK(visit(0b0010) == Visit::inserted);
+  CHECK(visit(0b0011) == Visit::seen);
   CHECK(cache.size() == 3);
 }
 
 TEST_CASE("a full cache returns kFull") {
   ConfigurationCache cache(0, 0, 1000);
-  Visit latest = Visit::kNew;
+  Visit latest = Visit::inserted;
   std::uint32_t kept = 0;
-  for (std::uint32_t i = 0; i < 1000 && latest == Visit::kNew; ++i) {
+  for (std::uint32_t i = 0; i < 1000 && latest == Visit::inserted; ++i) {
     latest = cache.visit(i, 0, {}, {});
-    kept += latest == Visit::kNew;
+    kept += latest == Visit::inserted;
   }
-  CHECK(latest == Visit::kFull);
+  CHECK(latest == Visit::full);
   CHECK(kept > 10);
   CHECK(kept < 125);
 }

@@ -35,7 +35,7 @@ bool try_orders(std::span<const Operation> operations, std::string_view kind,
     }
     if (!comes_next) continue;
     const std::vector<Value> before = inside;
-    if (operation.function == Function::kEnqueue || operation.function == Function::kPush) {
+    if (operation.function == Function::enqueue || operation.function == Function::push) {
       inside.push_back(operation.input);
     } else if (inside.empty()) {
       if (operation.is_ok() && !operation.output.is_nil()) continue;
@@ -88,8 +88,8 @@ Invocation draw_invocation(const Draw& draw, Value process, std::vector<Value>& 
                            Splitmix& random) {
   Invocation invocation{.process = process};
   const bool puts = random.chance(50);
-  invocation.function = draw.kind == "stack" ? (puts ? Function::kPush : Function::kPop)
-                                             : (puts ? Function::kEnqueue : Function::kDequeue);
+  invocation.function = draw.kind == "stack" ? (puts ? Function::push : Function::pop)
+                                             : (puts ? Function::enqueue : Function::dequeue);
   if (!puts) return invocation;
   const auto fresh = static_cast<std::int64_t>(ever.size());
   invocation.input = Value::integer(
@@ -127,7 +127,7 @@ History draw_history(const Draw& draw, Splitmix& random) {
     }
     CompletionEvent conclusion{.process = process};
     if (random.chance(draw.doubt_percent)) {
-      conclusion.completion = Completion::kInfo;
+      conclusion.completion = Completion::info;
     } else {
       if (!open[client].done) take_effect(draw.kind, *current, inside, open[client]);
       if (!Queue::is_put(*current)) conclusion.output = open[client].result;
@@ -137,7 +137,7 @@ History draw_history(const Draw& draw, Splitmix& random) {
       }
     }
     REQUIRE_FALSE(builder.complete(conclusion));
-    if (conclusion.completion == Completion::kInfo) names[client] = next_name++;
+    if (conclusion.completion == Completion::info) names[client] = next_name++;
   }
   return builder.finish();
 }
@@ -193,14 +193,14 @@ void compare(std::string_view kind) {
     for (OperationId id = 0; id < ids.size(); ++id) ids[id] = id;
     const auto decision = model.decide(history.operations(), ids, {});
     decided += decision.has_value();
-    if (decision) REQUIRE((decision->verdict == Verdict::kValid) == valid);
+    if (decision) REQUIRE((decision->verdict == Verdict::valid) == valid);
     const SearchOutcome outcome = model.search(history.operations(), ids, {}, {});
-    REQUIRE((outcome.verdict == Verdict::kValid) == valid);
+    REQUIRE((outcome.verdict == Verdict::valid) == valid);
     CheckOptions options;
     options.model = kind;
     options.keep_order = true;
     const Report report = check_linearizable(history, options);
-    REQUIRE((report.verdict == Verdict::kValid) == valid);
+    REQUIRE((report.verdict == Verdict::valid) == valid);
     REQUIRE(problem_with(history, options, report) == "");
     if (!valid) check_witness(history, report, kind);
   }

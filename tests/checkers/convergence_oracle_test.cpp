@@ -17,7 +17,7 @@
 namespace ordeal::checkers::testing {
 namespace {
 
-enum class Kind : std::uint8_t { kRegister, kSet, kCounter };
+enum class Kind : std::uint8_t { register_, set, counter };
 
 // Generates a few updates followed by reads, on two keys of one type whose replicas sometimes
 // differ.
@@ -38,7 +38,7 @@ class RandomReplicas {
     Invocation invocation;
     invocation.key = Value::integer(static_cast<std::int64_t>(rng_.below(2)));
     if (rng_.chance(65)) return invocation;
-    invocation.function = kind_ == Kind::kRegister ? Function::kWrite : Function::kAdd;
+    invocation.function = kind_ == Kind::register_ ? Function::write : Function::add;
     invocation.input = Value::integer(static_cast<std::int64_t>(1 + rng_.below(3)));
     return invocation;
   }
@@ -46,12 +46,12 @@ class RandomReplicas {
   CompletionEvent response(HistoryBuilder& builder, const Invocation& requested) {
     CompletionEvent end;
     const std::uint64_t fate = rng_.below(12);
-    if (fate == 0) end.completion = Completion::kInfo;
-    if (fate == 1) end.completion = Completion::kFail;
-    if (end.completion != Completion::kOk || requested.function != Function::kRead) return end;
+    if (fate == 0) end.completion = Completion::info;
+    if (fate == 1) end.completion = Completion::fail;
+    if (end.completion != Completion::ok || requested.function != Function::read) return end;
     const auto number = Value::integer(static_cast<std::int64_t>(rng_.chance(80) ? 1 : 2));
     end.output = rng_.chance(5) ? Value::nil() : number;
-    if (kind_ != Kind::kSet) return end;
+    if (kind_ != Kind::set) return end;
     std::vector<Value> elements = {number, Value::integer(3)};
     if (rng_.chance(50)) std::swap(elements[0], elements[1]);
     if (rng_.chance(10)) elements.push_back(Value::integer(1));
@@ -72,21 +72,21 @@ std::multiset<Value> seen_by(const History& history, const Operation& read) {
 // Returns true if an indeterminate update of `key` may explain the differing values in `odd`.
 bool may_explain(const History& history, KeyId key, const std::set<Value>& odd) {
   return std::ranges::any_of(history.operations(), [&](const Operation& update) {
-    if (update.function == Function::kRead || !update.is_info() || update.key != key) return false;
+    if (update.function == Function::read || !update.is_info() || update.key != key) return false;
     const bool is_sum = std::ranges::any_of(history.operations(), [&](const Operation& read) {
-      return read.function == Function::kRead && read.key == key && read.is_ok() &&
+      return read.function == Function::read && read.key == key && read.is_ok() &&
              read.output.is_integer();
     });
-    return odd.contains(update.input) || (is_sum && update.function == Function::kAdd);
+    return odd.contains(update.input) || (is_sum && update.function == Function::add);
   });
 }
 
 bool is_final(const History& history, const Operation& read) {
   const auto is_over = [&](const Operation& update) {
     const EventNumber end = update.is_pending() ? update.invoke_event : update.complete_event;
-    return update.function == Function::kRead || update.key != read.key || end < read.invoke_event;
+    return update.function == Function::read || update.key != read.key || end < read.invoke_event;
   };
-  return read.function == Function::kRead && read.is_ok() &&
+  return read.function == Function::read && read.is_ok() &&
          std::ranges::all_of(history.operations(), is_over);
 }
 
@@ -116,13 +116,13 @@ bool has_diverged(const History& history) {
 }  // namespace
 
 TEST_CASE("convergence: divergent keys match the definition") {
-  for (const Kind kind : {Kind::kRegister, Kind::kSet, Kind::kCounter}) {
+  for (const Kind kind : {Kind::register_, Kind::set, Kind::counter}) {
     Counts seen;
     for (std::uint64_t seed = 0; seed < histories_wanted(5'000); ++seed) {
       CAPTURE(seed);
       const History history = RandomReplicas(seed, kind).history();
       const Counts expected = {{"CVG001", has_diverged(history) ? 1U : 0U}};
-      check_counts(history, "convergence", expected, Compared::kPresence, seen);
+      check_counts(history, "convergence", expected, Compared::presence, seen);
     }
     check_all_seen(seen);
   }
@@ -137,9 +137,9 @@ TEST_CASE("eventual-consistency: the verifier agrees with every verdict") {
       options.model = model;
       HistoryChecker checker(history, options);
       const Report report = checker.check(*find_checker("eventual-consistency"));
-      if (report.verdict == Verdict::kUnknown) continue;
+      if (report.verdict == Verdict::unknown) continue;
       INFO(std::string(model), ", seed ", seed);
-      CHECK(certify(checker, report).verification.outcome == Verification::Outcome::kVerified);
+      CHECK(certify(checker, report).verification.outcome == Verification::Outcome::verified);
       codes.insert(report.code);
     }
   }

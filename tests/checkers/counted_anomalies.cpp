@@ -17,7 +17,7 @@ void check_counts(const History& history, const std::string& checker, const Coun
     const std::uint64_t found = anomaly == nullptr ? 0 : anomaly->count;
     seen[code] += found > 0;
     const bool same =
-        compared == Compared::kCount ? found == entry.second : (found > 0) == (entry.second > 0);
+        compared == Compared::count ? found == entry.second : (found > 0) == (entry.second > 0);
     if (same) continue;
     CAPTURE(code);
     const std::string text = text_of(history);
@@ -29,7 +29,7 @@ void check_counts(const History& history, const std::string& checker, const Coun
     CAPTURE(text);
     REQUIRE(problem == "");
   }
-  if (report.verdict != Verdict::kInvalid) return;
+  if (report.verdict != Verdict::invalid) return;
   if (is_shown_alone(history, checker, report, options)) return;
   CAPTURE(report.code);
   const std::string text = text_of(history);

@@ -13,7 +13,7 @@ namespace ordeal::checkers::testing {
 using Counts = std::map<std::string, std::uint64_t>;
 
 // Selects whether check_counts() compares exact counts or only the presence of each code.
-enum class Compared : std::uint8_t { kCount, kPresence };
+enum class Compared : std::uint8_t { count, presence };
 
 // Fails the test unless the checker reports the expected anomalies for each code and the witness
 // alone reproduces the explained anomaly. `seen` accumulates, per code, the number of histories in

@@ -242,7 +242,7 @@ TEST_CASE("strings: each kind of violation has its code, witness, culprit and re
   for (const Expectation& expectation : kExpectations) {
     CAPTURE(expectation.history);
     const Report report = check_string(history_of(expectation.history));
-    CHECK(report.verdict == Verdict::kInvalid);
+    CHECK(report.verdict == Verdict::invalid);
     CHECK(report.code == expectation.code);
     CHECK(report.witness == expectation.witness);
     CHECK(report.culprit == expectation.culprit);

@@ -20,7 +20,7 @@ TEST_CASE("each object rule has its own explanation, shown by its canonical hist
     const History history = one_by_one(one.history);
     const Report report = check_linearizable(history, options);
     CHECK(report.refusal == "");
-    CHECK(report.verdict == Verdict::kInvalid);
+    CHECK(report.verdict == Verdict::invalid);
     CHECK(report.code == one.code);
     CHECK(report.reasons.size() >= 2);
     const Report alone = check_linearizable(history.select(report.witness), options);
@@ -36,7 +36,7 @@ TEST_CASE("a value that violates the model alone is the whole witness") {
   };
   for (std::int64_t round = 0; round < 30; ++round) {
     for (std::int64_t client = 0; client < 4; ++client) {
-      invoke(client, Function::kEnqueue, Value::integer((round + client * client) % 3));
+      invoke(client, Function::enqueue, Value::integer((round + client * client) % 3));
     }
     for (std::int64_t client = 0; client < 4; ++client) {
       builder.complete({.process = Value::integer(client), .output = Value::nil()});
@@ -46,17 +46,17 @@ TEST_CASE("a value that violates the model alone is the whole witness") {
     invoke(9, function, input);
     builder.complete({.process = Value::integer(9), .output = output});
   };
-  overlapping(Function::kEnqueue, Value::integer(99), Value::integer(99));
-  for (std::int64_t round = 0; round < 119; ++round) invoke(100 + round, Function::kDequeue, {});
+  overlapping(Function::enqueue, Value::integer(99), Value::integer(99));
+  for (std::int64_t round = 0; round < 119; ++round) invoke(100 + round, Function::dequeue, {});
   for (std::int64_t round = 0; round < 119; ++round) {
     builder.complete({.process = Value::integer(100 + round), .output = Value::integer(round % 3)});
   }
-  overlapping(Function::kDequeue, Value::nil(), Value::integer(99));
-  overlapping(Function::kDequeue, Value::nil(), Value::integer(99));
+  overlapping(Function::dequeue, Value::nil(), Value::integer(99));
+  overlapping(Function::dequeue, Value::nil(), Value::integer(99));
   CheckOptions options;
   options.model = "queue";
   const Report report = check_linearizable(builder.finish(), options);
-  CHECK(report.verdict == Verdict::kInvalid);
+  CHECK(report.verdict == Verdict::invalid);
   CHECK(report.witness.size() == 3);
   CHECK(report.witness_is_minimal);
 }
@@ -69,7 +69,7 @@ TEST_CASE("two set reads that cannot be ordered either way are a violation") {
   };
   for (std::int64_t process = 0; process < 4; ++process) {
     Invocation invocation{.process = Value::integer(process)};
-    invocation.function = process < 2 ? Function::kAdd : Function::kRead;
+    invocation.function = process < 2 ? Function::add : Function::read;
     if (process < 2) invocation.input = Value::integer(process);
     builder.invoke(invocation);
   }
@@ -89,7 +89,7 @@ TEST_CASE("an indeterminate removal does not prove that an element remained") {
   CHECK(check_linearizable(one_by_one("0 enqueue nil 1 1 ok\n1 dequeue nil nil nil info\n"
                                       "0 enqueue nil 2 2 ok\n2 dequeue nil nil 2 ok\n"),
                            options)
-            .verdict == Verdict::kValid);
+            .verdict == Verdict::valid);
 }
 
 TEST_CASE("a witness of a string leaves out the writes that no read shows, though texts repeat") {
@@ -100,7 +100,7 @@ TEST_CASE("a witness of a string leaves out the writes that no read shows, thoug
   CheckOptions options;
   options.model = "kv";
   const Report report = check_linearizable(one_by_one(text + "1 read nil nil nil ok\n"), options);
-  CHECK(report.verdict == Verdict::kInvalid);
+  CHECK(report.verdict == Verdict::invalid);
   CHECK(report.witness.size() == 2);
 }
 
@@ -108,13 +108,13 @@ TEST_CASE("a set with repeated adds and removes is checked element by element") 
   // Twenty concurrent clients each use their own element. The last read is wrong.
   HistoryBuilder builder;
   for (const Function function :
-       {Function::kAdd, Function::kRemove, Function::kAdd, Function::kRead}) {
+       {Function::add, Function::remove, Function::add, Function::read}) {
     for (std::int64_t client = 0; client < 20; ++client) {
       const Value name = Value::integer(client);
       builder.invoke({.process = name, .function = function, .input = name});
     }
     for (std::int64_t client = 0; client < 20; ++client) {
-      const bool lies = function == Function::kRead && client == 19;
+      const bool lies = function == Function::read && client == 19;
       builder.complete({.process = Value::integer(client), .output = Value::integer(lies ? 0 : 1)});
     }
   }
@@ -122,7 +122,7 @@ TEST_CASE("a set with repeated adds and removes is checked element by element") 
   options.model = "set";
   options.steps_max = 10'000;
   const Report report = check_linearizable(builder.finish(), options);
-  CHECK(report.verdict == Verdict::kInvalid);
+  CHECK(report.verdict == Verdict::invalid);
   CHECK(report.witness == std::vector<OperationId>{19, 39, 59, 79});
 }
 

@@ -15,7 +15,7 @@
 namespace ordeal::checkers::testing {
 namespace {
 
-enum class Notation { kJson, kEdn, kNumberedEdn, kText };
+enum class Notation { json, edn, numbered_edn, text };
 
 std::string replaced(std::string text, const std::string& from, const std::string& to) {
   for (std::size_t at = 0; (at = text.find(from, at)) != std::string::npos; at += to.size()) {
@@ -38,17 +38,17 @@ std::string written(const std::string& events, Notation notation) {
     const std::string edn = "{:process " + process + ", :type :" + type + ", :f :" + function +
                             ", :value " + value + "}\n";
     switch (notation) {
-      case Notation::kJson:
+      case Notation::json:
         text += "{\"process\":" + process + ",\"type\":\"" + type + "\",\"f\":\"" + function +
                 "\",\"value\":" + json + "}\n";
         break;
-      case Notation::kEdn:
+      case Notation::edn:
         text += edn;
         break;
-      case Notation::kNumberedEdn:
+      case Notation::numbered_edn:
         text += "{:index " + std::to_string(index++) + ", " + edn.substr(1);
         break;
-      case Notation::kText:
+      case Notation::text:
         text += process + "\t:" + type + "\t:" + function + '\t' + value + '\n';
         break;
     }
@@ -78,8 +78,8 @@ std::string evaluated(const std::string& text, const std::string& checker = {},
 // Like evaluated(), but also checks that every notation gives the same result.
 std::string checked_everywhere(const std::string& events, const std::string& checker = {},
                                const std::string& model = {}) {
-  const std::string summary = evaluated(written(events, Notation::kJson), checker, model);
-  for (const Notation other : {Notation::kEdn, Notation::kNumberedEdn, Notation::kText}) {
+  const std::string summary = evaluated(written(events, Notation::json), checker, model);
+  for (const Notation other : {Notation::edn, Notation::numbered_edn, Notation::text}) {
     CAPTURE(written(events, other));
     CHECK(evaluated(written(events, other), checker, model) == summary);
   }
@@ -142,7 +142,7 @@ TEST_CASE("each key has its own initial value, also in transactions") {
   CHECK(initial_text(file.semantics, *file.history) == "nil, a=17, b=40");
   const std::string reads = did("txn", "[[:r :x nil] [:w :y 1]]", "[[:r :x 17] [:w :y 1]]");
   const auto txn = [&](const std::string& events, const char* checker) {
-    return evaluated(written(events, Notation::kNumberedEdn), checker);
+    return evaluated(written(events, Notation::numbered_edn), checker);
   };
   CHECK(txn(reads, "serializable") == "serializable rw-register: valid");
   CHECK(txn(reads + did("txn", "[[:r :x nil]]", "[[:r :x 18]]"), "serializable") ==
@@ -188,7 +188,7 @@ TEST_CASE("a queue is recognized under any operation names") {
 TEST_CASE("logs with offsets are still detected as logs") {
   const std::string log = did("send", "[[:send 0 1]]", "[[:send 0 [5 1]]]") +
                           did("poll", "[[:poll]]", "[[:poll {0 [[5 1]]}]]");
-  CHECK(evaluated(written(log, Notation::kNumberedEdn)) == "kafka: valid");
+  CHECK(evaluated(written(log, Notation::numbered_edn)) == "kafka: valid");
 }
 
 TEST_CASE("true and false are parsed as results, not strings") {

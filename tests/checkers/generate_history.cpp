@@ -10,7 +10,7 @@ struct Client {
   bool has_taken_effect = false;
   std::int64_t process = 0;
   std::uint64_t key = 0;
-  Function function = Function::kRead;
+  Function function = Function::read;
   Value input;
   Value expected;
   Value output;
@@ -75,7 +75,7 @@ class Driver {
     const std::uint64_t draw = random_.below(100);
     if (draw >= workload_.read_percent) {
       const bool is_cas = draw < workload_.read_percent + workload_.cas_percent;
-      client.function = is_cas ? Function::kCas : Function::kWrite;
+      client.function = is_cas ? Function::cas : Function::write;
       client.input = draw_value();
       if (is_cas) client.expected = random_.chance(70) ? registers_[client.key] : draw_value();
       client.will_be_in_doubt = random_.chance(workload_.info_percent);
@@ -94,11 +94,11 @@ class Driver {
     client.has_taken_effect = true;
     Value& current = registers_[client.key];
     if (client.will_be_in_doubt && random_.chance(30)) return;  // the request was lost
-    if (client.function == Function::kRead) {
+    if (client.function == Function::read) {
       client.output = current;
       return;
     }
-    client.succeeded = client.function == Function::kWrite || current == client.expected;
+    client.succeeded = client.function == Function::write || current == client.expected;
     if (!client.succeeded) return;
     client.output = current;  // the overwritten value
     current = client.input;
@@ -107,11 +107,11 @@ class Driver {
   void complete(Client& client) {
     CompletionEvent conclusion{.time_ns = now_ns_, .process = Value::integer(client.process)};
     if (client.will_be_in_doubt) {
-      conclusion.completion = Completion::kInfo;
+      conclusion.completion = Completion::info;
       conclusion.error = "timed out";
     } else if (!client.succeeded) {
-      conclusion.completion = Completion::kFail;
-    } else if (client.function == Function::kRead) {
+      conclusion.completion = Completion::fail;
+    } else if (client.function == Function::read) {
       conclusion.output = is_to_be_stale(client) ? stale_value(client) : client.output;
     } else if (!client.will_be_in_doubt) {
       // No operation invoked from now on can observe the overwritten value.

@@ -107,7 +107,7 @@ class TransactionGenerator {
     }
     builder_.invoke({.time_ns = ++now_,
                      .process = Value::integer(client.process),
-                     .function = Function::kTxn,
+                     .function = Function::txn,
                      .input = list_of(client, false)});
     if (rng_.chance(50)) apply(client);
   }
@@ -141,10 +141,10 @@ class TransactionGenerator {
     client.is_busy = false;
     CompletionEvent conclusion{.time_ns = ++now_, .process = Value::integer(client.process)};
     if (client.fails) {
-      conclusion.completion = Completion::kFail;
+      conclusion.completion = Completion::fail;
     } else if (rng_.chance(shape_.info_percent)) {
       if (!client.is_applied && rng_.chance(50)) apply(client);
-      conclusion.completion = Completion::kInfo;
+      conclusion.completion = Completion::info;
       client.process = next_process_++;
     } else {
       if (!client.is_applied) apply(client);
@@ -186,7 +186,7 @@ inline void TransactionGenerator::plant() {
   for (const std::string& line : shape_.planted) {
     builder_.invoke({.time_ns = ++now_,
                      .process = Value::integer(next_process_++),
-                     .function = Function::kTxn,
+                     .function = Function::txn,
                      .input = micro_operations_of(line, builder_.values(), false)});
   }
   for (std::size_t i = 0; i < shape_.planted.size(); ++i) {

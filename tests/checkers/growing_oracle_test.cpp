@@ -17,12 +17,12 @@
 namespace ordeal::checkers::testing {
 namespace {
 
-enum class Kind { kCounter, kWholeSet, kElementSet, kList, kText };
+enum class Kind { counter, whole_set, element_set, list, text };
 
 const char* model_of(Kind kind) {
-  if (kind == Kind::kCounter) return "counter";
-  if (kind == Kind::kText) return "kv";
-  return kind == Kind::kList ? "append-list" : "set";
+  if (kind == Kind::counter) return "counter";
+  if (kind == Kind::text) return "kv";
+  return kind == Kind::list ? "append-list" : "set";
 }
 
 std::uint64_t round_count() {
@@ -44,24 +44,24 @@ Value result_of(Kind kind, const Operation& operation, std::vector<Value>& insid
                 ValuePool& pool) {
   const auto at = std::find(inside.begin(), inside.end(), operation.input);
   const bool is_inside = at != inside.end();
-  if (kind == Kind::kCounter) {
-    if (operation.function != Function::kRead) inside.push_back(operation.input);
+  if (kind == Kind::counter) {
+    if (operation.function != Function::read) inside.push_back(operation.input);
     std::int64_t sum = 0;
     for (const Value value : inside) sum += value.as_integer();
     return Value::integer(sum);
   }
-  if (operation.function == Function::kWrite) return inside = {operation.input}, Value();
-  if (operation.function == Function::kRead && kind == Kind::kText) return joined(inside, pool);
-  if (operation.function == Function::kRead && kind != Kind::kElementSet) {
+  if (operation.function == Function::write) return inside = {operation.input}, Value();
+  if (operation.function == Function::read && kind == Kind::text) return joined(inside, pool);
+  if (operation.function == Function::read && kind != Kind::element_set) {
     std::vector<Value> shown = inside;
-    if (kind == Kind::kWholeSet) std::sort(shown.begin(), shown.end());
+    if (kind == Kind::whole_set) std::sort(shown.begin(), shown.end());
     return pool.list(shown);
   }
-  if (operation.function == Function::kAppend) return inside.push_back(operation.input), Value();
-  if (operation.function == Function::kRead) return Value::integer(is_inside);
-  if (operation.function == Function::kAdd && !is_inside) inside.push_back(operation.input);
-  if (operation.function == Function::kRemove && is_inside) inside.erase(at);
-  return Value::integer(operation.function == Function::kAdd ? !is_inside : is_inside);
+  if (operation.function == Function::append) return inside.push_back(operation.input), Value();
+  if (operation.function == Function::read) return Value::integer(is_inside);
+  if (operation.function == Function::add && !is_inside) inside.push_back(operation.input);
+  if (operation.function == Function::remove && is_inside) inside.erase(at);
+  return Value::integer(operation.function == Function::add ? !is_inside : is_inside);
 }
 
 // Tries every order that respects real time. Shares no code with the search or the models.
@@ -81,7 +81,7 @@ bool try_orders(std::span<const Operation> operations, Kind kind, ValuePool& poo
     const std::vector<Value> before = inside;
     const Value result = result_of(kind, operation, inside, pool);
     const bool reported =
-        operation.is_ok() && !operation.output.is_nil() && operation.function != Function::kAppend;
+        operation.is_ok() && !operation.output.is_nil() && operation.function != Function::append;
     if (!reported || result == operation.output) {
       placed[i] = true;
       if (try_orders(operations, kind, pool, placed, inside)) return true;
@@ -99,7 +99,7 @@ bool is_valid(const History& history, Kind kind, ValuePool& pool) {
 }
 
 struct Draw {
-  Kind kind = Kind::kCounter;
+  Kind kind = Kind::counter;
   std::uint64_t operations = 7;
   std::uint64_t processes = 3;
   std::uint64_t wrong_percent = 0;  // results that are wrong
@@ -139,10 +139,10 @@ class HistoryDraw {
       }
       CompletionEvent conclusion{.process = process};
       if (random_.chance(draw_.doubt_percent)) {
-        conclusion.completion = Completion::kInfo;
+        conclusion.completion = Completion::info;
         names[client] = next_name++;
       } else if (!done_[client] && random_.chance(draw_.fail_percent)) {
-        conclusion.completion = Completion::kFail;
+        conclusion.completion = Completion::fail;
       } else {
         if (!done_[client]) take_effect(client, *open);
         conclusion.output = reported(client, *open);
@@ -154,16 +154,16 @@ class HistoryDraw {
  private:
   void take_effect(std::uint64_t client, const Operation& operation) {
     results_[client] = result_of(draw_.kind, operation, inside_, pool());
-    if (operation.function == Function::kRead) seen_.push_back(results_[client]);
+    if (operation.function == Function::read) seen_.push_back(results_[client]);
     done_[client] = true;
   }
 
   Value reported(std::uint64_t client, const Operation& operation) {
-    const bool reads = operation.function == Function::kRead;
+    const bool reads = operation.function == Function::read;
     if (!reads && !random_.chance(draw_.reported_percent)) return Value::nil();
     if (!random_.chance(draw_.wrong_percent)) return results_[client];
-    if (draw_.kind == Kind::kElementSet) return Value::integer(results_[client].as_integer() ^ 1);
-    if (draw_.kind == Kind::kCounter) {
+    if (draw_.kind == Kind::element_set) return Value::integer(results_[client].as_integer() ^ 1);
+    if (draw_.kind == Kind::counter) {
       return Value::integer(results_[client].as_integer() +
                             draw_.step * (static_cast<std::int64_t>(random_.below(5)) - 2));
     }
@@ -174,33 +174,33 @@ class HistoryDraw {
       bent.erase(bent.begin() + static_cast<std::ptrdiff_t>(random_.below(bent.size())));
     }
     if (random_.chance(20)) bent.push_back(element());
-    if (draw_.kind == Kind::kText) return joined(bent, pool());
-    if (draw_.kind == Kind::kWholeSet) std::sort(bent.begin(), bent.end());
+    if (draw_.kind == Kind::text) return joined(bent, pool());
+    if (draw_.kind == Kind::whole_set) std::sort(bent.begin(), bent.end());
     return pool().list(bent);
   }
 
   Invocation invocation(Value process) {
     Invocation invocation{.process = process};
     const bool updates = random_.chance(50);
-    if (draw_.kind == Kind::kCounter) {
-      invocation.function = updates ? Function::kAdd : Function::kRead;
+    if (draw_.kind == Kind::counter) {
+      invocation.function = updates ? Function::add : Function::read;
       if (updates) invocation.input = Value::integer(draw_.step);
       if (updates && random_.chance(draw_.other_percent)) invocation.input = Value::integer(7);
       return invocation;
     }
-    if (draw_.kind == Kind::kElementSet) {
-      const Function functions[] = {Function::kAdd, Function::kRemove, Function::kRead,
-                                    Function::kRead};
+    if (draw_.kind == Kind::element_set) {
+      const Function functions[] = {Function::add, Function::remove, Function::read,
+                                    Function::read};
       invocation.function = functions[random_.below(4)];
       // Avoid the elements 0 and 1, because an echoed argument would look like a result.
       invocation.input =
           Value::integer(5 + static_cast<std::int64_t>(random_.below(draw_.elements)));
       return invocation;
     }
-    invocation.function = Function::kRead;
+    invocation.function = Function::read;
     if (!updates) return invocation;
-    invocation.function = draw_.kind == Kind::kWholeSet ? Function::kAdd : Function::kAppend;
-    if (draw_.kind == Kind::kText && random_.chance(35)) invocation.function = Function::kWrite;
+    invocation.function = draw_.kind == Kind::whole_set ? Function::add : Function::append;
+    if (draw_.kind == Kind::text && random_.chance(35)) invocation.function = Function::write;
     if (!random_.chance(draw_.other_percent)) ++fresh_;
     invocation.input = element();
     return invocation;
@@ -208,7 +208,7 @@ class HistoryDraw {
 
   // Returns a new element. Some strings are prefixes of others.
   Value element() {
-    if (draw_.kind != Kind::kText) return Value::integer(fresh_);
+    if (draw_.kind != Kind::text) return Value::integer(fresh_);
     const std::string text(static_cast<std::size_t>(fresh_), 'a');
     return pool().string(text + (random_.chance(draw_.other_percent) ? "" : "b"));
   }
@@ -229,8 +229,8 @@ Draw draw_settings(Kind kind, Splitmix& random) {
   draw.processes = 1 + random.below(4);
   draw.wrong_percent = random.chance(75) ? 50 : 0;
   draw.doubt_percent = random.chance(40) ? 20 : 0;
-  draw.fail_percent = kind == Kind::kText && random.chance(30) ? 30 : 0;
-  const bool reveals_count = kind != Kind::kList && kind != Kind::kText;
+  draw.fail_percent = kind == Kind::text && random.chance(30) ? 30 : 0;
+  const bool reveals_count = kind != Kind::list && kind != Kind::text;
   draw.reported_percent = reveals_count && random.chance(30) ? 50 : 0;
   draw.other_percent = random.chance(10) ? 30 : 0;
   draw.elements = 1 + random.below(4);
@@ -244,7 +244,7 @@ std::string shown(const History& history) {
   return out.str();
 }
 
-bool is_update(const Operation& operation) { return operation.function != Function::kRead; }
+bool is_update(const Operation& operation) { return operation.function != Function::read; }
 
 // Checks that the witness is invalid on its own and that no read can be removed from it.
 void check_witness(const History& history, const Report& report, Kind kind, ValuePool& pool) {
@@ -279,12 +279,12 @@ Agreed compare_one(Kind kind, std::uint64_t seed) {
   std::vector<OperationId> ids(history.operations().size());
   for (OperationId id = 0; id < ids.size(); ++id) ids[id] = id;
   const auto decision = model.decide(history.operations(), ids, semantics);
-  if (decision) REQUIRE((decision->verdict == Verdict::kValid) == valid);
+  if (decision) REQUIRE((decision->verdict == Verdict::valid) == valid);
   CheckOptions options;
   options.model = model.name;
   options.keep_order = true;
   const Report report = check_linearizable(history, options);
-  REQUIRE((report.verdict == Verdict::kValid) == valid);
+  REQUIRE((report.verdict == Verdict::valid) == valid);
   REQUIRE(problem_with(history, options, report) == "");
   if (!valid && decision) check_witness(history, report, kind, pool);
   return {valid, decision.has_value()};
@@ -309,29 +309,29 @@ void compare(Kind kind, std::uint64_t decided_percent) {
 }  // namespace
 
 TEST_CASE("counters: decider, search, orders and witnesses agree with brute force") {
-  compare(Kind::kCounter, 90);
+  compare(Kind::counter, 90);
 }
 
 TEST_CASE("reads of the entire set: decider, search, orders and witnesses agree with brute force") {
-  compare(Kind::kWholeSet, 90);
+  compare(Kind::whole_set, 90);
 }
 
 TEST_CASE("sets read by element: decider, search, orders and witnesses agree with brute force") {
-  compare(Kind::kElementSet, 25);
+  compare(Kind::element_set, 25);
 }
 
 TEST_CASE("append lists: decider, search, orders and witnesses agree with brute force") {
-  compare(Kind::kList, 90);
+  compare(Kind::list, 90);
 }
 
 TEST_CASE("strings of a key: decider, search, orders and witnesses agree with brute force") {
-  compare(Kind::kText, 80);
+  compare(Kind::text, 80);
 }
 
 // In these seeds, removing an impossible read leaves another read that shows a string written
 // twice. Only a search can determine whether the read is removable.
 TEST_CASE("strings of a key: witness reads are minimal even when values are ambiguous") {
-  for (const std::uint64_t seed : {178119U, 546797U}) compare_one(Kind::kText, seed);
+  for (const std::uint64_t seed : {178119U, 546797U}) compare_one(Kind::text, seed);
 }
 
 }  // namespace ordeal::checkers::testing

@@ -34,12 +34,12 @@ std::string type_of(const Operation& operation, bool is_invocation) {
 // Returns the value of an event in Jepsen's notation.
 std::string value_of(const History& history, const FileLine& line) {
   const Operation& operation = history.operation(line.operation);
-  if (operation.function == Function::kCas) {
+  if (operation.function == Function::cas) {
     return '[' + history.value_text(operation.expected) + ' ' +
            history.value_text(operation.input) + ']';
   }
   const bool has_output = !line.is_invocation && operation.is_ok();
-  const bool echoes = operation.function == Function::kWrite;
+  const bool echoes = operation.function == Function::write;
   return history.value_text(has_output && !echoes ? operation.output : operation.input);
 }
 
@@ -101,7 +101,7 @@ EventFile porcupine_file(const History& history) {
   EventFile file{"porcupine", "", events_of(history), ""};
   for (FileLine& line : file.lines) {
     const Operation& operation = history.operation(line.operation);
-    const bool is_read = operation.function == Function::kRead;
+    const bool is_read = operation.function == Function::read;
     const Value value =
         is_read ? line.is_invocation ? Value::nil() : operation.output : operation.input;
     line.text = "{:process " + history.process_text(operation.process).substr(1) +
@@ -125,13 +125,13 @@ std::vector<EventFile> files_of(const History& history) {
   std::vector<EventFile> files = {jsonl_file(history), edn_file(history, "jepsen-edn", true),
                                   edn_file(history, "jepsen-edn", false),
                                   edn_file(history, "knossos-edn", false)};
-  if (has_only(history, {Function::kRead, Function::kWrite, Function::kCas})) {
+  if (has_only(history, {Function::read, Function::write, Function::cas})) {
     files.push_back(log_file(history));
   }
   // Porcupine's format supports only string values.
   const bool reads_lists = std::ranges::any_of(
       history.operations(), [](const Operation& operation) { return operation.output.is_list(); });
-  if (has_only(history, {Function::kRead, Function::kWrite}) && !reads_lists) {
+  if (has_only(history, {Function::read, Function::write}) && !reads_lists) {
     files.push_back(porcupine_file(history));
   }
   return files;

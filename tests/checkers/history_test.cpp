@@ -139,14 +139,14 @@ TEST_CASE("every kind of value and text round-trips through a file") {
                                   .served_by = "n3, leader of term 5"}));
   REQUIRE_FALSE(builder.invoke({.time_ns = 6,
                                 .process = Value::integer(2),
-                                .function = Function::kWrite,
+                                .function = Function::write,
                                 .input = Value::nil(),
                                 .served_by = "asked n1"}));
   REQUIRE_FALSE(builder.invoke(
-      {.time_ns = 6, .process = Value::integer(3), .function = Function::kCas, .input = list}));
+      {.time_ns = 6, .process = Value::integer(3), .function = Function::cas, .input = list}));
   REQUIRE_FALSE(builder.complete({.time_ns = 7,
                                   .process = Value::integer(3),
-                                  .completion = Completion::kFail,
+                                  .completion = Completion::fail,
                                   .error = "precondition \\ failed"}));
   const History history = builder.finish();
   check_equal(history, read_back(written(history)));

@@ -31,10 +31,10 @@ void parse_line(const std::string& line, HistoryBuilder& builder, std::vector<Ev
   std::string word;
   words >> word;
   const bool takes =
-      invocation.function == Function::kDequeue || invocation.function == Function::kPop;
-  if (invocation.function == Function::kRead || takes) {
+      invocation.function == Function::dequeue || invocation.function == Function::pop;
+  if (invocation.function == Function::read || takes) {
     conclusion.output = value_of(word);
-  } else if (invocation.function == Function::kCas) {
+  } else if (invocation.function == Function::cas) {
     invocation.expected = value_of(word);
     words >> word;
     invocation.input = value_of(word);
@@ -46,8 +46,8 @@ void parse_line(const std::string& line, HistoryBuilder& builder, std::vector<Ev
   events.push_back({invocation.time_ns, true, invocation, {}});
   if (to == "-") return;
   conclusion.time_ns = std::stoll(to) * kSecond;
-  if (outcome == "fail") conclusion.completion = Completion::kFail;
-  if (outcome == "info") conclusion.completion = Completion::kInfo;
+  if (outcome == "fail") conclusion.completion = Completion::fail;
+  if (outcome == "info") conclusion.completion = Completion::info;
   if (!outcome.empty() && outcome != "ok") conclusion.output = Value::nil();
   events.push_back({conclusion.time_ns, false, {}, conclusion});
 }

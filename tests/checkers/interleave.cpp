@@ -32,7 +32,7 @@ History interleave(Splitmix& rng, std::size_t clients, std::size_t operations,
       conclusion.time_ns = ++now;
       conclusion.process = Value::integer(client.process);
       builder.complete(conclusion);
-      if (conclusion.completion == Completion::kInfo) client.process = next_process++;
+      if (conclusion.completion == Completion::info) client.process = next_process++;
       client.open.reset();
       --open;
     } else if (invoked < operations) {
@@ -84,13 +84,13 @@ const AnomalyReport* anomaly_of(const Report& report, const std::string& code) {
 std::string problem_with_workload(const History& history, const CheckOptions& options,
                                   const Report& report) {
   using Outcome = Verification::Outcome;
-  if (report.verdict == Verdict::kUnknown) return {};
+  if (report.verdict == Verdict::unknown) return {};
   const Certification made = certify(history, options, report);
-  if (made.verification.outcome != Outcome::kVerified) return made.verification.why;
+  if (made.verification.outcome != Outcome::verified) return made.verification.why;
   VerdictClaim claim{report.checker, report.model,  options.semantics,
                      report.verdict, options.total, options.quota};
   const auto is_accepted = [&](const Certificate& certificate) {
-    return verify_workload(history, claim, certificate).outcome == Outcome::kVerified;
+    return verify_workload(history, claim, certificate).outcome == Outcome::verified;
   };
   // After removing one operation, the verifier may accept the sub-history only if it is still
   // invalid on its own.
@@ -100,13 +100,13 @@ std::string problem_with_workload(const History& history, const CheckOptions& op
     CheckOptions same = options;
     same.model = report.model;
     const Report alone = find_checker(report.checker)->check(history.select(less.part), same);
-    if (is_accepted(less) && alone.verdict != Verdict::kInvalid) return "too small a part will do";
+    if (is_accepted(less) && alone.verdict != Verdict::invalid) return "too small a part will do";
   }
   Certificate more = made.certificate;
   more.part.push_back(static_cast<OperationId>(history.operations().size()));
-  if (report.verdict == Verdict::kInvalid && is_accepted(more))
+  if (report.verdict == Verdict::invalid && is_accepted(more))
     return "an invalid subhistory was accepted";
-  claim.verdict = report.verdict == Verdict::kValid ? Verdict::kInvalid : Verdict::kValid;
+  claim.verdict = report.verdict == Verdict::valid ? Verdict::invalid : Verdict::valid;
   for (OperationId id = 0; id < history.operations().size(); ++id) more.part.push_back(id);
   std::erase(more.part, static_cast<OperationId>(history.operations().size()));
   return is_accepted(more) || is_accepted(made.certificate) ? "the other verdict will do" : "";
@@ -122,7 +122,7 @@ bool is_shown_alone(const History& history, const std::string& checker, const Re
                     CheckOptions options) {
   options.model = report.model;
   const Report alone = find_checker(checker)->check(history.select(report.witness), options);
-  return alone.verdict == Verdict::kInvalid &&
+  return alone.verdict == Verdict::invalid &&
          (alone.code == report.code || anomaly_of(alone, report.code) != nullptr);
 }
 

@@ -47,12 +47,12 @@ void certify_all_levels(const History& history, Counts& counts, bool shrink = tr
   for (const LevelSpec& row : levels()) {
     CAPTURE(row.name);
     const Report report = check_shared_level(history, options, as_registers, row.level, analysis);
-    if (report.verdict == Verdict::kUnknown) continue;
+    if (report.verdict == Verdict::unknown) continue;
     const Certification made = certify(history_checker, report);
     CAPTURE(report.code);
     CAPTURE(made.verification.why);
-    REQUIRE(made.verification.outcome == Outcome::kVerified);
-    if (report.verdict == Verdict::kValid) continue;
+    REQUIRE(made.verification.outcome == Outcome::verified);
+    if (report.verdict == Verdict::valid) continue;
     ++counts.invalid;
     if (made.certificate.cases.empty()) continue;
     ++counts.by_cases;
@@ -120,18 +120,18 @@ bool is_found_in_large(std::uint64_t seed, const std::vector<Level>& levels) {
   Splitmix rng(seed);
   const History small = any_reads_of_any_writes(any_choice_shape(rng), seed);
   const CheckOptions options = with_budget(2'000'000);
-  const Report of_small = check_level(small, options, Level::kSerializable);
-  if (of_small.verdict != Verdict::kInvalid || of_small.witness.size() < 6) return false;
+  const Report of_small = check_level(small, options, Level::serializable);
+  if (of_small.verdict != Verdict::invalid || of_small.witness.size() < 6) return false;
   const History large = planted(lines_of(small, of_small.witness), seed);
   for (const Level level : levels) {
     CAPTURE(spec_of(level).name);
     const Report report = check_level(large, options, level);
-    REQUIRE(report.verdict == Verdict::kInvalid);
+    REQUIRE(report.verdict == Verdict::invalid);
     CHECK(report.witness_is_minimal);
     CHECK(report.witness.size() <= of_small.witness.size());
     const Certification made = certify(large, options, report);
     CHECK(made.verification.why == "");
-    CHECK(made.verification.outcome == Outcome::kVerified);
+    CHECK(made.verification.outcome == Outcome::verified);
   }
   return true;
 }
@@ -171,7 +171,7 @@ TEST_CASE("a cycle of forced orders needs all its transactions and a case per pa
       auto fewer = lines;
       fewer.erase(fewer.begin() + static_cast<std::ptrdiff_t>(reader));
       const History less = transactions_of(as_history(fewer));
-      CHECK(check_level(less, {}, Level::kStrictSerializable).verdict == Verdict::kValid);
+      CHECK(check_level(less, {}, Level::strict_serializable).verdict == Verdict::valid);
     }
   }
 }
@@ -186,11 +186,11 @@ TEST_CASE("a witness stays small however many other transactions its members rea
   }
   const History large = planted(lines, 1);
   const CheckOptions options = with_budget(2'000'000);
-  const Report report = check_level(large, options, Level::kCausal);
+  const Report report = check_level(large, options, Level::causal);
   CHECK(report.code == "TXN019");
   CHECK(report.witness_is_minimal);
   CHECK(report.witness.size() == 3);
-  CHECK(certify(large, options, report).verification.outcome == Outcome::kVerified);
+  CHECK(certify(large, options, report).verification.outcome == Outcome::verified);
 }
 
 TEST_CASE("long forks in a large history violate snapshot isolation but satisfy PSI") {
@@ -201,13 +201,13 @@ TEST_CASE("long forks in a large history violate snapshot isolation but satisfy 
     CAPTURE(seed);
     const History large = planted(forks, seed);
     const CheckOptions options = with_budget(200'000'000);
-    CHECK(check_level(large, options, Level::kSnapshotIsolation).verdict == Verdict::kInvalid);
-    for (const Level level : {Level::kParallelSnapshotIsolation, Level::kConsistentView}) {
+    CHECK(check_level(large, options, Level::snapshot_isolation).verdict == Verdict::invalid);
+    for (const Level level : {Level::parallel_snapshot_isolation, Level::consistent_view}) {
       const Report report = check_level(large, options, level);
-      CHECK(report.verdict == Verdict::kValid);
+      CHECK(report.verdict == Verdict::valid);
       const Certification made = certify(large, options, report);
       CHECK(made.verification.why == "");
-      CHECK(made.verification.outcome == Outcome::kVerified);
+      CHECK(made.verification.outcome == Outcome::verified);
     }
   }
 }
@@ -216,13 +216,13 @@ TEST_CASE("anomalies with large witnesses are found in a large history, and no o
   int planted_ones = 0;
   for (std::uint64_t seed = 0; seed < histories_wanted(60) && planted_ones < 8; ++seed) {
     planted_ones += is_found_in_large(
-        seed, {Level::kSerializable, Level::kStrictSerializable, Level::kStrongSnapshotIsolation});
+        seed, {Level::serializable, Level::strict_serializable, Level::strong_snapshot_isolation});
   }
   CHECK(planted_ones > 0);
   // This seed forces no ordering, so all orders of its 34 transactions had to be searched.
   constexpr std::uint64_t kNothingForced = 390;
   CHECK(is_found_in_large(kNothingForced,
-                          {Level::kStrictSerializable, Level::kStrongSnapshotIsolation}));
+                          {Level::strict_serializable, Level::strong_snapshot_isolation}));
 }
 
 }  // namespace ordeal::checkers::testing

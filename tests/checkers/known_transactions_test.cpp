@@ -94,8 +94,8 @@ Report evaluated(const History& history, const ElleCase& row) {
   Report worst;
   for (const std::string& level : levels_of(row)) {
     Report report = find_checker(level)->check(history, options);
-    if (report.verdict != Verdict::kValid || worst.checker.empty()) worst = std::move(report);
-    if (worst.verdict == Verdict::kInvalid) break;
+    if (report.verdict != Verdict::valid || worst.checker.empty()) worst = std::move(report);
+    if (worst.verdict == Verdict::invalid) break;
   }
   return worst;
 }
@@ -119,7 +119,7 @@ TEST_CASE("Elle's cases: the same anomalies are found, apart from listed differe
     CAPTURE(row.file);
     const Report report = evaluated(known_history(shared_data("elle") / row.file), row);
     if (kDisagreements.contains(row.file)) {
-      CHECK(report.verdict == Verdict::kInvalid);
+      CHECK(report.verdict == Verdict::invalid);
       continue;
     }
     CHECK(report.refusal == "");
@@ -127,11 +127,11 @@ TEST_CASE("Elle's cases: the same anomalies are found, apart from listed differe
       CAPTURE(anomaly);
       CHECK(has_anomaly_with_prefix(report, anomaly));
     }
-    if (row.valid == ":unknown") CHECK(report.verdict == Verdict::kUnknown);
-    if (row.valid == "false") CHECK(report.verdict == Verdict::kInvalid);
+    if (row.valid == ":unknown") CHECK(report.verdict == Verdict::unknown);
+    if (row.valid == "false") CHECK(report.verdict == Verdict::invalid);
     const auto requested = row.options.find(":anomalies");
     if (row.valid == "true" && requested == std::string::npos) {
-      CHECK(report.verdict == Verdict::kValid);
+      CHECK(report.verdict == Verdict::valid);
     } else if (row.valid == "true") {
       CHECK(!has_anomaly_with_prefix(report, names_in(row.options.substr(requested + 10)).front()));
     }
@@ -150,7 +150,7 @@ TEST_CASE("AWDIT's cases: the strongest of read committed, read atomic and causa
     const History history = known_history(entry.path());
     std::string strongest = "none";
     for (const auto& [level, theirs] : levels) {
-      if (find_checker(level)->check(history, {}).verdict == Verdict::kValid) strongest = theirs;
+      if (find_checker(level)->check(history, {}).verdict == Verdict::valid) strongest = theirs;
     }
     CHECK(strongest == name.substr(0, name.find("__")));
   }

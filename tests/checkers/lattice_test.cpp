@@ -43,12 +43,12 @@ std::uint64_t obeys_the_lattice(const std::map<std::string_view, Report>& report
   std::uint64_t pairs = 0;
   for (const auto& [stronger, above] : reports) {
     for (const auto& [weaker, below] : reports) {
-      if (above.verdict != Verdict::kValid) continue;
+      if (above.verdict != Verdict::valid) continue;
       if (!model_implies(stronger, weaker, above.model == "rw-register")) continue;
       ++pairs;
       const std::string pair = std::string(stronger) + " and " + std::string(weaker);
       CAPTURE(pair);
-      CHECK(below.verdict != Verdict::kInvalid);
+      CHECK(below.verdict != Verdict::invalid);
     }
   }
   return pairs;
@@ -72,8 +72,8 @@ void check_bounds(const History& history, const std::map<std::string_view, Repor
   std::vector<std::string_view> valid;
   std::vector<std::string_view> invalid;
   for (const auto& [name, report] : reports) {
-    if (report.verdict == Verdict::kUnknown && !report.exhausted) return;  // cannot be decided
-    (report.verdict == Verdict::kValid ? valid : invalid).push_back(name);
+    if (report.verdict == Verdict::unknown && !report.exhausted) return;  // cannot be decided
+    (report.verdict == Verdict::valid ? valid : invalid).push_back(name);
   }
   const bool sessions = reports.begin()->second.model == "rw-register";
   const Names strongest = sorted(strongest_models(valid, sessions));
@@ -104,7 +104,7 @@ History as_transactions(const History& history) {
   std::sort(events.begin(), events.end());
   const auto transaction = [&](const Operation& operation, Value result) {
     ValuePool& pool = builder.values();
-    const bool reads = operation.function == Function::kRead;
+    const bool reads = operation.function == Function::read;
     const Value parts[] = {pool.string(reads ? "r" : "w"),
                            pool.string(history.key_text(operation.key)),
                            reads ? result : operation.input};
@@ -117,7 +117,7 @@ History as_transactions(const History& history) {
     if (event == operation.invoke_event) {
       builder.invoke({.time_ns = operation.invoked_ns,
                       .process = process,
-                      .function = Function::kTxn,
+                      .function = Function::txn,
                       .input = transaction(operation, Value::nil())});
       continue;
     }
@@ -209,7 +209,7 @@ TEST_CASE("single objects: a history valid under a model is valid under weaker m
     // For single-operation transactions, strict serializability is equivalent to linearizability.
     const Verdict strict =
         find_checker("strict-serializable")->check(as_transactions(history), {}).verdict;
-    CHECK((strict == Verdict::kValid) == (reports.at("linearizable").verdict == Verdict::kValid));
+    CHECK((strict == Verdict::valid) == (reports.at("linearizable").verdict == Verdict::valid));
   }
 }
 
@@ -218,7 +218,7 @@ TEST_CASE("a long history is rechecked only on request") {
       "1 0 2: r x nil, w y 1\n"
       "2 1 3: r y nil, w x 1\n");
   const Report report = find_checker("causal")->check(history, {});
-  CHECK(report.verdict == Verdict::kValid);
+  CHECK(report.verdict == Verdict::valid);
   Report near = report;
   HistoryChecker history_checker(history, {});
   find_model_bounds(history_checker, {.operations_max = 1}, near);

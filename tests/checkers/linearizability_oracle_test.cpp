@@ -32,9 +32,9 @@ std::uint64_t round_count() {
 Semantics draw_semantics(Splitmix& random) {
   Semantics semantics;
   if (random.chance(30)) semantics.initial = Value::integer(0);
-  if (random.chance(20)) semantics.fail = FailMeaning::kInDoubt;
-  if (random.chance(30)) semantics.failed_cas = FailedCas::kValueDiffered;
-  if (random.chance(20)) semantics.nil_read = NilRead::kMatchesAnything;
+  if (random.chance(20)) semantics.fail = FailMeaning::in_doubt;
+  if (random.chance(30)) semantics.failed_cas = FailedCas::value_differed;
+  if (random.chance(20)) semantics.nil_read = NilRead::matches_anything;
   return semantics;
 }
 
@@ -76,9 +76,9 @@ History draw_history(Splitmix& random) {
       Invocation invocation{.time_ns = time_ns, .process = process};
       const std::uint64_t kind = random.below(100);
       if (kind >= 50) {
-        invocation.function = kind < 50 + cas_percent ? Function::kCas : Function::kWrite;
+        invocation.function = kind < 50 + cas_percent ? Function::cas : Function::write;
         invocation.input = unique ? Value::integer(++fresh) : draw();
-        if (invocation.function == Function::kCas) invocation.expected = draw();
+        if (invocation.function == Function::cas) invocation.expected = draw();
         recent.push_back(invocation.input);
       }
       REQUIRE_FALSE(builder.invoke(invocation));
@@ -86,11 +86,11 @@ History draw_history(Splitmix& random) {
     }
     CompletionEvent conclusion{.time_ns = time_ns, .process = process};
     const std::uint64_t fate = random.below(100);
-    if (fate < 12) conclusion.completion = Completion::kInfo;
-    if (fate >= 12 && fate < 22) conclusion.completion = Completion::kFail;
-    if (fate >= 22 && open->function == Function::kRead) conclusion.output = draw();
+    if (fate < 12) conclusion.completion = Completion::info;
+    if (fate >= 12 && fate < 22) conclusion.completion = Completion::fail;
+    if (fate >= 22 && open->function == Function::read) conclusion.output = draw();
     REQUIRE_FALSE(builder.complete(conclusion));
-    if (conclusion.completion == Completion::kInfo) names[client] = next_name++;
+    if (conclusion.completion == Completion::info) names[client] = next_name++;
   }
   return builder.finish();
 }
@@ -108,20 +108,20 @@ std::vector<OperationId> without(const std::vector<OperationId>& ids, OperationI
 }
 
 bool may_happen(const Operation& operation, const Semantics& semantics) {
-  return !operation.is_fail() || semantics.fail == FailMeaning::kInDoubt;
+  return !operation.is_fail() || semantics.fail == FailMeaning::in_doubt;
 }
 
 // Returns true for a CAS whose failure shows that the register held a value other than the expected
 // one.
 bool is_evidence(const Operation& operation, const Semantics& semantics) {
-  return operation.function == Function::kCas && !may_happen(operation, semantics) &&
-         semantics.failed_cas == FailedCas::kValueDiffered;
+  return operation.function == Function::cas && !may_happen(operation, semantics) &&
+         semantics.failed_cas == FailedCas::value_differed;
 }
 
 bool is_observed_writer(const History& history, const std::vector<OperationId>& ids,
                         OperationId writer, const Semantics& semantics) {
   const Operation& written = history.operation(writer);
-  if (written.function == Function::kRead) return false;
+  if (written.function == Function::read) return false;
   for (const OperationId id : ids) {
     const Operation& other = history.operation(id);
     if (id == writer) continue;
@@ -131,10 +131,10 @@ bool is_observed_writer(const History& history, const std::vector<OperationId>& 
       if (seen) return true;
       continue;
     }
-    if (other.function == Function::kRead && other.is_ok() && other.output == written.input) {
+    if (other.function == Function::read && other.is_ok() && other.output == written.input) {
       return true;
     }
-    if (other.function == Function::kCas && other.expected == written.input) return true;
+    if (other.function == Function::cas && other.expected == written.input) return true;
   }
   return false;
 }
@@ -145,21 +145,21 @@ bool is_observed_writer(const History& history, const std::vector<OperationId>& 
 bool has_sources(const History& history, const std::vector<OperationId>& ids, OperationId observer,
                  const Semantics& semantics) {
   const Operation& seer = history.operation(observer);
-  const bool is_read = seer.function == Function::kRead;
-  if (seer.function == Function::kWrite || !may_happen(seer, semantics)) return true;
+  const bool is_read = seer.function == Function::read;
+  if (seer.function == Function::write || !may_happen(seer, semantics)) return true;
   if (is_read && !seer.is_ok()) return true;
   const Value seen = is_read ? seer.output : seer.expected;
   const EventNumber seen_by = seer.is_ok() ? seer.complete_event : kNever;
   for (OperationId id = 0; id < history.operations().size(); ++id) {
     const Operation& writer = history.operation(id);
-    const bool writes = writer.function == Function::kWrite ||
-                        (writer.function == Function::kCas && writer.expected != writer.input);
+    const bool writes = writer.function == Function::write ||
+                        (writer.function == Function::cas && writer.expected != writer.input);
     if (!writes || writer.input != seen || !may_happen(writer, semantics)) continue;
     if (writer.invoke_event >= seen_by) continue;
     bool covered = std::find(ids.begin(), ids.end(), id) != ids.end();
     for (const OperationId other : ids) {
       const Operation& later = history.operation(other);
-      covered |= later.is_ok() && later.function != Function::kRead &&
+      covered |= later.is_ok() && later.function != Function::read &&
                  later.complete_event < seer.invoke_event && writer.is_ok() &&
                  writer.complete_event < later.invoke_event;
     }
@@ -184,7 +184,7 @@ void check_witness(const History& history, const Report& report, const CheckOpti
   const History alone = history.select(report.witness);
   CHECK(is_invalid(alone, options.semantics));
   const Report again = check_linearizable(alone, options);
-  CHECK(again.verdict == Verdict::kInvalid);
+  CHECK(again.verdict == Verdict::invalid);
   CHECK(again.code == report.code);
   REQUIRE(report.witness_is_minimal);
   CHECK(again.witness.size() == report.witness.size());
@@ -220,7 +220,7 @@ TEST_CASE("verdicts, orders and witnesses agree with brute force on random small
     for (OperationId id = 0; id < ids.size(); ++id) ids[id] = id;
     const SearchOutcome outcome =
         model.search(history.operations(), ids, options.semantics, SearchLimits{});
-    REQUIRE(outcome.verdict == (expect_invalid ? Verdict::kInvalid : Verdict::kValid));
+    REQUIRE(outcome.verdict == (expect_invalid ? Verdict::invalid : Verdict::valid));
     if (refute_register(model.task(history.operations(), ids, options.semantics))) {
       ++refuted;
       REQUIRE(expect_invalid);

@@ -31,18 +31,18 @@ Report check(const std::string& text, CheckOptions options = {}) {
 
 TEST_CASE(
     "a read of the latest write is valid, and so is a read of either of two overlapping ones") {
-  CHECK(check("1 write 3  0 1\n 2 read 3  2 3").verdict == Verdict::kValid);
-  CHECK(check("1 write 3  0 9\n 2 read 3  1 2\n 2 read 3  3 4").verdict == Verdict::kValid);
-  CHECK(check("1 write 3  0 9\n 2 read nil  1 2\n 2 read 3  3 4").verdict == Verdict::kValid);
-  CHECK(check("1 write 3  0 5\n 2 write 4  1 6\n 3 read 4  7 8\n").verdict == Verdict::kValid);
-  CHECK(check("1 write 3  0 5\n 2 write 4  1 6\n 3 read 3  7 8\n").verdict == Verdict::kValid);
+  CHECK(check("1 write 3  0 1\n 2 read 3  2 3").verdict == Verdict::valid);
+  CHECK(check("1 write 3  0 9\n 2 read 3  1 2\n 2 read 3  3 4").verdict == Verdict::valid);
+  CHECK(check("1 write 3  0 9\n 2 read nil  1 2\n 2 read 3  3 4").verdict == Verdict::valid);
+  CHECK(check("1 write 3  0 5\n 2 write 4  1 6\n 3 read 4  7 8\n").verdict == Verdict::valid);
+  CHECK(check("1 write 3  0 5\n 2 write 4  1 6\n 3 read 3  7 8\n").verdict == Verdict::valid);
 }
 
 TEST_CASE("an indeterminate write may take effect late, or never") {
-  CHECK(check("1 write 3  0 1 info\n 2 read nil  2 3\n 2 read 3  4 5").verdict == Verdict::kValid);
-  CHECK(check("1 write 3  0 -\n 2 read nil  2 3\n 2 read nil  4 5").verdict == Verdict::kValid);
+  CHECK(check("1 write 3  0 1 info\n 2 read nil  2 3\n 2 read 3  4 5").verdict == Verdict::valid);
+  CHECK(check("1 write 3  0 -\n 2 read nil  2 3\n 2 read nil  4 5").verdict == Verdict::valid);
   CHECK(check("1 write 3  0 1 info\n 2 read 3  2 3\n 2 read nil  4 5").verdict ==
-        Verdict::kInvalid);
+        Verdict::invalid);
 }
 
 TEST_CASE("LIN001: a stale read") {
@@ -52,7 +52,7 @@ TEST_CASE("LIN001: a stale read") {
       "2 write 7  15 16\n"
       "1 read 3  18 20\n"
       "6 read 7  17 21\n");
-  CHECK(report.verdict == Verdict::kInvalid);
+  CHECK(report.verdict == Verdict::invalid);
   CHECK(report.code == kStaleRead);
   CHECK(report.key == "x");
   CHECK(report.witness == std::vector<OperationId>{2, 4, 6});
@@ -124,7 +124,7 @@ TEST_CASE("LIN003: two values, each seen after the other") {
   const Report report = check(
       "1 write 3  0 30\n 2 write 7  1 31\n"
       "3 read 3  2 5\n 4 read 7  4 8\n 5 read 3  10 16\n 6 read 7  15 20\n");
-  CHECK(report.verdict == Verdict::kInvalid);
+  CHECK(report.verdict == Verdict::invalid);
   CHECK(report.code == kValueReappeared);
   CHECK(report.witness.size() == 6);
   CHECK(
@@ -161,7 +161,7 @@ TEST_CASE("LIN000: other violations are explained by the dead end of the search"
       "1 write 1  0 50\n 2 write 1  1 51\n 3 write 2  2 52\n"
       "5 write 2  3 53\n 4 read 1  4 5\n 4 read 2  6 7\n 4 read 1  8 9\n 4 read 2  10 11\n"
       "4 read 1  12 13\n");
-  CHECK(report.verdict == Verdict::kInvalid);
+  CHECK(report.verdict == Verdict::invalid);
   CHECK(report.code == kNotLinearizable);
   CHECK(report.witness_is_minimal);
   REQUIRE(report.reasons.size() >= 3);
@@ -179,11 +179,11 @@ TEST_CASE("unknown names the key, the budget and the setting") {
     text += "20 read " + std::to_string(i % 2) + ' ' + std::to_string(200 + 2 * i) + ' ' +
             std::to_string(201 + 2 * i) + '\n';
   }
-  CHECK(check(text).verdict == Verdict::kInvalid);
+  CHECK(check(text).verdict == Verdict::invalid);
   CheckOptions options;
   options.steps_max = 50;
   Report report = check(text, options);
-  CHECK(report.verdict == Verdict::kUnknown);
+  CHECK(report.verdict == Verdict::unknown);
   CHECK(report.refusal.empty());
   REQUIRE(report.exhausted);
   CHECK(report.exhausted->key == "x");
@@ -195,7 +195,7 @@ TEST_CASE("unknown names the key, the budget and the setting") {
   options = {};
   options.memory_max = 300;
   report = check(text, options);
-  CHECK(report.verdict == Verdict::kUnknown);
+  CHECK(report.verdict == Verdict::unknown);
   REQUIRE(report.exhausted);
   CHECK(report.exhausted->setting == "memory");
 }
@@ -203,45 +203,45 @@ TEST_CASE("unknown names the key, the budget and the setting") {
 TEST_CASE("one invalid key makes the history invalid, regardless of the others") {
   const Report report =
       check("1 write:a 1  0 1\n 1 write:b 1  2 3\n 1 read:b 9  4 5\n 1 read:a 1  6 7\n");
-  CHECK(report.verdict == Verdict::kInvalid);
+  CHECK(report.verdict == Verdict::invalid);
   CHECK(report.key == "b");
   REQUIRE(report.keys.size() == 2);
-  CHECK(report.keys[0].verdict == Verdict::kValid);
-  CHECK(report.keys[1].verdict == Verdict::kInvalid);
+  CHECK(report.keys[0].verdict == Verdict::valid);
+  CHECK(report.keys[1].verdict == Verdict::invalid);
 }
 
 TEST_CASE("switches define failures, nil and initial values, and are recorded") {
   const std::string failed = "1 write 3  0 1\n 2 cas 3 4  2 3 fail\n 2 read 3  4 5";
   CheckOptions options;
-  CHECK(check(failed).verdict == Verdict::kValid);
-  options.semantics.failed_cas = FailedCas::kValueDiffered;
+  CHECK(check(failed).verdict == Verdict::valid);
+  options.semantics.failed_cas = FailedCas::value_differed;
   const Report report = check(failed, options);
-  CHECK(report.verdict == Verdict::kInvalid);
+  CHECK(report.verdict == Verdict::invalid);
   CHECK(report.witness == std::vector<OperationId>{0, 1});
   CHECK(report.switches[2] == std::pair<std::string, std::string>("failed-cas", "value-differed"));
 
   options = {};
   const std::string nil_read = "1 write 3  0 1\n 2 read nil  2 3";
-  CHECK(check(nil_read).verdict == Verdict::kInvalid);
-  options.semantics.nil_read = NilRead::kMatchesAnything;
-  CHECK(check(nil_read, options).verdict == Verdict::kValid);
+  CHECK(check(nil_read).verdict == Verdict::invalid);
+  options.semantics.nil_read = NilRead::matches_anything;
+  CHECK(check(nil_read, options).verdict == Verdict::valid);
 
   options = {};
-  CHECK(check("2 read 0  2 3").verdict == Verdict::kInvalid);
+  CHECK(check("2 read 0  2 3").verdict == Verdict::invalid);
   options.semantics.initial = Value::integer(0);
-  CHECK(check("2 read 0  2 3", options).verdict == Verdict::kValid);
+  CHECK(check("2 read 0  2 3", options).verdict == Verdict::valid);
 
   options = {};
   const std::string denied = "1 write 3  0 1 fail\n 2 read 3  2 3";
-  CHECK(check(denied).verdict == Verdict::kInvalid);
-  options.semantics.fail = FailMeaning::kInDoubt;
-  CHECK(check(denied, options).verdict == Verdict::kValid);
+  CHECK(check(denied).verdict == Verdict::invalid);
+  options.semantics.fail = FailMeaning::in_doubt;
+  CHECK(check(denied, options).verdict == Verdict::valid);
 }
 
 TEST_CASE("evidence is counted, and too little of it is a warning, never an invalidity") {
   const Report report =
       check("1 write 3  0 1\n 2 cas 8 4  2 3 fail\n 2 read 3  4 5\n 2 cas 9 4  6 7 fail");
-  CHECK(report.verdict == Verdict::kValid);
+  CHECK(report.verdict == Verdict::valid);
   REQUIRE(report.evidence.size() == 9);
   CHECK(report.evidence[0] == std::pair<std::string, std::uint64_t>("read ok", 1));
   REQUIRE(report.warnings.size() == 1);
@@ -251,7 +251,7 @@ TEST_CASE("evidence is counted, and too little of it is a warning, never an inva
 
 TEST_CASE("unsupported input is rejected by name") {
   Report report = check("1 rotate 3  0 1");
-  CHECK(report.verdict == Verdict::kUnknown);
+  CHECK(report.verdict == Verdict::unknown);
   const std::string models =
       "; models: register cas-register queue stack priority-queue mutex set counter append-list kv "
       "multi-register";
@@ -274,7 +274,7 @@ TEST_CASE("an operation that no model state explains is rejected without a verdi
     options.model = model;
     const Report report = find_checker("linearizable")
                               ->check(one_by_one("1 read x nil nil ok\n" + operation), options);
-    return report.verdict == Verdict::kUnknown ? report.refusal : "checked";
+    return report.verdict == Verdict::unknown ? report.refusal : "checked";
   };
   const std::string where = " (operation 1, event 2)";
   CHECK(refusal("set", "1 read x nil \"a\" ok") == "the model set reads lists, not \"a\"" + where);
@@ -305,13 +305,13 @@ TEST_CASE("a set client's echo of its request is not treated as a result") {
       }
     }
     text += event("invoke", "read :value nil") + event("ok", "read :value []");
-    CHECK(check_linearizable(history_read(text), {}).verdict == Verdict::kValid);
+    CHECK(check_linearizable(history_read(text), {}).verdict == Verdict::valid);
   }
 }
 
 TEST_CASE("an empty history is valid") {
   const Report report = check("");
-  CHECK(report.verdict == Verdict::kValid);
+  CHECK(report.verdict == Verdict::valid);
   CHECK(report.keys.empty());
 }
 
@@ -322,7 +322,7 @@ struct Counter {
   using State = std::int64_t;
   State initial() const { return 0; }
   bool step(State& count, const Operation& operation) const {
-    if (operation.function == Function::kIncrement) return count += 1, true;
+    if (operation.function == Function::increment) return count += 1, true;
     return !operation.is_ok() || operation.output == Value::integer(count);
   }
 };
@@ -336,28 +336,28 @@ TEST_CASE("the process of an indeterminate operation matters if the model uses i
   const auto invoke = [&](std::int64_t process, Function function) {
     builder.invoke({.process = Value::integer(process), .function = function});
   };
-  invoke(0, Function::kAcquire);
+  invoke(0, Function::acquire);
   builder.complete({.process = Value::integer(0)});
-  invoke(1, Function::kAcquire);
-  invoke(2, Function::kRelease);
-  invoke(0, Function::kRelease);
+  invoke(1, Function::acquire);
+  invoke(2, Function::release);
+  invoke(0, Function::release);
   builder.complete({.process = Value::integer(1)});
   CheckOptions options;
   options.model = "mutex";
-  CHECK(check_linearizable(builder.finish(), options).verdict == Verdict::kValid);
+  CHECK(check_linearizable(builder.finish(), options).verdict == Verdict::valid);
 }
 
 TEST_CASE("a user-defined model takes ten lines") {
-  static constexpr std::array functions = {Function::kIncrement, Function::kRead};
+  static constexpr std::array functions = {Function::increment, Function::read};
   constexpr ModelSpec counter = make_model_spec<Counter>("counter", "counts", functions);
   const auto evaluate = [&](const std::string& text) {
     return check_linearizable(history_of(text), {}, counter);
   };
   CHECK(evaluate("1 increment nil  0 3\n 2 increment nil  1 4\n 3 read 1  2 5\n").verdict ==
-        Verdict::kValid);
+        Verdict::valid);
   const Report report = evaluate("1 increment nil  0 3\n 2 read 1  4 5\n 3 read 0  6 7\n");
   // The witness is not reduced, because the model does not declare which operations are read-only.
-  CHECK(report.verdict == Verdict::kInvalid);
+  CHECK(report.verdict == Verdict::invalid);
   CHECK(report.code == kNotLinearizable);
   CHECK(report.witness == std::vector<OperationId>{0, 1, 2});
 }

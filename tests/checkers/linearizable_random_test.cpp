@@ -42,12 +42,12 @@ Report check(const History& history) {
 bool is_observed_writer(const History& history, std::span<const OperationId> ids,
                         OperationId writer) {
   const Operation& written = history.operation(writer);
-  if (written.function == Function::kRead) return false;
+  if (written.function == Function::read) return false;
   return std::any_of(ids.begin(), ids.end(), [&](OperationId id) {
     const Operation& other = history.operation(id);
     if (id == writer) return false;
-    if (other.function == Function::kCas) return other.expected == written.input;
-    return other.function == Function::kRead && other.is_ok() && other.output == written.input;
+    if (other.function == Function::cas) return other.expected == written.input;
+    return other.function == Function::read && other.is_ok() && other.output == written.input;
   });
 }
 
@@ -59,7 +59,7 @@ TEST_CASE("a correct register gives no false positives, and its orders pass the 
     Splitmix random(seed);
     const History history = generate_history(draw_workload(random), random);
     const Report report = check(history);
-    REQUIRE(report.verdict == Verdict::kValid);
+    REQUIRE(report.verdict == Verdict::valid);
     REQUIRE(problem_with(history, keeping_orders(), report) == "");
   }
 }
@@ -74,9 +74,9 @@ TEST_CASE("every planted stale read is found, and its witness is minimal and fai
     workload.stale_reads = 1;
     const History history = generate_history(workload, random);
     const Report report = check(history);
-    if (report.verdict == Verdict::kValid) continue;  // too short to inject a stale read
+    if (report.verdict == Verdict::valid) continue;  // too short to inject a stale read
     ++planted;
-    REQUIRE(report.verdict == Verdict::kInvalid);
+    REQUIRE(report.verdict == Verdict::invalid);
     CAPTURE(report.code);
     // With indeterminate writes or CAS operations, a different operation may be blamed.
     const bool plain = workload.cas_percent == 0 && workload.info_percent == 0;
@@ -90,7 +90,7 @@ TEST_CASE("every planted stale read is found, and its witness is minimal and fai
     const HistoryFile alone = read_history(file);
     REQUIRE_MESSAGE(alone.history, alone.error.text());
     const Report again = check(*alone.history);
-    CHECK(again.verdict == Verdict::kInvalid);
+    CHECK(again.verdict == Verdict::invalid);
     CHECK(again.code == report.code);
     CHECK(again.witness.size() == report.witness.size());
     for (const OperationId id : report.witness) {
@@ -99,7 +99,7 @@ TEST_CASE("every planted stale read is found, and its witness is minimal and fai
       for (const OperationId other : report.witness) {
         if (other != id) rest.push_back(other);
       }
-      CHECK(check(history.select(rest)).verdict == Verdict::kValid);
+      CHECK(check(history.select(rest)).verdict == Verdict::valid);
     }
   }
   CHECK(planted > 350);
@@ -134,8 +134,8 @@ TEST_CASE("wrong reads among repeated values: the violation shrinks to a minimal
     const HistoryFile history = read_history(changed);
     REQUIRE_MESSAGE(history.history, history.error.text());
     const Report report = check(*history.history);
-    if (report.verdict == Verdict::kValid) continue;
-    REQUIRE(report.verdict == Verdict::kInvalid);
+    if (report.verdict == Verdict::valid) continue;
+    REQUIRE(report.verdict == Verdict::invalid);
     searched += report.keys[0].method == "search";
     codes.insert(report.code);
     largest = std::max(largest, report.witness.size());
@@ -143,7 +143,7 @@ TEST_CASE("wrong reads among repeated values: the violation shrinks to a minimal
     CHECK_FALSE(report.reasons.empty());
     const History alone = history.history->select(report.witness);
     const Report again = check(alone);
-    CHECK(again.verdict == Verdict::kInvalid);
+    CHECK(again.verdict == Verdict::invalid);
     CHECK(again.code == report.code);
     for (const OperationId id : report.witness) {
       if (is_observed_writer(*history.history, report.witness, id)) continue;
@@ -151,7 +151,7 @@ TEST_CASE("wrong reads among repeated values: the violation shrinks to a minimal
       for (const OperationId other : report.witness) {
         if (other != id) rest.push_back(other);
       }
-      CHECK(check(history.history->select(rest)).verdict == Verdict::kValid);
+      CHECK(check(history.history->select(rest)).verdict == Verdict::valid);
     }
   }
   CHECK(searched > 10);
@@ -177,7 +177,7 @@ TEST_CASE("ten thousand operations of five clients are cheap") {
   Splitmix random(7);
   const History history = generate_history({.operations = 10'000, .clients = 5}, random);
   const Report report = check(history);
-  CHECK(report.verdict == Verdict::kValid);
+  CHECK(report.verdict == Verdict::valid);
   CHECK(report.keys[0].steps < 40'000);
   CHECK(report.keys[0].configurations < 10'000);
 }

@@ -32,7 +32,7 @@ TEST_CASE("every anomaly is found by name in its canonical history") {
     const History history = transactions_of(canonical.history);
     const Report report = evaluate(history, "strict-serializable");
     CHECK(report.refusal == "");
-    CHECK(report.verdict == Verdict::kInvalid);
+    CHECK(report.verdict == Verdict::invalid);
     CHECK(has_anomaly(report, canonical.anomaly));
     std::string found;
     for (const auto& anomaly : report.anomalies) found += anomaly.name + ' ';
@@ -71,9 +71,9 @@ TEST_CASE("explanations of long lists show both ends and the point of divergence
 TEST_CASE("a switch makes failed transactions indeterminate") {
   const History history = transactions_of("1 0 1 fail: append x 1\n2 2 3: r x [1]\n");
   CheckOptions options;
-  CHECK(find_checker("read-committed")->check(history, options).verdict == Verdict::kInvalid);
-  options.semantics.fail = FailMeaning::kInDoubt;
-  CHECK(find_checker("read-committed")->check(history, options).verdict == Verdict::kValid);
+  CHECK(find_checker("read-committed")->check(history, options).verdict == Verdict::invalid);
+  options.semantics.fail = FailMeaning::in_doubt;
+  CHECK(find_checker("read-committed")->check(history, options).verdict == Verdict::valid);
 }
 
 TEST_CASE("without real-time order, strict levels still forbid the anomalies of weaker ones") {
@@ -81,12 +81,12 @@ TEST_CASE("without real-time order, strict levels still forbid the anomalies of 
       "{:type :ok, :process 0, :value [[:append :x 1]]}\n"
       "{:type :ok, :process 1, :value [[:r :x nil]]}\n";
   const std::string bad = good + "{:type :ok, :process 0, :value [[:r :x nil]]}\n";
-  CHECK(evaluate(history_read(good), "strong-session-serializable").verdict == Verdict::kValid);
+  CHECK(evaluate(history_read(good), "strong-session-serializable").verdict == Verdict::valid);
   const Report open = evaluate(history_read(good), "strict-serializable");
-  CHECK(open.verdict == Verdict::kUnknown);
+  CHECK(open.verdict == Verdict::unknown);
   REQUIRE(open.warnings.size() == 1);
   CHECK(open.warnings[0].text.starts_with("the history has no real-time order"));
-  CHECK(evaluate(history_read(bad), "strict-serializable").verdict == Verdict::kInvalid);
+  CHECK(evaluate(history_read(bad), "strict-serializable").verdict == Verdict::invalid);
 }
 
 TEST_CASE("unsupported input is rejected with a message or gives unknown") {
@@ -94,7 +94,7 @@ TEST_CASE("unsupported input is rejected with a message or gives unknown") {
     CheckOptions options;
     options.model = model;
     const Report report = find_checker("serializable")->check(transactions_of(text), options);
-    CHECK(report.verdict == Verdict::kUnknown);
+    CHECK(report.verdict == Verdict::unknown);
     return report.refusal;
   };
   CHECK(refusal("1 0 1: append x 1\n2 2 3: append x 1\n", "list-append") ==

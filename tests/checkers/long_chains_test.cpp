@@ -42,9 +42,9 @@ void check_reported_by(std::size_t transactions, const History& history,
                        const std::string& checker) {
   CAPTURE(checker);
   CheckOptions options;
-  options.semantics.sessions = Sessions::kBindCausalAndSessions;
+  options.semantics.sessions = Sessions::bind_causal_and_sessions;
   const Report report = find_checker(checker)->check(history, options);
-  CHECK(report.verdict == Verdict::kInvalid);
+  CHECK(report.verdict == Verdict::invalid);
   CHECK(report.named.size() <= transactions);
   CHECK(report.reasons.size() <= 2 * transactions + 1);
   CHECK(problem_with(history, options, report) == "");

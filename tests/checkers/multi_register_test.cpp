@@ -91,11 +91,11 @@ TEST_CASE("transactions with repeated values are strict serializable if a valid 
     const Report report = find_checker("strict-serializable")->check(history, options);
     const bool is_explained = AllOrders(history, options.semantics).explain();
     // No transaction succeeded, so there is nothing to check.
-    if (is_explained && report.verdict == Verdict::kUnknown && !report.exhausted) continue;
-    REQUIRE(report.verdict == (is_explained ? Verdict::kValid : Verdict::kInvalid));
+    if (is_explained && report.verdict == Verdict::unknown && !report.exhausted) continue;
+    REQUIRE(report.verdict == (is_explained ? Verdict::valid : Verdict::invalid));
     ++(is_explained ? valid : invalid);
     const Certification made = certify(history, options, report);
-    REQUIRE_MESSAGE(made.verification.outcome == Verification::Outcome::kVerified,
+    REQUIRE_MESSAGE(made.verification.outcome == Verification::Outcome::verified,
                     made.verification.why);
   }
   CHECK(valid > kHistories / 5);

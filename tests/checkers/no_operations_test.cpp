@@ -82,7 +82,7 @@ class SampleText {
 };
 
 void check_lacks_evidence(const Report& report) {
-  CHECK(report.verdict == Verdict::kUnknown);
+  CHECK(report.verdict == Verdict::unknown);
   if (!report.refusal.empty()) return;
   REQUIRE(!report.warnings.empty());
   CHECK(report.warnings.front().code == kTooLittleEvidence);
@@ -100,7 +100,7 @@ TEST_CASE("every checker gives no verdict if the observations or the final reads
       CAPTURE(&sample - kEvidenceSamples);
       const SampleText updates = SampleText().add(sample.updates, "ok");
       const SampleText observed = SampleText(updates).add(sample.observations, "ok");
-      if (observed.checked_by(checker).verdict != Verdict::kValid) continue;
+      if (observed.checked_by(checker).verdict != Verdict::valid) continue;
       ++accepted;
       for (const std::string outcome : {"fail", "info"}) {
         CAPTURE(outcome);
@@ -125,8 +125,8 @@ TEST_CASE("the verifier certifies no verdict on a counter whose reads return map
   forged.part = {0};
   for (const char* checker : {"counter", "linearizable"}) {
     CAPTURE(checker);
-    const VerdictClaim claim{checker, "counter", {}, Verdict::kInvalid, {}, {}};
-    CHECK(verify_proof(history, claim, forged).outcome == Verification::Outcome::kRefused);
+    const VerdictClaim claim{checker, "counter", {}, Verdict::invalid, {}, {}};
+    CHECK(verify_proof(history, claim, forged).outcome == Verification::Outcome::refused);
   }
 }
 
@@ -137,7 +137,7 @@ TEST_CASE("no checker gives a verdict on an empty history or rejects it as the w
     CAPTURE(checker.name);
     const Report report = HistoryChecker(nothing, {}).check(checker);
     CHECK(report.refusal == "");
-    CHECK(report.verdict == Verdict::kUnknown);
+    CHECK(report.verdict == Verdict::unknown);
     CHECK(std::ranges::count(report.warnings, std::string(kTooLittleEvidence), &Warning::code) > 0);
   }
 }
@@ -155,7 +155,7 @@ TEST_CASE("no checker gives a verdict when no operation succeeded") {
       if (!checker.fits(history)) continue;
       CAPTURE(checker.name);
       const Report report = HistoryChecker(history, {}).check(checker);
-      CHECK(report.verdict == Verdict::kUnknown);
+      CHECK(report.verdict == Verdict::unknown);
       if (!report.refusal.empty()) continue;
       CHECK(std::ranges::count(report.warnings, std::string(kTooLittleEvidence), &Warning::code) >
             0);

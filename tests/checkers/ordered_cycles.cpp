@@ -11,7 +11,7 @@ bool any_cycle_where(const std::vector<OperationId>& order, const History& histo
   const bool are_lists = report.model == "list-append";
   const AccessTable txns(
       history, {},
-      are_lists ? AccessTable::Kind::kListTransactions : AccessTable::Kind::kTransactions);
+      are_lists ? AccessTable::Kind::list_transactions : AccessTable::Kind::transactions);
   std::vector<DependencyStep> taken;
   for (std::size_t i = 0; i < order.size(); ++i) {
     for (std::size_t j = 0; j < i; ++j) {
@@ -19,7 +19,7 @@ bool any_cycle_where(const std::vector<OperationId>& order, const History& histo
       const bool both_write = std::ranges::any_of(txns.writes(order[i]), [&](const KeyAccess& one) {
         return txns.writes_key(order[j], one.key);
       });
-      if (are_two && both_write) taken.push_back({order[j], order[i], Dependency::kWw});
+      if (are_two && both_write) taken.push_back({order[j], order[i], Dependency::ww});
     }
   }
   const ReferenceLevel& level = *find_reference_level(report.checker);

@@ -54,13 +54,13 @@ void find_planted(const History& good, const History& small, const std::string& 
   CAPTURE(level);
   CAPTURE(anomaly);
   const History history = plant(good, small);
-  REQUIRE(find_checker(level)->check(good, {}).verdict == Verdict::kValid);
+  REQUIRE(find_checker(level)->check(good, {}).verdict == Verdict::valid);
   bool is_found = false;
   for (const std::string& requested : {level, std::string("strict-serializable")}) {
     CAPTURE(requested);
     const Report report = find_checker(requested)->check(history, {});
     REQUIRE(report.refusal == "");
-    REQUIRE(report.verdict == Verdict::kInvalid);
+    REQUIRE(report.verdict == Verdict::invalid);
     CHECK_FALSE(is_refused(history, {}, report));
     for (const AnomalyReport& found : report.anomalies) {
       is_found = is_found || (found.name == anomaly && found.is_forbidden);
@@ -89,11 +89,11 @@ TEST_CASE("anomalies planted in a large valid history are named and isolated") {
     const CheckerSpec* strict = find_checker("strict-serializable");
     const History good = TransactionGenerator(shape, 11).run();
     CHECK(problem_with(good, {}, strict->check(good, {})) == "");
-    CHECK(strict->check(good, {}).verdict == Verdict::kValid);
+    CHECK(strict->check(good, {}).verdict == Verdict::valid);
     shape.planted = planted.transactions;
     const History history = TransactionGenerator(shape, 11).run();
     const Report report = strict->check(history, {});
-    CHECK(report.verdict == Verdict::kInvalid);
+    CHECK(report.verdict == Verdict::invalid);
     CHECK(problem_with(history, {}, report) == "");
     bool is_found = false;
     for (const AnomalyReport& anomaly : report.anomalies) {
@@ -140,7 +140,7 @@ TEST_CASE("good histories of many seeds are valid at every level, in both models
          {"strict-serializable", "serializable", "snapshot-isolation", "strong-snapshot-isolation",
           "transactional-causal", "read-committed"}) {
       CAPTURE(level);
-      CHECK(find_checker(level)->check(history, {}).verdict == Verdict::kValid);
+      CHECK(find_checker(level)->check(history, {}).verdict == Verdict::valid);
     }
   }
 }
@@ -158,7 +158,7 @@ TEST_CASE("a component of 20,000 transactions is classified") {
     return pool.list(both);
   };
   for (std::int64_t i = 0; i < kCount; ++i) {
-    builder.invoke({.process = Value::integer(i), .function = Function::kTxn, .input = list_of(i)});
+    builder.invoke({.process = Value::integer(i), .function = Function::txn, .input = list_of(i)});
   }
   for (std::int64_t i = 0; i < kCount; ++i) {
     builder.complete({.process = Value::integer(i), .output = list_of(i)});
@@ -166,7 +166,7 @@ TEST_CASE("a component of 20,000 transactions is classified") {
   CheckOptions options;
   options.shrink = false;
   const Report report = find_checker("serializable")->check(builder.finish(), options);
-  CHECK(report.verdict == Verdict::kInvalid);
+  CHECK(report.verdict == Verdict::invalid);
   CHECK(report.anomalies.front().name == "G2-item");
 }
 

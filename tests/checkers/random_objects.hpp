@@ -40,19 +40,19 @@ class RandomObjects {
       }
       CompletionEvent conclusion{.time_ns = now, .process = process};
       const std::uint64_t fate = rng_.below(100);
-      if (fate < 5) conclusion.completion = Completion::kInfo;
-      if (fate >= 5 && fate < 10) conclusion.completion = Completion::kFail;
+      if (fate < 5) conclusion.completion = Completion::info;
+      if (fate >= 5 && fate < 10) conclusion.completion = Completion::fail;
       Contents& contents = objects[builder.key_of(*open)];
       const bool wrong = rng_.chance(wrong_percent);
-      if (conclusion.completion == Completion::kOk &&
+      if (conclusion.completion == Completion::ok &&
           !take_effect(builder, *open, contents, wrong, conclusion.output)) {
-        conclusion.completion = Completion::kFail;
+        conclusion.completion = Completion::fail;
       }
-      if (model_ == "mutex" && conclusion.completion == Completion::kOk) {
-        holds[client] = open->function == Function::kAcquire;
+      if (model_ == "mutex" && conclusion.completion == Completion::ok) {
+        holds[client] = open->function == Function::acquire;
       }
       builder.complete(conclusion);
-      if (conclusion.completion == Completion::kInfo) {
+      if (conclusion.completion == Completion::info) {
         names[client] = next_name++;
         holds[client] = false;
       }
@@ -73,37 +73,37 @@ class RandomObjects {
     const bool first = rng_.chance(50);
     const Value fresh = Value::integer(++last_value_ % 1000);
     if (model_ == "register" || model_ == "cas-register") {
-      made.function = first ? Function::kRead : Function::kWrite;
+      made.function = first ? Function::read : Function::write;
       if (!first) made.input = rng_.chance(70) ? fresh : small();
       if (!first && model_ == "cas-register" && rng_.chance(50)) {
-        made.function = Function::kCas;
+        made.function = Function::cas;
         made.expected = Value::integer(last_value_ - 1 - static_cast<std::int64_t>(rng_.below(3)));
       }
     } else if (model_ == "multi-register") {
       made.key = Value::nil();
-      made.function = Function::kTxn;
+      made.function = Function::txn;
       made.input = parts(builder.values());
     } else if (model_ == "mutex") {
       made.key = Value::nil();
-      made.function = holds ? Function::kRelease : Function::kAcquire;
+      made.function = holds ? Function::release : Function::acquire;
     } else if (model_.ends_with("queue") || model_ == "stack") {
-      made.function = model_ == "stack" ? (first ? Function::kPush : Function::kPop)
-                                        : (first ? Function::kEnqueue : Function::kDequeue);
+      made.function = model_ == "stack" ? (first ? Function::push : Function::pop)
+                                        : (first ? Function::enqueue : Function::dequeue);
       if (first) made.input = rng_.chance(90) ? fresh : small();
     } else if (first) {
-      made.function = Function::kRead;
+      made.function = Function::read;
     } else if (model_ == "set") {
-      made.function = rng_.chance(70) ? Function::kAdd : Function::kRemove;
+      made.function = rng_.chance(70) ? Function::add : Function::remove;
       made.input = small();
     } else if (model_ == "counter") {
-      made.function = Function::kAdd;
+      made.function = Function::add;
       made.input = small();
     } else {
-      made.function = Function::kAppend;
+      made.function = Function::append;
       made.input = fresh;
       if (model_ == "kv") {
         const std::int64_t named = rng_.chance(97) ? last_value_ : last_value_ % 3;
-        made.function = rng_.chance(80) ? Function::kAppend : Function::kWrite;
+        made.function = rng_.chance(80) ? Function::append : Function::write;
         made.input = builder.values().string("a" + std::to_string(named) + ";");
       }
     }
@@ -147,28 +147,28 @@ class RandomObjects {
     auto& values = contents.values;
     const Value given = operation.input;
     switch (operation.function) {
-      case Function::kRead:
+      case Function::read:
         output = read(builder, contents, wrong);
         return true;
-      case Function::kTxn:
+      case Function::txn:
         output = performed(builder.values(), given, contents, wrong);
         return true;
-      case Function::kCas:
+      case Function::cas:
         if (!wrong && (values.empty() || values.front() != operation.expected)) return false;
         [[fallthrough]];
-      case Function::kWrite:
+      case Function::write:
         values = {given};
         if (model_ == "kv") contents.text = builder.values().text_of(given);
         return true;
-      case Function::kEnqueue:
-      case Function::kPush:
-      case Function::kAppend:
+      case Function::enqueue:
+      case Function::push:
+      case Function::append:
         values.push_back(given);
         if (model_ == "priority-queue") std::ranges::sort(values);
         if (model_ == "kv") contents.text += builder.values().text_of(given);
         return true;
-      case Function::kDequeue:
-      case Function::kPop: {
+      case Function::dequeue:
+      case Function::pop: {
         if (values.empty() || (wrong && rng_.chance(30))) return true;
         const std::size_t next = wrong               ? rng_.below(values.size())
                                  : model_ == "stack" ? values.size() - 1
@@ -177,14 +177,14 @@ class RandomObjects {
         values.erase(values.begin() + static_cast<std::ptrdiff_t>(next));
         return true;
       }
-      case Function::kAdd:
+      case Function::add:
         contents.number += given.as_integer();
         if (std::ranges::find(values, given) == values.end()) values.push_back(given);
         return true;
-      case Function::kRemove:
+      case Function::remove:
         std::erase(values, given);
         return true;
-      case Function::kAcquire:
+      case Function::acquire:
         if (contents.number != 0 && !wrong) return false;
         contents.number = 1;
         output = Value::integer(wrong ? 1 : ++contents.token);

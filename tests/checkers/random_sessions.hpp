@@ -21,7 +21,7 @@ inline History random_sessions(Splitmix& rng) {
     one.key = builder.values().string(key == 0 ? "x" : "y");
     one.process = Value::integer(static_cast<std::int64_t>(rng.below(3)));
     if (rng.chance(45)) {
-      one.function = rng.chance(15) ? Function::kCas : Function::kWrite;
+      one.function = rng.chance(15) ? Function::cas : Function::write;
       one.input = Value::integer(static_cast<std::int64_t>(i) + 1);
       written[key].push_back(static_cast<std::int64_t>(i) + 1);
     }
@@ -37,14 +37,14 @@ inline History random_sessions(Splitmix& rng) {
   for (Invocation& one : requested) {
     const auto process = static_cast<std::size_t>(one.process.as_integer());
     if (retired[process]) continue;
-    if (one.function == Function::kCas) one.expected = any_of(one.key);
+    if (one.function == Function::cas) one.expected = any_of(one.key);
     builder.invoke(one);
     CompletionEvent end;
     end.process = one.process;
-    if (one.function == Function::kRead) end.output = any_of(one.key);
-    if (one.function == Function::kWrite && rng.chance(7)) {
-      end.completion = rng.chance(50) ? Completion::kInfo : Completion::kFail;
-      retired[process] = end.completion == Completion::kInfo;
+    if (one.function == Function::read) end.output = any_of(one.key);
+    if (one.function == Function::write && rng.chance(7)) {
+      end.completion = rng.chance(50) ? Completion::info : Completion::fail;
+      retired[process] = end.completion == Completion::info;
     }
     builder.complete(end);
   }

@@ -22,7 +22,7 @@ bool is_no_verdict(const EventFile& file) {
   options.semantics = read.semantics;
   return std::ranges::all_of(checkers(), [&](const CheckerSpec& checker) {
     return !checker.fits(*read.history) ||
-           checker.check(*read.history, options).verdict == Verdict::kUnknown;
+           checker.check(*read.history, options).verdict == Verdict::unknown;
   });
 }
 
@@ -106,7 +106,7 @@ TEST_CASE("a lost invocation, a duplicate event or a swapped pair never gets a v
       REQUIRE_MESSAGE(read.history, read.error.text());
       CheckOptions options;
       options.semantics = read.semantics;
-      CHECK(checker.check(*read.history, options).verdict == Verdict::kValid);
+      CHECK(checker.check(*read.history, options).verdict == Verdict::valid);
       damage_each_event(sample.history, file);
     }
   }
@@ -133,11 +133,11 @@ TEST_CASE("a damaged file crashes no checker") {
       CAPTURE(checker.name);
       const Report report = checker.check(*read.history, options);
       ++requested;
-      if (report.verdict == Verdict::kInvalid) {
+      if (report.verdict == Verdict::invalid) {
         REQUIRE(!report.code.empty());
         REQUIRE(!report.reasons.empty());
       }
-      if (!report.refusal.empty()) REQUIRE(report.verdict == Verdict::kUnknown);
+      if (!report.refusal.empty()) REQUIRE(report.verdict == Verdict::unknown);
     }
   }
   CHECK(requested > histories_wanted(10'000));
@@ -153,7 +153,7 @@ TEST_CASE("long fork: a transaction with a malformed completion is rejected") {
 )");
   REQUIRE(read.history);
   const Report report = find_checker("long-fork")->check(*read.history, {});
-  CHECK(report.verdict == Verdict::kUnknown);
+  CHECK(report.verdict == Verdict::unknown);
   CHECK(report.refusal.find("(operation 0): its parts are not reads or writes") !=
         std::string::npos);
 }

@@ -27,8 +27,8 @@ TEST_CASE("Knossos: a vector of maps without an index or initial values") {
   const HistoryFile file = read_text(text);
   CHECK(file.format == "knossos-edn");
   CHECK_FALSE(file.semantics.is_initial_specified);
-  CHECK(file.semantics.nil_read == NilRead::kValueWasNil);
-  CHECK(file.semantics.failed_cas == FailedCas::kNoInformation);
+  CHECK(file.semantics.nil_read == NilRead::value_was_nil);
+  CHECK(file.semantics.failed_cas == FailedCas::no_information);
   CHECK(operations_read(text) ==
         "c4 write 2 = nil\n"
         "c6 read ?:timed-out\n"
@@ -135,7 +135,7 @@ TEST_CASE("Jepsen's text: events among other lines; a failed cas is evidence") {
       "3\t:invoke\t:cas\t[1 4]\n";
   const HistoryFile file = read_text(text);
   CHECK(file.format == "jepsen-log");
-  CHECK(file.semantics.failed_cas == FailedCas::kValueDiffered);
+  CHECK(file.semantics.failed_cas == FailedCas::value_differed);
   CHECK(operations_read(text) == "c3 cas 1 -> 4 !\nc4 read = 2\nc5 write 3 ?:timeout\n");
   CHECK(operations_read("0\t:invoke\t:read\tnil\n\n0\t:info\t:read\tnil") == "c0 read ?\n");
 }
@@ -162,8 +162,8 @@ TEST_CASE("Plume: transactions in sessions that have no real-time order") {
   // Real-time checkers are not selected for such a history, and no report claims a real-time model.
   // A read of a value that was never written is still invalid in any order.
   CHECK_FALSE(find_checker("strict-serializable")->fits(history));
-  CHECK(find_checker("strict-serializable")->check(history, {}).verdict == Verdict::kInvalid);
-  CHECK(find_checker("linearizable")->check(history, {}).verdict == Verdict::kUnknown);
+  CHECK(find_checker("strict-serializable")->check(history, {}).verdict == Verdict::invalid);
+  CHECK(find_checker("linearizable")->check(history, {}).verdict == Verdict::unknown);
   const Report report = find_checker("read-committed")->check(history, {});
   CHECK(std::ranges::find(report.models_satisfied, "strict-serializable") ==
         report.models_satisfied.end());

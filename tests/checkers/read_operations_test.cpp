@@ -75,7 +75,7 @@ TEST_CASE("one operation per line, with common field names") {
     CAPTURE(text);
     CHECK(read_text(text).format == "operations");
     CHECK(operations_read(text) == kStale);
-    CHECK(verdict_read(text) == Verdict::kInvalid);
+    CHECK(verdict_read(text) == Verdict::invalid);
   }
 }
 
@@ -90,7 +90,7 @@ TEST_CASE("times order the operations, regardless of line order") {
   for (const std::string& text :
        {first + second + read, read + first + second, second + read + first}) {
     CHECK(operations_read(text) == expected);
-    CHECK(verdict_read(text) == Verdict::kValid);
+    CHECK(verdict_read(text) == Verdict::valid);
   }
 }
 
@@ -100,7 +100,7 @@ TEST_CASE("integer and fractional timestamps share one clock") {
       "{\"op\":\"write\",\"input\":1,\"client\":0,\"call\":11,\"return\":12}\n"
       "{\"op\":\"write\",\"input\":2,\"client\":0,\"call\":12.25,\"return\":13}\n"
       "{\"op\":\"read\",\"output\":1,\"client\":1,\"call\":13.5,\"return\":14}\n";
-  CHECK(verdict_read(text) == Verdict::kInvalid);
+  CHECK(verdict_read(text) == Verdict::invalid);
   CHECK(history_read(text).operation(0).invoked_ns == 11'000'000'000);
   CHECK(history_read(text).operation(2).completed_ns == 14'000'000'000);
 }
@@ -109,12 +109,12 @@ TEST_CASE("an operation that ends when another begins overlaps it") {
   const std::string text =
       "{\"op\":\"write\",\"input\":1,\"client\":0,\"call\":1,\"return\":5}\n"
       "{\"op\":\"read\",\"output\":null,\"client\":1,\"call\":5,\"return\":6}\n";
-  CHECK(verdict_read(text) == Verdict::kValid);
+  CHECK(verdict_read(text) == Verdict::valid);
   // The operations of one client are still sequential.
   const std::string alone =
       "{\"op\":\"write\",\"input\":1,\"client\":0,\"call\":5,\"return\":5}\n"
       "{\"op\":\"read\",\"output\":null,\"client\":0,\"call\":5,\"return\":5}\n";
-  CHECK(verdict_read(alone) == Verdict::kInvalid);
+  CHECK(verdict_read(alone) == Verdict::invalid);
 }
 
 TEST_CASE("equal timestamps do not order the operations of different clients") {
@@ -124,7 +124,7 @@ TEST_CASE("equal timestamps do not order the operations of different clients") {
       "{\"op\":\"read\",\"key\":2,\"output\":null,\"client\":0,\"call\":5,\"return\":6}\n"
       "{\"op\":\"write\",\"key\":2,\"input\":1,\"client\":1,\"call\":2,\"return\":5}\n"
       "{\"op\":\"read\",\"key\":1,\"output\":null,\"client\":1,\"call\":5,\"return\":6}\n";
-  CHECK(verdict_read(text) == Verdict::kValid);
+  CHECK(verdict_read(text) == Verdict::valid);
 }
 
 TEST_CASE("an operation with a missing return or outcome is indeterminate") {
@@ -155,7 +155,7 @@ TEST_CASE("a read of a missing key returns nil") {
   const std::string read =
       R"({"Input":{"Op":0,"Key":"x"},"Output":{"Value":"","Err":"ErrNoKey"},"Call":3,"Return":4})";
   CHECK(operations_read(read) == "c0 read x = nil\n");
-  CHECK(verdict_read(write + read) == Verdict::kInvalid);
+  CHECK(verdict_read(write + read) == Verdict::invalid);
   CHECK(operations_read("op,key,output,status,start_ts,end_ts\nget,x,,NOT_FOUND,1,2\n") ==
         "c0 read x = nil\n");
 }
@@ -163,9 +163,9 @@ TEST_CASE("a read of a missing key returns nil") {
 TEST_CASE("a cas that returns false saw another value; a failed cas gives no information") {
   const std::string write = "{\"op\":\"write\",\"input\":1,\"call\":1,\"return\":2}\n";
   const std::string cas = "{\"op\":\"cas\",\"expected\":1,\"new\":2,\"call\":3,\"return\":4,";
-  CHECK(verdict_read(write + cas + "\"output\":true}\n") == Verdict::kValid);
-  CHECK(verdict_read(write + cas + "\"output\":false}\n") == Verdict::kInvalid);
-  CHECK(verdict_read(write + cas + "\"outcome\":\"fail\"}\n") == Verdict::kValid);
+  CHECK(verdict_read(write + cas + "\"output\":true}\n") == Verdict::valid);
+  CHECK(verdict_read(write + cas + "\"output\":false}\n") == Verdict::invalid);
+  CHECK(verdict_read(write + cas + "\"outcome\":\"fail\"}\n") == Verdict::valid);
 }
 
 TEST_CASE("without timestamps, only each client's order is known") {
@@ -205,10 +205,10 @@ TEST_CASE("etcd's robustness tests: a request becomes one operation per key") {
   const std::string one = R"({"Key":"x","Value":{"Value":"1"}})";
   CHECK(operations_read(get(1, "") + put(3, "1") + get(5, one)) ==
         "c1 read x = nil\nc1 write x \"1\" = nil\nc1 read x = \"1\"\n");
-  CHECK(verdict_read(put(1, "1") + get(3, "")) == Verdict::kInvalid);
-  CHECK(verdict_read(put(1, "1") + put(3, "2") + get(5, one)) == Verdict::kInvalid);
-  CHECK(verdict_read(put(1, "1") + put(3, "2") + get(5, one, 7)) == Verdict::kValid);
-  CHECK(verdict_read(put(1, "1") + put(3, "2", "timeout") + get(5, one)) == Verdict::kValid);
+  CHECK(verdict_read(put(1, "1") + get(3, "")) == Verdict::invalid);
+  CHECK(verdict_read(put(1, "1") + put(3, "2") + get(5, one)) == Verdict::invalid);
+  CHECK(verdict_read(put(1, "1") + put(3, "2") + get(5, one, 7)) == Verdict::valid);
+  CHECK(verdict_read(put(1, "1") + put(3, "2", "timeout") + get(5, one)) == Verdict::valid);
 }
 
 TEST_CASE("the files of several clients are one history") {
@@ -234,7 +234,7 @@ TEST_CASE("epoch timestamps and latencies in different units are recognized by m
     };
     const std::string write = line(R"("client":1,"op":"write","input":5)", "1734540000");
     CHECK(verdict_read(write + line(R"("client":2,"op":"read","output":null)", "1734540060")) ==
-          Verdict::kInvalid);
+          Verdict::invalid);
   }
 }
 
@@ -243,9 +243,9 @@ TEST_CASE("a write that returned false did not happen") {
       "{\"op\":\"write\",\"input\":1,\"output\":true,\"call\":1,\"return\":2}\n"
       "{\"op\":\"write\",\"input\":2,\"output\":false,\"call\":3,\"return\":4}\n";
   CHECK(verdict_read(writes + "{\"op\":\"read\",\"output\":1,\"call\":5,\"return\":6}\n") ==
-        Verdict::kValid);
+        Verdict::valid);
   CHECK(verdict_read(writes + "{\"op\":\"read\",\"output\":2,\"call\":5,\"return\":6}\n") ==
-        Verdict::kInvalid);
+        Verdict::invalid);
 }
 
 TEST_CASE("events with separate input and output fields are parsed") {
@@ -253,27 +253,27 @@ TEST_CASE("events with separate input and output fields are parsed") {
 {"process":1,"type":"ok","f":"enqueue"}
 {"process":1,"type":"invoke","f":"dequeue"}
 {"process":1,"type":"ok","f":"dequeue","output":8}
-)") == Verdict::kInvalid);
+)") == Verdict::invalid);
 }
 
 TEST_CASE("one timestamp and a latency bound the interval of an operation") {
   const std::string writes =
       "timestamp_ms;user;action;key;val;latency_ms\n1000;ann;set;x;1;5\n2000;ann;set;x;2;5\n";
-  CHECK(verdict_read(writes + "3000;bob;get;x;1;5\n") == Verdict::kInvalid);
-  CHECK(verdict_read(writes + "2008;bob;get;x;1;5\n") == Verdict::kValid);
+  CHECK(verdict_read(writes + "3000;bob;get;x;1;5\n") == Verdict::invalid);
+  CHECK(verdict_read(writes + "2008;bob;get;x;1;5\n") == Verdict::valid);
 }
 
 TEST_CASE("a delete's argument is a key in keyed histories and an element otherwise") {
   const std::string element = R"({"call":1,"return":2,"op":"insert","input":3}
 {"call":3,"return":4,"op":"delete","input":3}
 {"call":5,"return":6,"op":"contains","input":3,"output":)";
-  CHECK(verdict_read(element + "false}\n") == Verdict::kValid);
-  CHECK(verdict_read(element + "true}\n") == Verdict::kInvalid);
+  CHECK(verdict_read(element + "false}\n") == Verdict::valid);
+  CHECK(verdict_read(element + "true}\n") == Verdict::invalid);
   const std::string key = R"({"call":1,"return":2,"op":"put","args":["x",3]}
 {"call":3,"return":4,"op":"delete","args":["x"]}
 {"call":5,"return":6,"op":"get","args":["x"],"result":)";
-  CHECK(verdict_read(key + "null}\n") == Verdict::kValid);
-  CHECK(verdict_read(key + "3}\n") == Verdict::kInvalid);
+  CHECK(verdict_read(key + "null}\n") == Verdict::valid);
+  CHECK(verdict_read(key + "3}\n") == Verdict::invalid);
 }
 
 TEST_CASE("a missing or invalid operation field is reported with its position") {
@@ -304,11 +304,11 @@ TEST_CASE("PolyLin: an operation a line with the times of its call and return") 
       "# queue\nenq 1 495500 878870\ndeq -1 663507 2411943\ndeq 1 705971 1151889\n"
       "enq 2 893074 2027882\n";
   CHECK(read_text(text).format == "polylin");
-  CHECK(verdict_read(text) == Verdict::kValid);
+  CHECK(verdict_read(text) == Verdict::valid);
   CHECK(history_read(text).operations().size() == 4);
-  CHECK(verdict_read("# queue\nenq 1 1 2\ndeq -1 3 4\n") == Verdict::kInvalid);
-  CHECK(verdict_read("# stack\n0 1 5 PUSH 1\n1 2 6 PUSH 2\n2 7 8 POP 1") == Verdict::kValid);
-  CHECK(verdict_read("# stack\n0 1 5 PUSH 1\n1 6 7 PUSH 2\n2 8 9 POP 1\n") == Verdict::kInvalid);
+  CHECK(verdict_read("# queue\nenq 1 1 2\ndeq -1 3 4\n") == Verdict::invalid);
+  CHECK(verdict_read("# stack\n0 1 5 PUSH 1\n1 2 6 PUSH 2\n2 7 8 POP 1") == Verdict::valid);
+  CHECK(verdict_read("# stack\n0 1 5 PUSH 1\n1 6 7 PUSH 2\n2 8 9 POP 1\n") == Verdict::invalid);
   CHECK(error_read("# queue\nenq 1 4 @x\n") ==
         "expected a whole number: an operation is a line `METHOD VALUE START END`");
 }

@@ -252,7 +252,7 @@ TEST_CASE("Plume's text: transaction -1 is aborted; hashes are keys and values")
         "[[\"r\" \"13296660918851520211\" \"18446744073709551615\"]]\n"
         "c0 txn [[\"w\" 1 7] [\"r\" 3 9]] = [[\"w\" 1 7] [\"r\" 3 9]]\n");
   const Report report = find_checker("read-committed")->check(history_read(text), {});
-  CHECK(report.verdict == Verdict::kInvalid);
+  CHECK(report.verdict == Verdict::invalid);
   CHECK(std::ranges::find(report.anomalies, "TXN006", &AnomalyReport::code) !=
         report.anomalies.end());
   CHECK(error_read("w(1,@18446744073709551616,0,1)\n") == "expected the value, a 64-bit integer");

@@ -156,7 +156,7 @@ TEST_CASE("a history gets the same verdict in every format") {
       REQUIRE(verdicts_of(read_logs(cobra_logs(recorded, has_times))) == expected);
     }
     for (const ViperNotation notation :
-         {ViperNotation::kEdn, ViperNotation::kJson, ViperNotation::kObjects}) {
+         {ViperNotation::edn, ViperNotation::json, ViperNotation::objects}) {
       REQUIRE(verdicts_of(read_viper_logs(viper_logs(recorded, notation))) == expected);
     }
     // Add a session that writes 0 to every key, as AWDIT expects in Plume's format.

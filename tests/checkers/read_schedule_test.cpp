@@ -48,9 +48,9 @@ TEST_CASE("schedule: verdicts match A Critique of ANSI SQL Isolation Levels") {
     CAPTURE(schedule.text);
     const HistoryFile file = read_text(schedule.text);
     REQUIRE_MESSAGE(file.history, file.error.text());
-    CHECK((verdict_at(file, "read-committed") == Verdict::kValid) == schedule.is_committed);
-    CHECK((verdict_at(file, "snapshot-isolation") == Verdict::kValid) == schedule.has_snapshots);
-    CHECK(verdict_at(file, "serializable") == Verdict::kInvalid);
+    CHECK((verdict_at(file, "read-committed") == Verdict::valid) == schedule.is_committed);
+    CHECK((verdict_at(file, "snapshot-isolation") == Verdict::valid) == schedule.has_snapshots);
+    CHECK(verdict_at(file, "serializable") == Verdict::invalid);
   }
 }
 

@@ -33,7 +33,7 @@ std::string operations_read(const std::string& text, std::string_view format) {
     if (operation.is_ok()) line += " = " + history.value_text(operation.output);
     if (operation.is_fail()) line += " !";
     if (operation.is_info()) line += " ?";
-    if (operation.error != TextId::kNone) line += std::string(history.text(operation.error));
+    if (operation.error != TextId::none) line += std::string(history.text(operation.error));
     lines += line + '\n';
   }
   return lines;

@@ -56,17 +56,17 @@ TEST_CASE("timestamps order events regardless of line order and clock") {
     for (const int unit : {1, 1'000, 1'000'000, 1'000'000'000}) {
       const std::string text = edn_of(has_index, unit);
       CAPTURE(text);
-      CHECK(verdict_read(text) == Verdict::kValid);
+      CHECK(verdict_read(text) == Verdict::valid);
       CHECK(history_read(text).operation(2).invoked_ns == std::int64_t{13} * unit);
     }
   }
-  CHECK(verdict_read(json_of("")) == Verdict::kValid);
-  CHECK(verdict_read(json_of(".25")) == Verdict::kValid);
+  CHECK(verdict_read(json_of("")) == Verdict::valid);
+  CHECK(verdict_read(json_of(".25")) == Verdict::valid);
 }
 
 TEST_CASE("without times, or with the same one, events are in the order of their lines") {
-  CHECK(verdict_read(edn_of(false, 0)) == Verdict::kInvalid);
-  CHECK(verdict_read(edn_of(true, 0)) == Verdict::kInvalid);
+  CHECK(verdict_read(edn_of(false, 0)) == Verdict::invalid);
+  CHECK(verdict_read(edn_of(true, 0)) == Verdict::invalid);
 }
 
 TEST_CASE("an index that shows overlapping operations takes precedence over timestamps") {
@@ -86,7 +86,7 @@ TEST_CASE("overlapping events without a process are rejected, naming the missing
         "operations need a process, such as :process 3");
   CHECK(verdict_read("{:type :invoke, :f :write, :value 4}\n{:type :ok, :f :write, :value 4}\n"
                      "{:type :invoke, :f :read, :value nil}\n{:type :ok, :f :read, :value 4}\n") ==
-        Verdict::kValid);
+        Verdict::valid);
 }
 
 }  // namespace ordeal::checkers::testing

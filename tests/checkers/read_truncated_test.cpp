@@ -44,14 +44,14 @@ TEST_CASE("a truncated last line does not make a valid history invalid") {
     HistoryFile full = read_text(good);
     CAPTURE(good);
     REQUIRE(full.history);
-    CHECK(verdict_of(full) == Verdict::kValid);
+    CHECK(verdict_of(full) == Verdict::valid);
     for (std::size_t size = 1; size < good.size(); ++size) {
       const std::string text = good.substr(0, size);
       // In session formats, the loss of whole lines cannot be detected.
       if (!ends_inside_of_a_line(text)) continue;
       CAPTURE(text);
       HistoryFile file = read_text(text, full.format);
-      if (file.history) CHECK(verdict_of(file) != Verdict::kInvalid);
+      if (file.history) CHECK(verdict_of(file) != Verdict::invalid);
     }
   }
 }

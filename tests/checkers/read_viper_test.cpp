@@ -81,17 +81,17 @@ TEST_CASE("Viper: a value with no logged write is an initial value where possibl
     return find_checker("snapshot-isolation")->check(*file.history, options).verdict;
   };
   CHECK(verdict_of(transaction_of("[:r 1 5 false]") + transaction_of("[:w 1 6 true]")) ==
-        Verdict::kValid);
+        Verdict::valid);
   CHECK(verdict_of(transaction_of("[:w 1 6 true]") + transaction_of("[:r 1 5 false]")) ==
-        Verdict::kInvalid);
+        Verdict::invalid);
   CHECK(verdict_of(transaction_of("[:r 1 5 false]") + transaction_of("[:r 1 4 false]")) ==
-        Verdict::kInvalid);
+        Verdict::invalid);
   CHECK(verdict_of(transaction_of("[:r 1 5 false]") + transaction_of("[:r 1 0 false]")) ==
-        Verdict::kInvalid);
+        Verdict::invalid);
   CHECK(verdict_of(transaction_of("[:r 1 5 false]") + transaction_of("[:w 1 5 false]")) ==
-        Verdict::kInvalid);
+        Verdict::invalid);
   CHECK(verdict_of(transaction_of("[:r 1 5 false] [:w 1 6 true]") +
-                   transaction_of("[:range 0 9 [] []]")) == Verdict::kInvalid);
+                   transaction_of("[:range 0 9 [] []]")) == Verdict::invalid);
 }
 
 TEST_CASE("Viper: a session for each log, with its name") {

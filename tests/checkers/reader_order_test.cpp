@@ -31,7 +31,7 @@ constexpr std::size_t kMany = 100'000;
 History almost_copies(std::uint64_t seed, std::size_t operations, std::uint64_t percent_changed) {
   Splitmix rng(seed);
   CopiesPlan plan;
-  plan.delivery = rng.chance(50) ? Delivery::kLastComes : Delivery::kInOrder;
+  plan.delivery = rng.chance(50) ? Delivery::last_comes : Delivery::in_order;
   plan.operations = operations + rng.below(5);
   plan.copies = 3;
   plan.processes = 3;
@@ -50,8 +50,8 @@ History almost_copies(std::uint64_t seed, std::size_t operations, std::uint64_t 
     builder.invoke(requested);
     CompletionEvent end{.process = requested.process, .completion = operation.completion};
     end.output = operation.output;
-    if (operation.function == Function::kWrite) written[key].push_back(operation.input);
-    const bool is_changed = operation.function == Function::kRead && !written[key].empty() &&
+    if (operation.function == Function::write) written[key].push_back(operation.input);
+    const bool is_changed = operation.function == Function::read && !written[key].empty() &&
                             rng.chance(percent_changed);
     if (is_changed) end.output = written[key][rng.below(written[key].size())];
     builder.complete(end);
@@ -76,7 +76,7 @@ TEST_CASE("reader order: agrees with the definitions of pram and causal memory")
       CAPTURE(text_of(history));
       const Report report = find_checker(model)->check(history, options);
       const bool accepts = oracle_of_sessions(history, model);
-      REQUIRE(report.verdict == (accepts ? Verdict::kValid : Verdict::kInvalid));
+      REQUIRE(report.verdict == (accepts ? Verdict::valid : Verdict::invalid));
       invalid += report.code.starts_with("CAU");
       CHECK(problem_with(history, options, report) == "");
     }
@@ -87,7 +87,7 @@ TEST_CASE("reader order: agrees with the definitions of pram and causal memory")
 
 TEST_CASE("reader order: 100,000 operations of 50 processes are checked within the step budget") {
   CopiesPlan plan;
-  plan.delivery = Delivery::kLastComes;
+  plan.delivery = Delivery::last_comes;
   plan.operations = kMany;
   plan.copies = 10;
   plan.processes = 50;
@@ -103,7 +103,7 @@ TEST_CASE("reader order: 100,000 operations of 50 processes are checked within t
       CAPTURE(model);
       const Report report = find_checker(model)->check(history, options);
       const bool is_good = plan.planted.empty();
-      CHECK(report.verdict == (is_good ? Verdict::kValid : Verdict::kInvalid));
+      CHECK(report.verdict == (is_good ? Verdict::valid : Verdict::invalid));
       if (is_good) continue;
       CHECK(report.witness.size() == 5);
       CHECK(problem_with(history, options, report) == "");
@@ -120,7 +120,7 @@ TEST_CASE("reader order: replica reads of 50 processes are verified against the 
   plan.values = 0;
   const History history = causal_copies(2, plan);
   const Report report = find_checker("writes-follow-reads")->check(history, {});
-  CHECK(report.verdict == Verdict::kValid);
+  CHECK(report.verdict == Verdict::valid);
   CHECK(problem_with(history, {}, report) == "");
 }
 

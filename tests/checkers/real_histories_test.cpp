@@ -97,12 +97,12 @@ TEST_CASE("Knossos' own histories: those of cas-registers get their folder's ver
       CAPTURE(path.filename().string());
       const HistoryFile file = read_file(path);
       const Report report = evaluated(file, "linearizable");
-      if (report.verdict == Verdict::kUnknown && !report.refusal.empty()) continue;
+      if (report.verdict == Verdict::unknown && !report.refusal.empty()) continue;
       if (nothing_succeeded(*file.history)) {
-        CHECK(report.verdict == Verdict::kUnknown);
+        CHECK(report.verdict == Verdict::unknown);
         continue;
       }
-      CHECK(report.verdict == (good ? Verdict::kValid : Verdict::kInvalid));
+      CHECK(report.verdict == (good ? Verdict::valid : Verdict::invalid));
       ++checked_count;
     }
     MESSAGE(checked_count << " histories of Knossos checked");
@@ -114,7 +114,7 @@ TEST_CASE("Porcupine's key-value logs get the verdict in their name") {
     CAPTURE(path.filename().string());
     const bool good = path.stem().string().ends_with("-ok");
     const Report report = evaluated(read_file(path), "linearizable", "kv");
-    CHECK(report.verdict == (good ? Verdict::kValid : Verdict::kInvalid));
+    CHECK(report.verdict == (good ? Verdict::valid : Verdict::invalid));
   }
 }
 
@@ -137,11 +137,11 @@ TEST_CASE("Jepsen's own histories get the verdict of their workload, which is re
     const char* code;    // anomaly code; empty if valid
     bool is_recognised;  // the workload is detected automatically
   };
-  const Known known[] = {{"bank.edn", "bank", Verdict::kValid, "", true},
-                         {"bank-neg.edn", "bank", Verdict::kValid, "", true},
-                         {"counter.edn", "counter", Verdict::kUnknown, "", true},  // no reads
-                         {"long-fork.edn", "long-fork", Verdict::kInvalid, "FRK001", false},
-                         {"set.edn", "set-full", Verdict::kValid, "", true}};
+  const Known known[] = {{"bank.edn", "bank", Verdict::valid, "", true},
+                         {"bank-neg.edn", "bank", Verdict::valid, "", true},
+                         {"counter.edn", "counter", Verdict::unknown, "", true},  // no reads
+                         {"long-fork.edn", "long-fork", Verdict::invalid, "FRK001", false},
+                         {"set.edn", "set-full", Verdict::valid, "", true}};
   if (!has_shared_data("jepsen")) return;
   CHECK(histories_in("jepsen").size() == std::size(known));
   for (const Known& row : known) {
@@ -180,7 +180,7 @@ TEST_CASE("no certificate of a recorded history is refused, and no report contra
         const Report report = history_checker.check(checker);
         CHECK(contradiction_in(report) == "");
         CHECK(certify(history_checker, report).verification.outcome !=
-              Verification::Outcome::kRefused);
+              Verification::Outcome::refused);
       }
     }
   }

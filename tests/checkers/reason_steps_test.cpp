@@ -15,7 +15,6 @@
 namespace ordeal::checkers::testing {
 namespace {
 
-using enum Dependency;
 
 struct ReportedEdge {
   OperationId from;
@@ -34,11 +33,11 @@ std::vector<ReportedEdge> edges_reported_by(const Report& report) {
   return all;
 }
 
-bool writes(const Operation& operation) { return operation.function != Function::kRead; }
-bool reads(const Operation& operation) { return operation.function != Function::kWrite; }
+bool writes(const Operation& operation) { return operation.function != Function::read; }
+bool reads(const Operation& operation) { return operation.function != Function::write; }
 
 Value seen_by(const Operation& operation) {
-  return operation.function == Function::kCas ? operation.expected : operation.output;
+  return operation.function == Function::cas ? operation.expected : operation.output;
 }
 
 // Checks that the edge `reported` really exists in the history.
@@ -49,8 +48,8 @@ void check_step(const History& history, const Report& report, const ReasonStep& 
   CHECK(std::ranges::binary_search(report.witness, reported.step.from));
   CHECK(std::ranges::binary_search(report.witness, reported.step.to));
   // A CAS may have observed its own write.
-  if (reported.step.from == reported.step.to) CHECK(from.function == Function::kCas);
-  if (reported.step.kind == kProcess) {
+  if (reported.step.from == reported.step.to) CHECK(from.function == Function::cas);
+  if (reported.step.kind == Dependency::process) {
     CHECK(from.process == to.process);
     CHECK(reported.step.from < reported.step.to);
     CHECK(reported.key.empty());
@@ -58,9 +57,9 @@ void check_step(const History& history, const Report& report, const ReasonStep& 
   }
   CHECK(from.key == to.key);
   CHECK(reported.key == history.key_text(to.key));
-  CHECK((reported.step.kind == kWr ? reads(to) : writes(to)));
-  CHECK((reported.step.kind == kRw ? reads(from) : writes(from)));
-  if (reported.step.kind == kWr) CHECK(seen_by(to) == from.input);
+  CHECK((reported.step.kind == Dependency::wr ? reads(to) : writes(to)));
+  CHECK((reported.step.kind == Dependency::rw ? reads(from) : writes(from)));
+  if (reported.step.kind == Dependency::wr) CHECK(seen_by(to) == from.input);
 }
 
 }  // namespace
@@ -71,12 +70,12 @@ TEST_CASE("causal: the explanation lists a read's dependencies and the write tha
       "3 read:y 7  10 11\n3 read 1  12 13\n");
   const Report report = find_checker("causal")->check(history, {});
   CHECK(report.code == "CAU002");
-  CHECK(edges_reported_by(report) == std::vector<ReportedEdge>{{1, 2, kProcess, "", 0},
-                                                               {2, 3, kWr, "x", 1},
-                                                               {3, 4, kProcess, "", 2},
-                                                               {4, 5, kWr, "y", 3},
-                                                               {5, 6, kProcess, "", 4},
-                                                               {6, 2, kRw, "x", 5}});
+  CHECK(edges_reported_by(report) == std::vector<ReportedEdge>{{1, 2, Dependency::process, "", 0},
+                                                               {2, 3, Dependency::wr, "x", 1},
+                                                               {3, 4, Dependency::process, "", 2},
+                                                               {4, 5, Dependency::wr, "y", 3},
+                                                               {5, 6, Dependency::process, "", 4},
+                                                               {6, 2, Dependency::rw, "x", 5}});
 }
 
 TEST_CASE("anomalies in a subhistory use the operation numbers of the full history") {
@@ -84,7 +83,7 @@ TEST_CASE("anomalies in a subhistory use the operation numbers of the full histo
       "9 write:z 5  0 1\n9 write:z 6  2 3\n1 write 1  4 8\n2 write:y 1  5 9\n1 read:y nil  10 12\n"
       "2 read nil  11 13\n");
   const Report report = find_checker("sequential-consistency")->check(history, {});
-  REQUIRE(report.verdict == Verdict::kInvalid);
+  REQUIRE(report.verdict == Verdict::invalid);
   CHECK(report.witness == std::vector<OperationId>{2, 3, 4, 5});
   CHECK(report.named == std::vector<OperationId>{4, 3, 5, 2});
   CHECK(report.reasons[0] == "T1 is operation 4, by c1: read key y -> nil");
@@ -107,7 +106,7 @@ TEST_CASE("sessions: each explanation step matches the history, and the cycle cl
     for (const std::string& name : names) {
       CAPTURE(name);
       const Report report = find_checker(name)->check(history, {});
-      if (report.verdict != Verdict::kInvalid || report.steps.empty()) continue;
+      if (report.verdict != Verdict::invalid || report.steps.empty()) continue;
       ++with_steps;
       for (const ReasonStep& reported : report.steps) check_step(history, report, reported);
       for (std::size_t i = 0; i < report.named.size(); ++i) {
@@ -134,7 +133,7 @@ TEST_CASE("kafka: a cycle of operations that polled from each other") {
   const Report report = find_checker("kafka")->check(history, {});
   REQUIRE(report.code == "KFK014");
   CHECK(edges_reported_by(report) ==
-        std::vector<ReportedEdge>{{1, 2, kWr, "1", 0}, {2, 1, kWr, "2", 1}});
+        std::vector<ReportedEdge>{{1, 2, Dependency::wr, "1", 0}, {2, 1, Dependency::wr, "2", 1}});
 }
 
 }  // namespace ordeal::checkers::testing

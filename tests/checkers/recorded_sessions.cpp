@@ -227,10 +227,10 @@ std::vector<std::string> viper_logs(const Recorded& recorded, ViperNotation nota
     const std::string value = std::to_string(event.value);
     const std::string truth = event.is_write ? "true" : "false";
     const std::string letter = event.is_write ? "w" : "r";
-    if (notation == ViperNotation::kEdn) {
+    if (notation == ViperNotation::edn) {
       return "[:" + letter + ' ' + key + ' ' + value + ' ' + truth + ']';
     }
-    if (notation == ViperNotation::kJson) {
+    if (notation == ViperNotation::json) {
       return "[\"" + letter + "\", " + key + ", " + value + ", " + truth + ']';
     }
     return "{\"opType\": \"" + letter + "\", \"key\": " + key + ", \"value\": " + value + ", \"" +
@@ -245,7 +245,7 @@ std::vector<std::string> viper_logs(const Recorded& recorded, ViperNotation nota
         if (!operations.empty()) operations += ", ";
         operations += operation(event);
       }
-      log += notation == ViperNotation::kEdn ? "{:type :ok, :f :txn, :value [" + operations + "]}\n"
+      log += notation == ViperNotation::edn ? "{:type :ok, :f :txn, :value [" + operations + "]}\n"
                                              : "{\"value\": [" + operations + "]}\n";
     }
   }

@@ -46,7 +46,7 @@ std::string dbcop_text(const Recorded& recorded);
 std::vector<std::string> cobra_logs(const Recorded& recorded, bool has_times = false);
 
 /// The notations of Viper logs: EDN, JSON, and JSON with objects.
-enum class ViperNotation : std::uint8_t { kEdn, kJson, kObjects };
+enum class ViperNotation : std::uint8_t { edn, json, objects };
 /// Returns one Viper log per session.
 /// REQUIRES: every event and transaction succeeded.
 std::vector<std::string> viper_logs(const Recorded& recorded, ViperNotation notation);

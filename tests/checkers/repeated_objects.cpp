@@ -42,7 +42,7 @@ class Objects {
       CompletionEvent end = client.response;
       end.process = process;
       if (client.is_doubtful) {
-        end.completion = Completion::kInfo;
+        end.completion = Completion::info;
         end.output = Value::nil();
       }
       builder_.complete(end);
@@ -65,31 +65,31 @@ class Objects {
     Invocation requested;
     const bool first = rng_.chance(50);
     if (model_ == "queue" || model_ == "priority-queue") {
-      requested.function = first ? Function::kEnqueue : Function::kDequeue;
+      requested.function = first ? Function::enqueue : Function::dequeue;
     } else if (model_ == "stack") {
-      requested.function = first ? Function::kPush : Function::kPop;
+      requested.function = first ? Function::push : Function::pop;
     } else if (model_ == "mutex") {
-      requested.function = client.holds ? Function::kRelease : Function::kAcquire;
+      requested.function = client.holds ? Function::release : Function::acquire;
     } else if (!first) {
-      requested.function = Function::kRead;
+      requested.function = Function::read;
     } else if (model_ == "kv") {
-      requested.function = rng_.chance(90) ? Function::kAppend : Function::kWrite;
+      requested.function = rng_.chance(90) ? Function::append : Function::write;
       requested.input =
           builder_.values().string('x' + std::to_string(rng_.below(workload_.values)));
       return requested;
     } else if (model_ == "set") {
-      requested.function = rng_.chance(60) ? Function::kAdd : Function::kRemove;
+      requested.function = rng_.chance(60) ? Function::add : Function::remove;
     } else if (model_ == "cas-register" && rng_.chance(50)) {
-      requested.function = Function::kCas;
+      requested.function = Function::cas;
       requested.expected = rng_.chance(70) && !inside_.empty() ? inside_.back() : any();
     } else {
-      requested.function = model_ == "counter"       ? Function::kAdd
-                           : model_ == "append-list" ? Function::kAppend
-                                                     : Function::kWrite;
+      requested.function = model_ == "counter"       ? Function::add
+                           : model_ == "append-list" ? Function::append
+                                                     : Function::write;
     }
     const bool takes =
-        requested.function == Function::kDequeue || requested.function == Function::kPop;
-    const bool gives = !takes && requested.function != Function::kRead && model_ != "mutex";
+        requested.function == Function::dequeue || requested.function == Function::pop;
+    const bool gives = !takes && requested.function != Function::read && model_ != "mutex";
     if (gives) requested.input = any();
     return requested;
   }
@@ -101,29 +101,29 @@ class Objects {
 
   CompletionEvent perform(const Operation& operation, Client& client) {
     CompletionEvent end;
-    if (operation.function == Function::kRead) {
+    if (operation.function == Function::read) {
       const bool is_stale =
-          past_.size() == stale_by_ && past_.front() != shown() && slips(Slip::kStale);
+          past_.size() == stale_by_ && past_.front() != shown() && slips(Slip::stale);
       end.output = is_stale ? past_.front() : shown();
       return end;
     }
-    if (operation.function == Function::kDequeue || operation.function == Function::kPop) {
+    if (operation.function == Function::dequeue || operation.function == Function::pop) {
       end.output = taken_out();
       return end;
     }
-    if (operation.function == Function::kAcquire) {
-      const bool may = !is_held_ || slips(Slip::kDoubled);
-      end.completion = may ? Completion::kOk : Completion::kFail;
+    if (operation.function == Function::acquire) {
+      const bool may = !is_held_ || slips(Slip::doubled);
+      end.completion = may ? Completion::ok : Completion::fail;
       if (may) is_held_ = client.holds = true;
       return end;
     }
-    if (operation.function == Function::kRelease) {
+    if (operation.function == Function::release) {
       is_held_ = client.holds = false;
       return end;
     }
-    if (operation.function == Function::kCas &&
+    if (operation.function == Function::cas &&
         (inside_.empty() || inside_.back() != operation.expected)) {
-      end.completion = Completion::kFail;
+      end.completion = Completion::fail;
       return end;
     }
     change(operation);
@@ -131,30 +131,30 @@ class Objects {
   }
 
   Value taken_out() {
-    if (inside_.empty() || slips(Slip::kStale)) return Value::nil();
+    if (inside_.empty() || slips(Slip::stale)) return Value::nil();
     std::size_t at = model_ == "stack" ? inside_.size() - 1 : 0;
-    if (inside_.size() > 2 && slips(Slip::kSwapped)) at = model_ == "stack" ? at - 2 : at + 2;
+    if (inside_.size() > 2 && slips(Slip::swapped)) at = model_ == "stack" ? at - 2 : at + 2;
     const Value value = inside_[at];
-    if (!slips(Slip::kDoubled)) inside_.erase(inside_.begin() + static_cast<std::ptrdiff_t>(at));
+    if (!slips(Slip::doubled)) inside_.erase(inside_.begin() + static_cast<std::ptrdiff_t>(at));
     return value;
   }
 
   void change(const Operation& operation) {
     past_.push_back(shown());
     if (past_.size() > stale_by_) past_.pop_front();
-    if (slips(Slip::kLost)) return;
+    if (slips(Slip::lost)) return;
     const Value given = operation.input;
-    if (operation.function == Function::kWrite || operation.function == Function::kCas) {
+    if (operation.function == Function::write || operation.function == Function::cas) {
       inside_ = {given};
       text_.clear();
-    } else if (operation.function == Function::kRemove) {
+    } else if (operation.function == Function::remove) {
       std::erase(inside_, given);
     } else if (model_ != "set" || std::ranges::find(inside_, given) == inside_.end()) {
       inside_.push_back(given);
     }
     if (model_ == "priority-queue" || model_ == "set") std::ranges::sort(inside_);
     if (model_ == "kv") text_ += builder_.values().text_of(given);
-    if (model_ == "counter") sum_ += given.as_integer() * (slips(Slip::kDoubled) ? 2 : 1);
+    if (model_ == "counter") sum_ += given.as_integer() * (slips(Slip::doubled) ? 2 : 1);
   }
 
   // Returns the value that a read would see now.

@@ -9,16 +9,16 @@ namespace ordeal::checkers::testing {
 
 // A bug that the object exhibits once, after half of the operations.
 enum class Slip : std::uint8_t {
-  kNone,
-  kLost,     // an update has no effect
-  kDoubled,  // a removal leaves the element in place; an add is applied twice
-  kSwapped,  // a removal takes the element after the next one
-  kStale,    // a read returns an old state; a removal finds nothing
+  none,
+  lost,     // an update has no effect
+  doubled,  // a removal leaves the element in place; an add is applied twice
+  swapped,  // a removal takes the element after the next one
+  stale,    // a read returns an old state; a removal finds nothing
 };
 
 // Configures a history of one object with a few repeated values and clients that are always busy.
 // Each operation takes effect at some point during its interval, so the history is linearizable if
-// `slip` is `kNone`.
+// `slip` is `none`.
 struct RepeatedWorkload {
   std::string_view model;  // any linearizability model except multi-register
   std::uint64_t operations = 1000;
@@ -26,7 +26,7 @@ struct RepeatedWorkload {
   std::uint64_t values = 100;
   // Percentage of indeterminate operations, which may not have taken effect.
   std::uint64_t doubt_percent = 0;
-  Slip slip = Slip::kNone;
+  Slip slip = Slip::none;
 };
 
 // Returns a random history of `workload`.

@@ -23,7 +23,7 @@
 namespace ordeal::checkers::testing {
 namespace {
 
-constexpr Slip kSlips[] = {Slip::kNone, Slip::kLost, Slip::kDoubled, Slip::kSwapped, Slip::kStale};
+constexpr Slip kSlips[] = {Slip::none, Slip::lost, Slip::doubled, Slip::swapped, Slip::stale};
 
 std::vector<OperationId> all_of(const History& history) {
   std::vector<OperationId> ids(history.operations().size());
@@ -42,7 +42,7 @@ Verdict by_state(const History& history, const Semantics& semantics) {
 // Returns register semantics that vary with the seed.
 Semantics semantics_of(std::uint64_t seed) {
   Semantics semantics;
-  if (seed % 3 == 0) semantics.failed_cas = FailedCas::kValueDiffered;
+  if (seed % 3 == 0) semantics.failed_cas = FailedCas::value_differed;
   if (seed % 4 == 0) semantics.initial = Value::integer(1);
   return semantics;
 }
@@ -78,7 +78,7 @@ void compare_small(std::string_view model) {
     options.semantics = semantics_of(seed);
     options.semantics.values = &history.values();
     const Verdict expected = by_state<M>(history, options.semantics);
-    invalid += expected == Verdict::kInvalid;
+    invalid += expected == Verdict::invalid;
     const auto ids = all_of(history);
     const SearchOutcome outcome =
         find_model(model)->search(history.operations(), ids, options.semantics, {});
@@ -124,9 +124,9 @@ void decide_large(std::string_view model, Size size, std::uint64_t steps_each) {
       options.keep_order = true;
       options.shrink = false;
       const Report report = check_linearizable(history, options);
-      CHECK(report.verdict != Verdict::kUnknown);
-      if (slip == Slip::kNone) CHECK(report.verdict == Verdict::kValid);
-      if (report.verdict == Verdict::kValid) CHECK(problem_with(history, options, report) == "");
+      CHECK(report.verdict != Verdict::unknown);
+      if (slip == Slip::none) CHECK(report.verdict == Verdict::valid);
+      if (report.verdict == Verdict::valid) CHECK(problem_with(history, options, report) == "");
     }
   }
 }
@@ -168,7 +168,7 @@ TEST_CASE("repeated values: reads of unique strings can prove a violation alone"
   constexpr std::int64_t kClients = 60;
   for (std::int64_t client = 0; client < kClients; ++client) {
     builder.invoke({.process = Value::integer(client),
-                    .function = Function::kAppend,
+                    .function = Function::append,
                     .input = text(std::to_string(client / 2) + ';')});
   }
   builder.invoke({.process = Value::integer(kClients)});
@@ -182,7 +182,7 @@ TEST_CASE("repeated values: reads of unique strings can prove a violation alone"
   options.model = "kv";
   options.steps_max = 100'000;
   const Report report = check_linearizable(builder.finish(), options);
-  CHECK(report.verdict == Verdict::kInvalid);
+  CHECK(report.verdict == Verdict::invalid);
   CHECK(report.witness.size() == 2);
 }
 
@@ -213,13 +213,13 @@ TEST_CASE("repeated values: the search keeps a value that a pending cas still ex
       "2 cas 0 9 8 9 info\n"
       "1 read 9 10 15\n");
   Semantics semantics;
-  semantics.failed_cas = FailedCas::kValueDiffered;
-  CHECK(searched(history, "cas-register", semantics) == Verdict::kValid);
+  semantics.failed_cas = FailedCas::value_differed;
+  CHECK(searched(history, "cas-register", semantics) == Verdict::valid);
 }
 
 TEST_CASE("repeated values: a failed cas observes that the value differs") {
   Semantics semantics;
-  semantics.failed_cas = FailedCas::kValueDiffered;
+  semantics.failed_cas = FailedCas::value_differed;
   const History history = history_of(
       "4 read 4 0 12\n"
       "5 read nil 1 2\n"
@@ -233,7 +233,7 @@ TEST_CASE("repeated values: a failed cas observes that the value differs") {
       "2 read 4 15 22\n"
       "1 cas 4 2 17 21 fail\n"
       "1 read 5 23 25\n");
-  CHECK(searched(history, "cas-register", semantics) == Verdict::kValid);
+  CHECK(searched(history, "cas-register", semantics) == Verdict::valid);
 }
 
 TEST_CASE("repeated values: an empty dequeue is not delayed by a pair that could wait") {
@@ -252,7 +252,7 @@ TEST_CASE("repeated values: an empty dequeue is not delayed by a pair that could
       "5 enqueue 5 21 -\n"
       "6 enqueue 9 23 24\n"
       "6 dequeue nil 25 -\n");
-  CHECK(searched(history, "queue", {}) == Verdict::kValid);
+  CHECK(searched(history, "queue", {}) == Verdict::valid);
 }
 
 TEST_CASE("repeated values: an early dequeue may wait although another enqueue could go first") {
@@ -267,7 +267,7 @@ TEST_CASE("repeated values: an early dequeue may wait although another enqueue c
       "2 dequeue nil 12 14\n");
   CheckOptions options;
   options.model = "priority-queue";
-  CHECK(check_linearizable(history, options).verdict == Verdict::kValid);
+  CHECK(check_linearizable(history, options).verdict == Verdict::valid);
 }
 
 TEST_CASE("repeated values: a value with no later dequeue is matched to an earlier-invoked one") {
@@ -287,7 +287,7 @@ TEST_CASE("repeated values: a value with no later dequeue is matched to an earli
   CheckOptions options;
   options.model = "priority-queue";
   const Report report = check_linearizable(history, options);
-  CHECK(report.verdict == Verdict::kInvalid);
+  CHECK(report.verdict == Verdict::invalid);
   CHECK(problem_with(history, options, report) == "");
 }
 

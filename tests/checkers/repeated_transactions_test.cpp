@@ -66,8 +66,8 @@ TEST_CASE("repeated values: levels that require an order agree with their defini
       const bool accepts = oracle_accepts(history, kExact[i]);
       ++(accepts ? valid[i] : invalid[i]);
       // No transaction succeeded, so there is nothing to check.
-      if (accepts && report.verdict == Verdict::kUnknown && !report.exhausted) continue;
-      const Verdict expected = accepts ? Verdict::kValid : Verdict::kInvalid;
+      if (accepts && report.verdict == Verdict::unknown && !report.exhausted) continue;
+      const Verdict expected = accepts ? Verdict::valid : Verdict::invalid;
       const bool is_parallel = kExact[i] == "parallel-snapshot-isolation";
       const std::string problem = is_parallel && !is_refused(history, options, report)
                                       ? ""
@@ -90,7 +90,7 @@ TEST_CASE("repeated values: levels that require an order agree with their defini
 
 TEST_CASE("verdicts respect process order when failed transactions may have committed") {
   CheckOptions options;
-  options.semantics.fail = FailMeaning::kInDoubt;
+  options.semantics.fail = FailMeaning::in_doubt;
   int refused = 0;
   for (std::uint64_t seed = 0; seed < histories_wanted(20'000) && refused < 3; ++seed) {
     const History history = SmallTransactions(seed, seed % 4).history();
@@ -117,11 +117,11 @@ TEST_CASE("repeated values: levels that allow stale reads give a correct verdict
       const Report report = find_checker(level)->check(history, {});
       const bool accepts = oracle_accepts(history, level);
       const bool is_sought = accepts && is_informative_result && level != "transactional-causal";
-      if (report.verdict == Verdict::kUnknown) {
+      if (report.verdict == Verdict::unknown) {
         undecided += is_sought;
         continue;
       }
-      REQUIRE((report.verdict == Verdict::kValid) == accepts);
+      REQUIRE((report.verdict == Verdict::valid) == accepts);
       if (is_sought) REQUIRE(problem_with(history, {}, report) == "");
       REQUIRE_FALSE(is_refused(history, {}, report));
       refuted_by_several += report.witness.size() > 2;
@@ -139,7 +139,7 @@ TEST_CASE("repeated values: a stale read may have seen an older write of its val
   for (const char* level : {"read-committed", "monotonic-atomic-view", "read-atomic"}) {
     CAPTURE(level);
     const Report report = find_checker(level)->check(history, {});
-    CHECK(report.verdict == Verdict::kValid);
+    CHECK(report.verdict == Verdict::valid);
     CHECK(problem_with(history, {}, report) == "");
   }
 }
@@ -149,9 +149,9 @@ TEST_CASE("repeated values: thousands of transactions at read committed are deci
   const History history = read_committed_history(3'000, rng);
   CheckOptions options;
   options.steps_max = 5'000'000;
-  CHECK(find_checker("read-atomic")->check(history, options).verdict == Verdict::kInvalid);
+  CHECK(find_checker("read-atomic")->check(history, options).verdict == Verdict::invalid);
   const Report report = find_checker("read-committed")->check(history, options);
-  CHECK(report.verdict == Verdict::kValid);
+  CHECK(report.verdict == Verdict::valid);
   CHECK(problem_with(history, options, report) == "");
 }
 
@@ -167,10 +167,10 @@ TEST_CASE("repeated values: the verifier accepts only commit orders that the lev
       if (!history.operation(id).is_fail()) order.push_back(id);
     }
     for (const std::string level : {"read-committed", "read-atomic"}) {
-      const VerdictClaim claim{level, "rw-register", {}, Verdict::kValid, {}};
+      const VerdictClaim claim{level, "rw-register", {}, Verdict::valid, {}};
       const bool accepts = oracle_accepts(history, level);
       do {
-        if (verify_proof(history, claim, proof).outcome != Verification::Outcome::kVerified)
+        if (verify_proof(history, claim, proof).outcome != Verification::Outcome::verified)
           continue;
         REQUIRE(accepts);
         ++verified;
@@ -190,7 +190,7 @@ TEST_CASE("a repeated value does not hide the name of an unrelated anomaly") {
 
   const History torn = transactions_of(again + "3 6 7: w x 1, w y 1\n4 8 9: r x nil, r y 1\n");
   const Report fractured = find_checker("read-atomic")->check(torn, {});
-  CHECK(fractured.verdict == Verdict::kInvalid);
+  CHECK(fractured.verdict == Verdict::invalid);
   CHECK(problem_with(torn, {}, fractured) == "");
 }
 
@@ -210,7 +210,7 @@ TEST_CASE("a read of nil may have observed a delete, even without timestamps") {
       "{:type :ok, :process 0, :value [[:w :x nil]]}\n"
       "{:type :ok, :process 0, :value [[:r :x nil]]}\n");
   const Report report = find_checker("strong-session-serializable")->check(history, {});
-  CHECK(report.verdict == Verdict::kValid);
+  CHECK(report.verdict == Verdict::valid);
   CHECK(problem_with(history, {}, report) == "");
 }
 
@@ -219,7 +219,7 @@ TEST_CASE("a read of the initial value has not seen a failed write of the same")
   options.semantics.initial = Value::integer(0);
   const std::string failed = "1 0 1 fail: w x 0\n";
   const History good = transactions_of(failed + "2 2 3: r x 0\n");
-  CHECK(find_checker("serializable")->check(good, options).verdict == Verdict::kValid);
+  CHECK(find_checker("serializable")->check(good, options).verdict == Verdict::valid);
 
   const History stale = transactions_of(failed + "2 2 3: w x 1\n3 4 5: r x 0\n");
   const Report report = find_checker("strict-serializable")->check(stale, options);

@@ -18,7 +18,7 @@ class Choices {
 
   bool any(const std::string& model, OperationId next = 0) {
     if (next == source_.size()) return oracle_of_sessions(distinguished(), model);
-    if (history_.operation(next).function == Function::kWrite) return any(model, next + 1);
+    if (history_.operation(next).function == Function::write) return any(model, next + 1);
     for (const OperationId source : sources_of(next)) {
       source_[next] = source;
       if (any(model, next + 1)) return true;
@@ -29,13 +29,13 @@ class Choices {
  private:
   std::vector<OperationId> sources_of(OperationId read) const {
     const Operation& reader = history_.operation(read);
-    const Value value = reader.function == Function::kCas ? reader.expected : reader.output;
+    const Value value = reader.function == Function::cas ? reader.expected : reader.output;
     std::vector<OperationId> own;
     std::vector<OperationId> others;
     if (value == initial_) others.push_back(kInitial);
     for (OperationId id = 0; id < source_.size(); ++id) {
       const Operation& write = history_.operation(id);
-      const bool is_it = write.function != Function::kRead && !write.is_fail() &&
+      const bool is_it = write.function != Function::read && !write.is_fail() &&
                          write.key == reader.key && write.input == value;
       const bool is_afterwards = write.process == reader.process && id >= read;
       if (is_it) (is_afterwards ? own : others).push_back(id);
@@ -56,13 +56,13 @@ class Choices {
       Invocation requested{.process = history_.process_value(operation.process)};
       requested.function = operation.function;
       requested.key = builder.values().string(history_.key_text(operation.key));
-      if (operation.function != Function::kRead) requested.input = Value::integer(id + 1);
-      if (operation.function == Function::kCas) requested.expected = seen(id);
+      if (operation.function != Function::read) requested.input = Value::integer(id + 1);
+      if (operation.function == Function::cas) requested.expected = seen(id);
       builder.invoke(requested);
       CompletionEvent end;
       end.process = requested.process;
       end.completion = operation.completion;
-      if (operation.function == Function::kRead && operation.is_ok()) end.output = seen(id);
+      if (operation.function == Function::read && operation.is_ok()) end.output = seen(id);
       builder.complete(end);
     }
     return builder.finish();
@@ -96,17 +96,17 @@ History random_repeated(Splitmix& rng) {
     Invocation requested{.process = Value::integer(static_cast<std::int64_t>(process))};
     requested.key = builder.values().string(rng.below(keys) == 0 ? "x" : "y");
     if (rng.chance(45)) {
-      requested.function = rng.chance(15) ? Function::kCas : Function::kWrite;
+      requested.function = rng.chance(15) ? Function::cas : Function::write;
       requested.input = any_value();
-      if (requested.function == Function::kCas) requested.expected = any_value();
+      if (requested.function == Function::cas) requested.expected = any_value();
     }
     builder.invoke(requested);
     CompletionEvent end;
     end.process = requested.process;
-    if (requested.function == Function::kRead) end.output = any_value();
-    if (i > 1 && requested.function != Function::kRead && rng.chance(10)) {
-      end.completion = rng.chance(60) ? Completion::kInfo : Completion::kFail;
-      retired[process] = end.completion == Completion::kInfo;
+    if (requested.function == Function::read) end.output = any_value();
+    if (i > 1 && requested.function != Function::read && rng.chance(10)) {
+      end.completion = rng.chance(60) ? Completion::info : Completion::fail;
+      retired[process] = end.completion == Completion::info;
     }
     builder.complete(end);
   }
@@ -138,7 +138,7 @@ History late_news(Splitmix& rng, std::size_t operations) {
     CompletionEvent end;
     end.process = requested.process;
     if (rng.chance(50)) {
-      requested.function = Function::kWrite;
+      requested.function = Function::write;
       requested.input = Value::integer(static_cast<std::int64_t>(rng.below(4)));
       copies[self][key] = requested.input;
       written[self].push_back({key, requested.input});

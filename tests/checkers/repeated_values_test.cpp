@@ -23,12 +23,12 @@ const std::vector<std::string> kModels = {
     "sequential-consistency", "causal-convergence", "causal-memory",   "causal",          "pram",
     "writes-follow-reads",    "monotonic-writes",   "monotonic-reads", "read-your-writes"};
 
-Verdict verdict_of(bool accepts) { return accepts ? Verdict::kValid : Verdict::kInvalid; }
+Verdict verdict_of(bool accepts) { return accepts ? Verdict::valid : Verdict::invalid; }
 
 // Checks that the certificate is verified and that an invalid verdict has an explanation.
 bool check_certificate(const History& history, const CheckOptions& options, const Report& report) {
   const std::string problem = problem_with(history, options, report);
-  if (problem.empty() && (report.verdict == Verdict::kValid || !report.reasons.empty()))
+  if (problem.empty() && (report.verdict == Verdict::valid || !report.reasons.empty()))
     return true;
   CAPTURE(report.checker);
   CAPTURE(text_of(history));
@@ -81,15 +81,15 @@ TEST_CASE("repeated values: a history valid under a model is valid under implied
     std::vector<Verdict> verdicts;
     for (const std::string& model : models) {
       verdicts.push_back(find_checker(model)->check(history, options).verdict);
-      CHECK(verdicts.back() != Verdict::kUnknown);
+      CHECK(verdicts.back() != Verdict::unknown);
     }
     for (std::size_t a = 0; a < models.size(); ++a) {
       for (std::size_t b = 0; b < models.size(); ++b) {
-        if (verdicts[a] != Verdict::kValid || !model_implies(models[a], models[b], false)) continue;
+        if (verdicts[a] != Verdict::valid || !model_implies(models[a], models[b], false)) continue;
         ++pairs;
         CAPTURE(models[a]);
         CAPTURE(models[b]);
-        CHECK(verdicts[b] == Verdict::kValid);
+        CHECK(verdicts[b] == Verdict::valid);
       }
     }
   }
@@ -101,21 +101,21 @@ TEST_CASE("repeated values: a reader's own later write is not the source if anot
     return find_checker(model)->check(history_of(text), {}).verdict;
   };
   const std::string stale = "1 write 1 0 1\n1 write 2 2 3\n1 read 1 4 5\n";
-  CHECK(evaluated(stale, "read-your-writes") == Verdict::kInvalid);
-  CHECK(evaluated(stale + "1 write 1 6 7\n", "read-your-writes") == Verdict::kInvalid);
+  CHECK(evaluated(stale, "read-your-writes") == Verdict::invalid);
+  CHECK(evaluated(stale + "1 write 1 6 7\n", "read-your-writes") == Verdict::invalid);
   // Session models ignore real time, so the read may have seen another process's later write.
-  CHECK(evaluated(stale + "2 write 1 6 7\n", "read-your-writes") == Verdict::kValid);
-  CHECK(evaluated(stale + "2 write 1 6 7\n", "causal-memory") == Verdict::kValid);
+  CHECK(evaluated(stale + "2 write 1 6 7\n", "read-your-writes") == Verdict::valid);
+  CHECK(evaluated(stale + "2 write 1 6 7\n", "causal-memory") == Verdict::valid);
 }
 
 TEST_CASE("repeated values: a read that may have seen a failed write gives unknown") {
   CheckOptions options;
-  options.semantics.fail = FailMeaning::kInDoubt;
+  options.semantics.fail = FailMeaning::in_doubt;
   const History history = history_of("1 write 1 0 1 fail\n2 write 1 2 3\n3 read 1 4 5\n");
   const Report report = find_checker("pram")->check(history, options);
-  CHECK(report.verdict == Verdict::kUnknown);
+  CHECK(report.verdict == Verdict::unknown);
   CHECK(report.refusal.find("operation 0") != std::string::npos);
-  CHECK(find_checker("pram")->check(history, {}).verdict == Verdict::kValid);
+  CHECK(find_checker("pram")->check(history, {}).verdict == Verdict::valid);
 }
 
 // Whichever write of 1 was read, its process later wrote 3, which the reader had already seen.
@@ -125,7 +125,7 @@ const char* const kOlder =
 TEST_CASE("repeated values: a violation is explained case by case") {
   const History history = history_of(kOlder);
   const Report report = find_checker("monotonic-reads")->check(history, {});
-  CHECK(report.verdict == Verdict::kInvalid);
+  CHECK(report.verdict == Verdict::invalid);
   CHECK(report.code == "SES004");
   CHECK(report.witness == std::vector<OperationId>{0, 2, 3, 4, 5});
   CHECK(report.witness_is_minimal);
@@ -136,14 +136,14 @@ TEST_CASE("repeated values: a violation is explained case by case") {
   CHECK(std::ranges::count(report.reasons, "Suppose that operation 5 saw operation 0.") == 1);
   // If another process also wrote 1, that write is unordered with the others and may be read.
   const History other = history_of(std::string(kOlder) + "3 write 1 12 13\n");
-  CHECK(find_checker("monotonic-reads")->check(other, {}).verdict == Verdict::kValid);
+  CHECK(find_checker("monotonic-reads")->check(other, {}).verdict == Verdict::valid);
 }
 
 TEST_CASE("repeated values: the exhausted budget is named") {
   const History history = history_of(kOlder);
   const auto setting_to_raise = [&](const CheckOptions& options) {
     const Report report = find_checker("monotonic-reads")->check(history, options);
-    CHECK(report.verdict == Verdict::kUnknown);
+    CHECK(report.verdict == Verdict::unknown);
     return report.exhausted ? report.exhausted->setting : std::string();
   };
   CheckOptions little;
@@ -163,7 +163,7 @@ TEST_CASE("repeated values: diverging processes are checked among a hundred writ
     for (const char* model : {"pram", "monotonic-reads", "monotonic-writes", "read-your-writes"}) {
       CAPTURE(model);
       const Report report = find_checker(model)->check(history, {});
-      CHECK(report.verdict == Verdict::kValid);
+      CHECK(report.verdict == Verdict::valid);
       CHECK(problem_with(history, {}, report) == "");
     }
   }

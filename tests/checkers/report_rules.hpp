@@ -43,7 +43,7 @@ inline std::string contradiction_in(const Report& report) {
     }
     return std::string();
   };
-  if (report.verdict == Verdict::kInvalid) {
+  if (report.verdict == Verdict::invalid) {
     const std::string own = find("violated is", {report.checker});
     if (!own.empty()) return own;
   }

@@ -40,14 +40,14 @@ TEST_CASE("every register anomaly is found and separates the adjacent levels") {
     const std::string words = words_of(violated);
     CAPTURE(words);
     CHECK(violated.refusal == "");
-    CHECK(violated.verdict == Verdict::kInvalid);
+    CHECK(violated.verdict == Verdict::invalid);
     CHECK(shows(violated, canonical.anomaly));
     CHECK(violated.witness_is_minimal);
     if (canonical.satisfied == nullptr) continue;
     const Report satisfied = evaluate(history, canonical.satisfied);
     const std::string allowed = words_of(satisfied);
     CAPTURE(allowed);
-    CHECK(satisfied.verdict == Verdict::kValid);
+    CHECK(satisfied.verdict == Verdict::valid);
   }
 }
 
@@ -64,10 +64,10 @@ TEST_CASE("an exhausted budget gives unknown and suggests a remedy") {
   // No serial order explains this history.
   const History history = transactions_of("1 0 2: r x nil, w y 1\n2 1 3: r y nil, w x 1\n");
   const Report report = find_checker("snapshot-isolation")->check(history, options);
-  CHECK(report.verdict == Verdict::kUnknown);
+  CHECK(report.verdict == Verdict::unknown);
   REQUIRE(report.exhausted);
   CHECK(report.exhausted->setting == "budget");
-  CHECK(evaluate(history, "snapshot-isolation").verdict == Verdict::kValid);
+  CHECK(evaluate(history, "snapshot-isolation").verdict == Verdict::valid);
 }
 
 TEST_CASE("PSI allows forks but not missing a write known through an overwrite") {
@@ -81,22 +81,22 @@ TEST_CASE("PSI allows forks but not missing a write known through an overwrite")
   const History blind = transactions_of(
       "1 0 5: r x nil, w x 1\n2 1 2: w x 2, w y 1\n"
       "2 3 4: r x 1, r y 1\n");
-  CHECK(evaluate(forked, "snapshot-isolation").verdict == Verdict::kInvalid);
+  CHECK(evaluate(forked, "snapshot-isolation").verdict == Verdict::invalid);
   for (const char* level : {"parallel-snapshot-isolation", "consistent-view"}) {
     CAPTURE(level);
-    CHECK(evaluate(forked, level).verdict == Verdict::kValid);
+    CHECK(evaluate(forked, level).verdict == Verdict::valid);
     const Report report = evaluate(blind, level);
-    CHECK(report.verdict == Verdict::kInvalid);
+    CHECK(report.verdict == Verdict::invalid);
     CHECK(report.witness.size() == 3);
   }
 }
 
 TEST_CASE("a value that keys begin with is the initial version") {
   const History history = transactions_of("1 0 1: r x 0, w x 1\n2 2 3: r x 1\n");
-  CHECK(evaluate(history, "strict-serializable").verdict == Verdict::kInvalid);
+  CHECK(evaluate(history, "strict-serializable").verdict == Verdict::invalid);
   CheckOptions options;
   options.semantics.initial = Value::integer(0);
-  CHECK(find_checker("strict-serializable")->check(history, options).verdict == Verdict::kValid);
+  CHECK(find_checker("strict-serializable")->check(history, options).verdict == Verdict::valid);
 }
 
 }  // namespace ordeal::checkers::testing

@@ -57,7 +57,7 @@ TEST_CASE("saga: every step that may have taken effect needs a compensation") {
   // The second call may have returned the stored response of the first.
   CHECK(with("0 step 1 7 nil info\n1 compensate 1 7 nil ok\n2 step 1 7 nil ok\n") == "valid");
   CheckOptions in_doubt;
-  in_doubt.semantics.fail = FailMeaning::kInDoubt;
+  in_doubt.semantics.fail = FailMeaning::in_doubt;
   CHECK(saga_result("0 step 1 7 nil fail\n" + kSagaRollsBack, in_doubt) == "unknown");
 }
 
@@ -88,7 +88,7 @@ TEST_CASE("saga: the order of compensations is reported but allowed") {
         one_by_one("0 step 1 7 nil ok\n0 step 1 8 nil ok\n0 compensate 1 " + first +
                    " nil ok\n0 compensate 1 " + second + " nil ok\n" + kSagaRollsBack);
     const Report report = find_checker("saga")->check(history, {});
-    CHECK(report.verdict == Verdict::kValid);
+    CHECK(report.verdict == Verdict::valid);
     return anomaly_of(report, "SAG007") != nullptr;
   };
   CHECK(reports_order("7", "8"));

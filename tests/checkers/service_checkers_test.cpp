@@ -21,9 +21,9 @@ std::int64_t draw(Splitmix& rng, std::uint64_t bound) {
 }
 
 CompletionEvent random_outcome(Splitmix& rng) {
-  return {.completion = rng.chance(80)   ? Completion::kOk
-                        : rng.chance(60) ? Completion::kInfo
-                                         : Completion::kFail};
+  return {.completion = rng.chance(80)   ? Completion::ok
+                        : rng.chance(60) ? Completion::info
+                                         : Completion::fail};
 }
 
 // Returns true if some order of the operations respects real time and is accepted by `step`.
@@ -55,7 +55,7 @@ struct Comparison {
   void add(const char* checker, const History& history, const CheckOptions& options,
            bool is_possible) {
     const Report report = find_checker(checker)->check(history, options);
-    const bool is_invalid = report.verdict == Verdict::kInvalid;
+    const bool is_invalid = report.verdict == Verdict::invalid;
     const std::string problem = is_invalid && is_possible ? "false alarm"
                                 : !report.refusal.empty()
                                     ? report.refusal
@@ -84,7 +84,7 @@ History random_permit_history(Splitmix& rng, std::size_t size, std::uint64_t rel
       rng, 1 + rng.below(3), size,
       [&](HistoryBuilder&) {
         return Invocation{
-            .function = rng.chance(release_percent) ? Function::kRelease : Function::kAcquire,
+            .function = rng.chance(release_percent) ? Function::release : Function::acquire,
             .input = rng.chance(15) ? Value::integer(2) : Value::nil()};
       },
       [&](HistoryBuilder&, const Invocation&) { return random_outcome(rng); });
@@ -106,7 +106,7 @@ bool is_possible_semaphore(const History& history, const CheckOptions& options) 
     }
     for (std::int64_t i = 0; i < weight_of(one); ++i) {
       const auto own = std::find_if(state.permits.rbegin(), state.permits.rend(), is_own);
-      if (one.function == Function::kAcquire) {
+      if (one.function == Function::acquire) {
         state.permits.push_back(&one);
       } else if (own != state.permits.rend()) {
         state.permits.erase(std::next(own).base());
@@ -178,10 +178,10 @@ struct Replicas {
     const auto saw = [&](std::size_t a, std::size_t b) {
       return (updates[a].second >> b & 1) != 0;
     };
-    return any(Function::kAdd, [&](std::size_t add) {
-      return !any(Function::kRemove, [&](std::size_t remove) {
+    return any(Function::add, [&](std::size_t add) {
+      return !any(Function::remove, [&](std::size_t remove) {
         if (model == "add-wins") return saw(remove, add);
-        return joint ? !any(Function::kAdd, [&](std::size_t other) { return saw(other, remove); })
+        return joint ? !any(Function::add, [&](std::size_t other) { return saw(other, remove); })
                      : !saw(add, remove);
       });
     });
@@ -196,7 +196,7 @@ bool is_possible_set(const History& history, const std::string& model, bool join
     }
     const unsigned own = 1U << state.updates.size();
     for (unsigned visible = required; visible < own; visible = (visible + 1) | required) {
-      const bool reads = one.function == Function::kRead;
+      const bool reads = one.function == Function::read;
       if (reads && (!one.is_ok() || state.contains(visible, model, joint) == one.output.is_nil()))
         continue;
       Replicas after = state;
@@ -216,13 +216,13 @@ History random_set_history(Splitmix& rng) {
     const bool is_final = ++count > 5;
     if (is_final || (count > 1 && rng.chance(35))) return Invocation{.is_final = is_final};
     const bool adds = rng.chance(count == 1 ? 80 : 40);
-    return Invocation{.function = adds ? Function::kAdd : Function::kRemove, .input = element};
+    return Invocation{.function = adds ? Function::add : Function::remove, .input = element};
   };
   return interleave(rng, 1 + rng.below(3), 5 + rng.below(3), invoke,
                     [&](HistoryBuilder& builder, const Invocation& invocation) {
                       CompletionEvent event = random_outcome(rng);
-                      if (invocation.function == Function::kRead &&
-                          event.completion == Completion::kOk && rng.chance(50))
+                      if (invocation.function == Function::read &&
+                          event.completion == Completion::ok && rng.chance(50))
                         event.output = builder.values().list(std::span(&element, 1));
                       return event;
                     });
@@ -272,7 +272,7 @@ TEST_CASE("monotonic-ids: a history is invalid exactly if no execution has incre
         },
         [&](HistoryBuilder&, const Invocation&) {
           CompletionEvent event = random_outcome(rng);
-          if (event.completion == Completion::kOk)
+          if (event.completion == Completion::ok)
             event.output = Value::integer((clock += 4) - draw(rng, 10));
           return event;
         });

@@ -37,7 +37,7 @@ const std::vector<std::string> kModels = {"sequential-consistency",
 bool is_accepted(const History& history, const std::string& model, Verdict verdict,
                  const Certificate& certificate) {
   const VerdictClaim claim{model, "register", {}, verdict};
-  return verify_sessions(history, claim, certificate).outcome == Outcome::kVerified;
+  return verify_sessions(history, claim, certificate).outcome == Outcome::verified;
 }
 
 // Returns true if the whole history or a random subset is accepted as proof of a violation. This
@@ -49,7 +49,7 @@ bool any_part(const History& history, const std::string& model, Splitmix& rng) {
     for (OperationId id = 0; id < count; ++id) {
       if (turn == 0 || rng.chance(60)) certificate.part.push_back(id);
     }
-    if (is_accepted(history, model, Verdict::kInvalid, certificate)) return true;
+    if (is_accepted(history, model, Verdict::invalid, certificate)) return true;
   }
   return false;
 }
@@ -64,7 +64,7 @@ std::vector<std::pair<OperationId, OperationId>> any_sources(const History& hist
   std::vector<std::pair<OperationId, OperationId>> sources;
   const auto count = static_cast<OperationId>(history.operations().size());
   for (OperationId id = 0; id < count; ++id) {
-    if (history.operation(id).function == Function::kWrite || rng.chance(30)) continue;
+    if (history.operation(id).function == Function::write || rng.chance(30)) continue;
     const auto other = static_cast<OperationId>(rng.below(count + 1));
     sources.emplace_back(id, other == count ? ~OperationId{0} : other);
   }
@@ -78,14 +78,14 @@ bool any_orders(const History& history, const std::string& model, Splitmix& rng)
     Certificate by_definition;
     by_definition.is_by_definition = true;
     if (turn > 0) by_definition.sources = any_sources(history, rng);
-    if (is_accepted(history, model, Verdict::kValid, by_definition)) return true;
+    if (is_accepted(history, model, Verdict::valid, by_definition)) return true;
   }
   std::vector<OperationId> once;
   std::vector<OperationId> twice;
   for (OperationId id = 0; id < history.operations().size(); ++id) {
     if (!history.operation(id).is_ok()) continue;
     once.push_back(id);
-    twice.insert(twice.end(), history.operation(id).function == Function::kCas ? 2 : 1, id);
+    twice.insert(twice.end(), history.operation(id).function == Function::cas ? 2 : 1, id);
   }
   if (once.empty()) return false;
   for (int turn = 0; turn < 30; ++turn) {
@@ -93,15 +93,15 @@ bool any_orders(const History& history, const std::string& model, Splitmix& rng)
     if (turn % 2 == 1) certificate.sources = any_sources(history, rng);
     swap_two(once, rng);
     certificate.orders = {once};
-    if (is_accepted(history, model, Verdict::kValid, certificate)) return true;
+    if (is_accepted(history, model, Verdict::valid, certificate)) return true;
     certificate.is_causal_order = true;
-    if (is_accepted(history, model, Verdict::kValid, certificate)) return true;
+    if (is_accepted(history, model, Verdict::valid, certificate)) return true;
     certificate.is_causal_order = false;
     swap_two(twice, rng);
     certificate.is_by_process = true;
     certificate.orders.assign(history.process_count(), twice);
     for (auto& order : certificate.orders) swap_two(order, rng);
-    if (is_accepted(history, model, Verdict::kValid, certificate)) return true;
+    if (is_accepted(history, model, Verdict::valid, certificate)) return true;
   }
   return false;
 }
@@ -110,11 +110,11 @@ bool any_orders(const History& history, const std::string& model, Splitmix& rng)
 // gives.
 void tamper(const History& history, const std::string& model, Verdict verdict,
             const Certificate& good, Splitmix& rng) {
-  CHECK_FALSE(is_accepted(history, model, Verdict::kValid,
-                          verdict == Verdict::kValid ? Certificate() : good));
-  CHECK_FALSE(is_accepted(history, model, Verdict::kInvalid,
-                          verdict == Verdict::kInvalid ? Certificate() : good));
-  if (verdict == Verdict::kInvalid) {
+  CHECK_FALSE(is_accepted(history, model, Verdict::valid,
+                          verdict == Verdict::valid ? Certificate() : good));
+  CHECK_FALSE(is_accepted(history, model, Verdict::invalid,
+                          verdict == Verdict::invalid ? Certificate() : good));
+  if (verdict == Verdict::invalid) {
     Certificate bad = good;
     bad.part.push_back(bad.part.back());
     CHECK_FALSE(is_accepted(history, model, verdict, bad));
@@ -130,7 +130,7 @@ void tamper(const History& history, const std::string& model, Verdict verdict,
     std::erase(bad.orders[which], taken);
     const bool is_needed = history.operation(taken).is_ok() || good.orders.size() > 1;
     const bool is_informative_result = !history.operation(taken).output.is_nil() ||
-                                       history.operation(taken).function != Function::kRead;
+                                       history.operation(taken).function != Function::read;
     if (is_needed && is_informative_result) CHECK_FALSE(is_accepted(history, model, verdict, bad));
     bad.orders[which].push_back(static_cast<OperationId>(history.operations().size()));
     CHECK_FALSE(is_accepted(history, model, verdict, bad));
@@ -165,18 +165,18 @@ void certify_all(std::uint64_t histories, History (*random_history)(Splitmix&)) 
       CAPTURE(seed);
       CAPTURE(model);
       const Report report = find_checker(model)->check(history, {});
-      if (report.verdict == Verdict::kUnknown) continue;
+      if (report.verdict == Verdict::unknown) continue;
       CAPTURE(text_of(history));
       const Certification certification = certify(history, {}, report);
       CAPTURE(certification.verification.why);
-      REQUIRE(certification.verification.outcome != Outcome::kRefused);
-      if (report.verdict == Verdict::kValid) {
+      REQUIRE(certification.verification.outcome != Outcome::refused);
+      if (report.verdict == Verdict::valid) {
         CHECK_FALSE(any_part(history, model, rng));
       } else {
         CHECK_FALSE(any_orders(history, model, rng));
-        REQUIRE(certification.verification.outcome == Outcome::kVerified);
+        REQUIRE(certification.verification.outcome == Outcome::verified);
       }
-      if (certification.verification.outcome != Outcome::kVerified) {
+      if (certification.verification.outcome != Outcome::verified) {
         MESSAGE(model << ": " << certification.verification.why);
         ++none;
         continue;
@@ -213,25 +213,25 @@ TEST_CASE(
 TEST_CASE("sessions: a cas that failed is in no certificate, unless it was seen") {
   const History unseen = history_of("1 write 1 0 1\n2 cas 3 4 2 3 fail\n1 read 1 4 5\n");
   const History seen = history_of("1 write 1 0 1\n2 cas 1 3 2 3 fail\n3 read 3 4 5\n");
-  for (const FailedCas failed_cas : {FailedCas::kNoInformation, FailedCas::kValueDiffered}) {
-    for (const FailMeaning fail : {FailMeaning::kNeverHappened, FailMeaning::kInDoubt}) {
+  for (const FailedCas failed_cas : {FailedCas::no_information, FailedCas::value_differed}) {
+    for (const FailMeaning fail : {FailMeaning::never_happened, FailMeaning::in_doubt}) {
       CheckOptions options;
       options.semantics.failed_cas = failed_cas;
       options.semantics.fail = fail;
       for (const std::string& model : kModels) {
         CAPTURE(model);
         const Report good = find_checker(model)->check(unseen, options);
-        CHECK(good.verdict == Verdict::kValid);
+        CHECK(good.verdict == Verdict::valid);
         CHECK(problem_with(unseen, options, good) == "");
         const Report report = find_checker(model)->check(seen, options);
-        if (fail == FailMeaning::kNeverHappened) {
-          CHECK(report.verdict == Verdict::kInvalid);
+        if (fail == FailMeaning::never_happened) {
+          CHECK(report.verdict == Verdict::invalid);
           CHECK(problem_with(seen, options, report) == "");
         } else {
           // The write may have taken effect, so the read is not garbage. Only a state-space search
           // can determine when.
           const bool is_searched = model == "sequential-consistency";
-          CHECK(report.verdict == (is_searched ? Verdict::kValid : Verdict::kUnknown));
+          CHECK(report.verdict == (is_searched ? Verdict::valid : Verdict::unknown));
         }
       }
     }
@@ -249,10 +249,10 @@ TEST_CASE("sessions: a large good history has a certificate, and so has a stale 
   for (const std::string& model : kModels) {
     CAPTURE(model);
     const Report report = find_checker(model)->check(good, {});
-    CHECK(report.verdict == Verdict::kValid);
+    CHECK(report.verdict == Verdict::valid);
     const Certification certification = certify(good, {}, report);
     CAPTURE(certification.verification.why);
-    CHECK(certification.verification.outcome == Outcome::kVerified);
+    CHECK(certification.verification.outcome == Outcome::verified);
   }
 }
 

@@ -65,9 +65,9 @@ class SessionOracle {
     Some happened(history.operations().size());
     const auto saw = [&](OperationId reader, const Operation& write) {
       const Operation& other = history.operation(reader);
-      const Value seen = other.function == Function::kCas ? other.expected : other.output;
-      return happened[reader] && other.function != Function::kWrite &&
-             write.function != Function::kRead && other.key == write.key && seen == write.input;
+      const Value seen = other.function == Function::cas ? other.expected : other.output;
+      return happened[reader] && other.function != Function::write &&
+             write.function != Function::read && other.key == write.key && seen == write.input;
     };
     for (std::size_t round = 0; round <= happened.size(); ++round) {
       for (OperationId id = 0; id < happened.size(); ++id) {
@@ -85,13 +85,13 @@ class SessionOracle {
   void add(const Operation& operation) {
     Step step{.process = static_cast<std::size_t>(operation.process),
               .key = static_cast<std::uint32_t>(operation.key)};
-    if (operation.function != Function::kWrite) {
-      step.value = operation.function == Function::kCas ? operation.expected : operation.output;
+    if (operation.function != Function::write) {
+      step.value = operation.function == Function::cas ? operation.expected : operation.output;
       steps_.push_back(step);
     }
-    if (operation.function == Function::kRead) return;
+    if (operation.function == Function::read) return;
     step.is_write = true;
-    step.is_glued = operation.function == Function::kCas;
+    step.is_glued = operation.function == Function::cas;
     step.value = operation.input;
     steps_.push_back(step);
   }

@@ -27,7 +27,7 @@ namespace {
 
 CheckOptions options_of_elle() {
   CheckOptions options;
-  options.semantics.sessions = Sessions::kBindCausalAndSessions;
+  options.semantics.sessions = Sessions::bind_causal_and_sessions;
   return options;
 }
 
@@ -81,8 +81,8 @@ TEST_CASE("process order applies only to session levels: other levels ignore it"
       const bool accepts = oracle_accepts(apart, row.definition);
       ++(accepts ? row.valid : row.invalid);
       if (accepts && !oracle_accepts(history, row.definition)) ++row.freed;
-      const bool is_nothing = report.verdict == Verdict::kUnknown && !report.exhausted;
-      if (!is_nothing) CHECK(report.verdict == (accepts ? Verdict::kValid : Verdict::kInvalid));
+      const bool is_nothing = report.verdict == Verdict::unknown && !report.exhausted;
+      if (!is_nothing) CHECK(report.verdict == (accepts ? Verdict::valid : Verdict::invalid));
     }
   }
   for (const Row& row : rows) {
@@ -105,11 +105,11 @@ TEST_CASE("process order applies only to session levels: certificates and the la
     for (const LevelSpec& row : levels()) {
       CAPTURE(row.name);
       Report report = history_checker.check(*find_checker(row.name));
-      if (report.verdict == Verdict::kUnknown) continue;
+      if (report.verdict == Verdict::unknown) continue;
       const Certification made = certify(history_checker, report);
       CAPTURE(report.code);
       CHECK(made.verification.why == "");
-      CHECK(made.verification.outcome == Verification::Outcome::kVerified);
+      CHECK(made.verification.outcome == Verification::Outcome::verified);
       CHECK(contradiction_in(report) == "");
       ++verdicts;
       reports.emplace(row.name, std::move(report));
@@ -117,11 +117,11 @@ TEST_CASE("process order applies only to session levels: certificates and the la
     std::vector<std::string_view> valid;
     std::vector<std::string_view> invalid;
     for (const auto& [name, report] : reports) {
-      (report.verdict == Verdict::kValid ? valid : invalid).push_back(name);
+      (report.verdict == Verdict::valid ? valid : invalid).push_back(name);
       for (const auto& [weaker, below] : reports) {
         const bool is_implied =
-            report.verdict == Verdict::kValid && model_implies(name, weaker, false);
-        if (is_implied) CHECK(below.verdict == Verdict::kValid);
+            report.verdict == Verdict::valid && model_implies(name, weaker, false);
+        if (is_implied) CHECK(below.verdict == Verdict::valid);
       }
     }
     if (reports.size() < levels().size() || seed % 8 != 0) continue;
@@ -149,34 +149,34 @@ TEST_CASE("process order applies only to session levels: own writes may be misse
   for (const char* level : {"serializable", "snapshot-isolation", "read-atomic",
                             "parallel-snapshot-isolation", "repeatable-read"}) {
     CAPTURE(level);
-    CHECK(evaluate_switch(missed, level).verdict == Verdict::kValid);
-    CHECK(find_checker(level)->check(missed, {}).verdict == Verdict::kInvalid);
+    CHECK(evaluate_switch(missed, level).verdict == Verdict::valid);
+    CHECK(find_checker(level)->check(missed, {}).verdict == Verdict::invalid);
   }
   for (const char* level :
        {"transactional-causal", "strong-session-serializable", "strict-serializable",
         "strong-session-snapshot-isolation", "strong-snapshot-isolation"}) {
     CAPTURE(level);
-    CHECK(evaluate_switch(missed, level).verdict == Verdict::kInvalid);
+    CHECK(evaluate_switch(missed, level).verdict == Verdict::invalid);
   }
   // An earlier read constrains a later one only at monotonic atomic view and above.
   const History skewed = transactions_of("1 0 3: w x 1, w y 1\n2 1 2: r x 1, r y nil\n");
   for (const char* level : {"read-committed", "cursor-stability"}) {
     CAPTURE(level);
-    CHECK(evaluate_switch(skewed, level).verdict == Verdict::kValid);
-    CHECK(find_checker(level)->check(skewed, {}).verdict == Verdict::kInvalid);
+    CHECK(evaluate_switch(skewed, level).verdict == Verdict::valid);
+    CHECK(find_checker(level)->check(skewed, {}).verdict == Verdict::invalid);
   }
-  CHECK(evaluate_switch(skewed, "monotonic-atomic-view").verdict == Verdict::kInvalid);
+  CHECK(evaluate_switch(skewed, "monotonic-atomic-view").verdict == Verdict::invalid);
 }
 
 TEST_CASE("process order follows the format's default unless specified") {
   const HistoryFile elle = read_text(
       "{:index 0 :process 0 :type :invoke :f :txn :value [[:w x 1]]}"
       "{:index 1 :process 0 :type :ok :f :txn :value [[:w x 1]]}");
-  CHECK(elle.semantics.sessions == Sessions::kBindCausalAndSessions);
-  CHECK(read_text("w 1 1\n=====\nr 1 1\n").semantics.sessions == Sessions::kBindEveryLevel);
+  CHECK(elle.semantics.sessions == Sessions::bind_causal_and_sessions);
+  CHECK(read_text("w 1 1\n=====\nr 1 1\n").semantics.sessions == Sessions::bind_every_level);
   Semantics reported;
   REQUIRE(set_switch("sessions", "bind-causal-and-session-levels", reported));
-  CHECK(reported.sessions == Sessions::kBindCausalAndSessions);
+  CHECK(reported.sessions == Sessions::bind_causal_and_sessions);
 }
 
 }  // namespace ordeal::checkers::testing

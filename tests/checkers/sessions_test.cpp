@@ -41,12 +41,12 @@ void compare(const std::vector<std::string>& models, std::uint64_t histories) {
       const bool accepts = oracle_of_sessions(history, models[i]);
       invalid[i] += !accepts;
       if (report.refusal.empty() &&
-          report.verdict != (accepts ? Verdict::kValid : Verdict::kInvalid)) {
+          report.verdict != (accepts ? Verdict::valid : Verdict::invalid)) {
         CAPTURE(seed);
         CAPTURE(models[i]);
         CAPTURE(text_of(history));
         CAPTURE(report.code);
-        REQUIRE(accepts == (report.verdict == Verdict::kValid));
+        REQUIRE(accepts == (report.verdict == Verdict::valid));
       }
       if (accepts || !shrinks || report.code.starts_with("SES00") || !report.refusal.empty())
         continue;
@@ -89,11 +89,11 @@ TEST_CASE("sessions: a history valid under a model is valid under implied models
     }
     for (std::size_t a = 0; a < models.size(); ++a) {
       for (std::size_t b = 0; b < models.size(); ++b) {
-        if (verdicts[a] != Verdict::kValid || !model_implies(models[a], models[b], false)) continue;
+        if (verdicts[a] != Verdict::valid || !model_implies(models[a], models[b], false)) continue;
         CAPTURE(seed);
         CAPTURE(models[a]);
         CAPTURE(models[b]);
-        if (verdicts[b] != Verdict::kValid) REQUIRE(verdicts[b] == Verdict::kValid);
+        if (verdicts[b] != Verdict::valid) REQUIRE(verdicts[b] == Verdict::valid);
       }
     }
   }
@@ -109,12 +109,12 @@ TEST_CASE("registers: each canonical history has its anomaly and violates no wea
     CheckOptions options;
     options.model = one.model;
     const Report report = find_checker(one.checker)->check(history, options);
-    CHECK(report.verdict == Verdict::kInvalid);
+    CHECK(report.verdict == Verdict::invalid);
     CHECK(report.code == one.code);
     CHECK_FALSE(report.reasons.empty());
     if (one.has_still == nullptr) continue;
     CAPTURE(one.has_still);
-    CHECK(find_checker(one.has_still)->check(history, {}).verdict == Verdict::kValid);
+    CHECK(find_checker(one.has_still)->check(history, {}).verdict == Verdict::valid);
   }
 }
 
@@ -135,7 +135,7 @@ TEST_CASE("sessions: linearizable histories satisfy every model; a stale read is
       CAPTURE(model);
       const Report report = find_checker(model)->check(history, {});
       CAPTURE(report.refusal);
-      CHECK(report.verdict == Verdict::kValid);
+      CHECK(report.verdict == Verdict::valid);
     }
   }
 }
@@ -167,7 +167,7 @@ TEST_CASE("sessions: an exhausted budget gives unknown") {
   options.steps_max = 1;
   const History history = history_of("1 write 1 0 1\n2 write 2 2 3\n3 read 1 4 5\n3 read 2 6 7\n");
   const Report report = find_checker("pram")->check(history, options);
-  CHECK(report.verdict == Verdict::kUnknown);
+  CHECK(report.verdict == Verdict::unknown);
   REQUIRE(report.exhausted.has_value());
   CHECK(report.exhausted->setting == "budget");
 }
@@ -180,7 +180,7 @@ TEST_CASE("sessions: a linearizable history is valid under any step budget") {
       "2 read 2 10 11\n");
   for (const char* name : {"causal-convergence", "causal-memory", "pram"}) {
     CAPTURE(name);
-    CHECK(find_checker(name)->check(history, options).verdict == Verdict::kValid);
+    CHECK(find_checker(name)->check(history, options).verdict == Verdict::valid);
   }
 }
 
@@ -188,17 +188,17 @@ TEST_CASE("convergence: reads after the last update agree, or the key has diverg
   const auto evaluated = [](const std::string& text) {
     return find_checker("convergence")->check(history_of(text), {});
   };
-  CHECK(evaluated("1 write 1 0 1\n2 read 1 2 3\n3 read 1 2 3\n").verdict == Verdict::kValid);
+  CHECK(evaluated("1 write 1 0 1\n2 read 1 2 3\n3 read 1 2 3\n").verdict == Verdict::valid);
   const Report diverged = evaluated("1 write 1 0 1\n1 write 2 2 3\n2 read 1 4 5\n3 read 2 4 5\n");
   CHECK(diverged.code == "CVG001");
   CHECK(diverged.witness.size() == 2);
   CHECK(evaluated("1 write 1 0 1\n2 read 1 2 3\n1 write 2 4 5\n3 read 2 6 7\n3 read 2 8 9\n")
-            .verdict == Verdict::kValid);
-  CHECK(evaluated("1 write 1 0 1\n2 read 1 2 3\n").verdict == Verdict::kUnknown);
+            .verdict == Verdict::valid);
+  CHECK(evaluated("1 write 1 0 1\n2 read 1 2 3\n").verdict == Verdict::unknown);
   CHECK(evaluated("1 write 1 0 1\n4 write 2 0 1 info\n2 read 1 2 3\n3 read 2 4 5\n").verdict ==
-        Verdict::kUnknown);
+        Verdict::unknown);
   CHECK(evaluated("1 add 1 0 1\n4 add 2 0 1 info\n2 read 1 2 3\n3 read 3 4 5\n").verdict ==
-        Verdict::kUnknown);
+        Verdict::unknown);
 }
 
 }  // namespace ordeal::checkers::testing

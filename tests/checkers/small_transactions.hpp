@@ -126,7 +126,7 @@ class SmallTransactions {
         open[process] = next;
         builder.invoke({.time_ns = ++now,
                         .process = Value::integer(names[process]),
-                        .function = Function::kTxn,
+                        .function = Function::txn,
                         .input = list_of(builder.values(), txns_[next], false)});
         ++next;
         continue;
@@ -136,10 +136,10 @@ class SmallTransactions {
       CompletionEvent conclusion{.time_ns = ++now, .process = Value::integer(names[process])};
       const std::uint64_t random_bits = rng_.below(100);
       if (random_bits < 8) {
-        conclusion.completion = Completion::kInfo;
+        conclusion.completion = Completion::info;
         names[process] += 3;
       } else if (random_bits < 14) {
-        conclusion.completion = Completion::kFail;
+        conclusion.completion = Completion::fail;
       } else {
         conclusion.output = list_of(builder.values(), txns_[open[process]], true);
       }

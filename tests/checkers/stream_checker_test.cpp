@@ -59,9 +59,9 @@ History with_random_changes(const History& history, std::uint64_t count, Splitmi
     const Value other = all[std::min<std::uint64_t>(near, all.size() - 1)].input;
     Operation& operation = all[at];
     if (operation.is_pending()) continue;
-    if (operation.function == Function::kRead) {
+    if (operation.function == Function::read) {
       if (operation.is_ok()) operation.output = other;
-    } else if (operation.function == Function::kCas && random.chance(50)) {
+    } else if (operation.function == Function::cas && random.chance(50)) {
       operation.expected = other;
     } else if (random.chance(50)) {
       operation.input = other;
@@ -87,9 +87,9 @@ CheckOptions random_stream_semantics(Splitmix& random) {
   CheckOptions options;
   options.steps_max = 2'000'000;
   if (random.chance(10)) options.semantics.initial = Value::integer(1);
-  if (random.chance(15)) options.semantics.fail = FailMeaning::kInDoubt;
-  if (random.chance(30)) options.semantics.failed_cas = FailedCas::kValueDiffered;
-  if (random.chance(15)) options.semantics.nil_read = NilRead::kMatchesAnything;
+  if (random.chance(15)) options.semantics.fail = FailMeaning::in_doubt;
+  if (random.chance(30)) options.semantics.failed_cas = FailedCas::value_differed;
+  if (random.chance(15)) options.semantics.nil_read = NilRead::matches_anything;
   return options;
 }
 
@@ -138,9 +138,9 @@ TEST_CASE("streaming agrees with the batch checker, and finds the first invalid 
     const CheckOptions options = random_stream_semantics(random);
     const StreamOptions stream = random_stream_options(random);
     const Report batch = check_linearizable(history, options);
-    if (batch.verdict == Verdict::kUnknown) continue;
+    if (batch.verdict == Verdict::unknown) continue;
     const Streamed result = streamed(history, options, stream);
-    REQUIRE(result.violation.has_value() == (batch.verdict == Verdict::kInvalid));
+    REQUIRE(result.violation.has_value() == (batch.verdict == Verdict::invalid));
     if (!result.violation) {
       REQUIRE(result.report.evidence == batch.evidence);
       REQUIRE(result.report.model == batch.model);
@@ -149,9 +149,9 @@ TEST_CASE("streaming agrees with the batch checker, and finds the first invalid 
     ++invalid;
     const EventNumber event = result.violation->event;
     REQUIRE(check_linearizable(history_until(history, event), options).verdict ==
-            Verdict::kInvalid);
+            Verdict::invalid);
     REQUIRE(check_linearizable(history_until(history, event - 1), options).verdict ==
-            Verdict::kValid);
+            Verdict::valid);
     REQUIRE(!result.report.witness.empty());
     REQUIRE(!result.report.reasons.empty());
     REQUIRE(streamed(history, options, stream, 1 + seed % 7).violation->event == event);
@@ -170,7 +170,7 @@ TEST_CASE("a stream's window does not grow with the history") {
     Splitmix random(1);
     const Streamed result =
         streamed(with_timeouts(generate_history(workload, random)), {}, {.is_eager = false});
-    CHECK(result.report.verdict == Verdict::kValid);
+    CHECK(result.report.verdict == Verdict::valid);
     CHECK(result.most_retained < 1'000);
   }
 }
@@ -194,11 +194,11 @@ TEST_CASE("a stream does not claim that a discarded value was never written") {
   builder.discard_operations();
   const Value process = Value::integer(0);
   for (std::int64_t value = 1; value <= 100; ++value) {
-    builder.invoke({0, process, Function::kWrite, Value::nil(), Value::integer(value)});
+    builder.invoke({0, process, Function::write, Value::nil(), Value::integer(value)});
     builder.complete({0, process});
   }
-  builder.invoke({0, process, Function::kRead});
-  builder.complete({0, process, Completion::kOk, Value::integer(3)});
+  builder.invoke({0, process, Function::read});
+  builder.complete({0, process, Completion::ok, Value::integer(3)});
   REQUIRE(stream.violation());
   CHECK(stream.violation()->report.code == kNotLinearizable);
   CHECK(stream.violation()->report.reasons.back().find("had been overwritten or was never") !=
@@ -214,7 +214,7 @@ TEST_CASE("a stream that exhausts a budget is unknown") {
     CheckOptions options;
     (limits_steps ? options.steps_max : options.memory_max) = 20;
     const Report report = streamed(history, options, {}).report;
-    CHECK(report.verdict == Verdict::kUnknown);
+    CHECK(report.verdict == Verdict::unknown);
     REQUIRE(report.exhausted);
     CHECK(report.exhausted->setting == (limits_steps ? "budget" : "memory"));
   }

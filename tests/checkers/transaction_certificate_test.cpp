@@ -35,7 +35,7 @@ struct Counts {
 bool is_accepted(const History& history, const Report& report, Verdict verdict,
                  const Certificate& certificate) {
   const VerdictClaim claim{report.checker, report.model, {}, verdict};
-  return verify_isolation(history, claim, certificate).outcome == Outcome::kVerified;
+  return verify_isolation(history, claim, certificate).outcome == Outcome::verified;
 }
 
 // Returns true if the verifier accepts any order of the transactions. With `twice`, each
@@ -50,7 +50,7 @@ bool any_order(const History& history, const Report& report, bool twice, bool co
   }
   do {
     certificate.orders = {order};
-    if (is_accepted(history, report, Verdict::kValid, certificate)) return true;
+    if (is_accepted(history, report, Verdict::valid, certificate)) return true;
   } while (std::ranges::next_permutation(order).found);
   return false;
 }
@@ -62,7 +62,7 @@ bool any_cycle(const History& history, const Report& report, Splitmix& rng) {
   Certificate certificate;
   for (OperationId id = 0; id < count; ++id) certificate.evidence.push_back(id);
   const auto kind = [](std::uint64_t number) { return static_cast<Dependency>(number % 5); };
-  const auto accepts = [&] { return is_accepted(history, report, Verdict::kInvalid, certificate); };
+  const auto accepts = [&] { return is_accepted(history, report, Verdict::invalid, certificate); };
   for (OperationId a = 0; a < count; ++a) {
     for (OperationId b = 0; b < a; ++b) {
       for (std::uint64_t kinds = 0; kinds < 25; ++kinds) {
@@ -93,7 +93,7 @@ std::string any_anomaly(const History& history, const Report& report) {
     for (OperationId a = 0; a < count; ++a) {
       for (OperationId b = 0; b < count; ++b) {
         certificate.shown_by = {a, b, (b + 1) % count};
-        if (is_accepted(history, report, Verdict::kInvalid, certificate))
+        if (is_accepted(history, report, Verdict::invalid, certificate))
           return certificate.anomaly;
       }
     }
@@ -116,21 +116,21 @@ std::vector<OperationId> order_of_writing(const Certificate& certificate) {
 void check_cases(const History& history, const Report& report, const Certificate& made) {
   for (const LevelSpec& row : levels()) {
     Report other = check_level(history, {}, row.level);
-    if (other.verdict != Verdict::kValid) continue;
+    if (other.verdict != Verdict::valid) continue;
     CAPTURE(other.checker);
-    CHECK_FALSE(is_accepted(history, other, Verdict::kInvalid, made));
+    CHECK_FALSE(is_accepted(history, other, Verdict::invalid, made));
   }
   Certificate less = made;
   less.cases.pop_back();
-  CHECK_FALSE(is_accepted(history, report, Verdict::kInvalid, less));
+  CHECK_FALSE(is_accepted(history, report, Verdict::invalid, less));
   Certificate more = made;
   more.cases.push_back(made.cases.back());
-  CHECK_FALSE(is_accepted(history, report, Verdict::kInvalid, more));
+  CHECK_FALSE(is_accepted(history, report, Verdict::invalid, more));
   for (std::size_t i = 0; i < made.cases.size(); ++i) {
     if (!made.cases[i].cycle.empty()) continue;
     Certificate turned = made;
     std::swap(turned.cases[i].first, turned.cases[i].second);
-    CHECK_FALSE(is_accepted(history, report, Verdict::kInvalid, turned));
+    CHECK_FALSE(is_accepted(history, report, Verdict::invalid, turned));
   }
   const auto count = static_cast<OperationId>(history.operations().size());
   for (OperationId left_out = 0; left_out < count; ++left_out) {
@@ -140,7 +140,7 @@ void check_cases(const History& history, const Report& report, const Certificate
     }
     const History part = history.select(ids);
     const Report of_part = find_checker(report.checker)->check(part, {});
-    if (of_part.verdict != Verdict::kValid) continue;
+    if (of_part.verdict != Verdict::valid) continue;
     Certificate same = made;
     const auto renumber = [&](OperationId& id) { id = id > left_out ? id - 1 : id % (count - 1); };
     for (CertifiedCase& one : same.cases) {
@@ -151,7 +151,7 @@ void check_cases(const History& history, const Report& report, const Certificate
         renumber(step.to);
       }
     }
-    CHECK_FALSE(is_accepted(part, report, Verdict::kInvalid, same));
+    CHECK_FALSE(is_accepted(part, report, Verdict::invalid, same));
   }
 }
 
@@ -159,14 +159,14 @@ void examine(const History& history, Level level, Splitmix& rng, Counts& counts)
   CheckOptions options;
   options.keep_order = true;
   const Report report = check_level(history, options, level);
-  if (report.verdict == Verdict::kUnknown) return;
+  if (report.verdict == Verdict::unknown) return;
   CAPTURE(report.checker);
   const Certification made = certify(history, options, report);
   CAPTURE(made.verification.why);
-  REQUIRE(made.verification.outcome != Outcome::kRefused);
-  const bool is_made = made.verification.outcome == Outcome::kVerified;
+  REQUIRE(made.verification.outcome != Outcome::refused);
+  const bool is_made = made.verification.outcome == Outcome::verified;
   if (!is_made) ++counts.none;
-  if (report.verdict == Verdict::kValid) {
+  if (report.verdict == Verdict::valid) {
     counts.orders += is_made;
     // If reads contradict each other or a transaction contradicts itself, there is no version
     // order. Such a history has its own anomaly name but also exhibits many other anomalies.
@@ -194,8 +194,8 @@ void examine(const History& history, Level level, Splitmix& rng, Counts& counts)
   if (made.certificate.cycle.empty()) return;
   Certificate bad = made.certificate;
   bad.cycle.pop_back();
-  if (bad.cycle.size() != 1) CHECK_FALSE(is_accepted(history, report, Verdict::kInvalid, bad));
-  CHECK_FALSE(is_accepted(history, report, Verdict::kValid, made.certificate));
+  if (bad.cycle.size() != 1) CHECK_FALSE(is_accepted(history, report, Verdict::invalid, bad));
+  CHECK_FALSE(is_accepted(history, report, Verdict::valid, made.certificate));
 }
 
 void examine_all(bool registers) {
@@ -227,10 +227,10 @@ TEST_CASE("a list that shows its reader's earlier append in a wrong place is no 
                            "1 0 1: append x 1, append x 2, append x 3, r x [1 3]\n"}) {
     CAPTURE(std::string(text));
     const History history = transactions_of(text);
-    const Report report = check_level(history, {}, Level::kReadCommitted);
-    CHECK(report.verdict == Verdict::kInvalid);
+    const Report report = check_level(history, {}, Level::read_committed);
+    CHECK(report.verdict == Verdict::invalid);
     CHECK(anomaly_of(report, "TXN012") == nullptr);
-    CHECK(certify(history, {}, report).verification.outcome == Outcome::kVerified);
+    CHECK(certify(history, {}, report).verification.outcome == Outcome::verified);
   }
 }
 
@@ -246,10 +246,10 @@ TEST_CASE("a version or snapshot order is consistent with every read") {
       "2 1 3: r x [2]\n"
       "3 2 5: append x 2\n";
   for (const auto& [text, level] :
-       {std::pair(kHalf, Level::kReadUncommitted), std::pair(kAlone, Level::kPrefixConsistency)}) {
+       {std::pair(kHalf, Level::read_uncommitted), std::pair(kAlone, Level::prefix_consistency)}) {
     const History history = transactions_of(text);
     const Report report = check_level(history, {}, level);
-    CHECK(report.verdict == Verdict::kInvalid);
+    CHECK(report.verdict == Verdict::invalid);
     CHECK_FALSE(any_order(history, report, false));
     CHECK_FALSE(any_order(history, report, true));
     CHECK_FALSE(any_order(history, report, false, true));
@@ -266,10 +266,10 @@ TEST_CASE("the verifier accepts some order exactly when a valid order exists") {
     // Indeterminate transactions may be omitted from an order, but any_order() always includes
     // them.
     if (has_doubt) continue;
-    for (const Level level : {Level::kSerializable, Level::kStrictSerializable}) {
+    for (const Level level : {Level::serializable, Level::strict_serializable}) {
       const Report report = check_level(history, {}, level);
-      if (report.verdict == Verdict::kUnknown) continue;
-      CHECK(any_order(history, report, false) == (report.verdict == Verdict::kValid));
+      if (report.verdict == Verdict::unknown) continue;
+      CHECK(any_order(history, report, false) == (report.verdict == Verdict::valid));
     }
   }
 }
@@ -283,13 +283,13 @@ TEST_CASE("parallel snapshots: the order of commits is the certificate, and no o
       "3 4 5: r x [1], r y []\n"
       "4 6 7: r y [1], r x []\n";
   const History history = transactions_of(kForked);
-  for (const Level level : {Level::kParallelSnapshotIsolation, Level::kConsistentView}) {
+  for (const Level level : {Level::parallel_snapshot_isolation, Level::consistent_view}) {
     CheckOptions options;
     options.keep_order = true;
     const Report report = check_level(history, options, level);
-    REQUIRE(report.verdict == Verdict::kValid);
+    REQUIRE(report.verdict == Verdict::valid);
     const Certification made = certify(history, options, report);
-    CHECK(made.verification.outcome == Outcome::kVerified);
+    CHECK(made.verification.outcome == Outcome::verified);
     CHECK(made.certificate.is_commit_order);
     CHECK_FALSE(any_order(history, report, false));
     CHECK_FALSE(any_order(history, report, true));
@@ -310,14 +310,14 @@ TEST_CASE("parallel snapshots: a transaction that missed an unobserved write pre
                         (is_turned ? writer : misser) + "7 12 13: r y [1]\n");
     CheckOptions options;
     options.keep_order = true;
-    const Report report = check_level(history, options, Level::kParallelSnapshotIsolation);
-    REQUIRE(report.verdict == Verdict::kValid);
+    const Report report = check_level(history, options, Level::parallel_snapshot_isolation);
+    REQUIRE(report.verdict == Verdict::valid);
     Certification made = certify(history, options, report);
-    REQUIRE(made.verification.outcome == Outcome::kVerified);
+    REQUIRE(made.verification.outcome == Outcome::verified);
     auto& order = made.certificate.orders.front();
     const auto place = [&](OperationId id) { return std::ranges::find(order, id); };
     std::iter_swap(place(is_turned ? 4 : 5), place(is_turned ? 5 : 4));
-    CHECK_FALSE(is_accepted(history, report, Verdict::kValid, made.certificate));
+    CHECK_FALSE(is_accepted(history, report, Verdict::valid, made.certificate));
   }
 }
 

@@ -32,10 +32,10 @@ bool agree(const History& history, const std::string& level, Tally& tally, std::
   const Report report = find_checker(level)->check(history, options);
   const bool accepts = by(history, level);
   ++(accepts ? tally.valid : tally.invalid);
-  const Verdict expected = accepts ? Verdict::kValid : Verdict::kInvalid;
+  const Verdict expected = accepts ? Verdict::valid : Verdict::invalid;
   if (report.verdict == expected) return true;
   // No transaction succeeded, so there is nothing to check.
-  if (accepts && report.verdict == Verdict::kUnknown && !report.exhausted) return true;
+  if (accepts && report.verdict == Verdict::unknown && !report.exhausted) return true;
   CAPTURE(seed);
   CAPTURE(level);
   const std::string text = text_of(history);
@@ -102,9 +102,9 @@ TEST_CASE("read uncommitted agrees with its definition when reads observe interm
       const History history = SmallTransactions(seed, registers).history_with_dirty_reads();
       if (!agree(history, "read-uncommitted", tally, seed)) ++disagreements;
       const Report report = find_checker("read-uncommitted")->check(history, {});
-      if (report.verdict != Verdict::kUnknown) REQUIRE(problem_with(history, {}, report) == "");
+      if (report.verdict != Verdict::unknown) REQUIRE(problem_with(history, {}, report) == "");
       valid_with_intermediate_reads +=
-          report.verdict == Verdict::kValid &&
+          report.verdict == Verdict::valid &&
           std::ranges::count(report.anomalies, "G1b", &AnomalyReport::name) > 0;
     }
     CHECK(valid_with_intermediate_reads > histories_wanted(100));

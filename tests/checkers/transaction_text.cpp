@@ -23,14 +23,14 @@ void parse_transaction(const std::string& line, HistoryBuilder& builder,
   words >> process >> from >> to >> outcome;
   Invocation invocation{.time_ns = from * kSecond,
                         .process = Value::integer(process),
-                        .function = Function::kTxn,
+                        .function = Function::txn,
                         .input = micro_operations_of(operations, builder.values(), false)};
   events.push_back({invocation.time_ns, true, invocation, {}});
   if (to == "-") return;
   CompletionEvent conclusion{.time_ns = std::stoll(to) * kSecond,
                              .process = Value::integer(process)};
-  if (outcome == "fail") conclusion.completion = Completion::kFail;
-  if (outcome == "info") conclusion.completion = Completion::kInfo;
+  if (outcome == "fail") conclusion.completion = Completion::fail;
+  if (outcome == "info") conclusion.completion = Completion::info;
   if (outcome.empty()) conclusion.output = micro_operations_of(operations, builder.values(), true);
   events.push_back({conclusion.time_ns, false, {}, conclusion});
 }

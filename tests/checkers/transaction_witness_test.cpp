@@ -66,7 +66,7 @@ TEST_CASE("the reads by which a process knew of a write are in the witness") {
        {"transactional-causal", "snapshot-isolation", "serializable", "strict-serializable"}) {
     CAPTURE(level);
     const Report report = evaluate(history, level);
-    REQUIRE(report.verdict == Verdict::kInvalid);
+    REQUIRE(report.verdict == Verdict::invalid);
     check_witness(history, level, report);
     CHECK(report.witness.size() == 5);
   }
@@ -81,7 +81,7 @@ TEST_CASE("witnesses of random small histories of transactions fail by themselve
       const History history = SmallTransactions(seed, registers).history();
       for (const LevelSpec& level : levels()) {
         const Report report = evaluate(history, std::string(level.name));
-        if (report.verdict != Verdict::kInvalid) continue;
+        if (report.verdict != Verdict::invalid) continue;
         ++violations;
         check_witness(history, std::string(level.name), report);
       }

@@ -81,8 +81,8 @@ bool has_parallel_order(const History& history) {
   }
   do {
     const auto summary =
-        verify(history, "parallel-snapshot-isolation", Verdict::kValid, certificate).outcome;
-    if (summary == Outcome::kVerified) return true;
+        verify(history, "parallel-snapshot-isolation", Verdict::valid, certificate).outcome;
+    if (summary == Outcome::verified) return true;
   } while (std::ranges::next_permutation(certificate.orders[0]).found);
   return false;
 }
@@ -90,9 +90,9 @@ bool has_parallel_order(const History& history) {
 // Checks that a proof by cases is rejected if one of its cases is omitted, duplicated or reversed.
 void spoil(const History& history, const std::string& level, const Certificate& good) {
   const auto accepts = [&](const Certificate& bad) {
-    return verify(history, level, Verdict::kInvalid, bad).outcome == Outcome::kVerified;
+    return verify(history, level, Verdict::invalid, bad).outcome == Outcome::verified;
   };
-  CHECK_FALSE(verify(history, level, Verdict::kValid, good).outcome == Outcome::kVerified);
+  CHECK_FALSE(verify(history, level, Verdict::valid, good).outcome == Outcome::verified);
   for (std::size_t i = 0; i < good.cases.size(); ++i) {
     const auto at = static_cast<std::ptrdiff_t>(i);
     Certificate bad = good;
@@ -119,7 +119,7 @@ TEST_CASE("write skew with appends to one unread list violates snapshot isolatio
   const History history = transactions_of(kSkew);
   const Report report = find_checker("snapshot-isolation")->check(history, {});
   // Valid because z is appended to by a third transaction, so T2 missed nothing.
-  CHECK(report.verdict == Verdict::kValid);
+  CHECK(report.verdict == Verdict::valid);
   const History skewed = transactions_of(
       "1 0 5: r y [], append x 1, append z 4\n"
       "2 1 6: r z [], append x 2, append y 3\n");
@@ -127,7 +127,7 @@ TEST_CASE("write skew with appends to one unread list violates snapshot isolatio
                             "strong-snapshot-isolation"}) {
     CAPTURE(level);
     const Report invalid = find_checker(level)->check(skewed, {});
-    CHECK(invalid.verdict == Verdict::kInvalid);
+    CHECK(invalid.verdict == Verdict::invalid);
     CHECK(invalid.code == "TXN003");
     CHECK(invalid.witness == std::vector<OperationId>{0, 1});
     REQUIRE(invalid.reasons.size() > 5);
@@ -138,7 +138,7 @@ TEST_CASE("write skew with appends to one unread list violates snapshot isolatio
           "contradiction.");
     CHECK(invalid.reasons[4] == "So T2 < T1.");
     const Certification made = certify(skewed, {}, invalid);
-    REQUIRE(made.verification.outcome == Outcome::kVerified);
+    REQUIRE(made.verification.outcome == Outcome::verified);
     CHECK(made.certificate.cases.size() == 3);
     spoil(skewed, level, made.certificate);
   }
@@ -151,26 +151,26 @@ TEST_CASE("a proof by cases splits only on two transactions that appended to one
   using enum Dependency;
   Certificate certificate;
   certificate.cases = {
-      {0, 1, {}}, {0, 0, {{0, 1, kWw}, {1, 0, kRw}}}, {0, 0, {{1, 0, kWw}, {0, 1, kRw}}}};
-  CHECK(verify(skewed, "snapshot-isolation", Verdict::kInvalid, certificate).why ==
+      {0, 1, {}}, {0, 0, {{0, 1, ww}, {1, 0, rw}}}, {0, 0, {{1, 0, ww}, {0, 1, rw}}}};
+  CHECK(verify(skewed, "snapshot-isolation", Verdict::invalid, certificate).why ==
         "the two writers of a case share no key");
   const History same = transactions_of(
       "1 0 5: r y [], append x 1, append z 4\n"
       "2 1 6: r z [], append x 2, append y 3\n");
-  CHECK(verify(same, "snapshot-isolation", Verdict::kInvalid, certificate).outcome ==
-        Outcome::kVerified);
-  CHECK(verify(same, "transactional-causal", Verdict::kInvalid, certificate).why ==
+  CHECK(verify(same, "snapshot-isolation", Verdict::invalid, certificate).outcome ==
+        Outcome::verified);
+  CHECK(verify(same, "transactional-causal", Verdict::invalid, certificate).why ==
         "the level allows such a cycle");
   Certificate longer = certificate;
   longer.cases.push_back(longer.cases.back());
-  CHECK(verify(same, "snapshot-isolation", Verdict::kInvalid, longer).why ==
+  CHECK(verify(same, "snapshot-isolation", Verdict::invalid, longer).why ==
         "the proof has extra cases");
   Certificate shorter = certificate;
   shorter.cases.pop_back();
-  CHECK(verify(same, "snapshot-isolation", Verdict::kInvalid, shorter).why == "a case is missing");
+  CHECK(verify(same, "snapshot-isolation", Verdict::invalid, shorter).why == "a case is missing");
   Certificate turned = certificate;
   std::swap(turned.cases[1], turned.cases[2]);
-  CHECK(verify(same, "snapshot-isolation", Verdict::kInvalid, turned).why ==
+  CHECK(verify(same, "snapshot-isolation", Verdict::invalid, turned).why ==
         "operation 1 need not come before operation 0");
 }
 
@@ -190,7 +190,7 @@ TEST_CASE("unobserved appends: every level matches its definition and has a cert
           "strong-session-snapshot-isolation", "strong-snapshot-isolation", "serializable"}) {
       CAPTURE(level);
       const Report report = find_checker(level)->check(history, {});
-      const bool is_valid = report.verdict == Verdict::kValid;
+      const bool is_valid = report.verdict == Verdict::valid;
       valid += is_valid;
       if (std::ranges::find(snapshots, level) != std::end(snapshots)) {
         CHECK(is_valid == oracle_accepts(history, level));
@@ -198,7 +198,7 @@ TEST_CASE("unobserved appends: every level matches its definition and has a cert
       if (level == "parallel-snapshot-isolation") CHECK(is_valid == has_parallel_order(history));
       const Certification made = certify(history, {}, report);
       CAPTURE(made.verification.why);
-      REQUIRE(made.verification.outcome == Outcome::kVerified);
+      REQUIRE(made.verification.outcome == Outcome::verified);
       if (made.certificate.cases.empty()) continue;
       ++by_cases;
       spoil(history, level, made.certificate);

@@ -14,7 +14,7 @@
 namespace ordeal::checkers::testing {
 
 inline std::string summary(const Verification& verification) {
-  if (verification.outcome == Verification::Outcome::kVerified) return "verified";
+  if (verification.outcome == Verification::Outcome::verified) return "verified";
   return verification.why;
 }
 

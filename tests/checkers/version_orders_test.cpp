@@ -38,14 +38,14 @@ const char* const kSkewOfRegisters =
 }  // namespace
 
 TEST_CASE("cyclic version orders are found under per-key ordering assumptions") {
-  CHECK(evaluate(kBackInTime, "read-committed", {}).verdict == Verdict::kValid);
+  CHECK(evaluate(kBackInTime, "read-committed", {}).verdict == Verdict::valid);
   CHECK(evaluate(kBackInTime, "read-committed", assuming("sequential-keys")).verdict ==
-        Verdict::kValid);
+        Verdict::valid);
   for (const auto& [history, name] :
        {std::pair(kBackInTime, "linearizable-keys"), std::pair(kBack, "sequential-keys"),
         std::pair(kBack, "linearizable-keys")}) {
     const Report report = evaluate(history, "read-uncommitted", assuming(name));
-    CHECK(report.verdict == Verdict::kInvalid);
+    CHECK(report.verdict == Verdict::invalid);
     CHECK(report.code == "TXN017");
     CHECK(report.witness_is_minimal);
     CHECK(report.reasons.size() >= 4);
@@ -54,7 +54,7 @@ TEST_CASE("cyclic version orders are found under per-key ordering assumptions") 
 
 TEST_CASE("the initial version does not come back where a key is sequential") {
   const char* const history = "1 0 1: w x 1\n1 2 3: r x nil\n";
-  CHECK(evaluate(history, "read-uncommitted", {}).verdict == Verdict::kValid);
+  CHECK(evaluate(history, "read-uncommitted", {}).verdict == Verdict::valid);
   CHECK(evaluate(history, "read-uncommitted", assuming("sequential-keys")).code == "TXN017");
 }
 
@@ -62,7 +62,7 @@ TEST_CASE("an assumed version order is a dependency and is reported as an assump
   const Report plain = evaluate(kSkewOfRegisters, "read-committed", {});
   const Report assumed = evaluate(kSkewOfRegisters, "serializable", assuming("sequential-keys"));
   CHECK(plain.refusal == "");
-  CHECK(assumed.verdict == Verdict::kInvalid);
+  CHECK(assumed.verdict == Verdict::invalid);
   bool is_specified = false;
   for (const AnomalyReport& anomaly : assumed.anomalies) {
     for (const std::string& reason : anomaly.reasons) {
@@ -122,8 +122,8 @@ TEST_CASE("more assumptions keep invalid histories invalid and good histories va
       const Verdict without = find_checker(level)->check(history, {}).verdict;
       for (const char* name : {"sequential-keys", "linearizable-keys"}) {
         const Report with = find_checker(level)->check(history, assuming(name));
-        if (without == Verdict::kInvalid) REQUIRE(with.verdict == Verdict::kInvalid);
-        if (with.verdict == Verdict::kInvalid) REQUIRE(with.witness_is_minimal);
+        if (without == Verdict::invalid) REQUIRE(with.verdict == Verdict::invalid);
+        if (with.verdict == Verdict::invalid) REQUIRE(with.witness_is_minimal);
       }
     }
   }
@@ -134,7 +134,7 @@ TEST_CASE("more assumptions keep invalid histories invalid and good histories va
   const History good = TransactionGenerator(shape, 3).run();
   for (const char* name : {"sequential-keys", "linearizable-keys"}) {
     for (const char* level : {"read-uncommitted", "transactional-causal", "strict-serializable"}) {
-      CHECK(find_checker(level)->check(good, assuming(name)).verdict == Verdict::kValid);
+      CHECK(find_checker(level)->check(good, assuming(name)).verdict == Verdict::valid);
     }
   }
 }

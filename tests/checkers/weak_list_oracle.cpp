@@ -31,7 +31,7 @@ struct Look {
   List list;
 };
 
-enum class Knowing { kEarlierLook, kOwnLooks, kCausal };
+enum class Knowing { earlier_look, own_looks, causal };
 
 bool starts_with(const List& full, const List& beginning) {
   return beginning.size() <= full.size() &&
@@ -43,9 +43,9 @@ class WeakListOracle {
   WeakListOracle(const History& history, const std::string& level)
       : history_(history),
         level_(level),
-        knowing_(level == "transactional-causal" ? Knowing::kCausal
-                 : level == "read-atomic"        ? Knowing::kOwnLooks
-                                                 : Knowing::kEarlierLook) {
+        knowing_(level == "transactional-causal" ? Knowing::causal
+                 : level == "read-atomic"        ? Knowing::own_looks
+                                                 : Knowing::earlier_look) {
     for (const Operation& operation : history.operations()) {
       if (operation.is_ok()) certain_.push_back(txn_of(operation));
       if (operation.is_info()) doubtful_.push_back(txn_of(operation));
@@ -101,7 +101,7 @@ class WeakListOracle {
         const List others(micro.list.begin(), rest.second.base());
         const List& known = first.emplace(micro.key, others).first->second;
         const bool contradicts = known != others || rest.first != appended.rend();
-        if (contradicts && knowing_ != Knowing::kEarlierLook) return false;
+        if (contradicts && knowing_ != Knowing::earlier_look) return false;
         looks_.push_back({t, at, micro.key, others});
       }
     }
@@ -132,7 +132,7 @@ class WeakListOracle {
       }
     }
     knows_ = saw_;
-    if (knowing_ != Knowing::kCausal) return;
+    if (knowing_ != Knowing::causal) return;
     for (std::size_t a = 0; a < n; ++a) {
       for (std::size_t b = 0; b < n; ++b) {
         const Operation& first = *txns_[a].operation;
@@ -152,7 +152,7 @@ class WeakListOracle {
   }
 
   bool is_known_at(std::size_t writer, const Look& look) const {
-    if (knowing_ != Knowing::kEarlierLook) return knows_[writer][look.reader];
+    if (knowing_ != Knowing::earlier_look) return knows_[writer][look.reader];
     if (level_ == "read-committed") return false;
     return std::any_of(looks_.begin(), looks_.end(), [&](const Look& earlier) {
       return earlier.reader == look.reader && earlier.at < look.at &&

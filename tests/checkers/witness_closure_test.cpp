@@ -44,10 +44,10 @@ void try_parts(const History& history, const ModelSpec& model, const Semantics& 
   for (int i = 0; i < 6; ++i) {
     std::vector<OperationId> some = closure.closed(closure.units_of(some_of(all, rng)), i % 2 == 0);
     REQUIRE(closure.is_proof(some));
-    REQUIRE(verdict_of(history, model, semantics, some) == Verdict::kValid);
+    REQUIRE(verdict_of(history, model, semantics, some) == Verdict::valid);
     if (some.size() > 1) erase_at(some, rng.below(some.size()));
     if (!some.empty() && closure.is_proof(some)) {
-      REQUIRE(verdict_of(history, model, semantics, some) == Verdict::kValid);
+      REQUIRE(verdict_of(history, model, semantics, some) == Verdict::valid);
     }
   }
 }
@@ -57,11 +57,11 @@ void check_witness(const History& history, const ModelSpec& model, const Semanti
   const WitnessClosure closure(history, model, semantics, all);
   REQUIRE(report.witness_is_minimal);
   REQUIRE(closure.is_proof(report.witness));
-  REQUIRE(verdict_of(history, model, semantics, report.witness) == Verdict::kInvalid);
+  REQUIRE(verdict_of(history, model, semantics, report.witness) == Verdict::invalid);
   for (const OperationId id : report.witness) {
     const std::vector<OperationId> rest = closure.without(report.witness, id);
     if (rest.empty() || closure.is_needed(rest, id)) continue;
-    REQUIRE(verdict_of(history, model, semantics, rest) == Verdict::kValid);
+    REQUIRE(verdict_of(history, model, semantics, rest) == Verdict::valid);
   }
 }
 
@@ -82,8 +82,8 @@ TEST_CASE("every object: subhistories prove the violation and witnesses are mini
       CheckOptions options;
       options.model = name;
       options.semantics.values = &history.values();
-      if (rng.chance(20)) options.semantics.fail = FailMeaning::kInDoubt;
-      if (rng.chance(30)) options.semantics.nil_read = NilRead::kMatchesAnything;
+      if (rng.chance(20)) options.semantics.fail = FailMeaning::in_doubt;
+      if (rng.chance(30)) options.semantics.nil_read = NilRead::matches_anything;
       if (rng.chance(30)) options.semantics.initial = Value::integer(1);
       const Report report = check_linearizable(history, options, model);
       if (history.by_key().size() == 0 || !report.refusal.empty()) continue;
@@ -92,7 +92,7 @@ TEST_CASE("every object: subhistories prove the violation and witnesses are mini
       const auto keys = history.by_key();
       const auto all = *std::ranges::find_if(
           keys, [&](const auto& ids) { return std::ranges::count(ids, some) > 0; });
-      if (report.verdict == Verdict::kValid) {
+      if (report.verdict == Verdict::valid) {
         ++valid;
         try_parts(history, model, options.semantics, all, rng);
       } else {
@@ -157,11 +157,11 @@ TEST_CASE("a transaction that only overwrites values read by others is in the wi
       "1 :ok :txn [[:w :y 4] [:r :x 4]]\n");
   CheckOptions options;
   options.model = "multi-register";
-  options.semantics.nil_read = NilRead::kValueWasNil;
+  options.semantics.nil_read = NilRead::value_was_nil;
   const Report report = check_linearizable(history, options);
-  CHECK(report.verdict == Verdict::kInvalid);
+  CHECK(report.verdict == Verdict::invalid);
   CHECK(report.witness == std::vector<OperationId>{0, 1, 2, 3});
-  CHECK(certify(history, options, report).verification.outcome == Verification::Outcome::kVerified);
+  CHECK(certify(history, options, report).verification.outcome == Verification::Outcome::verified);
 }
 
 }  // namespace ordeal::checkers::testing

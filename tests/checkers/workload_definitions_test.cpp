@@ -18,17 +18,17 @@ namespace {
 History random_queue(Splitmix& rng) {
   const auto next_invocation = [&](HistoryBuilder&) {
     Invocation invocation;
-    invocation.function = rng.chance(55) ? Function::kEnqueue : Function::kDequeue;
-    if (invocation.function == Function::kEnqueue) {
+    invocation.function = rng.chance(55) ? Function::enqueue : Function::dequeue;
+    if (invocation.function == Function::enqueue) {
       invocation.input = Value::integer(1 + static_cast<std::int64_t>(rng.below(4)));
     }
     return invocation;
   };
   const auto response = [&](HistoryBuilder&, const Invocation& requested) {
     CompletionEvent end;
-    if (rng.chance(10)) end.completion = rng.chance(50) ? Completion::kInfo : Completion::kFail;
+    if (rng.chance(10)) end.completion = rng.chance(50) ? Completion::info : Completion::fail;
     const bool returns =
-        requested.function == Function::kDequeue && end.completion == Completion::kOk;
+        requested.function == Function::dequeue && end.completion == Completion::ok;
     if (returns && rng.chance(90)) {
       end.output = Value::integer(1 + static_cast<std::int64_t>(rng.below(4)));
     }
@@ -44,7 +44,7 @@ Counts queue_oracle(const History& history, bool total, const Semantics& semanti
   std::uint64_t missing = 0;
   std::uint64_t in_doubt = 0;
   for (const Operation& operation : history.operations()) {
-    in_doubt += operation.function == Function::kDequeue && operation.is_info();
+    in_doubt += operation.function == Function::dequeue && operation.is_info();
   }
   for (std::int64_t value = 1; value <= 4; ++value) {
     std::uint64_t certain = 0;
@@ -56,7 +56,7 @@ Counts queue_oracle(const History& history, bool total, const Semantics& semanti
         certain += operation.is_ok();
         failed += operation.is_fail();
         const bool may_be_in =
-            !operation.is_fail() || semantics.failed_adds == FailMeaning::kInDoubt;
+            !operation.is_fail() || semantics.failed_adds == FailMeaning::in_doubt;
         if (may_be_in) in.push_back(operation.invoke_event);
       }
       if (operation.output == Value::integer(value)) out.push_back(operation.complete_event);
@@ -83,7 +83,7 @@ Counts queue_oracle(const History& history, bool total, const Semantics& semanti
   bool was_emptied = false;
   bool ends_in_doubt = false;
   for (const Operation& operation : history.operations()) {
-    if (operation.function == Function::kEnqueue) {
+    if (operation.function == Function::enqueue) {
       was_emptied = was_emptied && !operation.is_ok();
     } else {
       ends_in_doubt = operation.is_info();
@@ -98,14 +98,14 @@ History random_lock(Splitmix& rng, bool tokens) {
   std::int64_t next = 1;
   const auto next_invocation = [&](HistoryBuilder&) {
     Invocation invocation;
-    invocation.function = rng.chance(55) ? Function::kAcquire : Function::kRelease;
+    invocation.function = rng.chance(55) ? Function::acquire : Function::release;
     return invocation;
   };
   const auto response = [&](HistoryBuilder&, const Invocation& requested) {
     CompletionEvent end;
-    if (rng.chance(30)) end.completion = rng.chance(30) ? Completion::kInfo : Completion::kFail;
-    const bool returns = tokens && requested.function == Function::kAcquire;
-    if (returns && end.completion == Completion::kOk) {
+    if (rng.chance(30)) end.completion = rng.chance(30) ? Completion::info : Completion::fail;
+    const bool returns = tokens && requested.function == Function::acquire;
+    if (returns && end.completion == Completion::ok) {
       end.output =
           Value::integer(rng.chance(80) ? next++ : 1 + static_cast<std::int64_t>(rng.below(3)));
     }
@@ -125,10 +125,10 @@ Counts lock_oracle(const History& history) {
   Counts found;
   std::vector<Held> all;
   for (const Operation& acquire : history.operations()) {
-    if (acquire.function != Function::kAcquire || !acquire.is_ok()) continue;
+    if (acquire.function != Function::acquire || !acquire.is_ok()) continue;
     Held held{&acquire, acquire.complete_event, kNever};
     for (const Operation& release : history.operations()) {
-      const bool ends = release.function == Function::kRelease && !release.is_fail() &&
+      const bool ends = release.function == Function::release && !release.is_fail() &&
                         release.process == acquire.process && release.invoke_event > held.from;
       if (ends) held.until = std::min(held.until, release.invoke_event);
     }
@@ -151,7 +151,7 @@ Counts lock_oracle(const History& history) {
     found["MTX003"] += stale;
   }
   for (const Operation& release : history.operations()) {
-    if (release.function != Function::kRelease || !release.is_ok()) continue;
+    if (release.function != Function::release || !release.is_ok()) continue;
     found["MTX005"] += std::none_of(all.begin(), all.end(), [&](const Held& held) {
       return held.acquire->process == release.process && held.from < release.invoke_event &&
              release.invoke_event <= held.until;
@@ -177,11 +177,11 @@ TEST_CASE("queues: every value is classified according to the definition") {
     Splitmix rng(seed);
     const History history = random_queue(rng);
     CheckOptions options;
-    if (rng.chance(30)) options.semantics.failed_adds = FailMeaning::kInDoubt;
-    if (rng.chance(30)) options.semantics.duplicates = Duplicates::kAllowed;
+    if (rng.chance(30)) options.semantics.failed_adds = FailMeaning::in_doubt;
+    if (rng.chance(30)) options.semantics.duplicates = Duplicates::allowed;
     for (const bool total : {false, true}) {
       check_counts(history, total ? "total-queue" : "queue",
-                   only(codes, queue_oracle(history, total, options.semantics)), Compared::kCount,
+                   only(codes, queue_oracle(history, total, options.semantics)), Compared::count,
                    seen, options);
     }
   }
@@ -195,7 +195,7 @@ TEST_CASE("locks: holders and tokens are those of the definitions") {
     CAPTURE(seed);
     Splitmix rng(seed);
     const History history = random_lock(rng, seed % 2 == 0);
-    check_counts(history, "mutex", only(codes, lock_oracle(history)), Compared::kCount, seen);
+    check_counts(history, "mutex", only(codes, lock_oracle(history)), Compared::count, seen);
   }
   check_all_seen(seen);
 }
@@ -205,7 +205,7 @@ TEST_CASE("long fork: reading a key twice does not change the set of keys read")
       "0 txn nil [[:r_1_nil]_[:r_2_nil]_[:r_2_nil]] [[:r_1_1]_[:r_2_nil]_[:r_2_nil]] ok\n"
       "1 txn nil [[:r_1_nil]_[:r_2_nil]] [[:r_1_nil]_[:r_2_1]] ok\n");
   const Report report = find_checker("long-fork")->check(history, {});
-  CHECK(report.verdict == Verdict::kInvalid);
+  CHECK(report.verdict == Verdict::invalid);
   CHECK(problem_with_workload(history, {}, report) == "");
 }
 
@@ -238,7 +238,7 @@ TEST_CASE("long fork: neighbours in the chain of reads are enough to find a fork
     if (problem_with_workload(history, {}, report) != "") {
       REQUIRE(problem_with_workload(history, {}, report) == "");
     }
-    if ((report.verdict == Verdict::kInvalid) != forked) REQUIRE(report.code == "as it is forked");
+    if ((report.verdict == Verdict::invalid) != forked) REQUIRE(report.code == "as it is forked");
   }
   CHECK(forks > histories_wanted(500));
 }

@@ -65,15 +65,15 @@ class RandomLogs {
     ValuePool& pool = builder.values();
     CompletionEvent end;
     const std::uint64_t fate = rng_.below(20);
-    if (fate == 0) end.completion = Completion::kInfo;
-    if (fate == 1) end.completion = Completion::kFail;
+    if (fate == 0) end.completion = Completion::info;
+    if (fate == 1) end.completion = Completion::fail;
     if (requested.function == builder.function("assign")) return end;
     std::vector<Value> parts;
     for (const Value part : pool.elements_of(requested.input)) {
       const auto words = pool.elements_of(part);
       parts.push_back(words.size() == 1 ? polled(pool) : sent(pool, words[1], words[2]));
     }
-    if (end.completion == Completion::kOk || rng_.chance(60)) end.output = pool.list(parts);
+    if (end.completion == Completion::ok || rng_.chance(60)) end.output = pool.list(parts);
     return end;
   }
 
@@ -352,8 +352,8 @@ TEST_CASE("logs: every kind of anomaly is reported exactly as defined") {
     Splitmix rng(seed);
     const History history = RandomLogs(rng).history();
     CheckOptions options;
-    if (rng.chance(30)) options.semantics.unseen_messages = UnseenMessages::kForbidden;
-    check_counts(history, "kafka", LogOracle(history).counts(), Compared::kPresence, seen, options);
+    if (rng.chance(30)) options.semantics.unseen_messages = UnseenMessages::forbidden;
+    check_counts(history, "kafka", LogOracle(history).counts(), Compared::presence, seen, options);
   }
   check_all_seen(seen);
 }

@@ -133,7 +133,7 @@ TEST_CASE("kafka: non-message values in an indeterminate poll are ignored") {
       "1 poll nil [[:poll]] [[:poll_{1_[[0_7]]}]] ok\n"
       "2 poll nil [[:poll]] [[:poll_{1_[[0_0_7]]}]] info\n");
   const Report report = find_checker("kafka")->check(history, {});
-  CHECK(report.verdict == Verdict::kValid);
+  CHECK(report.verdict == Verdict::valid);
   CHECK(problem_with_workload(history, {}, report) == "");
 }
 
@@ -144,13 +144,13 @@ TEST_CASE("workloads: the canonical history of each anomaly is found by name, wi
     const History history = one_by_one(one.history);
     CheckOptions options;
     options.model = one.model;
-    options.semantics.negative_balance = NegativeBalance::kForbidden;
+    options.semantics.negative_balance = NegativeBalance::forbidden;
     const Report report = find_checker(one.checker)->check(history, options);
     CAPTURE(report.refusal);
     REQUIRE(anomaly_of(report, one.code) != nullptr);
     CHECK(first_matching_checker(history) != nullptr);
     if (!anomaly_of(report, one.code)->is_forbidden) continue;  // reported but allowed
-    CHECK(report.verdict == Verdict::kInvalid);
+    CHECK(report.verdict == Verdict::invalid);
     CHECK_FALSE(report.reasons.empty());
   }
   for (const NotBad& one : kNotBad) {
@@ -167,7 +167,7 @@ TEST_CASE("workloads: large good histories are valid, and planted anomalies are 
   for (const std::string& checker : kWithLargeGood) {
     CAPTURE(checker);
     const std::string good = good_history(checker);
-    CHECK(find_checker(checker)->check(one_by_one(good), {}).verdict == Verdict::kValid);
+    CHECK(find_checker(checker)->check(one_by_one(good), {}).verdict == Verdict::valid);
     for (const Canonical& one : canonical_workloads()) {
       if (one.checker != checker) continue;
       CAPTURE(one.code);

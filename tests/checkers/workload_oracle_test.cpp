@@ -30,8 +30,8 @@ History random_decisions(Splitmix& rng) {
   };
   const auto response = [&](HistoryBuilder& builder, const Invocation&) {
     CompletionEvent end;
-    if (rng.chance(25)) end.completion = rng.chance(50) ? Completion::kInfo : Completion::kFail;
-    if (end.completion == Completion::kOk) {
+    if (rng.chance(25)) end.completion = rng.chance(50) ? Completion::info : Completion::fail;
+    if (end.completion == Completion::ok) {
       end.output = builder.values().string(rng.chance(70) ? "commit" : "abort");
     }
     return end;
@@ -75,8 +75,8 @@ History random_ids(Splitmix& rng) {
   };
   const auto response = [&](HistoryBuilder&, const Invocation&) {
     CompletionEvent end;
-    if (rng.chance(20)) end.completion = rng.chance(50) ? Completion::kInfo : Completion::kFail;
-    if (end.completion == Completion::kOk && rng.chance(95)) {
+    if (rng.chance(20)) end.completion = rng.chance(50) ? Completion::info : Completion::fail;
+    if (end.completion == Completion::ok && rng.chance(95)) {
       end.output = Value::integer(static_cast<std::int64_t>(rng.below(20)));
     }
     return end;
@@ -110,7 +110,7 @@ History random_pairs(Splitmix& rng) {
   };
   const auto response = [&](HistoryBuilder&, const Invocation&) {
     CompletionEvent end;
-    if (rng.chance(50)) end.completion = rng.chance(30) ? Completion::kInfo : Completion::kFail;
+    if (rng.chance(50)) end.completion = rng.chance(30) ? Completion::info : Completion::fail;
     return end;
   };
   return interleave(rng, 3, 2 + rng.below(6), next_invocation, response);
@@ -147,8 +147,8 @@ History random_bank(Splitmix& rng) {
   };
   const auto response = [&](HistoryBuilder& builder, const Invocation& requested) {
     CompletionEvent end;
-    if (rng.chance(10)) end.completion = rng.chance(50) ? Completion::kInfo : Completion::kFail;
-    if (requested.function != Function::kRead || end.completion != Completion::kOk) return end;
+    if (rng.chance(10)) end.completion = rng.chance(50) ? Completion::info : Completion::fail;
+    if (requested.function != Function::read || end.completion != Completion::ok) return end;
     ValuePool& pool = builder.values();
     const Value first = number(-1, 12);
     const Value rest = rng.chance(75) ? Value::integer(10 - first.as_integer()) : number(0, 12);
@@ -173,7 +173,7 @@ struct BalanceRead {
 std::vector<BalanceRead> balance_reads(const History& history) {
   std::vector<BalanceRead> reads;
   for (const Operation& operation : history.operations()) {
-    if (operation.function != Function::kRead || !operation.is_ok()) continue;
+    if (operation.function != Function::read || !operation.is_ok()) continue;
     BalanceRead read;
     for (const Value pair : history.values().elements_of(operation.output)) {
       const auto parts = history.values().elements_of(pair);
@@ -202,7 +202,7 @@ Counts bank_oracle(const History& history, std::optional<std::int64_t> reported)
   if (model != nullptr) {
     for (const auto& [account, balance] : model->balances) accounts.insert(account);
     for (const Operation& operation : history.operations()) {
-      if (operation.function == Function::kRead) continue;
+      if (operation.function == Function::read) continue;
       const auto parts = history.values().elements_of(operation.input);
       accounts.insert(parts[0].as_integer());
       accounts.insert(parts[1].as_integer());
@@ -227,11 +227,11 @@ TEST_CASE("decisions, ids and pairs: anomaly counts match the definitions") {
     CAPTURE(seed);
     Splitmix rng(seed);
     const History decisions = random_decisions(rng);
-    check_counts(decisions, "atomic-commit", decision_oracle(decisions), Compared::kCount, seen);
+    check_counts(decisions, "atomic-commit", decision_oracle(decisions), Compared::count, seen);
     const History ids = random_ids(rng);
-    check_counts(ids, "unique-ids", id_oracle(ids), Compared::kCount, seen);
+    check_counts(ids, "unique-ids", id_oracle(ids), Compared::count, seen);
     const History pairs = random_pairs(rng);
-    check_counts(pairs, "write-skew", pair_oracle(pairs), Compared::kCount, seen);
+    check_counts(pairs, "write-skew", pair_oracle(pairs), Compared::count, seen);
   }
   check_all_seen(seen);
 }
@@ -243,9 +243,9 @@ TEST_CASE("banks: anomaly counts match the definitions, with or without a specif
     Splitmix rng(seed);
     const History history = random_bank(rng);
     CheckOptions options;
-    options.semantics.negative_balance = NegativeBalance::kForbidden;
+    options.semantics.negative_balance = NegativeBalance::forbidden;
     if (rng.chance(50)) options.total = 10;
-    check_counts(history, "bank", bank_oracle(history, options.total), Compared::kCount, seen,
+    check_counts(history, "bank", bank_oracle(history, options.total), Compared::count, seen,
                  options);
   }
   check_all_seen(seen);

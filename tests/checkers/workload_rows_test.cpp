@@ -27,14 +27,14 @@ History random_inserts(Splitmix& rng) {
   const auto next_invocation = [&](HistoryBuilder&) {
     Invocation invocation;
     invocation.key = Value::integer(rng.chance(25) ? 1 : 0);
-    invocation.function = rng.chance(60) ? Function::kWrite : Function::kRead;
-    if (invocation.function == Function::kWrite) invocation.input = Value::integer(++written);
+    invocation.function = rng.chance(60) ? Function::write : Function::read;
+    if (invocation.function == Function::write) invocation.input = Value::integer(++written);
     return invocation;
   };
   const auto response = [&](HistoryBuilder& builder, const Invocation& requested) {
     CompletionEvent end;
-    if (rng.chance(15)) end.completion = rng.chance(50) ? Completion::kInfo : Completion::kFail;
-    if (requested.function != Function::kRead || end.completion != Completion::kOk) return end;
+    if (rng.chance(15)) end.completion = rng.chance(50) ? Completion::info : Completion::fail;
+    if (requested.function != Function::read || end.completion != Completion::ok) return end;
     std::vector<Value> seen;
     for (std::int64_t value = 1; value <= written; ++value) {
       if (rng.chance(80)) seen.push_back(Value::integer(value));
@@ -52,7 +52,7 @@ History random_inserts(Splitmix& rng) {
 std::uint64_t reversed_reads(const History& history) {
   std::uint64_t found = 0;
   for (const Operation& read : history.operations()) {
-    if (read.function != Function::kRead || !read.is_ok() || read.output.is_nil()) continue;
+    if (read.function != Function::read || !read.is_ok() || read.output.is_nil()) continue;
     const std::vector<Value> seen = elements(history, read.output);
     const auto sees = [&](const Operation& write) {
       return write.key == read.key && std::ranges::find(seen, write.input) != seen.end();
@@ -60,8 +60,8 @@ std::uint64_t reversed_reads(const History& history) {
     bool is_wrong = false;
     for (const Operation& one : history.operations()) {
       for (const Operation& other : history.operations()) {
-        const bool are_writes = one.function == Function::kWrite &&
-                                other.function == Function::kWrite && one.key == read.key;
+        const bool are_writes = one.function == Function::write &&
+                                other.function == Function::write && one.key == read.key;
         is_wrong = is_wrong || (are_writes && one.is_ok() && sees(other) && !sees(one) &&
                                 one.complete_event < other.invoke_event);
       }
@@ -88,14 +88,14 @@ History random_sequences(Splitmix& rng) {
   std::int64_t written = 0;
   const auto next_invocation = [&](HistoryBuilder&) {
     Invocation invocation;
-    invocation.function = rng.chance(50) ? Function::kWrite : Function::kRead;
-    if (invocation.function == Function::kWrite) invocation.input = Value::integer(written++);
+    invocation.function = rng.chance(50) ? Function::write : Function::read;
+    if (invocation.function == Function::write) invocation.input = Value::integer(written++);
     return invocation;
   };
   const auto response = [&](HistoryBuilder& builder, const Invocation& requested) {
     CompletionEvent end;
-    if (rng.chance(15)) end.completion = rng.chance(50) ? Completion::kInfo : Completion::kFail;
-    if (requested.function == Function::kRead && end.completion == Completion::kOk) {
+    if (rng.chance(15)) end.completion = rng.chance(50) ? Completion::info : Completion::fail;
+    if (requested.function == Function::read && end.completion == Completion::ok) {
       const auto key = static_cast<std::int64_t>(rng.below(4));
       end.output = random_rows(rng, builder.values(), Value::integer(key));
     }
@@ -108,7 +108,7 @@ History random_sequences(Splitmix& rng) {
 std::uint64_t torn_reads(const History& history) {
   std::uint64_t found = 0;
   for (const Operation& read : history.operations()) {
-    if (read.function != Function::kRead || !read.is_ok()) continue;
+    if (read.function != Function::read || !read.is_ok()) continue;
     const std::vector<Value> rows = elements(history, elements(history, read.output)[1]);
     bool is_wrong = false;
     for (std::size_t i = 0; i < rows.size(); ++i) {
@@ -123,10 +123,10 @@ std::uint64_t torn_reads(const History& history) {
 
 bool is_of_rows(const History& history) {
   const bool writes = std::ranges::any_of(history.operations(), [](const Operation& operation) {
-    return operation.function == Function::kWrite;
+    return operation.function == Function::write;
   });
   return writes && std::ranges::any_of(history.operations(), [](const Operation& operation) {
-           return operation.function == Function::kRead && operation.is_ok() &&
+           return operation.function == Function::read && operation.is_ok() &&
                   !operation.output.is_nil();
          });
 }
@@ -154,7 +154,7 @@ TEST_CASE("causal-reverse: reads are wrong by definition, and no others") {
     const History history = random_inserts(rng);
     CHECK(fits(history, "causal-reverse") == is_of_rows(history));
     if (!is_of_rows(history)) continue;
-    check_counts(history, "causal-reverse", {{"CRV001", reversed_reads(history)}}, Compared::kCount,
+    check_counts(history, "causal-reverse", {{"CRV001", reversed_reads(history)}}, Compared::count,
                  seen);
   }
   check_all_seen(seen);
@@ -168,7 +168,7 @@ TEST_CASE("sequential-inserts: reads are wrong by definition, and no others") {
     const History history = random_sequences(rng);
     CHECK(fits(history, "sequential-inserts") == is_of_rows(history));
     if (!is_of_rows(history)) continue;
-    check_counts(history, "sequential-inserts", {{"SQI001", torn_reads(history)}}, Compared::kCount,
+    check_counts(history, "sequential-inserts", {{"SQI001", torn_reads(history)}}, Compared::count,
                  seen);
   }
   check_all_seen(seen);
@@ -179,7 +179,7 @@ TEST_CASE("causal-reverse: of two failed writes of a value, the first may have b
   const History history = one_by_one(
       "0 write nil 1 nil fail\n1 write nil 2 nil ok\n0 write nil 1 nil fail\n3 read nil nil [1] "
       "ok\n");
-  CHECK(find_checker("causal-reverse")->check(history, {}).verdict != Verdict::kInvalid);
+  CHECK(find_checker("causal-reverse")->check(history, {}).verdict != Verdict::invalid);
 }
 
 TEST_CASE("Jepsen's causal-reverse workload is detected from its content") {
@@ -192,14 +192,14 @@ TEST_CASE("Jepsen's causal-reverse workload is detected from its content") {
   const History bad = history_read(writes + event(2, ":type :ok, :f :read, :value [5 #{2}]"));
   CHECK(name_of_fitting(bad) == "causal-reverse");
   const Report report = first_matching_checker(bad)->check(bad, {});
-  CHECK(report.verdict == Verdict::kInvalid);
+  CHECK(report.verdict == Verdict::invalid);
   CHECK(report.code == "CRV001");
   CHECK(report.witness.size() == 3);
   const History good = history_read(writes + event(2, ":type :ok, :f :read, :value [5 #{1 2}]"));
-  CHECK(first_matching_checker(good)->check(good, {}).verdict == Verdict::kValid);
+  CHECK(first_matching_checker(good)->check(good, {}).verdict == Verdict::valid);
   // No write completed before the only observed write began.
   const History thin = history_read(writes + event(2, ":type :ok, :f :read, :value [5 #{1}]"));
-  CHECK(first_matching_checker(thin)->check(thin, {}).verdict == Verdict::kUnknown);
+  CHECK(first_matching_checker(thin)->check(thin, {}).verdict == Verdict::unknown);
   const History twice = history_read(writes + event(2, ":type :ok, :f :read, :value [5 #{1}]") +
                                      event(0, ":type :info, :f :write, :value [5 2]") +
                                      event(3, ":type :invoke, :f :write, :value [5 2]"));
@@ -219,16 +219,16 @@ TEST_CASE("Jepsen's sequential workload is detected from its content and by name
     CAPTURE(name);
     const Report report = find_checker(name)->check(bad, {});
     CHECK(report.checker == "sequential-inserts");
-    CHECK(report.verdict == Verdict::kInvalid);
+    CHECK(report.verdict == Verdict::invalid);
     CHECK(report.code == "SQI001");
     REQUIRE(report.reasons.size() == 2);
     CHECK(report.reasons[0] == "The write of 4 inserted 4_0, and then 4_1.");
   }
   const History good =
       history_read(begin + event(1, ":type :ok, :f :read, :value [4 [nil \"4_1\" \"4_0\"]]"));
-  CHECK(find_checker("sequential")->check(good, {}).verdict == Verdict::kValid);
+  CHECK(find_checker("sequential")->check(good, {}).verdict == Verdict::valid);
   const History thin = history_read(begin);
-  CHECK(find_checker("sequential")->check(thin, {}).verdict == Verdict::kUnknown);
+  CHECK(find_checker("sequential")->check(thin, {}).verdict == Verdict::unknown);
 }
 
 TEST_CASE("register, set and list histories are not detected as row workloads") {

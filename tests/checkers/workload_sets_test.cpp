@@ -36,19 +36,19 @@ History random_set(Splitmix& rng, const SetShape& shape) {
     Invocation invocation;
     invocation.key = builder.values().string("x");
     if (rng.chance(50)) return invocation;
-    invocation.function = Function::kAdd;
+    invocation.function = Function::add;
     invocation.input = Value::integer(++next);
     if (rng.chance(50)) inside.push_back(invocation.input);
     return invocation;
   };
   const auto response = [&](HistoryBuilder& builder, const Invocation& requested) {
     CompletionEvent conclusion;
-    if (requested.function == Function::kAdd) {
+    if (requested.function == Function::add) {
       const bool is_in = std::find(inside.begin(), inside.end(), requested.input) != inside.end();
       if (!is_in && rng.chance(20)) {
-        conclusion.completion = Completion::kFail;
+        conclusion.completion = Completion::fail;
       } else if (rng.chance(15)) {
-        conclusion.completion = Completion::kInfo;
+        conclusion.completion = Completion::info;
       } else if (!is_in) {
         inside.push_back(requested.input);
       }
@@ -82,7 +82,7 @@ struct ElementOracle {
   ElementOracle(const History& history, const std::vector<Operation>& reads, Value element,
                 bool failed_in_doubt) {
     for (const Operation& add : history.operations()) {
-      if (add.function != Function::kAdd || add.input != element) continue;
+      if (add.function != Function::add || add.input != element) continue;
       failed = failed || add.is_fail();
       if (add.is_fail() && !failed_in_doubt) continue;
       begun = std::min(begun, add.invoke_event);
@@ -112,7 +112,7 @@ std::map<std::string, std::uint64_t> set_oracle(const History& history, bool las
   std::vector<Operation> reads;
   std::vector<Value> elements;
   for (const Operation& operation : history.operations()) {
-    if (operation.function == Function::kAdd) {
+    if (operation.function == Function::add) {
       elements.push_back(operation.input);
     } else if (operation.is_ok()) {
       if (last_read_only) reads.clear();
@@ -149,7 +149,7 @@ void compare_sets(const std::string& checker, std::uint64_t seed,
   const History history = random_set(rng, {});
   CheckOptions options;
   const bool failed_in_doubt = rng.chance(30);
-  if (failed_in_doubt) options.semantics.failed_adds = FailMeaning::kInDoubt;
+  if (failed_in_doubt) options.semantics.failed_adds = FailMeaning::in_doubt;
   const Report report = find_checker(checker)->check(history, options);
   auto expected = set_oracle(history, checker == "set", failed_in_doubt);
   CAPTURE(seed);
@@ -166,7 +166,7 @@ void compare_sets(const std::string& checker, std::uint64_t seed,
   if (problem_with_workload(history, options, report) != "") {
     REQUIRE(problem_with_workload(history, options, report) == "");
   }
-  if (report.verdict != Verdict::kInvalid) return;
+  if (report.verdict != Verdict::invalid) return;
   CAPTURE(report.code);
   if (!is_shown_alone(history, checker, report, options))
     REQUIRE(report.code == "shown by its witness");
@@ -180,20 +180,20 @@ History random_counter(Splitmix& rng, std::size_t operations, std::uint64_t wron
     Invocation invocation;
     invocation.key = builder.values().string("x");
     if (rng.chance(50)) return invocation;
-    invocation.function = Function::kAdd;
+    invocation.function = Function::add;
     invocation.input = Value::integer(static_cast<std::int64_t>(rng.below(9)) - 3);
     return invocation;
   };
   const auto response = [&](HistoryBuilder&, const Invocation& requested) {
     CompletionEvent conclusion;
-    if (requested.function == Function::kRead) {
+    if (requested.function == Function::read) {
       conclusion.output = Value::integer(
           count + (rng.chance(wrong_percent) ? rng.chance(50) ? wrong_by : -wrong_by : 0));
       return conclusion;
     }
     const std::uint64_t fate = rng.below(10);
-    if (fate == 0) conclusion.completion = Completion::kFail;
-    if (fate == 1) conclusion.completion = Completion::kInfo;
+    if (fate == 0) conclusion.completion = Completion::fail;
+    if (fate == 1) conclusion.completion = Completion::info;
     if (fate != 0 && (fate != 1 || rng.chance(50))) count += requested.input.as_integer();
     return conclusion;
   };
@@ -203,11 +203,11 @@ History random_counter(Splitmix& rng, std::size_t operations, std::uint64_t wron
 std::pair<std::uint64_t, std::uint64_t> counter_oracle(const History& history) {
   std::pair<std::uint64_t, std::uint64_t> found;  // (reads too low, reads too high)
   for (const Operation& read : history.operations()) {
-    if (read.function != Function::kRead || !read.is_ok()) continue;
+    if (read.function != Function::read || !read.is_ok()) continue;
     std::int64_t lower = 0;
     std::int64_t upper = 0;
     for (const Operation& add : history.operations()) {
-      if (add.function == Function::kRead || add.is_fail()) continue;
+      if (add.function == Function::read || add.is_fail()) continue;
       if (add.invoke_event > read.complete_event) continue;
       const std::int64_t delta = add.input.as_integer();
       const bool is_certain = add.is_ok() && add.complete_event < read.invoke_event;
@@ -244,11 +244,11 @@ History bank_history(Splitmix& rng, std::size_t operations, const std::vector<Va
   const auto response = [&](HistoryBuilder& builder, const Invocation& requested) {
     CompletionEvent conclusion;
     ++completed;
-    if (requested.function != Function::kRead) {
+    if (requested.function != Function::read) {
       const auto parts = builder.values().elements_of(requested.input);
       const auto from = static_cast<std::size_t>(parts[0].as_integer());
       if (balances[from] < parts[2].as_integer()) {
-        conclusion.completion = Completion::kFail;
+        conclusion.completion = Completion::fail;
         return conclusion;
       }
       balances[from] -= parts[2].as_integer();
@@ -290,11 +290,11 @@ TEST_CASE("sets: a large good one is valid, and one lost element in it is found"
     const History good = random_set(rng, {5, 600, 0, 0});
     CheckOptions strict;
     strict.model = "no-stale-reads";
-    CHECK(find_checker("set-full")->check(good, strict).verdict == Verdict::kValid);
+    CHECK(find_checker("set-full")->check(good, strict).verdict == Verdict::valid);
     Splitmix again(seed);
     const History bad = random_set(again, {5, 600, 1, 0});
     const Report report = find_checker("set-full")->check(bad, strict);
-    CHECK(report.verdict == Verdict::kInvalid);
+    CHECK(report.verdict == Verdict::invalid);
     const std::string code = report.code;
     CHECK((code == "SET005" || code == "SET001"));
     CHECK(report.witness.size() <= 4);
@@ -314,7 +314,7 @@ TEST_CASE("counter: the bounds are those of the definition") {
     if (problem_with_workload(history, {}, report) != "") {
       REQUIRE(problem_with_workload(history, {}, report) == "");
     }
-    if (report.verdict != Verdict::kInvalid) continue;
+    if (report.verdict != Verdict::invalid) continue;
     ++invalid;
     CAPTURE(report.code);
     if (!is_shown_alone(history, "counter", report)) REQUIRE(report.code == "shown by its witness");
@@ -327,16 +327,16 @@ TEST_CASE("counter: large good ones are valid, and a read of too much is found")
     CAPTURE(seed);
     Splitmix rng(seed);
     CHECK(find_checker("counter")->check(random_counter(rng, 2000, 0), {}).verdict ==
-          Verdict::kValid);
+          Verdict::valid);
     Splitmix again(seed);
     CHECK(find_checker("counter")->check(random_counter(again, 2000, 1, 10'000), {}).verdict ==
-          Verdict::kInvalid);
+          Verdict::invalid);
   }
 }
 
 TEST_CASE("bank: good ones are valid; a wrong total, a debt and a missing balance are named") {
   CheckOptions options;
-  options.semantics.negative_balance = NegativeBalance::kForbidden;
+  options.semantics.negative_balance = NegativeBalance::forbidden;
   const CheckerSpec& bank = *find_checker("bank");
   for (std::uint64_t seed = 0; seed < 200; ++seed) {
     CAPTURE(seed);
@@ -344,7 +344,7 @@ TEST_CASE("bank: good ones are valid; a wrong total, a debt and a missing balanc
       Splitmix rng(seed);
       return bank.check(bank_history(rng, 200, wrong), options);
     };
-    CHECK(evaluated({}).verdict == Verdict::kValid);
+    CHECK(evaluated({}).verdict == Verdict::valid);
     CHECK(evaluated({Value::integer(1000)}).code == "BNK001");
     CHECK(evaluated({Value::nil()}).code == "BNK003");
     const Report debt = evaluated({Value::integer(-7)});
@@ -383,12 +383,12 @@ TEST_CASE("workloads: unsupported input is rejected or unknown, never invalid") 
   for (const char* name : {"bank", "set-full", "set", "kafka"}) {
     CAPTURE(name);
     const Report report = find_checker(name)->check(counter, {});
-    CHECK(report.verdict == Verdict::kUnknown);
+    CHECK(report.verdict == Verdict::unknown);
     CHECK_FALSE(report.refusal.empty());
   }
   for (const char* name : {"bank", "set-full", "set"}) {
     CAPTURE(name);
-    CHECK(find_checker(name)->check(History(), {}).verdict == Verdict::kUnknown);
+    CHECK(find_checker(name)->check(History(), {}).verdict == Verdict::unknown);
   }
 }
 
