@@ -270,8 +270,8 @@ void World::report_damage(NodeId node, DamagedFile file) {
 }
 
 void World::report_unhandled(const Node& node, const PayloadType& message) {
-  const auto is_known = [&](const UnhandledMessage& one) {
-    return one.node == node.id() && one.message == message.name;
+  const auto is_known = [&](const UnhandledMessage& unhandled) {
+    return unhandled.node == node.id() && unhandled.message == message.name;
   };
   if (std::none_of(unhandled_.begin(), unhandled_.end(), is_known)) {
     unhandled_.push_back({node.id(), message.name});

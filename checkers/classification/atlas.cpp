@@ -81,10 +81,10 @@ std::string lanes_for_model(std::string_view model, std::string_view lanes) {
   const bool is_level = find_in_lattice(model)->subject == Subject::transactions;
   if (!is_level || lanes.find('[') != lanes.npos) return std::string(lanes);
   std::string text;
-  std::istringstream words{std::string(lanes)};
-  for (std::string word; words >> word;) {
-    const bool is_step = word.front() == 'r' || word.front() == 'w';
-    text += (text.empty() ? "" : " ") + (is_step ? '[' + word + ']' : word);
+  std::istringstream tokens{std::string(lanes)};
+  for (std::string token; tokens >> token;) {
+    const bool is_step = token.front() == 'r' || token.front() == 'w';
+    text += (text.empty() ? "" : " ") + (is_step ? '[' + token + ']' : token);
   }
   return text;
 }

@@ -45,27 +45,27 @@ class ModelBounds {
       : sessions_(sessions == Sessions::bind_every_level &&
                   (is_in_lattice(report) ? report.model == "rw-register"
                                          : txn_model_of(history) == TxnModel::register_)) {
-    for (const LatticeSpec& row : lattice()) {
-      const CheckerSpec* checker = find_checker(row.name);
+    for (const LatticeSpec& spec : lattice()) {
+      const CheckerSpec* checker = find_checker(spec.name);
       if (checker == nullptr || !checker->fits(history)) continue;
       const auto models = checker->models();
       const bool supports_model = std::ranges::find(models, report.model) != models.end();
       if (is_in_lattice(report) && !report.model.empty() && !supports_model) continue;
-      statuses_.push_back({row.name, ModelStatus::undecided});
+      statuses_.push_back({spec.name, ModelStatus::undecided});
     }
   }
 
   // Marks the models that a workload anomaly implies are violated. Used when no model can check the
   // history directly.
   void learn_implied(const Report& report) {
-    const auto row = std::ranges::find(kImplied, report.code, &Implied::code);
-    if (row == kImplied.end()) return;
+    const auto implied = std::ranges::find(kImplied, report.code, &Implied::code);
+    if (implied == kImplied.end()) return;
     for (const LatticeSpec& model : lattice()) {
       if (model.subject == Subject::transactions) {
         statuses_.push_back({model.name, ModelStatus::undecided});
       }
     }
-    for (const std::string_view model : row->violated) {
+    for (const std::string_view model : implied->violated) {
       if (!model.empty()) violates(model);
     }
   }
@@ -89,25 +89,25 @@ class ModelBounds {
   enum class ModelStatus : char { undecided, satisfied, violated };
   struct ModelEntry {
     std::string_view model;
-    ModelStatus stand;
+    ModelStatus status;
   };
 
   void satisfies(std::string_view model) {
-    for (ModelEntry& place : statuses_) {
-      if (model_implies(model, place.model, sessions_)) place.stand = ModelStatus::satisfied;
+    for (ModelEntry& entry : statuses_) {
+      if (model_implies(model, entry.model, sessions_)) entry.status = ModelStatus::satisfied;
     }
   }
 
   void violates(std::string_view model) {
-    for (ModelEntry& place : statuses_) {
-      if (model_implies(place.model, model, sessions_)) place.stand = ModelStatus::violated;
+    for (ModelEntry& entry : statuses_) {
+      if (model_implies(entry.model, model, sessions_)) entry.status = ModelStatus::violated;
     }
   }
 
-  Names all(ModelStatus stand) const {
+  Names all(ModelStatus status) const {
     Names names;
-    for (const ModelEntry& place : statuses_) {
-      if (place.stand == stand) names.push_back(place.model);
+    for (const ModelEntry& entry : statuses_) {
+      if (entry.status == status) names.push_back(entry.model);
     }
     return names;
   }

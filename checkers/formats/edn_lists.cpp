@@ -50,15 +50,15 @@ bool EdnScanner::take_integers() {
 // extends past the window.
 bool EdnScanner::take_micro_operation() {
   TextCursor head({at_, end_});
-  const Value word = head.take("[:append ") ? micro_.append
+  const Value name = head.take("[:append ") ? micro_.append
                      : head.take("[:r ")    ? micro_.read
                      : head.take("[:w ")    ? micro_.write
                                             : Value::nil();
-  if (word.is_nil() || notation_ == Notation::json) return false;
+  if (name.is_nil() || notation_ == Notation::json) return false;
   const char* start = at_;
   const std::size_t first = stack_.size();
   at_ += head.at();
-  stack_.push_back(word);
+  stack_.push_back(name);
   take_integers();
   const bool lacks_result = stack_.size() == first + 2;
   if (lacks_result && at_[0] == 'n' && at_[1] == 'i' && at_[2] == 'l') {
@@ -76,7 +76,7 @@ bool EdnScanner::take_micro_operation() {
   if (is_complete) {
     stack_[first] = pool_.unindexed_list(std::span(stack_).subspan(first));
     ++micro_operations_;
-    has_appends_ = has_appends_ || word == micro_.append;
+    has_appends_ = has_appends_ || name == micro_.append;
   }
   stack_.resize(is_complete ? first + 1 : first);
   at_ = is_complete ? at_ + 1 : start;

@@ -18,18 +18,18 @@ std::optional<Value> integer_of(bool is_negative, std::optional<std::uint64_t> m
 }
 
 // Parses a number with a radix or a ratio, such as 0x1F, 2r101 or 14/4.
-std::optional<Value> based_or_ratio(bool is_negative, TextCursor word, ValuePool& pool) {
+std::optional<Value> based_or_ratio(bool is_negative, TextCursor token, ValuePool& pool) {
   constexpr std::uint64_t kBaseMax = 36;
   const auto rest_in = [&](std::uint64_t base) {
-    return number_in<std::uint64_t>(word.rest(), static_cast<int>(base));
+    return number_in<std::uint64_t>(token.rest(), static_cast<int>(base));
   };
-  if (word.take("0x") || word.take("0X")) return integer_of(is_negative, rest_in(16));
-  const auto first = word.take_number<std::uint64_t>();
+  if (token.take("0x") || token.take("0X")) return integer_of(is_negative, rest_in(16));
+  const auto first = token.take_number<std::uint64_t>();
   if (!first) return std::nullopt;
-  if (*first >= 2 && *first <= kBaseMax && (word.take('r') || word.take('R'))) {
+  if (*first >= 2 && *first <= kBaseMax && (token.take('r') || token.take('R'))) {
     return integer_of(is_negative, rest_in(*first));
   }
-  const std::uint64_t below = word.take('/') ? rest_in(10).value_or(0) : 0;
+  const std::uint64_t below = token.take('/') ? rest_in(10).value_or(0) : 0;
   if (below == 0) return std::nullopt;
   const std::uint64_t common = std::gcd(*first, below);
   if (below == common) return integer_of(is_negative, *first / common);
@@ -38,15 +38,15 @@ std::optional<Value> based_or_ratio(bool is_negative, TextCursor word, ValuePool
 }
 
 // Parses a decimal such as 1, 1.5, 1. or 1.5e-3 and returns it without redundant zeros.
-std::optional<std::string> exact_decimal(TextCursor word) {
+std::optional<std::string> exact_decimal(TextCursor token) {
   constexpr std::int64_t kZerosMax = 20;  // beyond this, use exponent notation
-  std::string digits(word.take_while(is_digit));
-  const std::string_view fraction = word.take('.') ? word.take_while(is_digit) : "";
+  std::string digits(token.take_while(is_digit));
+  const std::string_view fraction = token.take('.') ? token.take_while(is_digit) : "";
   std::optional<std::int32_t> power = 0;
-  if (word.take("e+") || word.take("E+") || word.take('e') || word.take('E')) {
-    power = word.take_number<std::int32_t>();
+  if (token.take("e+") || token.take("E+") || token.take('e') || token.take('E')) {
+    power = token.take_number<std::int32_t>();
   }
-  if (!power || !word.at_end()) return std::nullopt;
+  if (!power || !token.at_end()) return std::nullopt;
   std::int64_t exponent = *power - std::ssize(fraction);
   digits += fraction;
   digits.erase(0, digits.find_first_not_of('0'));
@@ -61,8 +61,8 @@ std::optional<std::string> exact_decimal(TextCursor word) {
 
 // Returns the shortest representation of a floating-point number, so that a write of 0.10 matches a
 // read of 0.1.
-std::optional<std::string> shortest_double(std::string_view word) {
-  const auto number = number_in<double>(word);
+std::optional<std::string> shortest_double(std::string_view token) {
+  const auto number = number_in<double>(token);
   if (!number) return std::nullopt;
   std::array<char, 32> buffer{};
   const std::string text(buffer.data(),
@@ -97,12 +97,12 @@ std::optional<std::uint32_t> take_octal(TextCursor& text) {
 
 }  // namespace
 
-std::optional<Value> edn_number(std::string_view word, ValuePool& pool) {
-  const bool is_negative = word.starts_with('-');
-  const std::string_view rest = word.substr(is_negative || word.starts_with('+') ? 1 : 0);
+std::optional<Value> edn_number(std::string_view token, ValuePool& pool) {
+  const bool is_negative = token.starts_with('-');
+  const std::string_view rest = token.substr(is_negative || token.starts_with('+') ? 1 : 0);
   TextCursor cursor(rest);
   const std::string_view digits = cursor.take_while(is_digit);
-  if (digits.empty()) return pool.string(word);  // a symbol such as - or +foo
+  if (digits.empty()) return pool.string(token);  // a symbol such as - or +foo
   std::optional<std::string> text(digits);
   if (cursor.at_end() || cursor.rest() == "N") {
     if (digits.size() > 1 && digits[0] == '0') return std::nullopt;
@@ -115,7 +115,7 @@ std::optional<Value> edn_number(std::string_view word, ValuePool& pool) {
   } else {
     text = shortest_double(rest);
   }
-  if (!text) return pool.string(word);
+  if (!text) return pool.string(token);
   return pool.string(is_negative && text != "0M" && text != "0.0" ? '-' + *text : *text);
 }
 
@@ -125,9 +125,9 @@ std::optional<std::string> edn_string(std::string_view raw) {
   TextCursor cursor(raw);
   std::string text(cursor.take_until("\\"));
   for (; cursor.take('\\'); text += cursor.take_until("\\")) {
-    const std::size_t row = kLetters.find(cursor.peek());
-    if (row != std::string_view::npos && cursor.take(kLetters[row])) {
-      text += kMeanings[row];
+    const std::size_t index = kLetters.find(cursor.peek());
+    if (index != std::string_view::npos && cursor.take(kLetters[index])) {
+      text += kMeanings[index];
       continue;
     }
     const auto code = cursor.take('u') ? take_code_point(cursor) : take_octal(cursor);

@@ -15,7 +15,7 @@ namespace ordeal::checkers {
 // number or is out of range is kept verbatim as a string.
 //
 // Returns nullopt for an integer with a leading 0, which EDN forbids and Clojure reads as octal.
-std::optional<Value> edn_number(std::string_view word, ValuePool& pool);
+std::optional<Value> edn_number(std::string_view token, ValuePool& pool);
 
 // Decodes the contents of an EDN or JSON string literal, given without its quotes. Returns nullopt
 // on an invalid escape or an unpaired surrogate.

@@ -147,24 +147,24 @@ char EdnScanner::skip_tags() {
   return *at_;
 }
 
-void EdnScanner::refuse_next(std::string_view what) {
-  if (!has(1)) here().refuse("the file ends where ", what, " should come: it was probably cut off");
+void EdnScanner::refuse_next(std::string_view description) {
+  if (!has(1)) here().refuse("the file ends where ", description, " should come: it was probably cut off");
   has(kExcerptBytes);
-  here().refuse("expected ", what, ", found ", excerpt_of({at_, end_}));
+  here().refuse("expected ", description, ", found ", excerpt_of({at_, end_}));
 }
 
-void EdnScanner::expect(char bracket, std::string_view what) {
-  if (peek() != bracket) refuse_next(joined({"'", {&bracket, 1}, "' that begins ", what}));
+void EdnScanner::expect(char bracket, std::string_view description) {
+  if (peek() != bracket) refuse_next(joined({"'", {&bracket, 1}, "' that begins ", description}));
   ++at_;
 }
 
-bool EdnScanner::has_next(char close, std::string_view what) {
+bool EdnScanner::has_next(char close, std::string_view description) {
   if (peek() == close) {
     ++at_;
     return false;
   }
-  if (at_ == end_ && !what.empty())
-    refuse_next(joined({"the closing '", {&close, 1}, "' of ", what}));
+  if (at_ == end_ && !description.empty())
+    refuse_next(joined({"the closing '", {&close, 1}, "' of ", description}));
   return true;
 }
 
@@ -206,16 +206,16 @@ bool EdnScanner::take_keyword(std::string_view name) {
   return true;
 }
 
-std::string_view EdnScanner::keyword(std::string_view what) {
-  if (peek() != ':') refuse_next(what);
+std::string_view EdnScanner::keyword(std::string_view description) {
+  if (peek() != ':') refuse_next(description);
   const TextPosition start = here();
   const std::string_view text = token();
   if (text.size() == 1) start.refuse("a keyword has no name");
   return text.substr(1);
 }
 
-std::string_view EdnScanner::name(std::string_view what) {
-  return peek() == '"' ? micro_.word(string()) : keyword(what);
+std::string_view EdnScanner::name(std::string_view description) {
+  return peek() == '"' ? micro_.name_of(string()) : keyword(description);
 }
 
 Value EdnScanner::value() {
@@ -249,7 +249,7 @@ Value EdnScanner::form(bool is_head) {
     return recorded(string(), ValueSpellings::quoted, start);
   }
   if (c == '\\') return character();
-  if (c != '#' && is(in_token, c)) return word(is_head);
+  if (c != '#' && is(in_token, c)) return bare_token(is_head);
   if (c != '#' && c != '^') refuse_next("a value");
   if (skip_tags() == '#') return hash_form();
   if (at_ == end_) refuse_next("a form after a tag");
@@ -320,7 +320,7 @@ Value EdnScanner::character() {
 
 // Parses a symbol or keyword. The head of a micro-operation loses its colon. Other keywords at the
 // head of a list are ordinary values.
-Value EdnScanner::word(bool is_head) {
+Value EdnScanner::bare_token(bool is_head) {
   constexpr std::string_view kHeads[] = {":r",     ":w",    ":append", ":read",
                                          ":write", ":send", ":poll"};
   const TextPosition start = here();
@@ -344,7 +344,7 @@ Value EdnScanner::hash_form() {
   if (kind == '<') return printed_object();
   if (kind == '{' || kind == '"' || kind == '\'') {
     at_ += kind == '\'' ? 2 : 1;
-    return kind == '{' ? sequence('}') : kind == '"' ? string(true) : word();
+    return kind == '{' ? sequence('}') : kind == '"' ? string(true) : bare_token();
   }
   if (kind != '#' && kind != ':') {
     has(kExcerptBytes);

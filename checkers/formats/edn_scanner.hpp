@@ -57,11 +57,11 @@ class EdnScanner {
   // Like peek(), but also skips tags (#jepsen.history.Op) and metadata.
   char skip_tags();
 
-  // Consumes the opening `bracket`. `what` names the expected form in the error message.
-  void expect(char bracket, std::string_view what);
-  // If `close` is next, consumes it and returns false; otherwise returns true. If `what` is not
-  // empty, the end of the input is an error, and `what` names the list in the message.
-  bool has_next(char close, std::string_view what = {});
+  // Consumes the opening `bracket`. `description` names the expected form in the error message.
+  void expect(char bracket, std::string_view description);
+  // If `close` is next, consumes it and returns false; otherwise returns true. If `description` is not
+  // empty, the end of the input is an error, and `description` names the list in the message.
+  bool has_next(char close, std::string_view description = {});
   // The records of a history appear either at top level or inside one enclosing list.
   // open_records() consumes the list's opening bracket and returns the matching closing bracket, or
   // '\0' if there is no list. Pass that result to has_record(), which returns true if another
@@ -87,8 +87,8 @@ class EdnScanner {
   bool take_keyword(std::string_view name);
   // Read a keyword and return it without the colon; name() also accepts a string. The result is
   // valid until the next call.
-  std::string_view keyword(std::string_view what);
-  std::string_view name(std::string_view what);
+  std::string_view keyword(std::string_view description);
+  std::string_view name(std::string_view description);
   // Parses the next form, of any type.
   Value value();
   // Parses the next form and returns it with its position.
@@ -103,9 +103,9 @@ class EdnScanner {
   // Returns true if the last value() was a list consisting only of micro-operations.
   bool is_transaction() const { return is_transaction_; }
 
-  // Throws a ReadError saying that `what` was expected instead of the next form or the end of the
+  // Throws a ReadError saying that `description` was expected instead of the next form or the end of the
   // input.
-  [[noreturn]] void refuse_next(std::string_view what);
+  [[noreturn]] void refuse_next(std::string_view description);
 
  private:
   // Byte classes, as bit flags. `continuation` is a UTF-8 continuation byte.
@@ -137,7 +137,7 @@ class EdnScanner {
   Value recorded(Value value, ValueSpellings::Spelling spelling, TextPosition position);
   Value string(bool is_raw = false);
   Value character();
-  Value word(bool is_head = false);
+  Value bare_token(bool is_head = false);
   Value hash_form();
   Value printed_object();
 

@@ -33,12 +33,12 @@ class InitialSearch {
   std::size_t run() {
     if (!sees_later_ && !history_.has_real_time()) return 0;
     for (const Operation& operation : history_.operations()) {
-      const bool is_of_registers = each_touch(operation, [&](const Touch& touch) {
+      const bool touches_registers = each_touch(operation, [&](const Touch& touch) {
         touch.writes ? record_write(operation, touch) : record_read(operation, touch);
       });
       const bool is_alike = (operation.function == Function::txn) ==
                             (history_.operation(0).function == Function::txn);
-      if (!is_of_registers || !is_alike) return 0;
+      if (!touches_registers || !is_alike) return 0;
     }
     return settle();
   }
@@ -71,12 +71,12 @@ class InitialSearch {
         visit(Touch{key, operation.input, true});
         return !operation.input.is_list();
       case Function::txn:
-        for (const Value one : elements(is_ok ? operation.output : operation.input)) {
-          const auto part = elements(one);
+        for (const Value micro_operation : elements(is_ok ? operation.output : operation.input)) {
+          const auto part = elements(micro_operation);
           const bool is_specified = part.size() == 3 && part[0].is_string() && !part[2].is_list();
-          const std::string_view word = is_specified ? history_.values().text_of(part[0]) : "";
-          if (word != "r" && word != "w") return false;
-          if (is_ok || word == "w") visit(Touch{keys_.id_of(part[1]), part[2], word == "w"});
+          const std::string_view name = is_specified ? history_.values().text_of(part[0]) : "";
+          if (name != "r" && name != "w") return false;
+          if (is_ok || name == "w") visit(Touch{keys_.id_of(part[1]), part[2], name == "w"});
         }
         return true;
       default:

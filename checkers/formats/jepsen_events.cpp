@@ -20,7 +20,7 @@ Value as_transfer(const ValueAccessor& accessor, Value value) {
   std::array<Value, 3> found;
   for (const Value entry : accessor.parts(value)) {
     const auto pair = accessor.parts(entry);
-    const auto name = std::ranges::find(kNames, pair.size() == 2 ? accessor.word(pair[0]) : "");
+    const auto name = std::ranges::find(kNames, pair.size() == 2 ? accessor.name_of(pair[0]) : "");
     if (name == kNames.end()) return value;
     found[static_cast<std::size_t>(name - kNames.begin())] = pair[1];
   }
@@ -30,9 +30,9 @@ Value as_transfer(const ValueAccessor& accessor, Value value) {
 }  // namespace
 
 std::optional<EventType> event_type_of(std::string_view name) {
-  const auto row = std::ranges::find(kEventTypes, name);
-  if (row == std::end(kEventTypes)) return std::nullopt;
-  return static_cast<EventType>(row - kEventTypes);
+  const auto found = std::ranges::find(kEventTypes, name);
+  if (found == std::end(kEventTypes)) return std::nullopt;
+  return static_cast<EventType>(found - kEventTypes);
 }
 
 void JepsenEvent::read_type(EdnScanner& scanner) {

@@ -37,8 +37,8 @@ Value JepsenEvents::with_log_names(const JepsenEvent& event) const {
   if (function == "assign" || function == "subscribe")
     return with_each(micro_, value, [&](Value key) { return log_name(key); });
   const auto is_log_operation = [&](Value part) {
-    const auto words = micro_.parts(part);
-    return !words.empty() && (micro_.word(words[0]) == "send" || micro_.word(words[0]) == "poll");
+    const auto items = micro_.parts(part);
+    return !items.empty() && (micro_.name_of(items[0]) == "send" || micro_.name_of(items[0]) == "poll");
   };
   if (!std::ranges::all_of(micro_.parts(value), is_log_operation)) return value;
   const auto with_name = [&](Value of_log) {
@@ -46,19 +46,19 @@ Value JepsenEvents::with_log_names(const JepsenEvent& event) const {
     return pair.size() == 2 ? pool_.list(std::array{log_name(pair[0]), pair[1]}) : of_log;
   };
   return with_each(micro_, value, [&](Value part) {
-    std::vector<Value> words(micro_.parts(part).begin(), micro_.parts(part).end());
-    if (words.size() < 2) return part;
-    const bool sends = micro_.word(words[0]) == "send";
-    words[1] = sends ? log_name(words[1]) : with_each(micro_, words[1], with_name);
-    return pool_.list(words);
+    std::vector<Value> items(micro_.parts(part).begin(), micro_.parts(part).end());
+    if (items.size() < 2) return part;
+    const bool sends = micro_.name_of(items[0]) == "send";
+    items[1] = sends ? log_name(items[1]) : with_each(micro_, items[1], with_name);
+    return pool_.list(items);
   });
 }
 
 // Appends [rebalanced keys...] to the sends and polls. `log` is a list of {:keys [k ...] ...}.
 Value JepsenEvents::with_rebalancing(Value output, Value log) const {
   std::vector<Value> moved = {pool_.string("rebalanced")};
-  for (const Value row : micro_.parts(log)) {
-    for (const Value key : micro_.parts(micro_.member(row, "keys"))) moved.push_back(log_name(key));
+  for (const Value rebalance : micro_.parts(log)) {
+    for (const Value key : micro_.parts(micro_.member(rebalance, "keys"))) moved.push_back(log_name(key));
   }
   std::vector<Value> parts(micro_.parts(output).begin(), micro_.parts(output).end());
   parts.push_back(pool_.list(moved));

@@ -32,8 +32,8 @@ void reject_if_truncated(const History& history, const std::optional<TrailingTok
     compare(operation.output);
     if (operation.function != Function::txn || !operation.output.is_list()) continue;
     for (const Value part : pool.elements_of(operation.output)) {
-      const auto words = pool.elements_of(part);
-      if (words.size() == 3 && words[1] == last->key) compare(words[2]);
+      const auto items = pool.elements_of(part);
+      if (items.size() == 3 && items[1] == last->key) compare(items[2]);
     }
   }
 }
@@ -70,12 +70,12 @@ void LineScanner::expect_newline() const {
   position(text().size()).refuse("the last line has no newline", kEndIt);
 }
 
-Value LineScanner::integer(std::string_view what) {
+Value LineScanner::integer(std::string_view description) {
   if (const auto number = take_integer()) return Value::integer(*number);
   TextCursor digits(rest());
   digits.take('-');
-  if (is_digit(digits.peek())) refuse_at(at(), what, " is beyond 64 bits");
-  refuse_at(at(), "expected ", what, ", an integer");
+  if (is_digit(digits.peek())) refuse_at(at(), description, " is beyond 64 bits");
+  refuse_at(at(), "expected ", description, ", an integer");
 }
 
 }  // namespace ordeal::checkers

@@ -69,8 +69,8 @@ class LineScanner : public TextCursor {
     move_to(static_cast<std::size_t>(digits.end - text().data()));
     return digits.number;
   }
-  // Consumes an integer or throws. `what` names it in the error message, e.g. "the key".
-  Value integer(std::string_view what);
+  // Consumes an integer or throws. `description` names it in the error message, e.g. "the key".
+  Value integer(std::string_view description);
 
  private:
   static constexpr std::string_view kTruncationHint =

@@ -16,18 +16,18 @@ bool is_list_of(const ValueAccessor& accessor, Value value, Fits fits) {
 }
 
 // Returns the canonical head (r, w or append) of a micro-operation in any spelling, or nil if
-// `words` is not a micro-operation.
-Value usual_head(const MicroOperations& micro, std::span<const Value> words) {
-  const std::string_view word = words.size() == 2 || words.size() == 3 ? micro.word(words[0]) : "";
-  if (word == "r" || word == "read") return micro.read;
-  if (word == "w" || word == "write") return micro.write;
-  return word == "append" ? micro.append : Value::nil();
+// `items` is not a micro-operation.
+Value usual_head(const MicroOperations& micro, std::span<const Value> items) {
+  const std::string_view name = items.size() == 2 || items.size() == 3 ? micro.name_of(items[0]) : "";
+  if (name == "r" || name == "read") return micro.read;
+  if (name == "w" || name == "write") return micro.write;
+  return name == "append" ? micro.append : Value::nil();
 }
 
 }  // namespace
 
 bool MicroOperations::is_transaction(Value value) const {
-  return is_list_of(*this, value, [&](auto words) { return is_micro_operation(words); });
+  return is_list_of(*this, value, [&](auto items) { return is_micro_operation(items); });
 }
 
 Value MicroOperations::read_or_write(bool is_read, Value key, Value value) const {
@@ -35,35 +35,35 @@ Value MicroOperations::read_or_write(bool is_read, Value key, Value value) const
 }
 
 Value MicroOperations::in_canonical_notation(Value value) const {
-  const auto has_head = [&](auto words) { return !usual_head(*this, words).is_nil(); };
-  const auto is_spelled_out = [&](auto words) {
-    return has_head(words) && (words[0] == long_read || words[0] == long_write);
+  const auto has_head = [&](auto items) { return !usual_head(*this, items).is_nil(); };
+  const auto is_spelled_out = [&](auto items) {
+    return has_head(items) && (items[0] == long_read || items[0] == long_write);
   };
   const bool is_keyed = is_pair(value) && is_list_of(*this, parts(value)[1], has_head);
   if (!is_keyed && !is_list_of(*this, value, is_spelled_out)) return value;
   std::vector<Value> rebuilt;
   for (const Value part : parts(is_keyed ? parts(value)[1] : value)) {
-    std::vector<Value> words(parts(part).begin(), parts(part).end());
-    words[0] = usual_head(*this, words);
-    if (is_keyed) words[1] = pool.list(std::array{parts(value)[0], words[1]});
-    rebuilt.push_back(pool.unindexed_list(words));
+    std::vector<Value> items(parts(part).begin(), parts(part).end());
+    items[0] = usual_head(*this, items);
+    if (is_keyed) items[1] = pool.list(std::array{parts(value)[0], items[1]});
+    rebuilt.push_back(pool.unindexed_list(items));
   }
   return pool.unindexed_list(rebuilt);
 }
 
 Value MicroOperations::filled_in(Value transaction, bool is_request) const {
-  const auto is_filled = [&](auto words) {
-    return words.size() == 3 && (!is_request || words[0] != read || words[2].is_nil());
+  const auto is_filled = [&](auto items) {
+    return items.size() == 3 && (!is_request || items[0] != read || items[2].is_nil());
   };
   if (is_list_of(*this, transaction, is_filled)) return transaction;
-  if (!is_list_of(*this, transaction, [](auto words) { return words.size() >= 2; }))
+  if (!is_list_of(*this, transaction, [](auto items) { return items.size() >= 2; }))
     return transaction;
   std::vector<Value> rebuilt;
   rebuilt.reserve(parts(transaction).size());
   for (const Value part : parts(transaction)) {
-    const auto words = parts(part);
+    const auto items = parts(part);
     rebuilt.push_back(pool.unindexed_list(
-        std::array{words[0], words[1], is_filled(words) ? words[2] : Value::nil()}));
+        std::array{items[0], items[1], is_filled(items) ? items[2] : Value::nil()}));
   }
   return pool.unindexed_list(rebuilt);
 }
@@ -81,8 +81,8 @@ bool MicroOperations::are_same(Value requested, Value done) const {
 }
 
 bool MicroOperations::are_kafka_operations(Value value) const {
-  return is_list_of(*this, value, [&](auto words) {
-    return !words.empty() && words.size() <= 3 && words[0] == (words.size() == 3 ? send : poll);
+  return is_list_of(*this, value, [&](auto items) {
+    return !items.empty() && items.size() <= 3 && items[0] == (items.size() == 3 ? send : poll);
   });
 }
 

@@ -12,10 +12,10 @@ namespace ordeal::checkers {
 struct MicroOperations : ValueAccessor {
   explicit MicroOperations(ValuePool& values) : ValueAccessor{values} {}
 
-  // Returns true if `words` are the elements of one micro-operation.
-  bool is_micro_operation(std::span<const Value> words) const {
-    return (words.size() == 2 || words.size() == 3) &&
-           (words[0] == read || words[0] == write || words[0] == append);
+  // Returns true if `items` are the elements of one micro-operation.
+  bool is_micro_operation(std::span<const Value> items) const {
+    return (items.size() == 2 || items.size() == 3) &&
+           (items[0] == read || items[0] == write || items[0] == append);
   }
   // Returns true if `value` is a non-empty list of micro-operations.
   bool is_transaction(Value value) const;

@@ -13,9 +13,9 @@ namespace {
 std::optional<std::size_t> arguments_of(std::string_view function) {
   if (is_one_of(" read dequeue pop acquire release ", function)) return 0;
   if (function == "cas") return 2;
-  constexpr std::string_view kOfOne =
+  constexpr std::string_view kUnaryFunctions =
       " write append add remove enqueue push txn increment decrement fetch-and-add ";
-  return is_one_of(kOfOne, function) ? std::optional<std::size_t>(1) : std::nullopt;
+  return is_one_of(kUnaryFunctions, function) ? std::optional<std::size_t>(1) : std::nullopt;
 }
 
 // Returns the canonical name for a function spelled, for example, SET, Put, compareAndSwap or
@@ -37,25 +37,25 @@ Completion completion_by_status(std::int64_t status) {
 }
 
 // The word lists here and below are normalized as by normalized_name().
-std::optional<Completion> completion_by_word(std::string_view word) {
+std::optional<Completion> completion_named(std::string_view name) {
   constexpr std::string_view kOk =
       " ok okay true success succeeded successful done completed committed ";
   constexpr std::string_view kFail = " fail failed failure false refused rejected aborted ";
   constexpr std::string_view kInfo =
       " info unknown indeterminate indefinite maybe timeout timedout pending error crashed ";
-  if (is_one_of(kOk, word)) return Completion::ok;
-  if (is_one_of(kFail, word)) return Completion::fail;
-  return is_one_of(kInfo, word) ? std::optional(Completion::info) : std::nullopt;
+  if (is_one_of(kOk, name)) return Completion::ok;
+  if (is_one_of(kFail, name)) return Completion::fail;
+  return is_one_of(kInfo, name) ? std::optional(Completion::info) : std::nullopt;
 }
 
-std::optional<Phase> phase_by_word(std::string_view word) {
+std::optional<Phase> phase_named(std::string_view name) {
   constexpr std::string_view kCalls =
       " invoke invoked invocation call called begin start started request sent ";
   constexpr std::string_view kReturns =
       " return returned response reply complete completed completion end ended finish finished "
       "received ";
-  if (is_one_of(kCalls, word)) return Phase::call;
-  return is_one_of(kReturns, word) ? std::optional(Phase::return_) : std::nullopt;
+  if (is_one_of(kCalls, name)) return Phase::call;
+  return is_one_of(kReturns, name) ? std::optional(Phase::return_) : std::nullopt;
 }
 
 }  // namespace
@@ -137,10 +137,10 @@ void ParsedOperation::interpret_type() {
   for (const OperationField field_id : {OperationField::phase, OperationField::type}) {
     const Field& type = field(field_id);
     if (!has(field_id)) continue;
-    const std::string word = normalized_text(type.value);
-    const bool ends = completion_by_word(word).has_value();
-    if (ends || !phase) phase = ends ? Phase::return_ : phase_by_word(word);
-    if (ends || !phase_by_word(word))
+    const std::string name = normalized_text(type.value);
+    const bool ends = completion_named(name).has_value();
+    if (ends || !phase) phase = ends ? Phase::return_ : phase_named(name);
+    if (ends || !phase_named(name))
       set_field({ends ? OperationField::outcome : OperationField::function}, type.value,
                 type.position);
   }
@@ -216,22 +216,22 @@ void ParsedOperation::interpret_input() {
 
 void ParsedOperation::interpret_completion() {
   const Field& field_id = field(OperationField::outcome);
-  const std::string word = normalized_text(
+  const std::string name = normalized_text(
       has(OperationField::outcome) ? field_id.value : field(OperationField::error).value);
-  if (is_one_of(" notfound keynotfound errnokey nosuchkey keyerror missing errversion ", word)) {
+  if (is_one_of(" notfound keynotfound errnokey nosuchkey keyerror missing errversion ", name)) {
     // For a read, this response means that the key is absent. Any other operation was rejected and
     // had no effect.
     completion = function == "read" ? Completion::ok : Completion::fail;
     mutable_field(OperationField::found) = {true, accessor_.pool.string("false"), position};
   } else if (has(OperationField::outcome)) {
     completion = field_id.value.is_integer() ? completion_by_status(field_id.value.as_integer())
-                                             : completion_by_word(word);
+                                             : completion_named(name);
     if (!completion)
       field_id.position.refuse("expected an outcome (ok, fail or unknown), found ",
                                accessor_.pool.text(field_id.value));
   } else {
     const bool has_error =
-        has(OperationField::error) && !word.empty() && !is_one_of(" false ok none 0 ", word);
+        has(OperationField::error) && !name.empty() && !is_one_of(" false ok none 0 ", name);
     completion = has_error || field_id.present ? std::optional(Completion::info) : std::nullopt;
   }
 }

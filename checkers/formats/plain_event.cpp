@@ -28,8 +28,8 @@ class PlainEventParser {
       seen |= 1U << token.name;
       const bool is_pair = *at_ == '[' && token.name == PlainEvent::Name::value;
       if (!(is_pair ? take_pair(token, event) : take_scalar(token))) return false;
-      const bool needs_word = token.name == PlainEvent::Name::type || token.name == PlainEvent::Name::f;
-      if (needs_word && token.kind != (kIsJson ? Kind::string : Kind::keyword)) return false;
+      const bool needs_name = token.name == PlainEvent::Name::type || token.name == PlainEvent::Name::f;
+      if (needs_name && token.kind != (kIsJson ? Kind::string : Kind::keyword)) return false;
       if (take('}')) {
         constexpr unsigned kRequired = 1U << PlainEvent::Name::type | 1U << PlainEvent::Name::f;
         event.size = offset();
@@ -47,9 +47,9 @@ class PlainEventParser {
   bool take(char c) { return *at_ == c && (++at_, true); }
 
   template <std::size_t kSize>
-  bool take(const char (&word)[kSize]) {
+  bool take(const char (&literal)[kSize]) {
     constexpr std::ptrdiff_t kLength = kSize - 1;
-    return end_ - at_ >= kLength && std::memcmp(at_, word, kLength) == 0 && (at_ += kLength, true);
+    return end_ - at_ >= kLength && std::memcmp(at_, literal, kLength) == 0 && (at_ += kLength, true);
   }
 
   bool take_separator() {
@@ -61,8 +61,8 @@ class PlainEventParser {
   bool take_name(PlainEvent::Name& name) {
     if (!take(kIsJson ? '"' : ':')) return false;
     using enum PlainEvent::Name;
-    const auto is = [&](const auto& word, PlainEvent::Name meaning) {
-      return take(word) && (name = meaning, true);
+    const auto is = [&](const auto& literal, PlainEvent::Name meaning) {
+      return take(literal) && (name = meaning, true);
     };
     const bool is_known = is("type", type) || is("time", time) || is("value", value) ||
                           is("process", process) || is("f", f) || is("key", key) ||
@@ -124,7 +124,7 @@ std::size_t line_start_from(std::string_view text, std::size_t at) {
 }  // namespace
 
 Value PlainEvent::interned(const Token& token, const char* event, ValuePool& pool) const {
-  if (token.kind == Kind::string) return pool.string(token.word(event));
+  if (token.kind == Kind::string) return pool.string(token.unquoted(event));
   if (token.kind == Kind::keyword) return pool.string(token.source(event));
   return pool.list(std::array{value_of(pair[0], event, pool), value_of(pair[1], event, pool)});
 }

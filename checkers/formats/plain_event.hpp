@@ -30,7 +30,7 @@ struct PlainEvent {
 
     std::string_view source(const char* event) const { return {event + begin, size}; }
     // Returns a string without its quotes, or a keyword without its colon.
-    std::string_view word(const char* event) const {
+    std::string_view unquoted(const char* event) const {
       return {event + begin + 1, size - (kind == Kind::string ? 2U : 1U)};
     }
   };

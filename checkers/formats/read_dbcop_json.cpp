@@ -45,12 +45,12 @@ class DbcopJsonReader {
   // Parses an object. Calls read(is_first_name) for each member listed in `names` (one or two
   // names) and skips the others. Returns true if all listed members were present.
   template <class Read>
-  bool read_object(std::string_view what, std::initializer_list<std::string_view> names,
+  bool read_object(std::string_view description, std::initializer_list<std::string_view> names,
                    Read read) {
     std::array<bool, 2> is_found = {false, names.size() == 1};
-    for (json_.expect('{', what); json_.has_next('}', what);) {
+    for (json_.expect('{', description); json_.has_next('}', description);) {
       const TextPosition position = json_.position();
-      const auto name = std::ranges::find(names, read_name(what));
+      const auto name = std::ranges::find(names, read_name(description));
       if (name == names.end()) {
         json_.value();
         continue;
@@ -77,10 +77,10 @@ class DbcopJsonReader {
         read_object("a transaction", {"committed", "events"}, [&](bool is_outcome) {
           if (is_outcome) {
             const TextPosition position = json_.position();
-            const std::string_view word =
+            const std::string_view token =
                 json_.peek() == 't' || json_.peek() == 'f' ? accessor_.text(json_.value()) : "";
-            commits = word == "true";
-            if (!commits && word != "false") position.refuse("expected true or false");
+            commits = token == "true";
+            if (!commits && token != "false") position.refuse("expected true or false");
           } else {
             for (json_.expect('[', "the events"); json_.has_next(']', "the events");) read_event();
           }

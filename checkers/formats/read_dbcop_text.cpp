@@ -10,7 +10,7 @@
 namespace ordeal::checkers {
 namespace {
 
-bool is_of_variable(char c) {
+bool is_variable_character(char c) {
   return is_digit(c) || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_' ||
          static_cast<unsigned char>(c) >= 0x80;
 }
@@ -29,7 +29,7 @@ bool is_separator(TextCursor line) {
 
 void read_dbcop_step(LineScanner& line, RegisterTransactions& transactions) {
   const std::size_t start = line.at();
-  const std::string_view name = line.take_while(is_of_variable);
+  const std::string_view name = line.take_while(is_variable_character);
   line.expect(!name.empty(), "expected a variable, such as in x:=1, x==1 or x==?");
   if (!is_utf8(name)) line.refuse_at(start, "the variable is not UTF-8");
   const Value variable = transactions.values().string(name);
@@ -50,7 +50,7 @@ bool looks_like_dbcop_text(std::string_view beginning) {
     if (is_uninformative(line) || is_separator(line)) continue;
     if (!line.take('[')) return false;
     line.skip_blanks();
-    return !line.take_while(is_of_variable).empty() && (line.take(":=") || line.take("=="));
+    return !line.take_while(is_variable_character).empty() && (line.take(":=") || line.take("=="));
   }
   return false;
 }

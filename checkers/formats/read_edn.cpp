@@ -137,12 +137,12 @@ class EdnReader {
         if (token.kind >= PlainEvent::Kind::string && is_data(field))
           record_strings(event.*field, token.kind);
       } else if (token.name == PlainEvent::Name::type) {
-        const auto type = event_type_of(token.word(text.data()));
+        const auto type = event_type_of(token.unquoted(text.data()));
         if (!type) return false;
         event.type = *type;
         event.type_position = position;
       } else if (token.name == PlainEvent::Name::f) {
-        const std::string_view name = token.word(text.data());
+        const std::string_view name = token.unquoted(text.data());
         if (name.empty() || name[0] == ':') return false;
         auto& [known_name, function] = recent_functions_[name.size() % recent_functions_.size()];
         if (known_name != name) function = events_.function_for_name(known_name = name);
@@ -178,8 +178,8 @@ class EdnReader {
     const std::string_view name = scanner_.name("a member of the event such as :type");
     if (name == usual.name) return usual.member;
     usual.name = name;
-    const auto row = std::ranges::find(kEventMembers, name, &EventMember::name);
-    if (row != std::end(kEventMembers)) return usual.member = *row;
+    const auto found = std::ranges::find(kEventMembers, name, &EventMember::name);
+    if (found != std::end(kEventMembers)) return usual.member = *found;
     const FieldName field_id = field_named(name);
     const MemberKind kind =
         field_id.field_id == OperationField::time ? MemberKind::other_time : MemberKind::other;
@@ -225,7 +225,7 @@ class EdnReader {
       event.function = events_.function_for_name(scanner_.keyword("a name"));
     } else if (const Value name = scanner_.value(); !name.is_nil()) {
       if (!name.is_string()) event.function_position.refuse(":f must be a name");
-      event.function = events_.function_for_name(accessor_.word(name));
+      event.function = events_.function_for_name(accessor_.name_of(name));
     }
   }
 

@@ -168,9 +168,9 @@ const HistoryFormat& format_of(const ByteSource& bytes, std::string_view name) {
   if (name == "plume" && looks_like_polysi(beginning)) name = "polysi";
   if (name == kAwditsOwn) name = "plume";
   std::string names;
-  for (const HistoryFormat& row : kFormats) {
-    if (name.empty() ? row.looks_like(beginning) : row.name == name) return row;
-    names.append(names.empty() ? "; formats: " : ", ").append(row.name);
+  for (const HistoryFormat& candidate : kFormats) {
+    if (name.empty() ? candidate.looks_like(beginning) : candidate.name == name) return candidate;
+    names.append(names.empty() ? "; formats: " : ", ").append(candidate.name);
   }
   if (name.empty())
     TextPosition{}.refuse("the beginning of the file matches no known format", names);
@@ -206,9 +206,9 @@ HistoryFile read_history(std::istream& input, std::string_view format, HistoryOb
   HistoryFile file;
   std::string_view name;
   try {
-    const HistoryFormat& row = format_of(bytes, format);
-    name = row.name;
-    file = row.read(bytes);
+    const HistoryFormat& chosen = format_of(bytes, format);
+    name = chosen.name;
+    file = chosen.read(bytes);
   } catch (const ReadError& error) {
     file.error = error;
   }

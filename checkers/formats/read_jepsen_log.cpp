@@ -80,7 +80,7 @@ JepsenEvent read_logged_event(EdnScanner& scanner, JepsenEvents& events) {
 
 // Handles a last line without a newline. It must have a value, which is returned if it could be a
 // prefix of a longer one.
-std::optional<TrailingToken> last_word_of(const JepsenEvent& event, std::string_view line) {
+std::optional<TrailingToken> last_token_of(const JepsenEvent& event, std::string_view line) {
   if (!event.value.present) {
     event.function_position.refuse(
         "expected a value after it: the last line has no newline, the file was cut off");
@@ -98,14 +98,14 @@ HistoryFile read_jepsen_log(ByteSource& bytes) {
   JepsenEvents events;
   EdnScanner scanner(nullptr, events.builder.values(), Notation::edn);
   std::optional<bool> is_log;
-  bool is_of_etcd = false;
-  std::optional<TrailingToken> last_word;
+  bool is_etcd_log = false;
+  std::optional<TrailingToken> last_token;
   HistoryObserver* const observer = bytes.observer();
   // Jepsen's early etcd logs are interpreted as Porcupine does: "compare failed" means that the
   // value differed, and a missing key reads as nil.
   const auto semantics = [&] {
-    Semantics known = is_of_etcd ? Semantics() : events.semantics();
-    if (is_of_etcd) known.failed_cas = FailedCas::value_differed;
+    Semantics known = is_etcd_log ? Semantics() : events.semantics();
+    if (is_etcd_log) known.failed_cas = FailedCas::value_differed;
     return known;
   };
   for (std::string text; lines.next_line();) {
@@ -115,7 +115,7 @@ HistoryFile read_jepsen_log(ByteSource& bytes) {
       if (is_log != false || lines.text().empty()) continue;
       lines.refuse_at(0, "expected an event: PROCESS, :TYPE, :FUNCTION, VALUE");
     }
-    if (!is_log) is_of_etcd = contains(lines.text(), "jepsen.util - ");
+    if (!is_log) is_etcd_log = contains(lines.text(), "jepsen.util - ");
     if (!is_log && observer != nullptr) observer->begin(events.builder, semantics());
     is_log = is_logged;
     const TextPosition start = lines.position(lines.at());
@@ -123,16 +123,16 @@ HistoryFile read_jepsen_log(ByteSource& bytes) {
       start.refuse("the last line has no newline: the file was cut off");
     scanner.restart(text = lines.rest(), start);
     JepsenEvent event = read_logged_event(scanner, events);
-    if (lines.is_unterminated()) last_word = last_word_of(event, text);
+    if (lines.is_unterminated()) last_token = last_token_of(event, text);
     // reject_if_truncated() needs all operations.
-    if (last_word && events.builder.discards_operations()) lines.expect_newline();
+    if (last_token && events.builder.discards_operations()) lines.expect_newline();
     events.add(event);
     if (observer != nullptr && !observer->after_event(events.builder, EventOrder::final)) break;
   }
   // Most lines of a log are skipped. If all were, the file is not a Jepsen log.
   if (!is_log) TextPosition{}.refuse("no line of the file is an operation of a history");
   HistoryFile file = file_of(events.builder.finish(), semantics());
-  reject_if_truncated(*file.history, last_word);
+  reject_if_truncated(*file.history, last_token);
   return file;
 }
 

@@ -26,7 +26,7 @@ namespace {
 
 // Returns true if the strings differ by one substitution, insertion, deletion or adjacent
 // transposition.
-bool is_one_slip_away(std::string_view a, std::string_view b) {
+bool is_one_edit_away(std::string_view a, std::string_view b) {
   if (a.size() > b.size()) std::swap(a, b);
   if (a.size() < 4 || b.size() - a.size() > 1 || a == b) return false;
   for (; !a.empty() && a[0] == b[0]; b.remove_prefix(1)) a.remove_prefix(1);
@@ -162,7 +162,7 @@ class JsonlReader {
     for (std::size_t i = 0; i < std::size(kNames); ++i) {
       if (extra.name == kNames[i])
         lines_.refuse_at(extra.at, "member \"", extra.name, "\" is given twice");
-      if (!event_[i].text.empty() || !is_one_slip_away(extra.name, kNames[i])) continue;
+      if (!event_[i].text.empty() || !is_one_edit_away(extra.name, kNames[i])) continue;
       lines_.refuse_at(extra.at, "unknown member \"", extra.name, "\": did you mean \"", kNames[i],
                        "\"?");
     }

@@ -84,7 +84,7 @@ std::optional<TrailingToken> read_operation_table(ByteSource& bytes,
   LineScanner line(bytes);
   EdnScanner scanner(nullptr, operations.values(), Notation::cell);
   std::optional<TableHeader> header;
-  std::optional<TrailingToken> last_word;
+  std::optional<TrailingToken> last_token;
   while (line.next_line()) {
     if (std::ranges::all_of(line.text(), is_blank)) continue;
     line.expect_utf8();
@@ -112,11 +112,11 @@ std::optional<TrailingToken> read_operation_table(ByteSource& bytes,
     if ((last == OperationField::input || last == OperationField::output ||
          last == OperationField::value) &&
         !operation.field(last).value.is_list()) {
-      last_word = {line.position(cells.back().start), Value::nil(), operation.field(last).value};
+      last_token = {line.position(cells.back().start), Value::nil(), operation.field(last).value};
     }
     operations.end();
   }
-  return last_word;
+  return last_token;
 }
 
 }  // namespace ordeal::checkers

@@ -32,7 +32,7 @@ class OperationFiles : public LogFiles {
     TextCursor beginning(bytes.window());
     beginning.take_while(is_space);
     if (!contains("{[;", beginning.rest().substr(0, 1))) {
-      last_word_ = read_operation_table(bytes, operations_);
+      last_token_ = read_operation_table(bytes, operations_);
       return;
     }
     EdnScanner json(&bytes, accessor_.pool, Notation::json);
@@ -42,7 +42,7 @@ class OperationFiles : public LogFiles {
 
   HistoryFile make_history() override {
     HistoryFile file = operations_.finish();
-    reject_if_truncated(*file.history, last_word_);
+    reject_if_truncated(*file.history, last_token_);
     return file;
   }
 
@@ -104,7 +104,7 @@ class OperationFiles : public LogFiles {
   ValueAccessor accessor_{operations_.values()};
   std::vector<Value> names_;             // member names seen in this object
   std::map<Value, FieldName> meanings_;  // cache of field_named()
-  std::optional<TrailingToken> last_word_;
+  std::optional<TrailingToken> last_token_;
   ValueSpellings spellings_;
   ValueSpellings::Occurrences inputs_, outputs_;  // of the current operation
 };
@@ -133,7 +133,7 @@ bool looks_like_operation_objects(std::string_view beginning) {
   if (start == std::string_view::npos || beginning[start] != '{') return false;
   std::vector<OperationField> all;
   bool has_event_type = false;
-  bool has_other_words = false;
+  bool has_other_names = false;
   bool has_value = false;
   for (auto [name, value] : members_in(beginning.substr(start))) {
     value.take_while(is_space);
@@ -142,7 +142,7 @@ bool looks_like_operation_objects(std::string_view beginning) {
     const OperationField field_id = all.emplace_back(field_named(name).field_id);
     value.take_while([](char c) { return c == '"' || c == ':' || is_blank(c); });
     has_event_type |= name == "type" && event_type_of(value.take_until("\""));
-    has_other_words |= (field_id == OperationField::client && name != "process") ||
+    has_other_names |= (field_id == OperationField::client && name != "process") ||
                        (field_id == OperationField::function && name != "f");
     has_value |= name == "value";
   }
@@ -154,7 +154,7 @@ bool looks_like_operation_objects(std::string_view beginning) {
   const bool has_other_value =
       (has_field(OperationField::input) || has_field(OperationField::output)) && !has_value;
   return has_field(OperationField::function) &&
-         (!has_event_type || has_other_words || has_other_value);
+         (!has_event_type || has_other_names || has_other_value);
 }
 
 }  // namespace

@@ -11,7 +11,7 @@ namespace ordeal::checkers {
 HistoryFile read_plume(ByteSource& bytes) {
   LineScanner line(bytes);
   RegisterTransactions transactions(bytes.size_hint());
-  std::optional<TrailingToken> last_word;
+  std::optional<TrailingToken> last_token;
   std::int64_t session = 0;
   while (line.next_line()) {
     line.skip_blanks();
@@ -32,12 +32,12 @@ HistoryFile read_plume(ByteSource& bytes) {
     const std::size_t value_start = line.at();
     const Value value = line.integer("the value");
     line.expect_end();
-    if (line.is_unterminated()) last_word = {line.position(value_start), key, value};
+    if (line.is_unterminated()) last_token = {line.position(value_start), key, value};
     transactions.add(letter == 'r', key, value);
   }
   transactions.end(Value::integer(session));
   HistoryFile file = transactions.finish();
-  reject_if_truncated(*file.history, last_word);
+  reject_if_truncated(*file.history, last_token);
   return file;
 }
 

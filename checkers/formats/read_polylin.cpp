@@ -21,14 +21,14 @@ constexpr OperationField kFptlinOrder[] = {OperationField::client, OperationFiel
                                            OperationField::return_, OperationField::function,
                                            OperationField::value};
 
-Value read_polylin_word(LineScanner& line, OperationField field_id, ValuePool& pool) {
+Value read_polylin_token(LineScanner& line, OperationField field_id, ValuePool& pool) {
   const std::size_t start = line.at();
-  const std::string_view word = line.take_until(" \t");
-  const auto number = number_in<std::int64_t>(word);
+  const std::string_view token = line.take_until(" \t");
+  const auto number = number_in<std::int64_t>(token);
   if (field_id == OperationField::function) {
-    if (word.empty() || number || !is_utf8(word))
+    if (token.empty() || number || !is_utf8(token))
       line.refuse_at(start, "expected a method, such as enq");
-    return pool.string(word);
+    return pool.string(token);
   }
   if (!number)
     line.refuse_at(start,
@@ -58,7 +58,7 @@ HistoryFile read_polylin(ByteSource& bytes) {
     for (const OperationField field_id :
          is_digit(line.peek()) ? kFptlinOrder : std::span<const OperationField>(kPolyLinOrder)) {
       const TextPosition position = line.position(line.at());
-      operation.set_field({field_id}, read_polylin_word(line, field_id, operations.values()),
+      operation.set_field({field_id}, read_polylin_token(line, field_id, operations.values()),
                           position);
       line.skip_blanks();
     }

@@ -19,12 +19,12 @@ struct PolysiSession {
 
 // Consumes a number and the delimiter `close`. If `hashes` is not null, also accepts an unsigned
 // 64-bit hash, as used for keys and values.
-Value take_argument(LineScanner& line, std::string_view what, std::string_view close,
+Value take_argument(LineScanner& line, std::string_view description, std::string_view close,
                     RegisterTransactions* hashes) {
   const auto number = line.take_integer();
   const auto hash = number || hashes == nullptr ? std::nullopt : line.take_number<std::uint64_t>();
-  line.expect(number || hash, "expected ", what, ", a 64-bit integer");
-  line.expect(line.take(close[0]), "expected '", close, "' after ", what);
+  line.expect(number || hash, "expected ", description, ", a 64-bit integer");
+  line.expect(line.take(close[0]), "expected '", close, "' after ", description);
   return number ? Value::integer(*number) : hashes->number(*hash);
 }
 

@@ -101,7 +101,7 @@ class ViperLogs : public LogFiles {
         for (scanner.expect('[', "the operations"); scanner.has_next(']', "the operations");)
           read_operation(scanner.field());
       } else if (const bool is_type = name == "type";
-                 accessor_.word(scanner.value()) != "ok" && is_type) {
+                 accessor_.name_of(scanner.value()) != "ok" && is_type) {
         position.refuse("the log may contain only ok transactions");
       }
     }
@@ -110,7 +110,7 @@ class ViperLogs : public LogFiles {
 
   void read_operation(const Field& operation) {
     const std::optional<Parts> parts = parts_of(accessor_.parts(operation.value));
-    if (parts && (accessor_.word((*parts)[0]) == "range" ? add_range(*parts) : add_steps(*parts)))
+    if (parts && (accessor_.name_of((*parts)[0]) == "range" ? add_range(*parts) : add_steps(*parts)))
       return;
     operation.position.refuse(
         "expected [:r key value dead], [:w key value succeeded], [:i key value read dead "
@@ -126,14 +126,14 @@ class ViperLogs : public LogFiles {
     std::size_t members = 0;
     for (const Value pair : all.first(is_object ? all.size() : 0)) {
       if (!accessor_.is_pair(pair)) return std::nullopt;
-      const std::string_view name = accessor_.word(accessor_.parts(pair)[0]);
+      const std::string_view name = accessor_.name_of(accessor_.parts(pair)[0]);
       for (std::size_t i = 0; i < parts.size(); ++i) {
         if (name != kViperMembers[i][0] && name != kViperMembers[i][1]) continue;
         parts[i] = accessor_.parts(pair)[1];
         ++members;
       }
     }
-    const auto form = std::ranges::find(kViperForms, accessor_.word(parts[0]), &ViperForm::name);
+    const auto form = std::ranges::find(kViperForms, accessor_.name_of(parts[0]), &ViperForm::name);
     if (form == std::end(kViperForms)) return std::nullopt;
     if (is_object) return members == form->members ? std::optional(parts) : std::nullopt;
     if (all.size() < form->size_min || all.size() > form->size_max) return std::nullopt;
@@ -143,7 +143,7 @@ class ViperLogs : public LogFiles {
 
   static bool is_scalar(Value value) { return value.is_integer() || value.is_string(); }
   // Hand-written JSON uses the string "nil".
-  bool is_nil(Value value) const { return value.is_nil() || accessor_.word(value) == "nil"; }
+  bool is_nil(Value value) const { return value.is_nil() || accessor_.name_of(value) == "nil"; }
 
   void add(Kind kind, Value key, Value value) {
     if (kind == Kind::read && (value == Value::integer(0) || is_nil(value))) value = Value::nil();
@@ -154,11 +154,11 @@ class ViperLogs : public LogFiles {
   // add_steps() and add_range() return false if a part is malformed.
   bool add_steps(const Parts& parts) {
     const auto& [name, key, value, read, outcome] = parts;
-    const std::string_view succeeded = accessor_.word(outcome);
+    const std::string_view succeeded = accessor_.name_of(outcome);
     if (!is_scalar(key) || value.is_list() || read.is_list()) return false;
     if (succeeded != "true" && succeeded != "false" && !outcome.is_nil()) return false;
-    const bool only_reads = accessor_.word(name) == "r";
-    if (accessor_.word(name) != "w") add(Kind::read, key, only_reads ? value : read);
+    const bool only_reads = accessor_.name_of(name) == "r";
+    if (accessor_.name_of(name) != "w") add(Kind::read, key, only_reads ? value : read);
     if (!only_reads) add(succeeded == "false" ? Kind::failed_write : Kind::write, key, value);
     return only_reads || is_scalar(value);
   }

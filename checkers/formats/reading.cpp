@@ -24,14 +24,14 @@ HistoryFile file_of(History history, const Semantics& semantics) {
   return {std::move(history), {}, {}, semantics, {}};
 }
 
-std::string_view ValueAccessor::word(Value value) const {
+std::string_view ValueAccessor::name_of(Value value) const {
   const std::string_view full = text(value);
   return full.substr(full.starts_with(':') ? 1 : 0);
 }
 
 Value ValueAccessor::member(Value map, std::string_view name) const {
   for (const Value entry : parts(map)) {
-    if (is_pair(entry) && word(parts(entry)[0]) == name) return parts(entry)[1];
+    if (is_pair(entry) && name_of(parts(entry)[0]) == name) return parts(entry)[1];
   }
   return Value::nil();
 }

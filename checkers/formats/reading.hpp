@@ -58,7 +58,7 @@ struct ValueAccessor {
   // Returns the text of a string, or an empty string for any other value.
   std::string_view text(Value value) const { return value.is_string() ? pool.text_of(value) : ""; }
   // Like text(), but strips the leading colon of a keyword.
-  std::string_view word(Value value) const;
+  std::string_view name_of(Value value) const;
   // Looks up `name`, as a keyword or a string, in a map (a list of pairs). Returns nil if it is
   // absent.
   Value member(Value map, std::string_view name) const;

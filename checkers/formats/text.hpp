@@ -50,8 +50,8 @@ class TextCursor {
   void move_to(std::size_t at) { at_ = at; }
 
   bool take(char c) { return !at_end() && text_[at_] == c && !advance(1).empty(); }
-  bool take(std::string_view word) {
-    return rest().starts_with(word) && !advance(word.size()).empty();
+  bool take(std::string_view prefix) {
+    return rest().starts_with(prefix) && !advance(prefix.size()).empty();
   }
   // Consumes and returns the bytes up to the first byte in `stops`, or up to the end.
   std::string_view take_until(std::string_view stops) {

@@ -15,14 +15,14 @@ NodeId add_order_edges(const History& history, const std::vector<bool>& happened
   for (OperationId id = 0; id < history.operations().size(); ++id) {
     if (!happened[id]) continue;
     const Operation& operation = history.operation(id);
-    const auto is_one_over = [&] {
+    const auto has_any_completed = [&] {
       return !running.empty() && running.top().first < operation.invoke_event;
     };
-    if (is_one_over()) {
+    if (has_any_completed()) {
       if (instant != kNoNode) edges.push_back({instant, OutEdge(node_count, EdgeKind::realtime)});
       instant = node_count++;
     }
-    for (; is_one_over(); running.pop()) {
+    for (; has_any_completed(); running.pop()) {
       edges.push_back({running.top().second, OutEdge(instant, EdgeKind::realtime)});
     }
     OperationId& previous = latest[static_cast<std::size_t>(operation.process)];

@@ -32,9 +32,9 @@ OrderSolver::Literal OrderSolver::add_variable(NodeId first, NodeId second, bool
 OrderSolver::Literal OrderSolver::before(NodeId first, NodeId second) {
   const auto [low, high] = std::minmax(first, second);
   const std::uint64_t pair = std::uint64_t{low} << 32 | high;
-  const auto [row, is_new] = of_pair_.try_emplace(pair, 0);
-  if (is_new) row->second = add_variable(low, high, true);
-  return first == low ? row->second : negation(row->second);
+  const auto [entry, is_new] = of_pair_.try_emplace(pair, 0);
+  if (is_new) entry->second = add_variable(low, high, true);
+  return first == low ? entry->second : negation(entry->second);
 }
 
 OrderSolver::Literal OrderSolver::choice(NodeId first, NodeId second) {
@@ -110,9 +110,9 @@ void OrderSolver::move_behind(NodeId first, NodeId second) {
     for (const NodeId node : known_before_[backward_[i]]) reach(node);
     for (const Neighbour& next : before_[backward_[i]]) reach(next.node);
   }
-  const auto by_place = [&](NodeId a, NodeId b) { return position_[a] < position_[b]; };
-  std::sort(backward_.begin(), backward_.end(), by_place);
-  std::sort(forward_.begin(), forward_.end(), by_place);
+  const auto by_position = [&](NodeId a, NodeId b) { return position_[a] < position_[b]; };
+  std::sort(backward_.begin(), backward_.end(), by_position);
+  std::sort(forward_.begin(), forward_.end(), by_position);
   backward_.insert(backward_.end(), forward_.begin(), forward_.end());
   positions_.clear();
   for (const NodeId node : backward_) positions_.push_back(position_[node]);

@@ -46,13 +46,13 @@ std::string transaction_text(const History& history, const Operation& operation)
   std::string text;
   for (const Value part :
        history.values().elements_of(is_specified ? operation.output : operation.input)) {
-    const auto words = history.values().elements_of(part);
-    if (words.size() < 2) continue;
-    const bool reads = history.values().plain(words[0]).starts_with('r');
-    text += (text.empty() ? "" : ", ") + history.values().plain(words[0]) + ' ' +
-            history.values().plain(words[1]);
-    if (words.size() == 2 || (reads && !is_specified)) continue;
-    text += (reads ? " -> " : " ") + short_text(history, words[2]);
+    const auto items = history.values().elements_of(part);
+    if (items.size() < 2) continue;
+    const bool reads = history.values().plain(items[0]).starts_with('r');
+    text += (text.empty() ? "" : ", ") + history.values().plain(items[0]) + ' ' +
+            history.values().plain(items[1]);
+    if (items.size() == 2 || (reads && !is_specified)) continue;
+    text += (reads ? " -> " : " ") + short_text(history, items[2]);
   }
   return text;
 }

@@ -66,9 +66,9 @@ std::string_view without_time(std::string_view name) {
 }
 
 OperationField field_with_normalized_name(std::string_view name) {
-  const auto row = std::ranges::find_if(
+  const auto found = std::ranges::find_if(
       kNames, [&](const FieldNamesSpec& names) { return is_one_of(names.names, name); });
-  return row == std::end(kNames) ? OperationField::ignored : row->field_id;
+  return found == std::end(kNames) ? OperationField::ignored : found->field_id;
 }
 
 bool is_time(OperationField field_id) {
@@ -87,10 +87,10 @@ std::string normalized_name(std::string_view name) {
   return plain;
 }
 
-bool is_one_of(std::string_view words, std::string_view word) {
-  if (word.empty()) return false;
-  for (std::size_t at = words.find(word, 1); at != words.npos; at = words.find(word, at + 1)) {
-    if (words[at - 1] == ' ' && words.substr(at + word.size()).starts_with(' ')) return true;
+bool is_one_of(std::string_view names, std::string_view name) {
+  if (name.empty()) return false;
+  for (std::size_t at = names.find(name, 1); at != names.npos; at = names.find(name, at + 1)) {
+    if (names[at - 1] == ' ' && names.substr(at + name.size()).starts_with(' ')) return true;
   }
   return false;
 }

@@ -46,7 +46,7 @@ FieldName field_named(std::string_view name, FieldScope side = FieldScope::top_l
 
 // Returns the letters and digits of `name` in lower case.
 std::string normalized_name(std::string_view name);
-// Returns true if `word` is in `words`, a space-delimited list such as " a b c ".
-bool is_one_of(std::string_view words, std::string_view word);
+// Returns true if `name` is in `names`, a space-delimited list such as " a b c ".
+bool is_one_of(std::string_view names, std::string_view name);
 
 }  // namespace ordeal::checkers

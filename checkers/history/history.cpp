@@ -12,8 +12,8 @@ namespace {
 constexpr std::uint64_t kSmallIntegers = 64;  // always looked up without hashing
 
 bool are_transactions(std::span<const Operation> operations) {
-  const auto is_one = [](const Operation& each) { return each.function == Function::txn; };
-  return !operations.empty() && std::ranges::all_of(operations, is_one);
+  const auto is_transaction = [](const Operation& each) { return each.function == Function::txn; };
+  return !operations.empty() && std::ranges::all_of(operations, is_transaction);
 }
 
 constexpr std::array<std::string_view, static_cast<std::size_t>(Function::other)> kFunctionNames =

@@ -13,11 +13,11 @@ namespace ordeal::checkers {
 namespace {
 
 // A space-delimited list such as " a b c ", normalized as by normalized_name().
-using Words = std::string_view;
+using NameList = std::string_view;
 
 // Aliases of the built-in functions. Maelstrom's broadcast adds to a set that is replicated to all
 // nodes.
-constexpr std::pair<std::string_view, Words> kSpellings[] = {
+constexpr std::pair<std::string_view, NameList> kSpellings[] = {
     {"cas", " compareandset compareandswap cas "},
     {"read", " get r smembers "},
     {"write", " put set w "},
@@ -38,19 +38,19 @@ constexpr std::pair<std::string_view, Function> kSums[] = {
     {"decrementandget", Function::decrement}};
 
 // Names that identify a queue, and names that mean enqueue or dequeue only alongside those.
-constexpr Words kQueueTakes = " dequeue poll take receive recv consume pollfirst popleft ";
-constexpr Words kQueuePuts = " enqueue offer send produce publish ";
-constexpr Words kMayPut = " add insert push append write submit ";
-constexpr Words kMayTake = " pop remove ";
-constexpr Words kDrain = " drain ";
+constexpr NameList kQueueTakes = " dequeue poll take receive recv consume pollfirst popleft ";
+constexpr NameList kQueuePuts = " enqueue offer send produce publish ";
+constexpr NameList kMayPut = " add insert push append write submit ";
+constexpr NameList kMayTake = " pop remove ";
+constexpr NameList kDrain = " drain ";
 // Names of set operations.
-constexpr Words kQueries = " contains member ismember includes sismember ";
-constexpr Words kSetAdds = " add insert ";
-constexpr Words kSetRemoves = " remove delete erase discard ";
+constexpr NameList kQueries = " contains member ismember includes sismember ";
+constexpr NameList kSetAdds = " add insert ";
+constexpr NameList kSetRemoves = " remove delete erase discard ";
 // Names of register operations.
-constexpr Words kRegister = " read write cas ";
-constexpr Words kDeletes = " delete del remove erase ";
-constexpr Words kPutsIfAbsent = " putifabsent setifabsent writeifabsent createifabsent setnx ";
+constexpr NameList kRegister = " read write cas ";
+constexpr NameList kDeletes = " delete del remove erase ";
+constexpr NameList kPutsIfAbsent = " putifabsent setifabsent writeifabsent createifabsent setnx ";
 
 // Returns the Boolean that `value` represents, or nullopt if it is not true or false.
 std::optional<bool> truth_of(const ValuePool& pool, Value value) {
@@ -117,10 +117,10 @@ class OperationNormalizer {
     }
   }
 
-  // Replaces every function whose name is in `words` with `function`.
-  void call(Words words, Function function) {
+  // Replaces every function whose name is in `aliases` with `function`.
+  void call(NameList aliases, Function function) {
     for (std::size_t i = 0; i < names_.size(); ++i) {
-      if (!is_used_[i] || i == number(function) || !is_one_of(words, names_[i])) continue;
+      if (!is_used_[i] || i == number(function) || !is_one_of(aliases, names_[i])) continue;
       for (Operation& operation : operations_) {
         if (number(operation.function) != i) continue;
         operation.function = function;
@@ -136,13 +136,13 @@ class OperationNormalizer {
 
   // Returns true if every function in the history is in `required` or one of `others`, and at least
   // one is in `required`.
-  bool is_all_of(Words required, std::initializer_list<Words> others) const {
+  bool is_all_of(NameList required, std::initializer_list<NameList> others) const {
     bool has_required = false;
     for (std::size_t i = 0; i < names_.size(); ++i) {
       if (!is_used_[i]) continue;
       const bool is_required = is_one_of(required, names_[i]);
       has_required = has_required || is_required;
-      const auto is_there = [&](Words words) { return is_one_of(words, names_[i]); };
+      const auto is_there = [&](NameList aliases) { return is_one_of(aliases, names_[i]); };
       if (!is_required && !std::ranges::any_of(others, is_there)) return false;
     }
     return has_required;
@@ -151,14 +151,14 @@ class OperationNormalizer {
   // An enqueue takes a single element, unlike a log's list of messages, and a dequeue takes no
   // input.
   bool is_queue() const {
-    const bool has_words = is_all_of(kQueueTakes, {kQueuePuts, kMayPut, kMayTake, kDrain}) ||
+    const bool has_names = is_all_of(kQueueTakes, {kQueuePuts, kMayPut, kMayTake, kDrain}) ||
                            is_all_of(kQueuePuts, {kQueueTakes, kMayTake, kDrain}) ||
                            is_all_of(" remove ", {kSetAdds});
     std::vector<bool> takes;  // by function
     for (const std::string& name : names_) {
       takes.push_back(is_one_of(kQueueTakes, name) || is_one_of(kMayTake, name) || name == "drain");
     }
-    return has_words && std::ranges::all_of(operations_, [&](const Operation& operation) {
+    return has_names && std::ranges::all_of(operations_, [&](const Operation& operation) {
              const bool puts = !takes[number(operation.function)];
              return puts ? !operation.input.is_nil() && !operation.input.is_list()
                          : operation.input.is_nil();
@@ -166,9 +166,9 @@ class OperationNormalizer {
   }
 
   bool is_set() const {
-    const bool has_words = is_all_of(kQueries, {kSetAdds, kSetRemoves, " read "}) ||
+    const bool has_names = is_all_of(kQueries, {kSetAdds, kSetRemoves, " read "}) ||
                            is_all_of(kSetRemoves, {kSetAdds, " read "});
-    return has_words && std::ranges::all_of(operations_, [](const Operation& operation) {
+    return has_names && std::ranges::all_of(operations_, [](const Operation& operation) {
              return operation.function == Function::read || !operation.input.is_nil();
            });
   }

@@ -37,7 +37,7 @@ std::string filled(const History& history, const ObjectReason& reason, std::stri
   const ObjectReason::Argument& argument =
       reason.arguments.at(static_cast<std::size_t>(gap[0] - '0'));
   const std::string_view how = gap.substr(std::min<std::size_t>(gap.size(), 2));
-  if (argument.words != nullptr) return argument.words;
+  if (argument.phrase != nullptr) return argument.phrase;
   if (how == "key") return history.values().plain(argument.value);
   if (how.starts_with('#')) {
     return count_text(static_cast<std::uint64_t>(argument.value.as_integer()),

@@ -44,11 +44,11 @@ struct ObjectReason {
     Argument() = default;
     Argument(OperationId of) : id(of) {}     // NOLINT(google-explicit-constructor)
     Argument(Value of) : value(of) {}        // NOLINT(google-explicit-constructor)
-    Argument(const char* of) : words(of) {}  // NOLINT(google-explicit-constructor)
+    Argument(const char* of) : phrase(of) {}  // NOLINT(google-explicit-constructor)
 
     OperationId id = kNoOperationId;
     Value value;
-    const char* words = nullptr;
+    const char* phrase = nullptr;
   };
 
   const char* form = "";

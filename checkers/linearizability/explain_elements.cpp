@@ -105,7 +105,7 @@ class Elements {
 ObjectExplanation explain_out_of_order(const ObjectWitness& witness,
                                        bool (*is_ahead)(const Elements&, OperationId, OperationId,
                                                         OperationId),
-                                       const char* why_ahead, const char* what_came) {
+                                       const char* why_ahead, const char* observation) {
   Elements all(witness);
   for (const OperationId left : all.sole_sources) {
     const Elements::Ids& later = all.of(all.op(left).input).takes;
@@ -118,7 +118,7 @@ ObjectExplanation explain_out_of_order(const ObjectWitness& witness,
       return {kElementOutOfOrder,
               takes[0],
               {{why_ahead, {left, taken, takes[0]}},
-               {what_came, {left, taken, takes[0]}},
+               {observation, {left, taken, takes[0]}},
                {later.empty() ? "No operation removed {0:input}."
                               : "{0:input} was taken later, by {1} ({1:began}).",
                 {left, later.empty() ? left : later[0]}}}};
@@ -171,8 +171,8 @@ ObjectExplanation object_rules::element_duplicated(const ObjectWitness& witness)
     for (const Value value : all.seen_by(id)) {
       const Elements::Ids& sources = all.of(value).sources;
       const Elements::Ids& takes = all.of(value).takes;
-      const bool is_of_set = !sources.empty() && all.op(sources[0]).function == Function::add;
-      const std::int64_t put = is_of_set ? 1 : std::ssize(sources);
+      const bool is_set = !sources.empty() && all.op(sources[0]).function == Function::add;
+      const std::int64_t put = is_set ? 1 : std::ssize(sources);
       const std::int64_t seen =
           std::max(std::ranges::count(all.seen_by(id), value), std::ssize(takes));
       if (seen <= put) continue;
@@ -280,15 +280,15 @@ ObjectExplanation object_rules::listed_out_of_order(const ObjectWitness& witness
   Elements all(witness);
   for (const OperationId read : all.observers) {
     const std::span<const Value> list = all.seen_by(read);
-    std::vector<std::ptrdiff_t> places;  // per sole source: index in the list, or its size
+    std::vector<std::ptrdiff_t> positions;  // per sole source: index in the list, or its size
     for (const OperationId append : all.sole_sources) {
-      places.push_back(std::ranges::find(list, all.op(append).input) - list.begin());
+      positions.push_back(std::ranges::find(list, all.op(append).input) - list.begin());
     }
-    for (std::size_t a = 0; a < places.size(); ++a) {
-      for (std::size_t b = a + 1; b < places.size(); ++b) {
+    for (std::size_t a = 0; a < positions.size(); ++a) {
+      for (std::size_t b = a + 1; b < positions.size(); ++b) {
         const OperationId first = all.sole_sources[a];
         const OperationId second = all.sole_sources[b];
-        if (places[a] <= places[b] || !all.precedes(first, second)) continue;
+        if (positions[a] <= positions[b] || !all.precedes(first, second)) continue;
         return {kElementOutOfOrder,
                 read,
                 {{"{0} returned ({0:ended}) before {1} began ({1:began}).", {first, second}},

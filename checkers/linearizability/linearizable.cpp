@@ -210,7 +210,7 @@ Report check_linearizable(const History& history, const CheckOptions& options) {
                                                functions_of(history) + ')'
                                          : "no model is called \"" + options.model + '"';
   report.refusal += "; models:";
-  for (const ModelSpec& row : linearizability_models()) (report.refusal += ' ') += row.name;
+  for (const ModelSpec& spec : linearizability_models()) (report.refusal += ' ') += spec.name;
   return report;
 }
 

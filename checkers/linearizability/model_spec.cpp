@@ -71,12 +71,12 @@ bool returned_sum(const Operation& operation) {
 }
 
 // Returns true if `list` is nil or a list of ["r" key value] and ["w" key value].
-bool is_of_registers(const ValuePool& pool, Value list) {
+bool is_register_transaction(const ValuePool& pool, Value list) {
   if (!list.is_list()) return list.is_nil();
   return std::ranges::all_of(pool.elements_of(list), [&](Value part) {
     if (!part.is_list() || pool.elements_of(part).size() != 3) return false;
-    const Value word = pool.elements_of(part)[0];
-    const std::string_view text = word.is_string() ? pool.text_of(word) : "";
+    const Value head = pool.elements_of(part)[0];
+    const std::string_view text = head.is_string() ? pool.text_of(head) : "";
     return text == "r" || text == "read" || text == "w" || text == "write";
   });
 }
@@ -105,7 +105,7 @@ Misfit misfit_of(ReadShape shape, const Operation& operation, const ValuePool& p
       return {input.is_list() ? "writes texts" : "", input};
     case ReadShape::registers:
       for (const Value list : {input, output}) {
-        if (is_of_registers(pool, list)) continue;
+        if (is_register_transaction(pool, list)) continue;
         return {"has lists of [\"r\" key value] and [\"w\" key value]", list};
       }
       return {};

@@ -13,16 +13,16 @@ namespace {
 // subhistory's objects that was invoked before the subhistory ends.
 std::vector<OperationId> changes_beside(const History& history, const ModelSpec& model,
                                         const Semantics& semantics, const Certificate& proof) {
-  std::vector<bool> is_of_part(history.key_count());
+  std::vector<bool> is_key_in_part(history.key_count());
   const auto object_of = [&](OperationId id) {
     return static_cast<std::size_t>(history.operation(id).key);
   };
-  for (const OperationId id : proof.part) is_of_part[object_of(id)] = true;
+  for (const OperationId id : proof.part) is_key_in_part[object_of(id)] = true;
   std::vector<OperationId> changes;
   for (OperationId id = 0; id < history.operations().size(); ++id) {
     const Operation& other = history.operation(id);
     if (other.invoke_event >= proof.until) break;
-    if (!is_of_part[object_of(id)] || model.part(other, semantics) == Participation::none)
+    if (!is_key_in_part[object_of(id)] || model.part(other, semantics) == Participation::none)
       continue;
     const bool is_member = std::ranges::binary_search(proof.part, id);
     if (!is_member && !model.read_only(other, semantics)) changes.push_back(id);

@@ -241,8 +241,8 @@ class ProcessOrderSearch {
   // Returns the choice in which `process` executes its next operation.
   Choice choice_of(std::uint32_t process) const {
     const Participant& next = head(process)->participant;
-    const EventNumber place = next.is_required() ? next.completed : kNever / 2 + 2 * next.invoked;
-    return keyed(place, process);
+    const EventNumber rank = next.is_required() ? next.completed : kNever / 2 + 2 * next.invoked;
+    return keyed(rank, process);
   }
 
   std::vector<Choice>& all_choices() {

@@ -197,10 +197,10 @@ class WitnessShrinker {
   }
 
   bool is_minimal(const Ids& set) {
-    const auto is_of_use = [&](OperationId id) {
+    const auto is_useful = [&](OperationId id) {
       return closure_.takes_part(id) || closure_.is_needed(set, id);
     };
-    if (set.size() > kTriedMax || !std::ranges::all_of(set, is_of_use)) return false;
+    if (set.size() > kTriedMax || !std::ranges::all_of(set, is_useful)) return false;
     // The latest units are the most likely to be unnecessary.
     const Ids units = closure_.units_of(set);
     has_given_up_ = false;

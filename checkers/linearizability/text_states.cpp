@@ -59,7 +59,7 @@ bool TextStates::shows_repeated(std::uint32_t read) const {
 void TextStates::follow(std::uint32_t read) {
   const std::string text = KeyValue{task_.semantics}.text_of(task_.operation(read).output);
   std::uint32_t state = kNothingYet;
-  ZonePosition place{ZonePosition::kInitialChain, 0, read};
+  ZonePosition position{ZonePosition::kInitialChain, 0, read};
   for (std::size_t at = 0; at < text.size(); at += texts_[state - 1].size()) {
     const std::uint32_t write = write_at(state, std::string_view(text).substr(at));
     const bool is_put =
@@ -75,12 +75,12 @@ void TextStates::follow(std::uint32_t read) {
       }
       next_[state] = write;
     }
-    if (is_put) place.chain = write + 1;
-    place.block += 2;
-    if (is_new) zone_positions_[write] = place;
+    if (is_put) position.chain = write + 1;
+    position.block += 2;
+    if (is_new) zone_positions_[write] = position;
     state = write + 1;
   }
-  zone_positions_[read] = {place.chain, place.block + 1};
+  zone_positions_[read] = {position.chain, position.block + 1};
 }
 
 // Returns the write whose string starts `rest`, or kNoOperationId. Tries the known successor of

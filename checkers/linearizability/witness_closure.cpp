@@ -31,11 +31,11 @@ WitnessClosure::WitnessClosure(const History& history, const ModelSpec& model,
     }
     for (const ValueDependencies::Name& name : uses.changes) {
       changes_.push_back({op(id).key, name, id});
-      if (model.updates_overwrite) by_place_.push_back({op(id).key, {name.first, {}}, id});
+      if (model.updates_overwrite) by_register_.push_back({op(id).key, {name.first, {}}, id});
     }
   }
   std::ranges::sort(changes_);
-  std::ranges::sort(by_place_);
+  std::ranges::sort(by_register_);
 }
 
 const ValueDependencies& WitnessClosure::uses(OperationId id) const {
@@ -104,7 +104,7 @@ bool WitnessClosure::is_grouped(OperationId id) const {
 std::span<const WitnessClosure::Change> WitnessClosure::changes_of(
     OperationId observer, const ValueDependencies::Name& need) const {
   const bool is_any = uses(observer).match == ValueDependencies::Match::another_value;
-  const std::vector<Change>& all = is_any ? by_place_ : changes_;
+  const std::vector<Change>& all = is_any ? by_register_ : changes_;
   const ValueDependencies::Name name(need.first, is_any ? Value::nil() : need.second);
   return {std::ranges::lower_bound(all, Change{op(observer).key, name, 0}),
           std::ranges::lower_bound(all, Change{op(observer).key, name, kNoOperationId})};
@@ -123,10 +123,10 @@ WitnessClosure::Ids WitnessClosure::sources(OperationId observer,
   return all;
 }
 
-OperationId WitnessClosure::overwriter(OperationId observer, Value place) const {
-  const Change before{op(observer).key, {place, {}}, observer};
-  auto at = std::ranges::lower_bound(by_place_, before);
-  while (keeps_time_ && at != by_place_.begin()) {
+OperationId WitnessClosure::overwriter(OperationId observer, Value register_name) const {
+  const Change before{op(observer).key, {register_name, {}}, observer};
+  auto at = std::ranges::lower_bound(by_register_, before);
+  while (keeps_time_ && at != by_register_.begin()) {
     --at;
     if (at->object != before.object || at->name != before.name) break;
     if (end_of(at->id) < op(observer).invoke_event) return at->id;

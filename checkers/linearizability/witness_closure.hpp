@@ -49,10 +49,10 @@ class WitnessClosure {
 
   // Returns the operations that may have supplied the value `need` to `observer`.
   Ids sources(OperationId observer, const ValueDependencies::Name& need) const;
-  // overwriter() returns the last-invoked write to register `place` that certainly took effect
+  // overwriter() returns the last-invoked write to `register_name` that certainly took effect
   // before `observer` was invoked, or kNoOperationId. is_overwritten() returns true if `by`
   // certainly took effect after `writer`.
-  OperationId overwriter(OperationId observer, Value place) const;
+  OperationId overwriter(OperationId observer, Value register_name) const;
   bool is_overwritten(OperationId writer, OperationId by) const;
 
  private:
@@ -77,7 +77,7 @@ class WitnessClosure {
   bool keeps_time_;
   std::map<OperationId, Value> held_;  // per lock operation: index of its critical section
   std::vector<Change> changes_;        // sorted; includes failed operations
-  std::vector<Change> by_place_;       // the same without values, for overwritten models
+  std::vector<Change> by_register_;       // the same without values, for overwritten models
   // Computed lazily.
   mutable std::map<OperationId, ValueDependencies> uses_;
   mutable std::vector<std::pair<std::string, Value>> written_texts_;  // sorted

@@ -35,8 +35,8 @@ std::vector<std::uint32_t> sorted_by_zone(const SearchTask& task,
   chains.insert(chains.begin(), ZonePosition::kInitialChain);
   // per chain: its size, later its next output index
   std::vector<std::uint32_t> next(zones.size());
-  for (const ZonePosition& place : zone_positions) {
-    if (place.chain != kNoOperationId) ++next[place.chain];
+  for (const ZonePosition& in_zone : zone_positions) {
+    if (in_zone.chain != kNoOperationId) ++next[in_zone.chain];
   }
   std::uint32_t count = 0;
   for (const std::uint64_t chain : chains) {
@@ -44,9 +44,9 @@ std::vector<std::uint32_t> sorted_by_zone(const SearchTask& task,
   }
   std::vector<std::uint64_t> keys(count);  // keyed(block, position)
   for (std::uint32_t position = 0; position < zone_positions.size(); ++position) {
-    const ZonePosition& place = zone_positions[position];
-    if (place.chain == kNoOperationId) continue;
-    keys[next[place.chain]++] = keyed(place.block, position);
+    const ZonePosition& in_zone = zone_positions[position];
+    if (in_zone.chain == kNoOperationId) continue;
+    keys[next[in_zone.chain]++] = keyed(in_zone.block, position);
   }
   std::uint32_t begin = 0;
   for (const std::uint64_t chain : chains) {

@@ -22,17 +22,17 @@ struct MultiRegister {
   bool step(State& registers, const Operation& operation) const {
     const bool has_results = operation.is_ok() && operation.output.is_list();
     for (const Value part : elements(has_results ? operation.output : operation.input)) {
-      const auto words = elements(part);
-      if (words.size() < 2) return false;
-      const std::size_t at = index_of_key(registers, words[1]);
-      const bool held = at < registers.size() && registers[at] == words[1];
-      const Value value = words.size() == 3 ? words[2] : Value::nil();
-      if (!reads(words[0])) {
+      const auto items = elements(part);
+      if (items.size() < 2) return false;
+      const std::size_t at = index_of_key(registers, items[1]);
+      const bool held = at < registers.size() && registers[at] == items[1];
+      const Value value = items.size() == 3 ? items[2] : Value::nil();
+      if (!reads(items[0])) {
         if (!held) registers.insert(registers.begin() + static_cast<std::ptrdiff_t>(at), 2, value);
-        registers[at] = words[1];
+        registers[at] = items[1];
         registers[at + 1] = value;
       } else if (has_results && !is_unread(value) &&
-                 value != (held ? registers[at + 1] : semantics.initial_of(words[1]))) {
+                 value != (held ? registers[at + 1] : semantics.initial_of(items[1]))) {
         return false;
       }
     }
@@ -52,16 +52,16 @@ struct MultiRegister {
     ValueDependencies uses;
     const bool has_results = operation.is_ok() && operation.output.is_list();
     for (const Value part : elements(has_results ? operation.output : operation.input)) {
-      const auto words = elements(part);
-      if (words.size() != 3) continue;
-      const auto own = std::ranges::find(uses.changes, words[1], &ValueDependencies::Name::first);
-      if (reads(words[0])) {
-        const bool is_external = own == uses.changes.end() && has_results && !is_unread(words[2]);
-        if (is_external) uses.needs.emplace_back(words[1], words[2]);
+      const auto items = elements(part);
+      if (items.size() != 3) continue;
+      const auto own = std::ranges::find(uses.changes, items[1], &ValueDependencies::Name::first);
+      if (reads(items[0])) {
+        const bool is_external = own == uses.changes.end() && has_results && !is_unread(items[2]);
+        if (is_external) uses.needs.emplace_back(items[1], items[2]);
       } else if (own == uses.changes.end()) {
-        uses.changes.emplace_back(words[1], words[2]);
+        uses.changes.emplace_back(items[1], items[2]);
       } else {
-        own->second = words[2];
+        own->second = items[2];
       }
     }
     return uses;
@@ -82,9 +82,9 @@ struct MultiRegister {
     return is_list ? semantics.values->elements_of(list) : std::span<const Value>();
   }
 
-  bool reads(Value word) const {
-    if (!word.is_string()) return false;
-    const std::string_view text = semantics.values->text_of(word);
+  bool reads(Value head) const {
+    if (!head.is_string()) return false;
+    const std::string_view text = semantics.values->text_of(head);
     return text == "r" || text == "read";
   }
 

@@ -25,10 +25,10 @@ void Observations::add_completion(const Operation& operation) {
 
 bool Observations::is_write(Value micro_operation) const {
   if (!micro_operation.is_list()) return false;
-  const auto words = values_.elements_of(micro_operation);
-  const std::string_view word =
-      !words.empty() && words[0].is_string() ? values_.text_of(words[0]) : "";
-  return word == "w" || word == "write" || word == "append";
+  const auto items = values_.elements_of(micro_operation);
+  const std::string_view name =
+      !items.empty() && items[0].is_string() ? values_.text_of(items[0]) : "";
+  return name == "w" || name == "write" || name == "append";
 }
 
 bool Observations::is_update(const Operation& operation) const {

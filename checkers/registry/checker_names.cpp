@@ -69,8 +69,8 @@ constexpr std::array kAliases = {
 
 constexpr char lower(char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; }
 
-bool is_spelt(std::string_view name, std::string_view word) {
-  return std::ranges::equal(name, word, [](char a, char b) { return lower(a) == lower(b); });
+bool is_spelt(std::string_view name, std::string_view spelling) {
+  return std::ranges::equal(name, spelling, [](char a, char b) { return lower(a) == lower(b); });
 }
 
 }  // namespace
@@ -81,8 +81,8 @@ std::string_view registered_name(std::string_view name) {
   for (const CheckerAlias& alias : kAliases) {
     if (is_spelt(alias.name, name)) return alias.checker;
   }
-  for (const CheckerSpec& row : checkers()) {
-    if (is_spelt(row.name, name)) return row.name;
+  for (const CheckerSpec& spec : checkers()) {
+    if (is_spelt(spec.name, name)) return spec.name;
   }
   return name;
 }

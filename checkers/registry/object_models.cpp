@@ -110,8 +110,8 @@ bool is_built_in_model(std::string_view name) {
 
 const ModelSpec* find_model(std::string_view name) {
   if (name == "fenced-lock") name = "mutex";  // one model; tokens in the history imply fencing
-  const auto row = std::ranges::find(objects::all(), name, &ModelSpec::name);
-  return row == objects::all().end() ? nullptr : &*row;
+  const auto found = std::ranges::find(objects::all(), name, &ModelSpec::name);
+  return found == objects::all().end() ? nullptr : &*found;
 }
 
 }  // namespace ordeal::checkers

@@ -52,17 +52,17 @@ std::vector<std::string_view> names_of_linearizability_models() {
 
 // Returns true for workloads that write single rows but read many at once, which no object model
 // supports.
-bool is_of_rows(const History& history) {
+bool is_row_workload(const History& history) {
   return fits_causal_reverse(history) || fits_sequential_inserts(history);
 }
 
 bool fits_sequential_consistency(const History& history) {
-  return !history.is_transactional() && !is_of_rows(history) &&
+  return !history.is_transactional() && !is_row_workload(history) &&
          first_matching_model(history) != nullptr;
 }
 
 bool fits_registers(const History& history) {
-  return fits_sessions(history) && !is_of_rows(history);
+  return fits_sessions(history) && !is_row_workload(history);
 }
 
 bool fits_linearizability(const History& history) {
@@ -257,8 +257,8 @@ std::span<const CheckerSpec> checkers() { return kCheckers; }
 
 const CheckerSpec* find_checker(std::string_view name) {
   const std::string_view registered = registered_name(name);
-  const auto row = std::ranges::find(kCheckers, registered, &CheckerSpec::name);
-  return row == kCheckers.end() ? nullptr : &*row;
+  const auto found = std::ranges::find(kCheckers, registered, &CheckerSpec::name);
+  return found == kCheckers.end() ? nullptr : &*found;
 }
 
 bool reads_option(const CheckerSpec& checker, std::string_view model, std::string_view option) {
@@ -284,9 +284,9 @@ std::string where_option_applies(const CheckerSpec& checker, std::string_view op
 }
 
 const CheckerSpec* first_matching_checker(const History& history) {
-  const auto row = std::find_if(kCheckers.begin(), kCheckers.end(),
+  const auto found = std::find_if(kCheckers.begin(), kCheckers.end(),
                                 [&](const CheckerSpec& checker) { return checker.fits(history); });
-  return row == kCheckers.end() ? nullptr : &*row;
+  return found == kCheckers.end() ? nullptr : &*found;
 }
 
 std::string_view matching_object_model(const CheckerSpec& checker, const History& history) {

@@ -63,8 +63,8 @@ std::vector<ForcedEdge> forced_edges(const SessionTable& table, SessionClocks& c
 const ForcedEdge* first_of_initial(const SessionTable& table,
                                    const std::vector<ForcedEdge>& forced) {
   const auto first = std::ranges::min_element(forced, {}, [&](const ForcedEdge& edge) {
-    const bool is_of_other = table.node(edge.earlier).session != table.node(edge.read).session;
-    return std::tuple(edge.later != kNoNode, is_of_other, edge.read);
+    const bool crosses_sessions = table.node(edge.earlier).session != table.node(edge.read).session;
+    return std::tuple(edge.later != kNoNode, crosses_sessions, edge.read);
   });
   return first != forced.end() && first->later == kNoNode ? &*first : nullptr;
 }

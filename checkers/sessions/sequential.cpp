@@ -74,8 +74,8 @@ class AsTransactions {
     const Value key = copied(history_.key_value(operation.key));
     std::vector<Value> parts;
     const auto add = [&](std::string_view kind, Value value) {
-      const std::array<Value, 3> words = {builder_.values().string(kind), key, value};
-      parts.push_back(builder_.values().list(words));
+      const std::array<Value, 3> items = {builder_.values().string(kind), key, value};
+      parts.push_back(builder_.values().list(items));
     };
     if (member.source != kUnknownSource) {
       const bool is_initial = member.source == kInitialSource;

@@ -96,12 +96,12 @@ class SequentialObjects {
 
   // Returns the operations grouped by process and key.
   std::vector<Ids> by_process_and_key() const {
-    std::map<std::pair<ProcessId, KeyId>, std::size_t> places;
+    std::map<std::pair<ProcessId, KeyId>, std::size_t> group_indices;
     std::vector<Ids> groups;
     for (const OperationId id : all_) {
       const Operation& operation = history_.operation(id);
       const auto [position, is_new] =
-          places.try_emplace({operation.process, operation.key}, groups.size());
+          group_indices.try_emplace({operation.process, operation.key}, groups.size());
       if (is_new) groups.emplace_back();
       groups[position->second].push_back(id);
     }

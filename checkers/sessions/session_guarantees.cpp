@@ -18,14 +18,14 @@ class GuaranteeScan {
         propagated_(table.session_count()),
         by_key_(table.writes_by_key().size()),
         last_read_(table.writes_by_key().size()),
-        row_of_(table.size(), kNoNode) {
-    // All writes of one session to one key share an entry of `by_row_`.
+        session_key_of_(table.size(), kNoNode) {
+    // All writes of one session to one key share an entry of `by_session_key_`.
     for (const std::vector<NodeId>& writes : table.writes_by_key()) {
       for (std::size_t i = 0; i < writes.size(); ++i) {
         const bool is_next =
             i > 0 && table.node(writes[i]).session == table.node(writes[i - 1]).session;
-        if (!is_next) by_row_.emplace_back();
-        row_of_[writes[i]] = static_cast<std::uint32_t>(by_row_.size() - 1);
+        if (!is_next) by_session_key_.emplace_back();
+        session_key_of_[writes[i]] = static_cast<std::uint32_t>(by_session_key_.size() - 1);
       }
     }
   }
@@ -66,10 +66,10 @@ class GuaranteeScan {
   }
 
   void learn(NodeId write, NodeId because, NodeId seen) {
-    VersionBound& row = by_row_[row_of_[write]];
+    VersionBound& bound = by_session_key_[session_key_of_[write]];
     const bool is_news =
-        row.reader != reader_ || table_.node(row.write).position < table_.node(write).position;
-    if (is_news) row = {reader_, write, because, seen};
+        bound.reader != reader_ || table_.node(bound.write).position < table_.node(write).position;
+    if (is_news) bound = {reader_, write, because, seen};
     VersionBound& key = by_key_[table_.node(write).key];
     if (key.reader != reader_) key = {reader_, write, because, seen};
   }
@@ -97,7 +97,7 @@ class GuaranteeScan {
       return;
     }
     const SessionNode& writer = table_.node(node.writer);
-    const VersionBound& bound = by_row_[row_of_[node.writer]];
+    const VersionBound& bound = by_session_key_[session_key_of_[node.writer]];
     if (bound.reader == reader_ && table_.node(bound.write).position > writer.position) {
       return report(bound, read);
     }
@@ -146,8 +146,8 @@ class GuaranteeScan {
   std::vector<std::uint32_t> propagated_;  // by session: nodes already handled by `follow()`
   std::vector<VersionBound> by_key_;
   std::vector<VersionBound> last_read_;  // by key
-  std::vector<VersionBound> by_row_;
-  std::vector<std::uint32_t> row_of_;  // by write: index into `by_row_`
+  std::vector<VersionBound> by_session_key_;
+  std::vector<std::uint32_t> session_key_of_;  // by write: index into `by_session_key_`
   std::optional<Occurrence> violation_;
 };
 

@@ -120,10 +120,10 @@ bool has_informative_failure(const History& history, const Semantics& semantics)
 
 Report check_sessions(const History& history, const CheckOptions& options, SessionModel model) {
   const SessionSources sources(history, options.semantics);
-  const bool is_of_registers =
+  const bool uses_registers =
       sources.refusal().empty() &&
       (options.model.empty() || options.model == "register" || options.model == "cas-register");
-  if (model == SessionModel::sequential && (!is_of_registers || sources.are_ambiguous())) {
+  if (model == SessionModel::sequential && (!uses_registers || sources.are_ambiguous())) {
     return check_sequential_objects(history, options);
   }
   SessionQuery query = query_for(model);
@@ -162,9 +162,9 @@ Report check_sessions(const History& history, const CheckOptions& options, Sessi
 }
 
 bool fits_sessions(const History& history) {
-  const auto is_read = [](const Operation& one) { return one.function == Function::read; };
-  const auto fits = [&](const Operation& one) {
-    return is_read(one) || one.function == Function::write || one.function == Function::cas;
+  const auto is_read = [](const Operation& operation) { return operation.function == Function::read; };
+  const auto fits = [&](const Operation& operation) {
+    return is_read(operation) || operation.function == Function::write || operation.function == Function::cas;
   };
   return std::ranges::all_of(history.operations(), fits) &&
          !std::ranges::all_of(history.operations(), is_read);

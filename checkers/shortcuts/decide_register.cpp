@@ -17,7 +17,7 @@ class RegisterChains {
   explicit RegisterChains(const SearchTask& task) : task_(task), zone_positions_(task.size()) {}
 
   std::optional<SearchOutcome> decide() {
-    if (!number_values() || !keep_what_was_seen()) return std::nullopt;
+    if (!number_values() || !keep_observed_writes()) return std::nullopt;
     for (std::uint32_t cas = 0; cas < task_.size(); ++cas) {
       if (!is_kept(cas) || seen_[cas] == kNoOperationId || written_[cas] == kNoOperationId)
         continue;
@@ -82,7 +82,7 @@ class RegisterChains {
 
   // Marks the indeterminate operations that must have taken effect because their values were
   // observed. Returns false if an observed value has several writers.
-  bool keep_what_was_seen() {
+  bool keep_observed_writes() {
     for (std::uint32_t position = 0; position < task_.size(); ++position) {
       for (std::uint32_t at = position; is_kept(at) && seen_[at] != kNoOperationId;) {
         const std::uint32_t writer = values_[seen_[at]].writer;

@@ -171,13 +171,13 @@ class RegisterSearch {
     });
     if (has_twin) return;
     budget_.steps += frontier_.slot_count() / 8;
-    bool is_of_use = seen_by != kNoOperationId ||
+    bool is_useful = seen_by != kNoOperationId ||
                      (change.writes() ? is_at_rank : frontier_[entry].is_required());
-    if (!is_of_use) {  // an indeterminate cas may still observe the value
+    if (!is_useful) {  // an indeterminate cas may still observe the value
       frontier_.for_each_optional(
-          [&](std::uint32_t cas) { is_of_use |= uses_[cas].sees(change.made); });
+          [&](std::uint32_t cas) { is_useful |= uses_[cas].sees(change.made); });
     }
-    if (is_of_use) choices.push_back({entry, seen_by, false});
+    if (is_useful) choices.push_back({entry, seen_by, false});
   }
 
   // Returns the only choice that needs to be tried, or null. That choice is a write whose observers

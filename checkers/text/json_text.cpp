@@ -16,8 +16,8 @@ void add_json_text(std::string& out, std::string_view text) {
       out += code_point_size(text) == 0 ? "\xEF\xBF\xBD" : text.substr(0, size);
     } else if (byte >= 0x20 && byte != '"' && byte != '\\') {
       out += text[0];
-    } else if (const std::size_t row = kEscaped.find(text[0]); row != std::string_view::npos) {
-      out += {'\\', kLetters[row]};
+    } else if (const std::size_t index = kEscaped.find(text[0]); index != std::string_view::npos) {
+      out += {'\\', kLetters[index]};
     } else {
       out += {'\\', 'u', '0', '0', kHex[byte / 16], kHex[byte % 16]};
     }

@@ -47,8 +47,8 @@ bool is_utf8(std::string_view text) {
 }
 
 std::uint64_t code_points_of(std::string_view text) {
-  const auto begins_one = [](char c) { return (byte_of(c) & 0xC0) != 0x80; };
-  return static_cast<std::uint64_t>(std::ranges::count_if(text, begins_one));
+  const auto begins_code_point = [](char c) { return (byte_of(c) & 0xC0) != 0x80; };
+  return static_cast<std::uint64_t>(std::ranges::count_if(text, begins_code_point));
 }
 
 void append_utf8(std::string& text, std::uint32_t code) {

@@ -175,13 +175,13 @@ LevelOutcome TransactionAnalysis::checked_in(View& view, Level level, const Chec
                      : needs_search(level) ? level_with_order(view, level, options)
                                            : std::nullopt;
   // An order with snapshots already proves that the forced version orders are acyclic.
-  const bool is_of_commits = found && rule_for(*found, view.sessions).allows_stale_reads();
-  if (!found || is_of_commits) force_orders(view);
+  const bool is_commit_order = found && rule_for(*found, view.sessions).allows_stale_reads();
+  if (!found || is_commit_order) force_orders(view);
   LevelOutcome check_outcome{view.log, view.sessions};
   check_outcome.order_found = found;
   if (found && implies(*found, level, view.sessions)) {
     check_outcome.order = searches_.at(rule_for(*found, view.sessions)).order.transactions;
-    check_outcome.is_commit_order = is_of_commits;
+    check_outcome.is_commit_order = is_commit_order;
   } else if (!is_refuted(view, level)) {
     if (needs_search(level)) explain_failed_search(view, level, check_outcome);
     if (!needs_search(level) && options.keep_order) sort_for(view, level, check_outcome);

@@ -15,8 +15,8 @@ namespace {
 template <class Quality>
 std::vector<std::string_view> levels_with(const Quality& quality) {
   std::vector<std::string_view> names;
-  for (const LevelSpec& row : levels()) {
-    if (quality(row.level)) names.push_back(row.name);
+  for (const LevelSpec& spec : levels()) {
+    if (quality(spec.level)) names.push_back(spec.name);
   }
   return names;
 }
@@ -130,11 +130,11 @@ class LevelCheck {
   }
 
   void list_anomaly(const AnomalyInstance& instance, const Explanation& explained) {
-    const AnomalySpec& row = spec_of(instance.anomaly);
+    const AnomalySpec& spec = spec_of(instance.anomaly);
     report_.anomalies.push_back(
-        {.name = std::string(row.name),
-         .code = std::string(row.code),
-         .title = std::string(title_of(row.code)),
+        {.name = std::string(spec.name),
+         .code = std::string(spec.code),
+         .title = std::string(title_of(spec.code)),
          .count = check_outcome_.log.count(instance.anomaly),
          .is_forbidden = violations_of(level_).has(instance.anomaly),
          .operations = explained.named.empty() ? instance.transactions : explained.named,
@@ -156,9 +156,9 @@ class LevelCheck {
   }
 
   void report_violation(const AnomalyInstance& instance, const Explanation& explained) {
-    const AnomalySpec& row = spec_of(instance.anomaly);
-    report_.code = row.code;
-    report_.title = title_of(row.code);
+    const AnomalySpec& spec = spec_of(instance.anomaly);
+    report_.code = spec.code;
+    report_.title = title_of(spec.code);
     report_.named = explained.named;
     report_.reasons = explained.reasons;
     report_.steps = explained.steps;
@@ -169,7 +169,7 @@ class LevelCheck {
       for (const auto name : weakest_models(forbidding, sessions_)) {
         names += (names.empty() ? "" : ", ") + std::string(name);
       }
-      report_.reasons.push_back(std::string(row.name) + " is forbidden by " + names +
+      report_.reasons.push_back(std::string(spec.name) + " is forbidden by " + names +
                                 " and everything stronger");
     }
     if (check_outcome_.core.empty()) {

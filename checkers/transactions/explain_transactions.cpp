@@ -41,7 +41,7 @@ class AnomalyExplainer : TransactionFormatter {
  private:
   // The justification of a step, and the key that it mentions (`kNone` if it mentions none).
   struct Reason {
-    std::string words;
+    std::string sentence;
     std::uint32_t key = kNone;
   };
   // An assumed order of two writers, and the index of the sentence that states the assumption.
@@ -135,10 +135,10 @@ class AnomalyExplainer : TransactionFormatter {
     const auto is_list = [&](const MicroOperation& micro) {
       return micro.kind == MicroKind::read && micro.key == instance_.key && micro.target != kNone;
     };
-    for (const MicroOperation& one : table_.micro_operations(instance_.transactions.front())) {
+    for (const MicroOperation& earlier : table_.micro_operations(instance_.transactions.front())) {
       for (const MicroOperation& other : table_.micro_operations(instance_.transactions.back())) {
-        if (!is_list(one) || !is_list(other)) continue;
-        const auto first = table_.elements(one.target);
+        if (!is_list(earlier) || !is_list(other)) continue;
+        const auto first = table_.elements(earlier.target);
         const auto second = table_.elements(other.target);
         const auto [here, there] = std::ranges::mismatch(first, second);
         if (here == first.end() || there == second.end()) continue;
@@ -156,17 +156,17 @@ class AnomalyExplainer : TransactionFormatter {
 
   // Explains the first of `cases` and its subcases, and removes them from the span.
   void explain_case(std::span<const CertifiedCase>& cases) {
-    const CertifiedCase& one = cases.front();
+    const CertifiedCase& certified = cases.front();
     cases = cases.subspan(1);
-    if (!one.cycle.empty()) return explain_cycle(one.cycle);
-    const std::uint32_t common = key_of_both(one.first, one.second);
-    supposed_.push_back({{one.first, one.second}, common, explained_.reasons.size()});
-    explained_.reasons.push_back(name(one.first) + " and " + name(one.second) +
+    if (!certified.cycle.empty()) return explain_cycle(certified.cycle);
+    const std::uint32_t common = key_of_both(certified.first, certified.second);
+    supposed_.push_back({{certified.first, certified.second}, common, explained_.reasons.size()});
+    explained_.reasons.push_back(name(certified.first) + " and " + name(certified.second) +
                                  (facts_.has_lists() ? " both appended to " : " both wrote ") +
                                  key(common) + ", and no read shows which was first. Suppose " +
                                  order_text(supposed_.back().step) + '.');
     explain_case(cases);
-    supposed_.back() = {{one.second, one.first}, common, explained_.reasons.size()};
+    supposed_.back() = {{certified.second, certified.first}, common, explained_.reasons.size()};
     explained_.reasons.push_back("So " + order_text(supposed_.back().step) + '.');
     explain_case(cases);
     supposed_.pop_back();
@@ -201,7 +201,7 @@ class AnomalyExplainer : TransactionFormatter {
            why.key == kNone ? "" : key_text(table_, why.key)});
       if (is_already_stated) continue;
       explained_.reasons.push_back((is_last ? "However, " : "") + order_text(step) +
-                                   (is_supposed ? ", as supposed" : ", because " + why.words) +
+                                   (is_supposed ? ", as supposed" : ", because " + why.sentence) +
                                    (is_last ? ": a contradiction." : "."));
     }
   }
@@ -303,8 +303,8 @@ class AnomalyExplainer : TransactionFormatter {
               order.key};
     }
     for (const ExternalRead& read : facts_.reads[to]) {
-      const bool is_of_key = instance_.key == kNone || instance_.key == read.key;
-      if (!is_of_key || facts_.source_of(read) != from || !facts_.replaces(to, read)) continue;
+      const bool matches_key = instance_.key == kNone || instance_.key == read.key;
+      if (!matches_key || facts_.source_of(read) != from || !facts_.replaces(to, read)) continue;
       if (!table_.is_final(read.version)) continue;
       return {name(to) + " read " + attributed_write(from, read.key) + " and replaced it",
               read.key};

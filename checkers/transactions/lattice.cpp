@@ -16,7 +16,7 @@ LatticeSpec alone(std::string_view name, std::string_view about,
 }
 
 // Returns the single-operation models, each with its immediately weaker models.
-std::vector<LatticeSpec> single_object_rows() {
+std::vector<LatticeSpec> single_object_specs() {
   return {
       alone("linearizable", "operations take effect atomically, in real-time order",
             {"sequential-consistency"}),
@@ -44,55 +44,55 @@ bool has_between(Level level, Level weaker) {
   });
 }
 
-LatticeSpec row_of_level(const LevelSpec& level) {
-  LatticeSpec row{level.name, level.about, Subject::transactions, {}};
+LatticeSpec lattice_spec_of(const LevelSpec& level) {
+  LatticeSpec spec{level.name, level.about, Subject::transactions, {}};
   for (const LevelSpec& weaker : levels()) {
     if (weaker.level == level.level || !implies(level.level, weaker.level, false)) continue;
-    if (!has_between(level.level, weaker.level)) row.implies.push_back(weaker.name);
+    if (!has_between(level.level, weaker.level)) spec.implies.push_back(weaker.name);
   }
-  std::reverse(row.implies.begin(), row.implies.end());
+  std::reverse(spec.implies.begin(), spec.implies.end());
   // A single-operation transaction is equivalent to that operation.
-  if (level.level == Level::strict_serializable) row.implies.emplace_back("linearizable");
+  if (level.level == Level::strict_serializable) spec.implies.emplace_back("linearizable");
   if (level.level == Level::strong_session_serializable) {
-    row.implies.emplace_back("sequential-consistency");
+    spec.implies.emplace_back("sequential-consistency");
   }
-  if (level.level == Level::causal) row.implies.emplace_back("causal-convergence");
-  return row;
+  if (level.level == Level::causal) spec.implies.emplace_back("causal-convergence");
+  return spec;
 }
 
-std::vector<LatticeSpec> all_rows() {
-  std::vector<LatticeSpec> rows;
-  for (const LevelSpec& level : levels()) rows.insert(rows.begin(), row_of_level(level));
-  std::ranges::move(single_object_rows(), std::back_inserter(rows));
-  return rows;
+std::vector<LatticeSpec> all_specs() {
+  std::vector<LatticeSpec> specs;
+  for (const LevelSpec& level : levels()) specs.insert(specs.begin(), lattice_spec_of(level));
+  std::ranges::move(single_object_specs(), std::back_inserter(specs));
+  return specs;
 }
 
 // A set of models, in which bit i represents entry i of the lattice.
 using Models = std::uint64_t;
 
 std::size_t index_of(std::string_view name) {
-  const auto row = std::ranges::find(lattice(), name, &LatticeSpec::name);
-  return static_cast<std::size_t>(row - lattice().begin());
+  const auto found = std::ranges::find(lattice(), name, &LatticeSpec::name);
+  return static_cast<std::size_t>(found - lattice().begin());
 }
 
 // Returns, for each model, the set of models that it implies, including itself. Implied models
 // always come later in the lattice. An extra empty entry represents unknown names.
 std::vector<Models> transitive_closure(bool sessions) {
   std::vector<Models> implied(lattice().size() + 1);
-  for (std::size_t row = lattice().size(); row-- > 0;) {
-    implied[row] = Models{1} << row;
-    for (const std::string_view next : lattice()[row].implies)
-      implied[row] |= implied[index_of(next)];
-    if (row >= kLevelCount) continue;
-    const Level level = levels()[kLevelCount - 1 - row].level;
+  for (std::size_t index = lattice().size(); index-- > 0;) {
+    implied[index] = Models{1} << index;
+    for (const std::string_view next : lattice()[index].implies)
+      implied[index] |= implied[index_of(next)];
+    if (index >= kLevelCount) continue;
+    const Level level = levels()[kLevelCount - 1 - index].level;
     for (const LevelSpec& other : levels()) {
-      if (implies(level, other.level, sessions)) implied[row] |= implied[index_of(other.name)];
+      if (implies(level, other.level, sessions)) implied[index] |= implied[index_of(other.name)];
     }
   }
   return implied;
 }
 
-bool row_implies(std::size_t stronger, std::size_t weaker, bool sessions) {
+bool index_implies(std::size_t stronger, std::size_t weaker, bool sessions) {
   static const std::array implied = {transitive_closure(false), transitive_closure(true)};
   return (implied[sessions ? 1 : 0][stronger] >> weaker & 1) != 0;
 }
@@ -101,12 +101,12 @@ bool row_implies(std::size_t stronger, std::size_t weaker, bool sessions) {
 template <class IsRedundantBeside>
 std::vector<std::string_view> without_redundant(std::span<const std::string_view> some,
                                                 const IsRedundantBeside& is_redundant_beside) {
-  std::vector<std::size_t> rows(some.size());
-  std::ranges::transform(some, rows.begin(), index_of);
+  std::vector<std::size_t> indices(some.size());
+  std::ranges::transform(some, indices.begin(), index_of);
   std::vector<std::string_view> left;
-  for (std::size_t i = 0; i < rows.size(); ++i) {
-    const bool is_redundant = std::ranges::any_of(rows, [&](std::size_t other) {
-      return other != rows[i] && is_redundant_beside(rows[i], other);
+  for (std::size_t i = 0; i < indices.size(); ++i) {
+    const bool is_redundant = std::ranges::any_of(indices, [&](std::size_t other) {
+      return other != indices[i] && is_redundant_beside(indices[i], other);
     });
     if (!is_redundant) left.push_back(some[i]);
   }
@@ -116,30 +116,30 @@ std::vector<std::string_view> without_redundant(std::span<const std::string_view
 }  // namespace
 
 std::span<const LatticeSpec> lattice() {
-  static const std::vector<LatticeSpec> rows = all_rows();
-  return rows;
+  static const std::vector<LatticeSpec> specs = all_specs();
+  return specs;
 }
 
 const LatticeSpec* find_in_lattice(std::string_view name) {
-  const std::size_t row = index_of(name);
-  return row == lattice().size() ? nullptr : &lattice()[row];
+  const std::size_t index = index_of(name);
+  return index == lattice().size() ? nullptr : &lattice()[index];
 }
 
 bool model_implies(std::string_view stronger, std::string_view weaker, bool sessions) {
-  return row_implies(index_of(stronger), index_of(weaker), sessions);
+  return index_implies(index_of(stronger), index_of(weaker), sessions);
 }
 
 std::vector<std::string_view> weakest_models(std::span<const std::string_view> some,
                                              bool sessions) {
   return without_redundant(some, [&](std::size_t model, std::size_t other) {
-    return row_implies(model, other, sessions);
+    return index_implies(model, other, sessions);
   });
 }
 
 std::vector<std::string_view> strongest_models(std::span<const std::string_view> some,
                                                bool sessions) {
   return without_redundant(some, [&](std::size_t model, std::size_t other) {
-    return row_implies(other, model, sessions);
+    return index_implies(other, model, sessions);
   });
 }
 

@@ -98,16 +98,16 @@ class SideBySide {
     for (const auto& read : facts_.reads[queues_[process][done_[process]]]) {
       ++readers_of(read).next;
     }
-    next_.insert(place_of(due(process)), due(process));
+    next_.insert(position_of(due(process)), due(process));
   }
   void take_from_queue(std::size_t process) {
     if (done_[process] == queues_[process].size()) return;
     for (const auto& read : facts_.reads[queues_[process][done_[process]]]) {
       --readers_of(read).next;
     }
-    next_.erase(place_of(due(process)));
+    next_.erase(position_of(due(process)));
   }
-  std::vector<Due>::iterator place_of(const Due& due) {
+  std::vector<Due>::iterator position_of(const Due& due) {
     return std::lower_bound(next_.begin(), next_.end(), due, std::greater<>());
   }
 

@@ -20,9 +20,9 @@ StaleReads::StaleReads(const TransactionFacts& facts, const OrderRule& rule,
   for (TxnId txn = 0; txn < facts.table.size(); ++txn) {
     const auto reads = facts.reads[txn];
     by_key_.resize(by_key_.size() + reads.size());
-    const auto row = std::span(by_key_).last(reads.size());
-    std::iota(row.begin(), row.end(), 0U);
-    std::ranges::sort(row, {}, [&](std::uint32_t at) { return std::pair(reads[at].key, at); });
+    const auto indices = std::span(by_key_).last(reads.size());
+    std::iota(indices.begin(), indices.end(), 0U);
+    std::ranges::sort(indices, {}, [&](std::uint32_t at) { return std::pair(reads[at].key, at); });
   }
 }
 

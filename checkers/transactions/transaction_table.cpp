@@ -10,10 +10,10 @@ namespace {
 // hash select the slot; see `InternIndex`.
 std::uint64_t hash_of_write(std::uint32_t key, Value value) {
   if (!value.is_integer()) return mix64(value.hash() + key);
-  constexpr std::uint64_t kInRow = 7;
+  constexpr std::uint64_t kLowBits = 7;
   const auto number = static_cast<std::uint64_t>(value.as_integer());
-  const std::uint64_t row = mix64(mix64(number / (kInRow + 1)) + key);
-  return (row & ~(kInRow << 32)) | (number & kInRow) << 32;
+  const std::uint64_t hash = mix64(mix64(number / (kLowBits + 1)) + key);
+  return (hash & ~(kLowBits << 32)) | (number & kLowBits) << 32;
 }
 
 // Returns true if some read returned a list. This determines the model of a history without writes.
@@ -39,9 +39,9 @@ TxnModel txn_model_of(const History& history) {
       if (!micro.is_list() || pool.elements_of(micro).empty()) continue;
       const Value head = pool.elements_of(micro)[0];
       if (!head.is_string()) continue;
-      const std::string_view word = pool.text_of(head);
-      if (word == "append") return TxnModel::list_append;
-      if (word == "w" || word == "write") return TxnModel::register_;
+      const std::string_view head_text = pool.text_of(head);
+      if (head_text == "append") return TxnModel::list_append;
+      if (head_text == "w" || head_text == "write") return TxnModel::register_;
     }
   }
   return reads_lists(history) ? TxnModel::list_append : TxnModel::register_;
@@ -61,7 +61,7 @@ std::optional<TxnModel> txn_model_named(std::string_view name) {
 TransactionTable::TransactionTable(const History& history, TxnModel model, FailMeaning fail)
     : history_(&history), model_(model), fail_(fail) {
   const std::size_t count = history.operations().size();
-  rows_.reserve(count);
+  txns_.reserve(count);
   micro_.reserve(4 * count);
   for (TxnId txn = 0; txn < history.operations().size(); ++txn) {
     if (!read_transaction(txn)) return;
@@ -70,16 +70,16 @@ TransactionTable::TransactionTable(const History& history, TxnModel model, FailM
 
 TransactionTable::MicroName TransactionTable::micro_name_of(Value value) {
   for (const Spelling& known : spellings_) {
-    if (known.text == value) return known.word;
+    if (known.text == value) return known.name;
   }
   if (!value.is_string()) return MicroName::unknown;
   const std::string_view text = history_->values().text_of(value);
-  MicroName word = MicroName::unknown;
-  if (text == "r" || text == "read") word = MicroName::read;
-  if (text == "w" || text == "write") word = MicroName::write;
-  if (text == "append") word = MicroName::append;
-  if (word != MicroName::unknown) spellings_.push_back({value, word});
-  return word;
+  MicroName name = MicroName::unknown;
+  if (text == "r" || text == "read") name = MicroName::read;
+  if (text == "w" || text == "write") name = MicroName::write;
+  if (text == "append") name = MicroName::append;
+  if (name != MicroName::unknown) spellings_.push_back({value, name});
+  return name;
 }
 
 bool TransactionTable::refuse(TxnId txn, const std::string& why) {
@@ -95,7 +95,7 @@ bool TransactionTable::read_transaction(TxnId txn) {
                            std::string(history_->function_name(operation.function)) + '"');
   }
   const bool is_doubtful = operation.is_fail() && fail_ == FailMeaning::in_doubt;
-  rows_.push_back({micro_end(), operation.process, operation.invoke_event, operation.complete_event,
+  txns_.push_back({micro_end(), operation.process, operation.invoke_event, operation.complete_event,
                    is_doubtful ? Completion::info : operation.completion});
   const bool results_known = operation.is_ok() && operation.output.is_list();
   const Value list = results_known ? operation.output : operation.input;
@@ -113,15 +113,15 @@ bool TransactionTable::read_transaction(TxnId txn) {
 bool TransactionTable::read_micro_operation(TxnId txn, Value value, bool results_known) {
   const auto parts =
       value.is_list() ? history_->values().elements_of(value) : std::span<const Value>();
-  const MicroName word = parts.empty() ? MicroName::unknown : micro_name_of(parts[0]);
-  if (word == MicroName::unknown || parts.size() < 2 || parts.size() > 3) {
+  const MicroName name = parts.empty() ? MicroName::unknown : micro_name_of(parts[0]);
+  if (name == MicroName::unknown || parts.size() < 2 || parts.size() > 3) {
     return refuse(txn,
                   "expected [\"r\" KEY RESULT], [\"w\" KEY VALUE] or [\"append\" KEY VALUE], "
                   "not " +
                       history_->value_text(value));
   }
   const bool appends = model_ == TxnModel::list_append;
-  if (word != MicroName::read && (word == MicroName::append) != appends) {
+  if (name != MicroName::read && (name == MicroName::append) != appends) {
     return refuse(txn, history_->value_text(value) + " is not a micro-operation of the model " +
                            (appends ? "list-append" : "rw-register"));
   }
@@ -129,7 +129,7 @@ bool TransactionTable::read_micro_operation(TxnId txn, Value value, bool results
   micro.key = keys_.id_of(parts[1]);
   if (micro.key == last_writer_.size()) last_writer_.push_back(kNone);
   const Value third = parts.size() == 3 ? parts[2] : Value::nil();
-  if (word != MicroName::read) {
+  if (name != MicroName::read) {
     read_write(txn, micro, third);
   } else if (!results_known) {
     micro.kind = MicroKind::unknown_read;
@@ -181,7 +181,7 @@ WriteId TransactionTable::write_of(std::uint32_t key, Value value) {
 }
 
 void TransactionTable::mark_final_writes(TxnId txn) {
-  for (std::uint32_t i = micro_end(); i-- > rows_[txn].first;) {
+  for (std::uint32_t i = micro_end(); i-- > txns_[txn].first;) {
     const MicroOperation& micro = micro_[i];
     if (micro.kind != MicroKind::write || last_writer_[micro.key] == txn) continue;
     last_writer_[micro.key] = txn;

@@ -64,17 +64,17 @@ class TransactionTable {
   TxnModel model() const { return model_; }
   const std::string& refusal() const { return refusal_; }
 
-  std::uint32_t size() const { return static_cast<std::uint32_t>(rows_.size()); }
+  std::uint32_t size() const { return static_cast<std::uint32_t>(txns_.size()); }
   std::uint32_t key_count() const { return static_cast<std::uint32_t>(keys_.size()); }
-  Completion completion(TxnId txn) const { return rows_[txn].completion; }
+  Completion completion(TxnId txn) const { return txns_[txn].completion; }
   bool is_ok(TxnId txn) const { return completion(txn) == Completion::ok; }
   bool is_failed(TxnId txn) const { return completion(txn) == Completion::fail; }
-  ProcessId process(TxnId txn) const { return rows_[txn].process; }
-  EventNumber invoked(TxnId txn) const { return rows_[txn].invoked; }
-  EventNumber completed(TxnId txn) const { return rows_[txn].completed; }
+  ProcessId process(TxnId txn) const { return txns_[txn].process; }
+  EventNumber invoked(TxnId txn) const { return txns_[txn].invoked; }
+  EventNumber completed(TxnId txn) const { return txns_[txn].completed; }
   std::span<const MicroOperation> micro_operations(TxnId txn) const {
-    const std::uint32_t end = txn + 1 < size() ? rows_[txn + 1].first : micro_end();
-    return {micro_.data() + rows_[txn].first, end - rows_[txn].first};
+    const std::uint32_t end = txn + 1 < size() ? txns_[txn + 1].first : micro_end();
+    return {micro_.data() + txns_[txn].first, end - txns_[txn].first};
   }
   // Returns the total number of micro-operations.
   std::uint32_t micro_end() const { return static_cast<std::uint32_t>(micro_.size()); }
@@ -107,7 +107,7 @@ class TransactionTable {
   const std::vector<DuplicateWrite>& duplicate_writes() const { return duplicates_; }
 
  private:
-  struct Row {
+  struct TxnEntry {
     std::uint32_t first = 0;  // index of the first micro-operation
     ProcessId process{};
     EventNumber invoked = 0;
@@ -118,7 +118,7 @@ class TransactionTable {
   enum class MicroName : std::uint8_t { unknown, read, write, append };
   struct Spelling {
     Value text;
-    MicroName word = MicroName::unknown;
+    MicroName name = MicroName::unknown;
   };
 
   MicroName micro_name_of(Value value);
@@ -134,7 +134,7 @@ class TransactionTable {
   FailMeaning fail_;
   std::vector<Spelling> spellings_;  // cache of the operation names seen so far
   std::string refusal_;
-  std::vector<Row> rows_;
+  std::vector<TxnEntry> txns_;
   std::vector<MicroOperation> micro_;
   std::vector<Value> lists_;
   std::vector<WriteRecord> writes_;

@@ -168,15 +168,15 @@ class LazySearch final : public ValueOrderSearch {
   // its progress only in the first unsettled region. Hence only the first few rounds are whole.
   void repair_reads() {
     const bool is_complete = is_parallel_ || rounds_++ < kWholeRounds;
-    next_place_ = std::min({next_place_, solver_.take_first_changed_position(), first_violation_});
-    if (is_parallel_) next_place_ = 0;
-    keys_.rewind(next_place_);
+    next_position_ = std::min({next_position_, solver_.take_first_changed_position(), first_violation_});
+    if (is_parallel_) next_position_ = 0;
+    keys_.rewind(next_position_);
     play(is_complete ? kNone : kWindow);
     is_right_ = overlapping_.empty();
     for (const auto& [first, second] : overlapping_) separate_writers(first, second);
     for (const ExternalRead* read : wrong_) explain(*read);
     if (is_right_) first_violation_ = kNone;  // only reads without a source, which do not count
-    is_right_ = is_right_ && next_place_ == solver_.order().size();
+    is_right_ = is_right_ && next_position_ == solver_.order().size();
   }
 
   void repair_stale_reads() {
@@ -191,12 +191,12 @@ class LazySearch final : public ValueOrderSearch {
     overlapping_.clear();
     next_writer_.assign(is_parallel_ ? facts_.writes.all().size() : 0, kNone);
     first_violation_ = kNone;
-    for (; next_place_ < solver_.order().size(); ++next_place_) {
-      if (first_violation_ != kNone && next_place_ - first_violation_ > window) return;
-      const NodeId node = solver_.order()[next_place_];
+    for (; next_position_ < solver_.order().size(); ++next_position_) {
+      if (first_violation_ != kNone && next_position_ - first_violation_ > window) return;
+      const NodeId node = solver_.order()[next_position_];
       if (txn_of(node) != kNone) play_node(node, txn_of(node));
       if (first_violation_ != kNone) continue;
-      if (!wrong_.empty() || !overlapping_.empty()) first_violation_ = next_place_;
+      if (!wrong_.empty() || !overlapping_.empty()) first_violation_ = next_position_;
     }
   }
 
@@ -204,7 +204,7 @@ class LazySearch final : public ValueOrderSearch {
     if (node == reading(txn)) play_reads(txn);
     for (const FinalWrite& write : facts_.writes[txn]) {
       ++played_;
-      ReplayedKeys::State& key = keys_.change(write.key, next_place_);
+      ReplayedKeys::State& key = keys_.change(write.key, next_position_);
       if (rule_.timestamp_rule == TimestampRule::snapshots)
         hold(key.holder, txn, node == writing(txn));
       if (node != writing(txn)) continue;
@@ -232,7 +232,7 @@ class LazySearch final : public ValueOrderSearch {
   // Adds the clause that one of `orders` or `unless` holds, and assumes the order that changes the
   // current line least. `known` lists the endpoints of the known edges from which the clause
   // follows.
-  void keep_one(const std::vector<Literal>& orders, std::initializer_list<Literal> unless,
+  void require_any_order(const std::vector<Literal>& orders, std::initializer_list<Literal> unless,
                 std::vector<NodeId> known = {}) {
     is_right_ = false;
     std::vector<Literal> all = orders;
@@ -252,7 +252,7 @@ class LazySearch final : public ValueOrderSearch {
 
   void separate_writers(TxnId a, TxnId b) {
     if (is_before(writing(a), reading(b)) || is_before(writing(b), reading(a))) return;
-    keep_one({solver_.before(writing(a), reading(b)), solver_.before(writing(b), reading(a))}, {});
+    require_any_order({solver_.before(writing(a), reading(b)), solver_.before(writing(b), reading(a))}, {});
   }
 
   // The assumed source of a read. `unless` is the statement that the read has a different source.
@@ -303,9 +303,9 @@ class LazySearch final : public ValueOrderSearch {
       if (solver_.is_contradictory() || (unless != kNothing && solver_.holds(unless))) return;
       if (other == read.txn || !is_before(writing(other), reader)) continue;
       if (source == kNone) {
-        keep_one({solver_.before(reader, writing(other))}, {unless});
+        require_any_order({solver_.before(reader, writing(other))}, {unless});
       } else if (is_before(writing(source), writing(other))) {
-        keep_one({solver_.before(writing(other), beginning_to_write(source)),
+        require_any_order({solver_.before(writing(other), beginning_to_write(source)),
                   solver_.before(reader, writing(other))},
                  {unless});
       }
@@ -326,7 +326,7 @@ class LazySearch final : public ValueOrderSearch {
     for (const auto& [writer, at, known_by] : stale_->misses(reader, sources)) {
       std::vector<Literal> orders;
       if (sources[at] != kNone) orders.push_back(solver_.before(writer, sources[at]));
-      keep_one(orders, {unless[at], known_by == kNone ? kNothing : unless[known_by]});
+      require_any_order(orders, {unless[at], known_by == kNone ? kNothing : unless[known_by]});
     }
   }
 
@@ -350,7 +350,7 @@ class LazySearch final : public ValueOrderSearch {
       path.push_back(before);
     }
     if (source != kNone) breaks.push_back(solver_.before(next, source));
-    keep_one(breaks, {unless}, std::move(path));
+    require_any_order(breaks, {unless}, std::move(path));
   }
 
   // `dependents_of()` returns the transactions up to `last` that depend on `first`, each with the
@@ -393,7 +393,7 @@ class LazySearch final : public ValueOrderSearch {
   std::vector<const ExternalRead*> wrong_;            // reads that the order does not explain
   std::vector<std::pair<TxnId, TxnId>> overlapping_;  // concurrent writers of a key
   bool is_right_ = false;                             // no repair was needed in this round
-  std::uint32_t next_place_ = 0;                      // the replay has covered the line up to here
+  std::uint32_t next_position_ = 0;                      // the replay has covered the line up to here
   std::uint32_t first_violation_ = kNone;             // its place
   std::uint64_t rounds_ = 0;
   std::uint64_t played_ = 0;

@@ -96,7 +96,7 @@ std::vector<OccurrenceCount> AccessTable::occurrences(std::size_t count) const {
 }
 
 void AccessTable::add_steps(OperationId id) {
-  const Operation& one = operation(id);
+  const Operation& op = operation(id);
   const bool is_ignored = has_all_sources_ && !sources_.contains(id);
   const auto add = [&](const KeyAccess& step) {
     const bool counts =
@@ -105,21 +105,21 @@ void AccessTable::add_steps(OperationId id) {
   };
   if (kind_ != Kind::registers) {
     const std::size_t first = all_.size();
-    for (const Value value : elements(one.is_ok() ? one.output : one.input)) {
+    for (const Value value : elements(op.is_ok() ? op.output : op.input)) {
       const auto parts = elements(value);
       if (parts.size() != 3 || !parts[0].is_string()) continue;
       const bool reads = history_.values().text_of(parts[0]) == "r";
-      if (!reads || one.is_ok()) add({!reads, parts[1], parts[2]});
+      if (!reads || op.is_ok()) add({!reads, parts[1], parts[2]});
     }
     annotate_own_writes(std::span(all_).subspan(first));
   } else if (!never_happened(id)) {
-    const Value key = history_.key_value(one.key);
-    const bool is_read = one.function == Function::read;
+    const Value key = history_.key_value(op.key);
+    const bool is_read = op.function == Function::read;
     const bool is_uninformative =
-        !one.is_ok() || (one.output.is_nil() && switches_.nil_read == NilRead::matches_anything);
-    if (is_read && !is_uninformative) add({false, key, one.output});
-    if (one.function == Function::cas) add({false, key, one.expected});
-    if (!is_read) add({true, key, one.input});
+        !op.is_ok() || (op.output.is_nil() && switches_.nil_read == NilRead::matches_anything);
+    if (is_read && !is_uninformative) add({false, key, op.output});
+    if (op.function == Function::cas) add({false, key, op.expected});
+    if (!is_read) add({true, key, op.input});
   }
 }
 

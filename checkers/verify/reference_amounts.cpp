@@ -14,8 +14,8 @@ using Balances = std::vector<std::pair<Value, Value>>;
 
 Balances balances_of(const History& history, const Operation& read) {
   Balances all;
-  for (const Value row : elements_in(history, read.output)) {
-    const auto pair = elements_in(history, row);
+  for (const Value account : elements_in(history, read.output)) {
+    const auto pair = elements_in(history, account);
     if (pair.size() == 2) all.emplace_back(pair[0], pair[1]);
   }
   return all;
@@ -34,20 +34,20 @@ std::optional<ExactSum> sum_of(const Balances& balances) {
 // `before()` returns the sum of the amounts before an event.
 class Amounts {
  public:
-  void add(EventNumber event, ExactSum amount) { rows_.emplace_back(event, amount); }
+  void add(EventNumber event, ExactSum amount) { amounts_.emplace_back(event, amount); }
   void sum_up() {
-    std::ranges::sort(rows_);
+    std::ranges::sort(amounts_);
     ExactSum sum = 0;
-    for (auto& row : rows_) row.second = sum += row.second;
+    for (auto& entry : amounts_) entry.second = sum += entry.second;
   }
   ExactSum before(EventNumber event) const {
     const auto at =
-        std::ranges::lower_bound(rows_, event, {}, [](const auto& row) { return row.first; });
-    return at == rows_.begin() ? 0 : (at - 1)->second;
+        std::ranges::lower_bound(amounts_, event, {}, [](const auto& entry) { return entry.first; });
+    return at == amounts_.begin() ? 0 : (at - 1)->second;
   }
 
  private:
-  std::vector<std::pair<EventNumber, ExactSum>> rows_;
+  std::vector<std::pair<EventNumber, ExactSum>> amounts_;
 };
 
 // Identifies the final reads of a counter. In the `eventual` model, only these must reflect all
@@ -62,14 +62,14 @@ struct FinalReads {
       if (!is_read) added = std::max(added, operation.invoke_event);
       if (!is_read && !operation.is_pending()) added = std::max(added, operation.complete_event);
     }
-    for (const auto& [process, event] : last) last_ones.insert(event);
+    for (const auto& [process, event] : last) last_reads.insert(event);
   }
   bool has(const Operation& read) const {
     if (!named.empty()) return named.contains(read.invoke_event);
-    return last_ones.contains(read.invoke_event) && read.invoke_event > added;
+    return last_reads.contains(read.invoke_event) && read.invoke_event > added;
   }
 
-  std::set<EventNumber> named, last_ones;
+  std::set<EventNumber> named, last_reads;
   EventNumber added = 0;
 };
 
@@ -82,9 +82,9 @@ bool is_counter_operation(const History& history, const Operation& operation) {
   if (operation.input.is_nil() ? f == add : !operation.input.is_integer()) return false;
   if (!operation.output.is_string()) return !operation.output.is_list();
   const std::string_view text = history.values().text_of(operation.output);
-  const bool is_word = text.find_first_of("0123456789") != (text.starts_with('-') ? 1u : 0u) ||
+  const bool is_text = text.find_first_of("0123456789") != (text.starts_with('-') ? 1u : 0u) ||
                        text.find_first_not_of("0123456789.eE+-/M") != text.npos;
-  return f == read && (is_word || text.find('.') != text.rfind('.'));
+  return f == read && (is_text || text.find('.') != text.rfind('.'));
 }
 
 }  // namespace
@@ -130,9 +130,9 @@ CheckOutcome reference_check_bank(const History& history, const VerdictClaim& cl
   }
   const bool forbids_debts = claim.switches.negative_balance == NegativeBalance::forbidden;
   return violated_if(std::ranges::any_of(reads, [&](const Balances& read) {
-    const bool is_wrong = std::ranges::any_of(read, [&](const auto& row) {
-      return row.second.is_nil() || (forbids_debts && row.second.as_integer() < 0) ||
-             (knows_accounts && !accounts.contains(name_of(row.first)));
+    const bool is_wrong = std::ranges::any_of(read, [&](const auto& entry) {
+      return entry.second.is_nil() || (forbids_debts && entry.second.as_integer() < 0) ||
+             (knows_accounts && !accounts.contains(name_of(entry.first)));
     });
     const auto sum = sum_of(read);
     return is_wrong || (sum && sum != total);

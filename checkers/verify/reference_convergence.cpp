@@ -22,13 +22,13 @@ std::multiset<Value> seen_by(const History& history, const Operation& read) {
 }
 
 // Returns true if two reads differ in a way that no indeterminate update explains.
-bool differ(const std::multiset<Value>& one, const std::multiset<Value>& other,
+bool differ(const std::multiset<Value>& left, const std::multiset<Value>& right,
             const std::set<Value>& in_doubt) {
-  if (one == other) return false;
-  std::set<Value> all(one.begin(), one.end());
-  all.insert(other.begin(), other.end());
+  if (left == right) return false;
+  std::set<Value> all(left.begin(), left.end());
+  all.insert(right.begin(), right.end());
   return std::ranges::none_of(in_doubt, [&](Value value) {
-    return all.contains(value) && one.count(value) != other.count(value);
+    return all.contains(value) && left.count(value) != right.count(value);
   });
 }
 

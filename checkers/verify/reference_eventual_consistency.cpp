@@ -29,7 +29,7 @@ struct EventualKey {
     return claim->model == "weak" || may_have_happened(*update.operation, *claim);
   }
   bool has_update(const auto& test) const {
-    return std::ranges::any_of(updates, [&](auto& one) { return is_possible(one) && test(one); });
+    return std::ranges::any_of(updates, [&](auto& update) { return is_possible(update) && test(update); });
   }
   bool was_written(Value value) const {
     return has_update([&](const ReadOrUpdate& update) { return update.value == value; });
@@ -70,8 +70,8 @@ struct EventualKey {
 
   bool is_settled_before(const ReadOrUpdate& read) const {
     return std::ranges::all_of(updates, [&](const ReadOrUpdate& update) {
-      const Operation& one = *update.operation;
-      return (one.is_pending() ? one.invoke_event : one.complete_event) <
+      const Operation& op = *update.operation;
+      return (op.is_pending() ? op.invoke_event : op.complete_event) <
              read.operation->invoke_event;
     });
   }
@@ -87,9 +87,9 @@ struct EventualKey {
   }
 
   bool may_be_final(Value value) const {
-    if (!was_written(value)) return !has_update([](auto& one) { return one.operation->is_ok(); });
+    if (!was_written(value)) return !has_update([](auto& update) { return update.operation->is_ok(); });
     return has_update(
-        [&](auto& one) { return one.value == value && !is_overwritten(*one.operation); });
+        [&](auto& update) { return update.value == value && !is_overwritten(*update.operation); });
   }
 
   bool is_loser(const ReadOrUpdate& read) const {
@@ -98,8 +98,8 @@ struct EventualKey {
     return !std::ranges::all_of(values, [&](Value value) { return may_be_final(value); });
   }
 
-  bool disagree(const ReadOrUpdate& one, const ReadOrUpdate& other) const {
-    const std::multiset<Value> a = seen(one), b = seen(other);
+  bool disagree(const ReadOrUpdate& left, const ReadOrUpdate& right) const {
+    const std::multiset<Value> a = seen(left), b = seen(right);
     return a != b && !has_update([&](const ReadOrUpdate& update) {
              return !update.operation->is_ok() &&
                     (update.value.is_nil() || a.count(update.value) != b.count(update.value));
@@ -119,29 +119,29 @@ std::map<Value, EventualKey> eventual_keys(const History& history, const Verdict
     }
   };
   for (OperationId id = 0; id < history.operations().size(); ++id) {
-    const Operation& one = history.operation(id);
-    if (one.function != Function::txn) {
-      add(history.key_value(one.key), claim.switches.initial_of(one.key),
-          {id, &one, one.function == Function::cas ? Function::write : one.function,
-           one.function == Function::read ? one.output : one.input});
+    const Operation& operation = history.operation(id);
+    if (operation.function != Function::txn) {
+      add(history.key_value(operation.key), claim.switches.initial_of(operation.key),
+          {id, &operation, operation.function == Function::cas ? Function::write : operation.function,
+           operation.function == Function::read ? operation.output : operation.input});
       continue;
     }
     for (const Value part :
-         elements_in(history, one.is_ok() && one.output.is_list() ? one.output : one.input)) {
+         elements_in(history, operation.is_ok() && operation.output.is_list() ? operation.output : operation.input)) {
       const auto triple = elements_in(history, part);
       const std::string_view name =
           triple[0].is_string() ? history.values().text_of(triple[0]) : "";
       const Function function = name == "r"   ? Function::read
                                 : name == "w" ? Function::write
                                               : Function::append;
-      add(triple[1], claim.switches.initial_of(triple[1]), {id, &one, function, triple[2]});
+      add(triple[1], claim.switches.initial_of(triple[1]), {id, &operation, function, triple[2]});
     }
   }
   const bool has_adds =
       std::ranges::count(history.operations(), Function::add, &Operation::function) != 0;
-  const bool only_reads_zero = std::ranges::none_of(history.operations(), [](const Operation& one) {
-    return one.function != Function::read ||
-           (one.is_ok() && !one.output.is_nil() && one.output != Value::integer(0));
+  const bool only_reads_zero = std::ranges::none_of(history.operations(), [](const Operation& operation) {
+    return operation.function != Function::read ||
+           (operation.is_ok() && !operation.output.is_nil() && operation.output != Value::integer(0));
   });
   for (auto& [name, key] : keys) {
     key.is_counter =

@@ -25,19 +25,19 @@ std::int64_t permits_in_use(const History& history, const VerdictClaim& claim,
   std::map<ProcessId, bool> is_retired;
   std::int64_t in_use = 0;
   const auto all = history.operations();
-  for (auto one = all.rbegin(); one != all.rend(); ++one) {
-    if (one->invoke_event > now.complete_event) continue;
-    if (one->is_info()) is_retired[one->process] = is_owned;
-    if (one->key != now.key) continue;
-    std::int64_t& unmatched = released[one->process];
-    if (one->function == Function::release) {
-      unmatched += may_have_happened(*one, claim) ? amount_of_permits(*one) : 0;
-    } else if (one->is_ok() && one->complete_event <= now.complete_event) {
-      const std::int64_t matched = std::min(unmatched, amount_of_permits(*one));
+  for (auto earlier = all.rbegin(); earlier != all.rend(); ++earlier) {
+    if (earlier->invoke_event > now.complete_event) continue;
+    if (earlier->is_info()) is_retired[earlier->process] = is_owned;
+    if (earlier->key != now.key) continue;
+    std::int64_t& unmatched = released[earlier->process];
+    if (earlier->function == Function::release) {
+      unmatched += may_have_happened(*earlier, claim) ? amount_of_permits(*earlier) : 0;
+    } else if (earlier->is_ok() && earlier->complete_event <= now.complete_event) {
+      const std::int64_t matched = std::min(unmatched, amount_of_permits(*earlier));
       unmatched -= matched;
       const std::int64_t lease_ns = claim.quota.lease_ns;
-      const bool is_expired = lease_ns > 0 && now.completed_ns - one->invoked_ns >= lease_ns;
-      if (!is_expired && !is_retired[one->process]) in_use += amount_of_permits(*one) - matched;
+      const bool is_expired = lease_ns > 0 && now.completed_ns - earlier->invoked_ns >= lease_ns;
+      if (!is_expired && !is_retired[earlier->process]) in_use += amount_of_permits(*earlier) - matched;
     }
   }
   for (const auto& [process, unmatched] : released) in_use -= is_owned ? 0 : unmatched;
@@ -62,9 +62,9 @@ int compare_ids(const History& history, Value a, Value b) {
 }  // namespace
 
 CheckOutcome reference_check_semaphore(const History& history, const VerdictClaim& claim) {
-  return violated_if(std::ranges::any_of(history.operations(), [&](const Operation& one) {
-    return one.function == Function::acquire && one.is_ok() &&
-           permits_in_use(history, claim, one) > claim.quota.permits;
+  return violated_if(std::ranges::any_of(history.operations(), [&](const Operation& operation) {
+    return operation.function == Function::acquire && operation.is_ok() &&
+           permits_in_use(history, claim, operation) > claim.quota.permits;
   }));
 }
 
@@ -92,7 +92,7 @@ CheckOutcome reference_check_rate_limit(const History& history, const VerdictCla
 
 CheckOutcome reference_check_monotonic_ids(const History& history, const VerdictClaim& claim) {
   const auto all = history.operations();
-  const auto has_id = [](const Operation& one) { return one.is_ok() && !one.output.is_nil(); };
+  const auto has_id = [](const Operation& operation) { return operation.is_ok() && !operation.output.is_nil(); };
   for (std::size_t later = 0; later < all.size(); ++later) {
     for (std::size_t earlier = 0; earlier < later; ++earlier) {
       const Operation &a = all[earlier], &b = all[later];

@@ -40,10 +40,10 @@ class ReferenceLocks {
   const Operation& operation(OperationId id) const { return history_.operation(id); }
   bool is_lease() const { return claim_.model == "fenced-lock"; }
 
-  Token token_of(const Operation& one) const {
-    const auto parts = elements_in(history_, one.input);
-    const bool writes = one.function == Function::write && !parts.empty();
-    const Value token = one.function == Function::acquire ? one.output
+  Token token_of(const Operation& op) const {
+    const auto parts = elements_in(history_, op.input);
+    const bool writes = op.function == Function::write && !parts.empty();
+    const Value token = op.function == Function::acquire ? op.output
                         : writes                           ? parts[0]
                                                            : Value();
     return token.is_integer() ? Token(token.as_integer()) : std::nullopt;
@@ -52,30 +52,30 @@ class ReferenceLocks {
   // Handles an invocation and returns true on a violation. A release may take effect as soon as it
   // is invoked.
   bool begins(OperationId id) {
-    const Operation& one = operation(id);
-    Lock& lock = locks_[one.key];
-    before_[id] = one.function == Function::acquire ? lock.granted : lock.written;
-    if (one.function != Function::release) return false;
-    const auto is_own = [&](OperationId held) { return operation(held).process == one.process; };
+    const Operation& op = operation(id);
+    Lock& lock = locks_[op.key];
+    before_[id] = op.function == Function::acquire ? lock.granted : lock.written;
+    if (op.function != Function::release) return false;
+    const auto is_own = [&](OperationId held) { return operation(held).process == op.process; };
     if (std::ranges::none_of(lock.holders, is_own)) {
-      return one.is_ok() && members_[id] && !is_lease() &&
+      return op.is_ok() && members_[id] && !is_lease() &&
              claim_.switches.fail == FailMeaning::never_happened;
     }
-    if (may_have_happened(one, claim_)) std::erase_if(lock.holders, is_own);
+    if (may_have_happened(op, claim_)) std::erase_if(lock.holders, is_own);
     return false;
   }
 
   bool ends(OperationId id) {
-    const Operation& one = operation(id);
-    Lock& lock = locks_[one.key];
-    const bool acquires = one.function == Function::acquire;
+    const Operation& op = operation(id);
+    Lock& lock = locks_[op.key];
+    const bool acquires = op.function == Function::acquire;
     if (acquires) {
       const auto counts = [&](OperationId held) { return members_[held]; };
       const bool is_held = std::ranges::any_of(lock.holders, counts);
       lock.holders.push_back(id);
       if (is_held && members_[id] && !is_lease()) return true;
     }
-    const Token token = token_of(one);
+    const Token token = token_of(op);
     if (!token || !members_[id]) return false;
     const Token& earlier = before_[id];
     if (earlier && (acquires ? *earlier >= *token : *earlier > *token)) return true;

@@ -12,21 +12,21 @@ namespace {
 //   ["rebalanced" key ...]
 void read_log_part(const History& history, OperationId id, Value part,
                    ReferenceLogEntries& entries) {
-  const auto words = elements_in(history, part);
-  if (words.empty() || !words[0].is_string()) return;
-  std::string_view kind = history.values().text_of(words[0]);
+  const auto items = elements_in(history, part);
+  if (items.empty() || !items[0].is_string()) return;
+  std::string_view kind = history.values().text_of(items[0]);
   if (kind.starts_with(':')) kind.remove_prefix(1);
   const auto add = [&](Value key, Value message) {
-    const auto place = elements_in(history, message);
-    ReferenceLogEntry entry{key, place.size() == 2 ? place[1] : message, std::nullopt, id,
+    const auto placement = elements_in(history, message);
+    ReferenceLogEntry entry{key, placement.size() == 2 ? placement[1] : message, std::nullopt, id,
                             kind == "poll"};
-    if (place.size() == 2 && place[0].is_integer()) entry.offset = place[0].as_integer();
+    if (placement.size() == 2 && placement[0].is_integer()) entry.offset = placement[0].as_integer();
     entries.all.push_back(entry);
   };
-  if (kind == "send" && words.size() == 3) {
-    add(words[1], words[2]);
-  } else if (kind == "poll" && words.size() == 2) {
-    for (const Value of_key : elements_in(history, words[1])) {
+  if (kind == "send" && items.size() == 3) {
+    add(items[1], items[2]);
+  } else if (kind == "poll" && items.size() == 2) {
+    for (const Value of_key : elements_in(history, items[1])) {
       const auto pair = elements_in(history, of_key);
       if (pair.size() != 2) return;
       for (const Value message : elements_in(history, pair[1])) {
@@ -35,7 +35,7 @@ void read_log_part(const History& history, OperationId id, Value part,
       }
     }
   } else if (kind == "rebalanced") {
-    for (const Value key : words.subspan(1)) entries.rebalanced.emplace(id, key);
+    for (const Value key : items.subspan(1)) entries.rebalanced.emplace(id, key);
   }
 }
 
@@ -53,17 +53,17 @@ ReferenceLogEntries::ReferenceLogEntries(const History& history, const VerdictCl
     }
   }
   std::set<ReferenceLogEntry::Name> polled_by_members;
-  for (const ReferenceLogEntry& one : all) {
-    if (!one.is_poll || !history.operation(one.id).is_ok()) continue;
-    polled.insert(one.name());
-    if (members[one.id]) polled_by_members.insert(one.name());
+  for (const ReferenceLogEntry& entry : all) {
+    if (!entry.is_poll || !history.operation(entry.id).is_ok()) continue;
+    polled.insert(entry.name());
+    if (members[entry.id]) polled_by_members.insert(entry.name());
   }
-  for (const ReferenceLogEntry& one : all) {
-    const Operation& operation = history.operation(one.id);
-    if (one.is_poll || !may_have_happened(operation, claim)) continue;
-    sent.insert(one.name());
-    const bool is_seen = operation.is_ok() || polled_by_members.contains(one.name());
-    if (members[one.id] && is_seen) committed.insert(one.id);
+  for (const ReferenceLogEntry& entry : all) {
+    const Operation& operation = history.operation(entry.id);
+    if (entry.is_poll || !may_have_happened(operation, claim)) continue;
+    sent.insert(entry.name());
+    const bool is_seen = operation.is_ok() || polled_by_members.contains(entry.name());
+    if (members[entry.id] && is_seen) committed.insert(entry.id);
   }
 }
 
@@ -71,25 +71,25 @@ bool has_empty_final_poll(const History& history, const ReferenceLogEntries& ent
                           const Members& members, Value key) {
   EventNumber last_send = 0;
   std::set<OperationId> got_message;
-  for (const ReferenceLogEntry& one : entries.all) {
-    const Operation& by = history.operation(one.id);
-    if (one.is_poll && one.key == key) got_message.insert(one.id);
-    if (!one.is_poll && by.is_ok()) last_send = std::max(last_send, by.complete_event);
+  for (const ReferenceLogEntry& entry : entries.all) {
+    const Operation& by = history.operation(entry.id);
+    if (entry.is_poll && entry.key == key) got_message.insert(entry.id);
+    if (!entry.is_poll && by.is_ok()) last_send = std::max(last_send, by.complete_event);
   }
   std::map<ProcessId, bool> has_key;  // by the latest assignment of each consumer
   bool is_found = false;
   for (OperationId id = 0; id < history.operations().size(); ++id) {
-    const Operation& one = history.operation(id);
-    const bool assigns = is_called(history, one, "assign") || is_called(history, one, "subscribe");
-    if (assigns && !one.is_fail()) {
-      has_key[one.process] = std::ranges::count(elements_in(history, one.input), key) > 0;
+    const Operation& operation = history.operation(id);
+    const bool assigns = is_called(history, operation, "assign") || is_called(history, operation, "subscribe");
+    if (assigns && !operation.is_fail()) {
+      has_key[operation.process] = std::ranges::count(elements_in(history, operation.input), key) > 0;
     }
-    if (!members[id] || !one.is_ok()) continue;
-    if (one.invoke_event < last_send || got_message.contains(id)) continue;
-    for (const Value part : elements_in(history, one.output)) {
-      const auto words = elements_in(history, part);
-      if (words.empty() || !history.values().plain(words[0]).ends_with("poll")) continue;
-      if (has_key.contains(one.process) && has_key[one.process]) return true;
+    if (!members[id] || !operation.is_ok()) continue;
+    if (operation.invoke_event < last_send || got_message.contains(id)) continue;
+    for (const Value part : elements_in(history, operation.output)) {
+      const auto items = elements_in(history, part);
+      if (items.empty() || !history.values().plain(items[0]).ends_with("poll")) continue;
+      if (has_key.contains(operation.process) && has_key[operation.process]) return true;
       is_found = true;
     }
   }

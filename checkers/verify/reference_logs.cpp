@@ -22,9 +22,9 @@ class ReferenceLogs {
     for (const Operation& operation : history.operations()) {
       has_subscribe_ |= is_called(history, operation, "subscribe");
     }
-    for (const ReferenceLogEntry& one : entries_.all) {
-      if (!one.is_poll) senders_[one.name()].insert(one.id);
-      if (counts(one) && is_believed(one)) places_.emplace(one.name(), *one.offset);
+    for (const ReferenceLogEntry& entry : entries_.all) {
+      if (!entry.is_poll) senders_[entry.name()].insert(entry.id);
+      if (counts(entry) && is_believed(entry)) believed_offsets_.emplace(entry.name(), *entry.offset);
     }
   }
 
@@ -35,31 +35,31 @@ class ReferenceLogs {
  private:
   using Name = ReferenceLogEntry::Name;
 
-  bool counts(const ReferenceLogEntry& one) const { return members_[one.id]; }
-  bool is_believed(const ReferenceLogEntry& one) const {
-    return one.offset && (one.is_poll || entries_.committed.contains(one.id));
+  bool counts(const ReferenceLogEntry& entry) const { return members_[entry.id]; }
+  bool is_believed(const ReferenceLogEntry& entry) const {
+    return entry.offset && (entry.is_poll || entries_.committed.contains(entry.id));
   }
 
   // Returns true if an offset has two values, or a value has two offsets.
   bool disagree() const {
     std::map<std::pair<Value, std::int64_t>, Value> values;
     std::map<Name, std::int64_t> offsets;
-    return std::ranges::any_of(entries_.all, [&](const ReferenceLogEntry& one) {
-      if (!counts(one) || !is_believed(one)) return false;
-      const Value value = values.emplace(std::pair(one.key, *one.offset), one.value).first->second;
-      const std::int64_t offset = offsets.emplace(one.name(), *one.offset).first->second;
-      return value != one.value || offset != *one.offset;
+    return std::ranges::any_of(entries_.all, [&](const ReferenceLogEntry& entry) {
+      if (!counts(entry) || !is_believed(entry)) return false;
+      const Value value = values.emplace(std::pair(entry.key, *entry.offset), entry.value).first->second;
+      const std::int64_t offset = offsets.emplace(entry.name(), *entry.offset).first->second;
+      return value != entry.value || offset != *entry.offset;
     });
   }
 
   // Returns true if a member polled a message that it sent itself or that was never sent, or if an
   // ok member polled a message that only failed operations sent.
   bool is_made_up() const {
-    return std::ranges::any_of(entries_.all, [&](const ReferenceLogEntry& one) {
-      if (!counts(one) || !one.is_poll) return false;
-      const auto senders = senders_.find(one.name());
-      if (senders == senders_.end() || senders->second.contains(one.id)) return true;
-      return history_.operation(one.id).is_ok() && !entries_.sent.contains(one.name());
+    return std::ranges::any_of(entries_.all, [&](const ReferenceLogEntry& entry) {
+      if (!counts(entry) || !entry.is_poll) return false;
+      const auto senders = senders_.find(entry.name());
+      if (senders == senders_.end() || senders->second.contains(entry.id)) return true;
+      return history_.operation(entry.id).is_ok() && !entries_.sent.contains(entry.name());
     });
   }
 
@@ -67,21 +67,21 @@ class ReferenceLogs {
   // unseen messages are forbidden, any acknowledged message that was never polled counts too.
   bool loses() const {
     std::map<Value, std::int64_t> furthest;
-    for (const ReferenceLogEntry& one : entries_.all) {
-      if (!counts(one) || !one.is_poll || !history_.operation(one.id).is_ok()) continue;
-      const auto place = places_.find(one.name());
-      if (place == places_.end()) continue;
-      std::int64_t& offset = furthest.emplace(one.key, place->second).first->second;
-      offset = std::max(offset, place->second);
+    for (const ReferenceLogEntry& entry : entries_.all) {
+      if (!counts(entry) || !entry.is_poll || !history_.operation(entry.id).is_ok()) continue;
+      const auto believed = believed_offsets_.find(entry.name());
+      if (believed == believed_offsets_.end()) continue;
+      std::int64_t& offset = furthest.emplace(entry.key, believed->second).first->second;
+      offset = std::max(offset, believed->second);
     }
-    return std::ranges::any_of(entries_.all, [&](const ReferenceLogEntry& one) {
-      if (!counts(one) || one.is_poll || !entries_.committed.contains(one.id)) return false;
-      if (entries_.polled.contains(one.name())) return false;
-      const bool must_be_seen = forbids_unseen_ && history_.operation(one.id).is_ok();
-      if (must_be_seen && has_empty_final_poll(history_, entries_, members_, one.key)) return true;
-      const auto place = places_.find(one.name());
-      const auto at = furthest.find(one.key);
-      return place != places_.end() && at != furthest.end() && place->second < at->second;
+    return std::ranges::any_of(entries_.all, [&](const ReferenceLogEntry& entry) {
+      if (!counts(entry) || entry.is_poll || !entries_.committed.contains(entry.id)) return false;
+      if (entries_.polled.contains(entry.name())) return false;
+      const bool must_be_seen = forbids_unseen_ && history_.operation(entry.id).is_ok();
+      if (must_be_seen && has_empty_final_poll(history_, entries_, members_, entry.key)) return true;
+      const auto believed = believed_offsets_.find(entry.name());
+      const auto at = furthest.find(entry.key);
+      return believed != believed_offsets_.end() && at != furthest.end() && believed->second < at->second;
     });
   }
 
@@ -98,8 +98,8 @@ class ReferenceLogs {
       if (!operation.is_fail() && (is_called(history_, operation, "subscribe") ||
                                    is_called(history_, operation, "assign"))) {
         const auto keys = elements_in(history_, operation.input);
-        std::erase_if(of_process, [&](const auto& row) {
-          return std::ranges::find(keys, row.first.first) == keys.end();
+        std::erase_if(of_process, [&](const auto& item) {
+          return std::ranges::find(keys, item.first.first) == keys.end();
         });
       }
       auto here = of_process;
@@ -119,10 +119,10 @@ class ReferenceLogs {
     return false;
   }
 
-  std::optional<std::int64_t> offset_of(const ReferenceLogEntry& one) const {
-    if (is_believed(one)) return one.offset;
-    const auto place = places_.find(one.name());
-    return place == places_.end() ? std::nullopt : std::optional(place->second);
+  std::optional<std::int64_t> offset_of(const ReferenceLogEntry& entry) const {
+    if (is_believed(entry)) return entry.offset;
+    const auto believed = believed_offsets_.find(entry.name());
+    return believed == believed_offsets_.end() ? std::nullopt : std::optional(believed->second);
   }
 
   bool is_jump(const ReferenceLogEntry& then, const ReferenceLogEntry& now) const {
@@ -134,9 +134,9 @@ class ReferenceLogs {
     const auto to = offset_of(now);
     if (!from || !to || *to <= *from) return from && to;
     if (*to == *from + 1) return false;
-    return now.is_poll && std::ranges::any_of(entries_.all, [&](const ReferenceLogEntry& one) {
-             return counts(one) && is_believed(one) && one.key == now.key && *one.offset > *from &&
-                    *one.offset < *to;
+    return now.is_poll && std::ranges::any_of(entries_.all, [&](const ReferenceLogEntry& entry) {
+             return counts(entry) && is_believed(entry) && entry.key == now.key && *entry.offset > *from &&
+                    *entry.offset < *to;
            });
   }
 
@@ -146,13 +146,13 @@ class ReferenceLogs {
   bool is_circular() const {
     // Maps each remaining operation to the senders of the messages that it polled.
     std::map<OperationId, std::vector<OperationId>> left;
-    for (const ReferenceLogEntry& one : entries_.all) {
-      if (!counts(one)) continue;
-      left[one.id];
-      if (!one.is_poll || !history_.operation(one.id).is_ok()) continue;
-      const std::set<OperationId>& from = senders_.at(one.name());
+    for (const ReferenceLogEntry& entry : entries_.all) {
+      if (!counts(entry)) continue;
+      left[entry.id];
+      if (!entry.is_poll || !history_.operation(entry.id).is_ok()) continue;
+      const std::set<OperationId>& from = senders_.at(entry.name());
       const bool is_specified = from.size() == 1 && !history_.operation(*from.begin()).is_fail();
-      if (is_specified) left[one.id].push_back(*from.begin());
+      if (is_specified) left[entry.id].push_back(*from.begin());
     }
     // Without real time, events are comparable only within a process.
     std::map<ProcessId, std::set<EventNumber>> ends;
@@ -163,11 +163,11 @@ class ReferenceLogs {
       if (history_.operation(id).is_ok())
         ends_beside(id).insert(history_.operation(id).complete_event);
     }
-    const auto is_free = [&](const auto& row) {
-      const Operation& one = history_.operation(row.first);
-      const std::set<EventNumber>& open = ends_beside(row.first);
-      return (one.is_fail() || open.empty() || *open.begin() > one.invoke_event) &&
-             std::ranges::none_of(row.second, [&](OperationId id) { return left.contains(id); });
+    const auto is_free = [&](const auto& item) {
+      const Operation& operation = history_.operation(item.first);
+      const std::set<EventNumber>& open = ends_beside(item.first);
+      return (operation.is_fail() || open.empty() || *open.begin() > operation.invoke_event) &&
+             std::ranges::none_of(item.second, [&](OperationId id) { return left.contains(id); });
     };
     for (auto free = left.end(); (free = std::ranges::find_if(left, is_free)) != left.end();) {
       ends_beside(free->first).erase(history_.operation(free->first).complete_event);
@@ -181,7 +181,7 @@ class ReferenceLogs {
   ReferenceLogEntries entries_;
   bool forbids_unseen_;
   bool has_subscribe_ = false;
-  std::map<Name, std::int64_t> places_;
+  std::map<Name, std::int64_t> believed_offsets_;
   std::map<Name, std::set<OperationId>> senders_;  // including failed senders
 };
 

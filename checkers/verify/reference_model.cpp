@@ -27,10 +27,10 @@ constexpr ModelEntry kModelEntries[] = {
 
 ReferenceModel::ReferenceModel(const History& history, std::string_view model, Semantics switches)
     : history_(history), switches_(switches) {
-  for (const ModelEntry& row : kModelEntries) {
-    if (row.model != model) continue;
-    shape_ = row.shape;
-    functions_ = row.functions;
+  for (const ModelEntry& entry : kModelEntries) {
+    if (entry.model != model) continue;
+    shape_ = entry.shape;
+    functions_ = entry.functions;
   }
 }
 
@@ -178,12 +178,12 @@ bool ReferenceObject::perform_on_registers(const ReferenceModel& rules,
   const bool is_specified = operation.is_ok() && operation.output.is_list();
   const Value done = is_specified ? operation.output : operation.input;
   return std::ranges::all_of(rules.elements(done), [&](Value part) {
-    const auto words = rules.elements(part);
-    if (words.size() != 3) return false;
-    if (!rules.is_read(part)) return registers_.insert_or_assign(words[1], words[2]), true;
-    const auto at = registers_.find(words[1]);
-    return !is_specified || (words[2].is_nil() && rules.may_be_unread()) ||
-           words[2] == (at == registers_.end() ? rules.initial_of(words[1]) : at->second);
+    const auto items = rules.elements(part);
+    if (items.size() != 3) return false;
+    if (!rules.is_read(part)) return registers_.insert_or_assign(items[1], items[2]), true;
+    const auto at = registers_.find(items[1]);
+    return !is_specified || (items[2].is_nil() && rules.may_be_unread()) ||
+           items[2] == (at == registers_.end() ? rules.initial_of(items[1]) : at->second);
   });
 }
 

@@ -13,16 +13,16 @@ class ReferenceElement {
  public:
   ReferenceElement(const History& history, const VerdictClaim& claim, KeyId key, Value value)
       : history_(history), value_(value), add_wins_(claim.model == "add-wins") {
-    for (const Operation& one : history.operations()) {
-      const bool reads_all = one.function == Function::read && one.input.is_nil();
-      if (one.key != key || (one.input != value && !reads_all)) continue;
+    for (const Operation& operation : history.operations()) {
+      const bool reads_all = operation.function == Function::read && operation.input.is_nil();
+      if (operation.key != key || (operation.input != value && !reads_all)) continue;
       const bool knows_nil = reads_all && claim.switches.nil_read == NilRead::value_was_nil;
-      if (one.function == Function::add && may_have_added(one, claim.switches))
-        adds_.push_back(&one);
-      if (one.function == Function::remove && may_have_happened(one, claim))
-        removes_.push_back(&one);
-      if (one.function == Function::read && one.is_ok() && (knows_nil || !one.output.is_nil()))
-        reads_.push_back(&one);
+      if (operation.function == Function::add && may_have_added(operation, claim.switches))
+        adds_.push_back(&operation);
+      if (operation.function == Function::remove && may_have_happened(operation, claim))
+        removes_.push_back(&operation);
+      if (operation.function == Function::read && operation.is_ok() && (knows_nil || !operation.output.is_nil()))
+        reads_.push_back(&operation);
     }
   }
 
@@ -109,12 +109,12 @@ class ReferenceElement {
 
 CheckOutcome reference_check_replicated_set(const History& history, const VerdictClaim& claim) {
   std::set<std::pair<KeyId, Value>> elements;
-  for (const Operation& one : history.operations()) {
-    if (one.function != Function::read || !one.input.is_nil()) {
-      elements.emplace(one.key, one.input);
+  for (const Operation& operation : history.operations()) {
+    if (operation.function != Function::read || !operation.input.is_nil()) {
+      elements.emplace(operation.key, operation.input);
       continue;
     }
-    for (const Value value : elements_in(history, one.output)) elements.emplace(one.key, value);
+    for (const Value value : elements_in(history, operation.output)) elements.emplace(operation.key, value);
   }
   return violated_if(std::ranges::any_of(elements, [&](const auto& element) {
     return ReferenceElement(history, claim, element.first, element.second).is_broken();

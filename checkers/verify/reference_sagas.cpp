@@ -22,8 +22,8 @@ struct ReferenceSaga {
     });
   }
   bool any_member(std::string_view function, const auto& test) const {
-    return any(function, [&](const Operation& one) {
-      return members[static_cast<std::size_t>(&one - history.operations().data())] && test(one);
+    return any(function, [&](const Operation& operation) {
+      return members[static_cast<std::size_t>(&operation - history.operations().data())] && test(operation);
     });
   }
 

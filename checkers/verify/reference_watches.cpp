@@ -17,15 +17,15 @@ class ReferenceWatches {
   ReferenceWatches(const History& history, const VerdictClaim& claim, const Members& members)
       : history_(history) {
     for (OperationId id = 0; id < history.operations().size(); ++id) {
-      const Operation& one = history.operation(id);
-      const bool watches = is_called(history, one, "watch");
-      const Update update{history.key_value(one.key), one.input};
-      const bool changes = !watches && !(one.is_ok() && one.output == Value::integer(0));
-      if (changes && may_have_happened(one, claim)) writers_[update].push_back(&one);
-      if (!members[id] || !one.is_ok()) continue;
+      const Operation& operation = history.operation(id);
+      const bool watches = is_called(history, operation, "watch");
+      const Update update{history.key_value(operation.key), operation.input};
+      const bool changes = !watches && !(operation.is_ok() && operation.output == Value::integer(0));
+      if (changes && may_have_happened(operation, claim)) writers_[update].push_back(&operation);
+      if (!members[id] || !operation.is_ok()) continue;
       std::vector<Item> items;
-      if (changes && one.output.is_integer()) items.push_back({one.output.as_integer(), update});
-      for (const Value item : elements_in(history, one.output)) {
+      if (changes && operation.output.is_integer()) items.push_back({operation.output.as_integer(), update});
+      for (const Value item : elements_in(history, operation.output)) {
         const auto fields = elements_in(history, item);
         items.push_back({fields[0].as_integer(), {}, fields.size() == 1});
         if (fields.size() == 3) items.back().update = {fields[1], fields[2]};
@@ -33,7 +33,7 @@ class ReferenceWatches {
       for (const Item& item : items) {
         if (!item.is_progress) changes_.emplace(item.revision, item.update);
       }
-      if (!items.empty()) results_.push_back({&one, watches, std::move(items)});
+      if (!items.empty()) results_.push_back({&operation, watches, std::move(items)});
     }
   }
 

@@ -49,24 +49,24 @@ CheckOutcome reference_check_atomic_commit(const History& history, const Verdict
   };
   std::map<KeyId, Transaction> transactions;
   for (const Operation& operation : history.operations()) {
-    Transaction& one = transactions[operation.key];
-    const auto is_token = [&](Value value, std::string_view word) {
-      return value.is_string() && history.values().text_of(value) == word;
+    Transaction& transaction = transactions[operation.key];
+    const auto is_token = [&](Value value, std::string_view token) {
+      return value.is_string() && history.values().text_of(value) == token;
     };
     if (is_called(history, operation, "vote")) {
       if (operation.is_fail()) continue;
-      one.has_no |= is_token(operation.input, "no");
-      one.voted = std::max(one.voted, operation.invoke_event);
+      transaction.has_no |= is_token(operation.input, "no");
+      transaction.voted = std::max(transaction.voted, operation.invoke_event);
     } else if (operation.is_ok() && is_token(operation.output, "commit")) {
-      one.committed = std::min(one.committed, operation.complete_event);
+      transaction.committed = std::min(transaction.committed, operation.complete_event);
     } else if (operation.is_ok()) {
-      one.aborts = true;
+      transaction.aborts = true;
     }
   }
-  return violated_if(std::ranges::any_of(transactions, [&](const auto& row) {
-    const Transaction& one = row.second;
-    const bool is_early = history.has_real_time() && one.voted > one.committed;
-    return one.committed != kNever && (one.aborts || one.has_no || is_early);
+  return violated_if(std::ranges::any_of(transactions, [&](const auto& entry) {
+    const Transaction& transaction = entry.second;
+    const bool is_early = history.has_real_time() && transaction.voted > transaction.committed;
+    return transaction.committed != kNever && (transaction.aborts || transaction.has_no || is_early);
   }));
 }
 
@@ -78,9 +78,9 @@ CheckOutcome reference_check_long_fork(const History& history, const VerdictClai
     std::map<Value, bool> seen;
     bool reads = true;
     for (const Value part : elements_in(history, operation.output)) {
-      const auto words = elements_in(history, part);
-      reads = reads && words.size() > 1 && history.values().text_of(words[0]) == "r";
-      if (reads) seen[words[1]] = words.size() > 2 && !words[2].is_nil();
+      const auto items = elements_in(history, part);
+      reads = reads && items.size() > 1 && history.values().text_of(items[0]) == "r";
+      if (reads) seen[items[1]] = items.size() > 2 && !items[2].is_nil();
     }
     if (!reads || seen.empty()) continue;
     std::vector<Value> keys;
@@ -93,9 +93,9 @@ CheckOutcome reference_check_long_fork(const History& history, const VerdictClai
   }
   // The reads are totally ordered by inclusion if no two distinct reads observed the same number of
   // writes, and each includes the next smaller read.
-  return violated_if(std::ranges::any_of(views, [](const auto& row) {
+  return violated_if(std::ranges::any_of(views, [](const auto& entry) {
     std::map<std::ptrdiff_t, std::vector<bool>> chain;
-    for (const std::vector<bool>& view : row.second) {
+    for (const std::vector<bool>& view : entry.second) {
       if (!chain.emplace(std::ranges::count(view, true), view).second) return true;
     }
     const std::vector<bool>* smaller = nullptr;

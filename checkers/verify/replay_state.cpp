@@ -65,11 +65,11 @@ std::vector<OperationId> as_they_write(const std::vector<OperationId>& order) {
 
 }  // namespace
 
-bool observe_same_version(const AccessTable& steps, const KeyAccess& one, const KeyAccess& other) {
+bool observe_same_version(const AccessTable& steps, const KeyAccess& left, const KeyAccess& right) {
   if (steps.are_lists()) {
-    return std::ranges::equal(steps.external_elements(one), steps.external_elements(other));
+    return std::ranges::equal(steps.external_elements(left), steps.external_elements(right));
   }
-  return one.value == other.value || (steps.is_initial(one) && steps.is_initial(other));
+  return left.value == right.value || (steps.is_initial(left) && steps.is_initial(right));
 }
 
 bool has_non_repeatable_read(const AccessTable& steps, OperationId id) {

@@ -35,7 +35,7 @@ class ReplayState {
 
 // Returns true if two reads of a key observed the same version, ignoring the reader's own appends.
 // Nil counts as the initial value.
-bool observe_same_version(const AccessTable& steps, const KeyAccess& one, const KeyAccess& other);
+bool observe_same_version(const AccessTable& steps, const KeyAccess& left, const KeyAccess& right);
 // Returns true if the transaction has two external reads of a key that differ (a non-repeatable
 // read).
 bool has_non_repeatable_read(const AccessTable& steps, OperationId id);

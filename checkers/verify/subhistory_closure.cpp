@@ -105,8 +105,8 @@ bool SubhistoryClosure::writes(const Operation& operation, Value key,
                                std::optional<Value> value) const {
   std::optional<Value> last;
   for (const Value part : rules_.elements(operation.input)) {
-    const auto words = rules_.elements(part);
-    if (words.size() == 3 && !rules_.is_read(part) && words[1] == key) last = words[2];
+    const auto items = rules_.elements(part);
+    if (items.size() == 3 && !rules_.is_read(part) && items[1] == key) last = items[2];
   }
   return last && (!value || *last == *value);
 }

@@ -121,10 +121,10 @@ class ShownAnomaly {
   bool loses_update() const {
     return first_ != second_ &&
            std::ranges::any_of(txns_.writes(first_), [&](const KeyAccess& write) {
-             const auto one = replaced(first_, write.key);
-             const auto other = replaced(second_, write.key);
-             return one && other && observe_same_version(txns_, *one, *other) &&
-                    (txns_.are_lists() || txns_.writer(write.key, one->value));
+             const auto by_first = replaced(first_, write.key);
+             const auto by_second = replaced(second_, write.key);
+             return by_first && by_second && observe_same_version(txns_, *by_first, *by_second) &&
+                    (txns_.are_lists() || txns_.writer(write.key, by_first->value));
            });
   }
 

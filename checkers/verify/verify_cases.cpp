@@ -21,12 +21,12 @@ class ProvedCases {
  private:
   MaybeError verify_next() {
     if (next_ == certificate_.cases.size()) return "a case is missing";
-    const CertifiedCase& one = certificate_.cases[next_++];
-    if (!one.cycle.empty()) {
-      return check_cycle_certificate(txns_, level_, one.cycle, certificate_.evidence, taken_);
+    const CertifiedCase& certified = certificate_.cases[next_++];
+    if (!certified.cycle.empty()) {
+      return check_cycle_certificate(txns_, level_, certified.cycle, certificate_.evidence, taken_);
     }
     for (const auto& [first, second] :
-         {std::pair(one.first, one.second), std::pair(one.second, one.first)}) {
+         {std::pair(certified.first, certified.second), std::pair(certified.second, certified.first)}) {
       if (!both_write(first, second)) return "the two writers of a case share no key";
       taken_.push_back({first, second, Dependency::ww});
       if (auto problem = verify_next()) return problem;

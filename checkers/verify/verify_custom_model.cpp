@@ -13,7 +13,7 @@ bool can_do(const History& history, const CustomModel& model,
             const std::vector<OperationId>& order) {
   std::map<KeyId, std::vector<OperationId>> by_key;
   for (const OperationId id : order) by_key[history.operation(id).key].push_back(id);
-  return std::ranges::all_of(by_key, [&](const auto& one) { return model.can_do(one.second); });
+  return std::ranges::all_of(by_key, [&](const auto& entry) { return model.can_do(entry.second); });
 }
 
 MaybeError problem_with_own_orders(const History& history, const CustomModel& model,

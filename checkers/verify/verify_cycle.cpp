@@ -74,7 +74,7 @@ class ProvedCycle {
   bool misses_visible_write() const {
     if (cycle_.size() != 2 || level_.cycle < Cycle::flow) return false;
     const auto& [reader, missed, kind] = cycle_[cycle_[0].kind == Dependency::rw ? 0 : 1];
-    const auto is = [&](Dependency one) { return cycle_[0].kind == one || cycle_[1].kind == one; };
+    const auto is = [&](Dependency wanted) { return cycle_[0].kind == wanted || cycle_[1].kind == wanted; };
     if (level_.forbids(ReferenceLevel::fractured)) return is(Dependency::rw) && (is(Dependency::wr) || is(Dependency::process));
     if (!txns_.sessions_apply_to_all_levels() && !level_.forbids(ReferenceLevel::non_monotonic))
       return false;
@@ -87,8 +87,8 @@ class ProvedCycle {
   }
 
   bool is_taken(const DependencyStep& step) const {
-    return std::ranges::any_of(taken_, [&](const DependencyStep& one) {
-      return one.from == step.from && one.to == step.to;
+    return std::ranges::any_of(taken_, [&](const DependencyStep& taken) {
+      return taken.from == step.from && taken.to == step.to;
     });
   }
 
@@ -108,7 +108,7 @@ class ProvedCycle {
             });
       case Dependency::ww:
         if (is_taken(step)) return true;
-        return txns_.are_lists() ? replaces_in_list(step) : replaces_what_it_read(step);
+        return txns_.are_lists() ? replaces_in_list(step) : overwrites_read_version(step);
       case Dependency::rw:
         return any_write_and_read(step.to, step.from,
                                   [&](const KeyAccess& write, const KeyAccess& read) {
@@ -122,8 +122,8 @@ class ProvedCycle {
   template <class Condition>
   static bool any_two(const std::vector<KeyAccess>& some, const std::vector<KeyAccess>& others,
                       Condition&& condition) {
-    return std::ranges::any_of(some, [&](const KeyAccess& one) {
-      return std::ranges::any_of(others, [&](const KeyAccess& two) { return condition(one, two); });
+    return std::ranges::any_of(some, [&](const KeyAccess& left) {
+      return std::ranges::any_of(others, [&](const KeyAccess& right) { return condition(left, right); });
     });
   }
 
@@ -157,7 +157,7 @@ class ProvedCycle {
   }
 
   // Whether `to` read the final version that `from` wrote to a register, and then wrote it too.
-  bool replaces_what_it_read(const DependencyStep& step) const {
+  bool overwrites_read_version(const DependencyStep& step) const {
     return any_write_and_read(
         step.from, step.to, [&](const KeyAccess& write, const KeyAccess& read) {
           return txns_.last_write(step.from, read.key) == read.value && write.value == read.value &&

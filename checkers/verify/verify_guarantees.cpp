@@ -20,15 +20,15 @@ class ReferenceGuarantee {
         sessions_(steps.history().process_count()) {}
 
   MaybeError problem() {
-    if (!find_what_happened()) return "the source of a read is ambiguous";
+    if (!mark_effective_operations()) return "the source of a read is ambiguous";
     std::map<std::pair<std::size_t, std::size_t>, std::size_t> series;
     for (OperationId id = 0; id < steps_.size(); ++id) {
-      Done& one = done_[id];
-      if (!one.has_happened) continue;
+      Done& done = done_[id];
+      if (!done.has_happened) continue;
       sessions_[steps_.process_of(id)].push_back(id);
-      one.key = static_cast<std::size_t>(steps_.operation(id).key);
-      one.series =
-          series.try_emplace({steps_.process_of(id), one.key}, series.size()).first->second;
+      done.key = static_cast<std::size_t>(steps_.operation(id).key);
+      done.series =
+          series.try_emplace({steps_.process_of(id), done.key}, series.size()).first->second;
     }
     for (const std::vector<OperationId>& session : sessions_) {
       const std::size_t keys = steps_.history().key_count();
@@ -60,20 +60,20 @@ class ReferenceGuarantee {
 
   // Marks the ok operations, and transitively their sources, as having taken effect. Returns false
   // if the source of one of their reads is unknown.
-  bool find_what_happened() {
+  bool mark_effective_operations() {
     std::vector<OperationId> open;
     for (OperationId id = 0; id < steps_.size(); ++id) {
       if (steps_.operation(id).is_ok() || steps_.is_subhistory()) open.push_back(id);
     }
     for (std::size_t i = 0; i < open.size(); ++i) {
-      Done& one = done_[open[i]];
-      if (std::exchange(one.has_happened, true)) continue;
+      Done& done = done_[open[i]];
+      if (std::exchange(done.has_happened, true)) continue;
       for (const KeyAccess& step : steps_.steps(open[i])) {
-        one.writes = step.writes;
+        done.writes = step.writes;
         if (step.writes) continue;
-        one.seen = steps_.source(open[i], step);
-        if (!one.seen) return false;
-        if (*one.seen != kNoWriter) open.push_back(*one.seen);
+        done.seen = steps_.source(open[i], step);
+        if (!done.seen) return false;
+        if (*done.seen != kNoWriter) open.push_back(*done.seen);
       }
     }
     return true;

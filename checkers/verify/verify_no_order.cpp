@@ -90,18 +90,18 @@ class TransactionOrderSearch {
   }
 
   bool may_begin(const Member& member) {
-    const Operation& one = txns_.operation(member.id);
+    const Operation& operation = txns_.operation(member.id);
     for (const Member& other : members_) {
       const Operation& earlier = txns_.operation(other.id);
-      const bool are_of_one = kept_.of_processes && earlier.process == one.process;
-      const bool is_first = (are_of_one && other.id < member.id) ||
-                            (kept_.of_real_time && earlier.complete_event < one.invoke_event);
+      const bool is_same_process = kept_.of_processes && earlier.process == operation.process;
+      const bool is_first = (is_same_process && other.id < member.id) ||
+                            (kept_.of_real_time && earlier.complete_event < operation.invoke_event);
       if (earlier.is_ok() && is_first && stage_of(other) != Stage::is_over) return false;
       // An indeterminate transaction may be omitted, but cannot overlap or follow the next
       // transaction of its process.
       const bool is_beside = other.id < member.id && stage_of(other) == Stage::has_begun;
       const bool is_behind = other.id > member.id && stage_of(other) != Stage::waits;
-      if (are_of_one && (is_beside || is_behind)) return false;
+      if (is_same_process && (is_beside || is_behind)) return false;
       const bool overlap = !may_overlap_ && stage_of(other) == Stage::has_begun &&
                            std::ranges::any_of(member.writes, [&](const auto& write) {
                              return other.writes.contains(write.first);

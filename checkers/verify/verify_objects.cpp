@@ -51,8 +51,8 @@ MaybeError problem_with_keys(const History& history,
     if (order.empty()) continue;
     const KeyId key = history.operation(order.front()).key;
     if (!keys.insert(key).second) return "a key has two orders";
-    const auto is_of_key = [&](OperationId id) { return history.operation(id).key == key; };
-    if (!std::ranges::all_of(order, is_of_key)) return "an order spans two keys";
+    const auto has_key = [&](OperationId id) { return history.operation(id).key == key; };
+    if (!std::ranges::all_of(order, has_key)) return "an order spans two keys";
   }
   return std::nullopt;
 }
@@ -83,7 +83,7 @@ MaybeError problem_with_orders(const History& history, const ReferenceModel& rul
 
 // Applies the counter adds that completed before any operation that returned the value began, and
 // removes them from `part`. Their relative order does not matter.
-void add_up_what_was_first(const History& history, const ReferenceModel& rules,
+void apply_initial_adds(const History& history, const ReferenceModel& rules,
                            const SubhistoryClosure& needs, std::vector<OperationId>& part,
                            ReferenceObjects& objects) {
   EventNumber first_observation = kNever;
@@ -102,8 +102,8 @@ Verification verify_part(const History& history, const ReferenceModel& rules, bo
   std::vector<OperationId> part = certificate.part;
   for (const OperationId id : part) {
     const Operation& member = history.operation(id);
-    const bool is_of_two = member.key != history.operation(part.front()).key;
-    if (is_of_two && !is_sequential) return refused("the subhistory spans two keys");
+    const bool has_other_key = member.key != history.operation(part.front()).key;
+    if (has_other_key && !is_sequential) return refused("the subhistory spans two keys");
     if (rules.effect_status(member) == EffectStatus::ignored)
       return refused(name(id) + " did not happen");
   }
@@ -117,7 +117,7 @@ Verification verify_part(const History& history, const ReferenceModel& rules, bo
     return refused(name(all.front()) + " could explain the subhistory but is missing from it");
   }
   ReferenceObjects objects(history, rules);
-  if (adds_up) add_up_what_was_first(history, rules, needs, part, objects);
+  if (adds_up) apply_initial_adds(history, rules, needs, part, objects);
   if (part.size() > kSubhistoryMax) return too_large();
   const auto end_of = [&](OperationId id) {
     const Operation& member = history.operation(id);

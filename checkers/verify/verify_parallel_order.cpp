@@ -62,8 +62,8 @@ class ParallelOrder {
     OperationId& latest = latest_.emplace(txns_.process_of(id), id).first->second;
     if (is_bound_ && latest != id) known.push_back(latest);
     latest = id;
-    for (const OperationId one : missed) {
-      if (knows(id, one)) return name(id) + " missed a write that it depends on";
+    for (const OperationId missed_writer : missed) {
+      if (knows(id, missed_writer)) return name(id) + " missed a write that it depends on";
     }
     return std::nullopt;
   }

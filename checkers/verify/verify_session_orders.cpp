@@ -131,8 +131,8 @@ MaybeError check_session_orders(const AccessTable& steps, ReferenceSessionModel 
   if (orders.size() == 1 && !certificate.is_by_process) {
     return problem_with_replay(steps, orders.front(), std::nullopt, false);
   }
-  const bool needs_one = model == sequential || model == causal_convergence;
-  if (!certificate.is_by_process || needs_one)
+  const bool needs_total_order = model == sequential || model == causal_convergence;
+  if (!certificate.is_by_process || needs_total_order)
     return "this kind of certificate does not apply to the model";
   if (orders.size() != steps.history().process_count()) return "expected one order per process";
   const bool needs_causes =

@@ -29,7 +29,7 @@ class RegisterOrderSearch {
 
   bool were_all_tried() const { return tries_ < kPartTriesMax; }
 
-  bool is_of(ReferenceSessionModel model) {
+  bool satisfies(ReferenceSessionModel model) {
     const Steps all = such_as([](std::size_t) { return true; });
     is_cas_atomic_ = model == ReferenceSessionModel::sequential;
     if (is_cas_atomic_) return has_order(all, all);
@@ -146,7 +146,7 @@ class RegisterOrderSearch {
 std::optional<bool> subhistory_satisfies(const AccessTable& steps, ReferenceSessionModel model) {
   if (is_guarantee(model)) return !check_session_guarantee(steps, model);
   RegisterOrderSearch few(steps);
-  const bool is_explained = few.is_of(model);
+  const bool is_explained = few.satisfies(model);
   return few.were_all_tried() ? std::optional(is_explained) : std::nullopt;
 }
 

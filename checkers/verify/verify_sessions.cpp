@@ -77,14 +77,14 @@ class SubhistoryCases {
       open.push_back(source->second);
     }
     std::ranges::sort(happened);
-    const auto place = [&](OperationId id) {
+    const auto index_of = [&](OperationId id) {
       return static_cast<OperationId>(std::ranges::lower_bound(happened, id) - happened.begin());
     };
     std::map<OperationId, OperationId> sources;
     for (const OperationId id : happened) {
       const auto at = sources_.find(id);
       if (at == sources_.end()) continue;
-      sources[place(id)] = at->second == kNoWriter ? kNoWriter : place(at->second);
+      sources[index_of(id)] = at->second == kNoWriter ? kNoWriter : index_of(at->second);
     }
     const History subhistory = full_history_.history().select(happened);
     return subhistory_satisfies(AccessTable(subhistory, full_history_, std::move(sources)), model_);
@@ -132,7 +132,7 @@ Verification verify_sessions(const History& history, const VerdictClaim& claim,
     return SubhistoryCases(steps, *model, part).verify();
   }
   const ReferenceModel rules(history, "cas-register", claim.switches);
-  const auto counts = [&](const Operation& one) { return rules.shows_difference(one); };
+  const auto counts = [&](const Operation& operation) { return rules.shows_difference(operation); };
   if (*model == ReferenceSessionModel::sequential &&
       std::ranges::any_of(history.operations(), counts)) {
     return refused("the order omits a failed cas that observed a different value");

@@ -44,9 +44,9 @@ MaybeError problem_with_appends(const AccessTable& txns, const std::vector<Opera
       if (list.size() > known.size()) known = list;
     }
   }
-  for (const auto& one : longest) {
-    const Value key = one.first;
-    const auto list = one.second;
+  for (const auto& entry : longest) {
+    const Value key = entry.first;
+    const auto list = entry.second;
     if (shows_half(txns, key, list)) return "a list that was read shows another order";
     std::vector<Value> all = full.held(key);
     if (are_at_odds.contains(key)) {

@@ -40,8 +40,8 @@ constexpr ReferenceWorkload kWorkloads[] = {
     {"convergence", nullptr, &has_diverged}};
 
 const ReferenceWorkload* find_reference_workload(std::string_view checker) {
-  const auto row = std::ranges::find(kWorkloads, checker, &ReferenceWorkload::checker);
-  return row == std::end(kWorkloads) ? nullptr : row;
+  const auto found = std::ranges::find(kWorkloads, checker, &ReferenceWorkload::checker);
+  return found == std::end(kWorkloads) ? nullptr : found;
 }
 
 CheckOutcome check_outcome_of(const ReferenceWorkload& workload, const History& history,

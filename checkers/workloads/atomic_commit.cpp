@@ -8,8 +8,8 @@ namespace ordeal::checkers {
 namespace {
 
 bool is_vote_or_decision(const History& history, const Operation& operation) {
-  const auto is_token = [&](Value value, std::string_view word, std::string_view other) {
-    return is_string_equal(history, value, word) || is_string_equal(history, value, other);
+  const auto is_token = [&](Value value, std::string_view token, std::string_view other) {
+    return is_string_equal(history, value, token) || is_string_equal(history, value, other);
   };
   if (has_function(history, operation, "vote")) return is_token(operation.input, "yes", "no");
   return has_function(history, operation, "decide") &&

@@ -13,13 +13,13 @@ namespace {
 // Returns true if `value` is a list of [account balance] pairs, where each balance is an integer
 // or, if `allows_nil` is true, nil.
 bool is_balances(const History& history, Value value, bool allows_nil) {
-  return value.is_list() && std::ranges::all_of(list_items(history, value), [&](Value row) {
-           const auto pair = list_items(history, row);
+  return value.is_list() && std::ranges::all_of(list_items(history, value), [&](Value account) {
+           const auto pair = list_items(history, account);
            return pair.size() == 2 && (pair[1].is_integer() || (allows_nil && pair[1].is_nil()));
          });
 }
 
-bool is_of_bank(const History& history, const Operation& operation) {
+bool is_bank_operation(const History& history, const Operation& operation) {
   if (operation.function != Function::read) return has_function(history, operation, "transfer");
   return !operation.is_ok() || operation.output.is_nil() ||
          is_balances(history, operation.output, true);
@@ -32,19 +32,19 @@ class BankCheck : WorkloadCheck {
             history, options,
             {"bank",
              "totals",
-             &is_of_bank,
+             &is_bank_operation,
              "a bank has transfers, and reads that return [account balance] pairs of 64-bit "
              "balances",
              {kBankNilBalance, kBankUnexpectedAccount, kBankWrongTotal, kBankNegativeBalance}}) {}
 
   Report run() {
     for (const OperationId id : ids()) {
-      const Operation& one = operation(id);
-      if (one.function == Function::read) {
-        if (one.is_ok() && one.output.is_list()) reads_.push_back({id, total_of(one.output)});
+      const Operation& op = operation(id);
+      if (op.function == Function::read) {
+        if (op.is_ok() && op.output.is_list()) reads_.push_back({id, total_of(op.output)});
         continue;
       }
-      const auto parts = items(one.input);
+      const auto parts = items(op.input);
       for (std::size_t i = 0; i < parts.size() && i < 2; ++i) accounts_.insert(name_of(parts[i]));
     }
     settle_total();

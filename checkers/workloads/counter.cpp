@@ -32,14 +32,14 @@ bool reads_or_adds(const Operation& operation) {
 
 // A read may return a word, which is an anomaly (CNT003). A list or a map, in contrast, shows that
 // the history is of another workload, such as one with a counter per key.
-bool is_of_counter(const History& history, const Operation& operation) {
+bool is_counter_operation(const History& history, const Operation& operation) {
   const Value input = operation.input, output = operation.output;
   const bool has_amount =
       input.is_integer() || (input.is_nil() && operation.function != Function::add);
-  const bool is_word = operation.function == Function::read && output.is_string() &&
+  const bool is_text = operation.function == Function::read && output.is_string() &&
                        !is_unsupported_number(history, output);
   return reads_or_adds(operation) && has_amount &&
-         (output.is_integer() || output.is_nil() || is_word);
+         (output.is_integer() || output.is_nil() || is_text);
 }
 
 class CounterCheck : WorkloadCheck {
@@ -48,7 +48,7 @@ class CounterCheck : WorkloadCheck {
       : WorkloadCheck(history, options,
                       {"counter",
                        "bounds",
-                       &is_of_counter,
+                       &is_counter_operation,
                        "a counter has adds and reads of 64-bit integers",
                        {kCounterTooLow, kCounterTooHigh, kCounterNotANumber, kCounterNoSum},
                        "the bounds of a read are not known"}),
@@ -99,14 +99,14 @@ class CounterCheck : WorkloadCheck {
     Sums certain;   // adds that have completed
     Sums possible;  // adds that have begun and may have taken effect
     each_event(ids, [&](OperationId id, bool begins) {
-      const Operation& one = operation(id);
+      const Operation& op = operation(id);
       if (begins) {
-        if (may_have_happened(one)) possible.add(Counter::delta_of(one));
+        if (may_have_happened(op)) possible.add(Counter::delta_of(op));
         certain_at_[id] = certain;
         return;
       }
-      if (Counter::reveals_count(one) && has_learned(one)) evaluate(id, possible);
-      certain.add(Counter::delta_of(one));
+      if (Counter::reveals_count(op) && has_learned(op)) evaluate(id, possible);
+      certain.add(Counter::delta_of(op));
     });
   }
 

@@ -28,9 +28,9 @@ bool reads_or_stores(const History& history, const Operation& operation) {
 
 // Returns true if the history consists of reads of 0 or nil, as that of an idle counter does.
 bool only_reads_zero(const History& history) {
-  return std::ranges::all_of(history.operations(), [](const Operation& one) {
-    return one.function == Function::read &&
-           (!one.is_ok() || one.output.is_nil() || one.output == Value::integer(0));
+  return std::ranges::all_of(history.operations(), [](const Operation& operation) {
+    return operation.function == Function::read &&
+           (!operation.is_ok() || operation.output.is_nil() || operation.output == Value::integer(0));
   });
 }
 
@@ -85,15 +85,15 @@ class EventualConsistencyCheck : WorkloadCheck {
   }
 
   void add_accesses(OperationId id) {
-    const Operation& one = operation(id);
-    if (one.function != Function::txn) {
-      Key& key = keys_[history_.key_value(one.key)];
-      key.initial = options_.semantics.initial_of(one.key);
-      if (one.function == Function::read) return add_read(key, {id, one.output});
-      const bool overwrites = one.function == Function::write || one.function == Function::cas;
-      return add_update(key, {id, one.input, overwrites});
+    const Operation& op = operation(id);
+    if (op.function != Function::txn) {
+      Key& key = keys_[history_.key_value(op.key)];
+      key.initial = options_.semantics.initial_of(op.key);
+      if (op.function == Function::read) return add_read(key, {id, op.output});
+      const bool overwrites = op.function == Function::write || op.function == Function::cas;
+      return add_update(key, {id, op.input, overwrites});
     }
-    for (const Value part : items(one.is_ok() && one.output.is_list() ? one.output : one.input)) {
+    for (const Value part : items(op.is_ok() && op.output.is_list() ? op.output : op.input)) {
       const auto triple = items(part);
       if (triple.size() != 3) return refuse("a transaction's result has a malformed part");
       Key& key = keys_[triple[1]];
@@ -113,11 +113,11 @@ class EventualConsistencyCheck : WorkloadCheck {
   }
 
   void add_update(Key& key, const Access& update) const {
-    const Operation& one = operation(update.id);
-    key.has_adds |= one.function == Function::add;
+    const Operation& op = operation(update.id);
+    key.has_adds |= op.function == Function::add;
     key.has_overwrites |= update.overwrites;
-    key.settled = std::max(key.settled, one.is_pending() ? one.invoke_event : one.complete_event);
-    if (is_weak() || may_have_happened(one)) key.updates.emplace(update.value, update);
+    key.settled = std::max(key.settled, op.is_pending() ? op.invoke_event : op.complete_event);
+    if (is_weak() || may_have_happened(op)) key.updates.emplace(update.value, update);
   }
 
   // Returns the sorted values of a result, apart from the initial one. A list is a set, or the
@@ -177,9 +177,9 @@ class EventualConsistencyCheck : WorkloadCheck {
   void check_final_reads(const Key& key) {
     const Access* first = nullptr;
     for (const Access& read : key.reads) {
-      const Operation& one = operation(read.id);
-      const bool is_final = marks_final_reads_ ? one.is_final : &read == &key.reads.back();
-      if (!is_final || one.invoke_event <= key.settled) continue;
+      const Operation& op = operation(read.id);
+      const bool is_final = marks_final_reads_ ? op.is_final : &read == &key.reads.back();
+      if (!is_final || op.invoke_event <= key.settled) continue;
       final_reads_ += !key.updates.empty();
       check_winner(key, read);
       if (first == nullptr) first = &read;
@@ -234,9 +234,9 @@ class EventualConsistencyCheck : WorkloadCheck {
   }
 
   // An indeterminate update may take effect between the reads, if it explains their difference.
-  bool have_diverged(const Key& key, const Access& one, const Access& other) const {
+  bool have_diverged(const Key& key, const Access& left, const Access& right) const {
     std::vector<Value> odd;
-    std::ranges::set_symmetric_difference(values_in(key, one.value), values_in(key, other.value),
+    std::ranges::set_symmetric_difference(values_in(key, left.value), values_in(key, right.value),
                                           std::back_inserter(odd));
     return !odd.empty() && std::ranges::none_of(key.updates, [&](const auto& entry) {
       return !operation(entry.second.id).is_ok() &&

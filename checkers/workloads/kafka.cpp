@@ -66,8 +66,8 @@ class KafkaCheck : WorkloadCheck {
   // polls without notice, so then only skips and repeats within a single operation are violations,
   // as in Jepsen's workload.
   void settle_consumers() {
-    const bool may_be_moved = std::ranges::any_of(history_.operations(), [&](const Operation& one) {
-      return has_function(history_, one, "subscribe");
+    const bool may_be_moved = std::ranges::any_of(history_.operations(), [&](const Operation& op) {
+      return has_function(history_, op, "subscribe");
     });
     allow(kKafkaPollBack, may_be_moved);
     allow(kKafkaPollSkip, may_be_moved);
@@ -75,10 +75,10 @@ class KafkaCheck : WorkloadCheck {
                         {"unseen-messages", forbids_unseen_ ? "forbidden" : "allowed"}};
   }
 
-  std::string log_of(const LogEntry& one) const { return history_.values().plain(one.key); }
-  std::string message(const LogEntry& one) const { return history_.value_text(one.value); }
-  std::string at(const LogEntry& one) const {
-    return "offset " + std::to_string(one.offset.value_or(0)) + " of " + log_of(one);
+  std::string log_of(const LogEntry& entry) const { return history_.values().plain(entry.key); }
+  std::string message(const LogEntry& entry) const { return history_.value_text(entry.value); }
+  std::string at(const LogEntry& entry) const {
+    return "offset " + std::to_string(entry.offset.value_or(0)) + " of " + log_of(entry);
   }
 
   // Reports an occurrence. For each indeterminate send in the witness, adds the poll that proves
@@ -99,24 +99,24 @@ class KafkaCheck : WorkloadCheck {
   // Checks that each offset has one value and each value has one offset.
   void check_offsets() {
     const LogEntry* before = nullptr;
-    for (const LogEntry& one : table_.sightings()) {
-      if (before && before->key == one.key && before->offset == one.offset &&
-          before->value != one.value) {
+    for (const LogEntry& entry : table_.sightings()) {
+      if (before && before->key == entry.key && before->offset == entry.offset &&
+          before->value != entry.value) {
         report({kKafkaInconsistentOffset,
-                {one.id, before->id},
-                {at(one) + " was " + message(*before) + " to " + process_label(before->id) + '.',
-                 "It was " + message(one) + " to " + process_label(one.id) + '.'}},
-               one.key);
+                {entry.id, before->id},
+                {at(entry) + " was " + message(*before) + " to " + process_label(before->id) + '.',
+                 "It was " + message(entry) + " to " + process_label(entry.id) + '.'}},
+               entry.key);
       }
-      before = &one;
-      const LogOffset first_offset = table_.offsets_of(one)->first;
-      if (first_offset == one.offset) continue;
-      const LogEntry& first = *table_.sighting_of(one, first_offset);
+      before = &entry;
+      const LogOffset first_offset = table_.offsets_of(entry)->first;
+      if (first_offset == entry.offset) continue;
+      const LogEntry& first = *table_.sighting_of(entry, first_offset);
       report({kKafkaDuplicate,
-              {one.id, first.id},
-              {message(one) + " was at " + at(first) + " to " + process_label(first.id) + '.',
-               "It was at " + at(one) + " to " + process_label(one.id) + '.'}},
-             one.key);
+              {entry.id, first.id},
+              {message(entry) + " was at " + at(first) + " to " + process_label(first.id) + '.',
+               "It was at " + at(entry) + " to " + process_label(entry.id) + '.'}},
+             entry.key);
     }
   }
 
@@ -124,29 +124,29 @@ class KafkaCheck : WorkloadCheck {
   // transaction's messages must be invisible until it commits, even to its own polls.
   void check_polled() {
     std::set<LogTable::Message> evaluated;
-    for (const LogEntry& one : table_.polls()) {
-      for (const LogEntry& send : table_.of(one.id).sends) {
-        if (send.key != one.key || send.value != one.value) continue;
+    for (const LogEntry& entry : table_.polls()) {
+      for (const LogEntry& send : table_.of(entry.id).sends) {
+        if (send.key != entry.key || send.value != entry.value) continue;
         report({kKafkaPrecommittedRead,
-                {one.id},
-                {process_label(one.id) + " sent " + message(one) + " to " + log_of(one) + '.',
+                {entry.id},
+                {process_label(entry.id) + " sent " + message(entry) + " to " + log_of(entry) + '.',
                  "It polled the same message, before it was committed."}},
-               one.key);
+               entry.key);
       }
-      const LogTable::Sender* sender = table_.sender_of(one);
+      const LogTable::Sender* sender = table_.sender_of(entry);
       const bool is_wrong =
           sender == nullptr ||
-          (sender->sending == LogTable::SendOutcome::failed && operation(one.id).is_ok());
-      if (!is_wrong || !evaluated.emplace(one.key, one.value).second) continue;
-      const std::string seen = process_label(one.id) + " polled " + message(one) +
-                               (one.offset ? " at " + at(one) : " of " + log_of(one)) + '.';
+          (sender->sending == LogTable::SendOutcome::failed && operation(entry.id).is_ok());
+      if (!is_wrong || !evaluated.emplace(entry.key, entry.value).second) continue;
+      const std::string seen = process_label(entry.id) + " polled " + message(entry) +
+                               (entry.offset ? " at " + at(entry) : " of " + log_of(entry)) + '.';
       if (sender == nullptr) {
-        report({kKafkaUnsent, {one.id}, {seen, "No operation sent it."}}, one.key);
+        report({kKafkaUnsent, {entry.id}, {seen, "No operation sent it."}}, entry.key);
       } else {
         report({kKafkaFailedSend,
-                {one.id, sender->id},
+                {entry.id, sender->id},
                 {seen, process_label(sender->id) + " sent it, and failed."}},
-               one.key);
+               entry.key);
       }
     }
   }
@@ -156,34 +156,34 @@ class KafkaCheck : WorkloadCheck {
   void check_lost() {
     std::map<Value, LogEntry> furthest;  // by key: the ok poll with the highest offset
     for (const LogEntry& poll : table_.polls()) {
-      const auto* place = table_.offsets_of(poll);
-      if (!place || !history_.operation(poll.id).is_ok()) continue;
+      const auto* offsets = table_.offsets_of(poll);
+      if (!offsets || !history_.operation(poll.id).is_ok()) continue;
       LogEntry entry = poll;
-      entry.offset = place->first;
+      entry.offset = offsets->first;
       const auto [known, is_first] = furthest.emplace(entry.key, entry);
-      if (!is_first && *known->second.offset < place->first) known->second = entry;
+      if (!is_first && *known->second.offset < offsets->first) known->second = entry;
     }
     std::set<LogTable::Message> evaluated;
     std::vector<std::pair<LogEntry, std::string>> unseen;
     for (const LogEntry& send : table_.sends()) {
       if (!table_.is_committed(send.id) || table_.poll_of(send) != nullptr) continue;
       if (!evaluated.emplace(send.key, send.value).second) continue;
-      const auto* place = table_.offsets_of(send);
+      const auto* offsets = table_.offsets_of(send);
       const auto last = furthest.find(send.key);
-      const std::string what =
+      const std::string sent =
           process_label(send.id) + " sent " + message(send) +
-          (place ? " to offset " + std::to_string(place->last) : std::string()) + '.';
-      if (place && last != furthest.end() && place->last < *last->second.offset) {
-        const LogEntry* sighting = table_.sighting_of(send, place->last);
+          (offsets ? " to offset " + std::to_string(offsets->last) : std::string()) + '.';
+      if (offsets && last != furthest.end() && offsets->last < *last->second.offset) {
+        const LogEntry* sighting = table_.sighting_of(send, offsets->last);
         const LogEntry* beyond = table_.sighting_of(last->second, *last->second.offset);
         report(
             {kKafkaLostWrite,
              {last->second.id, send.id, sighting->id, beyond->id},
-             {what, process_label(last->second.id) + " polled " + at(last->second) + ", beyond it.",
+             {sent, process_label(last->second.id) + " polled " + at(last->second) + ", beyond it.",
               "No consumer polled it."}},
             send.key);
       } else if (operation(send.id).is_ok()) {
-        unseen.emplace_back(send, what);
+        unseen.emplace_back(send, sent);
       }
     }
     report_unseen(unseen);
@@ -238,13 +238,13 @@ class KafkaCheck : WorkloadCheck {
   // Reassigns a consumer to `keys`. It keeps its positions in the logs that it retains.
   void move(Positions& positions, Value keys) const {
     std::erase_if(positions,
-                  [&](const auto& row) { return std::ranges::count(items(keys), row.first) == 0; });
+                  [&](const auto& item) { return std::ranges::count(items(keys), item.first) == 0; });
   }
 
   std::optional<LogOffset> offset_of(const LogEntry& entry, bool is_poll) const {
     if (entry.offset && (is_poll || table_.is_committed(entry.id))) return entry.offset;
-    const auto* place = table_.offsets_of(entry);
-    return place ? std::optional(place->first) : std::nullopt;
+    const auto* offsets = table_.offsets_of(entry);
+    return offsets ? std::optional(offsets->first) : std::nullopt;
   }
 
   // Compares each entry with the preceding position in its log. Returns the new positions in the
@@ -277,8 +277,8 @@ class KafkaCheck : WorkloadCheck {
       const std::string_view code = is_poll  ? within ? kKafkaInternalPollBack : kKafkaPollBack
                                     : within ? kKafkaInternalSendBack
                                              : kKafkaSendBack;
-      for (const LogEntry* one : {&then, &now}) {  // add evidence of their offsets
-        const LogEntry* known = table_.sighting_of(*one, *one->offset);
+      for (const LogEntry* entry : {&then, &now}) {  // add evidence of their offsets
+        const LogEntry* known = table_.sighting_of(*entry, *entry->offset);
         if (known != nullptr && !is_poll) shown.push_back(known->id);
       }
       report({code,
@@ -315,8 +315,8 @@ class KafkaCheck : WorkloadCheck {
       edges.push_back({sender->id, OutEdge(poll.id, EdgeKind::wr)});
     }
     std::vector<bool> happened;
-    for (const Operation& one : history_.operations()) {
-      happened.push_back(table_.is_kafka_operation(one) && !one.is_fail());
+    for (const Operation& op : history_.operations()) {
+      happened.push_back(table_.is_kafka_operation(op) && !op.is_fail());
     }
     const NodeId node_count = add_order_edges(history_, happened, edges);
     for (const Subgraph& part : cyclic_parts(Digraph(node_count, edges))) {
@@ -358,7 +358,7 @@ class KafkaCheck : WorkloadCheck {
 
 // Returns the name of the first micro-operation in `parts`, such as "send" or "poll", or an empty
 // string if there is none.
-std::string word_of_first(const History& history, Value parts) {
+std::string first_part_name(const History& history, Value parts) {
   for (int depth = 0; depth < 2; ++depth) {
     if (list_items(history, parts).empty()) return {};
     parts = list_items(history, parts).front();
@@ -378,9 +378,9 @@ bool fits_kafka(const History& history) {
     const std::string_view name = history.function_name(operation.function);
     if (name == "send" || name == "poll") return true;
     if (operation.function != Function::txn || !is_first_transaction) return false;
-    const std::string word = word_of_first(history, operation.input);
-    is_first_transaction = word.empty();
-    return word == "send" || word == "poll";
+    const std::string part_name = first_part_name(history, operation.input);
+    is_first_transaction = part_name.empty();
+    return part_name == "send" || part_name == "poll";
   });
 }
 

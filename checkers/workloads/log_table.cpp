@@ -36,11 +36,11 @@ LogTable::LogTable(const History& history, FailMeaning fail) : history_(history)
 
 std::span<const Value> LogTable::elements(Value list) const { return list_items(history_, list); }
 
-bool LogTable::is_word(Value value, std::string_view word) const {
+bool LogTable::is_token(Value value, std::string_view token) const {
   if (!value.is_string()) return false;
   std::string_view text = history_.values().text_of(value);
   if (text.starts_with(':')) text.remove_prefix(1);
-  return text == word;
+  return text == token;
 }
 
 bool LogTable::is_kafka_operation(const Operation& operation) const {
@@ -48,16 +48,16 @@ bool LogTable::is_kafka_operation(const Operation& operation) const {
   return name == "send" || name == "poll" || name == "txn";
 }
 
-bool LogTable::read_part(OperationId id, std::span<const Value> words) {
-  if (words.empty()) return false;
-  if (is_word(words[0], "poll")) return words.size() < 2 || read_poll(id, words[1]);
-  if (is_word(words[0], "rebalanced")) {
-    rebalanced_.insert(rebalanced_.end(), words.begin() + 1, words.end());
+bool LogTable::read_part(OperationId id, std::span<const Value> items) {
+  if (items.empty()) return false;
+  if (is_token(items[0], "poll")) return items.size() < 2 || read_poll(id, items[1]);
+  if (is_token(items[0], "rebalanced")) {
+    rebalanced_.insert(rebalanced_.end(), items.begin() + 1, items.end());
     return true;
   }
-  if (!is_word(words[0], "send") || words.size() != 3) return false;
-  LogEntry entry{id, words[1], words[2], std::nullopt};
-  const auto placed = elements(words[2]);
+  if (!is_token(items[0], "send") || items.size() != 3) return false;
+  LogEntry entry{id, items[1], items[2], std::nullopt};
+  const auto placed = elements(items[2]);
   if (placed.size() == 2) {
     entry.value = placed[1];
     if (placed[0].is_integer()) entry.offset = placed[0].as_integer();
@@ -98,7 +98,7 @@ void LogTable::find_senders(FailMeaning fail) {
         senders_.emplace(Message(send.key, send.value), Sender{send.id, sending, true});
     if (is_first) continue;
     if (sending < known->second.sending) known->second = {send.id, sending, true};
-    known->second.is_only_one = false;
+    known->second.is_unique = false;
   }
 }
 
@@ -112,10 +112,10 @@ void LogTable::compute_offset_ranges() {
   std::ranges::stable_sort(sightings_, [](const LogEntry& a, const LogEntry& b) {
     return std::tie(a.key, a.offset, a.id) < std::tie(b.key, b.offset, b.id);
   });
-  for (const LogEntry& one : sightings_) {
-    const auto [place, is_first] =
-        offset_ranges_.emplace(Message(one.key, one.value), OffsetRange{*one.offset, *one.offset});
-    if (!is_first) place->second.last = *one.offset;
+  for (const LogEntry& sighting : sightings_) {
+    const auto [range, is_first] =
+        offset_ranges_.emplace(Message(sighting.key, sighting.value), OffsetRange{*sighting.offset, *sighting.offset});
+    if (!is_first) range->second.last = *sighting.offset;
   }
 }
 
@@ -138,10 +138,10 @@ const LogTable::OffsetRange* LogTable::offsets_of(const LogEntry& entry) const {
 }
 
 const LogEntry* LogTable::sighting_of(const LogEntry& entry, LogOffset offset) const {
-  auto one = first_from(entry.key, offset);
-  while (one != sightings_.end() && one->key == entry.key && *one->offset == offset) {
-    if (one->value == entry.value) return &*one;
-    ++one;
+  auto sighting = first_from(entry.key, offset);
+  while (sighting != sightings_.end() && sighting->key == entry.key && *sighting->offset == offset) {
+    if (sighting->value == entry.value) return &*sighting;
+    ++sighting;
   }
   return nullptr;
 }
@@ -153,8 +153,8 @@ const LogEntry* LogTable::known_between(Value key, LogOffset from, LogOffset to)
 }
 
 std::vector<LogEntry>::const_iterator LogTable::first_from(Value key, LogOffset offset) const {
-  return std::ranges::lower_bound(sightings_, std::pair(key, offset), {}, [](const LogEntry& one) {
-    return std::pair(one.key, *one.offset);
+  return std::ranges::lower_bound(sightings_, std::pair(key, offset), {}, [](const LogEntry& sighting) {
+    return std::pair(sighting.key, *sighting.offset);
   });
 }
 
@@ -169,20 +169,20 @@ std::map<Value, OperationId> LogTable::empty_final_polls(const std::set<Value>& 
     const Operation& sender = history_.operation(send.id);
     if (sender.is_ok()) last_send = std::max(last_send, sender.complete_event);
   }
-  const auto assigns = [&](const Operation& one) { return changes_assignment(one); };
+  const auto assigns = [&](const Operation& operation) { return changes_assignment(operation); };
   const auto is_poll = [&](Value part) {
-    return !elements(part).empty() && is_word(elements(part)[0], "poll");
+    return !elements(part).empty() && is_token(elements(part)[0], "poll");
   };
   const bool has_assignments = std::ranges::any_of(history_.operations(), assigns);
   std::map<ProcessId, std::span<const Value>> assigned;
   std::map<Value, OperationId> polls;
   for (OperationId id = 0; id < history_.operations().size(); ++id) {
-    const Operation& one = history_.operation(id);
-    if (assigns(one)) assigned[one.process] = elements(one.input);
-    if (!one.is_ok() || one.invoke_event < last_send) continue;
-    if (std::ranges::none_of(elements(one.output), is_poll)) continue;
+    const Operation& operation = history_.operation(id);
+    if (assigns(operation)) assigned[operation.process] = elements(operation.input);
+    if (!operation.is_ok() || operation.invoke_event < last_send) continue;
+    if (std::ranges::none_of(elements(operation.output), is_poll)) continue;
     for (const Value key : keys) {
-      if (has_assignments && std::ranges::count(assigned[one.process], key) == 0) continue;
+      if (has_assignments && std::ranges::count(assigned[operation.process], key) == 0) continue;
       if (std::ranges::count(of(id).polls, key, &LogEntry::key) == 0) polls[key] = id;
     }
   }

@@ -41,11 +41,11 @@ class LogTable {
  public:
   using Message = std::pair<Value, Value>;  // (key, value)
   enum class SendOutcome : std::uint8_t { sent, maybe, failed };
-  // An operation that sent a message. `is_only_one` is false if the message was sent repeatedly.
+  // An operation that sent a message. `is_unique` is false if the message was sent repeatedly.
   struct Sender {
     OperationId id = 0;
     SendOutcome sending = SendOutcome::failed;
-    bool is_only_one = true;
+    bool is_unique = true;
   };
   struct OffsetRange {
     LogOffset first = 0;
@@ -96,8 +96,8 @@ class LogTable {
   };
 
   std::span<const Value> elements(Value list) const;
-  bool is_word(Value value, std::string_view word) const;
-  bool read_part(OperationId id, std::span<const Value> words);
+  bool is_token(Value value, std::string_view token) const;
+  bool read_part(OperationId id, std::span<const Value> items);
   bool read_poll(OperationId id, Value messages);
   void find_senders(FailMeaning fail);
   void compute_offset_ranges();

@@ -13,15 +13,15 @@ namespace {
 
 // Returns true if `part` has the form [kind key ...].
 bool is_micro_operation(const History& history, Value part, std::string_view kind) {
-  const auto words = list_items(history, part);
-  return words.size() >= 2 && is_string_equal(history, words[0], kind);
+  const auto fields = list_items(history, part);
+  return fields.size() >= 2 && is_string_equal(history, fields[0], kind);
 }
 
 bool is_read_or_write(const History& history, Value part) {
   return is_micro_operation(history, part, "r") || is_micro_operation(history, part, "w");
 }
 
-bool reads_or_writes_one(const History& history, const Operation& txn) {
+bool is_read_only_or_single_write(const History& history, const Operation& txn) {
   const auto is_read = [&](Value part) { return is_micro_operation(history, part, "r"); };
   const auto parts = list_items(history, txn.input);
   return txn.function == Function::txn && !parts.empty() &&
@@ -76,7 +76,7 @@ Report check_long_fork(const History& history, const CheckOptions& options) {
   WorkloadCheck check(history, options,
                       {"long-fork",
                        "chains of reads",
-                       &reads_or_writes_one,
+                       &is_read_only_or_single_write,
                        "this workload has transactions that read, or write one key",
                        {kLongFork}});
   std::set<Value> written;
@@ -92,8 +92,8 @@ Report check_long_fork(const History& history, const CheckOptions& options) {
     if (!txn.is_ok() || parts.empty() || !is_micro_operation(history, parts[0], "r")) continue;
     std::map<Value, bool> view;  // if a key is read twice, the later read counts
     for (const Value part : parts) {
-      const auto words = check.items(part);
-      view[words[1]] = words.size() > 2 && !words[2].is_nil();
+      const auto fields = check.items(part);
+      view[fields[1]] = fields.size() > 2 && !fields[2].is_nil();
     }
     std::vector<Value> keys;
     ForkRead read{id};

@@ -22,7 +22,7 @@ bool takes_or_frees(const Operation& operation) {
   return operation.function == Function::acquire || operation.function == Function::release;
 }
 
-bool is_of_lock(const History& history, const Operation& operation) {
+bool is_lock_operation(const History& history, const Operation& operation) {
   const bool has_unusable_token =
       operation.function == Function::acquire && is_unsupported_number(history, operation.output);
   return (takes_or_frees(operation) && !has_unusable_token) || token_of(history, operation);
@@ -34,7 +34,7 @@ class MutexCheck : WorkloadCheck {
       : WorkloadCheck(history, options,
                       {"mutex",
                        "holders",
-                       &is_of_lock,
+                       &is_lock_operation,
                        "a lock has acquire, release and write [token value], with 64-bit tokens",
                        {kMutexHeldTwice, kMutexStaleHolder, kMutexStaleToken, kMutexTokenTwice,
                         kMutexReleasedUnheld},
@@ -133,8 +133,8 @@ Report check_mutex(const History& history, const CheckOptions& options) {
 }
 
 bool fits_mutex(const History& history) {
-  const auto fits = [](const History&, const Operation& one) {
-    return takes_or_frees(one) || (one.function == Function::write && one.input.is_list());
+  const auto fits = [](const History&, const Operation& operation) {
+    return takes_or_frees(operation) || (operation.function == Function::write && operation.input.is_list());
   };
   return has_only(history, fits) && has_any(history, Function::acquire) && history.has_real_time();
 }

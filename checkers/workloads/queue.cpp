@@ -12,7 +12,7 @@ bool has_queue_function(const History& history, const Operation& operation) {
          has_function(history, operation, "drain");
 }
 
-bool is_of_queue(const History& history, const Operation& operation) {
+bool is_queue_operation(const History& history, const Operation& operation) {
   if (operation.function == Function::enqueue) return !operation.input.is_nil();
   if (!has_function(history, operation, "drain")) return has_queue_function(history, operation);
   return !operation.is_ok() || operation.output.is_list() || operation.output.is_nil();
@@ -25,7 +25,7 @@ class QueueCheck : WorkloadCheck {
             history, options,
             {is_total ? "total-queue" : "queue",
              "elements",
-             &is_of_queue,
+             &is_queue_operation,
              "a queue has enqueue of an element, dequeue and drain (which returns a list)",
              {kQueueLostElement, kQueueUnexpectedElement, kQueueFailedElement,
               kQueueDuplicateElement, kQueueFutureElement}}),
@@ -66,17 +66,17 @@ class QueueCheck : WorkloadCheck {
     std::uint64_t in_doubt = 0;  // number of indeterminate dequeues
     bool drain_in_doubt = false;
     for (const OperationId id : ids) {
-      const Operation& one = operation(id);
-      const bool drains = one.function != Function::dequeue;
-      if (one.function == Function::enqueue) {
-        Element& element = elements.of(one.input);
-        (may_have_added(one, options_.semantics) ? element.enqueues : element.failed).push_back(id);
-        element.certain += one.is_ok();
-      } else if (!one.is_ok()) {
-        in_doubt += may_have_happened(one);
-        drain_in_doubt |= drains && may_have_happened(one);
-      } else if (!one.output.is_nil()) {
-        for (const Value value : drains ? items(one.output) : std::span(&one.output, 1)) {
+      const Operation& op = operation(id);
+      const bool drains = op.function != Function::dequeue;
+      if (op.function == Function::enqueue) {
+        Element& element = elements.of(op.input);
+        (may_have_added(op, options_.semantics) ? element.enqueues : element.failed).push_back(id);
+        element.certain += op.is_ok();
+      } else if (!op.is_ok()) {
+        in_doubt += may_have_happened(op);
+        drain_in_doubt |= drains && may_have_happened(op);
+      } else if (!op.output.is_nil()) {
+        for (const Value value : drains ? items(op.output) : std::span(&op.output, 1)) {
           elements.of(value).dequeues.push_back(id);
           has_dequeued_ = true;
         }
@@ -99,15 +99,15 @@ class QueueCheck : WorkloadCheck {
     bool was_emptied = false;
     bool is_last_unserved = false;
     for (const OperationId id : ids) {
-      const Operation& one = operation(id);
-      if (one.function == Function::enqueue) {
-        was_emptied = was_emptied && !one.is_ok();
+      const Operation& op = operation(id);
+      if (op.function == Function::enqueue) {
+        was_emptied = was_emptied && !op.is_ok();
         continue;
       }
-      const bool drains = one.function != Function::dequeue;
-      const bool says_empty = found_queue_empty(history_, one);
-      was_emptied |= says_empty || (one.is_ok() && (drains || one.output.is_nil()));
-      is_last_unserved = !one.is_ok() && !says_empty;
+      const bool drains = op.function != Function::dequeue;
+      const bool says_empty = found_queue_empty(history_, op);
+      was_emptied |= says_empty || (op.is_ok() && (drains || op.output.is_nil()));
+      is_last_unserved = !op.is_ok() && !says_empty;
     }
     return is_last_unserved && !was_emptied;
   }

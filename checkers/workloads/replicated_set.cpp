@@ -19,7 +19,7 @@
 namespace ordeal::checkers {
 namespace {
 
-bool is_of_replicated_set(const History&, const Operation& operation) {
+bool is_replicated_set_operation(const History&, const Operation& operation) {
   if (operation.function == Function::read)
     return !operation.input.is_nil() || operation.output.is_list() || operation.output.is_nil();
   return (operation.function == Function::add || operation.function == Function::remove) &&
@@ -33,7 +33,7 @@ class ReplicatedSetCheck : WorkloadCheck {
             history, options,
             {"replicated-set",
              "elements",
-             &is_of_replicated_set,
+             &is_replicated_set_operation,
              "a replicated set has add and remove of an element, and read",
              {kSetUnexpectedElement, kSetFailedElement, kSetAddLost, kSetRemoveLost, kDiverged},
              "it is not known which updates an operation may have seen"}),
@@ -104,16 +104,16 @@ class ReplicatedSetCheck : WorkloadCheck {
     ElementTable<Element> elements;
     Ids full_reads;
     for (const OperationId id : ids) {
-      const Operation& one = operation(id);
-      if (one.function != Function::read) {
-        note_update(id, elements.of(one.input));
-      } else if (one.input.is_nil() && has_learned(one)) {
+      const Operation& op = operation(id);
+      if (op.function != Function::read) {
+        note_update(id, elements.of(op.input));
+      } else if (op.input.is_nil() && has_learned(op)) {
         full_reads.push_back(id);
-        for (const Value value : items(one.output)) listed_[id].push_back(elements.of(value).value);
+        for (const Value value : items(op.output)) listed_[id].push_back(elements.of(value).value);
         std::ranges::sort(listed_[id]);
         has_reads_ = true;
-      } else if (one.is_ok() && !one.output.is_nil()) {
-        elements.of(one.input).operations.push_back(id);
+      } else if (op.is_ok() && !op.output.is_nil()) {
+        elements.of(op.input).operations.push_back(id);
         has_reads_ = true;
       }
     }
@@ -306,7 +306,7 @@ Report check_replicated_set(const History& history, const CheckOptions& options)
 }
 
 bool fits_replicated_set(const History& history) {
-  return has_only(history, &is_of_replicated_set) && has_any(history, Function::remove) &&
+  return has_only(history, &is_replicated_set_operation) && has_any(history, Function::remove) &&
          history.has_real_time();
 }
 

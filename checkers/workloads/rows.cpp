@@ -26,7 +26,7 @@ bool has_read_rows(const Operation& read) {
 // Returns true if `operation` writes a scalar, or is a read whose result is absent or satisfies
 // `has_shape`.
 template <bool (*has_shape)(const History&, Value)>
-bool is_of_rows(const History& history, const Operation& operation) {
+bool is_row_operation(const History& history, const Operation& operation) {
   if (operation.function == Function::write) {
     return !operation.input.is_nil() && !operation.input.is_list();
   }
@@ -45,7 +45,7 @@ class CausalReverseCheck : WorkloadCheck {
       : WorkloadCheck(history, options,
                       {"causal-reverse",
                        "writes before writes",
-                       &is_of_rows<is_flat_list>,
+                       &is_row_operation<is_flat_list>,
                        "this workload has writes of values and reads of lists of them",
                        {kCausalReverse}}) {}
 
@@ -118,7 +118,7 @@ Report check_sequential_inserts(const History& history, const CheckOptions& opti
   WorkloadCheck check(history, options,
                       {"sequential-inserts",
                        "rows of a key",
-                       &is_of_rows<is_key_with_rows>,
+                       &is_row_operation<is_key_with_rows>,
                        "this workload has writes of keys and reads of [key [row ...]]",
                        {kSequentialInserts}});
   std::map<Value, OperationId> writes;  // by the key written
@@ -150,11 +150,11 @@ Report check_sequential_inserts(const History& history, const CheckOptions& opti
 }
 
 bool fits_causal_reverse(const History& history) {
-  return fits_rows(history, &is_of_rows<is_flat_list>);
+  return fits_rows(history, &is_row_operation<is_flat_list>);
 }
 
 bool fits_sequential_inserts(const History& history) {
-  return fits_rows(history, &is_of_rows<is_key_with_rows>);
+  return fits_rows(history, &is_row_operation<is_key_with_rows>);
 }
 
 }  // namespace ordeal::checkers

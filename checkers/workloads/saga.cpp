@@ -95,9 +95,9 @@ class SagaCheck : public WorkloadCheck {
     }
     check_order(steps);
     if (doubt_.empty()) return;
-    KeyReport& row = report_.keys.back();
-    if (row.verdict == Verdict::valid) row.verdict = Verdict::unknown;
-    if (undecided_count_++ == 0) first_doubt_ = "saga " + row.key + ' ' + doubt_;
+    KeyReport& key_report = report_.keys.back();
+    if (key_report.verdict == Verdict::valid) key_report.verdict = Verdict::unknown;
+    if (undecided_count_++ == 0) first_doubt_ = "saga " + key_report.key + ' ' + doubt_;
   }
 
   // Returns the steps in the order of their first mention. Without a `begin`, all are required.

@@ -12,7 +12,7 @@
 namespace ordeal::checkers {
 namespace {
 
-bool is_of_semaphore(const History& history, const Operation& operation) {
+bool is_semaphore_operation(const History& history, const Operation& operation) {
   return (operation.function == Function::acquire || operation.function == Function::release) &&
          has_valid_permits(operation) && !is_unsupported_number(history, operation.input);
 }
@@ -23,7 +23,7 @@ class SemaphoreCheck : WorkloadCheck {
       : WorkloadCheck(history, options,
                       {"semaphore",
                        "holders",
-                       &is_of_semaphore,
+                       &is_semaphore_operation,
                        "a semaphore has acquire and release, of 1 to 10^9 permits each",
                        {kTooManyHolders},
                        "overlapping holders cannot be detected"}),

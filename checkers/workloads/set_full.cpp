@@ -7,7 +7,7 @@
 namespace ordeal::checkers {
 namespace {
 
-bool is_of_set(const History& /*history*/, const Operation& operation) {
+bool is_set_operation(const History& /*history*/, const Operation& operation) {
   const bool reads_all =
       operation.function == Function::read && operation.input.is_nil() &&
       (!operation.is_ok() || operation.output.is_list() || operation.output.is_nil());
@@ -20,7 +20,7 @@ class SetCheck : WorkloadCheck {
       : WorkloadCheck(history, options,
                       {is_full ? "set-full" : "set",
                        "elements",
-                       &is_of_set,
+                       &is_set_operation,
                        "a set has adds of an element, and reads that return all elements",
                        {kSetLostElement, kSetUnexpectedElement, kSetFailedElement,
                         kSetDuplicateElement, kDiverged, kSetStaleElement, kSetNeverRead},
@@ -77,10 +77,10 @@ class SetCheck : WorkloadCheck {
     ElementTable<Element> elements;
     Ids reads;
     for (const OperationId id : ids) {
-      const Operation& one = operation(id);
-      if (one.function == Function::add) {
-        record_add(id, elements.of(one.input));
-      } else if (has_learned(one)) {
+      const Operation& op = operation(id);
+      if (op.function == Function::add) {
+        record_add(id, elements.of(op.input));
+      } else if (has_learned(op)) {
         if (!is_full_ && !reads.empty() && !operation(reads.back()).is_final) reads.pop_back();
         reads.push_back(id);
       }
@@ -250,7 +250,7 @@ Report check_set(const History& history, const CheckOptions& options) {
 }
 
 bool fits_set(const History& history) {
-  if (!has_only(history, &is_of_set) || !history.has_real_time()) return false;
+  if (!has_only(history, &is_set_operation) || !history.has_real_time()) return false;
   std::vector<std::pair<KeyId, Value>> added;
   bool has_list = false;
   for (const Operation& operation : history.operations()) {

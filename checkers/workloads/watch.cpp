@@ -20,7 +20,7 @@ bool is_watch_item(const History& history, Value item) {
   return (fields.size() == 1 || fields.size() == 3) && fields[0].is_integer();
 }
 
-bool is_of_watch_workload(const History& history, const Operation& operation) {
+bool is_watch_or_update(const History& history, const Operation& operation) {
   const auto is_revision = [](Value value) { return value.is_nil() || value.is_integer(); };
   const Value output = operation.is_ok() ? operation.output : Value();
   if (!is_watch(history, operation)) {
@@ -38,7 +38,7 @@ class WatchCheck : WorkloadCheck {
       : WorkloadCheck(history, options,
                       {"watch",
                        "revisions",
-                       &is_of_watch_workload,
+                       &is_watch_or_update,
                        "a watched store has update KEY VALUE, which returns a revision, and watch, "
                        "which returns a list of [revision key value] and [revision]",
                        {kWatchUnexpectedEvent, kWatchConflict, kWatchAppliedTwice, kWatchDuplicate,
@@ -240,9 +240,9 @@ Report check_watch(const History& history, const CheckOptions& options) {
 }
 
 bool fits_watch(const History& history) {
-  return has_only(history, &is_of_watch_workload) &&
+  return has_only(history, &is_watch_or_update) &&
          std::ranges::any_of(history.operations(),
-                             [&](const Operation& one) { return is_watch(history, one); });
+                             [&](const Operation& operation) { return is_watch(history, operation); });
 }
 
 }  // namespace ordeal::checkers

@@ -70,11 +70,11 @@ void WorkloadCheck::check_each_key(const std::function<void(const Ids&)>& evalua
   is_by_key_ = true;
   if (is_refused()) return;
   for (const Ids& ids : history_.by_key()) {
-    KeyReport& row = report_.keys.emplace_back();
-    row.key = history_.key_text(operation(ids.front()).key);
-    row.method = method_;
-    row.operations = ids.size();
-    for (const OperationId id : ids) row.in_doubt += operation(id).is_info();
+    KeyReport& key_report = report_.keys.emplace_back();
+    key_report.key = history_.key_text(operation(ids.front()).key);
+    key_report.method = method_;
+    key_report.operations = ids.size();
+    for (const OperationId id : ids) key_report.in_doubt += operation(id).is_info();
     evaluate(ids);
   }
 }
@@ -111,9 +111,9 @@ Report WorkloadCheck::finish(const std::string& missing) {
   report_.evidence.insert(report_.evidence.end(), own_evidence.begin(), own_evidence.end());
   for (const Kind& kind : kinds_) {
     if (kind.count == 0) continue;
-    const CodeSpec& row = code_spec(kind.code);
-    report_.anomalies.push_back({std::string(row.name), std::string(row.code),
-                                 std::string(row.title), kind.count, kind.is_forbidden,
+    const CodeSpec& spec = code_spec(kind.code);
+    report_.anomalies.push_back({std::string(spec.name), std::string(spec.code),
+                                 std::string(spec.title), kind.count, kind.is_forbidden,
                                  kind.first.operations, kind.first.reasons, kind.first.steps});
     if (!kind.is_forbidden || report_.verdict == Verdict::invalid) continue;
     report_occurrence(history_, kind.first, report_);
@@ -123,9 +123,9 @@ Report WorkloadCheck::finish(const std::string& missing) {
     report_.verdict = Verdict::unknown;
     report_.warnings.insert(report_.warnings.begin(), {std::string(kTooLittleEvidence), missing});
   }
-  if (!what_passes_.empty() && report_.verdict == Verdict::valid) {
+  if (!missed_violation_.empty() && report_.verdict == Verdict::valid) {
     report_.warnings.push_back(
-        {"EVD050", "only necessary conditions were checked: " + std::string(what_passes_)});
+        {"EVD050", "only necessary conditions were checked: " + std::string(missed_violation_)});
   }
   if (!is_by_key_) report_.keys.push_back(whole_history_report(history_, report_, method_));
   // The certificate needs no extra work: the verifier rechecks the definition and, for a violation,

@@ -19,12 +19,12 @@ namespace ordeal::checkers {
 inline std::span<const Value> list_items(const History& history, Value list) {
   return list.is_list() ? history.values().elements_of(list) : std::span<const Value>();
 }
-// Returns true if `value` is the string `word`.
-inline bool is_string_equal(const History& history, Value value, std::string_view word) {
-  return value.is_string() && history.values().text_of(value) == word;
+// Returns true if `value` is the string `expected`.
+inline bool is_string_equal(const History& history, Value value, std::string_view expected) {
+  return value.is_string() && history.values().text_of(value) == expected;
 }
-inline bool has_function(const History& history, const Operation& one, std::string_view name) {
-  return history.function_name(one.function) == name;
+inline bool has_function(const History& history, const Operation& operation, std::string_view name) {
+  return history.function_name(operation.function) == name;
 }
 
 // Returns true if `value` is a string that begins like a number: a number that is not a 64-bit
@@ -105,8 +105,8 @@ class WorkloadCheck {
   void found(std::string_view code, Ids operations, std::vector<std::string> reasons);
 
   // Adds a warning (EVD050) to a valid report: the checker tests only necessary conditions of its
-  // model. `what_passes` describes a violation that it misses.
-  void note_necessary_conditions(std::string_view what_passes) { what_passes_ = what_passes; }
+  // model. `missed_violation` describes a violation that it misses.
+  void note_necessary_conditions(std::string_view missed_violation) { missed_violation_ = missed_violation; }
 
   // Returns the report. `missing` describes evidence that the history lacks, such as "nothing was
   // polled". If it is not empty and no forbidden anomaly was found, the verdict is unknown.
@@ -141,7 +141,7 @@ class WorkloadCheck {
   Kind& kind_of(std::string_view code) { return *std::ranges::find(kinds_, code, &Kind::code); }
 
   std::string_view method_;
-  std::string_view what_passes_;
+  std::string_view missed_violation_;
   std::vector<Kind> kinds_;
   bool is_by_key_ = false;
 };

@@ -17,7 +17,7 @@ std::vector<FuzzFault>::iterator fault_named(std::vector<FuzzFault>& faults,
 }  // namespace
 
 // The weights favor the faults that change which node leads or what a node remembers.
-std::vector<FuzzFault> standard_faults() {
+std::vector<FuzzFault> default_faults() {
   return {
       {"crash", "crash", 6},
       {"lossy_crash", "crash", 10, {{"disk", "lose-unsynced"}}},

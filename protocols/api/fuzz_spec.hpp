@@ -90,7 +90,7 @@ struct FuzzFault {
 /// - partition, isolate, one_way, ring;
 /// - hold, drop, slow, loss, duplicate, reorder, throttle, corrupt (detected by a checksum);
 /// - client_crash, client_pause, client_frozen_pause, client_isolate, client_clock.
-std::vector<FuzzFault> standard_faults();
+std::vector<FuzzFault> default_faults();
 
 /// The space of scenarios from which `sim fuzz` draws.
 struct FuzzSpec {
@@ -108,7 +108,7 @@ struct FuzzSpec {
   /// A run has one of those whose conditions hold.
   std::vector<FuzzUpgrade> upgrades;
   /// If loss, duplicate or reorder is tolerated, the network may also do that throughout a run.
-  std::vector<FuzzFault> faults = standard_faults();
+  std::vector<FuzzFault> faults = default_faults();
   /// The longest `time.run`. Most faults last less than a third of it, so it should be some ten
   /// times the protocol's longest timeout.
   sim::Duration run_time = std::chrono::seconds(8);

@@ -43,9 +43,9 @@ std::string NodeNames::of(NodeId node) const {
   return "#" + std::to_string(node.value);
 }
 
-void add_identifier(std::string& out, std::string_view word, NodeNames names) {
-  if (names.is_json) return add_quoted(out, word, names);
-  out += word;
+void add_identifier(std::string& out, std::string_view identifier, NodeNames names) {
+  if (names.is_json) return add_quoted(out, identifier, names);
+  out += identifier;
 }
 
 // A byte that is not part of a printable character is written as `\xff`. JSON has no such escape,

@@ -150,7 +150,7 @@ struct NodeNames {
 };
 
 /// Appends an identifier, which is quoted only in JSON.
-void add_identifier(std::string& out, std::string_view word, NodeNames names);
+void add_identifier(std::string& out, std::string_view identifier, NodeNames names);
 /// Appends a string in quotation marks. Special characters are escaped only in JSON.
 void add_quoted(std::string& out, std::string_view text, NodeNames names);
 

@@ -114,10 +114,10 @@ std::uint64_t exp_q32(std::int64_t x) {
   // Evaluates 16 terms of the Taylor series by Horner's method. Uses Q61 because e^ln2 = 2 does not
   // fit in signed Q62.
   const auto t = static_cast<std::int64_t>(rest >> 2);
-  constexpr std::int64_t one = std::int64_t{1} << 61;
-  std::int64_t sum = one;
+  constexpr std::int64_t kOneQ61 = std::int64_t{1} << 61;
+  std::int64_t sum = kOneQ61;
   for (int n = 16; n >= 1; --n) {
-    sum = one + static_cast<std::int64_t>((static_cast<int128>(t) * sum) >> 61) / n;
+    sum = kOneQ61 + static_cast<std::int64_t>((static_cast<int128>(t) * sum) >> 61) / n;
   }
   const int shift = 29 - static_cast<int>(powers);  // Q61 to Q32, times 2^powers
   return shift >= 0 ? static_cast<std::uint64_t>(sum) >> shift

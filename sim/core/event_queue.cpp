@@ -33,24 +33,24 @@ void EventQueue::insert_radix(const Entry& entry) {
 }
 
 void EventQueue::insert_near(const Entry& entry) {
-  std::size_t place = near_.size();
-  if (place >= kNearWorthIt && near_.front().when < entry.when) {
+  std::size_t index = near_.size();
+  if (index >= kNearWorthIt && near_.front().when < entry.when) {
     // The entry is later than everything in near_, so end the near range before it. Otherwise RPC
     // deadlines, nearly all of which get cancelled, would each shift the whole vector.
     near_end_ = static_cast<std::uint64_t>(entry.when);
     return insert_radix(entry);
   }
-  if (place != 0 && near_.back().when <= entry.when) {
+  if (index != 0 && near_.back().when <= entry.when) {
     // Insert after entries with the same time, so that many simultaneous events need no moves. The
     // binary search is branchless because random event times defeat branch prediction.
-    place = 0;
+    index = 0;
     for (std::size_t left = near_.size(); left > 0;) {
       const std::size_t half = (left + 1) / 2;
-      place += near_[place + half - 1].when >= entry.when ? half : 0;
+      index += near_[index + half - 1].when >= entry.when ? half : 0;
       left -= half;
     }
   }
-  near_.insert(near_.begin() + static_cast<std::ptrdiff_t>(place), entry);
+  near_.insert(near_.begin() + static_cast<std::ptrdiff_t>(index), entry);
   if (near_.size() <= kNearMax) return;
   // near_ is too large to keep sorted. Move its later entries to the buckets, which are still
   // relative to base_.

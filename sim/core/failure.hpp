@@ -66,15 +66,15 @@ class ContractFailed : public std::logic_error {
   using std::logic_error::logic_error;
 };
 
-/// Throws ContractFailed with the message `what` and the source location.
-[[noreturn]] void contract_failed(const char* what, const char* file, int line);
+/// Throws ContractFailed with the message `requirement` and the source location.
+[[noreturn]] void contract_failed(const char* requirement, const char* file, int line);
 
-/// Checks a precondition or invariant, described by `what`, and throws ContractFailed if `holds` is
+/// Checks a precondition or invariant, described by `requirement`, and throws ContractFailed if `holds` is
 /// false. On a fiber or in the kernel's event loop, this aborts the run with FailureKind::contract.
-inline void require(bool holds, const char* what, const char* file = __builtin_FILE(),
+inline void require(bool holds, const char* requirement, const char* file = __builtin_FILE(),
                     int line = __builtin_LINE()) {
   if (!holds) [[unlikely]]
-    contract_failed(what, file, line);
+    contract_failed(requirement, file, line);
 }
 
 }  // namespace ordeal::sim

@@ -23,11 +23,11 @@ void discard_nothing(Event&) {}
 
 // Returns the rank of an event numbered by a per-node counter, using a decision such as
 // `n2/timer/17/order`.
-std::uint64_t rank_by_number(Kernel& kernel, const Event& event, NamePart what) {
+std::uint64_t rank_by_number(Kernel& kernel, const Event& event, NamePart kind) {
   if (event.release_order != 0) return Kernel::kHeldRanks + event.release_order;
   const Machine& machine = kernel.machine(NodeId{event.node});
-  return kernel.rank(machine.root / what / event.number, [&] {
-    return machine.name + "/" + std::string(what.text) + "/" + std::to_string(event.number);
+  return kernel.rank(machine.root / kind / event.number, [&] {
+    return machine.name + "/" + std::string(kind.text) + "/" + std::to_string(event.number);
   });
 }
 

@@ -23,10 +23,10 @@ void Kernel::end_incarnation(NodeId node, Task destroy_program) {
   const bool was_ending = std::exchange(ending_, true);
   end_fibers(machine(node));
   const std::uint32_t incarnation = machine(node).incarnation;
-  const auto is_of_incarnation = [&](const Event& event) {
+  const auto belongs_to_incarnation = [&](const Event& event) {
     return event.node == node.value && event.incarnation == incarnation && incarnation != 0;
   };
-  for (const EventHandle event : queue_.pending(is_of_incarnation)) queue_.cancel(event);
+  for (const EventHandle event : queue_.pending(belongs_to_incarnation)) queue_.cancel(event);
   for (const Machine::Held& held : std::exchange(machine(node).held, {})) queue_.cancel(held.event);
   if (destroy_program) this->destroy_program(node, std::move(destroy_program));
   ending_ = was_ending;

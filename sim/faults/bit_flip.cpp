@@ -52,14 +52,14 @@ std::unique_ptr<ActiveFault> BitFlip::prepare(FaultContext& context, const std::
   Decisions& decisions = context.world().decisions();
   const std::string which = name + "/file";
   const std::string file = files[decisions.choice(Name::parse(which), files, which)];
-  const std::string place = name + "/bit";
+  const std::string decision = name + "/bit";
   const std::uint64_t bits = victim.disk().durable_size(file) * 8;
   // Damage at the end of a log is the hardest to distinguish from a torn write.
   const std::string region = name + "/region";
   const bool is_at_end = decisions.choice(Name::parse(region), {"any", "any", "end"}, region) == 2;
   const std::uint64_t first = is_at_end ? bits - std::min(bits, kEndBits) : 0;
   const std::uint64_t bit =
-      first + decisions.index(Name::parse(place), bits - first, [&] { return place; });
+      first + decisions.index(Name::parse(decision), bits - first, [&] { return decision; });
   text =
       "bit " + std::to_string(bit) + " of " + file + " on the disk of " + victim.name() + " flips";
   return std::make_unique<ActiveBitFlip>(victim.id(), file, bit);

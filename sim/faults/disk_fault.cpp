@@ -55,15 +55,15 @@ FaultFields DiskFault::fields() const {
 std::unique_ptr<ActiveFault> DiskFault::prepare(FaultContext& context, const std::string& name,
                                                 std::string& text) const {
   std::vector<NodeId> victims = context.resolve(target_, name);
-  const std::string what =
+  const std::string subject =
       sync_fault_.file.empty() ? "the disk" : sync_fault_.file + " on the disk";
   if (victims.empty()) {
-    text = what + " of " + target_phrase(target_) + ": no matching node";
+    text = subject + " of " + target_phrase(target_) + ": no matching node";
     return nullptr;
   }
   constexpr const char* kEffects[] = {" stalls", " takes no writes", " is full"};
   text =
-      what + " of " + context.text(victims) + kEffects[static_cast<std::size_t>(sync_fault_.kind)];
+      subject + " of " + context.text(victims) + kEffects[static_cast<std::size_t>(sync_fault_.kind)];
   return std::make_unique<ActiveDiskFault>(std::move(victims), sync_fault_);
 }
 

@@ -8,7 +8,7 @@ namespace ordeal::sim {
 namespace {
 
 // Returns a fault of `kind` on `node`, with default options.
-FaultPointer make_one(const std::string& kind, const std::string& node) {
+FaultPointer make_single_fault(const std::string& kind, const std::string& node) {
   const FaultSpec* spec = find_fault(kind);
   require(spec != nullptr && spec->value_type == ParameterType::target,
           "each fault must target one node");
@@ -29,7 +29,7 @@ PlannedFault fault_of(const FaultEnumeration& each, std::uint64_t index, const s
   planned.trigger =
       Trigger{Trigger::Kind::failpoint, each.failpoints[take(each.failpoints.size())], "", time};
   const std::string& node = each.nodes[take(each.nodes.size())];
-  planned.fault = make_one(each.kinds[take(each.kinds.size())], node);
+  planned.fault = make_single_fault(each.kinds[take(each.kinds.size())], node);
   planned.lasts = each.lasts;
   return planned;
 }

@@ -118,10 +118,10 @@ void FaultDriver::act_on_due() {
       }
       return;
     case Act::trigger_timed_out: {
-      const auto is_it = [planned = planned](const Awaiting& one) {
-        return one.planned == planned;
+      const auto is_planned = [planned = planned](const Awaiting& awaiting) {
+        return awaiting.planned == planned;
       };
-      if (std::erase_if(awaiting_, is_it) != 0) begin(planned, false, 0, kNoNode);
+      if (std::erase_if(awaiting_, is_planned) != 0) begin(planned, false, 0, kNoNode);
     }
   }
 }

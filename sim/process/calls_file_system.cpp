@@ -146,8 +146,8 @@ Result stat_file(Call& call, Address out, const std::shared_ptr<File>& file) {
 }
 
 Result sys_newfstatat(Call& call) {
-  const bool is_of_descriptor = (call[3] & AT_EMPTY_PATH) != 0;
-  return stat_file(call, call[2], is_of_descriptor ? call.file(call.integer(0)) : nullptr);
+  const bool uses_descriptor = (call[3] & AT_EMPTY_PATH) != 0;
+  return stat_file(call, call[2], uses_descriptor ? call.file(call.integer(0)) : nullptr);
 }
 
 // Describes an ext4 file system of 64 GiB that is half full.

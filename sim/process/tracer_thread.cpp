@@ -124,9 +124,9 @@ void TracerThread::claim_processor() {
     chosen = processor;
     break;
   }
-  cpu_set_t one{};
-  CPU_SET(chosen, &one);
-  ::sched_setaffinity(0, sizeof one, &one);
+  cpu_set_t cpus{};
+  CPU_SET(chosen, &cpus);
+  ::sched_setaffinity(0, sizeof cpus, &cpus);
 }
 
 void TracerThread::begin_watch(pid_t id) {

@@ -26,9 +26,9 @@ class UnixSocket final : public Socket {
     input_->attachments.clear();
   }
 
-  static void join(const std::shared_ptr<UnixSocket>& one,
-                   const std::shared_ptr<UnixSocket>& other) {
-    for (const auto& [from, to] : {std::pair{one, other}, std::pair{other, one}}) {
+  static void join(const std::shared_ptr<UnixSocket>& first,
+                   const std::shared_ptr<UnixSocket>& second) {
+    for (const auto& [from, to] : {std::pair{first, second}, std::pair{second, first}}) {
       from->output_ = to->input_ = std::make_shared<Channel>(
           Channel{kUnixBufferBytes, from->kind != SOCK_STREAM, to.get(), from.get()});
       from->peer_ = to;
@@ -154,10 +154,10 @@ std::shared_ptr<Socket> make_unix_socket(System& system, int kind, pid_t owner) 
 
 std::pair<std::shared_ptr<File>, std::shared_ptr<File>> make_socket_pair(System& system, int kind,
                                                                          pid_t owner) {
-  const auto one = std::make_shared<UnixSocket>(system, kind, owner);
-  const auto other = std::make_shared<UnixSocket>(system, kind, owner);
-  UnixSocket::join(one, other);
-  return {one, other};
+  const auto first = std::make_shared<UnixSocket>(system, kind, owner);
+  const auto second = std::make_shared<UnixSocket>(system, kind, owner);
+  UnixSocket::join(first, second);
+  return {first, second};
 }
 
 }  // namespace ordeal::sim::process

@@ -126,7 +126,7 @@ class AllOrders {
   AllOrders(const History& history, const ReferenceModel& rules, Keep keep)
       : operations_(history.operations()), rules_(rules), keep_(keep) {}
 
-  bool has_one_that_fits() const { return has_next(0, ReferenceObject(rules_, KeyId{})); }
+  bool has_legal_order() const { return has_next(0, ReferenceObject(rules_, KeyId{})); }
 
  private:
   bool has_next(std::uint32_t gone, const ReferenceObject& object) const {
@@ -185,7 +185,7 @@ class AllHistories {
 
  private:
   struct Chosen {
-    const Small* what;
+    const Small* small;
     std::int64_t process;
     bool is_over = false;
   };
@@ -198,7 +198,7 @@ class AllHistories {
   void add_event() {
     if (chosen_.size() == count_ && open() == 0) evaluate();
     for (std::size_t i = 0; i < chosen_.size(); ++i) {
-      if (chosen_[i].is_over || chosen_[i].what->outcome == Outcome::pending) continue;
+      if (chosen_[i].is_over || chosen_[i].small->outcome == Outcome::pending) continue;
       chosen_[i].is_over = true;
       events_.push_back({i, false});
       add_event();
@@ -206,11 +206,11 @@ class AllHistories {
       chosen_[i].is_over = false;
     }
     if (chosen_.size() == count_) return;
-    for (const Small& what : alphabet_.operations) {
+    for (const Small& small : alphabet_.operations) {
       for (std::int64_t process = 0; process <= process_count(); ++process) {
         if (!is_free(process)) continue;
         events_.push_back({chosen_.size(), true});
-        chosen_.push_back({&what, process});
+        chosen_.push_back({&small, process});
         add_event();
         chosen_.pop_back();
         events_.pop_back();
@@ -220,19 +220,19 @@ class AllHistories {
 
   std::size_t open() const {
     std::size_t count = 0;
-    for (const Chosen& one : chosen_) {
-      count += !one.is_over && one.what->outcome != Outcome::pending;
+    for (const Chosen& choice : chosen_) {
+      count += !choice.is_over && choice.small->outcome != Outcome::pending;
     }
     return count;
   }
   std::int64_t process_count() const {
     std::int64_t count = 0;
-    for (const Chosen& one : chosen_) count = std::max(count, one.process + 1);
+    for (const Chosen& choice : chosen_) count = std::max(count, choice.process + 1);
     return count;
   }
   bool is_free(std::int64_t process) const {
-    for (const Chosen& one : chosen_) {
-      if (one.process == process && !one.is_over) return false;
+    for (const Chosen& choice : chosen_) {
+      if (choice.process == process && !choice.is_over) return false;
     }
     return true;
   }
@@ -241,18 +241,18 @@ class AllHistories {
     HistoryBuilder builder;
     ValuePool& pool = builder.values();
     for (const Event& event : events_) {
-      const Chosen& one = chosen_[event.operation];
-      const Value process = Value::integer(one.process);
+      const Chosen& choice = chosen_[event.operation];
+      const Value process = Value::integer(choice.process);
       if (event.is_invocation) {
         builder.invoke({.process = process,
-                        .function = builder.function(one.what->function),
-                        .input = value_of(pool, one.what->input),
-                        .expected = value_of(pool, one.what->expected)});
+                        .function = builder.function(choice.small->function),
+                        .input = value_of(pool, choice.small->input),
+                        .expected = value_of(pool, choice.small->expected)});
       } else {
-        const bool is_ok = one.what->outcome == Outcome::ok;
+        const bool is_ok = choice.small->outcome == Outcome::ok;
         builder.complete({.process = process,
                           .completion = is_ok ? Completion::ok : Completion::fail,
-                          .output = value_of(pool, one.what->output)});
+                          .output = value_of(pool, choice.small->output)});
       }
     }
     return builder.finish();
@@ -266,9 +266,9 @@ class AllHistories {
     CheckOptions options;
     options.model = alphabet_.model;
     options.shrink = false;
-    const bool is_linear = AllOrders(made, rules, AllOrders::Keep::real_time).has_one_that_fits();
+    const bool is_linear = AllOrders(made, rules, AllOrders::Keep::real_time).has_legal_order();
     const bool is_sequential =
-        AllOrders(made, rules, AllOrders::Keep::processes).has_one_that_fits();
+        AllOrders(made, rules, AllOrders::Keep::processes).has_legal_order();
     compare(made, find_checker("linearizable")->check(made, options), is_linear);
     compare(made, check_sequential_objects(made, options), is_sequential);
     compare(made, find_checker("sequential-consistency")->check(made, options), is_sequential);

@@ -56,8 +56,8 @@ class AllRepeated {
     for (std::int64_t process = 0; process <= std::min<std::int64_t>(processes, 2); ++process) {
       const bool is_retired =
           std::any_of(planned_.begin(), planned_.begin() + static_cast<std::ptrdiff_t>(at),
-                      [&](const PlannedOperation& one) {
-                        return one.process == process && one.kind.completion == Completion::info;
+                      [&](const PlannedOperation& planned) {
+                        return planned.process == process && planned.kind.completion == Completion::info;
                       });
       if (is_retired) continue;
       for (const Kind& kind : kinds_) {

@@ -23,7 +23,7 @@ const char* const kModels[] = {
 struct SmallStep {
   std::int64_t process = 0;
   bool is_read = false;
-  bool is_of_first_key = true;
+  bool uses_first_key = true;
   Completion completion = Completion::ok;
   std::size_t read = 0;  // 0 for nil
 };
@@ -61,38 +61,38 @@ class AllSessions {
 
   bool is_retired(std::int64_t process, std::size_t at) const {
     for (std::size_t i = 0; i < at; ++i) {
-      const SmallStep& one = operations_[i];
-      if (one.process == process && one.completion == Completion::info) return true;
+      const SmallStep& step = operations_[i];
+      if (step.process == process && step.completion == Completion::info) return true;
     }
     return false;
   }
 
   void choose_reads(std::size_t at) {
     if (at == operations_.size()) return evaluate();
-    SmallStep& one = operations_[at];
-    if (!one.is_read) return choose_reads(at + 1);
+    SmallStep& step = operations_[at];
+    if (!step.is_read) return choose_reads(at + 1);
     for (std::size_t value = 0; value <= operations_.size(); ++value) {
       const bool is_written = value > 0 && !operations_[value - 1].is_read &&
-                              operations_[value - 1].is_of_first_key == one.is_of_first_key;
+                              operations_[value - 1].uses_first_key == step.uses_first_key;
       if (value > 0 && !is_written) continue;
-      one.read = value;
+      step.read = value;
       choose_reads(at + 1);
     }
-    one.read = 0;
+    step.read = 0;
   }
 
   History history() const {
     HistoryBuilder builder;
     for (std::size_t i = 0; i < operations_.size(); ++i) {
-      const SmallStep& one = operations_[i];
-      Invocation invocation{.process = Value::integer(one.process)};
-      invocation.function = one.is_read ? Function::read : Function::write;
-      invocation.key = builder.values().string(one.is_of_first_key ? "x" : "y");
-      if (!one.is_read) invocation.input = Value::integer(static_cast<std::int64_t>(i) + 1);
+      const SmallStep& step = operations_[i];
+      Invocation invocation{.process = Value::integer(step.process)};
+      invocation.function = step.is_read ? Function::read : Function::write;
+      invocation.key = builder.values().string(step.uses_first_key ? "x" : "y");
+      if (!step.is_read) invocation.input = Value::integer(static_cast<std::int64_t>(i) + 1);
       builder.invoke(invocation);
-      CompletionEvent conclusion{.process = invocation.process, .completion = one.completion};
+      CompletionEvent conclusion{.process = invocation.process, .completion = step.completion};
       conclusion.output = invocation.input;
-      if (one.read > 0) conclusion.output = Value::integer(static_cast<std::int64_t>(one.read));
+      if (step.read > 0) conclusion.output = Value::integer(static_cast<std::int64_t>(step.read));
       builder.complete(conclusion);
     }
     return builder.finish();

@@ -211,8 +211,8 @@ class AllTransactions {
     for (const Step& step : txn.steps) {
       const Value third = step.is_read ? results ? result_of(pool, step) : Value::nil()
                                        : Value::integer(step.value);
-      const char* word = step.is_read ? "r" : registers_ ? "w" : "append";
-      const Value parts[] = {pool.string(word), Value::integer(step.key), third};
+      const char* name = step.is_read ? "r" : registers_ ? "w" : "append";
+      const Value parts[] = {pool.string(name), Value::integer(step.key), third};
       all.push_back(pool.list(parts));
     }
     return pool.list(all);

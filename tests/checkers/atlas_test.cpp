@@ -41,11 +41,11 @@ enum class Of : std::uint8_t { operations, transactions, both };
 class Enumeration {
  public:
   Enumeration(Of of, std::size_t size_max) : size_max_(size_max) {
-    for (const LatticeSpec& row : lattice()) {
-      const bool is_wanted = of == Of::both || is_level(row.name) == (of == Of::transactions);
-      if (!is_wanted || is_about_time(row.name)) continue;
-      models_.push_back(row.name);
-      checkers_.push_back(find_checker(row.name));
+    for (const LatticeSpec& spec : lattice()) {
+      const bool is_wanted = of == Of::both || is_level(spec.name) == (of == Of::transactions);
+      if (!is_wanted || is_about_time(spec.name)) continue;
+      models_.push_back(spec.name);
+      checkers_.push_back(find_checker(spec.name));
     }
     for (std::size_t size = 1; size <= size_max; ++size) {
       SmallLanes(size, of == Of::transactions).for_each([&](const std::string& lanes) {
@@ -63,8 +63,8 @@ class Enumeration {
     for (const std::string_view model : together) wanted |= bit_of(model);
     std::size_t smallest = 0;
     for (const auto& [allowed, size] : sizes_) {
-      const bool is_one = (allowed & wanted) == wanted && (allowed & bit_of(missed)) == 0;
-      if (is_one && (smallest == 0 || size < smallest)) smallest = size;
+      const bool is_example = (allowed & wanted) == wanted && (allowed & bit_of(missed)) == 0;
+      if (is_example && (smallest == 0 || size < smallest)) smallest = size;
     }
     return smallest;
   }

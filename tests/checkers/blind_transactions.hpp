@@ -161,9 +161,9 @@ inline BlindShape any_blind_shape(Splitmix& rng) {
   shape.keys = static_cast<std::uint32_t>(1 + rng.below(rng.chance(50) ? 3 : 8));
   shape.length_max = static_cast<std::uint32_t>(1 + rng.below(4));
   shape.reads_percent = static_cast<std::uint32_t>(30 + 10 * rng.below(5));
-  const auto is_of = rng.below(3);
-  if (is_of != 0) shape.snapshot_age_max = static_cast<std::uint32_t>(1 + rng.below(8));
-  if (is_of != 1) shape.key_age_max = static_cast<std::uint32_t>(1 + rng.below(6));
+  const auto staleness = rng.below(3);
+  if (staleness != 0) shape.snapshot_age_max = static_cast<std::uint32_t>(1 + rng.below(8));
+  if (staleness != 1) shape.key_age_max = static_cast<std::uint32_t>(1 + rng.below(6));
   constexpr std::uint32_t kOld[] = {2, 5, 10, 30, 100};
   shape.old_percent = kOld[rng.below(5)];
   shape.is_timed = rng.chance(60);

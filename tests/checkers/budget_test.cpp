@@ -161,9 +161,9 @@ TEST_CASE("a cache stays within its memory limit, even while its index is resize
 TEST_CASE("a checker can be looked up by its standard name") {
   for (const CheckerAlias& alias : checker_aliases()) {
     CAPTURE(alias.name);
-    const CheckerSpec* row = find_checker(alias.name);
-    REQUIRE(row != nullptr);
-    CHECK(row->name == alias.checker);
+    const CheckerSpec* spec = find_checker(alias.name);
+    REQUIRE(spec != nullptr);
+    CHECK(spec->name == alias.checker);
     for (const CheckerSpec& other : checkers()) CHECK(other.name != alias.name);
   }
   CHECK(find_checker("pl-3")->name == "serializable");

@@ -35,14 +35,14 @@ void add_found(const char* checker, const char* model, const History& history, C
 
 TEST_CASE("each code of a violation has a canonical history") {
   Codes codes;
-  for (const Canonical& one : canonical_objects()) {
-    add_found(one.checker, one.model, one_by_one(one.history), codes);
+  for (const Canonical& example : canonical_objects()) {
+    add_found(example.checker, example.model, one_by_one(example.history), codes);
   }
-  for (const Canonical& one : canonical_workloads()) {
-    add_found(one.checker, one.model, one_by_one(one.history), codes);
+  for (const Canonical& example : canonical_workloads()) {
+    add_found(example.checker, example.model, one_by_one(example.history), codes);
   }
-  for (const Canonical& one : canonical_in_time()) {
-    add_found(one.checker, one.model, history_of(one.history), codes);
+  for (const Canonical& example : canonical_in_time()) {
+    add_found(example.checker, example.model, history_of(example.history), codes);
   }
   for (const char* checker : {"semaphore", "rate-limit"}) {
     add_found(checker, "", history_of("1 acquire nil 0 1\n2 acquire nil 2 3\n"), codes);
@@ -53,31 +53,31 @@ TEST_CASE("each code of a violation has a canonical history") {
       "replicated-set", "",
       one_by_one("0 add 1 7 7 ok\n0 read 1 nil [] ok\n0 remove 1 7 7 ok\n0 read 1 nil [7] ok\n"),
       codes);
-  for (const CanonicalLists& one : canonical_lists()) {
-    add_found(one.weakest.front().c_str(), "list-append", transactions_of(one.history), codes);
+  for (const CanonicalLists& example : canonical_lists()) {
+    add_found(example.weakest.front().c_str(), "list-append", transactions_of(example.history), codes);
   }
-  for (const CanonicalRegisters& one : canonical_registers()) {
-    add_found(one.violated, "rw-register", transactions_of(one.history), codes);
+  for (const CanonicalRegisters& example : canonical_registers()) {
+    add_found(example.violated, "rw-register", transactions_of(example.history), codes);
   }
-  for (const CodeSpec& row : violation_codes()) {
-    CAPTURE(row.code);
-    if (row.code != kTooLittleEvidence) CHECK(codes.contains(row.code));
+  for (const CodeSpec& spec : violation_codes()) {
+    CAPTURE(spec.code);
+    if (spec.code != kTooLittleEvidence) CHECK(codes.contains(spec.code));
   }
 }
 
 TEST_CASE("a switch that a checker does not declare changes none of its verdicts") {
   for (const auto all : {canonical_objects(), canonical_workloads()}) {
-    for (const Canonical& one : all) {
-      const History history = one_by_one(one.history);
-      const CheckerSpec& checker = *find_checker(one.checker);
+    for (const Canonical& example : all) {
+      const History history = one_by_one(example.history);
+      const CheckerSpec& checker = *find_checker(example.checker);
       CheckOptions usual;
-      usual.model = one.model;
+      usual.model = example.model;
       const Report report = checker.check(history, usual);
       for (const std::string_view name :
            {"fail", "failed-cas", "nil-read", "negative-balance", "failed-adds", "duplicates",
             "unseen-messages", "sessions", "wfr-keys"}) {
         if (reads_option(checker, report.model, name)) continue;
-        CAPTURE(one.history);
+        CAPTURE(example.history);
         CAPTURE(name);
         CheckOptions changed = usual;
         REQUIRE(set_switch(name, switch_values(name).back(), changed.semantics));

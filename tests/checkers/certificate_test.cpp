@@ -93,17 +93,17 @@ class Tampering {
       const std::size_t which = rng.below(bad.orders.size());
       auto& order = bad.orders[which];
       if (order.empty()) continue;
-      const std::size_t place = rng.below(order.size());
-      const OperationId moved = order[place];
+      const std::size_t index = rng.below(order.size());
+      const OperationId moved = order[index];
       switch (rng.below(6)) {
         case 0:
-          std::swap(order[place], order[rng.below(order.size())]);
+          std::swap(order[index], order[rng.below(order.size())]);
           break;
         case 1:
           std::erase(order, moved);
           break;
         case 2:
-          order[place] = static_cast<OperationId>(rng.below(history_.operations().size() + 1));
+          order[index] = static_cast<OperationId>(rng.below(history_.operations().size() + 1));
           break;
         case 3:
           bad.orders[rng.below(bad.orders.size())].push_back(moved);

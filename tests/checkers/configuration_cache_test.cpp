@@ -14,12 +14,12 @@ TEST_CASE("configurations with the same hash are distinguished") {
   // With this many configurations, some collide in the 32 hash bits that the index uses.
   ConfigurationCache cache(1, 0, std::uint64_t{1} << 30);
   constexpr std::uint32_t kMany = 400'000;
-  std::uint32_t new_ones = 0;
+  std::uint32_t inserted = 0;
   for (std::uint32_t i = 0; i < kMany; ++i) {
     const std::array<std::uint64_t, 1> live = {i % 7};
-    new_ones += cache.visit(i, i % 13, live, {}) == Visit::inserted;
+    inserted += cache.visit(i, i % 13, live, {}) == Visit::inserted;
   }
-  CHECK(new_ones == kMany);
+  CHECK(inserted == kMany);
   CHECK(cache.size() == kMany);
   const std::array<std::uint64_t, 1> live = {5 % 7};
   CHECK(cache.visit(5, 5, live, {}) == Visit::seen);

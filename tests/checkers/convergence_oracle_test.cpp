@@ -98,14 +98,14 @@ bool has_diverged(const History& history) {
     for (const Operation& read : history.operations()) {
       if (read.key != key || !is_final(history, read)) continue;
       if (first == nullptr) first = &read;
-      const auto one = seen_by(history, *first);
+      const auto seen_by_first = seen_by(history, *first);
       const auto other = seen_by(history, read);
       std::set<Value> odd;
-      for (const Value value : one) {
-        if (one.count(value) != other.count(value)) odd.insert(value);
+      for (const Value value : seen_by_first) {
+        if (seen_by_first.count(value) != other.count(value)) odd.insert(value);
       }
       for (const Value value : other) {
-        if (one.count(value) != other.count(value)) odd.insert(value);
+        if (seen_by_first.count(value) != other.count(value)) odd.insert(value);
       }
       if (!odd.empty() && !may_explain(history, key, odd)) return true;
     }

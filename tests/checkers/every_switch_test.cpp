@@ -60,8 +60,8 @@ std::string problem_with_models(const History& history, CheckOptions options) {
   HistoryChecker history_checker(history, options);
   std::vector<Report> valid;
   std::vector<Report> invalid;
-  for (const LatticeSpec& row : lattice()) {
-    const CheckerSpec* checker = find_checker(row.name);
+  for (const LatticeSpec& spec : lattice()) {
+    const CheckerSpec* checker = find_checker(spec.name);
     if (checker == nullptr || !checker->fits(history)) continue;
     if (!options.model.empty() && std::ranges::count(checker->models(), options.model) == 0)
       continue;

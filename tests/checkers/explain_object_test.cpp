@@ -12,16 +12,16 @@
 
 namespace ordeal::checkers::testing {
 TEST_CASE("each object rule has its own explanation, shown by its canonical history") {
-  for (const Canonical& one : canonical_objects()) {
-    CAPTURE(one.model);
-    CAPTURE(one.history);
+  for (const Canonical& example : canonical_objects()) {
+    CAPTURE(example.model);
+    CAPTURE(example.history);
     CheckOptions options;
-    options.model = one.model;
-    const History history = one_by_one(one.history);
+    options.model = example.model;
+    const History history = one_by_one(example.history);
     const Report report = check_linearizable(history, options);
     CHECK(report.refusal == "");
     CHECK(report.verdict == Verdict::invalid);
-    CHECK(report.code == one.code);
+    CHECK(report.code == example.code);
     CHECK(report.reasons.size() >= 2);
     const Report alone = check_linearizable(history.select(report.witness), options);
     CHECK(alone.code == report.code);
@@ -64,8 +64,8 @@ TEST_CASE("a value that violates the model alone is the whole witness") {
 TEST_CASE("two set reads that cannot be ordered either way are a violation") {
   // Both adds and both reads are concurrent.
   HistoryBuilder builder;
-  const auto list = [&](std::int64_t one) {
-    return builder.values().list(std::vector<Value>{Value::integer(one)});
+  const auto list = [&](std::int64_t element) {
+    return builder.values().list(std::vector<Value>{Value::integer(element)});
   };
   for (std::int64_t process = 0; process < 4; ++process) {
     Invocation invocation{.process = Value::integer(process)};

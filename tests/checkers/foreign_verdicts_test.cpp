@@ -189,16 +189,16 @@ const Foreign kForeign[] = {
 }  // namespace
 
 TEST_CASE("third-party histories get the verdicts of their original checkers") {
-  for (const Foreign& row : kForeign) {
-    CAPTURE(row.why);
-    const HistoryFile file = read_text(row.history);
+  for (const Foreign& example : kForeign) {
+    CAPTURE(example.why);
+    const HistoryFile file = read_text(example.history);
     REQUIRE_MESSAGE(file.history, file.error.text());
     CheckOptions options;
     options.semantics = file.semantics;
-    const Report report = find_checker(row.checker)->check(*file.history, options);
-    CHECK(report.verdict == row.verdict);
-    CHECK(report.code == row.code);
-    const std::string checker = row.checker;
+    const Report report = find_checker(example.checker)->check(*file.history, options);
+    CHECK(report.verdict == example.verdict);
+    CHECK(report.code == example.code);
+    const std::string checker = example.checker;
     if (checker == "kafka" || checker.starts_with("set") || checker.ends_with("queue")) {
       CHECK(problem_with_workload(*file.history, options, report) == "");
     }

@@ -30,10 +30,10 @@ std::string written(const std::string& events, Notation notation) {
   std::string text;
   int index = 0;
   for (std::string line; std::getline(lines, line);) {
-    std::istringstream words(line);
+    std::istringstream tokens(line);
     std::string process, type, function, value;
-    words >> process >> type >> function >> std::ws;
-    std::getline(words, value);
+    tokens >> process >> type >> function >> std::ws;
+    std::getline(tokens, value);
     const std::string json = replaced(replaced(value, " ", ","), "nil", "null");
     const std::string edn = "{:process " + process + ", :type :" + type + ", :f :" + function +
                             ", :value " + value + "}\n";
@@ -62,13 +62,13 @@ std::string evaluated(const std::string& text, const std::string& checker = {},
                       const std::string& model = {}) {
   const HistoryFile file = read_text(text);
   REQUIRE_MESSAGE(file.history, file.error.text());
-  const CheckerSpec* row =
+  const CheckerSpec* spec =
       checker.empty() ? first_matching_checker(*file.history) : find_checker(checker);
-  if (row == nullptr) return "no checker";
+  if (spec == nullptr) return "no checker";
   CheckOptions options;
   options.semantics = file.semantics;
   options.model = model;
-  const Report report = row->check(*file.history, options);
+  const Report report = spec->check(*file.history, options);
   std::string summary = report.checker + (report.model.empty() ? "" : ' ' + report.model) + ": " +
                         std::string(verdict_name(report.verdict));
   if (!report.code.empty()) summary += ' ' + report.code;
@@ -172,9 +172,9 @@ TEST_CASE("a queue is recognized under any operation names") {
     for (const char* take : {"poll", "take", "receive", "consume", "deq"}) {
       CAPTURE(put);
       CAPTURE(take);
-      const std::string one = did(put, "1", "1");
-      CHECK(checked_everywhere(one + did(take, "nil", "1")) == "linearizable queue: valid");
-      CHECK(checked_everywhere(one + did(take, "nil", "99")) ==
+      const std::string put_line = did(put, "1", "1");
+      CHECK(checked_everywhere(put_line + did(take, "nil", "1")) == "linearizable queue: valid");
+      CHECK(checked_everywhere(put_line + did(take, "nil", "99")) ==
             "linearizable queue: invalid LIN010");
     }
   }
@@ -291,8 +291,8 @@ TEST_CASE("an inserted value may be a word that is a status elsewhere") {
 }
 
 TEST_CASE("a timestamp is recognized under any field name") {
-  const auto line = [](const std::string& name, int process, const std::string& what, int time) {
-    return "{\"process\":" + std::to_string(process) + ',' + what + ",\"" + name +
+  const auto line = [](const std::string& name, int process, const std::string& members, int time) {
+    return "{\"process\":" + std::to_string(process) + ',' + members + ",\"" + name +
            "\":" + std::to_string(time) + "}\n";
   };
   const std::string write = R"("f":"write","value":1,"type":)";
@@ -307,8 +307,8 @@ TEST_CASE("a timestamp is recognized under any field name") {
 }
 
 TEST_CASE("when only final reads must be complete, other reads may be stale") {
-  const auto event = [](int process, const std::string& what, bool is_final = false) {
-    return "{:process " + std::to_string(process) + ", " + what +
+  const auto event = [](int process, const std::string& members, bool is_final = false) {
+    return "{:process " + std::to_string(process) + ", " + members +
            (is_final ? ", :final? true" : "") + "}\n";
   };
   const auto read = [&](int process, const std::string& value, bool is_final) {

@@ -33,9 +33,9 @@ std::uint64_t round_count() {
 #endif
 }
 
-Value joined(const std::vector<Value>& words, ValuePool& pool) {
+Value joined(const std::vector<Value>& pieces, ValuePool& pool) {
   std::string text;
-  for (const Value word : words) text += pool.text_of(word);
+  for (const Value piece : pieces) text += pool.text_of(piece);
   return pool.string(text);
 }
 
@@ -265,7 +265,7 @@ struct Agreed {
   bool is_decided = false;
 };
 
-Agreed compare_one(Kind kind, std::uint64_t seed) {
+Agreed compare_seed(Kind kind, std::uint64_t seed) {
   const ModelSpec& model = *find_model(model_of(kind));
   Splitmix random(seed);
   HistoryDraw draw(draw_settings(kind, random), random);
@@ -295,7 +295,7 @@ void compare(Kind kind, std::uint64_t decided_percent) {
   std::uint64_t invalid = 0;
   std::uint64_t decided = 0;
   for (std::uint64_t seed = 1; seed <= rounds; ++seed) {
-    const Agreed agreed = compare_one(kind, seed);
+    const Agreed agreed = compare_seed(kind, seed);
     invalid += !agreed.is_valid;
     decided += agreed.is_decided;
   }
@@ -331,7 +331,7 @@ TEST_CASE("strings of a key: decider, search, orders and witnesses agree with br
 // In these seeds, removing an impossible read leaves another read that shows a string written
 // twice. Only a search can determine whether the read is removable.
 TEST_CASE("strings of a key: witness reads are minimal even when values are ambiguous") {
-  for (const std::uint64_t seed : {178119U, 546797U}) compare_one(Kind::text, seed);
+  for (const std::uint64_t seed : {178119U, 546797U}) compare_seed(Kind::text, seed);
 }
 
 }  // namespace ordeal::checkers::testing

@@ -75,14 +75,14 @@ TEST_CASE("operations are formatted as in the report") {
   const History history = history_of(
       "1 write 3  0 1\n 2 read 3  2 3\n 3 cas 3 7  4 5 fail\n 4 read nil  6 -\n 5 enqueue:q 4  7 "
       "8");
-  const auto words = [&](OperationId id) {
+  const auto described = [&](OperationId id) {
     return operation_text(history, history.operation(id)) + " | " +
            result_text(history, history.operation(id));
   };
-  CHECK(words(0) == "write x = 3 | ok");
-  CHECK(words(1) == "read x | -> 3");
-  CHECK(words(2) == "cas x 3 -> 7 | failed");
-  CHECK(words(3) == "read x | unknown");
+  CHECK(described(0) == "write x = 3 | ok");
+  CHECK(described(1) == "read x | -> 3");
+  CHECK(described(2) == "cas x 3 -> 7 | failed");
+  CHECK(described(3) == "read x | unknown");
   CHECK(history.process_text(history.operation(2).process) == "c3");
   CHECK(seconds_text(12'004'200'000) == "12.004");
   CHECK(seconds_text(999'500'000) == "1.000");
@@ -239,16 +239,16 @@ TEST_CASE("versions of a list share storage, and unrelated lists do not") {
 TEST_CASE("elements keep their addresses while a pool grows, even in long lists") {
   ValuePool pool;
   std::vector<Value> lists;
-  std::vector<const Value*> places;
+  std::vector<const Value*> addresses;
   for (std::int64_t size = 0; size < 300; ++size) {
     const std::size_t elements = static_cast<std::size_t>(size % 50 == 49 ? 70'000 : size);
     lists.push_back(pool.list(std::vector(elements, Value::integer(size))));
-    places.push_back(pool.elements_of(lists.back()).data());
+    addresses.push_back(pool.elements_of(lists.back()).data());
   }
   for (std::size_t i = 0; i < lists.size(); ++i) {
     const auto elements = pool.elements_of(lists[i]);
     CHECK(elements.size() == (i % 50 == 49 ? 70'000 : i));
-    CHECK(elements.data() == places[i]);
+    CHECK(elements.data() == addresses[i]);
     if (!elements.empty()) CHECK(elements.back() == Value::integer(static_cast<std::int64_t>(i)));
   }
 }

@@ -9,18 +9,18 @@
 namespace ordeal::checkers::testing {
 namespace {
 
-Value value_of(const std::string& word) {
-  return word == "nil" ? Value::nil() : Value::integer(std::stoll(word));
+Value value_of(const std::string& token) {
+  return token == "nil" ? Value::nil() : Value::integer(std::stoll(token));
 }
 
 void parse_line(const std::string& line, HistoryBuilder& builder, std::vector<Event>& events) {
-  std::istringstream words(line);
+  std::istringstream tokens(line);
   std::string process;
   std::string function;
   std::string from;
   std::string to;
   std::string outcome;
-  if (!(words >> process >> function)) return;
+  if (!(tokens >> process >> function)) return;
   Invocation invocation;
   CompletionEvent conclusion;
   const auto colon = function.find(':');
@@ -28,20 +28,20 @@ void parse_line(const std::string& line, HistoryBuilder& builder, std::vector<Ev
       builder.values().string(colon == std::string::npos ? "x" : function.substr(colon + 1));
   invocation.function = builder.function(function.substr(0, colon));
   invocation.process = conclusion.process = Value::integer(std::stoll(process));
-  std::string word;
-  words >> word;
+  std::string token;
+  tokens >> token;
   const bool takes =
       invocation.function == Function::dequeue || invocation.function == Function::pop;
   if (invocation.function == Function::read || takes) {
-    conclusion.output = value_of(word);
+    conclusion.output = value_of(token);
   } else if (invocation.function == Function::cas) {
-    invocation.expected = value_of(word);
-    words >> word;
-    invocation.input = value_of(word);
+    invocation.expected = value_of(token);
+    tokens >> token;
+    invocation.input = value_of(token);
   } else {
-    invocation.input = value_of(word);
+    invocation.input = value_of(token);
   }
-  words >> from >> to >> outcome;
+  tokens >> from >> to >> outcome;
   invocation.time_ns = std::stoll(from) * kSecond;
   events.push_back({invocation.time_ns, true, invocation, {}});
   if (to == "-") return;

@@ -52,11 +52,11 @@ History one_by_one(const std::string& text) {
   std::ostringstream edn;
   int index = 0;
   for (std::string line; std::getline(lines, line);) {
-    std::istringstream words(line);
+    std::istringstream tokens(line);
     std::string process, function, key, input, output, outcome;
-    if (!(words >> process >> function >> key >> input >> output >> outcome)) continue;
-    for (std::string* word : {&key, &input, &output}) {
-      std::replace(word->begin(), word->end(), '_', ' ');
+    if (!(tokens >> process >> function >> key >> input >> output >> outcome)) continue;
+    for (std::string* token : {&key, &input, &output}) {
+      std::replace(token->begin(), token->end(), '_', ' ');
     }
     const std::string head = "{:process " + process + " :f :" + function +
                              (key == "nil" ? std::string() : " :key " + key) + " :index ";

@@ -44,9 +44,9 @@ void certify_all_levels(const History& history, Counts& counts, bool shrink = tr
   CheckOptions as_registers = options;
   as_registers.model = "rw-register";
   std::shared_ptr<TransactionAnalysis> analysis;
-  for (const LevelSpec& row : levels()) {
-    CAPTURE(row.name);
-    const Report report = check_shared_level(history, options, as_registers, row.level, analysis);
+  for (const LevelSpec& spec : levels()) {
+    CAPTURE(spec.name);
+    const Report report = check_shared_level(history, options, as_registers, spec.level, analysis);
     if (report.verdict == Verdict::unknown) continue;
     const Certification made = certify(history_checker, report);
     CAPTURE(report.code);
@@ -213,12 +213,12 @@ TEST_CASE("long forks in a large history violate snapshot isolation but satisfy 
 }
 
 TEST_CASE("anomalies with large witnesses are found in a large history, and no others") {
-  int planted_ones = 0;
-  for (std::uint64_t seed = 0; seed < histories_wanted(60) && planted_ones < 8; ++seed) {
-    planted_ones += is_found_in_large(
+  int planted_count = 0;
+  for (std::uint64_t seed = 0; seed < histories_wanted(60) && planted_count < 8; ++seed) {
+    planted_count += is_found_in_large(
         seed, {Level::serializable, Level::strict_serializable, Level::strong_snapshot_isolation});
   }
-  CHECK(planted_ones > 0);
+  CHECK(planted_count > 0);
   // This seed forces no ordering, so all orders of its 34 transactions had to be searched.
   constexpr std::uint64_t kNothingForced = 390;
   CHECK(is_found_in_large(kNothingForced,

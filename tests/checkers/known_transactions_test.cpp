@@ -40,10 +40,10 @@ struct ElleCase {
 // Returns the keywords in a list such as "[:G1a :G1b]", without their colons.
 std::vector<std::string> names_in(const std::string& text) {
   std::vector<std::string> names;
-  std::istringstream words(text);
-  for (std::string word; words >> word;) {
-    std::erase_if(word, [](char c) { return c == '[' || c == ']' || c == ',' || c == '}'; });
-    if (word.size() > 1 && word[0] == ':') names.push_back(word.substr(1));
+  std::istringstream tokens(text);
+  for (std::string token; tokens >> token;) {
+    std::erase_if(token, [](char c) { return c == '[' || c == ']' || c == ',' || c == '}'; });
+    if (token.size() > 1 && token[0] == ':') names.push_back(token.substr(1));
   }
   return names;
 }
@@ -58,41 +58,41 @@ std::vector<ElleCase> elle_cases() {
     std::istringstream cells(line);
     std::string operations;
     std::string anomalies;
-    ElleCase row;
-    std::getline(cells, row.file, '\t');
+    ElleCase elle_case;
+    std::getline(cells, elle_case.file, '\t');
     std::getline(cells, operations, '\t');
-    std::getline(cells, row.options, '\t');
-    std::getline(cells, row.valid, '\t');
+    std::getline(cells, elle_case.options, '\t');
+    std::getline(cells, elle_case.valid, '\t');
     std::getline(cells, anomalies, '\t');
-    row.anomalies = names_in(anomalies);
-    std::erase(row.anomalies, "empty-transaction-graph");
-    cases.push_back(row);
+    elle_case.anomalies = names_in(anomalies);
+    std::erase(elle_case.anomalies, "empty-transaction-graph");
+    cases.push_back(elle_case);
   }
   return cases;
 }
 
 // Returns the levels that Elle checked, or the strongest level if the case names only anomalies.
-std::vector<std::string> levels_of(const ElleCase& row) {
+std::vector<std::string> levels_of(const ElleCase& elle_case) {
   const std::string_view heading = ":consistency-models [";
-  const auto at = row.options.find(heading);
+  const auto at = elle_case.options.find(heading);
   if (at == std::string::npos) return {"strict-serializable"};
-  const auto end = row.options.find(']', at);
-  return names_in(row.options.substr(at + heading.size(), end - at - heading.size()));
+  const auto end = elle_case.options.find(']', at);
+  return names_in(elle_case.options.substr(at + heading.size(), end - at - heading.size()));
 }
 
 // Checks `history` at each level of the case and returns the report with the worst verdict.
-Report evaluated(const History& history, const ElleCase& row) {
+Report evaluated(const History& history, const ElleCase& elle_case) {
   CheckOptions options;
-  options.model = row.file.starts_with("la-") ? "list-append" : "rw-register";
+  options.model = elle_case.file.starts_with("la-") ? "list-append" : "rw-register";
   for (const std::string name : {"wfr-keys", "sequential-keys", "linearizable-keys"}) {
     for (const bool assumed : {false, true}) {
       const std::string option = ':' + name + "? " + (assumed ? "true" : "false");
-      if (row.options.find(option) == std::string::npos) continue;
+      if (elle_case.options.find(option) == std::string::npos) continue;
       REQUIRE(set_switch(name, assumed ? "yes" : "no", options.semantics));
     }
   }
   Report worst;
-  for (const std::string& level : levels_of(row)) {
+  for (const std::string& level : levels_of(elle_case)) {
     Report report = find_checker(level)->check(history, options);
     if (report.verdict != Verdict::valid || worst.checker.empty()) worst = std::move(report);
     if (worst.verdict == Verdict::invalid) break;
@@ -115,25 +115,25 @@ bool has_anomaly_with_prefix(const Report& report, const std::string& anomaly) {
 }  // namespace
 
 TEST_CASE("Elle's cases: the same anomalies are found, apart from listed differences") {
-  for (const ElleCase& row : elle_cases()) {
-    CAPTURE(row.file);
-    const Report report = evaluated(known_history(shared_data("elle") / row.file), row);
-    if (kDisagreements.contains(row.file)) {
+  for (const ElleCase& elle_case : elle_cases()) {
+    CAPTURE(elle_case.file);
+    const Report report = evaluated(known_history(shared_data("elle") / elle_case.file), elle_case);
+    if (kDisagreements.contains(elle_case.file)) {
       CHECK(report.verdict == Verdict::invalid);
       continue;
     }
     CHECK(report.refusal == "");
-    for (const std::string& anomaly : row.anomalies) {
+    for (const std::string& anomaly : elle_case.anomalies) {
       CAPTURE(anomaly);
       CHECK(has_anomaly_with_prefix(report, anomaly));
     }
-    if (row.valid == ":unknown") CHECK(report.verdict == Verdict::unknown);
-    if (row.valid == "false") CHECK(report.verdict == Verdict::invalid);
-    const auto requested = row.options.find(":anomalies");
-    if (row.valid == "true" && requested == std::string::npos) {
+    if (elle_case.valid == ":unknown") CHECK(report.verdict == Verdict::unknown);
+    if (elle_case.valid == "false") CHECK(report.verdict == Verdict::invalid);
+    const auto requested = elle_case.options.find(":anomalies");
+    if (elle_case.valid == "true" && requested == std::string::npos) {
       CHECK(report.verdict == Verdict::valid);
-    } else if (row.valid == "true") {
-      CHECK(!has_anomaly_with_prefix(report, names_in(row.options.substr(requested + 10)).front()));
+    } else if (elle_case.valid == "true") {
+      CHECK(!has_anomaly_with_prefix(report, names_in(elle_case.options.substr(requested + 10)).front()));
     }
   }
 }

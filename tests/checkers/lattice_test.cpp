@@ -29,10 +29,10 @@ std::map<std::string_view, Report> run_all_checkers(const History& history) {
   std::map<std::string_view, Report> reports;
   CheckOptions options;
   options.shrink = false;
-  for (const LatticeSpec& row : lattice()) {
-    const CheckerSpec* checker = find_checker(row.name);
+  for (const LatticeSpec& spec : lattice()) {
+    const CheckerSpec* checker = find_checker(spec.name);
     if (checker == nullptr || !checker->fits(history)) continue;
-    reports.emplace(row.name, checker->check(history, options));
+    reports.emplace(spec.name, checker->check(history, options));
   }
   return reports;
 }

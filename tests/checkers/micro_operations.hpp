@@ -12,9 +12,9 @@ namespace ordeal::checkers::testing {
 inline Value result_of(const std::string& text, ValuePool& pool) {
   if (text == "nil") return Value::nil();
   if (text.front() != '[') return Value::integer(std::stoll(text));
-  std::istringstream words(text.substr(1, text.size() - 2));
+  std::istringstream tokens(text.substr(1, text.size() - 2));
   std::vector<Value> elements;
-  for (std::string word; words >> word;) elements.push_back(Value::integer(std::stoll(word)));
+  for (std::string token; tokens >> token;) elements.push_back(Value::integer(std::stoll(token)));
   return pool.list(elements);
 }
 
@@ -24,12 +24,12 @@ inline Value micro_operations_of(const std::string& text, ValuePool& pool, bool 
   std::vector<Value> all;
   std::istringstream parts(text);
   for (std::string part; std::getline(parts, part, ',');) {
-    std::istringstream words(part);
+    std::istringstream tokens(part);
     std::string kind;
     std::string key;
     std::string value;
-    words >> kind >> key;
-    std::getline(words >> std::ws, value);
+    tokens >> kind >> key;
+    std::getline(tokens >> std::ws, value);
     const bool is_known = kind != "r" || results;
     all.push_back(pool.list(std::vector<Value>{pool.string(kind), pool.string(key),
                                                is_known ? result_of(value, pool) : Value::nil()}));

@@ -57,14 +57,14 @@ class AllOrders {
     const ValuePool& pool = history_.values();
     const auto requested = pool.elements_of(operation.input);
     for (std::size_t i = 0; i < requested.size(); ++i) {
-      const auto words = pool.elements_of(requested[i]);
-      if (pool.text_of(words[0]) == "w") {
-        registers[words[1]] = words[2];
+      const auto items = pool.elements_of(requested[i]);
+      if (pool.text_of(items[0]) == "w") {
+        registers[items[1]] = items[2];
         continue;
       }
       if (!operation.is_ok()) continue;
       const Value read = pool.elements_of(pool.elements_of(operation.output)[i])[2];
-      const auto held = registers.find(words[1]);
+      const auto held = registers.find(items[1]);
       if (read.is_nil() && held == registers.end()) continue;
       if (read != (held == registers.end() ? semantics_.initial : held->second)) return false;
     }

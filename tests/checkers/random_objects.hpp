@@ -126,13 +126,13 @@ class RandomObjects {
     std::vector<Value> all;
     contents.values.resize(3);
     for (const Value part : pool.elements_of(requested)) {
-      const auto words = pool.elements_of(part);
-      Value& held = contents.values[static_cast<std::size_t>(words[1].as_integer())];
-      if (words[2].is_nil()) {
+      const auto items = pool.elements_of(part);
+      Value& held = contents.values[static_cast<std::size_t>(items[1].as_integer())];
+      if (items[2].is_nil()) {
         const Value seen = wrong ? small() : held;
-        all.push_back(pool.list(std::vector<Value>{words[0], words[1], seen}));
+        all.push_back(pool.list(std::vector<Value>{items[0], items[1], seen}));
       } else {
-        held = words[2];
+        held = items[2];
         all.push_back(part);
       }
     }

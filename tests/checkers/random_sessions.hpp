@@ -16,16 +16,16 @@ inline History random_sessions(Splitmix& rng) {
   std::vector<std::vector<std::int64_t>> written(keys);
   std::vector<Invocation> requested;
   for (std::size_t i = 0; i < count; ++i) {
-    Invocation one;
+    Invocation invocation;
     const std::size_t key = rng.below(keys);
-    one.key = builder.values().string(key == 0 ? "x" : "y");
-    one.process = Value::integer(static_cast<std::int64_t>(rng.below(3)));
+    invocation.key = builder.values().string(key == 0 ? "x" : "y");
+    invocation.process = Value::integer(static_cast<std::int64_t>(rng.below(3)));
     if (rng.chance(45)) {
-      one.function = rng.chance(15) ? Function::cas : Function::write;
-      one.input = Value::integer(static_cast<std::int64_t>(i) + 1);
+      invocation.function = rng.chance(15) ? Function::cas : Function::write;
+      invocation.input = Value::integer(static_cast<std::int64_t>(i) + 1);
       written[key].push_back(static_cast<std::int64_t>(i) + 1);
     }
-    requested.push_back(one);
+    requested.push_back(invocation);
   }
   const auto any_of = [&](Value key) {
     const auto& values = written[key == builder.values().string("x") ? 0 : 1];
@@ -34,15 +34,15 @@ inline History random_sessions(Splitmix& rng) {
     return at == values.size() ? Value::nil() : Value::integer(values[at]);
   };
   std::vector<bool> retired(3);
-  for (Invocation& one : requested) {
-    const auto process = static_cast<std::size_t>(one.process.as_integer());
+  for (Invocation& invocation : requested) {
+    const auto process = static_cast<std::size_t>(invocation.process.as_integer());
     if (retired[process]) continue;
-    if (one.function == Function::cas) one.expected = any_of(one.key);
-    builder.invoke(one);
+    if (invocation.function == Function::cas) invocation.expected = any_of(invocation.key);
+    builder.invoke(invocation);
     CompletionEvent end;
-    end.process = one.process;
-    if (one.function == Function::read) end.output = any_of(one.key);
-    if (one.function == Function::write && rng.chance(7)) {
+    end.process = invocation.process;
+    if (invocation.function == Function::read) end.output = any_of(invocation.key);
+    if (invocation.function == Function::write && rng.chance(7)) {
       end.completion = rng.chance(50) ? Completion::info : Completion::fail;
       retired[process] = end.completion == Completion::info;
     }

@@ -62,9 +62,9 @@ TEST_CASE("character literals are decoded as in Clojure") {
                             {"\\#", "#"},
                             {"\\,", ","},
                             {"\\'", "'"}};
-  for (const Notation& one : pairs) {
-    CAPTURE(one.written);
-    CHECK(read_as(one.written) == '"' + one.read + '"');
+  for (const Notation& pair : pairs) {
+    CAPTURE(pair.written);
+    CHECK(read_as(pair.written) == '"' + pair.read + '"');
   }
   // Different notations of a character are equal, and a literal newline character advances the line
   // number.
@@ -130,9 +130,9 @@ TEST_CASE("numbers compare by value in every notation") {
                             {"-", "\"-\""},
                             {"1.2.3", "\"1.2.3\""},
                             {"2024-05-01", "\"2024-05-01\""}};
-  for (const Notation& one : pairs) {
-    CAPTURE(one.written);
-    CHECK(read_as(one.written) == one.read);
+  for (const Notation& pair : pairs) {
+    CAPTURE(pair.written);
+    CHECK(read_as(pair.written) == pair.read);
   }
   for (const char* none : {"@010", "@-08", "@00", "[1 @007]", "[@01 2]", "@010N"}) {
     CAPTURE(none);

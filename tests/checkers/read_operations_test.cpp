@@ -202,13 +202,13 @@ TEST_CASE("etcd's robustness tests: a request becomes one operation per key") {
                     std::to_string(revision) + "}}",
                 R"({"Range":{"KVs":[)" + found + R"(]},"Error":""})");
   };
-  const std::string one = R"({"Key":"x","Value":{"Value":"1"}})";
-  CHECK(operations_read(get(1, "") + put(3, "1") + get(5, one)) ==
+  const std::string entry = R"({"Key":"x","Value":{"Value":"1"}})";
+  CHECK(operations_read(get(1, "") + put(3, "1") + get(5, entry)) ==
         "c1 read x = nil\nc1 write x \"1\" = nil\nc1 read x = \"1\"\n");
   CHECK(verdict_read(put(1, "1") + get(3, "")) == Verdict::invalid);
-  CHECK(verdict_read(put(1, "1") + put(3, "2") + get(5, one)) == Verdict::invalid);
-  CHECK(verdict_read(put(1, "1") + put(3, "2") + get(5, one, 7)) == Verdict::valid);
-  CHECK(verdict_read(put(1, "1") + put(3, "2", "timeout") + get(5, one)) == Verdict::valid);
+  CHECK(verdict_read(put(1, "1") + put(3, "2") + get(5, entry)) == Verdict::invalid);
+  CHECK(verdict_read(put(1, "1") + put(3, "2") + get(5, entry, 7)) == Verdict::valid);
+  CHECK(verdict_read(put(1, "1") + put(3, "2", "timeout") + get(5, entry)) == Verdict::valid);
 }
 
 TEST_CASE("the files of several clients are one history") {
@@ -229,8 +229,8 @@ TEST_CASE("the files of several clients are one history") {
 TEST_CASE("epoch timestamps and latencies in different units are recognized by magnitude") {
   for (const char* zeros : {"", "000", "000000", "000000000"}) {
     CAPTURE(zeros);
-    const auto line = [&](const std::string& what, const std::string& time) {
-      return "{" + what + ",\"timestamp\":" + time + zeros + ",\"latency_ms\":5}\n";
+    const auto line = [&](const std::string& members, const std::string& time) {
+      return "{" + members + ",\"timestamp\":" + time + zeros + ",\"latency_ms\":5}\n";
     };
     const std::string write = line(R"("client":1,"op":"write","input":5)", "1734540000");
     CHECK(verdict_read(write + line(R"("client":2,"op":"read","output":null)", "1734540060")) ==

@@ -144,16 +144,16 @@ TEST_CASE("Jepsen's own histories get the verdict of their workload, which is re
                          {"set.edn", "set-full", Verdict::valid, "", true}};
   if (!has_shared_data("jepsen")) return;
   CHECK(histories_in("jepsen").size() == std::size(known));
-  for (const Known& row : known) {
-    CAPTURE(row.file);
-    const HistoryFile file = read_file(shared_data("jepsen") / row.file);
-    const Report report = evaluated(file, row.checker);
-    CHECK(report.verdict == row.verdict);
-    CHECK(report.code == row.code);
+  for (const Known& example : known) {
+    CAPTURE(example.file);
+    const HistoryFile file = read_file(shared_data("jepsen") / example.file);
+    const Report report = evaluated(file, example.checker);
+    CHECK(report.verdict == example.verdict);
+    CHECK(report.code == example.code);
     const CheckerSpec* chosen = first_matching_checker(*file.history);
     REQUIRE(chosen != nullptr);
-    if (row.is_recognised) CHECK(chosen->name == row.checker);
-    CHECK(evaluated(file, chosen->name).verdict == row.verdict);
+    if (example.is_recognised) CHECK(chosen->name == example.checker);
+    CHECK(evaluated(file, chosen->name).verdict == example.verdict);
   }
   const HistoryFile file = read_file(shared_data("jepsen") / "bank-neg.edn");
   CheckOptions options;

@@ -34,11 +34,11 @@ inline std::string contradiction_in(const Report& report) {
   const bool sessions = std::ranges::any_of(report.switches, [](const auto& shown) {
     return shown.first == "sessions" && shown.second == "bind-every-level";
   });
-  const auto find = [&](const std::string& what, const std::vector<std::string>& models) {
+  const auto find = [&](const std::string& label, const std::vector<std::string>& models) {
     for (const std::string& model : models) {
       for (const std::string& satisfied : report.models_satisfied) {
         if (!model_implies(satisfied, model, sessions)) continue;
-        return what + ' ' + model + ", but " + satisfied + " is satisfied";
+        return label + ' ' + model + ", but " + satisfied + " is satisfied";
       }
     }
     return std::string();

@@ -59,7 +59,7 @@ class RoughTransactions {
     return items[rng_.below(items.size())];
   }
   template <class Item>
-  auto any_place(std::vector<Item>& items) {
+  auto random_position(std::vector<Item>& items) {
     return items.begin() + static_cast<std::ptrdiff_t>(rng_.below(items.size() + 1));
   }
 
@@ -80,7 +80,7 @@ class RoughTransactions {
     const bool is_shuffled = rng_.chance(50);
     const std::uint64_t stale_percent = rng_.chance(50) ? 40 : 0;
     std::vector<Txn*> order;
-    for (Txn& txn : txns_) order.insert(is_shuffled ? any_place(order) : order.end(), &txn);
+    for (Txn& txn : txns_) order.insert(is_shuffled ? random_position(order) : order.end(), &txn);
     std::vector<std::vector<Values>> states(1, std::vector<Values>(kKeys));
     for (Txn* txn : order) {
       std::vector<Values> next = states.back();
@@ -101,7 +101,7 @@ class RoughTransactions {
     const std::uint64_t value = rng_.below(last_value_ + 1);
     const std::uint64_t way = read.empty() ? 0 : rng_.below(4);
     if (!shape_.has_lists) return read.assign(rng_.chance(20) ? 0 : 1, value);
-    if (way == 0) read.insert(any_place(read), value);
+    if (way == 0) read.insert(random_position(read), value);
     if (way == 1) std::erase(read, std::uint64_t{any_of(read)});
     if (way == 2) std::swap(read.front(), any_of(read));
     if (way == 3) read.resize(rng_.below(read.size()));

@@ -23,11 +23,11 @@ bool shows(const Report& report, const std::string& anomaly) {
                      [&](const AnomalyReport& found) { return found.name == anomaly; });
 }
 
-std::string words_of(const Report& report) {
-  std::string words;
-  for (const AnomalyReport& anomaly : report.anomalies) words += anomaly.name + ' ';
-  for (const std::string& reason : report.reasons) words += "\n  " + reason;
-  return words;
+std::string reasons_of(const Report& report) {
+  std::string reasons;
+  for (const AnomalyReport& anomaly : report.anomalies) reasons += anomaly.name + ' ';
+  for (const std::string& reason : report.reasons) reasons += "\n  " + reason;
+  return reasons;
 }
 
 }  // namespace
@@ -37,15 +37,15 @@ TEST_CASE("every register anomaly is found and separates the adjacent levels") {
     CAPTURE(canonical.history);
     const History history = transactions_of(canonical.history);
     const Report violated = evaluate(history, canonical.violated);
-    const std::string words = words_of(violated);
-    CAPTURE(words);
+    const std::string reasons = reasons_of(violated);
+    CAPTURE(reasons);
     CHECK(violated.refusal == "");
     CHECK(violated.verdict == Verdict::invalid);
     CHECK(shows(violated, canonical.anomaly));
     CHECK(violated.witness_is_minimal);
     if (canonical.satisfied == nullptr) continue;
     const Report satisfied = evaluate(history, canonical.satisfied);
-    const std::string allowed = words_of(satisfied);
+    const std::string allowed = reasons_of(satisfied);
     CAPTURE(allowed);
     CHECK(satisfied.verdict == Verdict::valid);
   }

@@ -55,7 +55,7 @@ class AllOrders {
     return true;
   }
 
-  bool has_one_that_fits() {
+  bool has_legal_order() {
     bool is_done = true;
     for (std::size_t process = 0; process < waiting_.size(); ++process) {
       if (next_[process] == waiting_[process].size()) continue;
@@ -63,9 +63,9 @@ class AllOrders {
       is_done = is_done && is_optional(id);
       ++next_[process];
       order_.push_back(id);
-      if (fits() && has_one_that_fits()) return true;
+      if (fits() && has_legal_order()) return true;
       order_.pop_back();
-      if (is_optional(id) && has_one_that_fits()) return true;
+      if (is_optional(id) && has_legal_order()) return true;
       --next_[process];
     }
     return is_done;
@@ -120,7 +120,7 @@ void tamper(const History& history, const ModelSpec& model, const VerdictClaim& 
     less.part.erase(less.part.begin() + static_cast<std::ptrdiff_t>(i));
     if (less.part.empty() || !is_accepted(history, claim, less)) continue;
     const History alone = history.select(less.part);
-    if (AllOrders(alone, model, claim.switches).has_one_that_fits()) REQUIRE(less.part.empty());
+    if (AllOrders(alone, model, claim.switches).has_legal_order()) REQUIRE(less.part.empty());
   }
 }
 
@@ -147,7 +147,7 @@ TEST_CASE("sequential consistency: verdicts match brute force and have valid wit
       if (seed % 3 == 0) options.semantics.failed_cas = FailedCas::value_differed;
       const Report report = check_sequential_objects(history, options);
       if (!report.refusal.empty()) continue;
-      const bool accepts = AllOrders(history, model, options.semantics).has_one_that_fits();
+      const bool accepts = AllOrders(history, model, options.semantics).has_legal_order();
       if (accepts != (report.verdict == Verdict::valid)) {
         const std::string text = text_of(history);
         CAPTURE(text);
@@ -263,11 +263,11 @@ TEST_CASE("sequential consistency: a small violation is found in a large history
       {"set", "add nil N nil ok", "remove nil N nil ok", "read nil nil [5555] ok", 1},
       {"register", "write nil N N ok", "read nil nil N ok", "read nil nil 5555 ok", 1},
       {"mutex", "acquire nil nil N ok", "release nil nil nil ok", "acquire nil nil 7 ok", 3}};
-  for (const Long& one : kLong) {
-    CAPTURE(std::string(one.model));
+  for (const Long& example : kLong) {
+    CAPTURE(std::string(example.model));
     std::string text;
     for (int round = 1; round <= 1'000; ++round) {
-      for (std::string line : {one.first, one.second}) {
+      for (std::string line : {example.first, example.second}) {
         const std::string number = std::to_string(round);
         for (auto at = line.find('N'); at != line.npos; at = line.find('N')) {
           line.replace(at, 1, number);
@@ -275,13 +275,13 @@ TEST_CASE("sequential consistency: a small violation is found in a large history
         text += std::to_string(round % 5) + ' ' + line + '\n';
       }
     }
-    text += std::string("7 ") + one.last + '\n';
+    text += std::string("7 ") + example.last + '\n';
     const History history = one_by_one(text);
     CheckOptions options;
-    options.model = one.model;
+    options.model = example.model;
     const Report report = find_checker("sequential-consistency")->check(history, options);
     CHECK(report.verdict == Verdict::invalid);
-    CHECK(report.witness.size() == one.shown_by);
+    CHECK(report.witness.size() == example.shown_by);
     CHECK(report.witness_is_minimal);
     const Certification made = certify(history, options, report);
     CHECK_MESSAGE(made.verification.outcome == Verification::Outcome::verified,

@@ -75,8 +75,8 @@ struct Comparison {
   std::map<std::string, int> codes;
 };
 
-std::int64_t weight_of(const Operation& one) {
-  return one.input.is_nil() ? 1 : one.input.as_integer();
+std::int64_t weight_of(const Operation& operation) {
+  return operation.input.is_nil() ? 1 : operation.input.as_integer();
 }
 
 History random_permit_history(Splitmix& rng, std::size_t size, std::uint64_t release_percent) {
@@ -98,16 +98,16 @@ struct Semaphore {
 
 bool is_possible_semaphore(const History& history, const CheckOptions& options) {
   const bool is_owned = options.model == "owned";
-  const auto step = [&](Semaphore state, const Operation& one, std::int64_t now_ns, auto next) {
-    const auto is_own = [&](const Operation* held) { return held->process == one.process; };
-    if (is_owned && one.is_info()) {
+  const auto step = [&](Semaphore state, const Operation& operation, std::int64_t now_ns, auto next) {
+    const auto is_own = [&](const Operation* held) { return held->process == operation.process; };
+    if (is_owned && operation.is_info()) {
       std::erase_if(state.permits, is_own);  // Its successor may release them.
       return next(state);
     }
-    for (std::int64_t i = 0; i < weight_of(one); ++i) {
+    for (std::int64_t i = 0; i < weight_of(operation); ++i) {
       const auto own = std::find_if(state.permits.rbegin(), state.permits.rend(), is_own);
-      if (one.function == Function::acquire) {
-        state.permits.push_back(&one);
+      if (operation.function == Function::acquire) {
+        state.permits.push_back(&operation);
       } else if (own != state.permits.rend()) {
         state.permits.erase(std::next(own).base());
       } else if (!is_owned) {
@@ -189,19 +189,19 @@ struct Replicas {
 };
 
 bool is_possible_set(const History& history, const std::string& model, bool joint) {
-  const auto step = [&](const Replicas& state, const Operation& one, std::int64_t, auto next) {
-    unsigned required = state.seen.contains(one.process) ? state.seen.at(one.process) : 0;
-    for (std::size_t i = 0; one.is_final && i < state.updates.size(); ++i) {
-      if (state.updates[i].first->effect_before() < one.invoke_event) required |= 1U << i;
+  const auto step = [&](const Replicas& state, const Operation& operation, std::int64_t, auto next) {
+    unsigned required = state.seen.contains(operation.process) ? state.seen.at(operation.process) : 0;
+    for (std::size_t i = 0; operation.is_final && i < state.updates.size(); ++i) {
+      if (state.updates[i].first->effect_before() < operation.invoke_event) required |= 1U << i;
     }
     const unsigned own = 1U << state.updates.size();
     for (unsigned visible = required; visible < own; visible = (visible + 1) | required) {
-      const bool reads = one.function == Function::read;
-      if (reads && (!one.is_ok() || state.contains(visible, model, joint) == one.output.is_nil()))
+      const bool reads = operation.function == Function::read;
+      if (reads && (!operation.is_ok() || state.contains(visible, model, joint) == operation.output.is_nil()))
         continue;
       Replicas after = state;
-      after.seen[one.process] = reads ? visible : visible | own;
-      if (!reads) after.updates.emplace_back(&one, visible);
+      after.seen[operation.process] = reads ? visible : visible | own;
+      if (!reads) after.updates.emplace_back(&operation, visible);
       if (next(after)) return true;
     }
     return false;
@@ -279,13 +279,13 @@ TEST_CASE("monotonic-ids: a history is invalid exactly if no execution has incre
     CheckOptions options;
     options.model = rng.chance(50) ? "per-process" : "real-time";
     using Earlier = std::vector<const Operation*>;
-    const auto step = [&](Earlier all, const Operation& one, std::int64_t, auto next) {
+    const auto step = [&](Earlier all, const Operation& operation, std::int64_t, auto next) {
       const bool is_next =
-          one.is_ok() && std::ranges::all_of(all, [&](const Operation* other) {
-            const bool is_ordered = options.model == "real-time" || other->process == one.process;
-            return is_ordered ? other->output < one.output : other->output != one.output;
+          operation.is_ok() && std::ranges::all_of(all, [&](const Operation* other) {
+            const bool is_ordered = options.model == "real-time" || other->process == operation.process;
+            return is_ordered ? other->output < operation.output : other->output != operation.output;
           });
-      all.push_back(&one);
+      all.push_back(&operation);
       return is_next && next(all);
     };
     comparison.add("monotonic-ids", history, options, has_execution(history, Earlier{}, step));

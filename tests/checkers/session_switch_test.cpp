@@ -59,14 +59,14 @@ History with_processes_apart(const History& history) {
 }  // namespace
 
 TEST_CASE("process order applies only to session levels: other levels ignore it") {
-  struct Row {
+  struct Tally {
     const char* level;
     const char* definition;
     std::uint64_t valid = 0;
     std::uint64_t invalid = 0;
     std::uint64_t freed = 0;  // valid only if process order is ignored
   };
-  Row rows[] = {{"read-atomic", "read-atomic"},
+  Tally tallies[] = {{"read-atomic", "read-atomic"},
                 {"prefix-consistency", "prefix-consistency"},
                 {"parallel-snapshot-isolation", "parallel-snapshot-isolation"},
                 {"snapshot-isolation", "strong-session-snapshot-isolation"},
@@ -75,21 +75,21 @@ TEST_CASE("process order applies only to session levels: other levels ignore it"
     CAPTURE(seed);
     const History history = SmallTransactions(seed, true).history();
     const History apart = with_processes_apart(history);
-    for (Row& row : rows) {
-      CAPTURE(row.level);
-      const Report report = evaluate_switch(history, row.level);
-      const bool accepts = oracle_accepts(apart, row.definition);
-      ++(accepts ? row.valid : row.invalid);
-      if (accepts && !oracle_accepts(history, row.definition)) ++row.freed;
+    for (Tally& tally : tallies) {
+      CAPTURE(tally.level);
+      const Report report = evaluate_switch(history, tally.level);
+      const bool accepts = oracle_accepts(apart, tally.definition);
+      ++(accepts ? tally.valid : tally.invalid);
+      if (accepts && !oracle_accepts(history, tally.definition)) ++tally.freed;
       const bool is_nothing = report.verdict == Verdict::unknown && !report.exhausted;
       if (!is_nothing) CHECK(report.verdict == (accepts ? Verdict::valid : Verdict::invalid));
     }
   }
-  for (const Row& row : rows) {
-    CAPTURE(row.level);
-    CHECK(row.valid > 100);
-    CHECK(row.invalid > 100);
-    CHECK(row.freed > 20);
+  for (const Tally& tally : tallies) {
+    CAPTURE(tally.level);
+    CHECK(tally.valid > 100);
+    CHECK(tally.invalid > 100);
+    CHECK(tally.freed > 20);
   }
 }
 
@@ -102,9 +102,9 @@ TEST_CASE("process order applies only to session levels: certificates and the la
     options.shrink = seed % 4 == 0;
     HistoryChecker history_checker(history, options);
     std::map<std::string_view, Report> reports;
-    for (const LevelSpec& row : levels()) {
-      CAPTURE(row.name);
-      Report report = history_checker.check(*find_checker(row.name));
+    for (const LevelSpec& spec : levels()) {
+      CAPTURE(spec.name);
+      Report report = history_checker.check(*find_checker(spec.name));
       if (report.verdict == Verdict::unknown) continue;
       const Certification made = certify(history_checker, report);
       CAPTURE(report.code);
@@ -112,7 +112,7 @@ TEST_CASE("process order applies only to session levels: certificates and the la
       CHECK(made.verification.outcome == Verification::Outcome::verified);
       CHECK(contradiction_in(report) == "");
       ++verdicts;
-      reports.emplace(row.name, std::move(report));
+      reports.emplace(spec.name, std::move(report));
     }
     std::vector<std::string_view> valid;
     std::vector<std::string_view> invalid;

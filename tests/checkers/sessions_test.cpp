@@ -102,19 +102,19 @@ TEST_CASE("sessions: a history valid under a model is valid under implied models
 }
 
 TEST_CASE("registers: each canonical history has its anomaly and violates no weaker model") {
-  for (const Canonical& one : canonical_in_time()) {
-    CAPTURE(one.checker);
-    CAPTURE(one.history);
-    const History history = history_of(one.history);
+  for (const Canonical& example : canonical_in_time()) {
+    CAPTURE(example.checker);
+    CAPTURE(example.history);
+    const History history = history_of(example.history);
     CheckOptions options;
-    options.model = one.model;
-    const Report report = find_checker(one.checker)->check(history, options);
+    options.model = example.model;
+    const Report report = find_checker(example.checker)->check(history, options);
     CHECK(report.verdict == Verdict::invalid);
-    CHECK(report.code == one.code);
+    CHECK(report.code == example.code);
     CHECK_FALSE(report.reasons.empty());
-    if (one.has_still == nullptr) continue;
-    CAPTURE(one.has_still);
-    CHECK(find_checker(one.has_still)->check(history, {}).verdict == Verdict::valid);
+    if (example.has_still == nullptr) continue;
+    CAPTURE(example.has_still);
+    CHECK(find_checker(example.has_still)->check(history, {}).verdict == Verdict::valid);
   }
 }
 
@@ -141,9 +141,9 @@ TEST_CASE("sessions: linearizable histories satisfy every model; a stale read is
 }
 
 TEST_CASE("registers: each anomaly is found when it is planted in a large good history") {
-  for (const Canonical& one : canonical_in_time()) {
-    CAPTURE(one.checker);
-    CAPTURE(one.history);
+  for (const Canonical& example : canonical_in_time()) {
+    CAPTURE(example.checker);
+    CAPTURE(example.history);
     // Build a valid history on other keys, followed by the anomaly on separate processes.
     std::string text;
     for (int i = 0; i < 1500; ++i) {
@@ -154,9 +154,9 @@ TEST_CASE("registers: each anomaly is found when it is planted in a large good h
               std::to_string(1000 + i - i % 2) + ' ' + from + ' ' + to + '\n';
     }
     CheckOptions options;
-    options.model = one.model;
-    const Report report = find_checker(one.checker)->check(history_of(text + one.history), options);
-    CHECK(report.code == one.code);
+    options.model = example.model;
+    const Report report = find_checker(example.checker)->check(history_of(text + example.history), options);
+    CHECK(report.code == example.code);
     CHECK(report.witness.size() <= 9);
     CHECK(report.witness_is_minimal);
   }

@@ -37,10 +37,10 @@ Streamed streamed(const History& history, const CheckOptions& options, StreamOpt
   Streamed result;
   std::uint64_t count = 0;
   for (const HistoryEvent& event : events_in_order(history)) {
-    std::vector<Operation> one = {history.operation(event.operation)};
-    const EventNumber now = event.is_completion ? one[0].complete_event : one[0].invoke_event;
-    rewind_to(now, one);
-    checker.add(one[0]);
+    std::vector<Operation> single = {history.operation(event.operation)};
+    const EventNumber now = event.is_completion ? single[0].complete_event : single[0].invoke_event;
+    rewind_to(now, single);
+    checker.add(single[0]);
     if (++count % poll == 0) checker.check_now();
     if (checker.violation() && !result.noticed_at) result.noticed_at = now;
     result.most_retained = std::max(result.most_retained, checker.retained_count());

@@ -88,8 +88,8 @@ bool any_cycle(const History& history, const Report& report, Splitmix& rng) {
 std::string any_anomaly(const History& history, const Report& report) {
   const auto count = static_cast<OperationId>(history.operations().size());
   Certificate certificate;
-  for (const AnomalySpec& row : anomalies()) {
-    certificate.anomaly = row.name;
+  for (const AnomalySpec& spec : anomalies()) {
+    certificate.anomaly = spec.name;
     for (OperationId a = 0; a < count; ++a) {
       for (OperationId b = 0; b < count; ++b) {
         certificate.shown_by = {a, b, (b + 1) % count};
@@ -114,8 +114,8 @@ std::vector<OperationId> order_of_writing(const Certificate& certificate) {
 // Checks that a proof by cases is rejected at the levels that the history satisfies, and for any
 // valid history obtained by removing one transaction.
 void check_cases(const History& history, const Report& report, const Certificate& made) {
-  for (const LevelSpec& row : levels()) {
-    Report other = check_level(history, {}, row.level);
+  for (const LevelSpec& spec : levels()) {
+    Report other = check_level(history, {}, spec.level);
     if (other.verdict != Verdict::valid) continue;
     CAPTURE(other.checker);
     CHECK_FALSE(is_accepted(history, other, Verdict::invalid, made));
@@ -143,10 +143,10 @@ void check_cases(const History& history, const Report& report, const Certificate
     if (of_part.verdict != Verdict::valid) continue;
     Certificate same = made;
     const auto renumber = [&](OperationId& id) { id = id > left_out ? id - 1 : id % (count - 1); };
-    for (CertifiedCase& one : same.cases) {
-      renumber(one.first);
-      renumber(one.second);
-      for (DependencyStep& step : one.cycle) {
+    for (CertifiedCase& certified : same.cases) {
+      renumber(certified.first);
+      renumber(certified.second);
+      for (DependencyStep& step : certified.cycle) {
         renumber(step.from);
         renumber(step.to);
       }
@@ -204,7 +204,7 @@ void examine_all(bool registers) {
     CAPTURE(seed);
     Splitmix rng(seed);
     const History history = SmallTransactions(seed, registers).history();
-    for (const LevelSpec& row : levels()) examine(history, row.level, rng, counts);
+    for (const LevelSpec& spec : levels()) examine(history, spec.level, rng, counts);
   }
   MESSAGE(std::string(registers ? "registers" : "lists")
           << ": orders " << counts.orders << ", cycles " << counts.cycles << ", cases "
@@ -315,8 +315,8 @@ TEST_CASE("parallel snapshots: a transaction that missed an unobserved write pre
     Certification made = certify(history, options, report);
     REQUIRE(made.verification.outcome == Outcome::verified);
     auto& order = made.certificate.orders.front();
-    const auto place = [&](OperationId id) { return std::ranges::find(order, id); };
-    std::iter_swap(place(is_turned ? 4 : 5), place(is_turned ? 5 : 4));
+    const auto position_of = [&](OperationId id) { return std::ranges::find(order, id); };
+    std::iter_swap(position_of(is_turned ? 4 : 5), position_of(is_turned ? 5 : 4));
     CHECK_FALSE(is_accepted(history, report, Verdict::valid, made.certificate));
   }
 }

@@ -175,19 +175,19 @@ class TransactionOracle {
   bool weak_as_linked(int level) {
     close_causality();
     return some_permutation([&](const std::vector<std::size_t>& order) {
-      std::vector<std::size_t> place(order.size());
-      for (std::size_t i = 0; i < order.size(); ++i) place[order[i]] = i;
+      std::vector<std::size_t> position(order.size());
+      for (std::size_t i = 0; i < order.size(); ++i) position[order[i]] = i;
       for (std::size_t a = 0; a < txns_.size(); ++a) {
         for (std::size_t b = 0; b < txns_.size(); ++b) {
-          if (causal_[a][b] && place[a] >= place[b]) return false;
+          if (causal_[a][b] && position[a] >= position[b]) return false;
         }
       }
-      if (level == 3) close_parallel(place);
+      if (level == 3) close_parallel(position);
       return std::all_of(links_.begin(), links_.end(), [&](const Link& link) {
         for (std::size_t t = 0; t < txns_.size(); ++t) {
           if (t == link.from || t == link.reader || !writes(t, link.key) || !knows(level, t, link))
             continue;
-          if (!link.from || place[t] > place[*link.from]) return false;
+          if (!link.from || position[t] > position[*link.from]) return false;
         }
         return true;
       });
@@ -328,11 +328,11 @@ class TransactionOracle {
 
   // Computes visibility for parallel snapshot isolation: a transaction sees every earlier
   // transaction that wrote one of its keys.
-  void close_parallel(const std::vector<std::size_t>& place) {
+  void close_parallel(const std::vector<std::size_t>& position) {
     parallel_ = direct_;
     for (std::size_t a = 0; a < txns_.size(); ++a) {
       for (std::size_t b = 0; b < txns_.size(); ++b) {
-        if (place[a] < place[b] && conflict(a, b)) parallel_[a][b] = true;
+        if (position[a] < position[b] && conflict(a, b)) parallel_[a][b] = true;
       }
     }
     close(parallel_);

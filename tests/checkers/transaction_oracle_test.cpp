@@ -55,9 +55,9 @@ bool reads_own_appends(const History& history) {
   for (const Operation& operation : history.operations()) {
     std::set<Value> appended;
     for (const Value part : pool.elements_of(operation.input)) {
-      const auto words = pool.elements_of(part);
-      if (pool.text_of(words[0]) == "append") appended.insert(words[1]);
-      if (pool.text_of(words[0]) == "r" && appended.contains(words[1])) return true;
+      const auto items = pool.elements_of(part);
+      if (pool.text_of(items[0]) == "append") appended.insert(items[1]);
+      if (pool.text_of(items[0]) == "r" && appended.contains(items[1])) return true;
     }
   }
   return false;

@@ -14,13 +14,13 @@ void parse_transaction(const std::string& line, HistoryBuilder& builder,
                        std::vector<Event>& events) {
   const auto colon = line.find(':');
   if (colon == std::string::npos) return;
-  std::istringstream words(line.substr(0, colon));
+  std::istringstream tokens(line.substr(0, colon));
   const std::string operations = line.substr(colon + 1);
   std::int64_t process = 0;
   std::int64_t from = 0;
   std::string to;
   std::string outcome;
-  words >> process >> from >> to >> outcome;
+  tokens >> process >> from >> to >> outcome;
   Invocation invocation{.time_ns = from * kSecond,
                         .process = Value::integer(process),
                         .function = Function::txn,

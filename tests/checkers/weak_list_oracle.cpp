@@ -69,8 +69,8 @@ class WeakListOracle {
     Txn txn{&operation, {}};
     for (const Value part :
          pool.elements_of(operation.is_ok() ? operation.output : operation.input)) {
-      const auto words = pool.elements_of(part);
-      Micro micro{pool.text_of(words[0]) == "append", words[1], words[2], {}};
+      const auto items = pool.elements_of(part);
+      Micro micro{pool.text_of(items[0]) == "append", items[1], items[2], {}};
       if (!micro.appends && !operation.is_ok()) continue;
       if (!micro.appends && !micro.element.is_nil()) {
         const auto elements = pool.elements_of(micro.element);

@@ -109,8 +109,8 @@ TEST_CASE("a lock held twice late in a history has the two holders as its witnes
   std::string text;
   for (int i = 0; i < 500; ++i) {
     const std::string process = std::to_string(i % 7);
-    for (const char* word : {":acquire nil", ":release nil"}) {
-      text += process + " :invoke " + word + "\n" + process + " :ok " + word + "\n";
+    for (const char* call : {":acquire nil", ":release nil"}) {
+      text += process + " :invoke " + call + "\n" + process + " :ok " + call + "\n";
     }
   }
   for (const char* process : {"1", "2"}) {

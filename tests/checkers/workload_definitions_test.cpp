@@ -134,19 +134,19 @@ Counts lock_oracle(const History& history) {
     }
     all.push_back(held);
   }
-  for (const Held& one : all) {
+  for (const Held& hold : all) {
     bool doubled = false;
     for (const Held& other : all) {
-      doubled = doubled || (other.from < one.from && one.from < other.until);
+      doubled = doubled || (other.from < hold.from && hold.from < other.until);
     }
     found["MTX001"] += doubled;
   }
-  for (const Held& one : all) {
+  for (const Held& hold : all) {
     bool stale = false;
     for (const Held& other : all) {
-      if (!one.acquire->output.is_integer()) continue;
-      stale = stale || (other.from < one.acquire->invoke_event &&
-                        other.acquire->output.as_integer() >= one.acquire->output.as_integer());
+      if (!hold.acquire->output.is_integer()) continue;
+      stale = stale || (other.from < hold.acquire->invoke_event &&
+                        other.acquire->output.as_integer() >= hold.acquire->output.as_integer());
     }
     found["MTX003"] += stale;
   }

@@ -70,8 +70,8 @@ class RandomLogs {
     if (requested.function == builder.function("assign")) return end;
     std::vector<Value> parts;
     for (const Value part : pool.elements_of(requested.input)) {
-      const auto words = pool.elements_of(part);
-      parts.push_back(words.size() == 1 ? polled(pool) : sent(pool, words[1], words[2]));
+      const auto items = pool.elements_of(part);
+      parts.push_back(items.size() == 1 ? polled(pool) : sent(pool, items[1], items[2]));
     }
     if (end.completion == Completion::ok || rng_.chance(60)) end.output = pool.list(parts);
     return end;
@@ -83,8 +83,8 @@ class RandomLogs {
     if (!rng_.chance(6)) log.push_back(value);
     if (rng_.chance(4)) log.push_back(value);
     if (rng_.chance(4)) offset += rng_.chance(50) ? 1 : -1;
-    const Value place = pool.list(std::vector<Value>{Value::integer(offset), value});
-    return pool.list(std::vector<Value>{pool.string("send"), key, rng_.chance(15) ? value : place});
+    const Value placement = pool.list(std::vector<Value>{Value::integer(offset), value});
+    return pool.list(std::vector<Value>{pool.string("send"), key, rng_.chance(15) ? value : placement});
   }
 
   Value polled(ValuePool& pool) {
@@ -127,7 +127,7 @@ struct Message {
 std::vector<std::int64_t> numbers_of(const History& history, Value list) {
   std::vector<std::int64_t> numbers;
   if (!list.is_list()) return numbers;
-  for (const Value one : history.values().elements_of(list)) numbers.push_back(one.as_integer());
+  for (const Value number : history.values().elements_of(list)) numbers.push_back(number.as_integer());
   return numbers;
 }
 
@@ -136,12 +136,12 @@ class LogOracle {
  public:
   explicit LogOracle(const History& history) : history_(history) {
     read_messages();
-    for (Message& one : all_) {
-      if (is_believed(one)) one.offset = one.reported;
+    for (Message& message : all_) {
+      if (is_believed(message)) message.offset = message.reported;
       for (const Message& other : all_) {
-        const bool is_informative = other.is_same_as(one) && is_believed(other);
-        if (!is_believed(one) && is_informative) {
-          one.offset = std::min(one.offset.value_or(*other.reported), *other.reported);
+        const bool is_informative = other.is_same_as(message) && is_believed(other);
+        if (!is_believed(message) && is_informative) {
+          message.offset = std::min(message.offset.value_or(*other.reported), *other.reported);
         }
       }
     }
@@ -165,27 +165,27 @@ class LogOracle {
       const Value done = operation.output.is_list() ? operation.output : operation.input;
       if (history_.function_name(operation.function) == "assign" || !done.is_list()) continue;
       for (const Value part : pool.elements_of(done)) {
-        const auto words = pool.elements_of(part);
-        if (words.size() == 3) {
-          const auto place = words[2].is_list() ? pool.elements_of(words[2]) : words.subspan(2);
-          add(operation, false, words[1], place);
+        const auto items = pool.elements_of(part);
+        if (items.size() == 3) {
+          const auto placement = items[2].is_list() ? pool.elements_of(items[2]) : items.subspan(2);
+          add(operation, false, items[1], placement);
         }
-        if (words.size() != 2) continue;
-        for (const Value of_key : pool.elements_of(words[1])) {
+        if (items.size() != 2) continue;
+        for (const Value of_key : pool.elements_of(items[1])) {
           const auto pair = pool.elements_of(of_key);
-          for (const Value one : pool.elements_of(pair[1])) {
-            add(operation, true, pair[0], pool.elements_of(one));
+          for (const Value polled : pool.elements_of(pair[1])) {
+            add(operation, true, pair[0], pool.elements_of(polled));
           }
         }
       }
     }
   }
 
-  void add(const Operation& by, bool is_poll, Value key, std::span<const Value> place) {
+  void add(const Operation& by, bool is_poll, Value key, std::span<const Value> placement) {
     Message message{
         .by = &by, .is_poll = is_poll, .key = key.as_integer(), .reported = {}, .offset = {}};
-    message.value = place.back().as_integer();
-    if (place.size() == 2) message.reported = place[0].as_integer();
+    message.value = placement.back().as_integer();
+    if (placement.size() == 2) message.reported = placement[0].as_integer();
     all_.push_back(message);
   }
 
@@ -194,20 +194,20 @@ class LogOracle {
     return std::any_of(all_.begin(), all_.end(), holds);
   }
 
-  bool is_polled(const Message& one) const {
+  bool is_polled(const Message& message) const {
     return any([&](const Message& other) {
-      return other.is_poll && other.by->is_ok() && other.is_same_as(one);
+      return other.is_poll && other.by->is_ok() && other.is_same_as(message);
     });
   }
 
   bool is_committed(const Operation& operation) const {
-    return operation.is_ok() || (operation.is_info() && any([&](const Message& one) {
-                                   return one.by == &operation && !one.is_poll && is_polled(one);
+    return operation.is_ok() || (operation.is_info() && any([&](const Message& message) {
+                                   return message.by == &operation && !message.is_poll && is_polled(message);
                                  }));
   }
 
-  bool is_believed(const Message& one) const {
-    return one.reported && (one.is_poll || is_committed(*one.by));
+  bool is_believed(const Message& message) const {
+    return message.reported && (message.is_poll || is_committed(*message.by));
   }
 
   void check_log_positions() {
@@ -221,45 +221,45 @@ class LogOracle {
   }
 
   void check_fates() {
-    for (const Message& one : all_) {
+    for (const Message& message : all_) {
       const auto has_sender = [&](bool failed) {
         return any([&](const Message& other) {
-          return !other.is_poll && other.is_same_as(one) && other.by->is_fail() == failed;
+          return !other.is_poll && other.is_same_as(message) && other.by->is_fail() == failed;
         });
       };
-      if (one.is_poll) {
+      if (message.is_poll) {
         found_["KFK013"] += any([&](const Message& other) {
-          return !other.is_poll && other.is_same_as(one) && other.by == one.by;
+          return !other.is_poll && other.is_same_as(message) && other.by == message.by;
         });
         if (has_sender(false)) continue;
         if (!has_sender(true)) ++found_["KFK004"];
-        if (has_sender(true) && one.by->is_ok()) ++found_["KFK005"];
-      } else if (is_committed(*one.by) && !is_polled(one)) {
-        if (is_passed(one)) {
+        if (has_sender(true) && message.by->is_ok()) ++found_["KFK005"];
+      } else if (is_committed(*message.by) && !is_polled(message)) {
+        if (is_passed(message)) {
           ++found_["KFK001"];
         } else {
-          found_["KFK012"] += one.by->is_ok();
+          found_["KFK012"] += message.by->is_ok();
         }
       }
     }
   }
 
   // Returns true if a successful poll returned a message whose offsets all exceed every offset of
-  // `one`.
-  bool is_passed(const Message& one) const {
+  // `message`.
+  bool is_passed(const Message& message) const {
     return any([&](const Message& poll) {
-      if (!poll.is_poll || !poll.by->is_ok() || poll.key != one.key) return false;
-      bool has_place = false;
+      if (!poll.is_poll || !poll.by->is_ok() || poll.key != message.key) return false;
+      bool has_offset = false;
       bool beyond = true;
       for (const Message& a : all_) {
         for (const Message& b : all_) {
           if (!is_believed(a) || !is_believed(b)) continue;
-          if (!a.is_same_as(one) || !b.is_same_as(poll)) continue;
-          has_place = true;
+          if (!a.is_same_as(message) || !b.is_same_as(poll)) continue;
+          has_offset = true;
           beyond = beyond && *a.reported < *b.reported;
         }
       }
-      return has_place && beyond;
+      return has_offset && beyond;
     });
   }
 

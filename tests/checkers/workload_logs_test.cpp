@@ -138,28 +138,28 @@ TEST_CASE("kafka: non-message values in an indeterminate poll are ignored") {
 }
 
 TEST_CASE("workloads: the canonical history of each anomaly is found by name, with its reasons") {
-  for (const Canonical& one : canonical_workloads()) {
-    CAPTURE(one.checker);
-    CAPTURE(one.code);
-    const History history = one_by_one(one.history);
+  for (const Canonical& example : canonical_workloads()) {
+    CAPTURE(example.checker);
+    CAPTURE(example.code);
+    const History history = one_by_one(example.history);
     CheckOptions options;
-    options.model = one.model;
+    options.model = example.model;
     options.semantics.negative_balance = NegativeBalance::forbidden;
-    const Report report = find_checker(one.checker)->check(history, options);
+    const Report report = find_checker(example.checker)->check(history, options);
     CAPTURE(report.refusal);
-    REQUIRE(anomaly_of(report, one.code) != nullptr);
+    REQUIRE(anomaly_of(report, example.code) != nullptr);
     CHECK(first_matching_checker(history) != nullptr);
-    if (!anomaly_of(report, one.code)->is_forbidden) continue;  // reported but allowed
+    if (!anomaly_of(report, example.code)->is_forbidden) continue;  // reported but allowed
     CHECK(report.verdict == Verdict::invalid);
     CHECK_FALSE(report.reasons.empty());
   }
-  for (const NotBad& one : kNotBad) {
-    CAPTURE(one.checker);
-    CAPTURE(one.history);
-    const Report report = find_checker(one.checker)->check(one_by_one(one.history), {});
+  for (const NotBad& example : kNotBad) {
+    CAPTURE(example.checker);
+    CAPTURE(example.history);
+    const Report report = find_checker(example.checker)->check(one_by_one(example.history), {});
     CAPTURE(report.refusal);
     CAPTURE(report.code);
-    CHECK(verdict_name(report.verdict) == std::string_view(one.verdict));
+    CHECK(verdict_name(report.verdict) == std::string_view(example.verdict));
   }
 }
 
@@ -168,12 +168,12 @@ TEST_CASE("workloads: large good histories are valid, and planted anomalies are 
     CAPTURE(checker);
     const std::string good = good_history(checker);
     CHECK(find_checker(checker)->check(one_by_one(good), {}).verdict == Verdict::valid);
-    for (const Canonical& one : canonical_workloads()) {
-      if (one.checker != checker) continue;
-      CAPTURE(one.code);
-      const Report report = find_checker(checker)->check(one_by_one(good + one.history), {});
-      REQUIRE(anomaly_of(report, one.code) != nullptr);
-      CHECK(anomaly_of(report, one.code)->count <= 2);
+    for (const Canonical& example : canonical_workloads()) {
+      if (example.checker != checker) continue;
+      CAPTURE(example.code);
+      const Report report = find_checker(checker)->check(one_by_one(good + example.history), {});
+      REQUIRE(anomaly_of(report, example.code) != nullptr);
+      CHECK(anomaly_of(report, example.code)->count <= 2);
       CHECK(report.witness.size() <= 4);
     }
   }

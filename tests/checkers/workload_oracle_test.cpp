@@ -41,7 +41,7 @@ History random_decisions(Splitmix& rng) {
 
 Counts decision_oracle(const History& history) {
   Counts found = {{"ACM001", 0}, {"ACM002", 0}, {"ACM003", 0}};
-  const auto word = [&](Value value) { return history.value_text(value); };
+  const auto text_of = [&](Value value) { return history.value_text(value); };
   for (std::int64_t key = 0; key < 2; ++key) {
     EventNumber committed = kNever;
     bool aborted = false;
@@ -51,15 +51,15 @@ Counts decision_oracle(const History& history) {
       const bool is_vote = history.function_name(operation.function) == "vote";
       if (is_vote && !operation.is_fail()) votes.push_back(&operation);
       if (is_vote || !operation.is_ok()) continue;
-      if (word(operation.output) == "\"abort\"") aborted = true;
-      if (word(operation.output) == "\"commit\"") {
+      if (text_of(operation.output) == "\"abort\"") aborted = true;
+      if (text_of(operation.output) == "\"commit\"") {
         committed = std::min(committed, operation.complete_event);
       }
     }
     if (committed == kNever) continue;
     found["ACM001"] += aborted;
     for (const Operation* vote : votes) {
-      const bool refuses = word(vote->input) == "\"no\"";
+      const bool refuses = text_of(vote->input) == "\"no\"";
       found["ACM002"] += refuses;
       found["ACM003"] += !refuses && vote->invoke_event > committed;
     }

@@ -58,12 +58,12 @@ std::uint64_t reversed_reads(const History& history) {
       return write.key == read.key && std::ranges::find(seen, write.input) != seen.end();
     };
     bool is_wrong = false;
-    for (const Operation& one : history.operations()) {
+    for (const Operation& operation : history.operations()) {
       for (const Operation& other : history.operations()) {
-        const bool are_writes = one.function == Function::write &&
-                                other.function == Function::write && one.key == read.key;
-        is_wrong = is_wrong || (are_writes && one.is_ok() && sees(other) && !sees(one) &&
-                                one.complete_event < other.invoke_event);
+        const bool are_writes = operation.function == Function::write &&
+                                other.function == Function::write && operation.key == read.key;
+        is_wrong = is_wrong || (are_writes && operation.is_ok() && sees(other) && !sees(operation) &&
+                                operation.complete_event < other.invoke_event);
       }
     }
     found += is_wrong;
@@ -121,7 +121,7 @@ std::uint64_t torn_reads(const History& history) {
   return found;
 }
 
-bool is_of_rows(const History& history) {
+bool is_row_workload(const History& history) {
   const bool writes = std::ranges::any_of(history.operations(), [](const Operation& operation) {
     return operation.function == Function::write;
   });
@@ -140,8 +140,8 @@ bool fits(const History& history, const char* checker) {
 }
 
 std::string name_of_fitting(const History& history) {
-  const CheckerSpec* row = first_matching_checker(history);
-  return row == nullptr ? "" : std::string(row->name);
+  const CheckerSpec* spec = first_matching_checker(history);
+  return spec == nullptr ? "" : std::string(spec->name);
 }
 
 }  // namespace
@@ -152,8 +152,8 @@ TEST_CASE("causal-reverse: reads are wrong by definition, and no others") {
     CAPTURE(seed);
     Splitmix rng(seed);
     const History history = random_inserts(rng);
-    CHECK(fits(history, "causal-reverse") == is_of_rows(history));
-    if (!is_of_rows(history)) continue;
+    CHECK(fits(history, "causal-reverse") == is_row_workload(history));
+    if (!is_row_workload(history)) continue;
     check_counts(history, "causal-reverse", {{"CRV001", reversed_reads(history)}}, Compared::count,
                  seen);
   }
@@ -166,8 +166,8 @@ TEST_CASE("sequential-inserts: reads are wrong by definition, and no others") {
     CAPTURE(seed);
     Splitmix rng(seed);
     const History history = random_sequences(rng);
-    CHECK(fits(history, "sequential-inserts") == is_of_rows(history));
-    if (!is_of_rows(history)) continue;
+    CHECK(fits(history, "sequential-inserts") == is_row_workload(history));
+    if (!is_row_workload(history)) continue;
     check_counts(history, "sequential-inserts", {{"SQI001", torn_reads(history)}}, Compared::count,
                  seen);
   }

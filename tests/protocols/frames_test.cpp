@@ -83,12 +83,12 @@ TEST_CASE("a sector of zeros is torn, unless a later frame shows that it was syn
 
 TEST_CASE("a frame is valid only on its node, in its file and at its offset") {
   const std::string file = some_frames(true);
-  OneNode one;
-  CHECK_FALSE(FrameCodec(one.node, "log").scan(file).damage);
-  CHECK(FrameCodec(one.world.add_node("n2"), "log").scan(file).damage);
-  CHECK(FrameCodec(one.node.component("part"), "log").scan(file).damage);
-  CHECK(FrameCodec(one.node, "log.2").scan(file).damage);
-  CHECK(FrameCodec(one.node, "log").scan(file + file).damage);
+  OneNode host;
+  CHECK_FALSE(FrameCodec(host.node, "log").scan(file).damage);
+  CHECK(FrameCodec(host.world.add_node("n2"), "log").scan(file).damage);
+  CHECK(FrameCodec(host.node.component("part"), "log").scan(file).damage);
+  CHECK(FrameCodec(host.node, "log.2").scan(file).damage);
+  CHECK(FrameCodec(host.node, "log").scan(file + file).damage);
 }
 
 struct Numbered {
@@ -109,12 +109,12 @@ TEST_CASE("no series of crashes looks like damage, loses a synced record or brin
     sim::WorldOptions options;
     options.seed = seed;
     options.disk.semantics = seed % 4 == 0 ? sim::DiskSemantics::ext4 : sim::DiskSemantics::posix;
-    OneNode one(options);
+    OneNode host(options);
     std::vector<std::uint64_t> written;
     std::size_t synced = 0;
     for (std::uint64_t incarnation = 0; incarnation < 8; ++incarnation) {
       const auto recover_and_write = [&] {
-        RecordFile<Numbered> file(one.node, "log");
+        RecordFile<Numbered> file(host.node, "log");
         std::vector<std::uint64_t> found;
         file.recover([&](const Numbered& record) { found.push_back(record.number); });
         CHECK(found.size() >= synced);
@@ -122,24 +122,24 @@ TEST_CASE("no series of crashes looks like damage, loses a synced record or brin
         CHECK(found == written);
         for (synced = found.size(); true;) {
           written.push_back(1000 * incarnation + written.size());
-          file.append({written.back(), std::string(300 * one.node.draw_below("size", 3), 'x')});
-          if (one.node.draw_below("sync", 4) > 0) continue;
+          file.append({written.back(), std::string(300 * host.node.draw_below("size", 3), 'x')});
+          if (host.node.draw_below("sync", 4) > 0) continue;
           file.sync();
           synced = written.size();
         }
       };
-      one.run(recover_and_write, std::chrono::microseconds(100 + 700 * ((seed + incarnation) % 5)));
-      if (incarnation == seed % 8) one.world.kill(one.node.id());
-      one.world.crash(one.node.id(), seed % 3 == 0 ? UnsyncedWrites::random : UnsyncedWrites::tear);
+      host.run(recover_and_write, std::chrono::microseconds(100 + 700 * ((seed + incarnation) % 5)));
+      if (incarnation == seed % 8) host.world.kill(host.node.id());
+      host.world.crash(host.node.id(), seed % 3 == 0 ? UnsyncedWrites::random : UnsyncedWrites::tear);
     }
-    REQUIRE(one.world.damaged_files().empty());
+    REQUIRE(host.world.damaged_files().empty());
   }
 }
 
 TEST_CASE("a node stops at a record that it cannot read, and leaves the file unchanged") {
-  OneNode one;
-  sim::Node& part = one.node.component("part");
-  one.run([&] {
+  OneNode host;
+  sim::Node& part = host.node.component("part");
+  host.run([&] {
     RecordFile<Numbered> file(part, "log");
     for (std::uint64_t number = 0; number < 3; ++number) file.append({number, "a"});
     file.sync();
@@ -148,20 +148,20 @@ TEST_CASE("a node stops at a record that it cannot read, and leaves the file unc
   SUBCASE("a record of another type") {}
   SUBCASE("a flipped bit") {
     offset = 48;
-    one.node.disk().flip("part.log", 8 * (offset + 9));
+    host.node.disk().flip("part.log", 8 * (offset + 9));
   }
   const std::string bytes = part.disk().read("log");
   bool has_continued = false;
-  one.run([&] {
+  host.run([&] {
     RecordFile<OlderNumbered>(part, "log").recover([](const auto&) {});
     has_continued = true;
   });
   CHECK_FALSE(has_continued);
-  CHECK_FALSE(one.world.is_up(one.node.id()));
+  CHECK_FALSE(host.world.is_up(host.node.id()));
   CHECK(part.disk().read("log") == bytes);
-  REQUIRE(one.world.damaged_files().size() == 1);
-  CHECK(one.world.damaged_files()[0].second.name == "part.log");
-  CHECK(one.world.damaged_files()[0].second.damage.offset == offset);
+  REQUIRE(host.world.damaged_files().size() == 1);
+  CHECK(host.world.damaged_files()[0].second.name == "part.log");
+  CHECK(host.world.damaged_files()[0].second.damage.offset == offset);
 }
 
 }  // namespace

@@ -106,41 +106,41 @@ TEST_CASE("every protocol declares its settings and variants accurately") {
     CAPTURE(spec.name);
     CHECK(find_protocol(registry(), spec.name) == &spec);
     CHECK_FALSE(spec.paper.empty());
-    for (const SettingSpec& row : spec.settings) {
-      CAPTURE(row.name);
-      CHECK(row.accepts(row.default_value));
+    for (const SettingSpec& setting : spec.settings) {
+      CAPTURE(setting.name);
+      CHECK(setting.accepts(setting.default_value));
     }
-    for (const VariantSpec& row : spec.variants) CHECK_FALSE(row.about.empty());
+    for (const VariantSpec& variant : spec.variants) CHECK_FALSE(variant.about.empty());
   }
   CHECK(find_protocol(registry(), "no such protocol") == nullptr);
 }
 
 TEST_CASE("conditional names refer to declared names and settings of their protocol") {
-  const auto has = [](const auto& list, const std::string& word) {
-    return std::ranges::find(list, word) != list.end();
+  const auto has = [](const auto& list, const std::string& name) {
+    return std::ranges::find(list, name) != list.end();
   };
   for (const ProtocolSpec& spec : registry()) {
     for (const ConditionalNames& conditional : spec.conditional_names) {
-      const auto row = std::ranges::find(spec.settings, conditional.setting, &SettingSpec::name);
+      const auto found = std::ranges::find(spec.settings, conditional.setting, &SettingSpec::name);
       CHECK((conditional.setting.empty() || conditional.setting == protocols::kNeedsDamage ||
-             row != spec.settings.end()));
-      CHECK((conditional.value.empty() || row->accepts(conditional.value)));
-      for (const std::string& word : conditional.names) {
-        CAPTURE(word);
-        CHECK((has(spec.messages, word) || has(spec.failpoints, word)));
+             found != spec.settings.end()));
+      CHECK((conditional.value.empty() || found->accepts(conditional.value)));
+      for (const std::string& name : conditional.names) {
+        CAPTURE(name);
+        CHECK((has(spec.messages, name) || has(spec.failpoints, name)));
       }
     }
   }
 }
 
 TEST_CASE("disabled features send no messages") {
-  using Words = std::vector<std::string>;
+  using Names = std::vector<std::string>;
   const ProtocolSpec spec = raft::spec();
-  const Words asked = {"Vote", "RequestPreVote", "InstallSnapshot", "TimeoutNow"};
-  CHECK(names_enabled_by(spec, {}, asked) == Words{"Vote"});
-  CHECK(names_enabled_by(spec, {{"pre_vote", "on"}}, asked) == Words{"Vote", "RequestPreVote"});
+  const Names asked = {"Vote", "RequestPreVote", "InstallSnapshot", "TimeoutNow"};
+  CHECK(names_enabled_by(spec, {}, asked) == Names{"Vote"});
+  CHECK(names_enabled_by(spec, {{"pre_vote", "on"}}, asked) == Names{"Vote", "RequestPreVote"});
   CHECK(names_enabled_by(spec, {{"snapshot_every", "10"}}, asked) ==
-        Words{"Vote", "InstallSnapshot"});
+        Names{"Vote", "InstallSnapshot"});
 }
 
 // Returns the number of disabled rules.
@@ -168,13 +168,13 @@ void check_rules(const ProtocolSpec& spec, Options (*options_of)(const Cluster&)
   const std::string red = red_scenarios(spec);
   sim::World world({});
   CHECK(spec.variants.size() == sizeof(Options::rules));
-  for (const VariantSpec& row : spec.variants) {
-    CAPTURE(row.name);
-    CHECK(rules_left_out(options_of({world, {sim::NodeId{0}}, row.name, {}}).rules) == 1);
-    const std::string file = "scenarios/" + spec.name + "/" + row.name + ".yaml";
+  for (const VariantSpec& variant : spec.variants) {
+    CAPTURE(variant.name);
+    CHECK(rules_left_out(options_of({world, {sim::NodeId{0}}, variant.name, {}}).rules) == 1);
+    const std::string file = "scenarios/" + spec.name + "/" + variant.name + ".yaml";
     // The scenario for `unlock_after_write` is named `dirty_write`.
-    CHECK((std::filesystem::exists(file) || row.name == "unlock_after_write"));
-    CHECK(red.find("variant: " + row.name) != std::string::npos);
+    CHECK((std::filesystem::exists(file) || variant.name == "unlock_after_write"));
+    CHECK(red.find("variant: " + variant.name) != std::string::npos);
   }
 }
 

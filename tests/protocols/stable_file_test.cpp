@@ -29,39 +29,39 @@ struct OneNode {
 const sim::SyncFault kWriteError{sim::SyncFault::Kind::fails, ""};
 
 TEST_CASE("a power cut cannot undo what a node has recovered after a kill") {
-  OneNode one;
-  one.run([&] { StableFile(one.node.component("log"), "file").append("unsynced"); });
-  one.world.kill(one.node.id());
-  one.run([&] { CHECK(StableFile(one.node.component("log"), "file").read() == "unsynced"); });
-  one.world.crash(one.node.id(), sim::UnsyncedWrites::lose);
-  one.run([&] { CHECK(StableFile(one.node.component("log"), "file").read() == "unsynced"); });
+  OneNode host;
+  host.run([&] { StableFile(host.node.component("log"), "file").append("unsynced"); });
+  host.world.kill(host.node.id());
+  host.run([&] { CHECK(StableFile(host.node.component("log"), "file").read() == "unsynced"); });
+  host.world.crash(host.node.id(), sim::UnsyncedWrites::lose);
+  host.run([&] { CHECK(StableFile(host.node.component("log"), "file").read() == "unsynced"); });
 }
 
 TEST_CASE("a power cut cannot undo the rename of a snapshot that Raft has recovered") {
-  OneNode one;
-  one.run([&] {
+  OneNode host;
+  host.run([&] {
     std::string frame;
-    protocols::FrameCodec(one.node, "snapshot").encode(frame, protocols::raft::Snapshot{}.bytes());
-    one.node.disk().append("snapshot.new", frame);
-    one.node.disk().sync("snapshot.new");
-    one.node.disk().rename("snapshot.new", "snapshot");
+    protocols::FrameCodec(host.node, "snapshot").encode(frame, protocols::raft::Snapshot{}.bytes());
+    host.node.disk().append("snapshot.new", frame);
+    host.node.disk().sync("snapshot.new");
+    host.node.disk().rename("snapshot.new", "snapshot");
   });
-  one.world.kill(one.node.id());
-  one.run([&] { const protocols::raft::SnapshotFile recovered(one.node); });
-  one.world.crash(one.node.id(), sim::UnsyncedWrites::lose);
-  CHECK(one.node.disk().exists("snapshot"));
+  host.world.kill(host.node.id());
+  host.run([&] { const protocols::raft::SnapshotFile recovered(host.node); });
+  host.world.crash(host.node.id(), sim::UnsyncedWrites::lose);
+  CHECK(host.node.disk().exists("snapshot"));
 }
 
 TEST_CASE("a change that a failed sync has rolled back never becomes durable") {
-  OneNode one;
-  one.run([&] {
-    StableFile file(one.node, "file");
+  OneNode host;
+  host.run([&] {
+    StableFile file(host.node, "file");
     file.append("1");
     file.sync();
     file.append("2");
-    one.node.disk().begin(kWriteError);
+    host.node.disk().begin(kWriteError);
     CHECK_FALSE(file.try_sync());
-    one.node.disk().end(kWriteError);
+    host.node.disk().end(kWriteError);
     file.append("3");
     CHECK(file.try_sync());
     CHECK(file.read() == "13");
@@ -72,17 +72,17 @@ TEST_CASE("a change that a failed sync has rolled back never becomes durable") {
 }
 
 TEST_CASE("a sync fails if an overlapping sync has rolled its changes back") {
-  OneNode one;
+  OneNode host;
   std::optional<StableFile> file;
   int successes = 0;
   bool has_healed = false;
-  one.run([&] {
-    file.emplace(one.node, "file").append("lost");
-    one.node.disk().begin(kWriteError);
+  host.run([&] {
+    file.emplace(host.node, "file").append("lost");
+    host.node.disk().begin(kWriteError);
     for (int i = 0; i < 2; ++i) {
-      one.node.spawn("sync", [&] {
+      host.node.spawn("sync", [&] {
         successes += file->try_sync() ? 1 : 0;
-        if (!std::exchange(has_healed, true)) one.node.disk().end(kWriteError);
+        if (!std::exchange(has_healed, true)) host.node.disk().end(kWriteError);
       });
     }
   });

@@ -47,7 +47,7 @@ TEST_CASE("a frozen clock stands still despite drift changes and resumes from th
 TEST_CASE("the monotonic clock never goes back, over random faults of every kind") {
   for (std::uint64_t seed = 0; seed < 300; ++seed) {
     CAPTURE(seed);
-    Words words(seed);
+    TestRng words(seed);
     Time now{};
     Clock clock(now);
     Duration last{};
@@ -164,7 +164,7 @@ TEST_CASE("no sleep ends early on its own clock, over random drifts, freezes and
     for (std::uint64_t fiber = 0; fiber < 5; ++fiber) {
       n1.spawn("sleeps", [&, fiber] {
         for (std::uint64_t i = 0; i < 20; ++i) {
-          const Duration span{static_cast<std::int64_t>(word(seed, fiber * 100 + i) % 30'000'000)};
+          const Duration span{static_cast<std::int64_t>(random_bits(seed, fiber * 100 + i) % 30'000'000)};
           const Duration began = n1.clock().monotonic();
           n1.sleep(span);
           const Duration slept = n1.clock().monotonic() - began;
@@ -174,7 +174,7 @@ TEST_CASE("no sleep ends early on its own clock, over random drifts, freezes and
         }
       });
     }
-    Words words(seed);
+    TestRng words(seed);
     for (int i = 0; i < 200; ++i) {
       REQUIRE(world.run_for(Duration{static_cast<std::int64_t>(words.below(10'000'000))}));
       switch (words.below(6)) {

@@ -10,7 +10,7 @@
 namespace ordeal::sim::tests {
 namespace {
 
-Name random_name(Words& words, std::string* text) {
+Name random_name(TestRng& words, std::string* text) {
   static const std::vector<std::string> parts = {"net",    "n1>n3", "faults",        "delay",
                                                  "client", "c4",    "AppendEntries", "0",
                                                  "17",     "007",   "a b",           "x.y"};
@@ -51,7 +51,7 @@ TEST_CASE("a name parsed from its text is the name built by its parts") {
   CHECK(Name("05") != Name() / 5);
   CHECK(Name("18446744073709551616") != Name() / std::uint64_t{0});
   for (std::uint64_t seed = 0; seed < 20'000; ++seed) {
-    Words words(seed);
+    TestRng words(seed);
     std::string text;
     const Name name = random_name(words, &text);
     CAPTURE(text);
@@ -81,7 +81,7 @@ TEST_CASE("each bit of a name or seed flips each output bit half of the time") {
     int flipped[64] = {};
     int flipped_by_seed[64] = {};
     for (std::uint64_t i = 0; i < rounds; ++i) {
-      const std::uint64_t number = word(1, i);
+      const std::uint64_t number = random_bits(1, i);
       const std::uint64_t other = number ^ (std::uint64_t{1} << in);
       const std::uint64_t moved =
           decisions.bits(Name("n1") / number) ^ decisions.bits(Name("n1") / other);
@@ -118,7 +118,7 @@ double chi_squared(First first, Second second) {
 }
 
 TEST_CASE("names that differ by one character, number or seed are not correlated") {
-  const Decisions one(1);
+  const Decisions seed_1(1);
   const Decisions two(2);
   const auto value = [](const Decisions& decisions, Name root, const char* purpose) {
     return
@@ -127,11 +127,11 @@ TEST_CASE("names that differ by one character, number or seed are not correlated
   const Name n1("n1");
   const Name n2("n2");
   const double limit = 4095 + 6 * 90.5;  // Six standard deviations.
-  CHECK(chi_squared(value(one, n1, "delay"), value(one, n2, "delay")) < limit);
-  CHECK(chi_squared(value(one, n1, "delay"), value(one, n1, "delaz")) < limit);
-  CHECK(chi_squared(value(one, n1, "delay"), value(two, n1, "delay")) < limit);
-  CHECK(chi_squared(value(one, n1, "delay"),
-                    [&](std::uint64_t k) { return one.bits(n1 / (k + 1) / "delay"); }) < limit);
+  CHECK(chi_squared(value(seed_1, n1, "delay"), value(seed_1, n2, "delay")) < limit);
+  CHECK(chi_squared(value(seed_1, n1, "delay"), value(seed_1, n1, "delaz")) < limit);
+  CHECK(chi_squared(value(seed_1, n1, "delay"), value(two, n1, "delay")) < limit);
+  CHECK(chi_squared(value(seed_1, n1, "delay"),
+                    [&](std::uint64_t k) { return seed_1.bits(n1 / (k + 1) / "delay"); }) < limit);
   CHECK(chi_squared([&](std::uint64_t k) { return Decisions(k).bits(n1); },
                     [&](std::uint64_t k) { return Decisions(k + 1).bits(n1); }) < limit);
 }
@@ -221,8 +221,8 @@ TEST_CASE("listed decisions, used as overrides, give the same values under any s
     const auto decide = [](Decisions& decisions) {
       std::string values;
       for (std::uint64_t k = 0; k < 10; ++k) {
-        const auto text = [&](const char* what) {
-          return [what, k] { return "n1/" + std::to_string(k) + "/" + what; };
+        const auto text = [&](const char* suffix) {
+          return [suffix, k] { return "n1/" + std::to_string(k) + "/" + suffix; };
         };
         const Name name = Name("n1") / k;
         values += decisions.chance(name / "lost", Probability::per_million(500'000), text("lost"))

@@ -33,7 +33,7 @@ struct Everything {
   std::uint64_t large = 0;
   Colour colour = Colour::red;
   Level level = Level::high;
-  std::string words;
+  std::string rng;
   NodeId node;
   Duration span{};
   std::chrono::milliseconds coarse{};
@@ -46,7 +46,7 @@ struct Everything {
   bool operator==(const Everything&) const = default;
 };
 BOOST_DESCRIBE_STRUCT(Everything, (),
-                      (flag, small, negative, large, colour, level, words, node, span, coarse,
+                      (flag, small, negative, large, colour, level, rng, node, span, coarse,
                        point, nothing, points, lines, maybe, table))
 
 struct LeftOut {
@@ -64,31 +64,31 @@ static_assert(is_fully_described<Nothing>);
 static_assert(!is_fully_described<LeftOut>, "then for_each_member does not compile");
 static_assert(Described<Everything> && !Described<Undescribed> && !Described<int>);
 
-std::string some_words(Words& words) {
+std::string random_text(TestRng& rng) {
   std::string text;
-  for (std::uint64_t n = words.below(10); n > 0; --n) text += static_cast<char>(words.below(256));
+  for (std::uint64_t n = rng.below(10); n > 0; --n) text += static_cast<char>(rng.below(256));
   return text;
 }
 
-Everything some(Words& words) {
+Everything some(TestRng& rng) {
   Everything e;
-  e.flag = words.below(2) == 1;
-  e.small = static_cast<std::uint8_t>(words.bits());
-  e.negative = static_cast<std::int8_t>(words.bits());
-  e.large = words.bits() >> words.below(64);
-  e.colour = static_cast<Colour>(words.below(3));
-  e.level = words.below(2) == 0 ? Level::low : Level::high;
-  e.words = some_words(words);
-  e.node = NodeId{static_cast<std::uint32_t>(words.bits() >> (32 + words.below(32)))};
-  e.span = Duration{static_cast<std::int64_t>(words.bits())};
-  e.coarse = std::chrono::milliseconds{static_cast<std::int64_t>(words.bits() >> 20)};
-  e.point = {static_cast<std::int32_t>(words.bits()), static_cast<std::int64_t>(words.bits())};
-  for (std::uint64_t n = words.below(4); n > 0; --n) e.points.push_back({static_cast<int>(n), -5});
-  for (std::uint64_t n = words.below(4); n > 0; --n) e.lines.push_back(some_words(words));
-  if (words.below(2) == 1)
-    e.maybe.emplace(words.below(5), static_cast<std::uint16_t>(words.bits()));
-  for (std::uint64_t n = words.below(4); n > 0; --n) {
-    e.table[some_words(words)] = {static_cast<std::uint32_t>(words.bits()), words.below(2) == 0};
+  e.flag = rng.below(2) == 1;
+  e.small = static_cast<std::uint8_t>(rng.bits());
+  e.negative = static_cast<std::int8_t>(rng.bits());
+  e.large = rng.bits() >> rng.below(64);
+  e.colour = static_cast<Colour>(rng.below(3));
+  e.level = rng.below(2) == 0 ? Level::low : Level::high;
+  e.words = random_text(rng);
+  e.node = NodeId{static_cast<std::uint32_t>(rng.bits() >> (32 + rng.below(32)))};
+  e.span = Duration{static_cast<std::int64_t>(rng.bits())};
+  e.coarse = std::chrono::milliseconds{static_cast<std::int64_t>(rng.bits() >> 20)};
+  e.point = {static_cast<std::int32_t>(rng.bits()), static_cast<std::int64_t>(rng.bits())};
+  for (std::uint64_t n = rng.below(4); n > 0; --n) e.points.push_back({static_cast<int>(n), -5});
+  for (std::uint64_t n = rng.below(4); n > 0; --n) e.lines.push_back(random_text(rng));
+  if (rng.below(2) == 1)
+    e.maybe.emplace(rng.below(5), static_cast<std::uint16_t>(rng.bits()));
+  for (std::uint64_t n = rng.below(4); n > 0; --n) {
+    e.table[random_text(rng)] = {static_cast<std::uint32_t>(rng.bits()), rng.below(2) == 0};
   }
   return e;
 }
@@ -96,8 +96,8 @@ Everything some(Words& words) {
 TEST_CASE("decode(encode(x)) is x, and takes exactly its bytes") {
   for (std::uint64_t seed = 0; seed < 5000; ++seed) {
     CAPTURE(seed);
-    Words words(seed);
-    const Everything before = some(words);
+    TestRng rng(seed);
+    const Everything before = some(rng);
     std::string bytes;
     encode(bytes, before);
     const std::string padded = bytes + "rest";
@@ -113,9 +113,9 @@ TEST_CASE("decode(encode(x)) is x, and takes exactly its bytes") {
 TEST_CASE("truncated bytes fail to decode") {
   for (std::uint64_t seed = 0; seed < 300; ++seed) {
     CAPTURE(seed);
-    Words words(seed);
+    TestRng rng(seed);
     std::string bytes;
-    encode(bytes, some(words));
+    encode(bytes, some(rng));
     for (std::size_t length = 0; length < bytes.size(); ++length) {
       std::string_view in = std::string_view(bytes).substr(0, length);
       Everything after;
@@ -127,17 +127,17 @@ TEST_CASE("truncated bytes fail to decode") {
 TEST_CASE("garbage is decoded or rejected without a crash") {
   int decoded = 0;
   for (std::uint64_t seed = 0; seed < 100'000; ++seed) {
-    Words words(seed);
+    TestRng rng(seed);
     std::string bytes;
     if (seed % 2 == 0) {
-      encode(bytes, some(words));
-      for (std::uint64_t n = 1 + words.below(3); n > 0; --n) {
-        bytes[words.below(bytes.size())] = static_cast<char>(words.bits());
+      encode(bytes, some(rng));
+      for (std::uint64_t n = 1 + rng.below(3); n > 0; --n) {
+        bytes[rng.below(bytes.size())] = static_cast<char>(rng.bits());
       }
     } else {
-      for (std::uint64_t n = words.below(80); n > 0; --n) {
+      for (std::uint64_t n = rng.below(80); n > 0; --n) {
         // Prefer small bytes, which get further into the decoder.
-        bytes += static_cast<char>(words.below(4) == 0 ? words.bits() : words.below(3));
+        bytes += static_cast<char>(rng.below(4) == 0 ? rng.bits() : rng.below(3));
       }
     }
     std::string_view in = bytes;
@@ -233,8 +233,8 @@ TEST_CASE("text names types, fields, enumerators and nodes") {
 }
 
 TEST_CASE("every field and the order of elements affect the hash") {
-  Words words(1);
-  const Everything base = some(words);
+  TestRng rng(1);
+  const Everything base = some(rng);
   const std::uint64_t hash = hash_of(base);
   const auto changed = [&](auto change) {
     Everything other = base;
@@ -258,16 +258,16 @@ TEST_CASE("every field and the order of elements affect the hash") {
 }
 
 TEST_CASE("a payload is shared by its holders and destroyed with the last") {
-  const Payload one = Payload::of(Point{1, 2});
-  CHECK(one.holds<Point>());
-  CHECK_FALSE(one.holds<Nothing>());
-  CHECK(one.content_hash() == hash_of(Point{1, 2}));
-  CHECK(one.text({}) == "Point{x: 1, y: 2}");
-  Payload two = one;
-  const std::uint64_t word_of_two = two.release();
-  CHECK_FALSE(two);
-  const Payload three = Payload::adopt(word_of_two);
-  CHECK(&three.get<Point>() == &one.get<Point>());
+  const Payload first = Payload::of(Point{1, 2});
+  CHECK(first.holds<Point>());
+  CHECK_FALSE(first.holds<Nothing>());
+  CHECK(first.content_hash() == hash_of(Point{1, 2}));
+  CHECK(first.text({}) == "Point{x: 1, y: 2}");
+  Payload second = first;
+  const std::uint64_t released = second.release();
+  CHECK_FALSE(second);
+  const Payload third = Payload::adopt(released);
+  CHECK(&third.get<Point>() == &first.get<Point>());
   CHECK(Payload().text({}).empty());
 }
 

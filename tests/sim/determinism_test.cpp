@@ -67,7 +67,7 @@ TEST_CASE("how a run is cut into steps changes no digest") {
     CAPTURE(seed);
     GossipWorld steps(4, rough(seed));
     while (steps.world->now() < Time{kSpan}) {
-      if (!steps.world->run_for(Duration{static_cast<std::int64_t>(word(seed, 1) % 3'000'000)}))
+      if (!steps.world->run_for(Duration{static_cast<std::int64_t>(random_bits(seed, 1) % 3'000'000)}))
         break;
     }
     GossipWorld unsplit(4, rough(seed));
@@ -85,7 +85,7 @@ TEST_CASE("worlds stepped in turn give the digests that each gives alone") {
     if (i % 2 == 0) options.stacks = &shared;
     worlds.push_back(std::make_unique<GossipWorld>(4, options));
   }
-  Words words(1);
+  TestRng words(1);
   for (std::size_t left = count; left > 0;) {
     World& world = *worlds[words.below(count)]->world;
     if (world.now() >= Time{kSpan}) continue;
@@ -118,29 +118,29 @@ Listed listed(std::uint64_t seed, const std::function<void(WorldOptions&)>& chan
   REQUIRE(gossip.world->run_until(Time{kSpan}));
   Listed all;
   for (const DecisionRecord& record : gossip.world->decisions().records()) {
-    const auto [place, fresh] = all.values.emplace(record.name, record.value);
-    CHECK(place->second == record.value);  // A repeated decision has the same value.
+    const auto [entry, fresh] = all.values.emplace(record.name, record.value);
+    CHECK(entry->second == record.value);  // A repeated decision has the same value.
   }
   all.events = gossip.world->trace().events();
   return all;
 }
 
 // Checks that every decision made in both runs has the same value in both.
-void check_same_values(const Listed& one, const Listed& other, std::size_t in_common_at_least) {
+void check_same_values(const Listed& left, const Listed& right, std::size_t in_common_at_least) {
   std::size_t in_common = 0;
-  for (const auto& [name, value] : one.values) {
-    const auto found = other.values.find(name);
-    if (found == other.values.end()) continue;
+  for (const auto& [name, value] : left.values) {
+    const auto found = right.values.find(name);
+    if (found == right.values.end()) continue;
     ++in_common;
     REQUIRE(found->second == value);
   }
   CHECK(in_common > in_common_at_least);
 }
 
-std::size_t common_prefix(const Listed& one, const Listed& other) {
+std::size_t common_prefix(const Listed& left, const Listed& right) {
   std::size_t same = 0;
-  while (same < one.events.size() && same < other.events.size() &&
-         one.events[same].chain == other.events[same].chain) {
+  while (same < left.events.size() && same < right.events.size() &&
+         left.events[same].chain == right.events[same].chain) {
     ++same;
   }
   return same;
@@ -181,7 +181,7 @@ TEST_CASE("overriding one decision leaves the trace up to its first effect ident
   for (std::uint64_t seed = 0; seed < 10; ++seed) {
     CAPTURE(seed);
     const Listed base = listed(seed);
-    Words words(seed);
+    TestRng words(seed);
     for (int i = 0; i < 10; ++i) {
       auto chosen = base.values.begin();
       std::advance(chosen, words.below(base.values.size()));
@@ -227,7 +227,7 @@ TEST_CASE("overriding one decision leaves the trace up to its first effect ident
 TEST_CASE("an override with the value that was hashed changes nothing") {
   const Listed base = listed(3);
   const std::uint64_t digest = digest_of(3);
-  Words words(9);
+  TestRng words(9);
   for (int i = 0; i < 40; ++i) {
     auto chosen = base.values.begin();
     std::advance(chosen, words.below(base.values.size()));

@@ -61,39 +61,39 @@ const Target kWriter = Target::of_node("n1");
 TEST_CASE("a stalled disk completes no sync until it resumes") {
   for (const std::string file : {"", "log", "other"}) {
     CAPTURE(file);
-    OneWriter one(std::make_shared<DiskFault>(kWriter, SyncFault{SyncFault::Kind::stalls, file}));
-    REQUIRE(one.world.run_for(1005ms));
-    const int before = one.written();
-    REQUIRE(one.world.run_for(900ms));
-    CHECK((one.written() > before + 1) == (file == "other"));
-    REQUIRE(one.world.run_for(1s));
-    CHECK(one.written() > before + 50);
-    CHECK(one.world.is_up(one.node.id()));
+    OneWriter writer(std::make_shared<DiskFault>(kWriter, SyncFault{SyncFault::Kind::stalls, file}));
+    REQUIRE(writer.world.run_for(1005ms));
+    const int before = writer.written();
+    REQUIRE(writer.world.run_for(900ms));
+    CHECK((writer.written() > before + 1) == (file == "other"));
+    REQUIRE(writer.world.run_for(1s));
+    CHECK(writer.written() > before + 50);
+    CHECK(writer.world.is_up(writer.node.id()));
   }
 }
 
 TEST_CASE("a machine that crashes while its disk stalls comes back, and waits again") {
-  OneWriter one(std::make_shared<DiskFault>(kWriter, SyncFault{SyncFault::Kind::stalls, ""}));
-  REQUIRE(one.world.run_for(1500ms));
-  one.world.crash(one.node.id(), UnsyncedWrites::lose);
-  one.world.start(one.node.id());
-  REQUIRE(one.world.run_for(400ms));
-  CHECK(one.written() == 0);
-  REQUIRE(one.world.run_for(1s));
-  CHECK(one.written() > 50);
+  OneWriter writer(std::make_shared<DiskFault>(kWriter, SyncFault{SyncFault::Kind::stalls, ""}));
+  REQUIRE(writer.world.run_for(1500ms));
+  writer.world.crash(writer.node.id(), UnsyncedWrites::lose);
+  writer.world.start(writer.node.id());
+  REQUIRE(writer.world.run_for(400ms));
+  CHECK(writer.written() == 0);
+  REQUIRE(writer.world.run_for(1s));
+  CHECK(writer.written() > 50);
 }
 
 TEST_CASE("a node stops when a required sync fails and restarts when the disk recovers") {
-  OneWriter one(std::make_shared<DiskFault>(kWriter, SyncFault{SyncFault::Kind::fails, ""}));
-  REQUIRE(one.world.run_for(999ms));
-  const int before = one.written();
-  REQUIRE(one.world.run_for(500ms));
-  CHECK_FALSE(one.world.is_up(one.node.id()));
-  CHECK(static_cast<int>(one.node.disk().size("log")) <= 5 * (before + 1));
-  REQUIRE(one.world.run_for(1s));
-  CHECK(one.world.is_up(one.node.id()));
-  CHECK(one.written() > 30);
-  CHECK(one.driver.records()[0].text == "the disk of n1 takes no writes");
+  OneWriter writer(std::make_shared<DiskFault>(kWriter, SyncFault{SyncFault::Kind::fails, ""}));
+  REQUIRE(writer.world.run_for(999ms));
+  const int before = writer.written();
+  REQUIRE(writer.world.run_for(500ms));
+  CHECK_FALSE(writer.world.is_up(writer.node.id()));
+  CHECK(static_cast<int>(writer.node.disk().size("log")) <= 5 * (before + 1));
+  REQUIRE(writer.world.run_for(1s));
+  CHECK(writer.world.is_up(writer.node.id()));
+  CHECK(writer.written() > 30);
+  CHECK(writer.driver.records()[0].text == "the disk of n1 takes no writes");
 }
 
 TEST_CASE("a node that continues after a failed sync keeps previously synced data") {
@@ -139,21 +139,21 @@ TEST_CASE("a torn write is kept by sectors") {
 }
 
 TEST_CASE("replacing the disk loses synced data too") {
-  OneWriter one(std::make_shared<Crash>(kWriter, UnsyncedWrites::wipe));
-  REQUIRE(one.world.run_for(1500ms));
-  CHECK_FALSE(one.node.disk().exists("log"));
-  REQUIRE(one.world.run_for(1s));
-  CHECK(one.written() > 30);
+  OneWriter writer(std::make_shared<Crash>(kWriter, UnsyncedWrites::wipe));
+  REQUIRE(writer.world.run_for(1500ms));
+  CHECK_FALSE(writer.node.disk().exists("log"));
+  REQUIRE(writer.world.run_for(1s));
+  CHECK(writer.written() > 30);
 }
 
 TEST_CASE("a flipped bit is visible to readers of the file") {
   WorldOptions options;
   options.overrides = {{"faults/1/bit", "9"}};
-  OneWriter one(std::make_shared<BitFlip>(kWriter, "log"), options);
-  REQUIRE(one.world.run_for(1500ms));
-  CHECK(one.node.disk().read("log").substr(0, 10) == "lkne line ");
-  CHECK(one.driver.records()[0].text == "bit 9 of log on the disk of n1 flips");
-  CHECK_FALSE(one.driver.records()[0].ended.has_value());
+  OneWriter writer(std::make_shared<BitFlip>(kWriter, "log"), options);
+  REQUIRE(writer.world.run_for(1500ms));
+  CHECK(writer.node.disk().read("log").substr(0, 10) == "lkne line ");
+  CHECK(writer.driver.records()[0].text == "bit 9 of log on the disk of n1 flips");
+  CHECK_FALSE(writer.driver.records()[0].ended.has_value());
 }
 
 }  // namespace

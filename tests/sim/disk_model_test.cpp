@@ -21,7 +21,7 @@ class Model {
   }
   void write(const std::string& name, std::uint64_t offset, const std::string& bytes) {
     const int file = open(name);
-    operations_.push_back({.what = What::write,
+    operations_.push_back({.kind = Kind::write,
                            .number = ++numbers_,
                            .file = file,
                            .offset = offset,
@@ -30,11 +30,11 @@ class Model {
   void truncate(const std::string& name, std::uint64_t size) {
     const int file = open(name);
     operations_.push_back(
-        {.what = What::truncate, .number = ++numbers_, .file = file, .offset = size});
+        {.kind = Kind::truncate, .number = ++numbers_, .file = file, .offset = size});
   }
   void rename(const std::string& from, const std::string& to) {
     if (from == to) return;
-    operations_.push_back({.what = What::rename, .number = ++numbers_, .from = from, .to = to});
+    operations_.push_back({.kind = Kind::rename, .number = ++numbers_, .from = from, .to = to});
   }
 
   struct Sync {
@@ -50,14 +50,14 @@ class Model {
     std::uint64_t newest = 0;
     for (Operation& operation : operations_) {
       if (operation.number > sync.covered) continue;
-      if (operation.file == sync.file && operation.what != What::create) operation.durable = true;
-      if (operation.what == What::rename &&
+      if (operation.file == sync.file && operation.kind != Kind::create) operation.durable = true;
+      if (operation.kind == Kind::rename &&
           (operation.from == sync.name || operation.to == sync.name)) {
         newest = operation.number;
       }
     }
     for (Operation& operation : operations_) {
-      if (operation.what == What::rename && operation.number <= newest) operation.durable = true;
+      if (operation.kind == Kind::rename && operation.number <= newest) operation.durable = true;
     }
   }
 
@@ -65,15 +65,15 @@ class Model {
     std::vector<Operation> survive;
     std::vector<std::string> involved;  // Names involved in a lost rename.
     for (Operation& operation : operations_) {
-      switch (operation.what) {
-        case What::rename:
+      switch (operation.kind) {
+        case Kind::rename:
           if (!involved.empty() || !kept(operation, rule)) {
             involved.push_back(operation.from);
             involved.push_back(operation.to);
             continue;
           }
           break;
-        case What::create:
+        case Kind::create:
           if (std::find(involved.begin(), involved.end(), operation.from) != involved.end())
             continue;
           break;
@@ -90,8 +90,8 @@ class Model {
   std::map<std::string, int> names() const {
     std::map<std::string, int> names;
     for (const Operation& operation : operations_) {
-      if (operation.what == What::create) names[operation.from] = operation.file;
-      if (operation.what != What::rename) continue;
+      if (operation.kind == Kind::create) names[operation.from] = operation.file;
+      if (operation.kind != Kind::rename) continue;
       names[operation.to] = names.at(operation.from);
       names.erase(operation.from);
     }
@@ -104,8 +104,8 @@ class Model {
     std::string content;
     for (const Operation& operation : operations_) {
       if (operation.file != found->second) continue;
-      if (operation.what == What::truncate) content.resize(operation.offset, '\0');
-      if (operation.what != What::write) continue;
+      if (operation.kind == Kind::truncate) content.resize(operation.offset, '\0');
+      if (operation.kind != Kind::write) continue;
       const std::size_t end = operation.offset + operation.bytes.size();
       if (content.size() < end) content.resize(end, '\0');
       for (std::size_t i = 0; i < operation.bytes.size(); ++i) {
@@ -116,9 +116,9 @@ class Model {
   }
 
  private:
-  enum class What { create, write, truncate, rename };
+  enum class Kind { create, write, truncate, rename };
   struct Operation {
-    What what = What::create;
+    Kind kind = Kind::create;
     std::uint64_t number = 0;
     int file = -1;
     std::uint64_t offset = 0;
@@ -131,7 +131,7 @@ class Model {
   int open(const std::string& name) {
     const auto all = names();
     if (const auto found = all.find(name); found != all.end()) return found->second;
-    operations_.push_back({.what = What::create, .file = ++files_, .from = name});
+    operations_.push_back({.kind = Kind::create, .file = ++files_, .from = name});
     return files_;
   }
   bool kept(const Operation& operation, UnsyncedWrites rule) {
@@ -230,7 +230,7 @@ struct Run {
     }
   }
 
-  Words words;
+  TestRng words;
   Model model;
   World world;
   Node& node = add_machine(world, "n1");

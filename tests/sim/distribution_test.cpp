@@ -22,7 +22,7 @@ Moments moments(int count, Draw draw) {
   double sum = 0;
   double squares = 0;
   for (int i = 0; i < count; ++i) {
-    const double x = draw(word(17, static_cast<std::uint64_t>(i)));
+    const double x = draw(random_bits(17, static_cast<std::uint64_t>(i)));
     sum += x;
     squares += x * x;
   }
@@ -41,7 +41,7 @@ void check_quantiles(const Distribution& distribution,
     const double share = quantile.first;
     int below_bound = 0;
     for (int i = 0; i < count; ++i) {
-      if (ms(distribution.sample(word(23, static_cast<std::uint64_t>(i)))) < quantile.second)
+      if (ms(distribution.sample(random_bits(23, static_cast<std::uint64_t>(i)))) < quantile.second)
         ++below_bound;
     }
     CAPTURE(share);
@@ -76,7 +76,7 @@ TEST_CASE("the integer logarithm is right to 2^-30, over the whole range") {
   CHECK(minus_ln_q32(1) == static_cast<std::uint64_t>(64 * 0.693147180559945309 * 4294967296.0));
   for (std::uint64_t i = 0; i < 4096; ++i) CHECK(minus_ln_q32(~i) == 0);  // Must not underflow.
   for (std::uint64_t i = 0; i < 200'000; ++i) {
-    const std::uint64_t x = (word(5, i) >> (i % 64)) | 1;
+    const std::uint64_t x = (random_bits(5, i) >> (i % 64)) | 1;
     const long double exact = -(std::log(static_cast<long double>(x)) - 64 * std::log(2.0L));
     const long double ours = static_cast<long double>(minus_ln_q32(x)) / 4294967296.0L;
     if (std::abs(exact - ours) > std::ldexp(1.0L, -30)) FAIL("x = ", x);
@@ -87,7 +87,7 @@ TEST_CASE("the integer exponential is right to 2^-28 of its value, and saturates
   CHECK(exp_q32(std::numeric_limits<std::int64_t>::max()) == std::uint64_t{1} << 62);
   CHECK(exp_q32(std::numeric_limits<std::int64_t>::min()) == 0);
   for (std::uint64_t i = 0; i < 200'000; ++i) {
-    const std::int64_t x = static_cast<std::int64_t>(word(6, i)) >> (26 + i % 38);
+    const std::int64_t x = static_cast<std::int64_t>(random_bits(6, i)) >> (26 + i % 38);
     const long double exact = std::exp(static_cast<long double>(x) / 4294967296.0L) * 4294967296.0L;
     if (exact >= std::ldexp(1.0L, 61)) continue;
     const long double error = std::abs(exact - static_cast<long double>(exp_q32(x)));
@@ -101,12 +101,12 @@ TEST_CASE("a constant is constant, a uniform draw is even and reaches both ends"
   CHECK(constant.sample(~std::uint64_t{0}) == 7ms);
   const Distribution dice = Distribution::uniform(1ns, 6ns);
   int seen[7] = {};
-  for (std::uint64_t i = 0; i < 60'000; ++i) ++seen[dice.sample(word(1, i)).count()];
+  for (std::uint64_t i = 0; i < 60'000; ++i) ++seen[dice.sample(random_bits(1, i)).count()];
   CHECK(seen[0] == 0);
   for (int face = 1; face <= 6; ++face) CHECK(seen[face] == doctest::Approx(10'000).epsilon(0.05));
   CHECK(dice.sample(0) == 1ns);
   CHECK(dice.sample(~std::uint64_t{0}) == 6ns);
-  CHECK(Distribution::uniform(5ms, 5ms).sample(word(1, 1)) == 5ms);
+  CHECK(Distribution::uniform(5ms, 5ms).sample(random_bits(1, 1)) == 5ms);
   const auto found = moments(
       200'000, [](std::uint64_t bits) { return ms(Distribution::uniform(1ms, 3ms).sample(bits)); });
   CHECK(found.mean == doctest::Approx(2).epsilon(0.005));
@@ -144,14 +144,14 @@ TEST_CASE("a lognormal draw has its median and quantiles, a normal one its momen
 
 TEST_CASE("no draw is negative or reaches 2^62 ns, for any parameters") {
   for (std::uint64_t i = 0; i < 100'000; ++i) {
-    const Duration low{static_cast<std::int64_t>(word(8, i) >> (3 + i % 60))};
-    const Duration high{static_cast<std::int64_t>(word(9, i) >> (3 + i % 60))};
-    const auto sigma = static_cast<std::uint32_t>(below(word(10, i), 4001));
+    const Duration low{static_cast<std::int64_t>(random_bits(8, i) >> (3 + i % 60))};
+    const Duration high{static_cast<std::int64_t>(random_bits(9, i) >> (3 + i % 60))};
+    const auto sigma = static_cast<std::uint32_t>(below(random_bits(10, i), 4001));
     for (const Distribution& d :
          {Distribution::constant(low),
           Distribution::uniform(std::min(low, high), std::max(low, high)),
           Distribution::exponential(high, low), Distribution::lognormal(high, sigma)}) {
-      const std::int64_t ns = d.sample(word(11, i)).count();
+      const std::int64_t ns = d.sample(random_bits(11, i)).count();
       REQUIRE(ns >= 0);
       REQUIRE(ns < std::int64_t{1} << 62);
     }
@@ -168,7 +168,7 @@ TEST_CASE("a probability holds at its rate: never for 0, always for 1") {
   for (const std::uint32_t parts : {1000U, 50'000U, 500'000U, 999'000U}) {
     int held = 0;
     for (std::uint64_t i = 0; i < 400'000; ++i) {
-      held += Probability::per_million(parts).holds(word(12, i)) ? 1 : 0;
+      held += Probability::per_million(parts).holds(random_bits(12, i)) ? 1 : 0;
     }
     CHECK(held == doctest::Approx(parts * 0.4).epsilon(0.06));
   }
@@ -179,7 +179,7 @@ TEST_CASE("a bounded draw is uniform and stays below its bound") {
   CHECK(below(~std::uint64_t{0}, 10) == 9);
   CHECK(below(~std::uint64_t{0}, ~std::uint64_t{0}) == ~std::uint64_t{0} - 1);
   int seen[5] = {};
-  for (std::uint64_t i = 0; i < 50'000; ++i) ++seen[below(word(13, i), 5)];
+  for (std::uint64_t i = 0; i < 50'000; ++i) ++seen[below(random_bits(13, i), 5)];
   for (const int count : seen) CHECK(count == doctest::Approx(10'000).epsilon(0.05));
 }
 

@@ -55,11 +55,11 @@ struct Pending {
 
 class Script {
  public:
-  explicit Script(std::uint64_t seed) : words_(seed), style_(seed % 4) {}
+  explicit Script(std::uint64_t seed) : rng_(seed), style_(seed % 4) {}
 
   void run(int steps) {
     for (int i = 0; i < steps; ++i) {
-      const std::uint64_t dice = words_.below(100);
+      const std::uint64_t dice = rng_.below(100);
       if (dice < 45 || (dice < 80 && pending_.size() < style_ * 150)) {
         push();
       } else if (dice < 75) {
@@ -70,7 +70,7 @@ class Script {
         set_aside();
       } else if (dice < 99) {
         put_back();
-      } else if (words_.below(10) == 0) {
+      } else if (rng_.below(10) == 0) {
         retime();
       }
       REQUIRE(under_test_.queue.size() == pending_.size() + aside_.size());
@@ -90,24 +90,24 @@ class Script {
 
  private:
   std::int64_t some_delay() {
-    switch (words_.below(style_ == 3 ? 3 : 6)) {
+    switch (rng_.below(style_ == 3 ? 3 : 6)) {
       case 0:
         return 0;
       case 1:
-        return static_cast<std::int64_t>(words_.below(4)) * 1000;  // Produces ties.
+        return static_cast<std::int64_t>(rng_.below(4)) * 1000;  // Produces ties.
       case 2:
-        return static_cast<std::int64_t>(words_.below(100));
+        return static_cast<std::int64_t>(rng_.below(100));
       case 3:
-        return static_cast<std::int64_t>(words_.below(2'000'000));
+        return static_cast<std::int64_t>(rng_.below(2'000'000));
       case 4:
-        return static_cast<std::int64_t>(words_.below(std::uint64_t{1} << 40));
+        return static_cast<std::int64_t>(rng_.below(std::uint64_t{1} << 40));
       default:
-        return static_cast<std::int64_t>(words_.bits() >> (4 + words_.below(58)));
+        return static_cast<std::int64_t>(rng_.bits() >> (4 + rng_.below(58)));
     }
   }
   void push() {
     const std::int64_t when = now_ + some_delay();
-    const std::uint64_t rank = words_.bits();
+    const std::uint64_t rank = rng_.bits();
     handles_.push_back(under_test_.push(when, rank));
     REQUIRE(handles_.size() == under_test_.pushed + 1);
     pending_.insert({when, rank, under_test_.pushed});
@@ -134,7 +134,7 @@ class Script {
     if (under_test_.pushed == 0) return;
     // Usually pick a recent event, often one that has already left the queue.
     const std::uint64_t back =
-        words_.below(1 + (words_.bits() >> words_.below(64)) % under_test_.pushed);
+        rng_.below(1 + (rng_.bits() >> rng_.below(64)) % under_test_.pushed);
     const std::uint64_t number = under_test_.pushed - back;
     const auto found = find(number);
     const bool is_aside = aside_.contains(number);
@@ -168,7 +168,7 @@ class Script {
     pending_.insert({when, ranks_[number], number});
   }
   void retime() {
-    const std::uint64_t third = words_.below(3);
+    const std::uint64_t third = rng_.below(3);
     const auto moved = [&](std::uint64_t number, std::int64_t when) {
       return number % 3 == third ? now_ + (when - now_) / 2 : when;
     };
@@ -182,7 +182,7 @@ class Script {
     pending_ = std::move(again);
   }
 
-  Words words_;
+  TestRng rng_;
   std::uint64_t style_;  // Selects the queue size; style 3 also favors ties.
   Queue under_test_;
   std::set<Pending> pending_;
@@ -207,10 +207,10 @@ TEST_CASE("a queue that was drained past cancelled events takes events before th
   std::int64_t when = 0;
   std::uint64_t number = 0;
   REQUIRE(queue.pop(when, number));
-  const EventHandle one = queue.push(120, 1);
-  const EventHandle two = queue.push(120, 2);
-  queue.queue.cancel(one);
-  queue.queue.cancel(two);
+  const EventHandle first = queue.push(120, 1);
+  const EventHandle second = queue.push(120, 2);
+  queue.queue.cancel(first);
+  queue.queue.cancel(second);
   REQUIRE_FALSE(queue.pop(when, number));
   queue.push(5000, 1);
   queue.push(110, 1);
@@ -241,15 +241,15 @@ TEST_CASE("simultaneous events stay ordered by rank when most are cancelled") {
   std::vector<EventHandle> handles;
   std::map<std::uint64_t, std::uint64_t> left;  // Event numbers by rank.
   for (std::uint64_t i = 0; i < 2000; ++i) {
-    handles.push_back(queue.push(50, word(3, i)));
-    left[word(3, i)] = i + 1;
+    handles.push_back(queue.push(50, random_bits(3, i)));
+    left[random_bits(3, i)] = i + 1;
   }
   std::int64_t when = 0;
   std::uint64_t number = 0;
   REQUIRE(queue.pop(when, number));  // The first pop ranks the tied events.
   left.erase(left.begin());
   for (std::uint64_t i = 0; i < 2000; ++i) {
-    if (i % 10 != 0 && queue.queue.cancel(handles[i])) left.erase(word(3, i));
+    if (i % 10 != 0 && queue.queue.cancel(handles[i])) left.erase(random_bits(3, i));
   }
   CHECK(queue.queue.size() == left.size());
   for (const auto& [rank, expected] : left) {
@@ -303,7 +303,7 @@ TEST_CASE("repeatedly setting and cancelling timers does not grow memory") {
     if (i == 20'000) before = used();
     EventHandle& slot = live[i % live.size()];
     queue.queue.cancel(slot);
-    slot = queue.push(static_cast<std::int64_t>(10'000'000'000 + word(1, i) % 1'000'000'000), i);
+    slot = queue.push(static_cast<std::int64_t>(10'000'000'000 + random_bits(1, i) % 1'000'000'000), i);
   }
   CHECK(queue.queue.size() == live.size());
   CHECK(used() <= before + 256 * 1024);
@@ -319,7 +319,7 @@ TEST_CASE("destroying the queue discards each pending event once") {
       Event event;
       event.type = &kPlain;
       event.words = {reinterpret_cast<std::uintptr_t>(&discarded), i, 0};
-      queue.push(Time{Duration{static_cast<std::int64_t>(word(2, i) >> 20)}}, event);
+      queue.push(Time{Duration{static_cast<std::int64_t>(random_bits(2, i) >> 20)}}, event);
     }
   }
   CHECK(discarded == 1000);

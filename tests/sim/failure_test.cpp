@@ -33,7 +33,7 @@ Failure failure_of(Task breaks, WorldOptions options = with_limits(1'000'000, 10
   return *world.failure();
 }
 
-void check_place(const Failure& failure) {
+void check_location(const Failure& failure) {
   CHECK(failure.node == "n2");
   // The fibers may start in either order.
   CHECK((failure.fiber == "guilty #1" || failure.fiber == "guilty #2"));
@@ -44,7 +44,7 @@ void check_place(const Failure& failure) {
 
 TEST_CASE("a contract failure on a fiber ends the run and reports its location") {
   const Failure failure = failure_of([] { require(false, "the log has no gaps"); });
-  check_place(failure);
+  check_location(failure);
   CHECK(failure.kind == FailureKind::contract);
   CHECK(failure.message.find("the log has no gaps [failure_test.cpp:") == 0);
   const std::string text = failure.text();
@@ -55,11 +55,11 @@ TEST_CASE("a contract failure on a fiber ends the run and reports its location")
 
 TEST_CASE("an exception that escapes a fiber ends the run and reports its location") {
   const Failure failure = failure_of([] { throw std::out_of_range("term 7"); });
-  check_place(failure);
+  check_location(failure);
   CHECK(failure.kind == FailureKind::exception);
   CHECK(failure.message == "term 7");
   const Failure odd = failure_of([] { throw 42; });
-  check_place(odd);
+  check_location(odd);
   CHECK(odd.message == "an exception not derived from std::exception");
 }
 

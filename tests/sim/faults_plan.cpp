@@ -42,14 +42,14 @@ std::map<std::string, std::string> decisions_of(Cluster& cluster) {
 }
 
 TEST_CASE("the same plan and seed give the same trace") {
-  Cluster one(3, three_faults(), 7);
+  Cluster first(3, three_faults(), 7);
   Cluster two(3, three_faults(), 7);
-  REQUIRE(one.run(seconds(8)));
+  REQUIRE(first.run(seconds(8)));
   REQUIRE(two.run(seconds(8)));
-  CHECK(one.world().trace().digest() == two.world().trace().digest());
+  CHECK(first.world().trace().digest() == two.world().trace().digest());
   Cluster other(3, three_faults(), 8);
   REQUIRE(other.run(seconds(8)));
-  CHECK(one.world().trace().digest() != other.world().trace().digest());
+  CHECK(first.world().trace().digest() != other.world().trace().digest());
 }
 
 TEST_CASE("disabling a fault by override gives the run without it") {

@@ -64,14 +64,14 @@ std::set<std::string> out_of_service(const PlannedFault& planned, std::size_t no
   const std::string& kind = fields[0].first;
   std::vector<Names> lists;
   Names list;
-  std::string word;
+  std::string token;
   for (const char c : fields[0].second) {
     if ((c >= 'a' && c <= 'z') || (c >= '0' && c <= '9')) {
-      word += c;
+      token += c;
       continue;
     }
-    if (!word.empty() && word[0] == 'n') list.push_back(word);
-    word.clear();
+    if (!token.empty() && token[0] == 'n') list.push_back(token);
+    token.clear();
     if (c == ']' && !list.empty()) lists.push_back(std::exchange(list, {}));
   }
   if (kind == "crash" || kind == "pause" || kind == "isolate") return {fields[0].second};
@@ -183,11 +183,11 @@ TEST_CASE("no node is crashed or paused twice at once") {
     CAPTURE(seed);
     const auto plan = drawn(seed, 5, {generator("a", {"crash", "pause"})});
     CHECK(plan.size() > 5);
-    for (const PlannedFault& one : plan) {
+    for (const PlannedFault& fault : plan) {
       for (const PlannedFault& other : plan) {
-        if (one.id == other.id || *one.at > *other.at) continue;
-        if (*one.at + *one.lasts <= *other.at) continue;
-        CHECK(one.fault->fields()[0].second != other.fault->fields()[0].second);
+        if (fault.id == other.id || *fault.at > *other.at) continue;
+        if (*fault.at + *fault.lasts <= *other.at) continue;
+        CHECK(fault.fault->fields()[0].second != other.fault->fields()[0].second);
       }
     }
   }
@@ -255,9 +255,9 @@ TEST_CASE("a drawn target and gap can be overridden by name") {
 TEST_CASE("adding a generator leaves the plans of earlier generators unchanged") {
   for (std::uint64_t seed = 1; seed <= 50; ++seed) {
     CAPTURE(seed);
-    const auto one = by_id(drawn(seed, 5, {generator("a")}));
+    const auto alone = by_id(drawn(seed, 5, {generator("a")}));
     const auto both = by_id(drawn(seed, 5, {generator("a"), generator("b")}));
-    for (const auto& [id, text] : one) CHECK(both.at(id) == text);
+    for (const auto& [id, text] : alone) CHECK(both.at(id) == text);
   }
 }
 
@@ -315,10 +315,10 @@ TEST_CASE("reseeding redraws faults that have not started and respects active fa
   std::size_t same = 0;
   for (std::uint64_t seed = 1; seed <= 100; ++seed) {
     CAPTURE(seed);
-    const std::vector<RandomFaults> one = {generator("a")};
-    auto plan = drawn(seed, 5, one);
+    const std::vector<RandomFaults> single = {generator("a")};
+    auto plan = drawn(seed, 5, single);
     std::erase_if(plan, [&](const PlannedFault& planned) { return planned.at <= kNow; });
-    CHECK(by_id(redrawn(seed, one, seed)) == by_id(plan));
+    CHECK(by_id(redrawn(seed, single, seed)) == by_id(plan));
 
     const std::vector<RandomFaults> both = {generator("a"), generator("b")};
     plan = drawn(seed, 5, both);

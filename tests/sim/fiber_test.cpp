@@ -87,9 +87,9 @@ TEST_CASE("fibers that are parked inside catch handlers rethrow each its own exc
       caught[i] = rethrown_after_parks(pool.fibers, std::to_string(i), 1 + static_cast<int>(i % 7));
     }));
   }
-  Words words(1);
+  TestRng rng(1);
   while (!fibers.empty()) {
-    const std::size_t next = words.below(fibers.size());
+    const std::size_t next = rng.below(fibers.size());
     if (pool.resume(*fibers[next]))
       fibers.erase(fibers.begin() + static_cast<std::ptrdiff_t>(next));
   }
@@ -146,10 +146,10 @@ TEST_CASE("a hub that runs fibers inside a catch handler keeps its own exception
 }
 
 struct AppendsOnExit {
-  AppendsOnExit(std::string& to, const char* suffix) : output(to), word(suffix) {}
+  AppendsOnExit(std::string& to, const char* appended) : output(to), suffix(appended) {}
   std::string& output;
-  const char* word;
-  ~AppendsOnExit() { output += word; }
+  const char* suffix;
+  ~AppendsOnExit() { output += suffix; }
 };
 
 TEST_CASE("killing a fiber destroys its stack objects, innermost first, then its task") {
@@ -256,8 +256,8 @@ TEST_CASE("a task does not inherit the exception that the previous task was hand
 }
 
 TEST_CASE("two pools on one thread do not notice each other") {
-  Pool one;
-  Pool two;
+  Pool first;
+  Pool second;
   std::string order;
   const auto body = [&order](Pool& pool, const char* name) {
     return [&order, &pool, name] {
@@ -266,13 +266,13 @@ TEST_CASE("two pools on one thread do not notice each other") {
       }
     };
   };
-  Fiber& a = one.fibers.begin(body(one, "a"));
-  Fiber& b = two.fibers.begin(body(two, "b"));
+  Fiber& a = pool.fibers.begin(body(pool, "a"));
+  Fiber& b = second.fibers.begin(body(second, "b"));
   for (int i = 0; i < 3; ++i) {
-    CHECK_FALSE(one.resume(a));
-    CHECK_FALSE(two.resume(b));
+    CHECK_FALSE(pool.resume(a));
+    CHECK_FALSE(second.resume(b));
   }
-  CHECK(one.resume(a));
+  CHECK(pool.resume(a));
   CHECK(two.resume(b));
   CHECK(order == "ababab");
 }

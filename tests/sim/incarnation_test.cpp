@@ -26,7 +26,7 @@ class Busybody {
     node_.sleep(1ms);
     node_.after(1ms, [] { FAIL("a timer of an ended incarnation"); });
     node_.after(
-        1ms, [words = std::string(100, 'x')] { FAIL("a timer of an ended incarnation", words); });
+        1ms, [transcript = std::string(100, 'x')] { FAIL("a timer of an ended incarnation", transcript); });
     node_.spawn("dead", [] { FAIL("a fiber of an ended incarnation"); });
     node_.disk().append("dead", "x");
     node_.disk().sync("dead");
@@ -294,17 +294,17 @@ TEST_CASE("a fiber may crash any node, its own too, and start one") {
 
 struct Slow {
   using Handles = sim::Handles<Ping>;
-  Slow(Node& node, std::string* output) : words(*output) {
-    words += "boots ";
+  Slow(Node& node, std::string* output) : transcript(*output) {
+    transcript += "boots ";
     node.sleep(10ms);
-    words += "booted ";
+    transcript += "booted ";
   }
-  void start() { words += "starts "; }
+  void start() { transcript += "starts "; }
   Pong on(const Ping&, NodeId) {
-    words += "hears ";
+    transcript += "hears ";
     return {};
   }
-  std::string& words;
+  std::string& transcript;
 };
 
 TEST_CASE("a program's constructor may wait; meanwhile a crash ends it and messages are lost") {

@@ -152,13 +152,13 @@ TEST_CASE("a FIFO link keeps messages in order, regardless of their types and la
       if (i == 100) cluster.world.network().remove_rule(slow);
       for (const std::size_t to : {1U, 2U, 0U}) {
         Node& n1 = cluster.world.node(cluster.ids[0]);
-        if (word(seed, i) % 2 == 0) {
+        if (random_bits(seed, i) % 2 == 0) {
           n1.send(cluster.ids[to], Ping{i});
         } else {
           n1.send(cluster.ids[to], Pong{i});
         }
       }
-      cluster.world.run_for(word(seed, i) % 3 * 1ms);
+      cluster.world.run_for(random_bits(seed, i) % 3 * 1ms);
     }
     cluster.world.run_for(60s);
     std::map<std::string, std::uint64_t> last;
@@ -216,7 +216,7 @@ TEST_CASE("a random set of links is cut exactly") {
   for (std::uint64_t seed = 0; seed < 100; ++seed) {
     CAPTURE(seed);
     Cluster cluster(5, constant_latency(1ms));
-    Words words(seed);
+    TestRng words(seed);
     LinkSet links;
     for (const NodeId node : cluster.ids)
       links.put(node, static_cast<std::uint8_t>(words.below(8)));
@@ -310,8 +310,8 @@ TEST_CASE("a rule's decisions are named after it and change no other decision") 
     for (std::uint64_t i = 0; i < 50; ++i) cluster.send_everywhere(i);
     cluster.world.run_for(10s);
     std::map<std::string, std::string> values;
-    for (const DecisionRecord& one : cluster.world.decisions().records())
-      values[one.name] = one.value;
+    for (const DecisionRecord& record : cluster.world.decisions().records())
+      values[record.name] = record.value;
     return values;
   };
   const auto without = decisions_made(false);

@@ -11,8 +11,8 @@ namespace {
 struct Diary {
   World& world;
   std::vector<std::string> lines;
-  void write(const std::string& what) {
-    lines.push_back(what + "@" + duration_text(world.now().time_since_epoch()));
+  void write(const std::string& label) {
+    lines.push_back(label + "@" + duration_text(world.now().time_since_epoch()));
   }
 };
 using Lines = std::vector<std::string>;

@@ -44,22 +44,22 @@ class Alive {
 TEST_CASE("blocks of every size keep their contents while others are allocated and freed") {
   for (std::uint64_t seed = 0; seed < 20; ++seed) {
     CAPTURE(seed);
-    Words words(seed);
-    Alive<1> one;
+    TestRng rng(seed);
+    Alive<1> smallest;
     Alive<16> sixteen;
     Alive<17> seventeen;
     Alive<40> forty;
     Alive<256> largest;
     Alive<257> too_large;
     const auto either = [&](auto& alive) {
-      if (words.below(5) < 3) {
-        alive.make(static_cast<unsigned char>(words.below(256)));
+      if (rng.below(5) < 3) {
+        alive.make(static_cast<unsigned char>(rng.below(256)));
       } else {
-        alive.drop(words.bits());
+        alive.drop(rng.bits());
       }
     };
     for (int i = 0; i < 500; ++i) {
-      either(one);
+      either(alive);
       either(sixteen);
       either(seventeen);
       either(forty);
@@ -72,19 +72,19 @@ TEST_CASE("blocks of every size keep their contents while others are allocated a
 TEST_CASE("freed blocks are reused only for allocations of the same size") {
   if (kAddressSanitized) return;  // Under ASan, each object is allocated separately.
   std::vector<std::unique_ptr<Thing<40>>> things(1000);
-  std::set<const void*> places;
+  std::set<const void*> addresses;
   for (auto& thing : things) {
     thing = std::make_unique<Thing<40>>();
-    places.insert(thing.get());
+    addresses.insert(thing.get());
   }
   for (auto& thing : things) thing.reset();
   for (int i = 0; i < 10; ++i) {
     const auto other = std::make_unique<Thing<60>>();
-    CHECK_FALSE(places.contains(other.get()));
+    CHECK_FALSE(addresses.contains(other.get()));
   }
   for (auto& thing : things) {
     thing = std::make_unique<Thing<40>>();
-    REQUIRE(places.erase(thing.get()) == 1);
+    REQUIRE(addresses.erase(thing.get()) == 1);
   }
 }
 

@@ -30,16 +30,16 @@ struct Ping {
 BOOST_DESCRIBE_STRUCT(Ping, (), (number))
 
 /// Returns the k-th uniform pseudorandom value for `seed`.
-inline std::uint64_t word(std::uint64_t seed, std::uint64_t k) {
+inline std::uint64_t random_bits(std::uint64_t seed, std::uint64_t k) {
   return mix(mix(seed + 0x5bf03635) ^ (k * 0x9e3779b97f4a7c15ULL));
 }
 
 /// A sequential pseudorandom generator for randomized tests.
-class Words {
+class TestRng {
  public:
-  explicit Words(std::uint64_t seed) : seed_(seed) {}
-  std::uint64_t below(std::uint64_t count) { return sim::below(word(seed_, ++taken_), count); }
-  std::uint64_t bits() { return word(seed_, ++taken_); }
+  explicit TestRng(std::uint64_t seed) : seed_(seed) {}
+  std::uint64_t below(std::uint64_t count) { return sim::below(random_bits(seed_, ++taken_), count); }
+  std::uint64_t bits() { return random_bits(seed_, ++taken_); }
 
  private:
   std::uint64_t seed_;

@@ -74,12 +74,12 @@ TEST_CASE("an invalid duration is rejected and leaves the value unchanged") {
 }
 
 TEST_CASE("formatted durations parse to the same value") {
-  Words words(3);
+  TestRng rng(3);
   for (int i = 0; i < 20'000; ++i) {
     // Cover all magnitudes, and often use whole milliseconds.
-    std::int64_t ns = static_cast<std::int64_t>(words.bits() >> words.below(64) >> 1);
-    if (words.below(2) == 0) ns -= ns % 1'000'000;
-    if (words.below(4) == 0) ns = -ns;
+    std::int64_t ns = static_cast<std::int64_t>(rng.bits() >> rng.below(64) >> 1);
+    if (rng.below(2) == 0) ns -= ns % 1'000'000;
+    if (rng.below(4) == 0) ns = -ns;
     const std::string text = duration_text(Duration{ns});
     CAPTURE(text);
     Duration back{};
@@ -90,11 +90,11 @@ TEST_CASE("formatted durations parse to the same value") {
 
 TEST_CASE("garbage is parsed or rejected without a crash") {
   const std::string letters = "0123456789.-smunh ";
-  Words words(4);
+  TestRng rng(4);
   for (int i = 0; i < 50'000; ++i) {
     std::string text;
-    for (std::uint64_t n = words.below(12); n > 0; --n)
-      text += letters[words.below(letters.size())];
+    for (std::uint64_t n = rng.below(12); n > 0; --n)
+      text += letters[rng.below(letters.size())];
     Duration out{};
     if (parse_duration(text, out)) {
       Duration again{};

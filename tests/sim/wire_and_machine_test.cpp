@@ -31,8 +31,8 @@ std::string at_now(Node& node) { return " at " + duration_text(node.world().now(
 
 struct Receiver {
   using Handles = sim::Handles<Parcel>;
-  Receiver(Node& own, Lines* into, std::string word)
-      : node(own), lines(*into), version(std::move(word)) {}
+  Receiver(Node& own, Lines* into, std::string label)
+      : node(own), lines(*into), version(std::move(label)) {}
   Receipt on(const Parcel& parcel, NodeId) {
     lines.push_back(version + std::to_string(parcel.number) + at_now(node));
     return {};

@@ -124,17 +124,17 @@ TEST_CASE("asynchronous disk requests complete in order, and a sync reports a fa
 }
 
 TEST_CASE("a ranged read equals that part of the whole file") {
-  Words words(1);
+  TestRng rng(1);
   LoopWorld w;
   Disk& disk = w.node.disk();
   for (int i = 0; i < 300; ++i) {
-    const std::string bytes(words.below(9), static_cast<char>('a' + i % 26));
-    if (words.below(4) == 0) disk.truncate("file", words.below(30));
-    disk.write("file", words.below(30), bytes);
-    if (words.below(8) == 0) disk.crash(UnsyncedWrites::keep);
+    const std::string bytes(rng.below(9), static_cast<char>('a' + i % 26));
+    if (rng.below(4) == 0) disk.truncate("file", rng.below(30));
+    disk.write("file", rng.below(30), bytes);
+    if (rng.below(8) == 0) disk.crash(UnsyncedWrites::keep);
     const std::string whole = disk.read("file");
-    const std::uint64_t offset = words.below(40);
-    const std::uint64_t length = i % 10 == 0 ? UINT64_MAX : words.below(20);
+    const std::uint64_t offset = rng.below(40);
+    const std::uint64_t length = i % 10 == 0 ? UINT64_MAX : rng.below(20);
     REQUIRE(disk.read("file", offset, length) ==
             (offset < whole.size() ? whole.substr(offset, length) : ""));
   }

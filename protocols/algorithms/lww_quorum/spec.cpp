@@ -108,19 +108,19 @@ std::string validate_settings(const Settings& values, std::size_t nodes) {
 // Runs `{operator: delete, key: x, through: n1}` with a temporary client, which reads the key and
 // then deletes it. Returns an error message, or an empty string on success.
 std::string run_command(const Cluster& cluster, sim::Node& admin, const Command& command) {
-  const auto word = [&](const char* name) {
+  const auto argument = [&](const char* name) {
     const auto found = command.args.find(name);
     return found == command.args.end() ? std::string() : found->second;
   };
-  if (word("key").empty()) return "delete needs a key: {operator: delete, key: x}";
+  if (argument("key").empty()) return "delete needs a key: {operator: delete, key: x}";
   // The writer id must differ from those of the workload's clients, which are all below this value.
   static constexpr int kOperator = 1'000'000;
   const int serial = static_cast<int>(admin.kernel().trace().count() % kOperator);
   StoreClient client(cluster, admin, kOperator + serial, options_of(cluster),
                      {std::chrono::seconds(1), true});
   Operation report;
-  report.key = word("key");
-  report.through = word("through");
+  report.key = argument("key");
+  report.through = argument("through");
   client.perform(report);
   const Outcome outcome = client.remove(report.key, report.through);
   return outcome.type == OutcomeType::ok ? "" : "not deleted: " + outcome.error;

@@ -108,8 +108,8 @@ bool replace(const Cluster& cluster, sim::Node& admin, sim::NodeId server, sim::
 
 std::string run_command(const Cluster& cluster, sim::Node& admin,
                         const protocols::Command& command) {
-  const auto server = [&](const char* word) {
-    return cluster.world.find(command.args.at(word))->id();
+  const auto server = [&](const char* argument) {
+    return cluster.world.find(command.args.at(argument))->id();
   };
   bool is_done = false;
   if (command.name == "transfer") {

@@ -12,11 +12,11 @@ namespace {
 const char* outcome_text(bool commit) { return commit ? "committed" : "aborted"; }
 
 std::string text(const Value& value) {
-  std::string words = "[";
+  std::string joined = "[";
   for (const std::int64_t number : value) {
-    words += (words.size() > 1 ? " " : "") + std::to_string(number);
+    joined += (joined.size() > 1 ? " " : "") + std::to_string(number);
   }
-  return words + "]";
+  return joined + "]";
 }
 
 }  // namespace
@@ -309,8 +309,8 @@ void CommitProperties::compare_stores() {
     const auto found = site->store().find(key);
     const Value has = found == site->store().end() ? Value{} : found->second;
     expect_eventually(stores_match_commits_, has == value, is_overdue(),
-                      [&, what = key, want = value] {
-                        return owner.name() + " has " + what + " = " + text(has) + ", and " +
+                      [&, checked_key = key, want = value] {
+                        return owner.name() + " has " + checked_key + " = " + text(has) + ", and " +
                                text(want) + " was committed";
                       });
   }

@@ -116,12 +116,12 @@ std::vector<Setting> settings(Options& options) {
 // Runs an operator command such as `{operator: decide, at: n2, outcome: abort}`. Returns an error
 // message, or an empty string on success.
 std::string run_command(const Cluster& cluster, sim::Node& admin, const Command& command) {
-  const auto word = [&](const char* name) {
+  const auto argument = [&](const char* name) {
     const auto found = command.args.find(name);
     return found == command.args.end() ? std::string() : found->second;
   };
-  const sim::Node* node = cluster.world.find(word("at"));
-  const std::string outcome = word("outcome");
+  const sim::Node* node = cluster.world.find(argument("at"));
+  const std::string outcome = argument("outcome");
   if (node == nullptr || (outcome != "commit" && outcome != "abort")) {
     return "decide needs a node and an outcome: {operator: decide, at: n2, outcome: abort}";
   }

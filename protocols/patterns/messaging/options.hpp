@@ -77,7 +77,7 @@ struct Options {
   std::uint64_t disk_copies = 1;
   Rules rules;
 
-  bool dedups_at(Dedup place) const { return dedup == place || dedup == Dedup::both; }
+  bool dedups_at(Dedup stage) const { return dedup == stage || dedup == Dedup::both; }
   /// Returns the subscription of `consumer`, from 0. Consumers are assigned to them in turn.
   std::uint64_t subscription_of(sim::NodeId consumer) const {
     const auto index = std::ranges::find(consumers, consumer) - consumers.begin();

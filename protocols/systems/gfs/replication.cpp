@@ -104,9 +104,9 @@ bool Master::change_version(Handle handle) {
   Chunk& chunk = chunks_[handle];
   if (!leads() || !metadata().chunk(handle) || chunk.is_changing || is_in_safe_mode()) return false;
   Servers members = current_replicas(handle);
-  const bool moves_one = is_misplaced(members);
+  const bool moves_replica = is_misplaced(members);
   if (members.size() >= config_.replication)
-    members.resize(config_.replication - (moves_one ? 1 : 0));
+    members.resize(config_.replication - (moves_replica ? 1 : 0));
   chunk.members.clear();
   chunk.is_changing = true;
   const bool is_committed = try_versions(handle, members);

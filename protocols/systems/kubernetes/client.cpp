@@ -173,16 +173,16 @@ std::unique_ptr<Client> make_client(sim::Node& machine, ProcessNumber process,
 
 std::vector<CommandSpec> command_specs() {
   std::vector<CommandSpec> specs;
-  for (const KubectlCommand& row : kubectl_commands()) specs.push_back(row.spec);
+  for (const KubectlCommand& entry : kubectl_commands()) specs.push_back(entry.spec);
   return specs;
 }
 
 std::string run_command(sim::Node& admin, const Options& options, const Command& command) {
-  const auto row = std::ranges::find(kubectl_commands(), command.name,
+  const auto found = std::ranges::find(kubectl_commands(), command.name,
                                      [](const KubectlCommand& known) { return known.spec.name; });
-  sim::require(row != kubectl_commands().end(), "kubernetes has no such command");
+  sim::require(found != kubectl_commands().end(), "kubernetes has no such command");
   Kubectl kubectl{admin, options, command};
-  return (kubectl.*row->run)();
+  return (kubectl.*found->run)();
 }
 
 }  // namespace ordeal::protocols::kubernetes

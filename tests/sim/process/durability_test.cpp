@@ -20,7 +20,7 @@ using Outcomes = std::set<std::string>;
 // Before each script, file a holds "old" and file b holds "B", durably. An outcome lists the files
 // that differ from that, with "." for a run of zeros and "-" for a missing file, and with any other
 // run of a byte shortened to one. tests/conformance/storage.cpp defines the commands of programs.
-struct Row {
+struct CrashCase {
   std::string script;
   Outcomes posix;
   Outcomes ext4 = posix;
@@ -29,7 +29,7 @@ struct Row {
 const std::string kTwoSectors(1024, 'x');
 
 // The rows that use only what Disk offers.
-const Row kCommonRows[] = {
+const CrashCase kCommonCases[] = {
     // Syncs
     {"write a 0 new; cut", {""}},
     {"write a 0 new; cut keep; cut", {"a=new"}},
@@ -79,7 +79,7 @@ const std::string kPages = "truncate b 12288; sync b; ";
 const std::string kMapped = kPages + "map b; ";
 
 // The rows that need system calls for which Disk has no equivalent.
-const Row kSystemCallRows[] = {
+const CrashCase kSystemCallCases[] = {
     // Directory entries
     {"write c 0 C; fsync c; cut", {""}, {"c=C"}},
     {"o_dsync c 0 C; cut", {""}, {"c=C"}},
@@ -140,15 +140,15 @@ const Row kSystemCallRows[] = {
     {"fail; truncate b 8192; map b; store b 0 x; try_msync b 0; store b 4096 y", {"b=B.y."}},
 };
 
-using Words = std::vector<std::string>;
+using Tokens = std::vector<std::string>;
 
 // Runs the commands of one incarnation. Returns the output of "show".
-using Backend = std::string (*)(TracedNode& machine, const std::vector<Words>& commands);
+using Backend = std::string (*)(TracedNode& machine, const std::vector<Tokens>& commands);
 
-std::string run_traced(TracedNode& machine, const std::vector<Words>& commands) {
+std::string run_traced(TracedNode& machine, const std::vector<Tokens>& commands) {
   std::string script = "SCRIPT=";
-  for (const Words& words : commands) {
-    for (const std::string& each : words) script += each + ' ';
+  for (const Tokens& tokens : commands) {
+    for (const std::string& each : tokens) script += each + ' ';
     script += '\n';
   }
   machine.start({conformance_program("ordeal_conformance_static"), "storage"}, {script});
@@ -161,11 +161,11 @@ std::string run_traced(TracedNode& machine, const std::vector<Words>& commands) 
 }
 
 // Uses the second node, which has no host.
-std::string run_in_process(TracedNode& machine, const std::vector<Words>& commands) {
+std::string run_in_process(TracedNode& machine, const std::vector<Tokens>& commands) {
   Node& node = machine.other;
   Disk& disk = node.disk();
   std::string shown;
-  using W = const Words&;
+  using W = const Tokens&;
   const std::map<std::string, std::function<void(W)>> verbs = {
       {"write", [&](W w) { disk.write(w[1], std::stoul(w[2]), w[3]); }},
       {"truncate", [&](W w) { disk.truncate(w[1], std::stoul(w[2])); }},
@@ -181,7 +181,7 @@ std::string run_in_process(TracedNode& machine, const std::vector<Words>& comman
   bool is_done = false;
   machine.world.start(node.id());
   node.spawn("script", [&] {
-    for (const Words& words : commands) verbs.at(words[0])(words);
+    for (const Tokens& tokens : commands) verbs.at(tokens[0])(tokens);
     is_done = true;
   });
   while (!is_done && machine.world.step()) continue;
@@ -189,8 +189,8 @@ std::string run_in_process(TracedNode& machine, const std::vector<Words>& comman
   return shown;
 }
 
-Words split(const std::string& text, char separator) {
-  Words parts;
+Tokens split(const std::string& text, char separator) {
+  Tokens parts;
   std::istringstream in(text);
   for (std::string part; std::getline(in, part, separator);) {
     if (!part.empty()) parts.push_back(part);
@@ -226,23 +226,23 @@ std::string run_script(TracedNode& machine, Backend backend, const std::string& 
       world.crash(node.id(), rule);
     };
   };
-  const std::map<Words, std::function<void()>> faults = {
+  const std::map<Tokens, std::function<void()>> faults = {
       {{"cut"}, cut(UnsyncedWrites::lose)},
-      {Words{"cut", "random"}, cut(UnsyncedWrites::random)},
-      {Words{"cut", "tear"}, cut(UnsyncedWrites::tear)},
-      {Words{"cut", "keep"}, cut(UnsyncedWrites::keep)},
+      {Tokens{"cut", "random"}, cut(UnsyncedWrites::random)},
+      {Tokens{"cut", "tear"}, cut(UnsyncedWrites::tear)},
+      {Tokens{"cut", "keep"}, cut(UnsyncedWrites::keep)},
       {{"wipe"}, cut(UnsyncedWrites::wipe)},
       {{"kill"}, [&] { world.kill(node.id()); }},
       {{"shutdown"}, [&] { world.shut_down(node.id()); }},
       {{"fail"}, [&] { node.disk().begin(failure); }},
       {{"heal"}, [&] { node.disk().end(failure); }}};
   const std::string setup = "wipe; write a 0 old; write b 0 B; sync a; sync b; sync_directory; ";
-  std::vector<Words> commands;
+  std::vector<Tokens> commands;
   for (const std::string& command : split(setup + script + "; show", ';')) {
-    const Words words = split(command, ' ');
-    const auto fault = faults.find(words);
+    const Tokens tokens = split(command, ' ');
+    const auto fault = faults.find(tokens);
     if (fault == faults.end()) {
-      commands.push_back(words);
+      commands.push_back(tokens);
       continue;
     }
     if (!commands.empty()) backend(machine, std::exchange(commands, {}));
@@ -257,16 +257,16 @@ std::string text_of(const Outcomes& outcomes) {
   return text;
 }
 
-void check_row(const Row& row, Backend backend) {
+void check_case(const CrashCase& crash_case, Backend backend) {
   for (const DiskSemantics semantics : {DiskSemantics::posix, DiskSemantics::ext4}) {
     const bool is_ext4 = semantics == DiskSemantics::ext4;
-    INFO(row.script.substr(0, 120), std::string(is_ext4 ? " on ext4" : " on POSIX"));
-    const Outcomes& expected = is_ext4 ? row.ext4 : row.posix;
+    INFO(crash_case.script.substr(0, 120), std::string(is_ext4 ? " on ext4" : " on POSIX"));
+    const Outcomes& expected = is_ext4 ? crash_case.ext4 : crash_case.posix;
     TracedNode machine(1, {}, {.semantics = semantics});
     // Each repetition has other changes, and therefore other decisions.
     const int repetitions = expected.size() == 1 ? 1 : 32;
     Outcomes outcomes;
-    for (int i = 0; i < repetitions; ++i) outcomes.insert(run_script(machine, backend, row.script));
+    for (int i = 0; i < repetitions; ++i) outcomes.insert(run_script(machine, backend, crash_case.script));
     CHECK(text_of(outcomes) == text_of(expected));
     CHECK(machine.host.unsupported().empty());
   }
@@ -274,13 +274,13 @@ void check_row(const Row& row, Backend backend) {
 
 TEST_CASE("the disk of a C++ program follows the durability contract") {
   if (skips_tracing()) return;
-  for (const Row& row : kCommonRows) check_row(row, run_in_process);
+  for (const CrashCase& crash_case : kCommonCases) check_case(crash_case, run_in_process);
 }
 
 TEST_CASE("the disk of a traced program follows the durability contract") {
   if (skips_tracing()) return;
-  for (const Row& row : kCommonRows) check_row(row, run_traced);
-  for (const Row& row : kSystemCallRows) check_row(row, run_traced);
+  for (const CrashCase& crash_case : kCommonCases) check_case(crash_case, run_traced);
+  for (const CrashCase& crash_case : kSystemCallCases) check_case(crash_case, run_traced);
 }
 
 TEST_CASE("the default semantics are POSIX for C++ programs and ext4 for traced programs") {

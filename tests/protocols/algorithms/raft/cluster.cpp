@@ -113,11 +113,11 @@ void Cluster::run_process(int process, sim::Node& machine, sim::Time until, int 
     seen.operation = kind < 2 ? read(key) : write(key, fresh);
     if (kind == 3 && last_seen.contains(key)) seen.operation = cas(key, last_seen[key], fresh);
     seen.invoked = world.now();
-    const std::size_t place = history.size();
+    const std::size_t index = history.size();
     history.push_back(seen);
-    history[place].outcome = client->perform(seen.operation);
-    const protocols::Outcome& outcome = history[place].outcome;
-    if (outcome.type != protocols::OutcomeType::info) history[place].returned = world.now();
+    history[index].outcome = client->perform(seen.operation);
+    const protocols::Outcome& outcome = history[index].outcome;
+    if (outcome.type != protocols::OutcomeType::info) history[index].returned = world.now();
     if (outcome.type == protocols::OutcomeType::ok && kind < 2 && outcome.value) {
       last_seen[key] = *outcome.value;
     }

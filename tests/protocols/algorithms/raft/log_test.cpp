@@ -83,9 +83,9 @@ TEST_CASE("a conflicting entry and all that follow it are removed") {
 }
 
 TEST_CASE("equal logs have equal checksums, others do not") {
-  Machine one;
+  Machine machine;
   Machine two;
-  Log a(one.node, store_codec());
+  Log a(machine.node, store_codec());
   Log b(two.node, store_codec());
   a.store(0, {entry(1, 5), entry(1, 6)});
   b.store(0, {entry(1, 4), entry(1, 6)});
@@ -209,15 +209,15 @@ TEST_CASE("compaction preserves the remaining entries across any crash") {
         check_recovered(log, synced, written);
         for (int i = 0; i < 12; ++i) {
           written.resize(log.last_index() + 1);
-          const std::uint64_t what = machine.node.draw_below("what", 8);
-          if (what == 0) {
+          const std::uint64_t action = machine.node.draw_below("what", 8);
+          if (action == 0) {
             log.sync();
             synced = log.last_index();
-          } else if (what == 1) {  // snapshot only synced entries, which count as committed
+          } else if (action == 1) {  // snapshot only synced entries, which count as committed
             const Prefix before = snapshot;
             snapshot = log.prefix(std::max(synced, snapshot.last.index));
             log.compact_through(before.last.index);
-          } else if (what == 2 && log.last_index() > std::max(synced, snapshot.last.index)) {
+          } else if (action == 2 && log.last_index() > std::max(synced, snapshot.last.index)) {
             log.store(log.last_index() - 1, {entry(100 + written.size(), incarnation)});
           } else {
             log.append(entry(1 + machine.node.draw_below("term", 3), incarnation));
