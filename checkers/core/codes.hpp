@@ -5,9 +5,9 @@
 
 namespace ordeal::checkers {
 
-// Defines the violation and warning codes. Each entry gives a constant, the code, the anomaly's
-// name and its meaning, and expands to a constant here and an entry of violation_codes().
-// Transaction codes need no constants and are defined in codes.cpp.
+/// Defines the violation and warning codes. Each entry gives a constant, the code, the anomaly's
+/// name and its meaning, and expands to a constant here and an entry of violation_codes().
+/// Transaction codes need no constants and are defined in codes.cpp.
 #define ORDEAL_CODES_OF_OBJECTS(CODE)                                                             \
   CODE(kNotLinearizable, "LIN000", "not linearizable",                                            \
        "no order of the operations explains their results")                                       \
@@ -163,18 +163,18 @@ ORDEAL_CODES_OF_OBJECTS(ORDEAL_CODE_CONSTANT)
 ORDEAL_CODES_OF_SESSIONS_AND_WORKLOADS(ORDEAL_CODE_CONSTANT)
 #undef ORDEAL_CODE_CONSTANT
 
-// Describes one violation or warning code.
+/// Describes one violation or warning code.
 struct CodeSpec {
   std::string_view code;
-  std::string_view title;      // "stale read: a read returned ..."
-  std::string_view name = {};  // "stale read"; for transactions, see transactions/anomaly.cpp
+  std::string_view title;      ///< "stale read: a read returned ..."
+  std::string_view name = {};  ///< "stale read"; for transactions, see transactions/anomaly.cpp
 };
 
-// Returns all violation and warning codes.
+/// Returns all violation and warning codes.
 std::span<const CodeSpec> violation_codes();
 
-// Return the entry for `code` and its title, respectively.
-// REQUIRES: `code` is a known code.
+/// Return the entry for `code` and its title, respectively.
+/// REQUIRES: `code` is a known code.
 const CodeSpec& code_spec(std::string_view code);
 std::string_view title_of(std::string_view code);
 

@@ -5,8 +5,8 @@
 
 namespace ordeal::checkers {
 
-// The splitmix64 finalizer: a bijection on 64-bit words in which every output bit depends on every
-// input bit. Used instead of std::hash, which differs between platforms.
+/// The splitmix64 finalizer: a bijection on 64-bit words in which every output bit depends on every
+/// input bit. Used instead of std::hash, which differs between platforms.
 constexpr std::uint64_t mix64(std::uint64_t word) {
   word += 0x9e3779b97f4a7c15ULL;
   word = (word ^ (word >> 30)) * 0xbf58476d1ce4e5b9ULL;
@@ -14,15 +14,15 @@ constexpr std::uint64_t mix64(std::uint64_t word) {
   return word ^ (word >> 31);
 }
 
-// An open-addressing hash index that maps contents to dense ids. The caller stores and compares the
-// contents; the index holds only ids and hashes.
-//
-// Ids are assigned in order of first appearance, so they are the same on every platform. Holds at
-// most 2^32 - 1 ids, with 8 bytes per slot and a load factor of at most 70%.
+/// An open-addressing hash index that maps contents to dense ids. The caller stores and compares
+/// the contents; the index holds only ids and hashes.
+///
+/// Ids are assigned in order of first appearance, so they are the same on every platform. Holds at
+/// most 2^32 - 1 ids, with 8 bytes per slot and a load factor of at most 70%.
 class InternIndex {
  public:
-  // Returns the id with this hash for which equals(id) is true. If there is none, inserts and
-  // returns `next_id`, and the caller must store the content under that id.
+  /// Returns the id with this hash for which equals(id) is true. If there is none, inserts and
+  /// returns `next_id`, and the caller must store the content under that id.
   template <class Equals>
   std::uint32_t find_or_insert(std::uint64_t hash, std::uint32_t next_id, Equals&& equals) {
     if ((used_ + 1) * 10 > slots_.size() * 7) grow();

@@ -9,14 +9,14 @@
 
 namespace ordeal::checkers {
 
-// Minimizes a set of operations by delta debugging: removes halves, then smaller chunks, then
-// single operations, as long as reproduces() stays true. For example, if {1, 2, 3, 4} needs only 2
-// and 3, it tries {3, 4}, {1, 2}, ... and returns {2, 3}.
-//
-// Preserves the order of the ids. The result is 1-minimal (no single operation can be removed)
-// unless may_try() returned false and ended the search early. Never calls reproduces() with an
-// empty set.
-// REQUIRES: reproduces(ids) is true.
+/// Minimizes a set of operations by delta debugging: removes halves, then smaller chunks, then
+/// single operations, as long as reproduces() stays true. For example, if {1, 2, 3, 4} needs only 2
+/// and 3, it tries {3, 4}, {1, 2}, ... and returns {2, 3}.
+///
+/// Preserves the order of the ids. The result is 1-minimal (no single operation can be removed)
+/// unless may_try() returned false and ended the search early. Never calls reproduces() with an
+/// empty set.
+/// REQUIRES: reproduces(ids) is true.
 template <class Reproduces, class MayTry>
 std::vector<OperationId> minimize_operations(std::vector<OperationId> ids,
                                              const Reproduces& reproduces, const MayTry& may_try) {

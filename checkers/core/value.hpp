@@ -15,14 +15,14 @@ namespace ordeal::checkers {
 
 enum class ValueKind : std::uint8_t { nil, integer, string, list };
 
-// The input or output of an operation: nil, an int64, a string or a list of values. It is 16 bytes
-// and trivially copyable. Strings and lists are ids interned in a ValuePool, so values are compared
-// and hashed without reading their contents.
-//
-// Operator < is a stable total order, by kind and then by number or first appearance. It is meant
-// for sorting only, and is not alphabetical for strings.
-//
-// REQUIRES: values from different pools are never mixed. Copies of a History share one pool.
+/// The input or output of an operation: nil, an int64, a string or a list of values. It is 16 bytes
+/// and trivially copyable. Strings and lists are ids interned in a ValuePool, so values are
+/// compared and hashed without reading their contents.
+///
+/// Operator < is a stable total order, by kind and then by number or first appearance. It is meant
+/// for sorting only, and is not alphabetical for strings.
+///
+/// REQUIRES: values from different pools are never mixed. Copies of a History share one pool.
 class Value {
  public:
   constexpr Value() = default;
@@ -35,10 +35,10 @@ class Value {
   constexpr bool is_string() const { return kind_ == ValueKind::string; }
   constexpr bool is_list() const { return kind_ == ValueKind::list; }
 
-  // REQUIRES: is_integer().
+  /// REQUIRES: is_integer().
   constexpr std::int64_t as_integer() const { return payload_; }
-  // Returns the value's id in its pool.
-  // REQUIRES: is_string() or is_list().
+  /// Returns the value's id in its pool.
+  /// REQUIRES: is_string() or is_list().
   constexpr std::uint32_t pool_id() const { return static_cast<std::uint32_t>(payload_); }
 
   constexpr std::uint64_t hash() const {
@@ -56,19 +56,19 @@ class Value {
   std::int64_t payload_ = 0;
 };
 
-// An arena for list elements. Chunks never move, so growing copies nothing and never temporarily
-// doubles memory use. The overhead is 8 bytes per list.
+/// An arena for list elements. Chunks never move, so growing copies nothing and never temporarily
+/// doubles memory use. The overhead is 8 bytes per list.
 class ListStore {
  public:
-  // Longer lists get a dedicated chunk.
+  /// Longer lists get a dedicated chunk.
   static constexpr std::size_t kShortMax = 0x1000;
 
-  // Stores a list and returns its id, counting from 0. Reserves space for `spare` more elements
-  // after a short list.
-  // REQUIRES: `elements` does not point into this store's most recent chunk.
+  /// Stores a list and returns its id, counting from 0. Reserves space for `spare` more elements
+  /// after a short list.
+  /// REQUIRES: `elements` does not point into this store's most recent chunk.
   std::uint32_t add(std::span<const Value> elements, std::size_t spare = 0);
-  // Stores a list that shares memory with the short list `id`, and returns the new id.
-  // REQUIRES: one list is a prefix of the other, and `elements` fits in the reserved space.
+  /// Stores a list that shares memory with the short list `id`, and returns the new id.
+  /// REQUIRES: one list is a prefix of the other, and `elements` fits in the reserved space.
   std::uint32_t add_sharing(std::uint32_t id, std::span<const Value> elements);
   std::uint32_t next_id() const { return static_cast<std::uint32_t>(locations_.size()); }
   std::span<const Value> elements(std::uint32_t id) const {
@@ -91,42 +91,42 @@ class ListStore {
   std::optional<std::uint32_t> open_;  // current chunk for short lists
 };
 
-// Owns and interns the strings and lists that Values refer to. The pool only grows, and ids follow
-// first appearance. Holds at most 2^32 - 1 strings and as many lists.
+/// Owns and interns the strings and lists that Values refer to. The pool only grows, and ids follow
+/// first appearance. Holds at most 2^32 - 1 strings and as many lists.
 class ValuePool {
  public:
   Value string(std::string_view text);
   Value list(std::span<const Value> elements);
-  // Stores a list without interning it, for transactions and micro-operations. Interning millions
-  // of these cost a cache miss each, a third of the parsing time. The result is == to an earlier
-  // equal list only if that list is recent, so compare such lists with is_same().
+  /// Stores a list without interning it, for transactions and micro-operations. Interning millions
+  /// of these cost a cache miss each, a third of the parsing time. The result is == to an earlier
+  /// equal list only if that list is recent, so compare such lists with is_same().
   Value unindexed_list(std::span<const Value> elements);
-  // Stores the result of reading `key` in a list-append history, also without interning. Versions
-  // of a key are prefixes of one another, so successive reads share their elements and need no
-  // hashing.
+  /// Stores the result of reading `key` in a list-append history, also without interning. Versions
+  /// of a key are prefixes of one another, so successive reads share their elements and need no
+  /// hashing.
   Value version_list(Value key, std::span<const Value> elements);
 
-  // Frees all lists. Strings stay valid.
-  // REQUIRES: no list created so far is used again.
+  /// Frees all lists. Strings stay valid.
+  /// REQUIRES: no list created so far is used again.
   void discard_lists();
 
-  // Returns true if the values have equal contents. Differs from == only for lists that are not
-  // interned.
+  /// Returns true if the values have equal contents. Differs from == only for lists that are not
+  /// interned.
   bool is_same(Value a, Value b) const;
 
-  // Return the contents of a string or list. The text is valid until the next call to string(), and
-  // the elements for the lifetime of the pool.
-  // REQUIRES: the value is a string or a list, respectively, from this pool.
+  /// Return the contents of a string or list. The text is valid until the next call to string(),
+  /// and the elements for the lifetime of the pool.
+  /// REQUIRES: the value is a string or a list, respectively, from this pool.
   std::string_view text_of(Value string_value) const;
   std::span<const Value> elements_of(Value list_value) const {
     return lists_.elements(list_value.pool_id());
   }
 
-  // Returns the string with this id; see Value::pool_id().
+  /// Returns the string with this id; see Value::pool_id().
   std::string_view text_of_id(std::uint32_t id) const;
 
-  // Format a value for display: nil, 7, "a", [1 "b"]. plain() omits the quotes of a top-level
-  // string, for keys and processes.
+  /// Format a value for display: nil, 7, "a", [1 "b"]. plain() omits the quotes of a top-level
+  /// string, for keys and processes.
   std::string text(Value value) const;
   std::string plain(Value value) const;
 

@@ -12,125 +12,125 @@
 
 namespace ordeal::checkers {
 
-// The result of a check, in increasing severity. One invalid key makes the history invalid.
-// Otherwise, one unknown key makes it unknown.
+/// The result of a check, in increasing severity. One invalid key makes the history invalid.
+/// Otherwise, one unknown key makes it unknown.
 enum class Verdict : std::uint8_t { valid, unknown, invalid };
 
 std::string_view verdict_name(Verdict verdict);
 constexpr Verdict worse(Verdict a, Verdict b) { return a < b ? b : a; }
 
-// The verdict for one key, or for the entire object if it has no keys.
+/// The verdict for one key, or for the entire object if it has no keys.
 struct KeyReport {
-  std::string key;  // "" for the nil key
+  std::string key;  ///< "" for the nil key
   Verdict verdict = Verdict::valid;
-  std::string method;  // "search", "pattern", ...
+  std::string method;  ///< "search", "pattern", ...
   std::uint64_t operations = 0;
-  std::uint64_t in_doubt = 0;  // info or pending operations, which slow the search
+  std::uint64_t in_doubt = 0;  ///< info or pending operations, which slow the search
   std::uint64_t steps = 0;
   std::uint64_t configurations = 0;
-  // If the key is valid and an order was requested, a legal order of its operations. Omits
-  // operations that had no effect (failed and some indeterminate ones) and reads without a result.
+  /// If the key is valid and an order was requested, a legal order of its operations. Omits
+  /// operations that had no effect (failed and some indeterminate ones) and reads without a result.
   std::vector<OperationId> order;
 };
 
-// Explains an unknown verdict: which budget ran out and which setting to raise.
+/// Explains an unknown verdict: which budget ran out and which setting to raise.
 struct BudgetReport {
   std::string key;
   std::uint64_t operations = 0;
   std::uint64_t in_doubt = 0;
-  std::string budget;  // "steps", "bytes of memory", "time"
+  std::string budget;  ///< "steps", "bytes of memory", "time"
   std::uint64_t limit = 0;
-  std::string setting;  // "budget", "memory", "time"
-  std::string advice;   // one sentence
+  std::string setting;  ///< "budget", "memory", "time"
+  std::string advice;   ///< one sentence
 };
 
-// A caveat to the verdict that is not a violation, such as EVD001 (too little evidence).
+/// A caveat to the verdict that is not a violation, such as EVD001 (too little evidence).
 struct Warning {
   std::string code;
   std::string text;
 };
 
-// The reason that `from` precedes `to` in a DependencyStep.
+/// The reason that `from` precedes `to` in a DependencyStep.
 enum class Dependency : std::uint8_t {
-  ww,        // write dependency: `to` overwrote a write of `from`
-  wr,        // read dependency: `to` read a write of `from`
-  rw,        // anti-dependency: `from` did not observe a write of `to`
-  process,   // `from` precedes `to` in the same process
-  realtime,  // `from` completed before `to` was invoked
+  ww,        ///< write dependency: `to` overwrote a write of `from`
+  wr,        ///< read dependency: `to` read a write of `from`
+  rw,        ///< anti-dependency: `from` did not observe a write of `to`
+  process,   ///< `from` precedes `to` in the same process
+  realtime,  ///< `from` completed before `to` was invoked
 };
-std::string_view dependency_name(Dependency kind);  // "ww", ..., "realtime"
+std::string_view dependency_name(Dependency kind);  ///< "ww", ..., "realtime"
 struct DependencyStep {
   OperationId from = 0;
   OperationId to = 0;
   Dependency kind = Dependency::ww;
 };
 
-// The cycle edge that one reason describes, in structured form so that tools need not parse the
-// text.
+/// The cycle edge that one reason describes, in structured form so that tools need not parse the
+/// text.
 struct ReasonStep {
-  std::size_t reason = 0;  // index into the reasons of the same report
+  std::size_t reason = 0;  ///< index into the reasons of the same report
   DependencyStep step;
-  std::string key;  // the dependency's key; "" if the reason names none
+  std::string key;  ///< the dependency's key; "" if the reason names none
 };
 
-// One type of anomaly, with the shortest occurrence found.
+/// One type of anomaly, with the shortest occurrence found.
 struct AnomalyReport {
-  std::string name;  // the standard name, e.g. "G-single-item"
-  std::string code;  // "TXN003"
+  std::string name;  ///< the standard name, e.g. "G-single-item"
+  std::string code;  ///< "TXN003"
   std::string title;
   std::uint64_t count = 0;
-  bool is_forbidden = false;            // forbidden by the checked level
-  std::vector<OperationId> operations;  // T1, T2, ... in the reasons
+  bool is_forbidden = false;            ///< forbidden by the checked level
+  std::vector<OperationId> operations;  ///< T1, T2, ... in the reasons
   std::vector<std::string> reasons;
-  std::vector<ReasonStep> steps;  // cycle edges, in the order of the reasons
+  std::vector<ReasonStep> steps;  ///< cycle edges, in the order of the reasons
 };
 
 struct Certificate;  // verify/certificate.hpp
 
-// The result of a checker. It depends only on the history and the options, so equal inputs give
-// equal reports on every platform.
+/// The result of a checker. It depends only on the history and the options, so equal inputs give
+/// equal reports on every platform.
 struct Report {
   std::string checker;
   std::string model;
   Verdict verdict = Verdict::valid;
-  // If not empty, explains why the check could not run, e.g. the model is unknown or lacks a
-  // function. The verdict is then unknown and the remaining fields are unset.
+  /// If not empty, explains why the check could not run, e.g. the model is unknown or lacks a
+  /// function. The verdict is then unknown and the remaining fields are unset.
   std::string refusal;
 
-  std::vector<KeyReport> keys;                                  // in order of first appearance
-  std::vector<std::pair<std::string, std::uint64_t>> evidence;  // "reads ok" -> 640, ...
-  std::vector<std::pair<std::string, std::string>> switches;    // semantics in effect, by name
+  std::vector<KeyReport> keys;                                  ///< in order of first appearance
+  std::vector<std::pair<std::string, std::uint64_t>> evidence;  ///< "reads ok" -> 640, ...
+  std::vector<std::pair<std::string, std::string>> switches;    ///< semantics in effect, by name
   std::vector<Warning> warnings;
 
-  // For an invalid history, the anomaly and the first invalid key.
-  std::string code;   // "LIN001"
-  std::string title;  // "stale read: a read returned a value that had already been overwritten"
+  /// For an invalid history, the anomaly and the first invalid key.
+  std::string code;   ///< "LIN001"
+  std::string title;  ///< "stale read: a read returned a value that had already been overwritten"
   std::string key;
-  // `witness` is a subhistory, in invocation order, that is invalid on its own. It includes every
-  // write that could explain the values its members observed, so it proves that the full history is
-  // invalid. `culprit` is the member to highlight as impossible.
+  /// `witness` is a subhistory, in invocation order, that is invalid on its own. It includes every
+  /// write that could explain the values its members observed, so it proves that the full history
+  /// is invalid. `culprit` is the member to highlight as impossible.
   std::vector<OperationId> witness;
   std::optional<OperationId> culprit;
-  // True if removing any one member, other than the writer of an observed value, makes the witness
-  // valid. False if the budget ran out while shrinking.
+  /// True if removing any one member, other than the writer of an observed value, makes the witness
+  /// valid. False if the budget ran out while shrinking.
   bool witness_is_minimal = false;
-  std::vector<std::string> reasons;  // the explanation, one sentence each; numbered when shown
-  // The operations called T1, T2, ... in the reasons, and the edges of a cycle. Each edge starts
-  // where the previous one ends, and the last closes the cycle.
+  std::vector<std::string> reasons;  ///< the explanation, one sentence each; numbered when shown
+  /// The operations called T1, T2, ... in the reasons, and the edges of a cycle. Each edge starts
+  /// where the previous one ends, and the last closes the cycle.
   std::vector<OperationId> named;
   std::vector<ReasonStep> steps;
 
-  // Transaction checkers list every anomaly found, including those that the checked level allows.
+  /// Transaction checkers list every anomaly found, including those that the checked level allows.
   std::vector<AnomalyReport> anomalies;
-  // The history's position in the lattice, as far as this check or find_model_bounds() determined
-  // it: the weakest violated, the strongest satisfied and the undecided models.
+  /// The history's position in the lattice, as far as this check or find_model_bounds() determined
+  /// it: the weakest violated, the strongest satisfied and the undecided models.
   std::vector<std::string> models_violated;
   std::vector<std::string> models_satisfied;
   std::vector<std::string> models_undecided;
 
-  std::optional<BudgetReport> exhausted;  // if unknown, the first key without a verdict
+  std::optional<BudgetReport> exhausted;  ///< if unknown, the first key without a verdict
 
-  // The certificate for the verdict if CheckOptions::keep_order was set. Null if none was found.
+  /// The certificate for the verdict if CheckOptions::keep_order was set. Null if none was found.
   std::shared_ptr<const Certificate> proof;
 };
 

@@ -148,7 +148,8 @@ char EdnScanner::skip_tags() {
 }
 
 void EdnScanner::refuse_next(std::string_view description) {
-  if (!has(1)) here().refuse("the file ends where ", description, " should come: it was probably cut off");
+  if (!has(1))
+    here().refuse("the file ends where ", description, " should come: it was probably cut off");
   has(kExcerptBytes);
   here().refuse("expected ", description, ", found ", excerpt_of({at_, end_}));
 }

@@ -122,8 +122,7 @@ void JepsenEvents::add(JepsenEvent& event) {
 // microseconds. The index is authoritative, and Jepsen's checkers use it.
 EventOrder JepsenEvents::order() const {
   const bool is_by_index = latest_index_ && has_overlap_;
-  if (is_by_index || !all_have_times_ || !has_invocations_.value_or(true))
-    return EventOrder::final;
+  if (is_by_index || !all_have_times_ || !has_invocations_.value_or(true)) return EventOrder::final;
   return builder.times_go_back() ? EventOrder::unsorted : EventOrder::sorted_so_far;
 }
 
@@ -301,8 +300,7 @@ void JepsenEvents::invoke(JepsenEvent& event, std::int64_t time_ns) {
   // Only the whole history shows whether the argument of a read matters: see
   // normalize_operations().
   (function == Function::read ? invocation.expected : input) = event.value.value;
-  if (function == Function::txn && !event.is_kafka_operation)
-    input = micro_.filled_in(input, true);
+  if (function == Function::txn && !event.is_kafka_operation) input = micro_.filled_in(input, true);
   if (function == transfer_) input = as_transfer(micro_, input);
   if (function == Function::write && !event.value.present)
     event.position.refuse("a write needs its :value");

@@ -15,12 +15,12 @@
 
 namespace ordeal::checkers {
 
-// Jepsen's :type. The first three values match those of Completion.
+/// Jepsen's :type. The first three values match those of Completion.
 enum class EventType : std::uint8_t { ok, fail, info, invoke };
-// Parses "invoke", "ok", "fail" or "info". Returns nullopt for any other name.
+/// Parses "invoke", "ok", "fail" or "info". Returns nullopt for any other name.
 std::optional<EventType> event_type_of(std::string_view name);
 
-// One Jepsen history event, independent of the syntax it was read from.
+/// One Jepsen history event, independent of the syntax it was read from.
 struct JepsenEvent {
   TextPosition position;
   EventType type = EventType::invoke;
@@ -28,79 +28,80 @@ struct JepsenEvent {
   std::optional<Function> function;
   TextPosition function_position;
   Field index, time, process, key, value, error, rebalance_log;
-  bool is_refused = false;          // a cas failed because the value differed
-  bool is_final = false;            // a Maelstrom final read, which must observe everything
-  bool is_transaction = false;      // the value is a transaction; if unset, JepsenEvents detects it
-  bool is_kafka_operation = false;  // a transaction of Kafka-style sends and polls
+  bool is_refused = false;      ///< a cas failed because the value differed
+  bool is_final = false;        ///< a Maelstrom final read, which must observe everything
+  bool is_transaction = false;  ///< the value is a transaction; if unset, JepsenEvents detects it
+  bool is_kafka_operation = false;  ///< a transaction of Kafka-style sends and polls
 
-  // Parses the event type, given as a keyword or a string.
+  /// Parses the event type, given as a keyword or a string.
   void read_type(EdnScanner& scanner);
-  // Returns true for fail and info completions.
+  /// Returns true for fail and info completions.
   bool is_fail_or_info() const { return type == EventType::fail || type == EventType::info; }
 };
 
-// Check that a completion's function, key or echoed input matches the pending invocation `open`.
-// Each returns an error message, or an empty string on success.
+/// Check that a completion's function, key or echoed input matches the pending invocation `open`.
+/// Each returns an error message, or an empty string on success.
 std::string function_mismatch(const HistoryBuilder& builder, const Operation& open,
                               Function function);
 std::string key_mismatch(HistoryBuilder& builder, const Operation& open, Value key);
 std::string echo_mismatch(HistoryBuilder& builder, const Operation& open, Value echo);
 
-// Builds a History from events that follow Jepsen's conventions, and throws ReadError on events
-// that do not:
-// - Nemesis events are dropped. These are the events of process :nemesis or "nemesis", and info
-//   events with no invocation from a process named by another keyword or by -1.
-// - The [key value] tuples of jepsen.independent are split. The first unambiguous operation decides
-//   for the entire history: a read or dequeue is invoked with [key nil] or with nil, and a cas with
-//   [key [from to]]. A write is ambiguous, because the written value may itself be a pair.
-// - A list of micro-operations is a txn regardless of its :f. Its reads always have three elements
-//   and hold nil in the invocation. The completion must match the invocation.
-// - A txn of [:send key value] and [:poll], as in Jepsen's kafka workload, is kept unchanged. Its
-//   completion has the same sends and polls, whose results are kept for every outcome. The keys
-//   of a :rebalance-log are appended as [rebalanced keys...].
-// - JSON writes the integer keys of an object as strings, so a poll of log 1 returns {"1": ...}. In
-//   JSON, the name of a log is therefore an integer wherever it spells one.
-// - A transfer {:from a :to b :amount n} becomes the list [a b n].
-// - A process that continues after an indeterminate operation, which may still take effect, becomes
-//   a new process. Process p becomes p', p'' and p''', and later ones are numbered. The new name
-//   never collides with another process name in the file.
-// - If all events have times, they are sorted by time, with ties in file order. An increasing
-//   :index takes precedence, unless the file lists complete operations one after another with
-//   overlapping times, as from a recorder that logs each operation on completion.
-// - Small backward clock steps within a process are clamped. Without an :index, a step of more than
-//   0.1 s is an error.
-// - A cas that returned false observed a different value.
-// - A file that contains only completions has no real-time order, and each process is a session.
+/// Builds a History from events that follow Jepsen's conventions, and throws ReadError on events
+/// that do not:
+/// - Nemesis events are dropped. These are the events of process :nemesis or "nemesis", and info
+///   events with no invocation from a process named by another keyword or by -1.
+/// - The [key value] tuples of jepsen.independent are split. The first unambiguous operation
+///   decides for the entire history: a read or dequeue is invoked with [key nil] or with nil, and a
+///   cas with [key [from to]]. A write is ambiguous, because the written value may itself be a
+///   pair.
+/// - A list of micro-operations is a txn regardless of its :f. Its reads always have three elements
+///   and hold nil in the invocation. The completion must match the invocation.
+/// - A txn of [:send key value] and [:poll], as in Jepsen's kafka workload, is kept unchanged. Its
+///   completion has the same sends and polls, whose results are kept for every outcome. The keys
+///   of a :rebalance-log are appended as [rebalanced keys...].
+/// - JSON writes the integer keys of an object as strings, so a poll of log 1 returns {"1": ...}.
+///   In JSON, the name of a log is therefore an integer wherever it spells one.
+/// - A transfer {:from a :to b :amount n} becomes the list [a b n].
+/// - A process that continues after an indeterminate operation, which may still take effect,
+///   becomes a new process. Process p becomes p', p'' and p''', and later ones are numbered. The
+///   new name never collides with another process name in the file.
+/// - If all events have times, they are sorted by time, with ties in file order. An increasing
+///   :index takes precedence, unless the file lists complete operations one after another with
+///   overlapping times, as from a recorder that logs each operation on completion.
+/// - Small backward clock steps within a process are clamped. Without an :index, a step of more
+///   than 0.1 s is an error.
+/// - A cas that returned false observed a different value.
+/// - A file that contains only completions has no real-time order, and each process is a session.
 class JepsenEvents {
  public:
   explicit JepsenEvents(Notation notation = Notation::edn) : notation_(notation) {
     builder.expect_any_order();
   }
 
-  // Returns the function for `name`, accepting all common spellings.
+  /// Returns the function for `name`, accepting all common spellings.
   Function function_for_name(std::string_view name);
-  // Adds the next event of the file. May modify `event`.
+  /// Adds the next event of the file. May modify `event`.
   void add(JepsenEvent& event);
-  // Returns whether finalize_order() could change the order of the events so far.
+  /// Returns whether finalize_order() could change the order of the events so far.
   EventOrder order() const;
-  // Determines the final order of events. Call once, after the last add().
+  /// Determines the final order of events. Call once, after the last add().
   void finalize_order();
-  // Returns the semantics of Jepsen's own checkers:
-  // - A failed operation carries no further information, unless every failed cas was reported as a
-  //   value mismatch.
-  // - A failed add to a set or queue may have taken effect.
-  // - Balances must not be negative.
-  // - A queue may deliver duplicates.
-  // - Every message sent to a log must eventually be polled.
-  // - Initial values are unknown.
-  //
-  // Knossos also ignores reads of nil. We do not, because that rule accepted recorded histories of
-  // databases that had lost all their data.
+  /// Returns the semantics of Jepsen's own checkers:
+  /// - A failed operation carries no further information, unless every failed cas was reported as a
+  ///   value mismatch.
+  /// - A failed add to a set or queue may have taken effect.
+  /// - Balances must not be negative.
+  /// - A queue may deliver duplicates.
+  /// - Every message sent to a log must eventually be polled.
+  /// - Initial values are unknown.
+  ///
+  /// Knossos also ignores reads of nil. We do not, because that rule accepted recorded histories of
+  /// databases that had lost all their data.
   Semantics semantics() const;
 
   HistoryBuilder builder;
   RecordedTimes times{builder};
-  ValueSpellings::Occurrences spellings;  // in the key and the value of the next event
+  ValueSpellings::Occurrences spellings;  ///< in the key and the value of the next event
 
  private:
   enum class Keying : std::uint8_t { undecided, none, pairs };

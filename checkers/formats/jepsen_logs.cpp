@@ -38,7 +38,8 @@ Value JepsenEvents::with_log_names(const JepsenEvent& event) const {
     return with_each(micro_, value, [&](Value key) { return log_name(key); });
   const auto is_log_operation = [&](Value part) {
     const auto items = micro_.parts(part);
-    return !items.empty() && (micro_.name_of(items[0]) == "send" || micro_.name_of(items[0]) == "poll");
+    return !items.empty() &&
+           (micro_.name_of(items[0]) == "send" || micro_.name_of(items[0]) == "poll");
   };
   if (!std::ranges::all_of(micro_.parts(value), is_log_operation)) return value;
   const auto with_name = [&](Value of_log) {
@@ -58,7 +59,8 @@ Value JepsenEvents::with_log_names(const JepsenEvent& event) const {
 Value JepsenEvents::with_rebalancing(Value output, Value log) const {
   std::vector<Value> moved = {pool_.string("rebalanced")};
   for (const Value rebalance : micro_.parts(log)) {
-    for (const Value key : micro_.parts(micro_.member(rebalance, "keys"))) moved.push_back(log_name(key));
+    for (const Value key : micro_.parts(micro_.member(rebalance, "keys")))
+      moved.push_back(log_name(key));
   }
   std::vector<Value> parts(micro_.parts(output).begin(), micro_.parts(output).end());
   parts.push_back(pool_.list(moved));

@@ -10,39 +10,39 @@
 
 namespace ordeal::checkers {
 
-// A strict parser for a line that holds exactly one JSON object. It is used for Ordeal's own files,
-// where a missing comma indicates corruption. JSON from other recorders is read by the lenient
-// EdnScanner.
+/// A strict parser for a line that holds exactly one JSON object. It is used for Ordeal's own
+/// files, where a missing comma indicates corruption. JSON from other recorders is read by the
+/// lenient EdnScanner.
 class JsonLine {
  public:
   struct Member {
-    std::string_view text;  // source text; empty if the member is absent
+    std::string_view text;  ///< source text; empty if the member is absent
     Value value;
-    // If no Value can represent the member, describes its type: "a boolean", "an object", ...
+    /// If no Value can represent the member, describes its type: "a boolean", "an object", ...
     std::string_view instead;
   };
-  // An unknown or duplicate member.
+  /// An unknown or duplicate member.
   struct Extra {
     std::string name;
-    std::size_t at = 0;  // byte offset of its value in the line
+    std::size_t at = 0;  ///< byte offset of its value in the line
   };
 
-  // Extracts the members listed in `names`. If member "f" is "txn", the lists in a subsequent
-  // "value" are not interned; see ValuePool::unindexed_list().
+  /// Extracts the members listed in `names`. If member "f" is "txn", the lists in a subsequent
+  /// "value" are not interned; see ValuePool::unindexed_list().
   JsonLine(const LineScanner& line, ValuePool& pool, std::span<const std::string_view> names)
       : line_(line), pool_(pool), names_(names), members_(names.size()) {}
 
-  // Parses the current line, or throws ReadError. The members are valid as long as the line is.
+  /// Parses the current line, or throws ReadError. The members are valid as long as the line is.
   void parse();
-  // Like parse(), for a line that consists of `event`.
-  // REQUIRES: the constructor's `names` begin with those of PlainEvent::Name.
+  /// Like parse(), for a line that consists of `event`.
+  /// REQUIRES: the constructor's `names` begin with those of PlainEvent::Name.
   void assign(const PlainEvent& event);
-  // Returns the member at index `name` of the constructor's `names`.
+  /// Returns the member at index `name` of the constructor's `names`.
   const Member& operator[](std::size_t name) const { return members_[name]; }
   const std::vector<Extra>& extras() const { return extras_; }
 
-  // Throws a ReadError located at the member's value, or at the start of the line if the member is
-  // absent.
+  /// Throws a ReadError located at the member's value, or at the start of the line if the member is
+  /// absent.
   template <class... Texts>
   [[noreturn]] void refuse(std::size_t name, const Texts&... texts) const {
     const std::string_view text = members_[name].text;

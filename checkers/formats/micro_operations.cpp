@@ -18,7 +18,8 @@ bool is_list_of(const ValueAccessor& accessor, Value value, Fits fits) {
 // Returns the canonical head (r, w or append) of a micro-operation in any spelling, or nil if
 // `items` is not a micro-operation.
 Value usual_head(const MicroOperations& micro, std::span<const Value> items) {
-  const std::string_view name = items.size() == 2 || items.size() == 3 ? micro.name_of(items[0]) : "";
+  const std::string_view name =
+      items.size() == 2 || items.size() == 3 ? micro.name_of(items[0]) : "";
   if (name == "r" || name == "read") return micro.read;
   if (name == "w" || name == "write") return micro.write;
   return name == "append" ? micro.append : Value::nil();

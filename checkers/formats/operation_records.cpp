@@ -29,10 +29,8 @@ TimeUnit unit_since_1970(std::int64_t time) {
 OperationRecordBuilder::Time OperationRecordBuilder::read_time(OperationField field_id) {
   auto [present, value, position, unit] = operation_.field(field_id);
   if (value.is_nil()) return std::nullopt;
-  if (unit == TimeUnit::unspecified && field_id != OperationField::duration &&
-      value.is_integer()) {
-    const bool is_needed =
-        operation_.field(OperationField::duration).unit != TimeUnit::unspecified;
+  if (unit == TimeUnit::unspecified && field_id != OperationField::duration && value.is_integer()) {
+    const bool is_needed = operation_.field(OperationField::duration).unit != TimeUnit::unspecified;
     if (!integer_time_unit_)
       integer_time_unit_ = is_needed ? unit_since_1970(value.as_integer()) : unit;
     unit = *integer_time_unit_;

@@ -189,7 +189,7 @@ void ParsedOperation::interpret_input() {
   const bool takes_no_arguments = arguments_of(function) == 0U;
   const Field& field_id =
       field(field(OperationField::input).present || takes_no_arguments ? OperationField::input
-                                                                        : OperationField::value);
+                                                                       : OperationField::value);
   input = field_id.value;
   if (function == "delete" && !has(OperationField::key) && has_keys_)
     mutable_field(OperationField::key) = field_id;
@@ -239,10 +239,9 @@ void ParsedOperation::interpret_completion() {
 void ParsedOperation::interpret_output() {
   const auto arguments = arguments_of(function);
   const bool is_status_value = arguments ? *arguments == 0 : phase == Phase::return_;
-  output =
-      field(is_status_value && !field(OperationField::output).present ? OperationField::value
-                                                                       : OperationField::output)
-          .value;
+  output = field(is_status_value && !field(OperationField::output).present ? OperationField::value
+                                                                           : OperationField::output)
+               .value;
   if (function == "txn" && output.is_nil()) output = input;
   const bool is_absent = normalized_text(field(OperationField::found).value) == "false";
   const bool is_zero = function == "cas" && output == Value::integer(0);

@@ -28,7 +28,8 @@ class PlainEventParser {
       seen |= 1U << token.name;
       const bool is_pair = *at_ == '[' && token.name == PlainEvent::Name::value;
       if (!(is_pair ? take_pair(token, event) : take_scalar(token))) return false;
-      const bool needs_name = token.name == PlainEvent::Name::type || token.name == PlainEvent::Name::f;
+      const bool needs_name =
+          token.name == PlainEvent::Name::type || token.name == PlainEvent::Name::f;
       if (needs_name && token.kind != (kIsJson ? Kind::string : Kind::keyword)) return false;
       if (take('}')) {
         constexpr unsigned kRequired = 1U << PlainEvent::Name::type | 1U << PlainEvent::Name::f;
@@ -49,7 +50,8 @@ class PlainEventParser {
   template <std::size_t kSize>
   bool take(const char (&literal)[kSize]) {
     constexpr std::ptrdiff_t kLength = kSize - 1;
-    return end_ - at_ >= kLength && std::memcmp(at_, literal, kLength) == 0 && (at_ += kLength, true);
+    return end_ - at_ >= kLength && std::memcmp(at_, literal, kLength) == 0 &&
+           (at_ += kLength, true);
   }
 
   bool take_separator() {

@@ -79,7 +79,8 @@ class CallReturnReader {
     const Value thread = value_of(take_token(false));
     line_.expect(!thread.is_nil() && line_.take(']'), "expected the thread's number and ']'");
     const std::string_view verb = take_token();
-    if (verb != "call" && verb != "return") line_.refuse_at(token_start_, "expected call or return");
+    if (verb != "call" && verb != "return")
+      line_.refuse_at(token_start_, "expected call or return");
     const auto problem = verb == "call" ? read_call(thread) : read_return(thread);
     if (problem) line_.refuse_at(start, problem->message);
   }

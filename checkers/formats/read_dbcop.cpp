@@ -90,7 +90,8 @@ class DbcopReader {
   bool truth(std::string_view description) {
     const auto byte = static_cast<unsigned char>(take(1, "a transaction")[0]);
     if (byte <= 1) return byte == 1;
-    refuse_byte(bytes_.offset() - 1, {"expected 0 or 1, ", description, ", found ", std::to_string(byte)});
+    refuse_byte(bytes_.offset() - 1,
+                {"expected 0 or 1, ", description, ", found ", std::to_string(byte)});
   }
 
   std::string_view take(std::size_t count, std::string_view full) {

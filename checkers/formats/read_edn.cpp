@@ -19,15 +19,7 @@ constexpr std::uint64_t kShortestOperationBytes = 64;  // two events
 
 // `other_time` is a time field under a name used by other recorders, such as :timestamp, "ts" or
 // "time_ms".
-enum class MemberKind : std::uint8_t {
-  field,
-  type,
-  function,
-  final,
-  history,
-  other_time,
-  other
-};
+enum class MemberKind : std::uint8_t { field, type, function, final, history, other_time, other };
 
 struct EventMember {
   std::string_view name;
@@ -245,8 +237,6 @@ class EdnReader {
 
 HistoryFile read_jepsen_edn(ByteSource& bytes) { return EdnReader(bytes, Notation::edn).read(); }
 HistoryFile read_jepsen_json(ByteSource& bytes) { return EdnReader(bytes, Notation::json).read(); }
-HistoryFile read_porcupine(ByteSource& bytes) {
-  return EdnReader(bytes, Notation::edn).read(true);
-}
+HistoryFile read_porcupine(ByteSource& bytes) { return EdnReader(bytes, Notation::edn).read(true); }
 
 }  // namespace ordeal::checkers

@@ -65,18 +65,7 @@ class JsonlReader {
   }
 
  private:
-  enum class Name : std::uint8_t {
-    index,
-    time,
-    process,
-    type,
-    f,
-    key,
-    value,
-    error,
-    node,
-    final
-  };
+  enum class Name : std::uint8_t { index, time, process, type, f, key, value, error, node, final };
   static constexpr std::string_view kNames[] = {"index", "time",  "process", "type", "f",
                                                 "key",   "value", "error",   "node", "final"};
   static constexpr std::uint64_t kShortestEventBytes = 48;
@@ -130,7 +119,7 @@ class JsonlReader {
   void refuse_if(const std::optional<HistoryProblem>& problem) const {
     if (problem)
       refuse(static_cast<Name>(std::ranges::find(kNames, problem->member) - kNames),
-                    problem->message);
+             problem->message);
   }
 
   bool has(Name name) const { return !member(name).text.empty(); }
@@ -145,8 +134,7 @@ class JsonlReader {
     return value_of(name);
   }
   std::int64_t integer_of(Name name) const {
-    if (!required(name).is_integer())
-      refuse(name, "\"", name_of(name), "\" must be an integer");
+    if (!required(name).is_integer()) refuse(name, "\"", name_of(name), "\" must be an integer");
     return member(name).value.as_integer();
   }
   // Returns a string member. It is already in the builder's pool, so interning it again does not
@@ -176,11 +164,11 @@ class JsonlReader {
     if (index < 0 || index >= kNever) refuse(Name::index, "index ", reported, " is out of range");
     if (index < expected) {
       refuse(Name::index, "index ", reported, " comes after index ", std::to_string(expected - 1),
-                    ": the line is duplicated or out of order");
+             ": the line is duplicated or out of order");
     }
     if (index > expected && !is_partial_) {
       refuse(Name::index, "index jumps to ", reported, ", ", std::to_string(expected),
-                    " is missing (an excerpt needs \"partial\":true in its header)");
+             " is missing (an excerpt needs \"partial\":true in its header)");
     }
     builder_.skip_to_event(static_cast<EventNumber>(index));
   }
@@ -213,7 +201,7 @@ class JsonlReader {
     const auto type = event_type_of(text_of(Name::type));
     if (!type)
       refuse(Name::type, "type ", member(Name::type).text,
-                    R"( is none of "invoke", "ok", "fail", "info")");
+             R"( is none of "invoke", "ok", "fail", "info")");
     const Function function = builder_.function(renamed_function(text_of(Name::f)));
     if (type == EventType::invoke)
       return invoke({time_ns, process, function, value_of(Name::key), value_of(Name::value)});
@@ -223,8 +211,7 @@ class JsonlReader {
   void invoke(Invocation invocation) {
     if (has(Name::error)) refuse(Name::error, "an invoke has no \"error\"");
     if (invocation.function == Function::read && !invocation.input.is_nil()) {
-      refuse(Name::value,
-                    "a read is invoked with value null; its result belongs in the ok event");
+      refuse(Name::value, "a read is invoked with value null; its result belongs in the ok event");
     }
     if (invocation.function == Function::write && !has(Name::value))
       refuse(Name::value, "a write needs its \"value\"");
@@ -243,7 +230,8 @@ class JsonlReader {
     const bool is_ok = conclusion.completion == Completion::ok;
     if (const Operation* open = builder_.open_operation(conclusion.process)) {
       refuse_unless_empty(Name::f, function_mismatch(builder_, *open, function));
-      if (has(Name::key)) refuse_unless_empty(Name::key, key_mismatch(builder_, *open, value_of(Name::key)));
+      if (has(Name::key))
+        refuse_unless_empty(Name::key, key_mismatch(builder_, *open, value_of(Name::key)));
       conclusion.output = output_of(*open, is_ok);
     }
     if (is_ok && !member(Name::error).value.is_nil()) refuse(Name::error, "an ok has no \"error\"");
@@ -268,7 +256,7 @@ class JsonlReader {
     if (value.is_nil() || is_same_transaction || pool_.is_same(value, open.input))
       return Value::nil();
     refuse(Name::value, "a ", builder_.function_name(open.function),
-                  " that is not ok returns no value");
+           " that is not ok returns no value");
   }
 
   ByteSource& bytes_;

@@ -20,7 +20,8 @@ bool holds_operations(std::string_view name) {
 }
 
 bool holds_data(OperationField field) {
-  return field == OperationField::key || field == OperationField::input || field == OperationField::arguments || field == OperationField::expected ||
+  return field == OperationField::key || field == OperationField::input ||
+         field == OperationField::arguments || field == OperationField::expected ||
          field == OperationField::output || field == OperationField::value;
 }
 

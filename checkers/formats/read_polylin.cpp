@@ -33,8 +33,7 @@ Value read_polylin_token(LineScanner& line, OperationField field_id, ValuePool& 
   if (!number)
     line.refuse_at(start,
                    "expected a whole number: an operation is a line `METHOD VALUE START END`");
-  return field_id == OperationField::value && number == -1 ? Value::nil()
-                                                            : Value::integer(*number);
+  return field_id == OperationField::value && number == -1 ? Value::nil() : Value::integer(*number);
 }
 
 }  // namespace

@@ -110,7 +110,8 @@ class ViperLogs : public LogFiles {
 
   void read_operation(const Field& operation) {
     const std::optional<Parts> parts = parts_of(accessor_.parts(operation.value));
-    if (parts && (accessor_.name_of((*parts)[0]) == "range" ? add_range(*parts) : add_steps(*parts)))
+    if (parts &&
+        (accessor_.name_of((*parts)[0]) == "range" ? add_range(*parts) : add_steps(*parts)))
       return;
     operation.position.refuse(
         "expected [:r key value dead], [:w key value succeeded], [:i key value read dead "

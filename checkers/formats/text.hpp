@@ -19,8 +19,8 @@ constexpr bool contains(std::string_view text, std::string_view part) {
   return text.find(part) != std::string_view::npos;
 }
 
-// Fast parser for the digits at the start of a text. Most of a history consists of such numbers.
-// REQUIRES: the digits are followed in memory by a non-digit.
+/// Fast parser for the digits at the start of a text. Most of a history consists of such numbers.
+/// REQUIRES: the digits are followed in memory by a non-digit.
 struct ShortNumber {
   explicit ShortNumber(const char* first) : end(first) {
     std::uint64_t sum = 0;
@@ -30,12 +30,12 @@ struct ShortNumber {
   }
 
   const char* end;
-  std::int64_t number;  // valid only if is_simple
-  bool is_simple;       // 1 to 18 digits (cannot overflow) and no leading 0
+  std::int64_t number;  ///< valid only if is_simple
+  bool is_simple;       ///< 1 to 18 digits (cannot overflow) and no leading 0
 };
 
-// A left-to-right cursor over a string. A take...() method that finds no match leaves the cursor
-// unchanged.
+/// A left-to-right cursor over a string. A take...() method that finds no match leaves the cursor
+/// unchanged.
 class TextCursor {
  public:
   explicit TextCursor(std::string_view text = {}) : text_(text) {}
@@ -44,16 +44,16 @@ class TextCursor {
   std::string_view rest() const { return {text_.data() + at_, text_.size() - at_}; }
   std::size_t at() const { return at_; }
   bool at_end() const { return at_ == text_.size(); }
-  // Returns the next byte, or '\0' at the end.
+  /// Returns the next byte, or '\0' at the end.
   char peek() const { return at_end() ? '\0' : text_[at_]; }
-  // REQUIRES: at <= text().size().
+  /// REQUIRES: at <= text().size().
   void move_to(std::size_t at) { at_ = at; }
 
   bool take(char c) { return !at_end() && text_[at_] == c && !advance(1).empty(); }
   bool take(std::string_view prefix) {
     return rest().starts_with(prefix) && !advance(prefix.size()).empty();
   }
-  // Consumes and returns the bytes up to the first byte in `stops`, or up to the end.
+  /// Consumes and returns the bytes up to the first byte in `stops`, or up to the end.
   std::string_view take_until(std::string_view stops) {
     return advance(std::min(text_.find_first_of(stops, at_), text_.size()) - at_);
   }
@@ -63,17 +63,17 @@ class TextCursor {
     while (end != text_.size() && fits(text_[end])) ++end;
     return advance(end - at_);
   }
-  // Consumes a run of `c`. Returns true if the run was not empty.
+  /// Consumes a run of `c`. Returns true if the run was not empty.
   bool take_all(char c) {
     return !take_while([c](char next) { return next == c; }).empty();
   }
-  // Skips spaces and tabs. Returns true if there were any.
+  /// Skips spaces and tabs. Returns true if there were any.
   bool skip_blanks() {
     return !take_while([](char c) { return is_blank(c); }).empty();
   }
 
-  // Consumes a number with std::from_chars(). Returns nullopt if there is none or it does not fit
-  // the type.
+  /// Consumes a number with std::from_chars(). Returns nullopt if there is none or it does not fit
+  /// the type.
   template <class Number, class... Radix>
   std::optional<Number> take_number(Radix... radix) {
     Number number{};
@@ -95,7 +95,7 @@ class TextCursor {
   std::size_t at_ = 0;
 };
 
-// Parses all of `text` as a number. Returns nullopt on failure.
+/// Parses all of `text` as a number. Returns nullopt on failure.
 template <class Number, class... Radix>
 std::optional<Number> number_in(std::string_view text, Radix... radix) {
   TextCursor cursor(text);

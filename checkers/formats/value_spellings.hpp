@@ -7,22 +7,22 @@
 
 namespace ordeal::checkers {
 
-// Keeps strings apart from the values that are stored as strings: booleans, keywords, and numbers
-// that are not 64-bit integers (see edn_number()). A write of 1.5 or true would match a read of
-// "1.5" or "true", so a history that has both is refused.
+/// Keeps strings apart from the values that are stored as strings: booleans, keywords, and numbers
+/// that are not 64-bit integers (see edn_number()). A write of 1.5 or true would match a read of
+/// "1.5" or "true", so a history that has both is refused.
 class ValueSpellings {
  public:
   enum Spelling : std::uint8_t { unquoted = 1, quoted = 2 };
   struct Occurrence {
-    Value value;  // a string
+    Value value;  ///< a string
     Spelling spelling;
     TextPosition position;
   };
-  // The occurrences in one record. Only the complete record shows whether they are data.
+  /// The occurrences in one record. Only the complete record shows whether they are data.
   using Occurrences = std::vector<Occurrence>;
 
-  // Records `occurrences` and clears them. Throws a ReadError if a value has been written in both
-  // ways.
+  /// Records `occurrences` and clears them. Throws a ReadError if a value has been written in both
+  /// ways.
   void record(Occurrences& occurrences, const ValuePool& pool) {
     for (const auto& [value, spelling, position] : occurrences) {
       if (value.pool_id() >= spellings_.size()) spellings_.resize(value.pool_id() + std::size_t{1});

@@ -12,66 +12,66 @@
 
 namespace ordeal::checkers {
 
-// A CDCL solver for ordering constraints. It finds a total order of nodes that satisfies
-// known edges and clauses such as "a before b, or c before d", or proves that none exists. For
-// example, given the order a c b, the known edge a -> b and the clause "b before a, or b before c",
-// the result is a b c.
-//
-// The order is updated incrementally for each edge (Pearce and Kelly 2007, "A dynamic topological
-// sort algorithm for directed acyclic graphs"), and a clause is learned from each conflict
-// (Marques-Silva and Sakallah 1999, "GRASP"). Clauses can therefore be added lazily: the caller
-// inspects the current order, adds the clauses that it violates, and repeats.
-//
-//   OrderSolver solver(initial_order);
-//   solver.add_known_edge(a, e);
-//   solver.begin();
-//   solver.require({solver.before(a, b), solver.before(c, d)});
-//   if (solver.position(a) > solver.position(b) && ...) solver.suppose(solver.before(a, b));
+/// A CDCL solver for ordering constraints. It finds a total order of nodes that satisfies
+/// known edges and clauses such as "a before b, or c before d", or proves that none exists. For
+/// example, given the order a c b, the known edge a -> b and the clause "b before a, or b before
+/// c", the result is a b c.
+///
+/// The order is updated incrementally for each edge (Pearce and Kelly 2007, "A dynamic topological
+/// sort algorithm for directed acyclic graphs"), and a clause is learned from each conflict
+/// (Marques-Silva and Sakallah 1999, "GRASP"). Clauses can therefore be added lazily: the caller
+/// inspects the current order, adds the clauses that it violates, and repeats.
+///
+///   OrderSolver solver(initial_order);
+///   solver.add_known_edge(a, e);
+///   solver.begin();
+///   solver.require({solver.before(a, b), solver.before(c, d)});
+///   if (solver.position(a) > solver.position(b) && ...) solver.suppose(solver.before(a, b));
 class OrderSolver {
  public:
-  // A literal: a Boolean variable or its negation.
+  /// A literal: a Boolean variable or its negation.
   using Literal = std::uint32_t;
   static constexpr Literal negation(Literal literal) { return literal ^ 1U; }
 
-  // `initial_order` lists all nodes.
+  /// `initial_order` lists all nodes.
   explicit OrderSolver(std::span<const NodeId> initial_order);
 
-  // Returns the literal "`first` precedes `second`". Its negation is before(second, first).
+  /// Returns the literal "`first` precedes `second`". Its negation is before(second, first).
   Literal before(NodeId first, NodeId second);
-  // Returns a fresh variable that is defined only by the clauses it appears in. The two nodes are
-  // associated with it for core().
+  /// Returns a fresh variable that is defined only by the clauses it appears in. The two nodes are
+  /// associated with it for core().
   Literal choice(NodeId first, NodeId second);
 
-  // Adds a known edge. All calls to add_known_edge() must precede begin(). begin(), require() and
-  // suppose() return false if the constraints are unsatisfiable.
+  /// Adds a known edge. All calls to add_known_edge() must precede begin(). begin(), require() and
+  /// suppose() return false if the constraints are unsatisfiable.
   void add_known_edge(NodeId from, NodeId to) { known_.emplace_back(from, to); }
   bool begin();
-  // Adds the clause that at least one literal in `literals` holds. The nodes in `known` and those
-  // of its literals justify the clause in core().
+  /// Adds the clause that at least one literal in `literals` holds. The nodes in `known` and those
+  /// of its literals justify the clause in core().
   bool require(std::vector<Literal> literals, std::vector<NodeId> known = {});
-  // Makes `literal` a decision, which holds until a conflict refutes it. If it would close a
-  // cycle, adds the clause that forbids that cycle instead.
+  /// Makes `literal` a decision, which holds until a conflict refutes it. If it would close a
+  /// cycle, adds the clause that forbids that cycle instead.
   bool suppose(Literal literal);
 
   bool is_contradictory() const { return is_contradictory_; }
   bool holds(Literal literal) const { return value(literal) > 0; }
-  // Returns true if the literal is unassigned.
+  /// Returns true if the literal is unassigned.
   bool is_open(Literal literal) const { return value(literal) == 0; }
-  // For an ordering literal that the current order violates, returns the distance between its two
-  // nodes. Otherwise returns a negative number.
+  /// For an ordering literal that the current order violates, returns the distance between its two
+  /// nodes. Otherwise returns a negative number.
   std::int64_t violation_distance(Literal literal) const;
-  // Returns the position of `node` in the current order, which respects all known edges and all
-  // true literals.
+  /// Returns the position of `node` in the current order, which respects all known edges and all
+  /// true literals.
   std::uint32_t position(NodeId node) const { return position_[node]; }
-  // Returns all nodes in the current order.
+  /// Returns all nodes in the current order.
   const std::vector<NodeId>& order() const { return order_; }
-  // Returns the first position of the order that changed since the previous call, or the number of
-  // nodes if the order is unchanged.
+  /// Returns the first position of the order that changed since the previous call, or the number of
+  /// nodes if the order is unchanged.
   std::uint32_t take_first_changed_position() {
     return std::exchange(first_changed_position_, static_cast<std::uint32_t>(order_.size()));
   }
-  // each_after() visits the outgoing edges of a node. Each edge carries the literal that implies
-  // it, or kKnown.
+  /// each_after() visits the outgoing edges of a node. Each edge carries the literal that implies
+  /// it, or kKnown.
   static constexpr Literal kKnown = ~Literal{0};
   struct Neighbour {
     NodeId node;
@@ -83,10 +83,10 @@ class OrderSolver {
     for (const Neighbour& next : after_[node]) visit(next);
   }
 
-  // Returns the nodes of the unsatisfiable core in ascending order. Empty if no contradiction was
-  // found.
+  /// Returns the nodes of the unsatisfiable core in ascending order. Empty if no contradiction was
+  /// found.
   std::vector<NodeId> core() const;
-  // Returns the number of nodes and clauses visited so far.
+  /// Returns the number of nodes and clauses visited so far.
   std::uint64_t steps() const { return steps_; }
   std::uint64_t bytes() const { return bytes_; }
 

@@ -16,9 +16,9 @@ bool are_transactions(std::span<const Operation> operations) {
   return !operations.empty() && std::ranges::all_of(operations, is_transaction);
 }
 
-constexpr std::array<std::string_view, static_cast<std::size_t>(Function::other)> kFunctionNames =
-    {"read", "write", "cas",     "append",  "add",       "remove",    "enqueue",       "dequeue",
-     "push", "pop",   "acquire", "release", "increment", "decrement", "fetch-and-add", "txn"};
+constexpr std::array<std::string_view, static_cast<std::size_t>(Function::other)> kFunctionNames = {
+    "read", "write", "cas",     "append",  "add",       "remove",    "enqueue",       "dequeue",
+    "push", "pop",   "acquire", "release", "increment", "decrement", "fetch-and-add", "txn"};
 
 // Maximum number of functions unknown to the built-in models, which are searched linearly. All
 // further functions map to kOneTooMany and are rejected.

@@ -235,8 +235,7 @@ class OperationNormalizer {
 
   // Returns true if a function name implies a counter, or a read without input returned an integer.
   bool is_counter() const {
-    constexpr Function kCounts[] = {Function::increment, Function::decrement,
-                                    Function::fetch_add};
+    constexpr Function kCounts[] = {Function::increment, Function::decrement, Function::fetch_add};
     if (!sums_.empty()) return true;
     if (std::ranges::any_of(kCounts, [&](Function each) { return is_used_[number(each)]; })) {
       return true;
@@ -285,8 +284,7 @@ class OperationNormalizer {
   void settle_result(Operation& operation, bool counts, bool echoes) const {
     const Function function = operation.function;
     const bool is_membership_test = function == Function::read && !operation.input.is_nil();
-    const bool changes_set =
-        !counts && (function == Function::add || function == Function::remove);
+    const bool changes_set = !counts && (function == Function::add || function == Function::remove);
     const bool takes = function == Function::dequeue || function == Function::pop;
     const bool reads = function == Function::read || function == Function::txn;
     if (!operation.is_ok() || operation.output.is_nil()) return;
@@ -328,8 +326,7 @@ bool is_status_value(const ValuePool& pool, Value value) {
 
 void normalize_operations(std::span<Operation> operations, const ValuePool& pool,
                           const ValueIndex& keys, const std::vector<std::string>& others) {
-  const bool is_transactional =
-      !operations.empty() && operations.front().function == Function::txn;
+  const bool is_transactional = !operations.empty() && operations.front().function == Function::txn;
   if (!is_transactional) OperationNormalizer(operations, pool, keys, others).settle();
   for (Operation& operation : operations) {
     if (operation.function == Function::read) operation.expected = Value::nil();

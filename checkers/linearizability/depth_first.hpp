@@ -11,19 +11,19 @@
 
 namespace ordeal::checkers {
 
-// Tracks the resources that a search has used and the configurations that it has visited.
+/// Tracks the resources that a search has used and the configurations that it has visited.
 class SearchBudget {
  public:
-  // `live_words` and `used_words` are the sizes of a configuration's two bit sets in 64-bit words;
-  // see ConfigurationCache.
+  /// `live_words` and `used_words` are the sizes of a configuration's two bit sets in 64-bit words;
+  /// see ConfigurationCache.
   SearchBudget(const SearchLimits& limits, std::size_t live_words, std::size_t used_words)
       : limits_(limits), cache_(live_words, used_words, limits.memory_max) {}
 
-  std::uint64_t steps = 0;  // updated by the search
-  std::uint64_t bytes = 0;  // memory used outside the cache; updated by the search
+  std::uint64_t steps = 0;  ///< updated by the search
+  std::uint64_t bytes = 0;  ///< memory used outside the cache; updated by the search
 
-  // Records a configuration. Returns false if it is a known dead end or the memory limit is
-  // reached.
+  /// Records a configuration. Returns false if it is a known dead end or the memory limit is
+  /// reached.
   bool is_new(std::uint32_t rank, std::uint32_t state, std::span<const std::uint64_t> live,
               std::span<const std::uint64_t> used) {
     using Visit = ConfigurationCache::Visit;
@@ -33,15 +33,15 @@ class SearchBudget {
     return visit == Visit::inserted;
   }
 
-  // Returns true once the step, memory or time budget has run out.
+  /// Returns true once the step, memory or time budget has run out.
   bool is_exhausted() {
     if (spent() > limits_.steps_max) exhausted_ = BudgetKind::steps;
     if (stop_.is_over()) exhausted_ = BudgetKind::time;
     return exhausted_ != BudgetKind::not_exhausted;
   }
 
-  // Returns the outcome of the search. A search that found no order is invalid, or unknown if a
-  // budget ran out.
+  /// Returns the outcome of the search. A search that found no order is invalid, or unknown if a
+  /// budget ran out.
   SearchOutcome outcome(bool is_valid) const {
     const Verdict other =
         exhausted_ == BudgetKind::not_exhausted ? Verdict::invalid : Verdict::unknown;
@@ -60,17 +60,17 @@ class SearchBudget {
   BudgetKind exhausted_ = BudgetKind::not_exhausted;
 };
 
-// Backtracking depth-first search, shared by all searches over object models. `SearchState`
-// provides:
-//   make_forced_moves()         makes all moves that require no choice
-//   is_done()                   true if all required operations are linearized
-//   add_choices(choices)        appends the candidate moves, most promising first
-//   add_other_choices(choices)  optional; appends more moves after the first ones fail
-//   take(choice)                makes a move and then the forced moves; false on a dead end
-//   taken(), undo_to(n)         the number of moves; undoes all but the first n
-//   is_new()                    see SearchBudget::is_new()
-//   budget()                    returns its SearchBudget
-//   fill_outcome(outcome)       fills in the order and where the search got stuck
+/// Backtracking depth-first search, shared by all searches over object models. `SearchState`
+/// provides:
+///   make_forced_moves()         makes all moves that require no choice
+///   is_done()                   true if all required operations are linearized
+///   add_choices(choices)        appends the candidate moves, most promising first
+///   add_other_choices(choices)  optional; appends more moves after the first ones fail
+///   take(choice)                makes a move and then the forced moves; false on a dead end
+///   taken(), undo_to(n)         the number of moves; undoes all but the first n
+///   is_new()                    see SearchBudget::is_new()
+///   budget()                    returns its SearchBudget
+///   fill_outcome(outcome)       fills in the order and where the search got stuck
 template <class SearchState>
 SearchOutcome search_depth_first(SearchState search_state) {
   struct Frame {

@@ -166,8 +166,7 @@ const ModelSpec* first_matching_model(const History& history) {
   const std::span<const Operation> all = history.operations();
   // A history of only list reads does not identify the object, which could be a set, a bank or a
   // register of lists.
-  if (std::ranges::all_of(all,
-                          [](const Operation& op) { return op.function == Function::read; }) &&
+  if (std::ranges::all_of(all, [](const Operation& op) { return op.function == Function::read; }) &&
       std::ranges::any_of(all, &Value::is_list, &Operation::output)) {
     return nullptr;
   }

@@ -9,41 +9,41 @@
 
 namespace ordeal::checkers {
 
-// Interns a model's states as integers, so that the searches are compiled once rather than per
-// model. Holds a current state, which operations modify, and all stored states.
-//   start(x), store() -> 0
-//   step(write 1), store() -> 1
-//   load(0), step(write 1), store() -> 1
+/// Interns a model's states as integers, so that the searches are compiled once rather than per
+/// model. Holds a current state, which operations modify, and all stored states.
+///   start(x), store() -> 0
+///   step(write 1), store() -> 1
+///   load(0), step(write 1), store() -> 1
 class ModelStates {
  public:
   virtual ~ModelStates() = default;
 
-  // Sets the current state to the initial state of `key`.
+  /// Sets the current state to the initial state of `key`.
   virtual void start(KeyId key) = 0;
-  // Applies `operation` to the current state. Returns false if it is illegal, after which a state
-  // must be loaded again.
+  /// Applies `operation` to the current state. Returns false if it is illegal, after which a state
+  /// must be loaded again.
   virtual bool step(const Operation& operation) = 0;
-  // Stores the current state and returns its id. Equal states have equal ids.
+  /// Stores the current state and returns its id. Equal states have equal ids.
   virtual std::uint32_t store() = 0;
   virtual void load(std::uint32_t state) = 0;
-  // Formats the current state. Returns "" if the model cannot format states.
+  /// Formats the current state. Returns "" if the model cannot format states.
   virtual std::string text(const ValuePool& pool) const = 0;
 
-  // Returns the work done so far, in steps.
+  /// Returns the work done so far, in steps.
   std::uint64_t steps() const { return steps_; }
-  // Returns the memory used by stored states in bytes, including space for the index to double.
+  /// Returns the memory used by stored states in bytes, including space for the index to double.
   std::uint64_t bytes() const { return bytes_ + 3 * index_.bytes(); }
 
  protected:
-  static constexpr std::uint64_t kBytesOfStep = 64;   // approximate bytes copied per step
-  static constexpr std::uint64_t kBytesOfBlock = 16;  // approximate overhead per allocation
+  static constexpr std::uint64_t kBytesOfStep = 64;   ///< approximate bytes copied per step
+  static constexpr std::uint64_t kBytesOfBlock = 16;  ///< approximate overhead per allocation
 
   std::uint64_t steps_ = 0;
   std::uint64_t bytes_ = 0;
   InternIndex index_;
 };
 
-// Implements ModelStates for model type `M`.
+/// Implements ModelStates for model type `M`.
 template <Model M>
 class StatesOf final : public ModelStates {
  public:

@@ -88,7 +88,7 @@ std::vector<ValueDependencies::Name> WitnessClosure::parts_of(Value text) const 
 
 EventNumber WitnessClosure::end_of(OperationId id) const {
   return model_.part(op(id), semantics_) == Participation::required ? op(id).complete_event
-                                                                     : kNever;
+                                                                    : kNever;
 }
 
 // Returns true if the operation depends on all other updates of the element that it updates, as an

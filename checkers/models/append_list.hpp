@@ -8,8 +8,8 @@
 
 namespace ordeal::checkers {
 
-// Models an append-only list. `append` adds a value at the end, and `read` returns the entire list,
-// or nil if it is empty.
+/// Models an append-only list. `append` adds a value at the end, and `read` returns the entire
+/// list, or nil if it is empty.
 struct AppendList {
   using State = std::vector<Value>;
   Semantics semantics;

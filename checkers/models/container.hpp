@@ -10,17 +10,17 @@
 
 namespace ordeal::checkers {
 
-// Determines which element a Container removes next.
+/// Determines which element a Container removes next.
 enum class Discipline : std::uint8_t { fifo, lifo, smallest };
 
-// Models a FIFO queue (enqueue, dequeue), a stack (push, pop), or a priority queue (enqueue,
-// dequeue) that returns the smallest Value first. A put (enqueue or push) adds a value. An ok take
-// (dequeue or pop) removes and returns the next value, or returns nil if the container is empty. A
-// failed take carries no information, as in Jepsen, and an indeterminate take may have removed a
-// value.
+/// Models a FIFO queue (enqueue, dequeue), a stack (push, pop), or a priority queue (enqueue,
+/// dequeue) that returns the smallest Value first. A put (enqueue or push) adds a value. An ok take
+/// (dequeue or pop) removes and returns the next value, or returns nil if the container is empty. A
+/// failed take carries no information, as in Jepsen, and an indeterminate take may have removed a
+/// value.
 template <Discipline kDiscipline>
 struct Container {
-  using State = std::vector<Value>;  // a queue removes from the front, the others from the back
+  using State = std::vector<Value>;  ///< a queue removes from the front, the others from the back
 
   State initial() const { return {}; }
 
@@ -46,8 +46,8 @@ struct Container {
   }
 
   bool can_drop_unobserved() const { return true; }
-  // A put depends on its take, without which the value would remain in the container. An
-  // indeterminate take may have removed any value.
+  /// A put depends on its take, without which the value would remain in the container. An
+  /// indeterminate take may have removed any value.
   ValueDependencies uses(const Operation& operation) const {
     const Value taken = operation.is_ok() ? operation.output : Value::nil();
     const ValueDependencies::Name name(Value::nil(), is_put(operation) ? operation.input : taken);

@@ -8,11 +8,11 @@
 
 namespace ordeal::checkers {
 
-// Models a counter that starts at Semantics::initial, or at 0 if that is not an integer. `add`
-// changes the count by its input, which may be negative. `increment` and `decrement` change it by
-// their input, or by 1 if they have none. `read` returns the count. An ok update may return the new
-// count, except that `fetch-and-add` returns the old count. Arithmetic is exact: the count never
-// wraps around.
+/// Models a counter that starts at Semantics::initial, or at 0 if that is not an integer. `add`
+/// changes the count by its input, which may be negative. `increment` and `decrement` change it by
+/// their input, or by 1 if they have none. `read` returns the count. An ok update may return the
+/// new count, except that `fetch-and-add` returns the old count. Arithmetic is exact: the count
+/// never wraps around.
 struct Counter {
   struct State {
     WideInteger count = 0;
@@ -38,12 +38,12 @@ struct Counter {
     return decimal_text(state.count);
   }
 
-  // Converts an initial value to a count. Non-integers count as 0.
+  /// Converts an initial value to a count. Non-integers count as 0.
   static std::int64_t number_of(Value initial) {
     return initial.is_integer() ? initial.as_integer() : 0;
   }
 
-  // Returns true if the operation is a counter update.
+  /// Returns true if the operation is a counter update.
   static bool adds(const Operation& operation) {
     const Function function = operation.function;
     return function == Function::add || function == Function::increment ||
@@ -60,14 +60,14 @@ struct Counter {
     return operation.function == Function::add ? 0 : is_decrement ? -1 : 1;
   }
 
-  // Returns true if the operation's result reveals the count.
+  /// Returns true if the operation's result reveals the count.
   static bool reveals_count(const Operation& operation) {
     const bool reads = operation.function == Function::read;
     return operation.is_ok() && (reads || !operation.output.is_nil());
   }
 
-  // Returns the count after the operation as derived from its result, or nullopt if the result is
-  // not an integer.
+  /// Returns the count after the operation as derived from its result, or nullopt if the result is
+  /// not an integer.
   static std::optional<WideInteger> number_after(const Operation& operation) {
     if (!operation.output.is_integer()) return std::nullopt;
     const WideInteger reported = operation.output.as_integer();

@@ -6,8 +6,8 @@
 
 namespace ordeal::checkers {
 
-// Models one key of a string map, as in Porcupine's key-value tests. `write` sets the string,
-// `append` extends it, and `read` returns it. A missing key reads as the empty string or nil.
+/// Models one key of a string map, as in Porcupine's key-value tests. `write` sets the string,
+/// `append` extends it, and `read` returns it. A missing key reads as the empty string or nil.
 struct KeyValue {
   using State = std::string;
   Semantics semantics;
@@ -31,7 +31,7 @@ struct KeyValue {
     return operation.function == Function::read;
   }
 
-  // A read depends on every write whose string is a substring of its result.
+  /// A read depends on every write whose string is a substring of its result.
   ValueDependencies uses(const Operation& operation) const {
     if (!is_read_only(operation)) return {{}, {{Value::nil(), operation.input}}};
     if (!operation.is_ok()) return {};
@@ -40,7 +40,7 @@ struct KeyValue {
 
   std::string text(const State& text, const ValuePool& /*pool*/) const { return '"' + text + '"'; }
 
-  // Returns the text of a string or the digits of an integer, and "" for any other value.
+  /// Returns the text of a string or the digits of an integer, and "" for any other value.
   std::string text_of(Value value) const {
     if (value.is_integer()) return std::to_string(value.as_integer());
     if (!value.is_string() || semantics.values == nullptr) return {};

@@ -14,7 +14,7 @@
 
 namespace ordeal::checkers {
 
-// Hash functions for model states. Any other state type needs a hash_of() in its own namespace.
+/// Hash functions for model states. Any other state type needs a hash_of() in its own namespace.
 inline std::uint64_t hash_of(const Value& state) { return state.hash(); }
 template <std::integral Integer>
 std::uint64_t hash_of(Integer state) {
@@ -36,27 +36,27 @@ std::uint64_t hash_of(const std::vector<Element>& state) {
   return hash;
 }
 
-// Declares an operation's dependencies, which determine what a witness must contain to be a proof
-// on its own.
-// - write 1, read -> 1: the read needs every operation that changes 1, here the write.
-// - enqueue 1, dequeue -> 1: both change and need 1, so a witness contains both or neither.
+/// Declares an operation's dependencies, which determine what a witness must contain to be a proof
+/// on its own.
+/// - write 1, read -> 1: the read needs every operation that changes 1, here the write.
+/// - enqueue 1, dequeue -> 1: both change and need 1, so a witness contains both or neither.
 struct ValueDependencies {
-  // A (register, value) pair. An element of a collection is named (nil, element).
+  /// A (register, value) pair. An element of a collection is named (nil, element).
   using Name = std::pair<Value, Value>;
   std::vector<Name> needs;
   std::vector<Name> changes;
-  // Which changes satisfy a needed name: those with the same name (`equal`), those with any other
-  // value of the register (`another_value`), or those whose value is a substring of the needed value
-  // (`part_of_text`).
+  /// Which changes satisfy a needed name: those with the same name (`equal`), those with any other
+  /// value of the register (`another_value`), or those whose value is a substring of the needed
+  /// value (`part_of_text`).
   enum class Match : std::uint8_t { equal, another_value, part_of_text };
   Match match = Match::equal;
-  // Set only for locks, where the name is the holder. True if the operation releases the lock, so
-  // that the next critical section gets a different name.
+  /// Set only for locks, where the name is the holder. True if the operation releases the lock, so
+  /// that the next critical section gets a different name.
   std::optional<bool> releases_lock = {};
 };
 
-// Returns the dependencies of an operation on a grow-only collection. The operation either adds its
-// input or returns a list of elements that other operations added.
+/// Returns the dependencies of an operation on a grow-only collection. The operation either adds
+/// its input or returns a list of elements that other operations added.
 inline ValueDependencies uses_of_elements(const Operation& operation, bool is_read_only,
                                           const Semantics& semantics) {
   ValueDependencies uses;
@@ -69,41 +69,41 @@ inline ValueDependencies uses_of_elements(const Operation& operation, bool is_re
   return uses;
 }
 
-// A sequential specification: how one object behaves when operations execute one at a time. For
-// example:
-//
-//   struct Counter {
-//     using State = std::int64_t;
-//     State initial() const { return 0; }
-//     bool step(State& count, const Operation& operation) const {
-//       if (operation.function == Function::increment) return count += 1, true;
-//       return !operation.is_ok() || operation.output == Value::integer(count);
-//     }
-//   };
-//
-// step() returns true if the operation is legal in the given state, and advances the state. It must
-// depend on nothing else. The result of an operation that is not ok is unknown, so step() must
-// accept any result. The state is discarded if step() returns false.
-//
-// Optional members speed up checking or improve explanations:
-// - `Participation part(const Operation&) const`: whether the operation must, may or cannot have
-//   taken effect.
-// - `bool is_read_only(const Operation&) const`: the operation never changes the state, so the
-//   search linearizes it as soon as it is legal.
-// - `ValueDependencies uses(const Operation&) const`: the operation's dependencies, so that
-//   witnesses can omit other operations. By default it depends on all updates.
-// - `std::optional<Value> observed(op) const` and `std::optional<Value> produced(op) const`:
-//   together a shorthand for uses(). They return the value that the operation read and the value
-//   that it wrote.
-// - `static constexpr bool kOverwrites`: an update of a register overwrites all earlier ones.
-// - `bool is_anonymous() const`: step() ignores the process, so optional operations with equal
-//   inputs are interchangeable.
-// - `bool can_drop_unobserved() const`: an optional operation can be dropped if no other operation
-//   depends on its effect.
-// - `State initial_of(KeyId) const`: the initial state, if it differs between keys.
-// - `std::string text(State, ValuePool) const`: formats a state for display.
-//
-// A data member named `semantics` is set to the Semantics in effect.
+/// A sequential specification: how one object behaves when operations execute one at a time. For
+/// example:
+///
+///   struct Counter {
+///     using State = std::int64_t;
+///     State initial() const { return 0; }
+///     bool step(State& count, const Operation& operation) const {
+///       if (operation.function == Function::increment) return count += 1, true;
+///       return !operation.is_ok() || operation.output == Value::integer(count);
+///     }
+///   };
+///
+/// step() returns true if the operation is legal in the given state, and advances the state. It
+/// must depend on nothing else. The result of an operation that is not ok is unknown, so step()
+/// must accept any result. The state is discarded if step() returns false.
+///
+/// Optional members speed up checking or improve explanations:
+/// - `Participation part(const Operation&) const`: whether the operation must, may or cannot have
+///   taken effect.
+/// - `bool is_read_only(const Operation&) const`: the operation never changes the state, so the
+///   search linearizes it as soon as it is legal.
+/// - `ValueDependencies uses(const Operation&) const`: the operation's dependencies, so that
+///   witnesses can omit other operations. By default it depends on all updates.
+/// - `std::optional<Value> observed(op) const` and `std::optional<Value> produced(op) const`:
+///   together a shorthand for uses(). They return the value that the operation read and the value
+///   that it wrote.
+/// - `static constexpr bool kOverwrites`: an update of a register overwrites all earlier ones.
+/// - `bool is_anonymous() const`: step() ignores the process, so optional operations with equal
+///   inputs are interchangeable.
+/// - `bool can_drop_unobserved() const`: an optional operation can be dropped if no other operation
+///   depends on its effect.
+/// - `State initial_of(KeyId) const`: the initial state, if it differs between keys.
+/// - `std::string text(State, ValuePool) const`: formats a state for display.
+///
+/// A data member named `semantics` is set to the Semantics in effect.
 template <class M>
 concept Model = requires(const M model, typename M::State state, const Operation& operation) {
   { model.initial() } -> std::same_as<typename M::State>;
@@ -126,7 +126,7 @@ inline constexpr bool kOverwrites = requires {
   requires M::kOverwrites;
 };
 
-// The following functions call a model's optional members, or return the defaults.
+/// The following functions call a model's optional members, or return the defaults.
 template <class M>
 M model_with(const Semantics& semantics) {
   M model;

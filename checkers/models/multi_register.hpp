@@ -10,10 +10,10 @@
 
 namespace ordeal::checkers {
 
-// Models a set of registers, like Knossos' multi-register. A transaction atomically executes its
-// reads and writes in order, and sees its own writes. Written values need not be unique.
+/// Models a set of registers, like Knossos' multi-register. A transaction atomically executes its
+/// reads and writes in order, and sees its own writes. Written values need not be unique.
 struct MultiRegister {
-  // written registers as key, value, key, value, ..., sorted by key
+  /// written registers as key, value, key, value, ..., sorted by key
   using State = std::vector<Value>;
   Semantics semantics;
 
@@ -46,8 +46,8 @@ struct MultiRegister {
     });
   }
 
-  // A transaction needs its external reads, and changes each register to the last value that it
-  // wrote there.
+  /// A transaction needs its external reads, and changes each register to the last value that it
+  /// wrote there.
   ValueDependencies uses(const Operation& operation) const {
     ValueDependencies uses;
     const bool has_results = operation.is_ok() && operation.output.is_list();

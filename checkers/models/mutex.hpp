@@ -8,9 +8,9 @@
 
 namespace ordeal::checkers {
 
-// Models a lock. `acquire` requires that the lock is free, and `release` that the same process
-// holds it. An acquire may return a fencing token, which must be an integer greater than all
-// earlier tokens.
+/// Models a lock. `acquire` requires that the lock is free, and `release` that the same process
+/// holds it. An acquire may return a fencing token, which must be an integer greater than all
+/// earlier tokens.
 struct Mutex {
   struct State {
     static constexpr std::uint32_t kFree = std::numeric_limits<std::uint32_t>::max();
@@ -39,8 +39,8 @@ struct Mutex {
     return true;
   }
 
-  // A process's operations from one release to its next form a group, since the process holds no
-  // lock at either boundary.
+  /// A process's operations from one release to its next form a group, since the process holds no
+  /// lock at either boundary.
   ValueDependencies uses(const Operation& operation) const {
     const auto process = static_cast<std::int64_t>(operation.process);
     const ValueDependencies::Name name(Value::nil(), Value::integer(process));
@@ -48,7 +48,7 @@ struct Mutex {
         {name}, {name}, ValueDependencies::Match::equal, operation.function == Function::release};
   }
 
-  // Omits the holder: a ProcessId is an internal index, and only the history has its name.
+  /// Omits the holder: a ProcessId is an internal index, and only the history has its name.
   std::string text(const State& lock, const ValuePool& /*pool*/) const {
     return lock.holder == State::kFree ? "free" : "held";
   }

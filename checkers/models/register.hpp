@@ -7,9 +7,9 @@
 
 namespace ordeal::checkers {
 
-// Models a read/write register with compare-and-set. `cas [from, to]` replaces `from` with `to`,
-// and fails if the value differs. Implements both "register" (histories without cas) and
-// "cas-register". The initial value is Semantics::initial.
+/// Models a read/write register with compare-and-set. `cas [from, to]` replaces `from` with `to`,
+/// and fails if the value differs. Implements both "register" (histories without cas) and
+/// "cas-register". The initial value is Semantics::initial.
 struct Register {
   using State = Value;
   Semantics semantics;
@@ -52,15 +52,15 @@ struct Register {
     return operation.function == Function::read;
   }
 
-  // Returns the value that the operation observed, if any. Meaningful only for participating
-  // operations, and nullopt for a failed cas (see is_evidence()).
+  /// Returns the value that the operation observed, if any. Meaningful only for participating
+  /// operations, and nullopt for a failed cas (see is_evidence()).
   std::optional<Value> observed(const Operation& operation) const {
     if (operation.function == Function::read && operation.is_ok()) return operation.output;
     if (operation.function == Function::cas && !is_evidence(operation)) return operation.expected;
     return std::nullopt;
   }
 
-  // A cas from a value to the same value is not an update.
+  /// A cas from a value to the same value is not an update.
   ValueDependencies uses(const Operation& operation) const {
     ValueDependencies uses;
     if (is_evidence(operation)) uses.match = ValueDependencies::Match::another_value;
@@ -71,13 +71,13 @@ struct Register {
   }
   static constexpr bool kOverwrites = true;
 
-  // An unobserved write cannot make an order legal, unless a failed cas requires that the value
-  // differed.
+  /// An unobserved write cannot make an order legal, unless a failed cas requires that the value
+  /// differed.
   bool can_drop_unobserved() const { return semantics.failed_cas == FailedCas::no_information; }
 
   std::string text(const State& value, const ValuePool& pool) const { return pool.text(value); }
 
-  // Returns true for a failed cas that proves that the value differed from the expected one.
+  /// Returns true for a failed cas that proves that the value differed from the expected one.
   bool is_evidence(const Operation& operation) const {
     return operation.function == Function::cas && operation.is_fail() &&
            semantics.fail == FailMeaning::never_happened &&

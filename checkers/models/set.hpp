@@ -8,12 +8,12 @@
 
 namespace ordeal::checkers {
 
-// Models a set with the operations `add`, `remove` and `read`. A read without an input returns all
-// elements as a list in any order, or nil if there are none. A read with an input tests membership:
-// it returns 0 if the element is absent, and otherwise 1 or the element itself. An ok add or remove
-// may return 1 if it changed the set and 0 if it did not.
+/// Models a set with the operations `add`, `remove` and `read`. A read without an input returns all
+/// elements as a list in any order, or nil if there are none. A read with an input tests
+/// membership: it returns 0 if the element is absent, and otherwise 1 or the element itself. An ok
+/// add or remove may return 1 if it changed the set and 0 if it did not.
 struct Set {
-  using State = std::vector<Value>;  // sorted
+  using State = std::vector<Value>;  ///< sorted
   Semantics semantics;
 
   State initial() const { return {}; }
@@ -35,7 +35,7 @@ struct Set {
     return is_positive ? returned_true(operation) : operation.output == Value::integer(0);
   }
 
-  // Returns whether a membership read found its element, or an add or a remove changed the set.
+  /// Returns whether a membership read found its element, or an add or a remove changed the set.
   static bool returned_true(const Operation& operation) {
     const bool returns_element = operation.function == Function::read &&
                                  operation.output == operation.input &&
@@ -58,7 +58,7 @@ struct Set {
     return text + '}';
   }
 
-  // Returns the sorted elements of the list `output`, or an empty set if it is not a list.
+  /// Returns the sorted elements of the list `output`, or an empty set if it is not a list.
   State listed(Value output) const {
     if (!output.is_list() || semantics.values == nullptr) return {};
     const auto elements = semantics.values->elements_of(output);

@@ -8,11 +8,11 @@
 
 namespace ordeal::checkers {
 
-// The type of sums. A history has fewer than 2^32 operations, so no sum of its 64-bit integers
-// overflows it.
+/// The type of sums. A history has fewer than 2^32 operations, so no sum of its 64-bit integers
+/// overflows it.
 __extension__ using WideInteger = __int128;
 
-// Returns the number in decimal.
+/// Returns the number in decimal.
 inline std::string decimal_text(WideInteger number) {
   const int sign = number < 0 ? -1 : 1;
   std::string text;
@@ -23,8 +23,8 @@ inline std::string decimal_text(WideInteger number) {
   return sign < 0 ? '-' + text : text;
 }
 
-// Returns whether the value is an integer that does not fit in 64 bits. The readers of files store
-// such an integer as a string of digits.
+/// Returns whether the value is an integer that does not fit in 64 bits. The readers of files store
+/// such an integer as a string of digits.
 inline bool exceeds_64_bits(const ValuePool& pool, Value value) {
   std::string_view digits = value.is_string() ? pool.text_of(value) : "";
   if (digits.starts_with('-')) digits.remove_prefix(1);

@@ -6,8 +6,9 @@
 
 namespace ordeal::checkers {
 
-// Returns true if `operation` is a dequeue that failed with one of the errors that Jepsen's clients
-// use for an empty queue. Unless it is a final read, a failure without an error means the same.
+/// Returns true if `operation` is a dequeue that failed with one of the errors that Jepsen's
+/// clients use for an empty queue. Unless it is a final read, a failure without an error means the
+/// same.
 inline bool found_queue_empty(const History& history, const Operation& operation) {
   if (operation.function != Function::dequeue || !operation.is_fail()) return false;
   if (operation.error == TextId::none) return !operation.is_final;

@@ -38,7 +38,7 @@ bool Observations::is_update(const Operation& operation) const {
            std::ranges::any_of(values_.elements_of(operation.input),
                                [&](Value part) { return is_write(part); });
   }
-  constexpr std::array kUpdates = {write, cas,       append,    add,     enqueue,
+  constexpr std::array kUpdates = {write, cas,       append,    add,      enqueue,
                                    push,  increment, decrement, fetch_add};
   return std::ranges::count(kUpdates, operation.function) != 0;
 }

@@ -8,27 +8,30 @@
 
 namespace ordeal::checkers {
 
-// Counts the operations that observed the state of the system. Only such an operation can violate a
-// model, so a history without one satisfies every model vacuously: a write succeeds in any state.
-//
-// An observation is a successful read, cas, dequeue, pop or acquire, a transaction that read, an
-// update that returned a result, or a cas whose failure shows that the value differed. A successful
-// operation with a function that is not built in counts too, and its checker may demand more.
+/// Counts the operations that observed the state of the system. Only such an operation can violate
+/// a model, so a history without one satisfies every model vacuously: a write succeeds in any
+/// state.
+///
+/// An observation is a successful read, cas, dequeue, pop or acquire, a transaction that read, an
+/// update that returned a result, or a cas whose failure shows that the value differed. A
+/// successful operation with a function that is not built in counts too, and its checker may demand
+/// more.
 class Observations {
  public:
-  // If `is_model_known` is false, every successful operation counts: a user's model may reject any.
-  // REQUIRES: `values` is the history's pool, and outlives this object.
+  /// If `is_model_known` is false, every successful operation counts: a user's model may reject
+  /// any.
+  /// REQUIRES: `values` is the history's pool, and outlives this object.
   Observations(const ValuePool& values, const Semantics& semantics, bool is_model_known = true)
       : values_(values), semantics_(semantics), is_model_known_(is_model_known) {}
 
-  // Every operation is added when it is invoked, and again if it completes.
+  /// Every operation is added when it is invoked, and again if it completes.
   void add_invocation(const Operation& operation);
   void add_completion(const Operation& operation);
   bool is_empty() const { return observed_ == 0; }
 
-  // Makes a valid report unknown if nothing was observed, if all final reads of some key failed, or
-  // if ten or more updates were attempted and the state stayed empty. (A shorter history may be a
-  // test of a failed update.) The reason becomes the first warning (EVD001).
+  /// Makes a valid report unknown if nothing was observed, if all final reads of some key failed,
+  /// or if ten or more updates were attempted and the state stayed empty. (A shorter history may be
+  /// a test of a failed update.) The reason becomes the first warning (EVD001).
   void withdraw_unsupported_verdict(Report& report) const;
 
  private:
@@ -47,7 +50,7 @@ class Observations {
   std::map<KeyId, bool> final_reads_;  // by key that has any: whether one succeeded
 };
 
-// Returns the observations of all operations of `history`.
+/// Returns the observations of all operations of `history`.
 Observations observations_of(const History& history, const Semantics& semantics,
                              bool is_model_known = true);
 

@@ -29,7 +29,8 @@ constexpr std::array kOfQueue = {Function::enqueue, Function::dequeue};
 constexpr std::array kOfStack = {Function::push, Function::pop};
 constexpr std::array kOfMutex = {Function::acquire, Function::release};
 constexpr std::array kOfSet = {Function::read, Function::add, Function::remove};
-constexpr std::array kOfCounter = {Function::read, Function::add, Function::increment, Function::decrement, Function::fetch_add};
+constexpr std::array kOfCounter = {Function::read, Function::add, Function::increment,
+                                   Function::decrement, Function::fetch_add};
 constexpr std::array kOfList = {Function::read, Function::append};
 constexpr std::array kOfText = {Function::read, Function::write, Function::append};
 constexpr std::array kOfRegisters = {Function::txn};

@@ -175,9 +175,9 @@ constexpr std::array kCheckers = {
     level_spec<Level::strong_session_serializable>(
         "strong-session-serializable", "serializable, consistent with each process's order"),
     level_spec<Level::serializable>("serializable",
-                                     "equivalent to a serial execution of the transactions"),
+                                    "equivalent to a serial execution of the transactions"),
     level_spec<Level::strong_snapshot_isolation>("strong-snapshot-isolation",
-                                                "snapshots include all completed transactions"),
+                                                 "snapshots include all completed transactions"),
     level_spec<Level::strong_session_snapshot_isolation>(
         "strong-session-snapshot-isolation", "snapshots include the process's earlier commits"),
     level_spec<Level::snapshot_isolation>("snapshot-isolation",
@@ -191,14 +191,14 @@ constexpr std::array kCheckers = {
     level_spec<Level::consistent_view>("consistent-view",
                                        "every transaction sees a consistent state"),
     level_spec<Level::causal>("transactional-causal",
-                               "read atomic, and causal dependencies are visible"),
+                              "read atomic, and causal dependencies are visible"),
     level_spec<Level::update_atomic>("update-atomic", "read atomic, and no update is lost"),
     level_spec<Level::read_atomic>("read-atomic",
                                    "all or none of a transaction's writes are visible"),
     level_spec<Level::cursor_stability>("cursor-stability",
                                         "read committed, and no update is lost"),
     level_spec<Level::monotonic_atomic_view>("monotonic-atomic-view",
-                                            "once one write of a transaction is seen, all are"),
+                                             "once one write of a transaction is seen, all are"),
     level_spec<Level::read_committed>("read-committed", "no aborted or intermediate reads"),
     level_spec<Level::read_uncommitted>("read-uncommitted", "no write cycles (G0)"),
     CheckerSpec{"long-fork", "reads of the same keys agree on the order of writes", &no_models,
@@ -284,8 +284,9 @@ std::string where_option_applies(const CheckerSpec& checker, std::string_view op
 }
 
 const CheckerSpec* first_matching_checker(const History& history) {
-  const auto found = std::find_if(kCheckers.begin(), kCheckers.end(),
-                                [&](const CheckerSpec& checker) { return checker.fits(history); });
+  const auto found =
+      std::find_if(kCheckers.begin(), kCheckers.end(),
+                   [&](const CheckerSpec& checker) { return checker.fits(history); });
   return found == kCheckers.end() ? nullptr : &*found;
 }
 

@@ -134,8 +134,7 @@ class SequentialObjects {
   // Shrinks `suspects` to a witness and reports its longest legal order, along with each process's
   // next operation, which cannot extend that order.
   void report_violation(const Ids& suspects) {
-    shrink_witness(history_, model_, options_, {suspects, suspects, ObjectOrder::process},
-                   report_);
+    shrink_witness(history_, model_, options_, {suspects, suspects, ObjectOrder::process}, report_);
     report_.verdict = Verdict::invalid;
     report_.code = kNotSequential;
     report_.title = title_of(kNotSequential);

@@ -77,8 +77,7 @@ std::vector<Edge> SessionTable::edges(std::uint32_t only_reader) const {
   for (NodeId id = 0; id < size(); ++id) {
     const SessionNode& node = nodes_[id];
     const bool counts = only_reader == kNoNode || only_reader == node.session;
-    if (counts && node.writer != kNoNode)
-      edges.push_back({node.writer, OutEdge(id, EdgeKind::wr)});
+    if (counts && node.writer != kNoNode) edges.push_back({node.writer, OutEdge(id, EdgeKind::wr)});
   }
   return edges;
 }

@@ -162,9 +162,12 @@ Report check_sessions(const History& history, const CheckOptions& options, Sessi
 }
 
 bool fits_sessions(const History& history) {
-  const auto is_read = [](const Operation& operation) { return operation.function == Function::read; };
+  const auto is_read = [](const Operation& operation) {
+    return operation.function == Function::read;
+  };
   const auto fits = [&](const Operation& operation) {
-    return is_read(operation) || operation.function == Function::write || operation.function == Function::cas;
+    return is_read(operation) || operation.function == Function::write ||
+           operation.function == Function::cas;
   };
   return std::ranges::all_of(history.operations(), fits) &&
          !std::ranges::all_of(history.operations(), is_read);

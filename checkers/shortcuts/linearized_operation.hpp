@@ -8,8 +8,8 @@
 
 namespace ordeal::checkers::shortcuts {
 
-// An operation with its linearization point, `at`. Among operations with the same point, the lower
-// `turn` comes first.
+/// An operation with its linearization point, `at`. Among operations with the same point, the lower
+/// `turn` comes first.
 struct LinearizedOperation {
   LinearizedOperation(std::uint32_t point, std::uint64_t turn, OperationId operation)
       : at(point), id(operation), turn_(turn) {}
@@ -25,7 +25,7 @@ struct LinearizedOperation {
   std::uint64_t turn_;
 };
 
-// Returns the operation ids in linearization order.
+/// Returns the operation ids in linearization order.
 inline std::vector<OperationId> in_order(std::vector<LinearizedOperation> placed) {
   std::sort(placed.begin(), placed.end());
   std::vector<OperationId> order(placed.size());

@@ -9,16 +9,17 @@
 
 namespace ordeal::checkers {
 
-// The most recently discarded operations of all keys, kept only to explain a violation.
+/// The most recently discarded operations of all keys, kept only to explain a violation.
 class DiscardedOperations {
  public:
   struct Entry {
     Operation operation;
-    Value start;                // the value before its batch
-    bool begins_batch = false;  // a batch is the operations of one key that were discarded together
+    Value start;  ///< the value before its batch
+    /// A batch is the operations of one key that were discarded together.
+    bool begins_batch = false;
   };
 
-  // REQUIRES: capacity > 0.
+  /// REQUIRES: capacity > 0.
   explicit DiscardedOperations(std::size_t capacity) : capacity_(capacity) {}
 
   void add(const Entry& entry) {
@@ -26,7 +27,7 @@ class DiscardedOperations {
     entries_[oldest_] = entry;
     if (++oldest_ == capacity_) oldest_ = 0;
   }
-  // Returns the complete batches of `key` that are still kept, oldest first.
+  /// Returns the complete batches of `key` that are still kept, oldest first.
   std::vector<Entry> of_key(KeyId key) const;
 
  private:
@@ -35,50 +36,50 @@ class DiscardedOperations {
   std::size_t oldest_ = 0;
 };
 
-// The state that the windows of all keys share.
+/// The state that the windows of all keys share.
 struct WindowContext {
   const ModelSpec& spec;
-  Register model;  // its initial value is set for each check
+  Register model;  ///< its initial value is set for each check
   SearchLimits limits;
   DiscardedOperations discarded;
-  std::vector<OperationId> order = {};  // scratch buffer
+  std::vector<OperationId> order = {};  ///< scratch buffer
 };
 
-// The operations on one register that can still affect its verdict, and the value before them. See
-// window_cut.hpp for why the others can be discarded.
+/// The operations on one register that can still affect its verdict, and the value before them. See
+/// window_cut.hpp for why the others can be discarded.
 class RegisterWindow {
  public:
-  // The operations that check() may discard if the window is linearizable.
+  /// The operations that check() may discard if the window is linearizable.
   enum class Discard : std::uint8_t {
     nothing,
-    prefix,  // see cut_before_write()
-    // Everything but unused indeterminate operations.
-    // REQUIRES: the latest event completed an ok operation that determines the value, and that
-    // overlaps no other operation.
+    prefix,  ///< see cut_before_write()
+    /// Everything but unused indeterminate operations.
+    /// REQUIRES: the latest event completed an ok operation that determines the value, and that
+    /// overlaps no other operation.
     all,
   };
   struct Checked {
     Verdict verdict = Verdict::valid;
     BudgetKind exhausted = BudgetKind::not_exhausted;
-    std::uint64_t cost = 0;  // estimated cost of checking the window again, in operations
+    std::uint64_t cost = 0;  ///< estimated cost of checking the window again, in operations
   };
 
   explicit RegisterWindow(Value initial) : start_(initial) {}
 
   void invoke(const Operation& operation) { operations_.push_back(operation); }
-  // REQUIRES: `operation` was passed to invoke() while it was pending.
+  /// REQUIRES: `operation` was passed to invoke() while it was pending.
   void complete(const Operation& operation, const Register& model);
 
-  // Decides whether the operations so far are linearizable. Pending ones count as indeterminate.
+  /// Decides whether the operations so far are linearizable. Pending ones count as indeterminate.
   Checked check(WindowContext& context, Discard discard);
-  // Returns the first event after which the operations are known not to be linearizable.
-  // REQUIRES: check() returned invalid.
+  /// Returns the first event after which the operations are known not to be linearizable.
+  /// REQUIRES: check() returned invalid.
   EventNumber first_invalid_event(WindowContext& context) const;
 
   Value start() const { return start_; }
   std::size_t size() const { return operations_.size() + indeterminate_.size(); }
   std::uint64_t discarded_count() const { return discarded_count_; }
-  // Returns all retained operations, unsorted.
+  /// Returns all retained operations, unsorted.
   std::vector<Operation> retained() const;
 
  private:
@@ -95,8 +96,8 @@ class RegisterWindow {
   std::uint64_t discarded_count_ = 0;
 };
 
-// Sorts `operations` by invocation, and rewinds them to the moment after `event`: later invocations
-// are removed, and later completions are undone.
+/// Sorts `operations` by invocation, and rewinds them to the moment after `event`: later
+/// invocations are removed, and later completions are undone.
 void rewind_to(EventNumber event, std::vector<Operation>& operations);
 
 }  // namespace ordeal::checkers

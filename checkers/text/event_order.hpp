@@ -6,13 +6,13 @@
 
 namespace ordeal::checkers {
 
-// The invocation or completion of an operation.
+/// The invocation or completion of an operation.
 struct HistoryEvent {
   OperationId operation = 0;
   bool is_completion = false;
 };
 
-// Returns all events of `history` in order, for writers that output one event at a time.
+/// Returns all events of `history` in order, for writers that output one event at a time.
 std::vector<HistoryEvent> events_in_order(const History& history);
 
 }  // namespace ordeal::checkers

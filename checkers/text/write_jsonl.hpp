@@ -7,14 +7,14 @@
 
 namespace ordeal::checkers {
 
-// Writes `history` in Ordeal's JSON Lines format (see read_jsonl.cpp). Reading the output back
-// yields an equal history, and equal histories produce identical bytes.
-//
-// `more_header` optionally holds extra header members without braces, such as
-// `"scenario":"raft-partition","seed":17`.
+/// Writes `history` in Ordeal's JSON Lines format (see read_jsonl.cpp). Reading the output back
+/// yields an equal history, and equal histories produce identical bytes.
+///
+/// `more_header` optionally holds extra header members without braces, such as
+/// `"scenario":"raft-partition","seed":17`.
 void write_jsonl(const History& history, std::ostream& output, const std::string& more_header = {});
 
-// Appends `value` to `out` as JSON: null, 7, "a" or [1,"b"].
+/// Appends `value` to `out` as JSON: null, 7, "a" or [1,"b"].
 void add_json_value(std::string& out, const ValuePool& pool, Value value);
 
 }  // namespace ordeal::checkers

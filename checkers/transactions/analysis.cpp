@@ -104,8 +104,8 @@ void TransactionAnalysis::find_cycles(std::uint64_t steps_max) {
 // Tries the likely order of the unobserved appends. It usually works, and then no level needs a
 // search.
 void TransactionAnalysis::try_likely_append_order() {
-  for (const Level level : {Level::strong_snapshot_isolation, Level::strong_session_snapshot_isolation,
-                            Level::snapshot_isolation}) {
+  for (const Level level : {Level::strong_snapshot_isolation,
+                            Level::strong_session_snapshot_isolation, Level::snapshot_isolation}) {
     if (proved_level_ || is_refuted(view_of(false), level)) continue;
     const OrderRule rule = rule_for(level, false);
     std::vector<TxnId> order = sorted(rule, rule.kinds());

@@ -12,38 +12,38 @@
 
 namespace ordeal::checkers {
 
-// The result of checking a history against one isolation level.
+/// The result of checking a history against one isolation level.
 struct LevelOutcome {
-  AnomalyLog log;  // all anomalies found, including those that the level allows
-  // True if the anomalies and the order assume that process order applies to every level.
+  AnomalyLog log;  ///< all anomalies found, including those that the level allows
+  /// True if the anomalies and the order assume that process order applies to every level.
   bool sessions = false;
   Verdict verdict = Verdict::valid;
-  // An order that proves the level. Set if the verdict is valid and either a search was needed or
-  // `CheckOptions::keep_order` is true. A transaction with separate snapshot and commit points
-  // appears twice.
+  /// An order that proves the level. Set if the verdict is valid and either a search was needed or
+  /// `CheckOptions::keep_order` is true. A transaction with separate snapshot and commit points
+  /// appears twice.
   std::vector<TxnId> order = {};
-  // True if `order` gives only the order of commits, so that reads may be stale.
+  /// True if `order` gives only the order of commits, so that reads may be stale.
   bool is_commit_order = false;
-  // The level for which a search found an order: the requested level or a stronger one.
+  /// The level for which a search found an order: the requested level or a stronger one.
   std::optional<Level> order_found = {};
-  // If the verdict is invalid without a named anomaly: transactions that have no valid order.
+  /// If the verdict is invalid without a named anomaly: transactions that have no valid order.
   std::vector<TxnId> core = {};
-  // If the verdict is unknown: the budget that ran out, or else (`unclear`) the reason why no
-  // budget would suffice.
+  /// If the verdict is unknown: the budget that ran out, or else (`unclear`) the reason why no
+  /// budget would suffice.
   BudgetKind exhausted = BudgetKind::not_exhausted;
   std::string unclear = {};
 };
 
-// The analysis of a transactional history, reusable for any number of isolation levels.
-//
-// The constructor computes everything that all levels need: the `TransactionFacts`, the dependency
-// graph and its cycles. The search for an order of the transactions runs only when a level needs
-// it, and its result is shared by all levels with the same `OrderRule`.
+/// The analysis of a transactional history, reusable for any number of isolation levels.
+///
+/// The constructor computes everything that all levels need: the `TransactionFacts`, the dependency
+/// graph and its cycles. The search for an order of the transactions runs only when a level needs
+/// it, and its result is shared by all levels with the same `OrderRule`.
 class TransactionAnalysis {
  public:
-  // The semantics and budget in `options` apply to all later calls. For `selected`, see
-  // `analyze_registers()`.
-  // REQUIRES: `history` outlives this object.
+  /// The semantics and budget in `options` apply to all later calls. For `selected`, see
+  /// `analyze_registers()`.
+  /// REQUIRES: `history` outlives this object.
   TransactionAnalysis(const History& history, const CheckOptions& options, TxnModel model,
                       const ParentHistory* selected = nullptr);
   TransactionAnalysis(const TransactionAnalysis&) = delete;
@@ -51,24 +51,24 @@ class TransactionAnalysis {
 
   const History& history() const { return table_.history(); }
   TxnModel model() const { return table_.model(); }
-  // Returns the reason why the history cannot be checked, or an empty string if it can. If it is
-  // not empty, none of the methods below may be called.
+  /// Returns the reason why the history cannot be checked, or an empty string if it can. If it is
+  /// not empty, none of the methods below may be called.
   const std::string& refusal() const { return refusal_; }
 
-  // `facts()` returns all facts. `certain()` returns those that do not depend on the choice of
-  // sources for ambiguous reads, and `dependencies()` returns their graph.
+  /// `facts()` returns all facts. `certain()` returns those that do not depend on the choice of
+  /// sources for ambiguous reads, and `dependencies()` returns their graph.
   const TransactionFacts& facts() const { return *facts_; }
   const TransactionFacts& certain() const { return certain_ ? *certain_ : *facts_; }
   const Subgraph& dependencies() const { return dependencies_; }
 
-  // Checks the history against `level`. Uses only `keep_order` and the budget from `options`.
+  /// Checks the history against `level`. Uses only `keep_order` and the budget from `options`.
   LevelOutcome checked_by(Level level, const CheckOptions& options);
-  // Returns true if process order applies to `level` and to all anomalies that it forbids.
+  /// Returns true if process order applies to `level` and to all anomalies that it forbids.
   bool applies_process_order(Level level) const;
-  // Returns true if `level` can be violated without a named anomaly, so that only finding an order
-  // proves it.
+  /// Returns true if `level` can be violated without a named anomaly, so that only finding an order
+  /// proves it.
   bool needs_search(Level level) const;
-  // Returns the constraints on an order that proves `level` for this history.
+  /// Returns the constraints on an order that proves `level` for this history.
   OrderRule rule_for(Level level, bool sessions) const;
 
  private:

@@ -5,7 +5,6 @@
 namespace ordeal::checkers {
 namespace {
 
-
 constexpr std::array<AnomalySpec, kAnomalyCount> kAnomalySpecs = {{
     {Anomaly::g0, "G0", "TXN001"},
     {Anomaly::g1c, "G1c", "TXN002"},

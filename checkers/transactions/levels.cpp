@@ -38,7 +38,8 @@ constexpr std::array<LevelSpec, kLevelCount> kLevelSpecs = {{
     {Level::serializable, "serializable", "equivalent to a serial execution of the transactions"},
     {Level::strong_session_serializable, "strong-session-serializable",
      "serializable, consistent with each process's order"},
-    {Level::strict_serializable, "strict-serializable", "serializable, consistent with real-time order"},
+    {Level::strict_serializable, "strict-serializable",
+     "serializable, consistent with real-time order"},
 }};
 
 // The anomalies that each level forbids, including those that weaker levels forbid. `kPredicates`

@@ -120,8 +120,7 @@ class ListReads {
   void each_unobserved(const Add& add) const {
     for (TxnId txn = 0; txn < table_.size(); ++txn) {
       for (const MicroOperation& micro : table_.micro_operations(txn)) {
-        const bool is_it =
-            micro.kind == MicroKind::write && facts_.position[micro.target] == kNone;
+        const bool is_it = micro.kind == MicroKind::write && facts_.position[micro.target] == kNone;
         if (is_it && facts_.happened[txn] && table_.is_final(micro.target)) add(micro.key, txn);
       }
     }

@@ -18,9 +18,9 @@ OrderRule rule_of(Level level, bool sessions) {
   OrderRule rule{timestamp_rule, sessions || requires_process_order(level), needs_real_time(level)};
   if (readers_are_independent(level)) {
     const AnomalySet forbidden = forbidden_by(level, sessions);
-    rule.visibility = forbidden.has(Anomaly::fractured_read)      ? VisibilityRule::all_reads
+    rule.visibility = forbidden.has(Anomaly::fractured_read)       ? VisibilityRule::all_reads
                       : forbidden.has(Anomaly::non_monotonic_read) ? VisibilityRule::earlier_reads
-                                                                  : VisibilityRule::unconstrained;
+                                                                   : VisibilityRule::unconstrained;
   }
   return rule;
 }

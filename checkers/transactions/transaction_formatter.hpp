@@ -13,15 +13,15 @@ inline std::string key_text(const TransactionTable& table, std::uint32_t key) {
   return table.history().values().plain(table.key_value(key));
 }
 
-// Formats a write, e.g. `9 to key 233` or `"a" to key "x"`.
+/// Formats a write, e.g. `9 to key 233` or `"a" to key "x"`.
 inline std::string write_text(const TransactionTable& table, WriteId write) {
   return table.history().value_text(table.write(write).value) + " to key " +
          key_text(table, table.write(write).key);
 }
 
-// A base class with formatting helpers for explanations. Transactions are named T1, T2, ... in the
-// order in which they are passed to `introduce()`, which must precede any use of the name.
-// REQUIRES: the facts outlive this object.
+/// A base class with formatting helpers for explanations. Transactions are named T1, T2, ... in the
+/// order in which they are passed to `introduce()`, which must precede any use of the name.
+/// REQUIRES: the facts outlive this object.
 class TransactionFormatter {
  protected:
   explicit TransactionFormatter(const TransactionFacts& facts)
@@ -32,7 +32,7 @@ class TransactionFormatter {
   std::string value(WriteId id) const { return history_.value_text(table_.write(id).value); }
   std::string verb() const { return facts_.has_lists() ? "append" : "write"; }
   std::string written(WriteId id) const { return verb() + " of " + write_text(table_, id); }
-  // Formats a write with its writer, e.g. "T2's write of 1 to key x".
+  /// Formats a write with its writer, e.g. "T2's write of 1 to key x".
   std::string attributed_write(WriteId id) const {
     return name(table_.writer(id)) + "'s " + written(id);
   }
@@ -40,8 +40,8 @@ class TransactionFormatter {
     return name(txn) + "'s " + written(facts_.final_write(txn, of_key));
   }
 
-  // Names `txn`, unless it is already named, and adds a sentence such as "T1 is operation 12, by
-  // c3: append 5 to key 4, read key 233 -> [1 2]".
+  /// Names `txn`, unless it is already named, and adds a sentence such as "T1 is operation 12, by
+  /// c3: append 5 to key 4, read key 233 -> [1 2]".
   void introduce(TxnId txn) {
     if (!numbers_.emplace(txn, numbers_.size() + 1).second) return;
     explained_.named.push_back(txn);

@@ -168,7 +168,8 @@ class LazySearch final : public ValueOrderSearch {
   // its progress only in the first unsettled region. Hence only the first few rounds are whole.
   void repair_reads() {
     const bool is_complete = is_parallel_ || rounds_++ < kWholeRounds;
-    next_position_ = std::min({next_position_, solver_.take_first_changed_position(), first_violation_});
+    next_position_ =
+        std::min({next_position_, solver_.take_first_changed_position(), first_violation_});
     if (is_parallel_) next_position_ = 0;
     keys_.rewind(next_position_);
     play(is_complete ? kNone : kWindow);
@@ -233,7 +234,7 @@ class LazySearch final : public ValueOrderSearch {
   // current line least. `known` lists the endpoints of the known edges from which the clause
   // follows.
   void require_any_order(const std::vector<Literal>& orders, std::initializer_list<Literal> unless,
-                std::vector<NodeId> known = {}) {
+                         std::vector<NodeId> known = {}) {
     is_right_ = false;
     std::vector<Literal> all = orders;
     std::ranges::remove_copy(unless, std::back_inserter(all), kNothing);
@@ -252,7 +253,8 @@ class LazySearch final : public ValueOrderSearch {
 
   void separate_writers(TxnId a, TxnId b) {
     if (is_before(writing(a), reading(b)) || is_before(writing(b), reading(a))) return;
-    require_any_order({solver_.before(writing(a), reading(b)), solver_.before(writing(b), reading(a))}, {});
+    require_any_order(
+        {solver_.before(writing(a), reading(b)), solver_.before(writing(b), reading(a))}, {});
   }
 
   // The assumed source of a read. `unless` is the statement that the read has a different source.
@@ -306,8 +308,8 @@ class LazySearch final : public ValueOrderSearch {
         require_any_order({solver_.before(reader, writing(other))}, {unless});
       } else if (is_before(writing(source), writing(other))) {
         require_any_order({solver_.before(writing(other), beginning_to_write(source)),
-                  solver_.before(reader, writing(other))},
-                 {unless});
+                           solver_.before(reader, writing(other))},
+                          {unless});
       }
     }
   }
@@ -393,7 +395,7 @@ class LazySearch final : public ValueOrderSearch {
   std::vector<const ExternalRead*> wrong_;            // reads that the order does not explain
   std::vector<std::pair<TxnId, TxnId>> overlapping_;  // concurrent writers of a key
   bool is_right_ = false;                             // no repair was needed in this round
-  std::uint32_t next_position_ = 0;                      // the replay has covered the line up to here
+  std::uint32_t next_position_ = 0;                   // the replay has covered the line up to here
   std::uint32_t first_violation_ = kNone;             // its place
   std::uint64_t rounds_ = 0;
   std::uint64_t played_ = 0;

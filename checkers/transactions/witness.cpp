@@ -142,8 +142,7 @@ std::shared_ptr<Certificate> certificate_of(const TransactionFacts& facts,
     proof->part = instance.transactions;
   } else if (!instance.cycle.empty() && !(facts.has_lists() && instance.write != kNone)) {
     proof->cycle = instance.cycle;
-  } else if (facts.is_ambiguous &&
-             (g1a | g1b | future_read | garbage_read).has(instance.anomaly)) {
+  } else if (facts.is_ambiguous && (g1a | g1b | future_read | garbage_read).has(instance.anomaly)) {
     proof->part = {instance.transactions.front()};  // no transaction can have committed that value
   } else {
     proof->anomaly = spec_of(instance.anomaly).name;

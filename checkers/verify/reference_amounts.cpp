@@ -41,8 +41,8 @@ class Amounts {
     for (auto& entry : amounts_) entry.second = sum += entry.second;
   }
   ExactSum before(EventNumber event) const {
-    const auto at =
-        std::ranges::lower_bound(amounts_, event, {}, [](const auto& entry) { return entry.first; });
+    const auto at = std::ranges::lower_bound(amounts_, event, {},
+                                             [](const auto& entry) { return entry.first; });
     return at == amounts_.begin() ? 0 : (at - 1)->second;
   }
 

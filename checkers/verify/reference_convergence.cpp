@@ -49,8 +49,7 @@ bool has_diverged(const History& history, const VerdictClaim& claim, const Membe
         std::max(key.settled, update.is_pending() ? update.invoke_event : update.complete_event);
     if (!update.is_info()) continue;
     key.in_doubt.insert(update.input);
-    const bool overwrites =
-        update.function == Function::write || update.function == Function::cas;
+    const bool overwrites = update.function == Function::write || update.function == Function::cas;
     const bool adds = update.function == Function::add || update.function == Function::append;
     key.has_doubtful |= !overwrites && (!adds || key.has_numbers);
   }

@@ -29,7 +29,8 @@ struct EventualKey {
     return claim->model == "weak" || may_have_happened(*update.operation, *claim);
   }
   bool has_update(const auto& test) const {
-    return std::ranges::any_of(updates, [&](auto& update) { return is_possible(update) && test(update); });
+    return std::ranges::any_of(updates,
+                               [&](auto& update) { return is_possible(update) && test(update); });
   }
   bool was_written(Value value) const {
     return has_update([&](const ReadOrUpdate& update) { return update.value == value; });
@@ -71,8 +72,7 @@ struct EventualKey {
   bool is_settled_before(const ReadOrUpdate& read) const {
     return std::ranges::all_of(updates, [&](const ReadOrUpdate& update) {
       const Operation& op = *update.operation;
-      return (op.is_pending() ? op.invoke_event : op.complete_event) <
-             read.operation->invoke_event;
+      return (op.is_pending() ? op.invoke_event : op.complete_event) < read.operation->invoke_event;
     });
   }
 
@@ -87,7 +87,8 @@ struct EventualKey {
   }
 
   bool may_be_final(Value value) const {
-    if (!was_written(value)) return !has_update([](auto& update) { return update.operation->is_ok(); });
+    if (!was_written(value))
+      return !has_update([](auto& update) { return update.operation->is_ok(); });
     return has_update(
         [&](auto& update) { return update.value == value && !is_overwritten(*update.operation); });
   }
@@ -119,29 +120,29 @@ std::map<Value, EventualKey> eventual_keys(const History& history, const Verdict
     }
   };
   for (OperationId id = 0; id < history.operations().size(); ++id) {
-    const Operation& operation = history.operation(id);
-    if (operation.function != Function::txn) {
-      add(history.key_value(operation.key), claim.switches.initial_of(operation.key),
-          {id, &operation, operation.function == Function::cas ? Function::write : operation.function,
-           operation.function == Function::read ? operation.output : operation.input});
+    const Operation& op = history.operation(id);
+    if (op.function != Function::txn) {
+      add(history.key_value(op.key), claim.switches.initial_of(op.key),
+          {id, &op, op.function == Function::cas ? Function::write : op.function,
+           op.function == Function::read ? op.output : op.input});
       continue;
     }
     for (const Value part :
-         elements_in(history, operation.is_ok() && operation.output.is_list() ? operation.output : operation.input)) {
+         elements_in(history, op.is_ok() && op.output.is_list() ? op.output : op.input)) {
       const auto triple = elements_in(history, part);
       const std::string_view name =
           triple[0].is_string() ? history.values().text_of(triple[0]) : "";
       const Function function = name == "r"   ? Function::read
                                 : name == "w" ? Function::write
                                               : Function::append;
-      add(triple[1], claim.switches.initial_of(triple[1]), {id, &operation, function, triple[2]});
+      add(triple[1], claim.switches.initial_of(triple[1]), {id, &op, function, triple[2]});
     }
   }
   const bool has_adds =
       std::ranges::count(history.operations(), Function::add, &Operation::function) != 0;
-  const bool only_reads_zero = std::ranges::none_of(history.operations(), [](const Operation& operation) {
-    return operation.function != Function::read ||
-           (operation.is_ok() && !operation.output.is_nil() && operation.output != Value::integer(0));
+  const bool only_reads_zero = std::ranges::none_of(history.operations(), [](const Operation& op) {
+    return op.function != Function::read ||
+           (op.is_ok() && !op.output.is_nil() && op.output != Value::integer(0));
   });
   for (auto& [name, key] : keys) {
     key.is_counter =

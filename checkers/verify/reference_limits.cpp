@@ -37,7 +37,8 @@ std::int64_t permits_in_use(const History& history, const VerdictClaim& claim,
       unmatched -= matched;
       const std::int64_t lease_ns = claim.quota.lease_ns;
       const bool is_expired = lease_ns > 0 && now.completed_ns - earlier->invoked_ns >= lease_ns;
-      if (!is_expired && !is_retired[earlier->process]) in_use += amount_of_permits(*earlier) - matched;
+      if (!is_expired && !is_retired[earlier->process])
+        in_use += amount_of_permits(*earlier) - matched;
     }
   }
   for (const auto& [process, unmatched] : released) in_use -= is_owned ? 0 : unmatched;
@@ -92,7 +93,9 @@ CheckOutcome reference_check_rate_limit(const History& history, const VerdictCla
 
 CheckOutcome reference_check_monotonic_ids(const History& history, const VerdictClaim& claim) {
   const auto all = history.operations();
-  const auto has_id = [](const Operation& operation) { return operation.is_ok() && !operation.output.is_nil(); };
+  const auto has_id = [](const Operation& operation) {
+    return operation.is_ok() && !operation.output.is_nil();
+  };
   for (std::size_t later = 0; later < all.size(); ++later) {
     for (std::size_t earlier = 0; earlier < later; ++earlier) {
       const Operation &a = all[earlier], &b = all[later];

@@ -43,9 +43,7 @@ class ReferenceLocks {
   Token token_of(const Operation& op) const {
     const auto parts = elements_in(history_, op.input);
     const bool writes = op.function == Function::write && !parts.empty();
-    const Value token = op.function == Function::acquire ? op.output
-                        : writes                           ? parts[0]
-                                                           : Value();
+    const Value token = op.function == Function::acquire ? op.output : writes ? parts[0] : Value();
     return token.is_integer() ? Token(token.as_integer()) : std::nullopt;
   }
 

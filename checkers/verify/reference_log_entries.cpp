@@ -20,7 +20,8 @@ void read_log_part(const History& history, OperationId id, Value part,
     const auto placement = elements_in(history, message);
     ReferenceLogEntry entry{key, placement.size() == 2 ? placement[1] : message, std::nullopt, id,
                             kind == "poll"};
-    if (placement.size() == 2 && placement[0].is_integer()) entry.offset = placement[0].as_integer();
+    if (placement.size() == 2 && placement[0].is_integer())
+      entry.offset = placement[0].as_integer();
     entries.all.push_back(entry);
   };
   if (kind == "send" && items.size() == 3) {
@@ -80,9 +81,11 @@ bool has_empty_final_poll(const History& history, const ReferenceLogEntries& ent
   bool is_found = false;
   for (OperationId id = 0; id < history.operations().size(); ++id) {
     const Operation& operation = history.operation(id);
-    const bool assigns = is_called(history, operation, "assign") || is_called(history, operation, "subscribe");
+    const bool assigns =
+        is_called(history, operation, "assign") || is_called(history, operation, "subscribe");
     if (assigns && !operation.is_fail()) {
-      has_key[operation.process] = std::ranges::count(elements_in(history, operation.input), key) > 0;
+      has_key[operation.process] =
+          std::ranges::count(elements_in(history, operation.input), key) > 0;
     }
     if (!members[id] || !operation.is_ok()) continue;
     if (operation.invoke_event < last_send || got_message.contains(id)) continue;

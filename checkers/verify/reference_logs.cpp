@@ -24,7 +24,8 @@ class ReferenceLogs {
     }
     for (const ReferenceLogEntry& entry : entries_.all) {
       if (!entry.is_poll) senders_[entry.name()].insert(entry.id);
-      if (counts(entry) && is_believed(entry)) believed_offsets_.emplace(entry.name(), *entry.offset);
+      if (counts(entry) && is_believed(entry))
+        believed_offsets_.emplace(entry.name(), *entry.offset);
     }
   }
 
@@ -46,7 +47,8 @@ class ReferenceLogs {
     std::map<Name, std::int64_t> offsets;
     return std::ranges::any_of(entries_.all, [&](const ReferenceLogEntry& entry) {
       if (!counts(entry) || !is_believed(entry)) return false;
-      const Value value = values.emplace(std::pair(entry.key, *entry.offset), entry.value).first->second;
+      const Value value =
+          values.emplace(std::pair(entry.key, *entry.offset), entry.value).first->second;
       const std::int64_t offset = offsets.emplace(entry.name(), *entry.offset).first->second;
       return value != entry.value || offset != *entry.offset;
     });
@@ -78,10 +80,12 @@ class ReferenceLogs {
       if (!counts(entry) || entry.is_poll || !entries_.committed.contains(entry.id)) return false;
       if (entries_.polled.contains(entry.name())) return false;
       const bool must_be_seen = forbids_unseen_ && history_.operation(entry.id).is_ok();
-      if (must_be_seen && has_empty_final_poll(history_, entries_, members_, entry.key)) return true;
+      if (must_be_seen && has_empty_final_poll(history_, entries_, members_, entry.key))
+        return true;
       const auto believed = believed_offsets_.find(entry.name());
       const auto at = furthest.find(entry.key);
-      return believed != believed_offsets_.end() && at != furthest.end() && believed->second < at->second;
+      return believed != believed_offsets_.end() && at != furthest.end() &&
+             believed->second < at->second;
     });
   }
 
@@ -135,8 +139,8 @@ class ReferenceLogs {
     if (!from || !to || *to <= *from) return from && to;
     if (*to == *from + 1) return false;
     return now.is_poll && std::ranges::any_of(entries_.all, [&](const ReferenceLogEntry& entry) {
-             return counts(entry) && is_believed(entry) && entry.key == now.key && *entry.offset > *from &&
-                    *entry.offset < *to;
+             return counts(entry) && is_believed(entry) && entry.key == now.key &&
+                    *entry.offset > *from && *entry.offset < *to;
            });
   }
 

@@ -6,7 +6,6 @@
 namespace ordeal::checkers {
 namespace {
 
-
 using Shape = ReferenceModel::Shape;
 
 struct ModelEntry {
@@ -16,12 +15,13 @@ struct ModelEntry {
 };
 constexpr std::string_view kOfCounter = "read add increment decrement fetch-and-add";
 constexpr ModelEntry kModelEntries[] = {
-    {"register", Shape::register_, "read write"}, {"cas-register", Shape::register_, "read write cas"},
-    {"queue", Shape::queue, "enqueue dequeue"},  {"priority-queue", Shape::heap, "enqueue dequeue"},
-    {"stack", Shape::stack, "push pop"},         {"mutex", Shape::lock, "acquire release"},
-    {"set", Shape::set, "read add remove"},      {"counter", Shape::counter, kOfCounter},
-    {"append-list", Shape::list, "read append"}, {"kv", Shape::text, "read write append"},
-    {"multi-register", Shape::registers, "txn"}};
+    {"register", Shape::register_, "read write"},         {"kv", Shape::text, "read write append"},
+    {"cas-register", Shape::register_, "read write cas"}, {"set", Shape::set, "read add remove"},
+    {"queue", Shape::queue, "enqueue dequeue"},           {"stack", Shape::stack, "push pop"},
+    {"priority-queue", Shape::heap, "enqueue dequeue"},   {"mutex", Shape::lock, "acquire release"},
+    {"append-list", Shape::list, "read append"},          {"counter", Shape::counter, kOfCounter},
+    {"multi-register", Shape::registers, "txn"},
+};
 
 }  // namespace
 
@@ -58,13 +58,12 @@ bool ReferenceModel::shows_difference(const Operation& operation) const {
 }
 
 bool ReferenceModel::has_separate_values() const {
-  return shape_ == Shape::queue || shape_ == Shape::stack || shape_ == Shape::heap || shape_ == Shape::set ||
-         shape_ == Shape::list;
+  return shape_ == Shape::queue || shape_ == Shape::stack || shape_ == Shape::heap ||
+         shape_ == Shape::set || shape_ == Shape::list;
 }
 
 bool ReferenceModel::changes(const Operation& operation) const {
-  const bool takes =
-      operation.function == Function::dequeue || operation.function == Function::pop;
+  const bool takes = operation.function == Function::dequeue || operation.function == Function::pop;
   if (takes && operation.is_ok()) return !operation.output.is_nil();
   const bool stays = operation.function == Function::cas && operation.expected == operation.input;
   const auto reads = [&](Value part) { return is_read(part); };

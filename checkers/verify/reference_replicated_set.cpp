@@ -21,7 +21,8 @@ class ReferenceElement {
         adds_.push_back(&operation);
       if (operation.function == Function::remove && may_have_happened(operation, claim))
         removes_.push_back(&operation);
-      if (operation.function == Function::read && operation.is_ok() && (knows_nil || !operation.output.is_nil()))
+      if (operation.function == Function::read && operation.is_ok() &&
+          (knows_nil || !operation.output.is_nil()))
         reads_.push_back(&operation);
     }
   }
@@ -114,7 +115,8 @@ CheckOutcome reference_check_replicated_set(const History& history, const Verdic
       elements.emplace(operation.key, operation.input);
       continue;
     }
-    for (const Value value : elements_in(history, operation.output)) elements.emplace(operation.key, value);
+    for (const Value value : elements_in(history, operation.output))
+      elements.emplace(operation.key, value);
   }
   return violated_if(std::ranges::any_of(elements, [&](const auto& element) {
     return ReferenceElement(history, claim, element.first, element.second).is_broken();

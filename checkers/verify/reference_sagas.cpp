@@ -23,7 +23,8 @@ struct ReferenceSaga {
   }
   bool any_member(std::string_view function, const auto& test) const {
     return any(function, [&](const Operation& operation) {
-      return members[static_cast<std::size_t>(&operation - history.operations().data())] && test(operation);
+      return members[static_cast<std::size_t>(&operation - history.operations().data())] &&
+             test(operation);
     });
   }
 

@@ -20,11 +20,13 @@ class ReferenceWatches {
       const Operation& operation = history.operation(id);
       const bool watches = is_called(history, operation, "watch");
       const Update update{history.key_value(operation.key), operation.input};
-      const bool changes = !watches && !(operation.is_ok() && operation.output == Value::integer(0));
+      const bool changes =
+          !watches && !(operation.is_ok() && operation.output == Value::integer(0));
       if (changes && may_have_happened(operation, claim)) writers_[update].push_back(&operation);
       if (!members[id] || !operation.is_ok()) continue;
       std::vector<Item> items;
-      if (changes && operation.output.is_integer()) items.push_back({operation.output.as_integer(), update});
+      if (changes && operation.output.is_integer())
+        items.push_back({operation.output.as_integer(), update});
       for (const Value item : elements_in(history, operation.output)) {
         const auto fields = elements_in(history, item);
         items.push_back({fields[0].as_integer(), {}, fields.size() == 1});

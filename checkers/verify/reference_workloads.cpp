@@ -66,7 +66,8 @@ CheckOutcome reference_check_atomic_commit(const History& history, const Verdict
   return violated_if(std::ranges::any_of(transactions, [&](const auto& entry) {
     const Transaction& transaction = entry.second;
     const bool is_early = history.has_real_time() && transaction.voted > transaction.committed;
-    return transaction.committed != kNever && (transaction.aborts || transaction.has_no || is_early);
+    return transaction.committed != kNever &&
+           (transaction.aborts || transaction.has_no || is_early);
   }));
 }
 

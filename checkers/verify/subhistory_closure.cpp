@@ -10,7 +10,7 @@ namespace {
 Value value_of(const Operation& operation) {
   const Function function = operation.function;
   return function == Function::dequeue || function == Function::pop ? operation.output
-                                                                      : operation.input;
+                                                                    : operation.input;
 }
 
 }  // namespace

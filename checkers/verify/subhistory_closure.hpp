@@ -11,24 +11,24 @@
 
 namespace ordeal::checkers {
 
-// Finds the operations that a sub-history (`certificate.part`) must also contain before it can
-// refute the full history: those that could explain one of its members.
-//
-// For example, if c0 writes x=1 and c1 reads x -> 1, the read alone has no legal order, but this
-// proves nothing because the write is missing from the sub-history.
-//
-// REQUIRES: the sub-history is not empty, and the constructor's arguments outlive this object.
+/// Finds the operations that a sub-history (`certificate.part`) must also contain before it can
+/// refute the full history: those that could explain one of its members.
+///
+/// For example, if c0 writes x=1 and c1 reads x -> 1, the read alone has no legal order, but this
+/// proves nothing because the write is missing from the sub-history.
+///
+/// REQUIRES: the sub-history is not empty, and the constructor's arguments outlive this object.
 class SubhistoryClosure {
  public:
-  // Uses process order alone if `is_sequential` is true, and real-time order otherwise.
+  /// Uses process order alone if `is_sequential` is true, and real-time order otherwise.
   SubhistoryClosure(const History& history, const ReferenceModel& rules,
                     const Certificate& certificate, bool is_sequential);
 
-  // Returns the missing operations, sorted.
+  /// Returns the missing operations, sorted.
   std::vector<OperationId> missing() const;
 
-  // Returns the event by which `operation` had certainly taken effect, or `kNever` if it had not
-  // done so by the end of the sub-history.
+  /// Returns the event by which `operation` had certainly taken effect, or `kNever` if it had not
+  /// done so by the end of the sub-history.
   EventNumber end_of(const Operation& operation) const;
 
  private:

@@ -9,25 +9,25 @@
 
 namespace ordeal::checkers {
 
-// Verifies by exhaustive search that a sub-history (`part`) has no legal order that respects real
-// time or, if `is_sequential` is true, process order.
-//
-// A `World` holds the states of all objects. Its `perform(id)` applies an operation and returns
-// false if that is illegal. `end_of(id)` returns the event by which the operation had certainly
-// taken effect, or `kNever` if it may be omitted.
-//
-// For example, if c1 reads x -> 0 after c0's write x=1 has completed, then "write, read" is illegal
-// and "read, write" violates real time, so no order explains the two operations.
+/// Verifies by exhaustive search that a sub-history (`part`) has no legal order that respects real
+/// time or, if `is_sequential` is true, process order.
+///
+/// A `World` holds the states of all objects. Its `perform(id)` applies an operation and returns
+/// false if that is illegal. `end_of(id)` returns the event by which the operation had certainly
+/// taken effect, or `kNever` if it may be omitted.
+///
+/// For example, if c1 reads x -> 0 after c0's write x=1 has completed, then "write, read" is
+/// illegal and "read, write" violates real time, so no order explains the two operations.
 template <class World, class EndOf>
 class SubhistorySearch {
  public:
-  // REQUIRES: `part` is sorted, and all arguments outlive this object.
+  /// REQUIRES: `part` is sorted, and all arguments outlive this object.
   SubhistorySearch(const History& history, const std::vector<OperationId>& part, bool is_sequential,
                    const EndOf& end_of)
       : history_(history), part_(part), is_sequential_(is_sequential), end_of_(end_of) {}
 
-  // Searches from the initial state `begin`. Returns `verified` if no order exists, `refused` if
-  // one does, and `not_verified` if there are too many orders to try.
+  /// Searches from the initial state `begin`. Returns `verified` if no order exists, `refused` if
+  /// one does, and `not_verified` if there are too many orders to try.
   Verification verify(const World& begin) {
     if (is_explained({std::vector<bool>(part_.size()), begin})) {
       return refused("the subhistory has a legal order");

@@ -32,8 +32,7 @@ class ShownAnomaly {
     if (name == "dirty-update") return {{dirty, builds_on_aborted()}};
     if (name == "non-monotonic-read") return {{non_monotonic, sees_half(true)}};
     if (name == "fractured-read") return {{fractured, sees_half(false)}};
-    if (name == "non-repeatable-read")
-      return {{fractured, has_non_repeatable_read(txns_, first_)}};
+    if (name == "non-repeatable-read") return {{fractured, has_non_repeatable_read(txns_, first_)}};
     if (name == "internal") return {{internal, contradicts_itself(txns_, first_)}};
     if (name == "lost-update") return {{lost_update, loses_update()}};
     return std::nullopt;

@@ -25,8 +25,8 @@ class ProvedCases {
     if (!certified.cycle.empty()) {
       return check_cycle_certificate(txns_, level_, certified.cycle, certificate_.evidence, taken_);
     }
-    for (const auto& [first, second] :
-         {std::pair(certified.first, certified.second), std::pair(certified.second, certified.first)}) {
+    for (const auto& [first, second] : {std::pair(certified.first, certified.second),
+                                        std::pair(certified.second, certified.first)}) {
       if (!both_write(first, second)) return "the two writers of a case share no key";
       taken_.push_back({first, second, Dependency::ww});
       if (auto problem = verify_next()) return problem;

@@ -32,6 +32,7 @@ class ProvedCycle {
   }
 
  private:
+  using enum Dependency;
   using Cycle = ReferenceLevel::Cycle;
   using Order = ReferenceLevel::Order;
 
@@ -40,22 +41,22 @@ class ProvedCycle {
       return std::ranges::count(cycle_, kind, &DependencyStep::kind);
     };
     const bool is_bound = level_.keeps_processes(txns_.sessions_apply_to_all_levels());
-    if (count(Dependency::realtime) > 0 && level_.order != Order::realtime) return false;
-    if (count(Dependency::process) > 0 && !is_bound) return false;
+    if (count(realtime) > 0 && level_.order != Order::realtime) return false;
+    if (count(process) > 0 && !is_bound) return false;
     bool is_apart = true;
     for (std::size_t i = 0; i < cycle_.size(); ++i) {
-      is_apart &= cycle_[i].kind != Dependency::rw || cycle_[(i + 1) % cycle_.size()].kind != Dependency::rw;
+      is_apart &= cycle_[i].kind != rw || cycle_[(i + 1) % cycle_.size()].kind != rw;
     }
     if (level_.timestamp_rule == ReferenceLevel::TimestampRule::overlapping && is_led_to_misses())
       return true;
     // The reader missed a write that precedes it by wr dependencies and process order alone.
-    if (level_.forbids(ReferenceLevel::causal) && count(Dependency::rw) == 1 && count(Dependency::ww) == 0) return true;
+    if (level_.forbids(ReferenceLevel::causal) && count(rw) == 1 && count(ww) == 0) return true;
     if (misses_visible_write()) return true;
-    const Cycle cycle = count(Dependency::rw) > 1
+    const Cycle cycle = count(rw) > 1
                             ? (is_apart ? Cycle::nonadjacent_anti_dependencies : Cycle::any)
-                        : count(Dependency::rw) == 1 ? Cycle::single_anti_dependency
-                        : count(Dependency::wr) > 0  ? Cycle::flow
-                                          : Cycle::writes;
+                        : count(rw) == 1 ? Cycle::single_anti_dependency
+                        : count(wr) > 0  ? Cycle::flow
+                                         : Cycle::writes;
     return cycle <= level_.cycle;
   }
 
@@ -63,7 +64,7 @@ class ProvedCycle {
   bool is_led_to_misses() const {
     for (std::size_t i = 0; i < cycle_.size(); ++i) {
       const Dependency led_by = cycle_[(i + cycle_.size() - 1) % cycle_.size()].kind;
-      if (cycle_[i].kind == Dependency::rw && led_by != Dependency::wr && led_by != Dependency::process) return false;
+      if (cycle_[i].kind == rw && led_by != wr && led_by != process) return false;
     }
     return true;
   }
@@ -73,9 +74,11 @@ class ProvedCycle {
   // from, or an earlier one in its process, counts too.
   bool misses_visible_write() const {
     if (cycle_.size() != 2 || level_.cycle < Cycle::flow) return false;
-    const auto& [reader, missed, kind] = cycle_[cycle_[0].kind == Dependency::rw ? 0 : 1];
-    const auto is = [&](Dependency wanted) { return cycle_[0].kind == wanted || cycle_[1].kind == wanted; };
-    if (level_.forbids(ReferenceLevel::fractured)) return is(Dependency::rw) && (is(Dependency::wr) || is(Dependency::process));
+    const auto& [reader, missed, kind] = cycle_[cycle_[0].kind == rw ? 0 : 1];
+    const auto is = [&](Dependency wanted) {
+      return cycle_[0].kind == wanted || cycle_[1].kind == wanted;
+    };
+    if (level_.forbids(ReferenceLevel::fractured)) return is(rw) && (is(wr) || is(process));
     if (!txns_.sessions_apply_to_all_levels() && !level_.forbids(ReferenceLevel::non_monotonic))
       return false;
     bool is_known = false;
@@ -96,20 +99,20 @@ class ProvedCycle {
     const Operation& from = txns_.operation(step.from);
     const Operation& to = txns_.operation(step.to);
     switch (step.kind) {
-      case Dependency::process:
+      case process:
         return from.process == to.process && step.from < step.to;
-      case Dependency::realtime:
+      case realtime:
         return txns_.history().has_real_time() && from.is_ok() &&
                from.complete_event < to.invoke_event;
-      case Dependency::wr:
+      case wr:
         return any_write_and_read(
             step.from, step.to, [&](const KeyAccess& write, const KeyAccess& read) {
               return txns_.sees(read, write.value) && is_only_writer(step.from, write);
             });
-      case Dependency::ww:
+      case ww:
         if (is_taken(step)) return true;
         return txns_.are_lists() ? replaces_in_list(step) : overwrites_read_version(step);
-      case Dependency::rw:
+      case rw:
         return any_write_and_read(step.to, step.from,
                                   [&](const KeyAccess& write, const KeyAccess& read) {
                                     return txns_.are_lists() ? !txns_.sees(read, write.value)
@@ -123,7 +126,8 @@ class ProvedCycle {
   static bool any_two(const std::vector<KeyAccess>& some, const std::vector<KeyAccess>& others,
                       Condition&& condition) {
     return std::ranges::any_of(some, [&](const KeyAccess& left) {
-      return std::ranges::any_of(others, [&](const KeyAccess& right) { return condition(left, right); });
+      return std::ranges::any_of(others,
+                                 [&](const KeyAccess& right) { return condition(left, right); });
     });
   }
 
@@ -172,7 +176,7 @@ class ProvedCycle {
     if (txns_.is_initial(read)) return true;
     const auto source = txns_.writer(read.key, read.value);
     if (!source) return false;  // the value does not identify a version
-    if (is_taken({*source, writer, Dependency::ww})) return true;
+    if (is_taken({*source, writer, ww})) return true;
     bool is_known = false;
     for (const KeyAccess& other : txns_.external_reads(writer)) {
       is_known |= other.key == read.key && other.value == read.value;

@@ -37,7 +37,8 @@ class ReferenceGuarantee {
       for (const OperationId id : session) {
         if (done_[id].seen && !keeps(id, *done_[id].seen, reader))
           return name(id) + " violates the guarantee";
-        if (done_[id].writes && model_ == ReferenceSessionModel::read_your_writes) learn(id, reader);
+        if (done_[id].writes && model_ == ReferenceSessionModel::read_your_writes)
+          learn(id, reader);
       }
     }
     return std::nullopt;

@@ -42,8 +42,8 @@ Verification verify_isolation(const History& history, const VerdictClaim& claim,
   const bool assumes =
       claim.model == "rw-register" && (claim.switches.sequential_keys == KeyAssumption::yes ||
                                        claim.switches.linearizable_keys == KeyAssumption::yes);
-  const bool is_proved = claim.verdict == Verdict::invalid &&
-                         verification.outcome == Verification::Outcome::verified;
+  const bool is_proved =
+      claim.verdict == Verdict::invalid && verification.outcome == Verification::Outcome::verified;
   return assumes && !is_proved ? not_verified("per-key ordering assumptions are not verified")
                                : verification;
 }

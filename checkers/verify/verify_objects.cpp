@@ -84,8 +84,8 @@ MaybeError problem_with_orders(const History& history, const ReferenceModel& rul
 // Applies the counter adds that completed before any operation that returned the value began, and
 // removes them from `part`. Their relative order does not matter.
 void apply_initial_adds(const History& history, const ReferenceModel& rules,
-                           const SubhistoryClosure& needs, std::vector<OperationId>& part,
-                           ReferenceObjects& objects) {
+                        const SubhistoryClosure& needs, std::vector<OperationId>& part,
+                        ReferenceObjects& objects) {
   EventNumber first_observation = kNever;
   for (const OperationId id : part) {
     const Operation& member = history.operation(id);

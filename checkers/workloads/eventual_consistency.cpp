@@ -30,7 +30,8 @@ bool reads_or_stores(const History& history, const Operation& operation) {
 bool only_reads_zero(const History& history) {
   return std::ranges::all_of(history.operations(), [](const Operation& operation) {
     return operation.function == Function::read &&
-           (!operation.is_ok() || operation.output.is_nil() || operation.output == Value::integer(0));
+           (!operation.is_ok() || operation.output.is_nil() ||
+            operation.output == Value::integer(0));
   });
 }
 

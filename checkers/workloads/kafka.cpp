@@ -237,8 +237,9 @@ class KafkaCheck : WorkloadCheck {
 
   // Reassigns a consumer to `keys`. It keeps its positions in the logs that it retains.
   void move(Positions& positions, Value keys) const {
-    std::erase_if(positions,
-                  [&](const auto& item) { return std::ranges::count(items(keys), item.first) == 0; });
+    std::erase_if(positions, [&](const auto& item) {
+      return std::ranges::count(items(keys), item.first) == 0;
+    });
   }
 
   std::optional<LogOffset> offset_of(const LogEntry& entry, bool is_poll) const {
@@ -310,8 +311,7 @@ class KafkaCheck : WorkloadCheck {
     for (const LogEntry& poll : table_.polls()) {
       const LogTable::Sender* sender = table_.sender_of(poll);
       if (sender == nullptr || !sender->is_only_one || sender->id == poll.id) continue;
-      if (sender->sending == LogTable::SendOutcome::failed || !operation(poll.id).is_ok())
-        continue;
+      if (sender->sending == LogTable::SendOutcome::failed || !operation(poll.id).is_ok()) continue;
       edges.push_back({sender->id, OutEdge(poll.id, EdgeKind::wr)});
     }
     std::vector<bool> happened;

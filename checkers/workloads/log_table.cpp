@@ -113,8 +113,8 @@ void LogTable::compute_offset_ranges() {
     return std::tie(a.key, a.offset, a.id) < std::tie(b.key, b.offset, b.id);
   });
   for (const LogEntry& sighting : sightings_) {
-    const auto [range, is_first] =
-        offset_ranges_.emplace(Message(sighting.key, sighting.value), OffsetRange{*sighting.offset, *sighting.offset});
+    const auto [range, is_first] = offset_ranges_.emplace(
+        Message(sighting.key, sighting.value), OffsetRange{*sighting.offset, *sighting.offset});
     if (!is_first) range->second.last = *sighting.offset;
   }
 }
@@ -139,7 +139,8 @@ const LogTable::OffsetRange* LogTable::offsets_of(const LogEntry& entry) const {
 
 const LogEntry* LogTable::sighting_of(const LogEntry& entry, LogOffset offset) const {
   auto sighting = first_from(entry.key, offset);
-  while (sighting != sightings_.end() && sighting->key == entry.key && *sighting->offset == offset) {
+  while (sighting != sightings_.end() && sighting->key == entry.key &&
+         *sighting->offset == offset) {
     if (sighting->value == entry.value) return &*sighting;
     ++sighting;
   }
@@ -153,9 +154,9 @@ const LogEntry* LogTable::known_between(Value key, LogOffset from, LogOffset to)
 }
 
 std::vector<LogEntry>::const_iterator LogTable::first_from(Value key, LogOffset offset) const {
-  return std::ranges::lower_bound(sightings_, std::pair(key, offset), {}, [](const LogEntry& sighting) {
-    return std::pair(sighting.key, *sighting.offset);
-  });
+  return std::ranges::lower_bound(
+      sightings_, std::pair(key, offset), {},
+      [](const LogEntry& sighting) { return std::pair(sighting.key, *sighting.offset); });
 }
 
 bool LogTable::changes_assignment(const Operation& operation) const {

@@ -134,7 +134,8 @@ Report check_mutex(const History& history, const CheckOptions& options) {
 
 bool fits_mutex(const History& history) {
   const auto fits = [](const History&, const Operation& operation) {
-    return takes_or_frees(operation) || (operation.function == Function::write && operation.input.is_list());
+    return takes_or_frees(operation) ||
+           (operation.function == Function::write && operation.input.is_list());
   };
   return has_only(history, fits) && has_any(history, Function::acquire) && history.has_real_time();
 }

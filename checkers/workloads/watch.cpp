@@ -241,8 +241,9 @@ Report check_watch(const History& history, const CheckOptions& options) {
 
 bool fits_watch(const History& history) {
   return has_only(history, &is_watch_or_update) &&
-         std::ranges::any_of(history.operations(),
-                             [&](const Operation& operation) { return is_watch(history, operation); });
+         std::ranges::any_of(history.operations(), [&](const Operation& operation) {
+           return is_watch(history, operation);
+         });
 }
 
 }  // namespace ordeal::checkers

@@ -49,8 +49,8 @@ void contract_failed(const char* requirement, const char* file, int line) {
   // Keep only the base name, so that traces and reports do not contain build paths.
   std::string_view path(file);
   path.remove_prefix(path.rfind('/') + 1);
-  throw ContractFailed(std::string(requirement) + " [" + std::string(path) + ":" + std::to_string(line) +
-                       "]");
+  throw ContractFailed(std::string(requirement) + " [" + std::string(path) + ":" +
+                       std::to_string(line) + "]");
 }
 
 }  // namespace ordeal::sim

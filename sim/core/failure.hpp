@@ -69,8 +69,9 @@ class ContractFailed : public std::logic_error {
 /// Throws ContractFailed with the message `requirement` and the source location.
 [[noreturn]] void contract_failed(const char* requirement, const char* file, int line);
 
-/// Checks a precondition or invariant, described by `requirement`, and throws ContractFailed if `holds` is
-/// false. On a fiber or in the kernel's event loop, this aborts the run with FailureKind::contract.
+/// Checks a precondition or invariant, described by `requirement`, and throws ContractFailed if
+/// `holds` is false. On a fiber or in the kernel's event loop, this aborts the run with
+/// FailureKind::contract.
 inline void require(bool holds, const char* requirement, const char* file = __builtin_FILE(),
                     int line = __builtin_LINE()) {
   if (!holds) [[unlikely]]

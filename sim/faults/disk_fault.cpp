@@ -62,8 +62,8 @@ std::unique_ptr<ActiveFault> DiskFault::prepare(FaultContext& context, const std
     return nullptr;
   }
   constexpr const char* kEffects[] = {" stalls", " takes no writes", " is full"};
-  text =
-      subject + " of " + context.text(victims) + kEffects[static_cast<std::size_t>(sync_fault_.kind)];
+  text = subject + " of " + context.text(victims) +
+         kEffects[static_cast<std::size_t>(sync_fault_.kind)];
   return std::make_unique<ActiveDiskFault>(std::move(victims), sync_fault_);
 }
 

@@ -267,8 +267,7 @@ class AllHistories {
     options.model = alphabet_.model;
     options.shrink = false;
     const bool is_linear = AllOrders(made, rules, AllOrders::Keep::real_time).has_legal_order();
-    const bool is_sequential =
-        AllOrders(made, rules, AllOrders::Keep::processes).has_legal_order();
+    const bool is_sequential = AllOrders(made, rules, AllOrders::Keep::processes).has_legal_order();
     compare(made, find_checker("linearizable")->check(made, options), is_linear);
     compare(made, check_sequential_objects(made, options), is_sequential);
     compare(made, find_checker("sequential-consistency")->check(made, options), is_sequential);

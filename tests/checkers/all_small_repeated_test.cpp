@@ -54,11 +54,11 @@ class AllRepeated {
   void choose(std::size_t at, std::int64_t processes) {
     if (at == planned_.size()) return evaluate();
     for (std::int64_t process = 0; process <= std::min<std::int64_t>(processes, 2); ++process) {
-      const bool is_retired =
-          std::any_of(planned_.begin(), planned_.begin() + static_cast<std::ptrdiff_t>(at),
-                      [&](const PlannedOperation& planned) {
-                        return planned.process == process && planned.kind.completion == Completion::info;
-                      });
+      const bool is_retired = std::any_of(
+          planned_.begin(), planned_.begin() + static_cast<std::ptrdiff_t>(at),
+          [&](const PlannedOperation& planned) {
+            return planned.process == process && planned.kind.completion == Completion::info;
+          });
       if (is_retired) continue;
       for (const Kind& kind : kinds_) {
         planned_[at] = {process, kind};

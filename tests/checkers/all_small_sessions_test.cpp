@@ -50,8 +50,7 @@ class AllSessions {
         if (at == 0 && !is_first) continue;
         operations_[at] = {process, true, is_first};
         choose_operation(at + 1);
-        for (const Completion completion :
-             {Completion::ok, Completion::fail, Completion::info}) {
+        for (const Completion completion : {Completion::ok, Completion::fail, Completion::info}) {
           operations_[at] = {process, false, is_first, completion};
           choose_operation(at + 1);
         }

@@ -54,7 +54,8 @@ TEST_CASE("each code of a violation has a canonical history") {
       one_by_one("0 add 1 7 7 ok\n0 read 1 nil [] ok\n0 remove 1 7 7 ok\n0 read 1 nil [7] ok\n"),
       codes);
   for (const CanonicalLists& example : canonical_lists()) {
-    add_found(example.weakest.front().c_str(), "list-append", transactions_of(example.history), codes);
+    add_found(example.weakest.front().c_str(), "list-append", transactions_of(example.history),
+              codes);
   }
   for (const CanonicalRegisters& example : canonical_registers()) {
     add_found(example.violated, "rw-register", transactions_of(example.history), codes);

@@ -234,9 +234,8 @@ TEST_CASE("a certificate is rejected when the model does not apply") {
 TEST_CASE("a certificate that is too large to check is reported as unverified") {
   HistoryBuilder builder;
   for (std::int64_t i = 0; i < 24; ++i) {
-    builder.invoke({.process = Value::integer(i),
-                    .function = Function::add,
-                    .input = Value::integer(1 << i)});
+    builder.invoke(
+        {.process = Value::integer(i), .function = Function::add, .input = Value::integer(1 << i)});
   }
   builder.invoke({.process = Value::integer(24), .function = Function::read});
   for (std::int64_t i = 0; i < 24; ++i) builder.complete({.process = Value::integer(i)});

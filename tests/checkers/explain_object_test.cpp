@@ -107,8 +107,7 @@ TEST_CASE("a witness of a string leaves out the writes that no read shows, thoug
 TEST_CASE("a set with repeated adds and removes is checked element by element") {
   // Twenty concurrent clients each use their own element. The last read is wrong.
   HistoryBuilder builder;
-  for (const Function function :
-       {Function::add, Function::remove, Function::add, Function::read}) {
+  for (const Function function : {Function::add, Function::remove, Function::add, Function::read}) {
     for (std::int64_t client = 0; client < 20; ++client) {
       const Value name = Value::integer(client);
       builder.invoke({.process = name, .function = function, .input = name});

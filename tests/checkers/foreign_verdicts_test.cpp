@@ -182,8 +182,8 @@ const Foreign kForeign[] = {
     // PolySI: every key is initialized to 0.
     {"0 is there at first, and read in one snapshot with it", "snapshot-isolation", Verdict::valid,
      "", "w(1,7,0,1)\nr(2,0,1,2)\nr(1,7,1,2)\n"},
-    {"an initial value, after a session has seen it replaced", "causal", Verdict::invalid,
-     "TXN019", "w(1,7,0,1)\nr(1,7,1,2)\nr(1,0,1,3)\n"},
+    {"an initial value, after a session has seen it replaced", "causal", Verdict::invalid, "TXN019",
+     "w(1,7,0,1)\nr(1,7,1,2)\nr(1,0,1,3)\n"},
 };
 
 }  // namespace

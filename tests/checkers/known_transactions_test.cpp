@@ -133,7 +133,8 @@ TEST_CASE("Elle's cases: the same anomalies are found, apart from listed differe
     if (elle_case.valid == "true" && requested == std::string::npos) {
       CHECK(report.verdict == Verdict::valid);
     } else if (elle_case.valid == "true") {
-      CHECK(!has_anomaly_with_prefix(report, names_in(elle_case.options.substr(requested + 10)).front()));
+      CHECK(!has_anomaly_with_prefix(report,
+                                     names_in(elle_case.options.substr(requested + 10)).front()));
     }
   }
 }

@@ -41,8 +41,7 @@ TEST_CASE(
 TEST_CASE("an indeterminate write may take effect late, or never") {
   CHECK(check("1 write 3  0 1 info\n 2 read nil  2 3\n 2 read 3  4 5").verdict == Verdict::valid);
   CHECK(check("1 write 3  0 -\n 2 read nil  2 3\n 2 read nil  4 5").verdict == Verdict::valid);
-  CHECK(check("1 write 3  0 1 info\n 2 read 3  2 3\n 2 read nil  4 5").verdict ==
-        Verdict::invalid);
+  CHECK(check("1 write 3  0 1 info\n 2 read 3  2 3\n 2 read nil  4 5").verdict == Verdict::invalid);
 }
 
 TEST_CASE("LIN001: a stale read") {

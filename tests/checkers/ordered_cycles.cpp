@@ -16,9 +16,9 @@ bool any_cycle_where(const std::vector<OperationId>& order, const History& histo
   for (std::size_t i = 0; i < order.size(); ++i) {
     for (std::size_t j = 0; j < i; ++j) {
       const bool are_two = order[j] != order[i];
-      const bool both_write = std::ranges::any_of(txns.writes(order[i]), [&](const KeyAccess& write) {
-        return txns.writes_key(order[j], write.key);
-      });
+      const bool both_write = std::ranges::any_of(
+          txns.writes(order[i]),
+          [&](const KeyAccess& write) { return txns.writes_key(order[j], write.key); });
       if (are_two && both_write) taken.push_back({order[j], order[i], Dependency::ww});
     }
   }

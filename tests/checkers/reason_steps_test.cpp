@@ -15,7 +15,6 @@
 namespace ordeal::checkers::testing {
 namespace {
 
-
 struct ReportedEdge {
   OperationId from;
   OperationId to;
@@ -28,7 +27,8 @@ struct ReportedEdge {
 std::vector<ReportedEdge> edges_reported_by(const Report& report) {
   std::vector<ReportedEdge> all;
   for (const ReasonStep& reason_step : report.steps) {
-    all.push_back({reason_step.step.from, reason_step.step.to, reason_step.step.kind, reason_step.key, reason_step.reason});
+    all.push_back({reason_step.step.from, reason_step.step.to, reason_step.step.kind,
+                   reason_step.key, reason_step.reason});
   }
   return all;
 }

@@ -246,7 +246,7 @@ std::vector<std::string> viper_logs(const Recorded& recorded, ViperNotation nota
         operations += operation(event);
       }
       log += notation == ViperNotation::edn ? "{:type :ok, :f :txn, :value [" + operations + "]}\n"
-                                             : "{\"value\": [" + operations + "]}\n";
+                                            : "{\"value\": [" + operations + "]}\n";
     }
   }
   return logs;

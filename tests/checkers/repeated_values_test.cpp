@@ -28,8 +28,7 @@ Verdict verdict_of(bool accepts) { return accepts ? Verdict::valid : Verdict::in
 // Checks that the certificate is verified and that an invalid verdict has an explanation.
 bool check_certificate(const History& history, const CheckOptions& options, const Report& report) {
   const std::string problem = problem_with(history, options, report);
-  if (problem.empty() && (report.verdict == Verdict::valid || !report.reasons.empty()))
-    return true;
+  if (problem.empty() && (report.verdict == Verdict::valid || !report.reasons.empty())) return true;
   CAPTURE(report.checker);
   CAPTURE(text_of(history));
   CHECK(problem == "");

@@ -98,7 +98,8 @@ struct Semaphore {
 
 bool is_possible_semaphore(const History& history, const CheckOptions& options) {
   const bool is_owned = options.model == "owned";
-  const auto step = [&](Semaphore state, const Operation& operation, std::int64_t now_ns, auto next) {
+  const auto step = [&](Semaphore state, const Operation& operation, std::int64_t now_ns,
+                        auto next) {
     const auto is_own = [&](const Operation* held) { return held->process == operation.process; };
     if (is_owned && operation.is_info()) {
       std::erase_if(state.permits, is_own);  // Its successor may release them.
@@ -189,15 +190,18 @@ struct Replicas {
 };
 
 bool is_possible_set(const History& history, const std::string& model, bool joint) {
-  const auto step = [&](const Replicas& state, const Operation& operation, std::int64_t, auto next) {
-    unsigned required = state.seen.contains(operation.process) ? state.seen.at(operation.process) : 0;
+  const auto step = [&](const Replicas& state, const Operation& operation, std::int64_t,
+                        auto next) {
+    unsigned required =
+        state.seen.contains(operation.process) ? state.seen.at(operation.process) : 0;
     for (std::size_t i = 0; operation.is_final && i < state.updates.size(); ++i) {
       if (state.updates[i].first->effect_before() < operation.invoke_event) required |= 1U << i;
     }
     const unsigned own = 1U << state.updates.size();
     for (unsigned visible = required; visible < own; visible = (visible + 1) | required) {
       const bool reads = operation.function == Function::read;
-      if (reads && (!operation.is_ok() || state.contains(visible, model, joint) == operation.output.is_nil()))
+      if (reads && (!operation.is_ok() ||
+                    state.contains(visible, model, joint) == operation.output.is_nil()))
         continue;
       Replicas after = state;
       after.seen[operation.process] = reads ? visible : visible | own;
@@ -282,8 +286,10 @@ TEST_CASE("monotonic-ids: a history is invalid exactly if no execution has incre
     const auto step = [&](Earlier all, const Operation& operation, std::int64_t, auto next) {
       const bool is_next =
           operation.is_ok() && std::ranges::all_of(all, [&](const Operation* other) {
-            const bool is_ordered = options.model == "real-time" || other->process == operation.process;
-            return is_ordered ? other->output < operation.output : other->output != operation.output;
+            const bool is_ordered =
+                options.model == "real-time" || other->process == operation.process;
+            return is_ordered ? other->output < operation.output
+                              : other->output != operation.output;
           });
       all.push_back(&operation);
       return is_next && next(all);

@@ -67,10 +67,10 @@ TEST_CASE("process order applies only to session levels: other levels ignore it"
     std::uint64_t freed = 0;  // valid only if process order is ignored
   };
   Tally tallies[] = {{"read-atomic", "read-atomic"},
-                {"prefix-consistency", "prefix-consistency"},
-                {"parallel-snapshot-isolation", "parallel-snapshot-isolation"},
-                {"snapshot-isolation", "strong-session-snapshot-isolation"},
-                {"serializable", "strong-session-serializable"}};
+                     {"prefix-consistency", "prefix-consistency"},
+                     {"parallel-snapshot-isolation", "parallel-snapshot-isolation"},
+                     {"snapshot-isolation", "strong-session-snapshot-isolation"},
+                     {"serializable", "strong-session-serializable"}};
   for (std::uint64_t seed = 0; seed < histories_wanted(10'000); ++seed) {
     CAPTURE(seed);
     const History history = SmallTransactions(seed, true).history();

@@ -155,7 +155,8 @@ TEST_CASE("registers: each anomaly is found when it is planted in a large good h
     }
     CheckOptions options;
     options.model = example.model;
-    const Report report = find_checker(example.checker)->check(history_of(text + example.history), options);
+    const Report report =
+        find_checker(example.checker)->check(history_of(text + example.history), options);
     CHECK(report.code == example.code);
     CHECK(report.witness.size() <= 9);
     CHECK(report.witness_is_minimal);

@@ -148,8 +148,7 @@ TEST_CASE("streaming agrees with the batch checker, and finds the first invalid 
     }
     ++invalid;
     const EventNumber event = result.violation->event;
-    REQUIRE(check_linearizable(history_until(history, event), options).verdict ==
-            Verdict::invalid);
+    REQUIRE(check_linearizable(history_until(history, event), options).verdict == Verdict::invalid);
     REQUIRE(check_linearizable(history_until(history, event - 1), options).verdict ==
             Verdict::valid);
     REQUIRE(!result.report.witness.empty());

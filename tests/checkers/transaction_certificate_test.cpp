@@ -93,8 +93,7 @@ std::string any_anomaly(const History& history, const Report& report) {
     for (OperationId a = 0; a < count; ++a) {
       for (OperationId b = 0; b < count; ++b) {
         certificate.shown_by = {a, b, (b + 1) % count};
-        if (is_accepted(history, report, Verdict::invalid, certificate))
-          return certificate.anomaly;
+        if (is_accepted(history, report, Verdict::invalid, certificate)) return certificate.anomaly;
       }
     }
   }

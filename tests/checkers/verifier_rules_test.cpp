@@ -11,7 +11,6 @@
 
 namespace ordeal::checkers::testing {
 
-
 TEST_CASE("an order contains each completed operation exactly once, and no others") {
   const char* const kRead =
       "1 write 3  0 1\n2 write 4  2 9 info\n3 read 3  4 5\n3 write 5  6 7 fail";
@@ -152,8 +151,8 @@ TEST_CASE("a read of an intermediate version does not prove a write dependency")
 TEST_CASE("read uncommitted: each key's version order matches all observations") {
   const auto verify_text = [&](const std::string& text, std::vector<OperationId> order,
                                Semantics switches = {}) {
-    return verify_level_text(text, "read-uncommitted", Verdict::valid,
-                             of_commits(std::move(order)), switches);
+    return verify_level_text(text, "read-uncommitted", Verdict::valid, of_commits(std::move(order)),
+                             switches);
   };
   const std::string lists =
       "1 0 1: append x 1\n2 2 3: append x 2\n3 4 5: r x [2]\n3 6 7 fail: append x 9\n";
@@ -189,9 +188,9 @@ TEST_CASE("commits: visibility is transitive under causal and covers overwrites 
   const char* const kChain = "1 0 1: w x 1\n2 2 3: r x 1, w y 1\n3 4 5: r y 1\n3 6 7: r x nil\n";
   CHECK(verify_level_text(kChain, "read-atomic", Verdict::valid, of_commits({0, 1, 2, 3})) ==
         "verified");
-  CHECK(verify_level_text(kChain, "transactional-causal", Verdict::valid,
-                          of_commits({0, 1, 2, 3})) ==
-        "operation 3 missed a write that it depends on");
+  CHECK(
+      verify_level_text(kChain, "transactional-causal", Verdict::valid, of_commits({0, 1, 2, 3})) ==
+      "operation 3 missed a write that it depends on");
   const char* const kOver = "1 0 1: w x 1, w z 1\n2 2 3: w x 2, r z nil\n3 4 5: r x 2\n";
   CHECK(verify_level_text(kOver, "transactional-causal", Verdict::valid, of_commits({0, 1, 2})) ==
         "verified");
@@ -214,18 +213,22 @@ TEST_CASE("a cycle closes, each of its steps is looked up, and the level forbids
   const auto verify_text = [&](std::string_view level, const Certificate& cycle) {
     return verify_level_text(kSkew, level, Verdict::invalid, cycle);
   };
-  CHECK(verify_text("serializable", of_cycle({{0, 1, Dependency::rw}, {1, 0, Dependency::rw}})) == "verified");
-  CHECK(verify_text("snapshot-isolation", of_cycle({{0, 1, Dependency::rw}, {1, 0, Dependency::rw}})) ==
+  CHECK(verify_text("serializable", of_cycle({{0, 1, Dependency::rw}, {1, 0, Dependency::rw}})) ==
+        "verified");
+  CHECK(verify_text("snapshot-isolation",
+                    of_cycle({{0, 1, Dependency::rw}, {1, 0, Dependency::rw}})) ==
         "the level allows such a cycle");
   CHECK(verify_text("serializable", of_cycle({{0, 1, Dependency::rw}, {0, 1, Dependency::rw}})) ==
         "the steps do not form a cycle");
   CHECK(verify_text("serializable", of_cycle({{0, 1, Dependency::rw}, {1, 0, Dependency::wr}})) ==
         "operation 1 need not come before operation 0");
-  CHECK(verify_text("serializable", of_cycle({{0, 1, Dependency::realtime}, {1, 0, Dependency::rw}})) ==
+  CHECK(verify_text("serializable",
+                    of_cycle({{0, 1, Dependency::realtime}, {1, 0, Dependency::rw}})) ==
         "the level allows such a cycle");
-  CHECK(verify_text("strict-serializable", of_cycle({{0, 1, Dependency::realtime}, {1, 0, Dependency::rw}})) ==
-        "verified");
-  CHECK(verify_text("strict-serializable", of_cycle({{1, 0, Dependency::realtime}, {0, 1, Dependency::rw}})) ==
+  CHECK(verify_text("strict-serializable", of_cycle({{0, 1, Dependency::realtime},
+                                                     {1, 0, Dependency::rw}})) == "verified");
+  CHECK(verify_text("strict-serializable",
+                    of_cycle({{1, 0, Dependency::realtime}, {0, 1, Dependency::rw}})) ==
         "operation 1 need not come before operation 0");
   CHECK(verify_text("serializable", of_cycle({})) ==
         "the certificate does not support the verdict");
@@ -238,7 +241,8 @@ TEST_CASE("a cycle closes, each of its steps is looked up, and the level forbids
                           of_cycle({{0, 1, Dependency::process}, {1, 0, Dependency::rw}})) ==
         "the level allows such a cycle");
   CHECK(verify_level_text(Dependency::process, "strong-session-serializable", Verdict::invalid,
-                          of_cycle({{0, 1, Dependency::process}, {1, 0, Dependency::rw}})) == "verified");
+                          of_cycle({{0, 1, Dependency::process}, {1, 0, Dependency::rw}})) ==
+        "verified");
 }
 
 TEST_CASE("an anomaly is there, and the level forbids it") {
@@ -247,8 +251,8 @@ TEST_CASE("an anomaly is there, and the level forbids it") {
         "verified");
   CHECK(verify_level_text(kAborted, "read-committed", Verdict::invalid, showing("G1a", {1, 2})) ==
         "G1a is not there");
-  CHECK(verify_level_text(kAborted, "read-uncommitted", Verdict::invalid,
-                          showing("G1a", {1, 0})) == "the level allows G1a");
+  CHECK(verify_level_text(kAborted, "read-uncommitted", Verdict::invalid, showing("G1a", {1, 0})) ==
+        "the level allows G1a");
   const char* const kOther = "1 0 1 fail: append x 1\n2 2 3: r x [1]\n3 4 5: append x 1\n";
   CHECK(verify_level_text(kOther, "read-committed", Verdict::invalid, showing("G1a", {1, 0})) ==
         "G1a is not there");
@@ -283,7 +287,8 @@ TEST_CASE("a case split on the order of two register writes needs a cycle in bot
     return verify_level_text(kForced, level, Verdict::invalid, proof);
   };
   const CertifiedCase either{0, 1, {}};
-  const CertifiedCase if_first{0, 0, {{2, 1, Dependency::rw}, {1, 2, Dependency::wr}}};  // read x from writer 1, y from 2
+  const CertifiedCase if_first{
+      0, 0, {{2, 1, Dependency::rw}, {1, 2, Dependency::wr}}};  // read x from writer 1, y from 2
   // read x from writer 2, y from 1
   const CertifiedCase if_second{0, 0, {{3, 0, Dependency::rw}, {0, 3, Dependency::wr}}};
   for (const char* level : {"read-atomic", "transactional-causal", "parallel-snapshot-isolation",
@@ -326,7 +331,8 @@ TEST_CASE("an order need not respect per-key ordering assumptions") {
     CHECK(verify_level_text(kSeen, "serializable", Verdict::invalid, showing("internal", {1, 0}),
                             switches) == "verified");
     CHECK(verify_level_text(kSeen, "serializable", Verdict::invalid,
-                            of_cycle({{0, 1, Dependency::ww}, {1, 0, Dependency::ww}}), switches) == not_looked_at);
+                            of_cycle({{0, 1, Dependency::ww}, {1, 0, Dependency::ww}}),
+                            switches) == not_looked_at);
   }
 }
 
@@ -363,8 +369,8 @@ TEST_CASE("sessions: total, per-process and causal orders") {
         "the subhistory has a legal order");
   CHECK(verify_sessions_text(kStale, "monotonic-reads", Verdict::invalid, of_part({0, 1, 2, 3})) ==
         "verified");
-  CHECK(verify_sessions_text(kStale, "read-your-writes", Verdict::invalid,
-                             of_part({0, 1, 2, 3})) == "the subhistory has a legal order");
+  CHECK(verify_sessions_text(kStale, "read-your-writes", Verdict::invalid, of_part({0, 1, 2, 3})) ==
+        "the subhistory has a legal order");
   const char* const kCauses =
       "1 write 1  0 1\n2 read 1  2 3\n2 write:y 1  4 5\n3 read:y 1  6 7\n"
       "3 read nil  8 9\n";

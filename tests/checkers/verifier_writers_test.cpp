@@ -10,7 +10,6 @@
 
 namespace ordeal::checkers::testing {
 
-
 TEST_CASE("a value with several possible sources does not identify its writer") {
   const auto verify_text = [&](const std::string& history, std::vector<OperationId> order,
                                Semantics switches = {}) {

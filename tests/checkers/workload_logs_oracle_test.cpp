@@ -84,7 +84,8 @@ class RandomLogs {
     if (rng_.chance(4)) log.push_back(value);
     if (rng_.chance(4)) offset += rng_.chance(50) ? 1 : -1;
     const Value placement = pool.list(std::vector<Value>{Value::integer(offset), value});
-    return pool.list(std::vector<Value>{pool.string("send"), key, rng_.chance(15) ? value : placement});
+    return pool.list(
+        std::vector<Value>{pool.string("send"), key, rng_.chance(15) ? value : placement});
   }
 
   Value polled(ValuePool& pool) {
@@ -127,7 +128,8 @@ struct Message {
 std::vector<std::int64_t> numbers_of(const History& history, Value list) {
   std::vector<std::int64_t> numbers;
   if (!list.is_list()) return numbers;
-  for (const Value number : history.values().elements_of(list)) numbers.push_back(number.as_integer());
+  for (const Value number : history.values().elements_of(list))
+    numbers.push_back(number.as_integer());
   return numbers;
 }
 
@@ -201,9 +203,10 @@ class LogOracle {
   }
 
   bool is_committed(const Operation& operation) const {
-    return operation.is_ok() || (operation.is_info() && any([&](const Message& message) {
-                                   return message.by == &operation && !message.is_poll && is_polled(message);
-                                 }));
+    return operation.is_ok() ||
+           (operation.is_info() && any([&](const Message& message) {
+              return message.by == &operation && !message.is_poll && is_polled(message);
+            }));
   }
 
   bool is_believed(const Message& message) const {

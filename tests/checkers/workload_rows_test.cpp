@@ -62,8 +62,8 @@ std::uint64_t reversed_reads(const History& history) {
       for (const Operation& other : history.operations()) {
         const bool are_writes = operation.function == Function::write &&
                                 other.function == Function::write && operation.key == read.key;
-        is_wrong = is_wrong || (are_writes && operation.is_ok() && sees(other) && !sees(operation) &&
-                                operation.complete_event < other.invoke_event);
+        is_wrong = is_wrong || (are_writes && operation.is_ok() && sees(other) &&
+                                !sees(operation) && operation.complete_event < other.invoke_event);
       }
     }
     found += is_wrong;

@@ -128,9 +128,11 @@ TEST_CASE("no series of crashes looks like damage, loses a synced record or brin
           synced = written.size();
         }
       };
-      host.run(recover_and_write, std::chrono::microseconds(100 + 700 * ((seed + incarnation) % 5)));
+      host.run(recover_and_write,
+               std::chrono::microseconds(100 + 700 * ((seed + incarnation) % 5)));
       if (incarnation == seed % 8) host.world.kill(host.node.id());
-      host.world.crash(host.node.id(), seed % 3 == 0 ? UnsyncedWrites::random : UnsyncedWrites::tear);
+      host.world.crash(host.node.id(),
+                       seed % 3 == 0 ? UnsyncedWrites::random : UnsyncedWrites::tear);
     }
     REQUIRE(host.world.damaged_files().empty());
   }

@@ -47,15 +47,15 @@ TEST_CASE("a frozen clock stands still despite drift changes and resumes from th
 TEST_CASE("the monotonic clock never goes back, over random faults of every kind") {
   for (std::uint64_t seed = 0; seed < 300; ++seed) {
     CAPTURE(seed);
-    TestRng words(seed);
+    TestRng rng(seed);
     Time now{};
     Clock clock(now);
     Duration last{};
     for (int i = 0; i < 300; ++i) {
-      now += Duration{static_cast<std::int64_t>(words.bits() >> (20 + words.below(44)))};
-      switch (words.below(6)) {
+      now += Duration{static_cast<std::int64_t>(rng.bits() >> (20 + rng.below(44)))};
+      switch (rng.below(6)) {
         case 0:
-          clock.set_drift(static_cast<std::int64_t>(words.below(1'000'001)) - 500'000);
+          clock.set_drift(static_cast<std::int64_t>(rng.below(1'000'001)) - 500'000);
           break;
         case 1:
           clock.freeze();
@@ -71,7 +71,7 @@ TEST_CASE("the monotonic clock never goes back, over random faults of every kind
       }
       REQUIRE(clock.monotonic() >= last);
       last = clock.monotonic();
-      const Duration span{static_cast<std::int64_t>(words.bits() >> (8 + words.below(56)))};
+      const Duration span{static_cast<std::int64_t>(rng.bits() >> (8 + rng.below(56)))};
       REQUIRE(clock.local_span(clock.world_span(span)) >= span);
     }
   }
@@ -164,7 +164,8 @@ TEST_CASE("no sleep ends early on its own clock, over random drifts, freezes and
     for (std::uint64_t fiber = 0; fiber < 5; ++fiber) {
       n1.spawn("sleeps", [&, fiber] {
         for (std::uint64_t i = 0; i < 20; ++i) {
-          const Duration span{static_cast<std::int64_t>(random_bits(seed, fiber * 100 + i) % 30'000'000)};
+          const Duration span{
+              static_cast<std::int64_t>(random_bits(seed, fiber * 100 + i) % 30'000'000)};
           const Duration began = n1.clock().monotonic();
           n1.sleep(span);
           const Duration slept = n1.clock().monotonic() - began;
@@ -174,13 +175,13 @@ TEST_CASE("no sleep ends early on its own clock, over random drifts, freezes and
         }
       });
     }
-    TestRng words(seed);
+    TestRng rng(seed);
     for (int i = 0; i < 200; ++i) {
-      REQUIRE(world.run_for(Duration{static_cast<std::int64_t>(words.below(10'000'000))}));
-      switch (words.below(6)) {
+      REQUIRE(world.run_for(Duration{static_cast<std::int64_t>(rng.below(10'000'000))}));
+      switch (rng.below(6)) {
         case 0:
         case 1:
-          world.set_drift(n1.id(), static_cast<std::int64_t>(words.below(1'000'001)) - 500'000);
+          world.set_drift(n1.id(), static_cast<std::int64_t>(rng.below(1'000'001)) - 500'000);
           break;
         case 2:
           world.pause(n1.id(), ClocksInPause::freeze);

@@ -10,19 +10,19 @@
 namespace ordeal::sim::tests {
 namespace {
 
-Name random_name(TestRng& words, std::string* text) {
+Name random_name(TestRng& rng, std::string* text) {
   static const std::vector<std::string> parts = {"net",    "n1>n3", "faults",        "delay",
                                                  "client", "c4",    "AppendEntries", "0",
                                                  "17",     "007",   "a b",           "x.y"};
   Name name;
-  for (std::uint64_t n = 1 + words.below(6); n > 0; --n) {
+  for (std::uint64_t n = 1 + rng.below(6); n > 0; --n) {
     if (!text->empty()) *text += '/';
-    if (words.below(3) == 0) {
-      const std::uint64_t number = words.bits() >> words.below(64);
+    if (rng.below(3) == 0) {
+      const std::uint64_t number = rng.bits() >> rng.below(64);
       name = name / number;
       *text += std::to_string(number);
     } else {
-      const std::string& part = parts[words.below(parts.size())];
+      const std::string& part = parts[rng.below(parts.size())];
       name = name / part;
       *text += part;
     }
@@ -51,9 +51,9 @@ TEST_CASE("a name parsed from its text is the name built by its parts") {
   CHECK(Name("05") != Name() / 5);
   CHECK(Name("18446744073709551616") != Name() / std::uint64_t{0});
   for (std::uint64_t seed = 0; seed < 20'000; ++seed) {
-    TestRng words(seed);
+    TestRng rng(seed);
     std::string text;
-    const Name name = random_name(words, &text);
+    const Name name = random_name(rng, &text);
     CAPTURE(text);
     REQUIRE(Name::parse(text) == name);
   }

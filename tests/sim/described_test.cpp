@@ -46,8 +46,8 @@ struct Everything {
   bool operator==(const Everything&) const = default;
 };
 BOOST_DESCRIBE_STRUCT(Everything, (),
-                      (flag, small, negative, large, colour, level, rng, node, span, coarse,
-                       point, nothing, points, lines, maybe, table))
+                      (flag, small, negative, large, colour, level, rng, node, span, coarse, point,
+                       nothing, points, lines, maybe, table))
 
 struct LeftOut {
   int listed = 0;
@@ -85,8 +85,7 @@ Everything some(TestRng& rng) {
   e.point = {static_cast<std::int32_t>(rng.bits()), static_cast<std::int64_t>(rng.bits())};
   for (std::uint64_t n = rng.below(4); n > 0; --n) e.points.push_back({static_cast<int>(n), -5});
   for (std::uint64_t n = rng.below(4); n > 0; --n) e.lines.push_back(random_text(rng));
-  if (rng.below(2) == 1)
-    e.maybe.emplace(rng.below(5), static_cast<std::uint16_t>(rng.bits()));
+  if (rng.below(2) == 1) e.maybe.emplace(rng.below(5), static_cast<std::uint16_t>(rng.bits()));
   for (std::uint64_t n = rng.below(4); n > 0; --n) {
     e.table[random_text(rng)] = {static_cast<std::uint32_t>(rng.bits()), rng.below(2) == 0};
   }

@@ -67,7 +67,8 @@ TEST_CASE("how a run is cut into steps changes no digest") {
     CAPTURE(seed);
     GossipWorld steps(4, rough(seed));
     while (steps.world->now() < Time{kSpan}) {
-      if (!steps.world->run_for(Duration{static_cast<std::int64_t>(random_bits(seed, 1) % 3'000'000)}))
+      if (!steps.world->run_for(
+              Duration{static_cast<std::int64_t>(random_bits(seed, 1) % 3'000'000)}))
         break;
     }
     GossipWorld unsplit(4, rough(seed));
@@ -85,9 +86,9 @@ TEST_CASE("worlds stepped in turn give the digests that each gives alone") {
     if (i % 2 == 0) options.stacks = &shared;
     worlds.push_back(std::make_unique<GossipWorld>(4, options));
   }
-  TestRng words(1);
+  TestRng rng(1);
   for (std::size_t left = count; left > 0;) {
-    World& world = *worlds[words.below(count)]->world;
+    World& world = *worlds[rng.below(count)]->world;
     if (world.now() >= Time{kSpan}) continue;
     REQUIRE(world.step());
     if (world.now() >= Time{kSpan}) --left;
@@ -181,10 +182,10 @@ TEST_CASE("overriding one decision leaves the trace up to its first effect ident
   for (std::uint64_t seed = 0; seed < 10; ++seed) {
     CAPTURE(seed);
     const Listed base = listed(seed);
-    TestRng words(seed);
+    TestRng rng(seed);
     for (int i = 0; i < 10; ++i) {
       auto chosen = base.values.begin();
-      std::advance(chosen, words.below(base.values.size()));
+      std::advance(chosen, rng.below(base.values.size()));
       const std::string& name = chosen->first;
       CAPTURE(name);
       std::string value = "1";
@@ -227,10 +228,10 @@ TEST_CASE("overriding one decision leaves the trace up to its first effect ident
 TEST_CASE("an override with the value that was hashed changes nothing") {
   const Listed base = listed(3);
   const std::uint64_t digest = digest_of(3);
-  TestRng words(9);
+  TestRng rng(9);
   for (int i = 0; i < 40; ++i) {
     auto chosen = base.values.begin();
-    std::advance(chosen, words.below(base.values.size()));
+    std::advance(chosen, rng.below(base.values.size()));
     CAPTURE(chosen->first);
     CHECK(digest_of(3, [&](WorldOptions& o) { o.overrides = {*chosen}; }) == digest);
   }

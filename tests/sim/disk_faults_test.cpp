@@ -61,7 +61,8 @@ const Target kWriter = Target::of_node("n1");
 TEST_CASE("a stalled disk completes no sync until it resumes") {
   for (const std::string file : {"", "log", "other"}) {
     CAPTURE(file);
-    OneWriter writer(std::make_shared<DiskFault>(kWriter, SyncFault{SyncFault::Kind::stalls, file}));
+    OneWriter writer(
+        std::make_shared<DiskFault>(kWriter, SyncFault{SyncFault::Kind::stalls, file}));
     REQUIRE(writer.world.run_for(1005ms));
     const int before = writer.written();
     REQUIRE(writer.world.run_for(900ms));

@@ -150,8 +150,7 @@ class Model {
 const std::vector<std::string> kNames = {"a", "b", "c", "d"};
 
 struct Run {
-  explicit Run(std::uint64_t run_seed)
-      : words(run_seed), model(run_seed), world(options(run_seed)) {}
+  explicit Run(std::uint64_t run_seed) : rng(run_seed), model(run_seed), world(options(run_seed)) {}
 
   static WorldOptions options(std::uint64_t seed) {
     WorldOptions made;
@@ -166,9 +165,9 @@ struct Run {
     }
   }
   void step() {
-    const std::string& name = kNames[words.below(kNames.size())];
-    const std::string bytes(words.below(6), static_cast<char>('A' + words.below(26)));
-    switch (words.below(12)) {
+    const std::string& name = kNames[rng.below(kNames.size())];
+    const std::string bytes(rng.below(6), static_cast<char>('A' + rng.below(26)));
+    switch (rng.below(12)) {
       case 0:
       case 1:
       case 2:
@@ -177,20 +176,20 @@ struct Run {
         break;
       case 3:
       case 4: {
-        const std::uint64_t offset = words.below(20);
+        const std::uint64_t offset = rng.below(20);
         node.disk().write(name, offset, bytes);
         model.write(name, offset, bytes);
         break;
       }
       case 5: {
-        const std::uint64_t size = words.below(20);
+        const std::uint64_t size = rng.below(20);
         node.disk().truncate(name, size);
         model.truncate(name, size);
         break;
       }
       case 6:
       case 7: {
-        const std::string& to = kNames[words.below(kNames.size())];
+        const std::string& to = kNames[rng.below(kNames.size())];
         if (!node.disk().exists(name)) break;
         node.disk().rename(name, to);
         model.rename(name, to);
@@ -210,11 +209,11 @@ struct Run {
         REQUIRE(world.run_for(1ms));
         break;
       default:
-        if (words.below(3) == 0) crash();
+        if (rng.below(3) == 0) crash();
     }
   }
   void crash() {
-    const auto rule = static_cast<UnsyncedWrites>(words.below(3));
+    const auto rule = static_cast<UnsyncedWrites>(rng.below(3));
     world.crash(node.id(), rule);
     world.start(node.id());
     model.crash(rule);
@@ -230,7 +229,7 @@ struct Run {
     }
   }
 
-  TestRng words;
+  TestRng rng;
   Model model;
   World world;
   Node& node = add_machine(world, "n1");

@@ -133,8 +133,7 @@ class Script {
   void cancel() {
     if (under_test_.pushed == 0) return;
     // Usually pick a recent event, often one that has already left the queue.
-    const std::uint64_t back =
-        rng_.below(1 + (rng_.bits() >> rng_.below(64)) % under_test_.pushed);
+    const std::uint64_t back = rng_.below(1 + (rng_.bits() >> rng_.below(64)) % under_test_.pushed);
     const std::uint64_t number = under_test_.pushed - back;
     const auto found = find(number);
     const bool is_aside = aside_.contains(number);
@@ -303,7 +302,8 @@ TEST_CASE("repeatedly setting and cancelling timers does not grow memory") {
     if (i == 20'000) before = used();
     EventHandle& slot = live[i % live.size()];
     queue.queue.cancel(slot);
-    slot = queue.push(static_cast<std::int64_t>(10'000'000'000 + random_bits(1, i) % 1'000'000'000), i);
+    slot = queue.push(static_cast<std::int64_t>(10'000'000'000 + random_bits(1, i) % 1'000'000'000),
+                      i);
   }
   CHECK(queue.queue.size() == live.size());
   CHECK(used() <= before + 256 * 1024);

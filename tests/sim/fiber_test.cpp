@@ -266,14 +266,14 @@ TEST_CASE("two pools on one thread do not notice each other") {
       }
     };
   };
-  Fiber& a = pool.fibers.begin(body(pool, "a"));
+  Fiber& a = first.fibers.begin(body(first, "a"));
   Fiber& b = second.fibers.begin(body(second, "b"));
   for (int i = 0; i < 3; ++i) {
-    CHECK_FALSE(pool.resume(a));
+    CHECK_FALSE(first.resume(a));
     CHECK_FALSE(second.resume(b));
   }
-  CHECK(pool.resume(a));
-  CHECK(two.resume(b));
+  CHECK(first.resume(a));
+  CHECK(second.resume(b));
   CHECK(order == "ababab");
 }
 

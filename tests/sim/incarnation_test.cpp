@@ -25,8 +25,9 @@ class Busybody {
     static_cast<void>(node_.call(peer_, Ping{666}, 1s));
     node_.sleep(1ms);
     node_.after(1ms, [] { FAIL("a timer of an ended incarnation"); });
-    node_.after(
-        1ms, [transcript = std::string(100, 'x')] { FAIL("a timer of an ended incarnation", transcript); });
+    node_.after(1ms, [transcript = std::string(100, 'x')] {
+      FAIL("a timer of an ended incarnation", transcript);
+    });
     node_.spawn("dead", [] { FAIL("a fiber of an ended incarnation"); });
     node_.disk().append("dead", "x");
     node_.disk().sync("dead");

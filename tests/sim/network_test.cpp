@@ -216,12 +216,11 @@ TEST_CASE("a random set of links is cut exactly") {
   for (std::uint64_t seed = 0; seed < 100; ++seed) {
     CAPTURE(seed);
     Cluster cluster(5, constant_latency(1ms));
-    TestRng words(seed);
+    TestRng rng(seed);
     LinkSet links;
-    for (const NodeId node : cluster.ids)
-      links.put(node, static_cast<std::uint8_t>(words.below(8)));
+    for (const NodeId node : cluster.ids) links.put(node, static_cast<std::uint8_t>(rng.below(8)));
     for (auto& row : links.affected) {
-      for (bool& cell : row) cell = words.below(2) == 0;
+      for (bool& cell : row) cell = rng.below(2) == 0;
     }
     cluster.world.network().add_rule(cut(links));
     std::string expected;

@@ -59,7 +59,7 @@ TEST_CASE("blocks of every size keep their contents while others are allocated a
       }
     };
     for (int i = 0; i < 500; ++i) {
-      either(alive);
+      either(smallest);
       either(sixteen);
       either(seventeen);
       either(forty);

@@ -38,7 +38,9 @@ inline std::uint64_t random_bits(std::uint64_t seed, std::uint64_t k) {
 class TestRng {
  public:
   explicit TestRng(std::uint64_t seed) : seed_(seed) {}
-  std::uint64_t below(std::uint64_t count) { return sim::below(random_bits(seed_, ++taken_), count); }
+  std::uint64_t below(std::uint64_t count) {
+    return sim::below(random_bits(seed_, ++taken_), count);
+  }
   std::uint64_t bits() { return random_bits(seed_, ++taken_); }
 
  private:

@@ -77,10 +77,10 @@ TEST_CASE("a stream is ordered and exact under loss, duplication and reordering"
     StreamPair pair(options);
     pair.serve([](Stream& stream) { stream.write(read_to_end(stream), 2h); });
     pair.run([&](Stream& stream) {
-      TestRng words(seed);
+      TestRng rng(seed);
       std::string sent;
       for (char letter = 'a'; letter <= 'z'; ++letter) {
-        const std::string bytes(1 + words.below(50'000), letter);
+        const std::string bytes(1 + rng.below(50'000), letter);
         REQUIRE(stream.write(bytes, 2h) == bytes.size());
         sent += bytes;
       }

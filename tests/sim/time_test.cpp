@@ -93,8 +93,7 @@ TEST_CASE("garbage is parsed or rejected without a crash") {
   TestRng rng(4);
   for (int i = 0; i < 50'000; ++i) {
     std::string text;
-    for (std::uint64_t n = rng.below(12); n > 0; --n)
-      text += letters[rng.below(letters.size())];
+    for (std::uint64_t n = rng.below(12); n > 0; --n) text += letters[rng.below(letters.size())];
     Duration out{};
     if (parse_duration(text, out)) {
       Duration again{};

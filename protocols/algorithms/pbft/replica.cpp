@@ -97,7 +97,8 @@ void Replica::receive_vote(const Statement& statement, const Signature& signatur
 // Counts each replica at most once for a statement, however often it repeats its vote.
 void Replica::count_vote(const Statement& statement, const Signature& signature) {
   auto& votes = log_[statement.sequence].votes;
-  auto found = std::ranges::find_if(votes, [&](const auto& entry) { return entry.first == statement; });
+  auto found =
+      std::ranges::find_if(votes, [&](const auto& entry) { return entry.first == statement; });
   if (found == votes.end()) found = votes.insert(found, {statement, {}});
   if (std::ranges::count(found->second, signature.signer, &Signature::signer) == 0) {
     found->second.push_back(signature);

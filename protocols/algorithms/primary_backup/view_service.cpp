@@ -68,7 +68,9 @@ rsm::Result<Promoted> ViewService::promote(const Promote& request) {
 void ViewService::replace_primary(rsm::Epoch epoch, std::optional<sim::NodeId> successor) {
   const View old = view();
   std::vector<Candidate> candidates = stop(old);
-  const auto is_successor = [&](const Candidate& candidate) { return candidate.server == successor; };
+  const auto is_successor = [&](const Candidate& candidate) {
+    return candidate.server == successor;
+  };
   const bool is_available = !successor || std::ranges::any_of(candidates, is_successor);
   if (!replica_.leads(epoch) || view().number != old.number) return;
   if (candidates.empty() || !is_available) return;

@@ -28,7 +28,9 @@ void Balancer::refresh_list() {
   const HealthCheckOptions& check = service_.health_check;
   if (!check.is_on || node_.clock().monotonic() < list_expires_) return;
   list_expires_ = node_.clock().monotonic() + check.dns_ttl;
-  const auto is_healthy = [&](const Replica& replica) { return replica.failed_probes < check.failures; };
+  const auto is_healthy = [&](const Replica& replica) {
+    return replica.failed_probes < check.failures;
+  };
   const bool has_healthy = std::ranges::any_of(replicas_, is_healthy);
   for (Replica& replica : replicas_) replica.is_listed = !has_healthy || is_healthy(replica);
 }

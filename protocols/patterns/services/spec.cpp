@@ -50,7 +50,9 @@ std::shared_ptr<RunState> state_of(const Cluster& cluster) {
 
 std::shared_ptr<const sim::ProgramFactory> boot(const Cluster& cluster, sim::NodeId node) {
   const std::shared_ptr<RunState> state = state_of(cluster);
-  const auto has_node = [&](const Service& service) { return std::ranges::count(service.replicas, node); };
+  const auto has_node = [&](const Service& service) {
+    return std::ranges::count(service.replicas, node);
+  };
   return server_program({state, &state->model},
                         *std::ranges::find_if(state->model.graph.services, has_node));
 }

@@ -172,7 +172,7 @@ void watch_states(sim::World& world, const StateCallback& report_state) {
   });
 }
 
-std::size_t at_most_one_node(const Settings&, std::size_t nodes) { return std::min<std::size_t>(nodes, 1); }
+std::size_t any_one(const Settings&, std::size_t nodes) { return std::min<std::size_t>(nodes, 1); }
 
 }  // namespace
 
@@ -181,8 +181,8 @@ ProtocolSpec spec() {
   spec.name = "upgrades";
   spec.paper = "M. Kleppmann: Designing Data-Intensive Applications, 2017, chapter 4";
   spec.groups = {{"server", "reads and updates the records in the store"},
-                 {"caller", "sends the clients' operations to the servers", 0, 1000, at_most_one_node},
-                 {"producer", "takes the clients' writes, and replaces records", 0, 1000, at_most_one_node},
+                 {"caller", "sends the clients' operations to the servers", 0, 1000, any_one},
+                 {"producer", "takes the clients' writes, and replaces records", 0, 1000, any_one},
                  {"store", "the database", 1, 1},
                  {"registry", "the schema registry; idle with `registry: off`", 1, 1}};
   spec.variants = variant_specs(variants());
@@ -204,7 +204,7 @@ ProtocolSpec spec() {
       {{"Finalize", "ListKeys", "Keys"}, "", ""}};
   spec.roles.emplace();
   spec.validate_settings = validate_settings;
-  spec.min_healthy_nodes = at_most_one_node;
+  spec.min_healthy_nodes = any_one;
   spec.fuzz = fuzz_spec;
   spec.boot = boot;
   spec.client = [](const Cluster& cluster, sim::Node& machine, ProcessNumber process,

@@ -179,7 +179,7 @@ std::vector<CommandSpec> command_specs() {
 
 std::string run_command(sim::Node& admin, const Options& options, const Command& command) {
   const auto found = std::ranges::find(kubectl_commands(), command.name,
-                                     [](const KubectlCommand& known) { return known.spec.name; });
+                                       [](const KubectlCommand& known) { return known.spec.name; });
   sim::require(found != kubectl_commands().end(), "kubernetes has no such command");
   Kubectl kubectl{admin, options, command};
   return (kubectl.*found->run)();

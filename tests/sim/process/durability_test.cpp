@@ -266,7 +266,8 @@ void check_case(const CrashCase& crash_case, Backend backend) {
     // Each repetition has other changes, and therefore other decisions.
     const int repetitions = expected.size() == 1 ? 1 : 32;
     Outcomes outcomes;
-    for (int i = 0; i < repetitions; ++i) outcomes.insert(run_script(machine, backend, crash_case.script));
+    for (int i = 0; i < repetitions; ++i)
+      outcomes.insert(run_script(machine, backend, crash_case.script));
     CHECK(text_of(outcomes) == text_of(expected));
     CHECK(machine.host.unsupported().empty());
   }
