@@ -310,7 +310,7 @@ class KafkaCheck : WorkloadCheck {
     std::vector<Edge> edges;
     for (const LogEntry& poll : table_.polls()) {
       const LogTable::Sender* sender = table_.sender_of(poll);
-      if (sender == nullptr || !sender->is_only_one || sender->id == poll.id) continue;
+      if (sender == nullptr || !sender->is_unique || sender->id == poll.id) continue;
       if (sender->sending == LogTable::SendOutcome::failed || !operation(poll.id).is_ok()) continue;
       edges.push_back({sender->id, OutEdge(poll.id, EdgeKind::wr)});
     }

@@ -54,7 +54,7 @@ void measure_file(Table& table, const std::string& name, const std::string& text
     const HistoryFile file = checkers::read_history(input);
     const Report report = evaluated(file, "strict-serializable", "list-append");
     peak = std::max(peak, peak_bytes());
-    return report.verdict == (is_valid ? Verdict::kValid : Verdict::kInvalid);
+    return report.verdict == (is_valid ? Verdict::valid : Verdict::invalid);
   });
   table.add(name + "/memory", (peak - before) / 1e6, "MB", "beside the file; target 1500");
 }
@@ -100,7 +100,7 @@ void measure_component(Table& table) {
     table.seconds("check/one component of 20,000/" + std::string(level),
                   "Elle: cycle-search timeout; target 0.2", [&] {
                     report = evaluated(file, level, "list-append");
-                    return report.verdict == Verdict::kInvalid && !report.exhausted;
+                    return report.verdict == Verdict::invalid && !report.exhausted;
                   });
   }
 }
@@ -125,7 +125,7 @@ void measure_many(Table& table) {
       MemoryStream input(texts[i % texts.size()]);
       const HistoryFile file = checkers::read_history(input);
       for (const Report& report : checked_at_three_levels(file)) {
-        all_right = all_right && report.verdict == Verdict::kValid;
+        all_right = all_right && report.verdict == Verdict::valid;
       }
     }
     return all_right;
@@ -171,7 +171,7 @@ void measure_recorded_component(Table& table) {
     table.seconds("check/recorded component", "Elle: cycle-search timeout; target 0.2", [&] {
       std::ifstream file(path, std::ios::binary);
       const Report report = evaluated(checkers::read_history(file), "strict-serializable", "");
-      return report.verdict == Verdict::kInvalid && !report.exhausted;
+      return report.verdict == Verdict::invalid && !report.exhausted;
     });
   }
 }

@@ -16,14 +16,14 @@ struct Kind {
   Function update;
   Function other;  // A read or a removal.
 };
-constexpr Kind kKinds[] = {{"register", Function::kWrite, Function::kRead},
-                           {"queue", Function::kEnqueue, Function::kDequeue},
-                           {"stack", Function::kPush, Function::kPop},
-                           {"priority-queue", Function::kEnqueue, Function::kDequeue},
-                           {"set", Function::kAdd, Function::kRead},
-                           {"counter", Function::kAdd, Function::kRead},
-                           {"append-list", Function::kAppend, Function::kRead},
-                           {"kv", Function::kAppend, Function::kRead}};
+constexpr Kind kKinds[] = {{"register", Function::write, Function::read},
+                           {"queue", Function::enqueue, Function::dequeue},
+                           {"stack", Function::push, Function::pop},
+                           {"priority-queue", Function::enqueue, Function::dequeue},
+                           {"set", Function::add, Function::read},
+                           {"counter", Function::add, Function::read},
+                           {"append-list", Function::append, Function::read},
+                           {"kv", Function::append, Function::read}};
 
 class Generator {
  public:
@@ -56,7 +56,7 @@ class Generator {
     std::int64_t name = 0;
     int stage = 0;
     std::size_t key = 0;
-    Function function = Function::kRead;
+    Function function = Function::read;
     bool is_update = false;
     Value value;   // The operation's input.
     Value result;  // Set when the operation takes effect.
@@ -103,7 +103,7 @@ class Generator {
   // membership.
   void ask_of_element(Client& client, std::int64_t fresh) {
     if (below(3) == 0) {
-      client.function = Function::kRemove;
+      client.function = Function::remove;
       client.is_update = true;
       client.value = Value::integer(++removed_);
     } else {
@@ -136,7 +136,7 @@ class Generator {
     const auto element = static_cast<std::size_t>(client.value.as_integer());
     if (object.has.size() <= element) object.has.resize(workload_.operations + 1);
     const bool inside = object.has[element];
-    const bool is_add = client.function == Function::kAdd;
+    const bool is_add = client.function == Function::add;
     if (client.is_update) object.has[element] = is_add;
     client.result = Value::integer(inside != is_add ? 1 : 0);
   }
@@ -162,7 +162,7 @@ class Generator {
     CompletionEvent conclusion{.process = Value::integer(client.name), .output = client.result};
     client.stage = 0;
     if (client.is_update && below(1000) < workload_.crash_per_mille) {
-      conclusion.completion = Completion::kInfo;
+      conclusion.completion = Completion::info;
       conclusion.output = Value::nil();
       client.name = next_name_++;
     } else if (!client.is_update && client.key == 0) {

@@ -23,13 +23,13 @@ void bench_sessions(Table& table) {
       const std::string row = "sessions/" + std::string(name) + '/' + std::to_string(operations);
       table.seconds(row, "", [&] {
         return checkers::find_checker(name)->check(history, options).verdict ==
-               checkers::Verdict::kValid;
+               checkers::Verdict::valid;
       });
       options.keep_order = true;
       table.seconds(row + "/verified", "target 1.2 of the verdict alone", [&] {
         const checkers::Report report = checkers::find_checker(name)->check(history, options);
         return checkers::certify(history, options, report).verification.outcome ==
-               checkers::Verification::Outcome::kVerified;
+               checkers::Verification::Outcome::verified;
       });
     }
   }

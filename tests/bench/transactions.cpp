@@ -32,7 +32,7 @@ double seconds_of(const checkers::History& history, const Job& job) {
   const checkers::Report report = checkers::check_level(history, {}, job.level);
   const double seconds = processor_seconds() - begin;
   const bool is_right =
-      report.verdict == (job.is_valid ? checkers::Verdict::kValid : checkers::Verdict::kInvalid);
+      report.verdict == (job.is_valid ? checkers::Verdict::valid : checkers::Verdict::invalid);
   // Report -1 for a wrong verdict, so that it cannot pass for a fast result.
   return is_right ? seconds : -1;
 }
@@ -46,7 +46,7 @@ void measure(Table& table, const Job& job, std::uint32_t transactions, bool regi
   table.add(job.name, seconds_of(history, job), "s", job.beside);
 }
 
-constexpr Level kStrict = Level::kStrictSerializable;
+constexpr Level kStrict = Level::strict_serializable;
 
 void measure_lists(Table& table) {
   measure(table, {"list_append_100k", "Elle 4.2 s warm; target 0.2", kStrict, {}}, 100'000, false);
@@ -87,15 +87,15 @@ void measure_registers(Table& table) {
   const std::vector<std::string> flow = {"w a 1, r b 1", "w b 1, r a 1"};
   const std::vector<std::string> skew = {"w a 1, r b nil", "w b 1, r a nil"};
   const Job registers[] = {
-      {"rw_register_1m_rc", "AWDIT 3.3 s", Level::kReadCommitted, {}},
-      {"rw_register_1m_ra", "AWDIT 4.4 s", Level::kReadAtomic, {}},
-      {"rw_register_1m_causal", "AWDIT 5.8 s", Level::kCausal, {}},
-      {"rw_register_1m_g1c", "AWDIT 3.3 s, Elle 98 s", Level::kReadCommitted, flow, false},
-      {"rw_register_1m_si", "none; Elle 97 s, inferring", Level::kSnapshotIsolation, {}},
-      {"rw_register_1m_serializable", "none; Elle 97 s", Level::kSerializable, {}},
+      {"rw_register_1m_rc", "AWDIT 3.3 s", Level::read_committed, {}},
+      {"rw_register_1m_ra", "AWDIT 4.4 s", Level::read_atomic, {}},
+      {"rw_register_1m_causal", "AWDIT 5.8 s", Level::causal, {}},
+      {"rw_register_1m_g1c", "AWDIT 3.3 s, Elle 98 s", Level::read_committed, flow, false},
+      {"rw_register_1m_si", "none; Elle 97 s, inferring", Level::snapshot_isolation, {}},
+      {"rw_register_1m_serializable", "none; Elle 97 s", Level::serializable, {}},
       {"rw_register_1m_strict", "none; Elle 97 s", kStrict, {}},
-      {"rw_register_1m_skew_si", "", Level::kSnapshotIsolation, skew},
-      {"rw_register_1m_skew", "", Level::kSerializable, skew, false},
+      {"rw_register_1m_skew_si", "", Level::snapshot_isolation, skew},
+      {"rw_register_1m_skew", "", Level::serializable, skew, false},
   };
   for (const Job& job : registers) measure(table, job, 1'000'000, true);
   table.add("rw_register_1m_peak", peak_resident_bytes() / 1e6, "MB", "AWDIT 427 to 1574");
@@ -113,9 +113,9 @@ void measure_blind(Table& table) {
   const auto timed = checkers::testing::BlindTransactions(shape, 7).history();
   std::istringstream text(checkers::testing::plume_text(timed));
   const checkers::History history = *checkers::read_history(text).history;
-  const Job jobs[] = {{"rw_register_50k_blind_serializable", "", Level::kSerializable, {}},
-                      {"rw_register_50k_blind_si", "", Level::kSnapshotIsolation, {}},
-                      {"rw_register_50k_blind_psi", "", Level::kParallelSnapshotIsolation, {}}};
+  const Job jobs[] = {{"rw_register_50k_blind_serializable", "", Level::serializable, {}},
+                      {"rw_register_50k_blind_si", "", Level::snapshot_isolation, {}},
+                      {"rw_register_50k_blind_psi", "", Level::parallel_snapshot_isolation, {}}};
   for (const Job& job : jobs) table.add(job.name, seconds_of(history, job), "s", job.beside);
 }
 

@@ -236,11 +236,11 @@ TEST_CASE("a cycle closes, each of its steps is looked up, and the level forbids
   CHECK(verify_level_text(kUnseen, "strict-serializable", Verdict::invalid,
                           of_cycle({{0, 1, Dependency::rw}, {1, 0, Dependency::rw}})) ==
         "a step involves a transaction that did not commit");
-  const char* const Dependency::process = "1 0 1: append x 1\n1 2 3: r x []\n2 4 5: r x [1]\n";
-  CHECK(verify_level_text(Dependency::process, "serializable", Verdict::invalid,
+  const char* const kSameProcess = "1 0 1: append x 1\n1 2 3: r x []\n2 4 5: r x [1]\n";
+  CHECK(verify_level_text(kSameProcess, "serializable", Verdict::invalid,
                           of_cycle({{0, 1, Dependency::process}, {1, 0, Dependency::rw}})) ==
         "the level allows such a cycle");
-  CHECK(verify_level_text(Dependency::process, "strong-session-serializable", Verdict::invalid,
+  CHECK(verify_level_text(kSameProcess, "strong-session-serializable", Verdict::invalid,
                           of_cycle({{0, 1, Dependency::process}, {1, 0, Dependency::rw}})) ==
         "verified");
 }

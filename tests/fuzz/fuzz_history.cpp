@@ -32,9 +32,9 @@ void demand(const std::string& problem) {
 }
 
 std::string problem_with_report(const Report& report) {
-  if (!report.refusal.empty() && report.verdict != Verdict::kUnknown)
+  if (!report.refusal.empty() && report.verdict != Verdict::unknown)
     return "a refused check has a verdict";
-  if (report.verdict != Verdict::kInvalid) return {};
+  if (report.verdict != Verdict::invalid) return {};
   return report.code.empty() || report.reasons.empty() ? "invalid without a reason" : "";
 }
 

@@ -33,7 +33,7 @@ struct Everything {
   std::uint64_t large = 0;
   Colour colour = Colour::red;
   Level level = Level::high;
-  std::string rng;
+  std::string words;
   NodeId node;
   Duration span{};
   std::chrono::milliseconds coarse{};
@@ -46,8 +46,8 @@ struct Everything {
   bool operator==(const Everything&) const = default;
 };
 BOOST_DESCRIBE_STRUCT(Everything, (),
-                      (flag, small, negative, large, colour, level, rng, node, span, coarse, point,
-                       nothing, points, lines, maybe, table))
+                      (flag, small, negative, large, colour, level, words, node, span, coarse,
+                       point, nothing, points, lines, maybe, table))
 
 struct LeftOut {
   int listed = 0;
