@@ -8,36 +8,36 @@
 
 namespace ordeal::checkers {
 
-// Models a set with the operations `add`, `remove` and `read`. A read without an input returns all
-// elements as a list in any order, or nil if there are none. A read with an input tests membership:
-// it returns 0 if the element is absent, and otherwise 1 or the element itself. An ok add or remove
-// may return 1 if it changed the set and 0 if it did not.
+/// Models a set with the operations `add`, `remove` and `read`. A read without an input returns all
+/// elements as a list in any order, or nil if there are none. A read with an input tests
+/// membership: it returns 0 if the element is absent, and otherwise 1 or the element itself. An ok
+/// add or remove may return 1 if it changed the set and 0 if it did not.
 struct Set {
-  using State = std::vector<Value>;  // sorted
+  using State = std::vector<Value>;  ///< sorted
   Semantics semantics;
 
   State initial() const { return {}; }
 
   bool step(State& elements, const Operation& operation) const {
-    if (operation.function == Function::kRead && operation.input.is_nil()) {
+    if (operation.function == Function::read && operation.input.is_nil()) {
       return !operation.is_ok() || elements == listed(operation.output);
     }
     const auto at = std::lower_bound(elements.begin(), elements.end(), operation.input);
     const bool inside = at != elements.end() && *at == operation.input;
     bool is_positive = inside;
-    if (operation.function == Function::kAdd) {
+    if (operation.function == Function::add) {
       is_positive = !inside;
       if (!inside) elements.insert(at, operation.input);
-    } else if (operation.function == Function::kRemove && inside) {
+    } else if (operation.function == Function::remove && inside) {
       elements.erase(at);
     }
     if (!operation.is_ok() || operation.output.is_nil()) return true;
     return is_positive ? returned_true(operation) : operation.output == Value::integer(0);
   }
 
-  // Returns whether a membership read found its element, or an add or a remove changed the set.
+  /// Returns whether a membership read found its element, or an add or a remove changed the set.
   static bool returned_true(const Operation& operation) {
-    const bool returns_element = operation.function == Function::kRead &&
+    const bool returns_element = operation.function == Function::read &&
                                  operation.output == operation.input &&
                                  operation.output != Value::integer(0);
     return returns_element || operation.output == Value::integer(1);
@@ -45,7 +45,7 @@ struct Set {
 
   bool is_anonymous() const { return true; }
   bool is_read_only(const Operation& operation) const {
-    return operation.function == Function::kRead;
+    return operation.function == Function::read;
   }
 
   ValueDependencies uses(const Operation& operation) const {
@@ -58,7 +58,7 @@ struct Set {
     return text + '}';
   }
 
-  // Returns the sorted elements of the list `output`, or an empty set if it is not a list.
+  /// Returns the sorted elements of the list `output`, or an empty set if it is not a list.
   State listed(Value output) const {
     if (!output.is_list() || semantics.values == nullptr) return {};
     const auto elements = semantics.values->elements_of(output);

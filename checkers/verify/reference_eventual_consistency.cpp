@@ -12,7 +12,7 @@ namespace {
 struct ReadOrUpdate {
   OperationId id;
   const Operation* operation;
-  Function function;  // kRead, kWrite, kAdd or kAppend
+  Function function;  // `read`, `write`, `add` or `append`
   Value value;
 };
 
@@ -29,7 +29,8 @@ struct EventualKey {
     return claim->model == "weak" || may_have_happened(*update.operation, *claim);
   }
   bool has_update(const auto& test) const {
-    return std::ranges::any_of(updates, [&](auto& one) { return is_possible(one) && test(one); });
+    return std::ranges::any_of(updates,
+                               [&](auto& update) { return is_possible(update) && test(update); });
   }
   bool was_written(Value value) const {
     return has_update([&](const ReadOrUpdate& update) { return update.value == value; });
@@ -61,7 +62,7 @@ struct EventualKey {
     if (!read.value.is_integer()) return !read.value.is_nil();
     __extension__ __int128 least = initial.is_integer() ? initial.as_integer() : 0, most = least;
     for (const ReadOrUpdate& add : updates) {
-      if (add.function != Function::kAdd || !has_begun(add)) continue;
+      if (add.function != Function::add || !has_begun(add)) continue;
       const std::int64_t amount = add.value.is_integer() ? add.value.as_integer() : 1;
       (amount < 0 ? least : most) += amount;
     }
@@ -70,9 +71,8 @@ struct EventualKey {
 
   bool is_settled_before(const ReadOrUpdate& read) const {
     return std::ranges::all_of(updates, [&](const ReadOrUpdate& update) {
-      const Operation& one = *update.operation;
-      return (one.is_pending() ? one.invoke_event : one.complete_event) <
-             read.operation->invoke_event;
+      const Operation& op = *update.operation;
+      return (op.is_pending() ? op.invoke_event : op.complete_event) < read.operation->invoke_event;
     });
   }
 
@@ -80,16 +80,17 @@ struct EventualKey {
     return claim->model != "any-order" && earlier.is_ok() &&
            has_update([&](const ReadOrUpdate& update) {
              const Operation& later = *update.operation;
-             return update.function == Function::kWrite && later.is_ok() &&
+             return update.function == Function::write && later.is_ok() &&
                     earlier.complete_event < later.invoke_event &&
                     (claim->model == "real-time" || later.process == earlier.process);
            });
   }
 
   bool may_be_final(Value value) const {
-    if (!was_written(value)) return !has_update([](auto& one) { return one.operation->is_ok(); });
+    if (!was_written(value))
+      return !has_update([](auto& update) { return update.operation->is_ok(); });
     return has_update(
-        [&](auto& one) { return one.value == value && !is_overwritten(*one.operation); });
+        [&](auto& update) { return update.value == value && !is_overwritten(*update.operation); });
   }
 
   bool is_loser(const ReadOrUpdate& read) const {
@@ -98,8 +99,8 @@ struct EventualKey {
     return !std::ranges::all_of(values, [&](Value value) { return may_be_final(value); });
   }
 
-  bool disagree(const ReadOrUpdate& one, const ReadOrUpdate& other) const {
-    const std::multiset<Value> a = seen(one), b = seen(other);
+  bool disagree(const ReadOrUpdate& left, const ReadOrUpdate& right) const {
+    const std::multiset<Value> a = seen(left), b = seen(right);
     return a != b && !has_update([&](const ReadOrUpdate& update) {
              return !update.operation->is_ok() &&
                     (update.value.is_nil() || a.count(update.value) != b.count(update.value));
@@ -112,41 +113,41 @@ std::map<Value, EventualKey> eventual_keys(const History& history, const Verdict
   const auto add = [&](Value name, Value initial, const ReadOrUpdate& access) {
     EventualKey& key =
         keys.try_emplace(name, EventualKey{&history, &claim, initial, {}, {}}).first->second;
-    if (access.function != Function::kRead) {
+    if (access.function != Function::read) {
       key.updates.push_back(access);
     } else if (access.operation->is_ok()) {
       key.reads.push_back(access);
     }
   };
   for (OperationId id = 0; id < history.operations().size(); ++id) {
-    const Operation& one = history.operation(id);
-    if (one.function != Function::kTxn) {
-      add(history.key_value(one.key), claim.switches.initial_of(one.key),
-          {id, &one, one.function == Function::kCas ? Function::kWrite : one.function,
-           one.function == Function::kRead ? one.output : one.input});
+    const Operation& op = history.operation(id);
+    if (op.function != Function::txn) {
+      add(history.key_value(op.key), claim.switches.initial_of(op.key),
+          {id, &op, op.function == Function::cas ? Function::write : op.function,
+           op.function == Function::read ? op.output : op.input});
       continue;
     }
     for (const Value part :
-         elements_in(history, one.is_ok() && one.output.is_list() ? one.output : one.input)) {
+         elements_in(history, op.is_ok() && op.output.is_list() ? op.output : op.input)) {
       const auto triple = elements_in(history, part);
       const std::string_view name =
           triple[0].is_string() ? history.values().text_of(triple[0]) : "";
-      const Function function = name == "r"   ? Function::kRead
-                                : name == "w" ? Function::kWrite
-                                              : Function::kAppend;
-      add(triple[1], claim.switches.initial_of(triple[1]), {id, &one, function, triple[2]});
+      const Function function = name == "r"   ? Function::read
+                                : name == "w" ? Function::write
+                                              : Function::append;
+      add(triple[1], claim.switches.initial_of(triple[1]), {id, &op, function, triple[2]});
     }
   }
   const bool has_adds =
-      std::ranges::count(history.operations(), Function::kAdd, &Operation::function) != 0;
-  const bool only_reads_zero = std::ranges::none_of(history.operations(), [](const Operation& one) {
-    return one.function != Function::kRead ||
-           (one.is_ok() && !one.output.is_nil() && one.output != Value::integer(0));
+      std::ranges::count(history.operations(), Function::add, &Operation::function) != 0;
+  const bool only_reads_zero = std::ranges::none_of(history.operations(), [](const Operation& op) {
+    return op.function != Function::read ||
+           (op.is_ok() && !op.output.is_nil() && op.output != Value::integer(0));
   });
   for (auto& [name, key] : keys) {
     key.is_counter =
         (has_adds || (claim.model == "weak" && only_reads_zero)) &&
-        std::ranges::count(key.updates, Function::kWrite, &ReadOrUpdate::function) == 0 &&
+        std::ranges::count(key.updates, Function::write, &ReadOrUpdate::function) == 0 &&
         std::ranges::any_of(key.reads, [](auto& read) { return read.value.is_integer(); });
   }
   return keys;

@@ -20,15 +20,15 @@ class ReferenceGuarantee {
         sessions_(steps.history().process_count()) {}
 
   MaybeError problem() {
-    if (!find_what_happened()) return "the source of a read is ambiguous";
+    if (!mark_effective_operations()) return "the source of a read is ambiguous";
     std::map<std::pair<std::size_t, std::size_t>, std::size_t> series;
     for (OperationId id = 0; id < steps_.size(); ++id) {
-      Done& one = done_[id];
-      if (!one.has_happened) continue;
+      Done& done = done_[id];
+      if (!done.has_happened) continue;
       sessions_[steps_.process_of(id)].push_back(id);
-      one.key = static_cast<std::size_t>(steps_.operation(id).key);
-      one.series =
-          series.try_emplace({steps_.process_of(id), one.key}, series.size()).first->second;
+      done.key = static_cast<std::size_t>(steps_.operation(id).key);
+      done.series =
+          series.try_emplace({steps_.process_of(id), done.key}, series.size()).first->second;
     }
     for (const std::vector<OperationId>& session : sessions_) {
       const std::size_t keys = steps_.history().key_count();
@@ -37,7 +37,8 @@ class ReferenceGuarantee {
       for (const OperationId id : session) {
         if (done_[id].seen && !keeps(id, *done_[id].seen, reader))
           return name(id) + " violates the guarantee";
-        if (done_[id].writes && model_ == ReferenceSessionModel::kReadYourWrites) learn(id, reader);
+        if (done_[id].writes && model_ == ReferenceSessionModel::read_your_writes)
+          learn(id, reader);
       }
     }
     return std::nullopt;
@@ -60,20 +61,20 @@ class ReferenceGuarantee {
 
   // Marks the ok operations, and transitively their sources, as having taken effect. Returns false
   // if the source of one of their reads is unknown.
-  bool find_what_happened() {
+  bool mark_effective_operations() {
     std::vector<OperationId> open;
     for (OperationId id = 0; id < steps_.size(); ++id) {
       if (steps_.operation(id).is_ok() || steps_.is_subhistory()) open.push_back(id);
     }
     for (std::size_t i = 0; i < open.size(); ++i) {
-      Done& one = done_[open[i]];
-      if (std::exchange(one.has_happened, true)) continue;
+      Done& done = done_[open[i]];
+      if (std::exchange(done.has_happened, true)) continue;
       for (const KeyAccess& step : steps_.steps(open[i])) {
-        one.writes = step.writes;
+        done.writes = step.writes;
         if (step.writes) continue;
-        one.seen = steps_.source(open[i], step);
-        if (!one.seen) return false;
-        if (*one.seen != kNoWriter) open.push_back(*one.seen);
+        done.seen = steps_.source(open[i], step);
+        if (!done.seen) return false;
+        if (*done.seen != kNoWriter) open.push_back(*done.seen);
       }
     }
     return true;
@@ -91,18 +92,18 @@ class ReferenceGuarantee {
     if (seen == kNoWriter) return !reader.knows_key[key];
     const OperationId known_end = reader.known_end[done_[seen].series];
     if (seen + 1 < known_end) return false;
-    if (model_ == ReferenceSessionModel::kMonotonicReads) {
+    if (model_ == ReferenceSessionModel::monotonic_reads) {
       learn(seen, reader);
       const bool has_left_it = std::exchange(reader.last_seen[key], seen) != seen;
       return !has_left_it || seen + 1 != known_end;
     }
     const std::size_t writer = steps_.process_of(seen);
-    if (model_ == ReferenceSessionModel::kReadYourWrites || writer == steps_.process_of(read))
+    if (model_ == ReferenceSessionModel::read_your_writes || writer == steps_.process_of(read))
       return true;
     const std::vector<OperationId>& other = sessions_[writer];
     for (std::size_t& at = reader.followed[writer]; at < other.size() && other[at] <= seen; ++at) {
       const Done& before = done_[other[at]];
-      if (model_ == ReferenceSessionModel::kWritesFollowReads) {
+      if (model_ == ReferenceSessionModel::writes_follow_reads) {
         learn(before.seen.value_or(kNoWriter), reader);
       } else if (other[at] == seen) {
         break;

@@ -77,14 +77,14 @@ class SubhistoryCases {
       open.push_back(source->second);
     }
     std::ranges::sort(happened);
-    const auto place = [&](OperationId id) {
+    const auto index_of = [&](OperationId id) {
       return static_cast<OperationId>(std::ranges::lower_bound(happened, id) - happened.begin());
     };
     std::map<OperationId, OperationId> sources;
     for (const OperationId id : happened) {
       const auto at = sources_.find(id);
       if (at == sources_.end()) continue;
-      sources[place(id)] = at->second == kNoWriter ? kNoWriter : place(at->second);
+      sources[index_of(id)] = at->second == kNoWriter ? kNoWriter : index_of(at->second);
     }
     const History subhistory = full_history_.history().select(happened);
     return subhistory_satisfies(AccessTable(subhistory, full_history_, std::move(sources)), model_);
@@ -118,13 +118,13 @@ std::optional<ReferenceSessionModel> find_session_model(std::string_view checker
 
 Verification verify_sessions(const History& history, const VerdictClaim& claim,
                              const Certificate& certificate) {
-  AccessTable steps(history, claim.switches, AccessTable::Kind::kRegisters);
+  AccessTable steps(history, claim.switches, AccessTable::Kind::registers);
   if (!steps.has_supported_operations())
     return refused("not all operations are register operations");
   const auto model = find_session_model(claim.checker);
-  if (!model || claim.verdict == Verdict::kUnknown)
+  if (!model || claim.verdict == Verdict::unknown)
     return refused("the certificate does not support the verdict");
-  if (claim.verdict == Verdict::kInvalid) {
+  if (claim.verdict == Verdict::invalid) {
     const std::vector<OperationId>& part = certificate.part;
     if (auto problem = check_members(history, part)) return refused(*problem);
     if (part.size() > kSessionSubhistoryMax)
@@ -132,8 +132,8 @@ Verification verify_sessions(const History& history, const VerdictClaim& claim,
     return SubhistoryCases(steps, *model, part).verify();
   }
   const ReferenceModel rules(history, "cas-register", claim.switches);
-  const auto counts = [&](const Operation& one) { return rules.shows_difference(one); };
-  if (*model == ReferenceSessionModel::kSequential &&
+  const auto counts = [&](const Operation& operation) { return rules.shows_difference(operation); };
+  if (*model == ReferenceSessionModel::sequential &&
       std::ranges::any_of(history.operations(), counts)) {
     return refused("the order omits a failed cas that observed a different value");
   }

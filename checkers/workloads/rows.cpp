@@ -20,22 +20,22 @@ bool is_key_with_rows(const History& history, Value output) {
 }
 
 bool has_read_rows(const Operation& read) {
-  return read.function == Function::kRead && read.is_ok() && !read.output.is_nil();
+  return read.function == Function::read && read.is_ok() && !read.output.is_nil();
 }
 
 // Returns true if `operation` writes a scalar, or is a read whose result is absent or satisfies
 // `has_shape`.
 template <bool (*has_shape)(const History&, Value)>
-bool is_of_rows(const History& history, const Operation& operation) {
-  if (operation.function == Function::kWrite) {
+bool is_row_operation(const History& history, const Operation& operation) {
+  if (operation.function == Function::write) {
     return !operation.input.is_nil() && !operation.input.is_list();
   }
   return has_read_rows(operation) ? has_shape(history, operation.output)
-                                  : operation.function == Function::kRead;
+                                  : operation.function == Function::read;
 }
 
 bool fits_rows(const History& history, OperationTest test) {
-  return has_only(history, test) && has_any(history, Function::kWrite) &&
+  return has_only(history, test) && has_any(history, Function::write) &&
          std::ranges::any_of(history.operations(), &has_read_rows);
 }
 
@@ -45,13 +45,13 @@ class CausalReverseCheck : WorkloadCheck {
       : WorkloadCheck(history, options,
                       {"causal-reverse",
                        "writes before writes",
-                       &is_of_rows<is_flat_list>,
+                       &is_row_operation<is_flat_list>,
                        "this workload has writes of values and reads of lists of them",
                        {kCausalReverse}}) {}
 
   Report run() {
     for (const OperationId id : ids()) {
-      if (operation(id).function == Function::kWrite) record_write(id);
+      if (operation(id).function == Function::write) record_write(id);
     }
     for (auto& [key, rows] : keys_) {
       std::ranges::sort(rows.acknowledged, {},
@@ -118,13 +118,13 @@ Report check_sequential_inserts(const History& history, const CheckOptions& opti
   WorkloadCheck check(history, options,
                       {"sequential-inserts",
                        "rows of a key",
-                       &is_of_rows<is_key_with_rows>,
+                       &is_row_operation<is_key_with_rows>,
                        "this workload has writes of keys and reads of [key [row ...]]",
                        {kSequentialInserts}});
   std::map<Value, OperationId> writes;  // by the key written
   for (const OperationId id : check.ids()) {
     const Operation& write = history.operation(id);
-    if (write.function == Function::kWrite) writes.emplace(write.input, id);
+    if (write.function == Function::write) writes.emplace(write.input, id);
   }
   bool saw_rows = false;
   for (const OperationId id : check.ids()) {
@@ -150,11 +150,11 @@ Report check_sequential_inserts(const History& history, const CheckOptions& opti
 }
 
 bool fits_causal_reverse(const History& history) {
-  return fits_rows(history, &is_of_rows<is_flat_list>);
+  return fits_rows(history, &is_row_operation<is_flat_list>);
 }
 
 bool fits_sequential_inserts(const History& history) {
-  return fits_rows(history, &is_of_rows<is_key_with_rows>);
+  return fits_rows(history, &is_row_operation<is_key_with_rows>);
 }
 
 }  // namespace ordeal::checkers

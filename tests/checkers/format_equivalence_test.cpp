@@ -15,7 +15,7 @@
 namespace ordeal::checkers::testing {
 namespace {
 
-enum class Notation { kJson, kEdn, kNumberedEdn, kText };
+enum class Notation { json, edn, numbered_edn, text };
 
 std::string replaced(std::string text, const std::string& from, const std::string& to) {
   for (std::size_t at = 0; (at = text.find(from, at)) != std::string::npos; at += to.size()) {
@@ -30,25 +30,25 @@ std::string written(const std::string& events, Notation notation) {
   std::string text;
   int index = 0;
   for (std::string line; std::getline(lines, line);) {
-    std::istringstream words(line);
+    std::istringstream tokens(line);
     std::string process, type, function, value;
-    words >> process >> type >> function >> std::ws;
-    std::getline(words, value);
+    tokens >> process >> type >> function >> std::ws;
+    std::getline(tokens, value);
     const std::string json = replaced(replaced(value, " ", ","), "nil", "null");
     const std::string edn = "{:process " + process + ", :type :" + type + ", :f :" + function +
                             ", :value " + value + "}\n";
     switch (notation) {
-      case Notation::kJson:
+      case Notation::json:
         text += "{\"process\":" + process + ",\"type\":\"" + type + "\",\"f\":\"" + function +
                 "\",\"value\":" + json + "}\n";
         break;
-      case Notation::kEdn:
+      case Notation::edn:
         text += edn;
         break;
-      case Notation::kNumberedEdn:
+      case Notation::numbered_edn:
         text += "{:index " + std::to_string(index++) + ", " + edn.substr(1);
         break;
-      case Notation::kText:
+      case Notation::text:
         text += process + "\t:" + type + "\t:" + function + '\t' + value + '\n';
         break;
     }
@@ -62,13 +62,13 @@ std::string evaluated(const std::string& text, const std::string& checker = {},
                       const std::string& model = {}) {
   const HistoryFile file = read_text(text);
   REQUIRE_MESSAGE(file.history, file.error.text());
-  const CheckerSpec* row =
+  const CheckerSpec* spec =
       checker.empty() ? first_matching_checker(*file.history) : find_checker(checker);
-  if (row == nullptr) return "no checker";
+  if (spec == nullptr) return "no checker";
   CheckOptions options;
   options.semantics = file.semantics;
   options.model = model;
-  const Report report = row->check(*file.history, options);
+  const Report report = spec->check(*file.history, options);
   std::string summary = report.checker + (report.model.empty() ? "" : ' ' + report.model) + ": " +
                         std::string(verdict_name(report.verdict));
   if (!report.code.empty()) summary += ' ' + report.code;
@@ -78,8 +78,8 @@ std::string evaluated(const std::string& text, const std::string& checker = {},
 // Like evaluated(), but also checks that every notation gives the same result.
 std::string checked_everywhere(const std::string& events, const std::string& checker = {},
                                const std::string& model = {}) {
-  const std::string summary = evaluated(written(events, Notation::kJson), checker, model);
-  for (const Notation other : {Notation::kEdn, Notation::kNumberedEdn, Notation::kText}) {
+  const std::string summary = evaluated(written(events, Notation::json), checker, model);
+  for (const Notation other : {Notation::edn, Notation::numbered_edn, Notation::text}) {
     CAPTURE(written(events, other));
     CHECK(evaluated(written(events, other), checker, model) == summary);
   }
@@ -142,7 +142,7 @@ TEST_CASE("each key has its own initial value, also in transactions") {
   CHECK(initial_text(file.semantics, *file.history) == "nil, a=17, b=40");
   const std::string reads = did("txn", "[[:r :x nil] [:w :y 1]]", "[[:r :x 17] [:w :y 1]]");
   const auto txn = [&](const std::string& events, const char* checker) {
-    return evaluated(written(events, Notation::kNumberedEdn), checker);
+    return evaluated(written(events, Notation::numbered_edn), checker);
   };
   CHECK(txn(reads, "serializable") == "serializable rw-register: valid");
   CHECK(txn(reads + did("txn", "[[:r :x nil]]", "[[:r :x 18]]"), "serializable") ==
@@ -172,9 +172,9 @@ TEST_CASE("a queue is recognized under any operation names") {
     for (const char* take : {"poll", "take", "receive", "consume", "deq"}) {
       CAPTURE(put);
       CAPTURE(take);
-      const std::string one = did(put, "1", "1");
-      CHECK(checked_everywhere(one + did(take, "nil", "1")) == "linearizable queue: valid");
-      CHECK(checked_everywhere(one + did(take, "nil", "99")) ==
+      const std::string put_line = did(put, "1", "1");
+      CHECK(checked_everywhere(put_line + did(take, "nil", "1")) == "linearizable queue: valid");
+      CHECK(checked_everywhere(put_line + did(take, "nil", "99")) ==
             "linearizable queue: invalid LIN010");
     }
   }
@@ -188,7 +188,7 @@ TEST_CASE("a queue is recognized under any operation names") {
 TEST_CASE("logs with offsets are still detected as logs") {
   const std::string log = did("send", "[[:send 0 1]]", "[[:send 0 [5 1]]]") +
                           did("poll", "[[:poll]]", "[[:poll {0 [[5 1]]}]]");
-  CHECK(evaluated(written(log, Notation::kNumberedEdn)) == "kafka: valid");
+  CHECK(evaluated(written(log, Notation::numbered_edn)) == "kafka: valid");
 }
 
 TEST_CASE("true and false are parsed as results, not strings") {
@@ -291,8 +291,8 @@ TEST_CASE("an inserted value may be a word that is a status elsewhere") {
 }
 
 TEST_CASE("a timestamp is recognized under any field name") {
-  const auto line = [](const std::string& name, int process, const std::string& what, int time) {
-    return "{\"process\":" + std::to_string(process) + ',' + what + ",\"" + name +
+  const auto line = [](const std::string& name, int process, const std::string& members, int time) {
+    return "{\"process\":" + std::to_string(process) + ',' + members + ",\"" + name +
            "\":" + std::to_string(time) + "}\n";
   };
   const std::string write = R"("f":"write","value":1,"type":)";
@@ -307,8 +307,8 @@ TEST_CASE("a timestamp is recognized under any field name") {
 }
 
 TEST_CASE("when only final reads must be complete, other reads may be stale") {
-  const auto event = [](int process, const std::string& what, bool is_final = false) {
-    return "{:process " + std::to_string(process) + ", " + what +
+  const auto event = [](int process, const std::string& members, bool is_final = false) {
+    return "{:process " + std::to_string(process) + ", " + members +
            (is_final ? ", :final? true" : "") + "}\n";
   };
   const auto read = [&](int process, const std::string& value, bool is_final) {

@@ -57,14 +57,14 @@ class AllOrders {
     const ValuePool& pool = history_.values();
     const auto requested = pool.elements_of(operation.input);
     for (std::size_t i = 0; i < requested.size(); ++i) {
-      const auto words = pool.elements_of(requested[i]);
-      if (pool.text_of(words[0]) == "w") {
-        registers[words[1]] = words[2];
+      const auto items = pool.elements_of(requested[i]);
+      if (pool.text_of(items[0]) == "w") {
+        registers[items[1]] = items[2];
         continue;
       }
       if (!operation.is_ok()) continue;
       const Value read = pool.elements_of(pool.elements_of(operation.output)[i])[2];
-      const auto held = registers.find(words[1]);
+      const auto held = registers.find(items[1]);
       if (read.is_nil() && held == registers.end()) continue;
       if (read != (held == registers.end() ? semantics_.initial : held->second)) return false;
     }
@@ -91,11 +91,11 @@ TEST_CASE("transactions with repeated values are strict serializable if a valid 
     const Report report = find_checker("strict-serializable")->check(history, options);
     const bool is_explained = AllOrders(history, options.semantics).explain();
     // No transaction succeeded, so there is nothing to check.
-    if (is_explained && report.verdict == Verdict::kUnknown && !report.exhausted) continue;
-    REQUIRE(report.verdict == (is_explained ? Verdict::kValid : Verdict::kInvalid));
+    if (is_explained && report.verdict == Verdict::unknown && !report.exhausted) continue;
+    REQUIRE(report.verdict == (is_explained ? Verdict::valid : Verdict::invalid));
     ++(is_explained ? valid : invalid);
     const Certification made = certify(history, options, report);
-    REQUIRE_MESSAGE(made.verification.outcome == Verification::Outcome::kVerified,
+    REQUIRE_MESSAGE(made.verification.outcome == Verification::Outcome::verified,
                     made.verification.why);
   }
   CHECK(valid > kHistories / 5);

@@ -14,23 +14,23 @@ void parse_transaction(const std::string& line, HistoryBuilder& builder,
                        std::vector<Event>& events) {
   const auto colon = line.find(':');
   if (colon == std::string::npos) return;
-  std::istringstream words(line.substr(0, colon));
+  std::istringstream tokens(line.substr(0, colon));
   const std::string operations = line.substr(colon + 1);
   std::int64_t process = 0;
   std::int64_t from = 0;
   std::string to;
   std::string outcome;
-  words >> process >> from >> to >> outcome;
+  tokens >> process >> from >> to >> outcome;
   Invocation invocation{.time_ns = from * kSecond,
                         .process = Value::integer(process),
-                        .function = Function::kTxn,
+                        .function = Function::txn,
                         .input = micro_operations_of(operations, builder.values(), false)};
   events.push_back({invocation.time_ns, true, invocation, {}});
   if (to == "-") return;
   CompletionEvent conclusion{.time_ns = std::stoll(to) * kSecond,
                              .process = Value::integer(process)};
-  if (outcome == "fail") conclusion.completion = Completion::kFail;
-  if (outcome == "info") conclusion.completion = Completion::kInfo;
+  if (outcome == "fail") conclusion.completion = Completion::fail;
+  if (outcome == "info") conclusion.completion = Completion::info;
   if (outcome.empty()) conclusion.output = micro_operations_of(operations, builder.values(), true);
   events.push_back({conclusion.time_ns, false, {}, conclusion});
 }
