@@ -9,7 +9,7 @@ clients: {count: 3, timeout: 500ms}
 workload: {kind: register, rate: 10/s, keys: 2, mix: {read: 50%, write: 50%, cas: 0%}}
 time: {run: 10s, recover: 2s}
 faults:
-  - {at: 3s, partition: [[c1, c2, c3, n1, n2], [n3, n4]], heal_after: 4s}
+  - {at: 3s, partition: [[c1, c2, c3, n1, n2], [n3, n4]], for: 4s}
 check:
   - linearizable
   - invariants

@@ -14,10 +14,10 @@ time: {run: 10s, recover: 3s}
 faults:
   - every: 300ms..1500ms
     random: [partition, isolate, one_way, crash, pause, clock, slow, loss, duplicate, reorder]
-    lasts: 200ms..2s
+    for: 200ms..2s
     max_down: all
     timing: triggers
-  - {every: 500ms..2s, random: [crash, pause, isolate], among: clients, lasts: 200ms..2s}
+  - {every: 500ms..2s, random: [crash, pause, isolate], among: clients, for: 200ms..2s}
 check:
   - invariant: commit-needs-every-yes
 expect: {violation: commit-needs-every-yes}

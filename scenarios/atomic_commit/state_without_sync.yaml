@@ -11,7 +11,7 @@ steps:
   - {wait: 1s}
   - {perform: [write x = 1, write y = 2], client: c1}
   - {wait: 100ms}
-  - {crash: n1, disk: lose-unsynced, restart_after: 100ms}
+  - {crash: n1, disk: lose-unsynced, for: 100ms}
   - {wait: 1s}
   - {perform: [read x, read y], client: c2, result: [nil, 2]}
 check:

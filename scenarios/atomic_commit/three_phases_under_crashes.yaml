@@ -9,8 +9,8 @@ clients: {count: 4, timeout: 2s}
 workload: {kind: list-append, rate: 20/s, keys: 4}
 time: {run: 10s, recover: 3s}
 faults:
-  - {every: 300ms..1500ms, random: [crash], lasts: 100ms..2s, max_down: all, timing: triggers}
-  - {every: 300ms..1500ms, random: [crash], among: clients, lasts: 200ms..1s}
+  - {every: 300ms..1500ms, random: [crash], for: 100ms..2s, max_down: all, timing: triggers}
+  - {every: 300ms..1500ms, random: [crash], among: clients, for: 200ms..1s}
 check:
   - strict-serializable
   - invariants

@@ -11,7 +11,7 @@ network: {latency: 1ms..5ms, loss: 1%, duplicate: 2%, reorder: 2%}
 faults:
   - every: 500ms..2s
     random: [partition, isolate, one_way, crash, pause, clock, slow, loss, duplicate, reorder]
-    lasts: 200ms..2s
+    for: 200ms..2s
     max_down: all
     timing: triggers
 workload: {kind: list-append, rate: 20/s, keys: 4}

@@ -8,9 +8,9 @@ about: >-
 nodes: {count: 4, run: calvin, settings: {replicas: 2}}
 clients: {count: 3, timeout: 2s}
 faults:
-  - {at: 1s, crash: n2, disk: wipe, restart_after: 3s}
-  - {at: 1500ms, crash: n3, restart_after: 3s}
-  - {at: 2s, crash: sequencer.leader, restart_after: 2s}
+  - {at: 1s, crash: n2, disk: wipe, for: 3s}
+  - {at: 1500ms, crash: n3, for: 3s}
+  - {at: 2s, crash: sequencer.leader, for: 2s}
 workload: {kind: bank, rate: 10/s, balance: 5}
 time: {run: 5s, recover: 2s}
 check:

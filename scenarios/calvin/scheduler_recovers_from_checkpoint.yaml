@@ -19,7 +19,7 @@ steps:
   - {perform: [add a5 1], client: c3}
   - {deliver: RemoteValues, nth: 1}
   - {until: {failpoint: checkpoint_synced, node: n1}}
-  - {crash: n1, disk: lose-unsynced, restart_after: 100ms}
+  - {crash: n1, disk: lose-unsynced, for: 100ms}
   - {end: late}
   - {perform: [read a1, read a3, read a5], client: c3, result: [4, 4, 6]}
 check:

@@ -8,7 +8,7 @@ about: >-
 nodes: {count: 3, run: calvin, settings: {reads: snapshot}}
 clients: {count: 4, timeout: 2s}
 faults:
-  - {every: 300ms..800ms, random: [one_way, isolate], lasts: 200ms..500ms}
+  - {every: 300ms..800ms, random: [one_way, isolate], for: 200ms..500ms}
 workload: {kind: list-append, rate: 20/s}
 time: {run: 5s, recover: 2s}
 check:

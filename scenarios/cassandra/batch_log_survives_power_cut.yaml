@@ -16,7 +16,7 @@ steps:
   - {begin: [write x = 1, write z = 1], through: n2}
   - {until: {failpoint: batch_logged}}
   - {wait: 20ms}
-  - {crash: all, disk: lose-unsynced, restart_after: 10ms}
+  - {crash: all, disk: lose-unsynced, for: 10ms}
   - {wait: 1s}
   - {end: a}
   - {end: b}

@@ -9,7 +9,7 @@ network: {latency: 1ms..5ms, loss: 1%, duplicate: 1%, reorder: 2%}
 faults:
   - every: 300ms..1s
     random: [partition, isolate, one_way, crash, pause, clock, slow, loss, duplicate, reorder]
-    lasts: 200ms..2s
+    for: 200ms..2s
     max_down: all
 check: [invariants]
 expect: pass

@@ -15,7 +15,7 @@ steps:
   - {drop: Prepare, from: n2, to: n1, nth: all}
   - {begin: cas x 1 -> 3, client: c2, through: n2}
   - {wait: 20ms}
-  - {crash: n3, disk: lose-unsynced, restart_after: 1ms}
+  - {crash: n3, disk: lose-unsynced, for: 1ms}
   - {wait: 10ms}
   - {end: first}
   - {wait: 10ms}

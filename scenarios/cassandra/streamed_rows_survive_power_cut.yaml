@@ -12,7 +12,7 @@ steps:
   - {drop: Mutate, to: n2, nth: all, id: without_n2}
   - {perform: write y = 1, through: n1}
   - {operator: join, node: n4}
-  - {crash: n4, disk: lose-unsynced, restart_after: 10ms}
+  - {crash: n4, disk: lose-unsynced, for: 10ms}
   - {wait: 50ms}
   - {end: without_n2}
   - {drop: Fetch, to: n3, nth: all}

@@ -11,7 +11,7 @@ time: {run: 3s, recover: 1s}
 steps:
   - {perform: write x = 1}
   - {wait: 50ms}
-  - {crash: all, restart_after: 100ms}
+  - {crash: all, for: 100ms}
 check: [invariants]
 expect: {violation: view-matches-base}
 seeds: 1..3

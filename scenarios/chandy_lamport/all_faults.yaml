@@ -12,7 +12,7 @@ nodes:
 network: {latency: 1ms..20ms, fifo: true}
 time: {run: 4s, recover: 4s}
 faults:
-  - {every: 100ms..800ms, random: [pause, clock, slow, reorder], lasts: 50ms..1s, timing: triggers}
+  - {every: 100ms..800ms, random: [pause, clock, slow, reorder], for: 50ms..1s, timing: triggers}
 check:
   - invariants
   - invariant: snapshots-overlapped

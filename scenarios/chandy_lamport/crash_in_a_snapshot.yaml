@@ -11,6 +11,6 @@ nodes:
 network: {latency: 1ms..20ms, fifo: true}
 time: {run: 3s, recover: 3s}
 faults:
-  - {every: 200ms..500ms, random: [crash], lasts: 5ms..20ms}
+  - {every: 200ms..500ms, random: [crash], for: 5ms..20ms}
 expect: {violation: snapshots-complete}
 seeds: 1..3

@@ -11,6 +11,6 @@ nodes:
 network: {latency: 1ms..20ms, fifo: true}
 time: {run: 4s, recover: 3s}
 faults:
-  - {every: 100ms..800ms, random: [pause, clock, slow, reorder], lasts: 50ms..500ms}
+  - {every: 100ms..800ms, random: [pause, clock, slow, reorder], for: 50ms..500ms}
 expect: pass
 seeds: 1..10

@@ -9,10 +9,10 @@ network: {latency: 1ms..5ms, loss: 1%, duplicate: 1%, reorder: 2%}
 faults:
   - every: 500ms..2s
     random: [partition, isolate, one_way, crash, pause, slow, loss, duplicate, reorder, clock]
-    lasts: 300ms..3s
+    for: 300ms..3s
     max_down: all
     timing: triggers
-  - {every: 1s..3s, random: [pause, crash, clock], among: clients, lasts: 100ms..2s, max_down: all}
+  - {every: 1s..3s, random: [pause, crash, clock], among: clients, for: 100ms..2s, max_down: all}
 check:
   - mutex
   - invariants

@@ -7,7 +7,7 @@ workload: {kind: lock}
 time: {run: 7s, recover: 0s}
 steps:
   - {perform: acquire x, client: c1, result: 1}
-  - {hold: WriteFile, from: c1, nth: 1, release_after: 2500ms}
+  - {hold: WriteFile, from: c1, nth: 1, for: 2500ms}
   - {begin: write x = 1, client: c1}
   - {until: {held: WriteFile}}
   - {crash: c1}

@@ -10,7 +10,7 @@ steps:
   - {pause: c1, clocks: freeze, id: suspended}
   - {perform: acquire x, client: c2, result: 2}
   - {perform: write x = 2, client: c2}
-  - {crash: files, disk: lose-unsynced, restart_after: 10ms}
+  - {crash: files, disk: lose-unsynced, for: 10ms}
   - {hold: Lease, to: c1, nth: all}
   - {wait: 100ms}
   - {end: suspended}

@@ -12,7 +12,7 @@ network: {latency: 1ms..5ms, loss: 1%, duplicate: 1%, reorder: 2%}
 faults:
   - every: 500ms..2s
     random: [crash, pause, clock, slow, loss, duplicate, reorder]
-    lasts: 300ms..3s
+    for: 300ms..3s
     max_down: all
     timing: triggers
   - {every: 2s..6s, loss: 100%, touching: any, for: 1s}

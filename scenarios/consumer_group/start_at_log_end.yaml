@@ -6,7 +6,7 @@ clients: {count: 4, timeout: 1s}
 workload: {kind: set, rate: 10/s, mix: {read: 10%, add: 90%}}
 time: {run: 10s, recover: 8s}
 faults:
-  - {at: 3s, crash: n1, restart_after: 2s}
+  - {at: 3s, crash: n1, for: 2s}
 check:
   - invariant: at-least-once
 expect: {violation: at-least-once}

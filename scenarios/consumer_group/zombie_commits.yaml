@@ -10,7 +10,7 @@ steps:
   - {wait: 1s}
   - {begin: add x 3, client: c1}
   - {until: {failpoint: output_unwritten, node: n1}}
-  - {pause: n1, resume_after: 1500ms}
+  - {pause: n1, for: 1500ms}
   - {await: c1}
   - {wait: 2s}
   - {perform: read x, client: c1, result: [3, 3]}

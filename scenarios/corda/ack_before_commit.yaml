@@ -11,7 +11,7 @@ time: {run: 3s, recover: 500ms}
 steps:
   - {wait: 500ms}  # the bank issues 10 to each account
   - {perform: [add a2 -4, add a3 4]}
-  - {crash: bob, disk: lose-unsynced, restart_after: 50ms}
+  - {crash: bob, disk: lose-unsynced, for: 50ms}
 check: [invariants]
 expect: {violation: ledger-settles}
 seeds: 1..5

@@ -16,7 +16,7 @@ steps:
   - {wait: 500ms}  # the bank issues 10 to each account
   - {perform: [add a2 -10, add a1 10]}
   - {operator: cheat, by: double_spend, from: a2, to: a3, result: fail}
-  - {crash: notary_b.leader, restart_after: 1s}
+  - {crash: notary_b.leader, for: 1s}
   - {operator: cheat, by: double_spend, from: a2, to: a3, result: fail}
   - {operator: cheat, by: skip_notary, from: a2, to: a3, result: fail}
   - {operator: cheat, by: other_notary, from: a2, to: a3, result: fail}

@@ -11,11 +11,11 @@ steps:
   - {wait: 500ms}  # the bank issues 10 to each account
   - {begin: [add a2 -4, add a3 4]}
   - {until: {failpoint: flow_started, node: alice}}
-  - {crash: alice, disk: lose-unsynced, restart_after: 50ms}
+  - {crash: alice, disk: lose-unsynced, for: 50ms}
   - {until: {failpoint: notarized, node: alice}}
-  - {crash: alice, disk: lose-unsynced, restart_after: 50ms}
+  - {crash: alice, disk: lose-unsynced, for: 50ms}
   - {until: {failpoint: transaction_received, node: bob}}
-  - {crash: bob, disk: lose-unsynced, restart_after: 50ms}
+  - {crash: bob, disk: lose-unsynced, for: 50ms}
   - {await: c1}
   - {perform: [read a1, read a2, read a3], result: [10, 6, 14]}
 check: [bank, invariants]

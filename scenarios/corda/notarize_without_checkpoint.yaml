@@ -12,7 +12,7 @@ steps:
   - {wait: 500ms}  # the bank issues 10 to each account
   - {begin: [add a2 -4, add a3 4]}
   - {until: {failpoint: notarized, node: alice}}
-  - {crash: alice, disk: lose-unsynced, restart_after: 50ms}
+  - {crash: alice, disk: lose-unsynced, for: 50ms}
   - {await: c1, result: any}
 check: [invariants]
 expect: {violation: ledger-settles}

@@ -18,16 +18,16 @@ workload: {kind: bank, accounts: 3, balance: 10}
 time: {run: 3s, recover: 500ms}
 steps:
   - {wait: 500ms}  # the bank issues 10 to each account
-  - {shutdown: alice, restart_as: v4, restart_after: 10ms}
+  - {shutdown: alice, restart_as: v4, for: 10ms}
   - {wait: 100ms}
   - {perform: [add a2 -1, add a3 1]}  # uses only the features of version 3
-  - {shutdown: bank, restart_as: v4_after_flag_day, restart_after: 10ms}
-  - {shutdown: alice, restart_as: v4_after_flag_day, restart_after: 10ms}
-  - {shutdown: bob, restart_as: v3_after_flag_day, restart_after: 10ms}
+  - {shutdown: bank, restart_as: v4_after_flag_day, for: 10ms}
+  - {shutdown: alice, restart_as: v4_after_flag_day, for: 10ms}
+  - {shutdown: bob, restart_as: v3_after_flag_day, for: 10ms}
   - {wait: 100ms}
   - {begin: [add a2 -2, add a3 2]}  # needs version 4, and waits for Bob
   - {wait: 500ms}
-  - {shutdown: bob, restart_as: v4_after_flag_day, restart_after: 10ms}
+  - {shutdown: bob, restart_as: v4_after_flag_day, for: 10ms}
   - {await: c1}
   - {perform: [read a1, read a2, read a3], result: [10, 7, 13]}
 check: [bank, invariants]

@@ -14,13 +14,13 @@ workload: {kind: bank, accounts: 3, balance: 10}
 time: {run: 3s, recover: 500ms}
 steps:
   - {wait: 500ms}  # the bank issues 10 to each account
-  - {shutdown: bank, restart_as: v4_after_flag_day, restart_after: 10ms}
-  - {shutdown: alice, restart_as: v4_after_flag_day, restart_after: 10ms}
-  - {shutdown: bob, restart_as: v3_after_flag_day, restart_after: 10ms}
+  - {shutdown: bank, restart_as: v4_after_flag_day, for: 10ms}
+  - {shutdown: alice, restart_as: v4_after_flag_day, for: 10ms}
+  - {shutdown: bob, restart_as: v3_after_flag_day, for: 10ms}
   - {wait: 100ms}
   - {begin: [add a2 -2, add a3 2]}
   - {wait: 500ms}
-  - {shutdown: bob, restart_as: v4_after_flag_day, restart_after: 10ms}
+  - {shutdown: bob, restart_as: v4_after_flag_day, for: 10ms}
   - {await: c1}
 check: [invariants]
 expect: {violation: no-split-validation}

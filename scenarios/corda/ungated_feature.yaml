@@ -13,7 +13,7 @@ workload: {kind: bank, accounts: 3, balance: 10}
 time: {run: 3s, recover: 500ms}
 steps:
   - {wait: 500ms}  # the bank issues 10 to each account
-  - {shutdown: alice, restart_as: v4, restart_after: 10ms}
+  - {shutdown: alice, restart_as: v4, for: 10ms}
   - {wait: 100ms}
   - {perform: [add a2 -1, add a3 1], result: any}
 check: [invariants]

@@ -15,7 +15,7 @@ steps:
   - {stall: broker, id: busy}
   - {perform: write x = 1}
   - {wait: 90ms}
-  - {crash: broker, disk: lose-unsynced, restart_after: 100ms}
+  - {crash: broker, disk: lose-unsynced, for: 100ms}
   - {end: busy}
 check:
   - invariants

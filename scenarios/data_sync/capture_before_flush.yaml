@@ -17,7 +17,7 @@ steps:
   - {stall: database, id: busy}
   - {begin: write x = 2}
   - {wait: 50ms}
-  - {crash: database, disk: lose-unsynced, restart_after: 100ms}
+  - {crash: database, disk: lose-unsynced, for: 100ms}
   - {end: busy}
   - {await: c1, result: info}
 check:

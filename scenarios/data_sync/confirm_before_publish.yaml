@@ -15,7 +15,7 @@ steps:
   - {drop: Publish, nth: 1}
   - {perform: write x = 1}
   - {until: {sent: Publish}}
-  - {crash: relay, restart_after: 100ms}
+  - {crash: relay, for: 100ms}
 check:
   - invariants
 expect: {violation: changes-are-published}

@@ -14,7 +14,7 @@ steps:
   - {perform: write x = 1}
   - {begin: write x = 2, through: n1}
   - {until: {failpoint: committed}}
-  - {crash: n1, restart_after: 100ms}
+  - {crash: n1, for: 100ms}
   - {await: c1, result: info}
 check:
   - invariant: changes-are-published

@@ -11,7 +11,7 @@ nodes:
 clients: {count: 1, timeout: 1s}
 time: {run: 3s, recover: 1s}
 steps:
-  - {crash: index, restart_after: 1500ms}
+  - {crash: index, for: 1500ms}
   - {perform: write x = 1, result: any}
   - {perform: read x, result: 1}
 check:

@@ -22,7 +22,7 @@ network: {latency: 1ms..5ms, loss: 1%, duplicate: 1%, reorder: 2%}
 faults:
   - every: 300ms..1s
     random: [partition, isolate, one_way, crash, kill, stall, pause, clock, slow, hold]
-    lasts: 100ms..1s
+    for: 100ms..1s
     max_down: all
     timing: triggers
 check:

@@ -17,7 +17,7 @@ steps:
   - {wait: 100ms}
   - {perform: write z = 3}
   - {wait: 100ms}
-  - {crash: index, disk: lose-unsynced, restart_after: 100ms}
+  - {crash: index, disk: lose-unsynced, for: 100ms}
   - {perform: write x = 4}
   - {wait: 500ms}
   - {perform: read x, result: 4}

@@ -13,7 +13,7 @@ steps:
   - {perform: write x = 1}
   - {wait: 50ms}
   - {perform: read x, result: 1}
-  - {pause: relay, resume_after: 1s}
+  - {pause: relay, for: 1s}
   - {perform: write x = 2}
   - {wait: 500ms}
   - {perform: read x, result: any}

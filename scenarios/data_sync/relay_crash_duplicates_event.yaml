@@ -12,7 +12,7 @@ time: {run: 3s, recover: 1s}
 steps:
   - {perform: write x = 1}
   - {until: {failpoint: published}}
-  - {crash: relay, restart_after: 100ms}
+  - {crash: relay, for: 100ms}
   - {wait: 500ms}
   - {perform: read x, result: 1}
 check:

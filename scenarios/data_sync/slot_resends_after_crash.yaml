@@ -13,7 +13,7 @@ steps:
   - {perform: write x = 1}
   - {perform: write x = 2}
   - {wait: 100ms}
-  - {crash: database, disk: lose-unsynced, restart_after: 100ms}
+  - {crash: database, disk: lose-unsynced, for: 100ms}
   - {wait: 1s}
   - {perform: read x, result: 2}
 check:

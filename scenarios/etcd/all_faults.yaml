@@ -15,7 +15,7 @@ time: {run: 10s, recover: 4s}
 faults:
   - every: 500ms..2s
     random: [partition, isolate, one_way, crash, pause, clock, slow, loss, duplicate, reorder]
-    lasts: 300ms..2s
+    for: 300ms..2s
     max_down: minority
     timing: triggers
 check: [watch, invariants]

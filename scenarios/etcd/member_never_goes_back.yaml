@@ -17,7 +17,7 @@ steps:
   - {perform: write x = 1, client: c1, through: n3}
   - {perform: read x, client: c1, through: n3, result: 1}
   - {partition: [[n1, n2], [n3]], id: cut}
-  - {crash: n3, restart_after: 10ms}
+  - {crash: n3, for: 10ms}
   - {perform: read x, client: c1, through: n3, result: fail}
   - {end: cut}
   - {perform: read x, client: c1, through: n3, result: 1}

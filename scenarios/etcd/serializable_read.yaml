@@ -14,7 +14,7 @@ clients:
 workload: {kind: register, rate: 10/s, mix: {read: 80%, write: 20%, cas: 0%}}
 time: {run: 8s, recover: 4s}
 faults:
-  - {at: 4s, partition: [[etcd1], [etcd2, etcd3]], heal_after: 4s}
+  - {at: 4s, partition: [[etcd1], [etcd2, etcd3]], for: 4s}
 check: [linearizable]
 expect: {violation: linearizable}
 seeds: 1..10

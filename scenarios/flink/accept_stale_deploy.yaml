@@ -28,7 +28,7 @@ steps:
   - {drop: NotifyComplete, nth: all}
   - {until: {failpoint: pre_committed}}
   - {until: {failpoint: checkpoint_stored}}
-  - {crash: n3, restart_after: 10ms}
+  - {crash: n3, for: 10ms}
   - {wait: 50ms}
   - {end: late}
   - {wait: 2s}

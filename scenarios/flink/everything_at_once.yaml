@@ -15,9 +15,9 @@ network: {latency: 1ms..5ms, loss: 1%, reorder: 2%}
 faults:
   - every: 500ms..2s
     random: [partition, isolate, one_way, crash, pause, clock, slow, loss, reorder]
-    lasts: 300ms..2s
+    for: 300ms..2s
     timing: triggers
-  - {every: 2s..4s, crash: worker.any, restart_after: 100ms}
+  - {every: 2s..4s, crash: worker.any, for: 100ms}
 check:
   - set
   - invariants

@@ -24,7 +24,7 @@ steps:
   - {perform: add x 110}
   - {perform: add x 111}
   - {until: {delivered: Produced, to: n3}}
-  - {pause: n3, resume_after: 2s}
+  - {pause: n3, for: 2s}
   - {wait: 3s}
   - {perform: read x, result: [10, 20]}
 check:

@@ -27,9 +27,9 @@ steps:
   - {drop: NotifyComplete, nth: all}
   - {until: {failpoint: pre_committed}}
   - {until: {failpoint: checkpoint_stored}}
-  - {crash: n1, restart_after: 1500ms}
-  - {crash: n2, restart_after: 1500ms}
-  - {crash: n3, restart_after: 1500ms}
+  - {crash: n1, for: 1500ms}
+  - {crash: n2, for: 1500ms}
+  - {crash: n3, for: 1500ms}
   - {wait: 3s}
   - {perform: read x, result: any}
 check:

@@ -6,7 +6,7 @@ clients: {count: 2, timeout: 3s}
 time: {run: 3s, recover: 3s}
 steps:
   - {perform: add x 1, client: c1}
-  - {crash: chunkserver.all, disk: lose-unsynced, restart_after: 100ms}
+  - {crash: chunkserver.all, disk: lose-unsynced, for: 100ms}
 check: [invariants]
 expect: {violation: acknowledged-is-consistent}
 seeds: 1..3

@@ -14,11 +14,11 @@ network: {latency: 1ms..5ms, loss: 1%, duplicate: 1%, reorder: 2%}
 faults:
   - every: 500ms..2s
     random: [partition, isolate, one_way, crash, pause, stall, slow, loss, duplicate, reorder]
-    lasts: 300ms..2s
+    for: 300ms..2s
     max_down: all
     timing: triggers
-  - {every: 1s..3s, random: [crash, isolate], among: racks, lasts: 300ms..1s, max_down: all}
-  - {every: 1s..3s, random: [pause, crash], among: clients, lasts: 100ms..2s, max_down: all}
+  - {every: 1s..3s, random: [crash, isolate], among: racks, for: 300ms..1s, max_down: all}
+  - {every: 1s..3s, random: [pause, crash], among: clients, for: 100ms..2s, max_down: all}
 check: [set, invariants]
 expect: pass
 seeds: 1..10

@@ -9,7 +9,7 @@ steps:
   - {perform: add x 1, client: c1}
   - {perform: add x 2, client: c1}
   - {perform: add x 3, client: c1}
-  - {crash: master.all, disk: lose-unsynced, restart_after: 100ms}
+  - {crash: master.all, disk: lose-unsynced, for: 100ms}
   - {perform: read x, client: c2, result: [1, 2, 3]}
   - {perform: add x 4, client: c2}
 expect: pass

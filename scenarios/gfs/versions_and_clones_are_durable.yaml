@@ -12,7 +12,7 @@ steps:
   - {wait: 50ms}
   - {crash: n1, disk: lose-unsynced}
   - {crash: n3, disk: lose-unsynced}
-  - {crash: n4, disk: lose-unsynced, restart_after: 10ms}
+  - {crash: n4, disk: lose-unsynced, for: 10ms}
   - {perform: read x, client: c2, through: n4, result: [1]}
 expect: pass
 seeds: 1..3

@@ -7,7 +7,7 @@ clients: {count: 2, timeout: 3s}
 time: {run: 3s, recover: 3s}
 steps:
   - {perform: add x 1, client: c1}
-  - {crash: n3, disk: wipe, restart_after: 10ms}
+  - {crash: n3, disk: wipe, for: 10ms}
   - {perform: add x 2, client: c1}
   - {perform: read x, client: c2, through: n3, result: [1, 2]}
 expect: pass

@@ -5,7 +5,7 @@ nodes: {count: 3, run: gossip, variant: learn_from_outages, settings: {detector:
 clients: {count: 0}
 time: {run: 120s, recover: 0s}
 faults:
-  - {at: 1s, crash: n3, restart_after: 90s}
+  - {at: 1s, crash: n3, for: 90s}
   - {at: 92s, crash: n3}
 check:
   - invariants

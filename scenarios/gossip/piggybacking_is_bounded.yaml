@@ -9,7 +9,7 @@ time: {run: 5s, recover: 0s}
 steps:
   - {crash: n3}
   - {wait: 3s}
-  - {crash: n1, restart_after: 1ms}
+  - {crash: n1, for: 1ms}
   - {until: {sent: AskPing, from: n1}}
 check:
   - invariants

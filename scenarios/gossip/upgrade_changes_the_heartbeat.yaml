@@ -13,7 +13,7 @@ nodes:
 clients: {count: 0}
 time: {run: 60s, recover: 0s}
 faults:
-  - {at: 10s, crash: all, one_by_one: 15s, restart_as: quiet, restart_after: 100ms}
+  - {at: 10s, crash: all, one_by_one: 15s, restart_as: quiet, for: 100ms}
 check:
   - invariant: node-declared-dead
 expect: pass

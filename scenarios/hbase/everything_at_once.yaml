@@ -11,13 +11,13 @@ network: {latency: 1ms..3ms, loss: 1%, duplicate: 1%, reorder: 2%}
 faults:
   - every: 1s..2s
     random: [partition, isolate, one_way, crash, pause, stall, slow, loss, duplicate, reorder]
-    lasts: 300ms..2s
+    for: 300ms..2s
     max_down: all
     timing: triggers
   - every: 1s..3s
     random: [crash, pause, isolate]
     among: [regionserver1, regionserver2, regionserver3, master1, master2]
-    lasts: 300ms..2s
+    for: 300ms..2s
     max_down: all
 check: [linearizable, invariants]
 expect: pass

@@ -15,7 +15,7 @@ clients: {count: 4, timeout: 2s}
 workload: {kind: set, keys: 1, rate: 10/s}
 time: {run: 10s, recover: 2s}
 faults:
-  - {every: 2s..4s, random: [partition], lasts: 500ms..1s}
+  - {every: 2s..4s, random: [partition], for: 500ms..1s}
 check:
   - invariant: chains-converge
 expect: {violation: chains-converge}

@@ -12,7 +12,7 @@ clients: {count: 4, timeout: 500ms}
 workload: {kind: register, rate: 20/s, keys: 1}
 time: {run: 10s, recover: 2s}
 faults:
-  - {every: 200ms..1s, random: [write_error, isolate], lasts: 5ms..200ms}
+  - {every: 200ms..1s, random: [write_error, isolate], for: 5ms..200ms}
 check:
   - invariant: state-machine-safety
 expect: {violation: state-machine-safety}

@@ -11,7 +11,7 @@ clients: {count: 3}
 workload: {kind: register, rate: 5/s}
 time: {run: 5s, recover: 1s}
 faults:
-  - {every: 100ms..500ms, random: [isolate, loss], lasts: 100ms..500ms, timing: triggers}
+  - {every: 100ms..500ms, random: [isolate, loss], for: 100ms..500ms, timing: triggers}
 check:
   - invariant: serial-read-is-final
 expect: {violation: serial-read-is-final}

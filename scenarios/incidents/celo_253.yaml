@@ -12,7 +12,7 @@ clients: {count: 2}
 workload: {kind: register, rate: 10/s}
 time: {run: 5s, recover: 1s}
 faults:
-  - {every: 1s..2s, random: [byzantine], among: [n1], lasts: 200ms..1s}
+  - {every: 1s..2s, random: [byzantine], among: [n1], for: 200ms..1s}
 check:
   - invariant: agreement
 expect: {violation: agreement}

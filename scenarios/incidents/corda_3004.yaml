@@ -12,7 +12,7 @@ clients: {count: 3, timeout: 1s}
 workload: {kind: bank, rate: 20/s, mix: {read: 0%, transfer: 100%}}
 time: {run: 6s, recover: 1s}
 faults:
-  - {every: 1s..2s, crash: party.any, restart_after: 700ms}
+  - {every: 1s..2s, crash: party.any, for: 700ms}
 check:
   - invariant: ledger-settles
 expect: {violation: ledger-settles}

@@ -16,7 +16,7 @@ clients: {count: 8, timeout: 150ms}
 workload: {kind: register, rate: 20/s, keys: 1, mix: {read: 60%, write: 40%, cas: 0%}}
 time: {run: 20s, recover: 2s}
 faults:
-  - {every: 200ms..1s, random: [pause, slow], lasts: 100ms..1s, max_down: all}
+  - {every: 200ms..1s, random: [pause, slow], for: 100ms..1s, max_down: all}
 check:
   - linearizable
 expect: {violation: linearizable}

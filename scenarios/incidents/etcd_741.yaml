@@ -10,7 +10,7 @@ clients: {count: 5, timeout: 1s}
 workload: {kind: register, rate: 20/s, keys: 1}
 time: {run: 10s, recover: 2s}
 faults:
-  - {every: 1s..3s, random: [partition, isolate], lasts: 500ms..2s}
+  - {every: 1s..3s, random: [partition, isolate], for: 500ms..2s}
 check:
   - linearizable
 expect: {violation: linearizable}

@@ -13,7 +13,7 @@ clocks:
 workload: {kind: set, rate: 10/s, mix: {read: 0%, add: 100%}}
 time: {run: 6s, recover: 2s}
 faults:
-  - {every: 2s..3s, crash: worker.any, restart_after: 100ms}
+  - {every: 2s..3s, crash: worker.any, for: 100ms}
 check:
   - invariant: window-fires-once
 expect: {violation: window-fires-once}

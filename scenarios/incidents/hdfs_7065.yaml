@@ -16,7 +16,7 @@ clients: {count: 2, timeout: 2s}
 workload: {kind: set, rate: 5/s}
 time: {run: 6s, recover: 4s}
 faults:
-  - {every: 500ms..1s, random: [slow, reorder], lasts: 200ms..1s, max_down: all}
+  - {every: 500ms..1s, random: [slow, reorder], for: 200ms..1s, max_down: all}
 check: [invariants]
 expect: {violation: current-replica-exists}
 seeds: 1..200

@@ -16,7 +16,7 @@ clients: {count: 1, timeout: 1s}
 workload: {kind: register, rate: 2/s, keys: 1}
 time: {run: 30s, recover: 2s}
 faults:  # the seed determines which nodes become leader, and when
-  - {at: {role: leader}, isolate: trigger_node, heal_after: 10s}
+  - {at: {role: leader}, isolate: trigger_node, for: 10s}
   - {at: {role: leader, count: 2}, partition: [[n1, n3], [n2, n4]]}
 steps:
   - {wait: 3s}

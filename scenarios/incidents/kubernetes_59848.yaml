@@ -13,8 +13,8 @@ clients: {count: 2, timeout: 2s}
 workload: {kind: register, rate: 1/s, mix: {read: 0%, write: 100%, cas: 0%}}
 time: {run: 10s, recover: 2s}
 faults:
-  - {every: 3s..5s, partition: [[api1], [api2, etcd]], heal_after: 2500ms}
-  - {every: 500ms..1s, crash: worker.any, restart_after: 50ms}
+  - {every: 3s..5s, partition: [[api1], [api2, etcd]], for: 2500ms}
+  - {every: 500ms..1s, crash: worker.any, for: 50ms}
 check:
   - invariant: pod-runs-at-most-once
 expect: {violation: pod-runs-at-most-once}

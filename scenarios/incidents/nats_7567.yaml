@@ -13,7 +13,7 @@ clients: {count: 4, timeout: 1s}
 workload: {kind: register, rate: 20/s, keys: 2}
 time: {run: 10s, recover: 2s}
 faults:
-  - {every: 200ms..1s, random: [crash, pause], lasts: 100ms..2s, timing: triggers}
+  - {every: 200ms..1s, random: [crash, pause], for: 100ms..2s, timing: triggers}
 check:
   - linearizable
 expect: {violation: linearizable}

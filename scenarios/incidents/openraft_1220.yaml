@@ -11,7 +11,7 @@ clients: {count: 4, timeout: 1s}
 workload: {kind: register, rate: 20/s, keys: 1}
 time: {run: 10s, recover: 2s}
 faults:
-  - {every: 500ms..2s, random: [crash, isolate, partition], lasts: 100ms..1s, timing: triggers}
+  - {every: 500ms..2s, random: [crash, isolate, partition], for: 100ms..1s, timing: triggers}
 check:
   - linearizable
 expect: {violation: linearizable}

@@ -17,7 +17,7 @@ network: {duplicate: 2%, reorder: 5%, reorder_by: 0s..300ms}
 workload: {kind: register, rate: 20/s, keys: 1}
 time: {run: 10s, recover: 2s}
 faults:
-  - {every: 1s..3s, random: [crash, isolate], lasts: 100ms..1s}
+  - {every: 1s..3s, random: [crash, isolate], for: 100ms..1s}
 check:
   - invariant: committed-is-on-majority
 expect: {violation: committed-is-on-majority}

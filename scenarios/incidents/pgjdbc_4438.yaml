@@ -14,7 +14,7 @@ clients: {count: 4, timeout: 1s}
 workload: {kind: bank, rate: 20/s}
 time: {run: 10s, recover: 4s}
 faults:
-  - {every: 500ms..2s, random: [crash, isolate], lasts: 100ms..1s, timing: triggers}
+  - {every: 500ms..2s, random: [crash, isolate], for: 100ms..1s, timing: triggers}
 check:
   - invariants
 expect: violation

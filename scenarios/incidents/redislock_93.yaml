@@ -12,7 +12,7 @@ clients: {count: 4, timeout: 1s}
 workload: {kind: lock, rate: 20/s, keys: 2}
 time: {run: 10s, recover: 2s}
 faults:
-  - {every: 500ms..2s, random: [pause], among: clients, lasts: 100ms..2s, max_down: all}
+  - {every: 500ms..2s, random: [pause], among: clients, for: 100ms..2s, max_down: all}
 check:
   - invariants
 expect: violation

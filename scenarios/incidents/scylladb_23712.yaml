@@ -16,7 +16,7 @@ clients: {count: 4, timeout: 1s}
 workload: {kind: register, rate: 5/s, keys: 6, mix: {read: 40%, write: 30%, cas: 0%, delete: 30%}}
 time: {run: 15s, recover: 5s}
 faults:
-  - {every: 200ms..1s, random: [crash, isolate, pause], lasts: 1s..5s, timing: triggers}
+  - {every: 200ms..1s, random: [crash, isolate, pause], for: 1s..5s, timing: triggers}
 check:
   - invariant: no-resurrection
 expect: {violation: no-resurrection}

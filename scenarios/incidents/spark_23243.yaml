@@ -11,7 +11,7 @@ nodes: {count: 4, run: spark, variant: no_rollback, settings: {step: repartition
 clients: {count: 1, timeout: 3s}
 time: {run: 5s, recover: 2s}
 faults:
-  - {every: 300ms..1s, random: [crash], lasts: 100ms..1s, timing: triggers}
+  - {every: 300ms..1s, random: [crash], for: 100ms..1s, timing: triggers}
 check:
   - invariant: output-equals-oracle
 expect: {violation: output-equals-oracle}

@@ -10,7 +10,7 @@ nodes:
   settings: {isolation: two_phase_locking}
 clients: {count: 4, timeout: 2s}
 faults:
-  - {every: 500ms..1s, random: [crash], lasts: 100ms..300ms, max_down: all}
+  - {every: 500ms..1s, random: [crash], for: 100ms..300ms, max_down: all}
 workload: {kind: list-append, rate: 30/s}
 time: {run: 5s, recover: 1s}
 check:

@@ -11,10 +11,10 @@ time: {run: 10s, recover: 2s}
 faults:
   - every: 500ms..2s
     random: [crash, pause, clock, slow, loss, duplicate, reorder]
-    lasts: 100ms..1s
+    for: 100ms..1s
     max_down: all
     timing: triggers
-  - {every: 500ms..2s, random: [crash, pause, isolate], among: clients, lasts: 200ms..3s}
+  - {every: 500ms..2s, random: [crash, pause, isolate], among: clients, for: 200ms..3s}
 check:
   - strict-serializable
   - invariants

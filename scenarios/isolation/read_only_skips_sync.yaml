@@ -13,7 +13,7 @@ nodes:
 clients: {count: 4, timeout: 2s}
 disk: {sync: 10ms..30ms}
 faults:
-  - {every: 200ms..500ms, random: [crash], lasts: 50ms..200ms, max_down: all}
+  - {every: 200ms..500ms, random: [crash], for: 50ms..200ms, max_down: all}
 workload: {kind: list-append, rate: 30/s}
 time: {run: 5s, recover: 1s}
 check:

@@ -24,7 +24,7 @@ steps:
   - {perform: poll x, client: c2, through: n2, result: [[0, 1], [1, 2]]}
   - {crash: n2}
   - {wait: 1s}
-  - {crash: n1, disk: lose-unsynced, restart_after: 10ms}
+  - {crash: n1, disk: lose-unsynced, for: 10ms}
   - {end: busy}
   - {wait: 1s}
   - {perform: send x 3, client: c2, through: n1, result: any}

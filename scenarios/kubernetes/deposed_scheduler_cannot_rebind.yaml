@@ -7,7 +7,7 @@ nodes: {count: 3, run: kubernetes, settings: {replicas: 1}}
 clients: {count: 1, timeout: 3s}
 time: {run: 6s, recover: 1s}
 steps:
-  - {crash: control2, restart_after: 1500ms}  # control1 is elected
+  - {crash: control2, for: 1500ms}  # control1 is elected
   - {wait: 1500ms}
   - {perform: write y = 1}  # takes the turn of n1
   - {operator: rollout_status, name: y}

@@ -12,7 +12,7 @@ steps:
   - {wait: 1s}  # failed writes move all components to api2
   - {perform: write x = 2}  # a rolling update moves x-0 to n2
   - {operator: rollout_status, name: x}
-  - {crash: n1, restart_after: 10ms}  # n1 connects to api1 again
+  - {crash: n1, for: 10ms}  # n1 connects to api1 again
   - {wait: 100ms}
 check: [{invariant: pod-runs-at-most-once}]
 expect: {violation: pod-runs-at-most-once}

@@ -9,7 +9,7 @@ steps:
   - {isolate: n1, id: cut}
   - {perform: write x = 1}
   - {wait: 100ms}  # x-0 is bound to n1
-  - {crash: api.all, restart_after: 10ms}
+  - {crash: api.all, for: 10ms}
   - {wait: 100ms}
   - {end: cut}
 check: [invariants]

@@ -12,13 +12,13 @@ time: {run: 10s, recover: 2s}
 faults:
   - every: 500ms..2s
     random: [partition, isolate, one_way, crash, pause, clock, slow, loss, duplicate, reorder]
-    lasts: 300ms..3s
+    for: 300ms..3s
     max_down: all
     timing: triggers
   - every: 500ms..2s
     random: [pause, clock]
     among: clients
-    lasts: 100ms..2s
+    for: 100ms..2s
     max_down: all
     timing: triggers
 check:

@@ -11,7 +11,7 @@ disk: {sync: 20ms}
 workload: {kind: lock, keys: 1}
 time: {run: 3s, recover: 1s}
 faults:
-  - {at: {sent: Grant}, crash: trigger_node, disk: lose-unsynced, restart_after: 1ms}
+  - {at: {sent: Grant}, crash: trigger_node, disk: lose-unsynced, for: 1ms}
 check:
   - mutex
   - invariants

@@ -12,7 +12,7 @@ steps:
   - {pause: c1, clocks: freeze, id: suspended}
   - {perform: acquire x, client: c2, result: 2}
   - {perform: write x = 2, client: c2}
-  - {crash: n2, disk: lose-unsynced, restart_after: 10ms}
+  - {crash: n2, disk: lose-unsynced, for: 10ms}
   - {wait: 100ms}
   - {end: suspended}
   - {perform: write x = 1, client: c1, result: ok}

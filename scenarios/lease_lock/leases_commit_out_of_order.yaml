@@ -11,8 +11,8 @@ disk: {sync: 5ms..20ms}
 workload: {kind: lock, rate: 50/s, keys: 6}
 time: {run: 10s, recover: 2s}
 faults:
-  - {every: 800ms, pause: n1, resume_after: 400ms}
-  - {every: 800ms..900ms, crash: n1, disk: lose-unsynced, restart_after: 1ms}
+  - {every: 800ms, pause: n1, for: 400ms}
+  - {every: 800ms..900ms, crash: n1, disk: lose-unsynced, for: 1ms}
 check:
   - mutex
   - invariants

@@ -9,7 +9,7 @@ clients: {count: 3, timeout: 2s}
 workload: {kind: lock, rate: 10/s, keys: 1}
 time: {run: 10s, recover: 1s}
 faults:
-  - {every: 1s..2s, random: [crash], among: [n1], lasts: 10ms..100ms, max_down: all}
+  - {every: 1s..2s, random: [crash], among: [n1], for: 10ms..100ms, max_down: all}
 check:
   - invariants
 expect: {violation: one-lease-at-a-time}

@@ -8,7 +8,7 @@ clients: {count: 3, timeout: 2s}
 workload: {kind: lock, rate: 10/s, keys: 1}
 time: {run: 10s, recover: 1s}
 faults:
-  - {at: {sent: Grant, after: 1s}, crash: trigger_node, disk: lose-unsynced, restart_after: 10ms}
+  - {at: {sent: Grant, after: 1s}, crash: trigger_node, disk: lose-unsynced, for: 10ms}
 check:
   - mutex
 expect: violation

@@ -12,7 +12,7 @@ disk: {sync: 2ms..20ms}
 workload: {kind: register, rate: 30/s, keys: 2, mix: {read: 30%, write: 70%, cas: 0%}}
 time: {run: 5s, recover: 1s}
 faults:
-  - {every: 50ms..300ms, random: [crash], lasts: 20ms..100ms, max_down: minority}
+  - {every: 50ms..300ms, random: [crash], for: 20ms..100ms, max_down: minority}
 check:
   - invariant: dots-are-unique
 expect: {violation: dots-are-unique}

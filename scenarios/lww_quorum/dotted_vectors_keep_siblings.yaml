@@ -9,7 +9,7 @@ clients: {count: 6, timeout: 1s}
 workload: {kind: register, rate: 5/s, keys: 1, mix: {read: 50%, write: 50%, cas: 0%}}
 time: {run: 10s, recover: 5s}
 faults:
-  - {at: 3s, partition: [[n1], [n2, n3]], heal_after: 3s}
+  - {at: 3s, partition: [[n1], [n2, n3]], for: 3s}
 check:
   - invariants
   - invariant: siblings-observed

@@ -10,7 +10,7 @@ time: {run: 20s, recover: 2s}
 steps:
   - {perform: write x = 1, client: c1, through: n1}
   - {wait: 1s}
-  - {crash: n3, disk: wipe, restart_after: 1s}
+  - {crash: n3, disk: wipe, for: 1s}
   - {wait: 10s}
   - {isolate: n3}
   - {perform: read x, client: c2, through: n3, result: 1}

@@ -11,7 +11,7 @@ clients: {count: 3, timeout: 1s}
 workload: {kind: register, rate: 10/s, keys: 1, mix: {read: 60%, write: 40%, cas: 0%}}
 time: {run: 6s, recover: 2s}
 faults:
-  - {at: 1s, partition: [[n1], [n2], [n3]], heal_after: 2s}
+  - {at: 1s, partition: [[n1], [n2], [n3]], for: 2s}
 check:
   - linearizable
 expect: {violation: linearizable}

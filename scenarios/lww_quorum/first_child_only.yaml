@@ -12,7 +12,7 @@ clients: {count: 3, timeout: 1s}
 workload: {kind: register, rate: 10/s, keys: 10, mix: {read: 30%, write: 70%, cas: 0%}}
 time: {run: 5s, recover: 6s}
 faults:
-  - {at: 2s, isolate: n3, heal_after: 4s}
+  - {at: 2s, isolate: n3, for: 4s}
 check:
   - invariants
 expect: {violation: replicas-converge}

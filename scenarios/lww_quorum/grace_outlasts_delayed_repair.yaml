@@ -13,7 +13,7 @@ steps:
   - {isolate: n3, id: away}
   - {operator: delete, key: x, through: n1}
   - {wait: 5s}
-  - {hold: SyncRanges, nth: all, release_after: 900ms}
+  - {hold: SyncRanges, nth: all, for: 900ms}
   - {end: away}
   - {wait: 10s}
   - {perform: read x, through: n2, result: nil}

@@ -12,7 +12,7 @@ clients: {count: 3, timeout: 1s}
 workload: {kind: register, rate: 10/s, keys: 3, mix: {read: 50%, write: 50%, cas: 0%}}
 time: {run: 8s, recover: 5s}
 faults:
-  - {at: 2s, isolate: n3, heal_after: 4s}
+  - {at: 2s, isolate: n3, for: 4s}
 check:
   - invariants
 expect: {violation: hints-are-handed-off}

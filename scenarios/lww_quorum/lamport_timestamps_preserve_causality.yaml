@@ -13,7 +13,7 @@ clocks:
 workload: {kind: register, rate: 5/s, keys: 1, mix: {read: 50%, write: 50%, cas: 0%}}
 time: {run: 10s, recover: 5s}
 faults:
-  - {every: 500ms..2s, random: [partition, isolate, clock, loss, slow], lasts: 200ms..1s}
+  - {every: 500ms..2s, random: [partition, isolate, clock, loss, slow], for: 200ms..1s}
 check:
   - invariants
 expect: pass

@@ -9,8 +9,8 @@ clients: {count: 3, timeout: 1s}
 workload: {kind: register, rate: 20/s, keys: 40, mix: {read: 30%, write: 70%, cas: 0%}}
 time: {run: 8s, recover: 6s}
 faults:
-  - {at: 2s, isolate: n3, heal_after: 4s}
-  - {at: 3s, partition: [[n1, n2], [n3, n4, n5]], heal_after: 2s}
+  - {at: 2s, isolate: n3, for: 4s}
+  - {at: 3s, partition: [[n1, n2], [n3, n4, n5]], for: 2s}
 check:
   - invariants
   - invariant: ranges-differed

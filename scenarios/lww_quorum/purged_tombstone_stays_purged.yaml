@@ -14,9 +14,9 @@ steps:
   - {operator: delete, key: x, through: n1}
   - {clock: n1, step: -1h}
   - {wait: 10s}
-  - {crash: n1, disk: keep-unsynced, restart_after: 500ms}
-  - {crash: n2, disk: keep-unsynced, restart_after: 500ms}
-  - {crash: n3, disk: keep-unsynced, restart_after: 500ms}
+  - {crash: n1, disk: keep-unsynced, for: 500ms}
+  - {crash: n2, disk: keep-unsynced, for: 500ms}
+  - {crash: n3, disk: keep-unsynced, for: 500ms}
   - {wait: 2s}
   - {perform: write x = 2, client: c2, through: n1}
   - {perform: read x, client: c2, through: n2, result: 2}

@@ -8,7 +8,7 @@ clients: {count: 3, timeout: 1s}
 workload: {kind: register, rate: 30/s, keys: 2, mix: {read: 30%, write: 70%, cas: 0%}}
 time: {run: 5s, recover: 1s}
 faults:
-  - {every: 50ms..300ms, random: [crash], lasts: 20ms..100ms, max_down: minority}
+  - {every: 50ms..300ms, random: [crash], for: 20ms..100ms, max_down: minority}
 check:
   - invariant: replica-acks-are-durable
 expect: {violation: replica-acks-are-durable}

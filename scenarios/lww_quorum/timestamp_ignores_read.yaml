@@ -10,7 +10,7 @@ clients: {count: 3, timeout: 1s}
 workload: {kind: register, rate: 20/s, keys: 1, mix: {read: 50%, write: 50%, cas: 0%}}
 time: {run: 5s, recover: 1s}
 faults:
-  - {every: 100ms..500ms, random: [partition, isolate, one_way], lasts: 200ms..1s}
+  - {every: 100ms..500ms, random: [partition, isolate, one_way], for: 200ms..1s}
 check:
   - invariant: causal-order-respected
 expect: {violation: causal-order-respected}

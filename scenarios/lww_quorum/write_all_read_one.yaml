@@ -9,7 +9,7 @@ clients: {count: 3, timeout: 300ms}
 workload: {kind: register, rate: 10/s, keys: 2, mix: {read: 70%, write: 30%, cas: 0%}}
 time: {run: 10s, recover: 5s}
 faults:
-  - {at: 3s, isolate: n3, heal_after: 4s}
+  - {at: 3s, isolate: n3, for: 4s}
 check:
   - invariant: quorums-intersect
   - invariant: write-quorum-reached

@@ -11,7 +11,7 @@ steps:
   - {wait: 100ms}
   - {begin: generate counts, client: c1}
   - {until: {failpoint: file_written, node: n1}}
-  - {crash: master, restart_after: 100ms}
+  - {crash: master, for: 100ms}
   - {await: c1, result: 1000000001}
 expect: pass
 seeds: 1..5

@@ -11,7 +11,7 @@ steps:
   - {stall: broker, id: busy}
   - {begin: add x 5}
   - {wait: 50ms}
-  - {crash: broker, disk: lose-unsynced, restart_after: 100ms}
+  - {crash: broker, disk: lose-unsynced, for: 100ms}
   - {end: busy}
   - {await: c1}
 check: [invariants]

@@ -12,7 +12,7 @@ time: {run: 3s, recover: 1s}
 steps:
   - {perform: add x 5}
   - {wait: 100ms}
-  - {crash: broker, disk: lose-unsynced, restart_after: 100ms}
+  - {crash: broker, disk: lose-unsynced, for: 100ms}
 check: [invariants]
 expect: {violation: processed-at-most-once}
 seeds: 1..3

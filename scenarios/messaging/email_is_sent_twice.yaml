@@ -9,7 +9,7 @@ nodes:
 clients: {count: 1, timeout: 2s}
 time: {run: 3s, recover: 1s}
 faults:
-  - {at: {failpoint: effect_applied}, crash: trigger_node, restart_after: 1s}
+  - {at: {failpoint: effect_applied}, crash: trigger_node, for: 1s}
 steps:
   - {perform: add x 5}
 check: [invariants]

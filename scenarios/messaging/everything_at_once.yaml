@@ -24,7 +24,7 @@ faults:
   - {at: 0s, corrupt: 2%, checksum: false, links: all, for: 8s}
   - every: 300ms..1s
     random: [partition, isolate, one_way, crash, kill, stall, pause, clock, slow, loss, duplicate]
-    lasts: 100ms..1s
+    for: 100ms..1s
     max_down: all
 check:
   - invariants

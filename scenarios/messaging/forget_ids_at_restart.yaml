@@ -13,7 +13,7 @@ steps:
   - {drop: Confirm, nth: 1}
   - {begin: add x 5}
   - {wait: 100ms}
-  - {kill: broker, restart_after: 10ms}
+  - {kill: broker, for: 10ms}
   - {await: c1}
 check: [invariants]
 expect: {violation: enqueued-at-most-once}

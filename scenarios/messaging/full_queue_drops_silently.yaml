@@ -8,7 +8,7 @@ nodes:
 clients: {count: 1, timeout: 2s}
 time: {run: 3s, recover: 1s}
 steps:
-  - {crash: n1, restart_after: 1s}
+  - {crash: n1, for: 1s}
   - {perform: add x 1}
   - {perform: add x 10}
   - {perform: add x 100}

@@ -9,9 +9,9 @@ nodes:
 clients: {count: 1, timeout: 2s}
 time: {run: 4s, recover: 1s}
 faults:
-  - {at: {failpoint: received, count: 1}, crash: n1, restart_after: 100ms}
-  - {at: {failpoint: received, count: 2}, crash: n1, restart_after: 100ms}
-  - {at: {failpoint: received, count: 3}, crash: n1, restart_after: 100ms}
+  - {at: {failpoint: received, count: 1}, crash: n1, for: 100ms}
+  - {at: {failpoint: received, count: 2}, crash: n1, for: 100ms}
+  - {at: {failpoint: received, count: 3}, crash: n1, for: 100ms}
 steps:
   - {perform: add x 5}
   - {perform: add x 1}

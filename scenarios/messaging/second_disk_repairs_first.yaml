@@ -12,10 +12,10 @@ steps:
   - {crash: n1, id: outage}
   - {perform: add x 5}
   - {bit_flip: broker, file: log1}
-  - {crash: broker, restart_after: 100ms}
+  - {crash: broker, for: 100ms}
   - {wait: 200ms}
   - {bit_flip: broker, file: log2}
-  - {crash: broker, restart_after: 100ms}
+  - {crash: broker, for: 100ms}
   - {wait: 200ms}
   - {end: outage}
 check: [invariants]

@@ -8,7 +8,7 @@ nodes:
 clients: {count: 1, timeout: 2s}
 time: {run: 3s, recover: 1s}
 steps:
-  - {crash: n2, restart_after: 2s}
+  - {crash: n2, for: 2s}
   - {perform: add x 5}
 check: [invariants]
 expect: {violation: processed-at-least-once}

@@ -9,7 +9,7 @@ nodes:
 clients: {count: 1, timeout: 2s}
 time: {run: 3s, recover: 1s}
 faults:
-  - {at: {sent: Confirm}, crash: n1, restart_after: 100ms}
+  - {at: {sent: Confirm}, crash: n1, for: 100ms}
 steps:
   - {perform: add x 5}
 check: [invariants]

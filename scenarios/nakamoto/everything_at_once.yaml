@@ -10,7 +10,7 @@ network: {latency: 1ms..20ms, loss: 1%, duplicate: 1%, reorder: 2%}
 faults:
   - every: 300ms..1s
     random: [partition, isolate, one_way, crash, pause, clock, slow, loss, duplicate, reorder]
-    lasts: 300ms..3s
+    for: 300ms..3s
     max_down: all
 expect: pass
 seeds: 1..20

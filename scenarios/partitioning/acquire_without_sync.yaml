@@ -15,7 +15,7 @@ steps:
   - {hold: Drop, id: drop}
   - {operator: remove_node, node: n3, await: false}
   - {until: {held: Drop}}
-  - {crash: n2, disk: lose-unsynced, restart_after: 10ms}
+  - {crash: n2, disk: lose-unsynced, for: 10ms}
   - {end: drop}
   - {wait: 1s}
   - {perform: read x, client: c2}

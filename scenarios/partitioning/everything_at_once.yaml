@@ -20,7 +20,7 @@ workload:
   mix: {read: 40%, write: 30%, cas: 20%, delete: 10%}
 time: {run: 8s, recover: 3s}
 faults:
-  - {every: 200ms..1s, random: all, lasts: 100ms..600ms}
+  - {every: 200ms..1s, random: all, for: 100ms..600ms}
 steps:
   - {wait: 1s}
   - {operator: add_node, node: n4}

@@ -10,7 +10,7 @@ steps:
   - {perform: write x = 1}
   - {operator: remove_node, node: n3, await: false}
   - {until: {failpoint: all_released}}
-  - {crash: controller, disk: lose-unsynced, restart_after: 1500ms}
+  - {crash: controller, disk: lose-unsynced, for: 1500ms}
   - {perform: write a = 1}
   - {await: operator}
   - {crash: n3}

@@ -13,7 +13,7 @@ time: {run: 10s, recover: 2s}
 faults:
   - every: 500ms..2s
     random: [partition, isolate, one_way, crash, pause, clock, slow, loss, duplicate, reorder]
-    lasts: 300ms..3s
+    for: 300ms..3s
     max_down: minority
     timing: triggers
 check:

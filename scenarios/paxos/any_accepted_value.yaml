@@ -10,7 +10,7 @@ network: {latency: 1ms..20ms, loss: 10%}
 workload: {kind: register, rate: 20/s, keys: 1, mix: {read: 0%, write: 100%, cas: 0%}}
 time: {run: 10s, recover: 1s}
 faults:
-  - {every: 50ms..300ms, random: [isolate, partition], lasts: 50ms..300ms, max_down: minority}
+  - {every: 50ms..300ms, random: [isolate, partition], for: 50ms..300ms, max_down: minority}
 check:
   - invariant: chosen-value-is-stable
 expect: {violation: chosen-value-is-stable}

@@ -9,7 +9,7 @@ clients: {count: 5, timeout: 1s}
 workload: {kind: register, rate: 10/s, keys: 1}
 time: {run: 8s, recover: 1s}
 faults:
-  - {at: 2s, partition: [[n1, n2, c1, c2], [n3, n4, n5, c3, c4, c5]], heal_after: 3s}
+  - {at: 2s, partition: [[n1, n2, c1, c2], [n3, n4, n5, c3, c4, c5]], for: 3s}
 check:
   - invariant: chosen-value-is-stable
 expect: {violation: chosen-value-is-stable}

@@ -9,7 +9,7 @@ clients: {count: 4, timeout: 1s}
 workload: {kind: register, rate: 20/s, keys: 1, mix: {read: 10%, write: 90%, cas: 0%}}
 time: {run: 8s, recover: 1s}
 faults:
-  - {every: 10ms..100ms, random: [crash], lasts: 5ms..50ms, max_down: minority}
+  - {every: 10ms..100ms, random: [crash], for: 5ms..50ms, max_down: minority}
 check:
   - invariant: promises-are-kept
   - invariant: ballots-are-unique

@@ -10,7 +10,7 @@ clients: {count: 5, timeout: 1s}
 workload: {kind: register, rate: 12/s, keys: 2, mix: {read: 60%, write: 40%, cas: 0%}}
 time: {run: 20s, recover: 2s}
 faults:
-  - {at: 5s, isolate: leader, heal_after: 4s}
-  - {at: 13s, crash: n5, restart_after: 2s}
+  - {at: 5s, isolate: leader, for: 4s}
+  - {at: 13s, crash: n5, for: 2s}
 expect: {violation: LIN001}
 seeds: 1..10

@@ -9,7 +9,7 @@ clients: {count: 4, timeout: 1s}
 workload: {kind: register, rate: 20/s, keys: 1, mix: {read: 10%, write: 90%, cas: 0%}}
 time: {run: 8s, recover: 1s}
 faults:
-  - {every: 50ms..300ms, random: [crash], lasts: 20ms..100ms, max_down: minority}
+  - {every: 50ms..300ms, random: [crash], for: 20ms..100ms, max_down: minority}
 check:
   - invariant: votes-are-remembered
 expect: {violation: votes-are-remembered}

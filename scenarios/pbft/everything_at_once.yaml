@@ -7,10 +7,10 @@ workload: {kind: register, rate: 10/s, mix: {read: 40%, write: 30%, cas: 20%, de
 time: {run: 10s, recover: 4s}
 network: {latency: 1ms..5ms, loss: 1%, duplicate: 1%, reorder: 2%}
 faults:
-  - {every: 500ms..1500ms, random: [byzantine], among: [n2], lasts: 500ms..2s}
+  - {every: 500ms..1500ms, random: [byzantine], among: [n2], for: 500ms..2s}
   - every: 300ms..1500ms
     random: [partition, isolate, one_way, crash, pause, clock, slow, loss, duplicate, reorder]
-    lasts: 100ms..1s
+    for: 100ms..1s
     max_down: all
   - {at: 5s, corrupt: 2%, checksum: false, for: 2s}  # the signatures detect it
 check: [linearizable, invariants]

@@ -10,7 +10,7 @@ steps:
   - {perform: write x = 1}
   - {until: {role: changing, node: n4}}
   - {wait: 20ms}
-  - {crash: n4, disk: lose-unsynced, restart_after: 10ms}
+  - {crash: n4, disk: lose-unsynced, for: 10ms}
   - {wait: 20ms}
   - {end: cut}
   - {until: {delivered: ViewChange, from: n4, to: n2}}

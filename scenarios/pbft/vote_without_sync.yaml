@@ -6,7 +6,7 @@ clients: {count: 1, timeout: 2s}
 time: {run: 2s, recover: 500ms}
 steps:
   - {perform: write x = 1}
-  - {crash: all, disk: lose-unsynced, restart_after: 10ms}
+  - {crash: all, disk: lose-unsynced, for: 10ms}
   - {begin: write x = 2}
   - {wait: 1s}
 check: [invariants]

@@ -9,7 +9,7 @@ clients: {count: 4, timeout: 2s}
 workload: {kind: register, rate: 20/s, keys: 1}
 time: {run: 10s, recover: 3s}
 faults:
-  - {every: 500ms..2s, random: [crash], lasts: 500ms..2s, max_down: minority}
+  - {every: 500ms..2s, random: [crash], for: 500ms..2s, max_down: minority}
 check:
   - linearizable
   - invariants

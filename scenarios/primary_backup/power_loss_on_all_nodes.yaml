@@ -12,7 +12,7 @@ steps:
   - {crash: n1, disk: lose-unsynced, id: down1}
   - {crash: n2, disk: lose-unsynced, id: down2}
   - {crash: n3, disk: lose-unsynced, id: down3}
-  - {crash: view_service.all, disk: lose-unsynced, restart_after: 100ms}
+  - {crash: view_service.all, disk: lose-unsynced, for: 100ms}
   - {end: down3}
   - {end: down2}
   - {end: down1}

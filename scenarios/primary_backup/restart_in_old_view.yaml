@@ -9,7 +9,7 @@ clients: {count: 4, timeout: 2s}
 workload: {kind: register, rate: 50/s, keys: 1, mix: {read: 20%, write: 80%, cas: 0%}}
 time: {run: 10s, recover: 3s}
 faults:
-  - {every: 200ms..500ms, random: [crash], lasts: 10ms..50ms, max_down: minority}
+  - {every: 200ms..500ms, random: [crash], for: 10ms..50ms, max_down: minority}
 check:
   - linearizable
   - invariants

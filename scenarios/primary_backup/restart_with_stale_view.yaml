@@ -19,13 +19,13 @@ steps:
   - {drop: all, from: view_service2, to: view_service1, nth: all}
   - {drop: all, from: view_service3, to: view_service1, nth: all}
   - {pause: view_service1, clocks: freeze, id: deposed}
-  - {crash: n3, restart_after: 10ms}
+  - {crash: n3, for: 10ms}
   - {wait: 1s}
   - {perform: write x = 2, client: c1, through: n1}
   - {begin: write x = 3, client: c1, through: n1}
   - {until: {delivered: Update, to: n2}}
   - {crash: c1}
-  - {crash: n1, disk: lose-unsynced, restart_after: 10ms}
+  - {crash: n1, disk: lose-unsynced, for: 10ms}
   - {end: deposed}
   - {perform: write x = 4, client: c2, through: n1}
   - {perform: write x = 5, client: c2, through: n1}

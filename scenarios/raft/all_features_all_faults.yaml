@@ -23,13 +23,13 @@ network: {latency: 1ms..5ms, loss: 1%, duplicate: 1%, reorder: 2%}
 faults:
   - every: 500ms..2s
     random: [partition, crash, pause, clock, slow, loss, duplicate, reorder, stall, write_error]
-    lasts: 300ms..3s
+    for: 300ms..3s
     max_down: minority
     timing: triggers
   - {every: 2s..12s, slow_node: any, by: 100us..5ms, for: 1s}
   - {every: 2s..12s, throttle: 10kB/s, touching: leader, for: 1s}
   - {every: 2s..12s, corrupt: 10%, checksum: true, for: 1s}
-  - {every: 2s..12s, crash: any, disk: tear-unsynced, calls: refused, restart_after: 200ms}
+  - {every: 2s..12s, crash: any, disk: tear-unsynced, calls: refused, for: 200ms}
 check:
   - linearizable
   - invariants

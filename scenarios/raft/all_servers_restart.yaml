@@ -10,8 +10,8 @@ network: {latency: 1ms..5ms, loss: 1%, duplicate: 1%, reorder: 2%}
 workload: {kind: register, rate: 20/s, keys: 2, mix: {read: 40%, write: 40%, cas: 20%}}
 time: {run: 10s, recover: 2s}
 faults:
-  - {every: 100ms..800ms, random: [crash], lasts: 10ms..300ms, max_down: all}
-  - {every: 500ms..1500ms, random: [isolate, partition], lasts: 200ms..800ms}
+  - {every: 100ms..800ms, random: [crash], for: 10ms..300ms, max_down: all}
+  - {every: 500ms..1500ms, random: [isolate, partition], for: 200ms..800ms}
 check:
   - linearizable
   - invariants

@@ -13,18 +13,18 @@ time: {run: 8s, recover: 1s}
 faults:
   - every: 50ms..300ms
     random: [isolate, partition, crash]
-    lasts: 100ms..600ms
+    for: 100ms..600ms
     max_down: minority
-  - {at: 600ms, isolate: leader, heal_after: 500ms}
-  - {at: 1300ms, isolate: leader, heal_after: 500ms}
-  - {at: 2000ms, isolate: leader, heal_after: 500ms}
-  - {at: 2700ms, isolate: leader, heal_after: 500ms}
-  - {at: 3400ms, isolate: leader, heal_after: 500ms}
-  - {at: 4100ms, isolate: leader, heal_after: 500ms}
-  - {at: 4800ms, isolate: leader, heal_after: 500ms}
-  - {at: 5500ms, isolate: leader, heal_after: 500ms}
-  - {at: 6200ms, isolate: leader, heal_after: 500ms}
-  - {at: 6900ms, isolate: leader, heal_after: 500ms}
+  - {at: 600ms, isolate: leader, for: 500ms}
+  - {at: 1300ms, isolate: leader, for: 500ms}
+  - {at: 2000ms, isolate: leader, for: 500ms}
+  - {at: 2700ms, isolate: leader, for: 500ms}
+  - {at: 3400ms, isolate: leader, for: 500ms}
+  - {at: 4100ms, isolate: leader, for: 500ms}
+  - {at: 4800ms, isolate: leader, for: 500ms}
+  - {at: 5500ms, isolate: leader, for: 500ms}
+  - {at: 6200ms, isolate: leader, for: 500ms}
+  - {at: 6900ms, isolate: leader, for: 500ms}
 check:
   - invariant: leader-completeness
 expect: {violation: leader-completeness}

@@ -13,9 +13,9 @@ time: {run: 10s, recover: 2s}
 faults:
   - every: 500ms..2s
     random: [partition, isolate, one_way, crash, pause, clock, slow, loss, duplicate, reorder]
-    lasts: 300ms..3s
+    for: 300ms..3s
     max_down: minority
-  - {every: 1s..3s, random: [crash], lasts: 10ms..500ms, max_down: all}
+  - {every: 1s..3s, random: [crash], for: 10ms..500ms, max_down: all}
 check:
   - linearizable
   - invariants

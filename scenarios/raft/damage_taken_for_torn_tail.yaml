@@ -13,7 +13,7 @@ steps:
   - {crash: n2, id: absent}
   - {wait: 100ms}  # until the messages of n2 have arrived or are lost
   - {bit_flip: n1, file: log}
-  - {crash: n1, restart_after: 10ms}
+  - {crash: n1, for: 10ms}
   - {end: lagging}
   - {wait: 2s}
   - {end: absent}

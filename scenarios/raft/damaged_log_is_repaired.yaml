@@ -12,7 +12,7 @@ steps:
   - {perform: write x = 1}
   - {crash: n2, id: absent}
   - {bit_flip: n1, file: log}
-  - {crash: n1, restart_after: 10ms}
+  - {crash: n1, for: 10ms}
   - {end: lagging}
   - {wait: 2s}
   - {end: absent}

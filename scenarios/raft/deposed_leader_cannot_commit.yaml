@@ -10,8 +10,8 @@ clients: {count: 5, timeout: 1s}
 workload: {kind: register, rate: 8/s, keys: 3, mix: {read: 50%, write: 25%, cas: 25%}}
 time: {run: 30s, recover: 5s}
 faults:
-  - {at: 8s, isolate: leader, heal_after: 6s}
-  - {at: 18s, partition: [[n1, n2], [n3, n4, n5]], heal_after: 6s}
+  - {at: 8s, isolate: leader, for: 6s}
+  - {at: 18s, partition: [[n1, n2], [n3, n4, n5]], for: 6s}
 check:
   - linearizable
   - invariants

@@ -10,9 +10,9 @@ network: {latency: 1ms..5ms, loss: 1%}
 workload: {kind: register, rate: 10/s, keys: 2}
 time: {run: 10s, recover: 2s}
 faults:
-  - {every: 200ms..1s, random: [stall, write_error, crash], lasts: 50ms..1s, timing: triggers}
-  - {at: 4s, crash: leader, disk: tear-unsynced, restart_after: 100ms}
-  - {at: 7s, crash: leader, disk: tear-unsynced, restart_after: 100ms}
+  - {every: 200ms..1s, random: [stall, write_error, crash], for: 50ms..1s, timing: triggers}
+  - {at: 4s, crash: leader, disk: tear-unsynced, for: 100ms}
+  - {at: 7s, crash: leader, disk: tear-unsynced, for: 100ms}
 check:
   - linearizable
   - invariants

@@ -9,7 +9,7 @@ clients: {count: 2, timeout: 500ms}
 workload: {kind: register, operations: 8, rate: 20/s, keys: 1}
 time: {run: 1500ms, recover: 1s}
 faults:
-  - {each: [crash, pause], times: 3, pairs: true, lasts: 200ms}
+  - {each: [crash, pause], times: 3, pairs: true, for: 200ms}
 check:
   - linearizable
   - invariants

@@ -16,7 +16,7 @@ steps:
   - {isolate: n3, id: away}
   - {perform: write x = 2, client: c1, through: n1}
   - {isolate: n1}
-  - {crash: n2, disk: lose-unsynced, restart_after: 1ms}
+  - {crash: n2, disk: lose-unsynced, for: 1ms}
   - {end: away}
   - {end: quiet2}
   - {end: quiet3}

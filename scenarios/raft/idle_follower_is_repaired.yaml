@@ -11,7 +11,7 @@ steps:
   - {perform: write x = 1}
   - {wait: 500ms}
   - {bit_flip: n3, file: log}
-  - {crash: n3, restart_after: 10ms}
+  - {crash: n3, for: 10ms}
 check:
   - invariants
 expect: pass

@@ -25,7 +25,7 @@ steps:
   - {crash: n2, id: behind}
   - {perform: write x = 6, client: c1}
   - {crash: n1}
-  - {crash: n3, disk: lose-unsynced, restart_after: 1ms}
+  - {crash: n3, disk: lose-unsynced, for: 1ms}
   - {end: behind}
   - {perform: read x, client: c1, result: 6}
 check:

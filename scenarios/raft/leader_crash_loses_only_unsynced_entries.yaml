@@ -10,10 +10,10 @@ disk: {sync: 2ms..20ms}
 workload: {kind: register, rate: 15/s, keys: 2, mix: {read: 30%, write: 50%, cas: 20%}}
 time: {run: 30s, recover: 5s}
 faults:
-  - {at: 5s, crash: leader, restart_after: 1s, disk: lose-unsynced}
-  - {at: 11s, crash: leader, restart_after: 1s, disk: lose-unsynced}
-  - {at: 17s, crash: leader, restart_after: 1s, disk: random}
-  - {at: 23s, crash: leader, restart_after: 1s, disk: keep-unsynced}
+  - {at: 5s, crash: leader, for: 1s, disk: lose-unsynced}
+  - {at: 11s, crash: leader, for: 1s, disk: lose-unsynced}
+  - {at: 17s, crash: leader, for: 1s, disk: random}
+  - {at: 23s, crash: leader, for: 1s, disk: keep-unsynced}
 check:
   - linearizable
   - invariants

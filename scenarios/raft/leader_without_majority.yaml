@@ -16,7 +16,7 @@ workload: {kind: register, rate: 10/s, keys: 1}
 time: {run: 6s, recover: 1s}
 faults:
   - {at: 3s, isolate: leader}
-  - {at: 4s, crash: leader, restart_after: 1s}
+  - {at: 4s, crash: leader, for: 1s}
 check:
   - invariant: leader-has-majority
 expect: {violation: leader-has-majority}

@@ -21,7 +21,7 @@ steps:
   - {until: {role: candidate, node: n3}}
   - {drop: AppendEntries, from: n1, to: n2, nth: all}
   - {drop: AppendEntries, from: n3, to: n1, nth: all}
-  - {crash: n2, restart_after: 1ms}
+  - {crash: n2, for: 1ms}
   - {end: quiet}
   - {wait: 100ms}
   - {begin: write x = 2, client: c2, through: n3}

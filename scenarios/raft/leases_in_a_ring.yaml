@@ -11,8 +11,8 @@ network: {latency: 1ms..5ms}
 workload: {kind: register, rate: 2/s, keys: 1, mix: {read: 80%, write: 20%, cas: 0%}}
 time: {run: 20s, recover: 5s}
 faults:
-  - {every: 1s..4s, random: [ring], lasts: 1s..4s, max_down: all}
-  - {every: 100ms..500ms, random: [crash], lasts: 1ms..50ms, max_down: all}
+  - {every: 1s..4s, random: [ring], for: 1s..4s, max_down: all}
+  - {every: 100ms..500ms, random: [crash], for: 1ms..50ms, max_down: all}
 check:
   - linearizable
   - invariants

@@ -13,7 +13,7 @@ nodes:
 clients: {count: 0}
 time: {run: 10s, recover: 2s}
 faults:
-  - {at: 2s, one_way: {from: [n1], to: [n2]}, heal_after: 2s}
+  - {at: 2s, one_way: {from: [n1], to: [n2]}, for: 2s}
 check:
   - invariant: lease-excludes-others
 expect: {violation: lease-excludes-others}

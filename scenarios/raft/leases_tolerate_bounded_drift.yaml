@@ -18,12 +18,12 @@ time: {run: 12s, recover: 2s}
 faults:
   - every: 300ms..1500ms
     random: [partition, isolate, one_way, crash, slow, loss, duplicate, reorder]
-    lasts: 100ms..2s
+    for: 100ms..2s
     max_down: minority
-  - {at: 2s, pause: leader, resume_after: 600ms}
-  - {at: 5s, pause: leader, resume_after: 1s}
-  - {at: 8s, isolate: leader, heal_after: 1s}
-  - {at: 10s, pause: leader, resume_after: 400ms}
+  - {at: 2s, pause: leader, for: 600ms}
+  - {at: 5s, pause: leader, for: 1s}
+  - {at: 8s, isolate: leader, for: 1s}
+  - {at: 10s, pause: leader, for: 400ms}
 check:
   - linearizable
   - invariants

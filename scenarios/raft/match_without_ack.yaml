@@ -11,7 +11,7 @@ network: {latency: 2ms..10ms, loss: 5%}
 workload: {kind: register, rate: 40/s, keys: 1, mix: {read: 20%, write: 80%, cas: 0%}}
 time: {run: 5s, recover: 1s}
 faults:
-  - {every: 300ms..800ms, random: [crash, isolate], lasts: 100ms..500ms, max_down: minority}
+  - {every: 300ms..800ms, random: [crash, isolate], for: 100ms..500ms, max_down: minority}
 check:
   - invariant: leader-completeness
 expect: {violation: leader-completeness}

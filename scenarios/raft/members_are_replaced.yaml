@@ -15,7 +15,7 @@ time: {run: 15s, recover: 2s}
 faults:
   - every: 500ms..2s
     random: [partition, isolate, one_way, crash, pause, clock, slow, loss, duplicate, reorder]
-    lasts: 300ms..1s
+    for: 300ms..1s
     max_down: minority
 steps:
   - {wait: 1s}

@@ -8,7 +8,7 @@ clients: {count: 4, timeout: 1s}
 workload: {kind: register, rate: 10/s, keys: 3}
 time: {run: 30s, recover: 5s}
 faults:
-  - {every: 1s..3s, random: [crash], lasts: 500ms..2s, max_down: minority}
+  - {every: 1s..3s, random: [crash], for: 500ms..2s, max_down: minority}
 check:
   - linearizable
   - invariants

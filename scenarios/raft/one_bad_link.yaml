@@ -9,8 +9,8 @@ clients: {count: 3, timeout: 1s}
 workload: {kind: register, rate: 10/s, keys: 2}
 time: {run: 30s, recover: 5s}
 faults:
-  - {at: 3s, one_way: {from: [n1], to: [n2]}, heal_after: 10s}
-  - {at: 13s, one_way: {from: [n1], to: [n3]}, heal_after: 10s}
+  - {at: 3s, one_way: {from: [n1], to: [n2]}, for: 10s}
+  - {at: 13s, one_way: {from: [n1], to: [n3]}, for: 10s}
   - {at: 5s, slow: 30ms, link: n3>n1, for: 15s}
 check:
   - linearizable

@@ -10,9 +10,9 @@ clients: {count: 5, timeout: 3s}
 workload: {kind: register, rate: 10/s, keys: 2, mix: {read: 60%, write: 40%, cas: 0%}}
 time: {run: 30s, recover: 5s}
 faults:
-  - {at: 5s, pause: leader, resume_after: 2s, clocks: run}
-  - {at: 12s, pause: leader, resume_after: 2s, clocks: freeze}
-  - {at: 19s, pause: leader, resume_after: 5s, clocks: run}
+  - {at: 5s, pause: leader, for: 2s, clocks: run}
+  - {at: 12s, pause: leader, for: 2s, clocks: freeze}
+  - {at: 19s, pause: leader, for: 5s, clocks: run}
 check:
   - linearizable
   - invariants

@@ -14,7 +14,7 @@ clients: {count: 3, timeout: 1s}
 workload: {kind: register, rate: 10/s, keys: 1}
 time: {run: 10s, recover: 1s}
 faults:
-  - {every: 300ms..800ms, random: [isolate], lasts: 200ms..500ms, max_down: minority}
+  - {every: 300ms..800ms, random: [isolate], for: 200ms..500ms, max_down: minority}
 check:
   - invariant: no-disruptive-election
 expect: {violation: no-disruptive-election}

@@ -11,7 +11,7 @@ disk: {sync: 1ms..20ms}
 workload: {kind: register, rate: 40/s, keys: 1, mix: {read: 60%, write: 40%, cas: 0%}}
 time: {run: 20s, recover: 2s}
 faults:
-  - {every: 300ms..1s, random: [crash], lasts: 100ms..300ms, max_down: minority}
+  - {every: 300ms..1s, random: [crash], for: 100ms..300ms, max_down: minority}
 check:
   - linearizable
 expect: {violation: linearizable}

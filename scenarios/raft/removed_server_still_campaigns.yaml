@@ -14,7 +14,7 @@ steps:
   - {isolate: n1, id: cut}
   - {operator: remove, server: n1, await: false}
   - {wait: 50ms}
-  - {crash: n1, restart_after: 10ms}
+  - {crash: n1, for: 10ms}
   - {wait: 20ms}
   - {end: cut}
   - {perform: write x = 1, client: c1}

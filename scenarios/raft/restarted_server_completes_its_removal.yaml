@@ -18,7 +18,7 @@ steps:
   - {drop: AppendEntries, from: n2, nth: all, id: mute}
   - {operator: remove, server: n2, await: false}
   - {wait: 90ms}
-  - {crash: n2, restart_after: 10ms}
+  - {crash: n2, for: 10ms}
   - {wait: 20ms}
   - {end: mute}
   - {await: operator, result: any}

@@ -13,7 +13,7 @@ clients: {count: 4, timeout: 1s}
 workload: {kind: register, rate: 10/s, keys: 2}
 time: {run: 10s, recover: 2s}
 faults:
-  - {at: 2s, crash: all, one_by_one: 2s, restart_as: new, restart_after: 500ms}
+  - {at: 2s, crash: all, one_by_one: 2s, restart_as: new, for: 500ms}
 check:
   - linearizable
   - invariants

@@ -15,7 +15,7 @@ disk: {sync: {kind: lognormal, median: 2ms, sigma: 1.5}}
 workload: {kind: register, rate: 50/s, keys: 2, mix: {read: 20%, write: 60%, cas: 20%}}
 time: {run: 5s, recover: 3s}
 faults:
-  - {every: 10ms..60ms, random: [isolate, partition, one_way], lasts: 10ms..60ms}
+  - {every: 10ms..60ms, random: [isolate, partition, one_way], for: 10ms..60ms}
 check:
   - linearizable
   - invariants

@@ -11,7 +11,7 @@ network: {loss: 10%}
 workload: {kind: register, rate: 15/s, keys: 1, mix: {read: 50%, write: 50%, cas: 0%}}
 time: {run: 20s, recover: 2s}
 faults:
-  - {every: 500ms..2s, random: [crash], lasts: 50ms..500ms, max_down: minority}
+  - {every: 500ms..2s, random: [crash], for: 50ms..500ms, max_down: minority}
 check:
   - invariant: state-machine-safety
 expect: {violation: state-machine-safety}

@@ -10,10 +10,10 @@ network: {latency: 5ms..15ms}
 workload: {kind: register, rate: 7/s, keys: 2}
 time: {run: 30s, recover: 5s}
 faults:
-  - {at: 4s, crash: leader, restart_after: 2s}
-  - {at: 10s, crash: leader, restart_after: 2s}
-  - {at: 16s, crash: leader, restart_after: 2s}
-  - {at: 22s, crash: leader, restart_after: 2s}
+  - {at: 4s, crash: leader, for: 2s}
+  - {at: 10s, crash: leader, for: 2s}
+  - {at: 16s, crash: leader, for: 2s}
+  - {at: 22s, crash: leader, for: 2s}
 check:
   - linearizable
   - invariants

@@ -15,9 +15,9 @@ network:
 workload: {rate: 5/s, keys: 10, distribution: zipf}
 time: {run: 16s, recover: 2s}
 faults:
-  - {at: 1s, crash: {zone: a}, restart_after: 3s}
-  - {at: 5s, partition: [{zone: b}, [{zone: a}, {zone: c}]], heal_after: 3s}
-  - {first: 9s, every: 2s..3s, random: [crash, pause, isolate], among: zones, lasts: 1s..3s}
+  - {at: 1s, crash: {zone: a}, for: 3s}
+  - {at: 5s, partition: [{zone: b}, [{zone: a}, {zone: c}]], for: 3s}
+  - {first: 9s, every: 2s..3s, random: [crash, pause, isolate], among: zones, for: 1s..3s}
 check:
   - linearizable
   - invariants

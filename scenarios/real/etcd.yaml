@@ -23,7 +23,7 @@ clients: {count: 5, timeout: 2s, command: [python3, -S, clients/etcd.py, "{etcd.
 workload: {kind: register, rate: 10/s}
 time: {run: 20s, recover: 20s}
 faults:
-  - {every: 2s..6s, random: [partition, pause, crash, kill, clock], lasts: 1s..4s}
+  - {every: 2s..6s, random: [partition, pause, crash, kill, clock], for: 1s..4s}
 check: [linearizable]
 expect: pass
 seeds: 1..10

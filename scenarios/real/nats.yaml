@@ -30,7 +30,7 @@ clients: {count: 3, timeout: 3s, command: [python3, -S, clients/nats.py, "{nats.
 workload: {kind: set, rate: 5/s, mix: {add: 100%, read: 0%}}
 time: {run: 30s, recover: 60s}
 faults:
-  - {first: 5s, every: 3s..8s, random: [partition, pause, kill], lasts: 1s..10s, among: [nats]}
+  - {first: 5s, every: 3s..8s, random: [partition, pause, kill], for: 1s..10s, among: [nats]}
 check: [set, invariants]
 expect: pass
 seeds: 1..10

@@ -1,5 +1,5 @@
 # NATS JetStream loses acknowledged messages when all three replicas lose power together.
-# Control: --set 'faults=[{at: 40s, kill: all, restart_after: 1s}]' --set expect=pass
+# Control: --set 'faults=[{at: 40s, kill: all, for: 1s}]' --set expect=pass
 sim: 1
 scenario: nats_power_cut
 about: >-
@@ -32,7 +32,7 @@ clients: {count: 3, timeout: 3s, command: [python3, -S, clients/nats.py, "{nats.
 workload: {kind: set, rate: 2/s, mix: {add: 100%, read: 0%}}
 time: {run: 42s, recover: 40s}
 faults:
-  - {at: 40s, crash: all, disk: lose-unsynced, restart_after: 1s}
+  - {at: 40s, crash: all, disk: lose-unsynced, for: 1s}
 check: [set]
 expect: {violation: set}
 seeds: 1..10

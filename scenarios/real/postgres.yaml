@@ -43,7 +43,7 @@ clients: {count: 4, timeout: 2s, command: [python3, -S, clients/postgres.py, "{p
 workload: {kind: list-append, rate: 5/s}
 time: {run: 18s, recover: 8s}
 faults:
-  - {first: 4s, every: 2s..6s, random: [partition, pause, crash, kill], lasts: 1s..4s}
+  - {first: 4s, every: 2s..6s, random: [partition, pause, crash, kill], for: 1s..4s}
 check: [strict-serializable, invariants]
 expect: pass
 seeds: 1..10

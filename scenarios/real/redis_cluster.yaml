@@ -40,7 +40,7 @@ clients:
 workload: {kind: set, keys: 3, rate: 10/s, mix: {add: 100%, read: 0%}}
 time: {run: 20s, recover: 10s}
 faults:
-  - {first: 4s, every: 2s..6s, random: [partition, pause, kill], lasts: 1s..4s, among: [redis]}
+  - {first: 4s, every: 2s..6s, random: [partition, pause, kill], for: 1s..4s, among: [redis]}
 check: [set, invariants]
 expect: pass
 seeds: 1..10

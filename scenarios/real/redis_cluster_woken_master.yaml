@@ -1,5 +1,5 @@
 # A Redis Cluster master that wakes after a failover acknowledges a write and then discards it.
-# Control: --set 'faults=[{at: 8s, kill: redis3, restart_after: 4s}]' --set expect=pass
+# Control: --set 'faults=[{at: 8s, kill: redis3, for: 4s}]' --set expect=pass
 sim: 1
 scenario: redis_cluster_woken_master
 about: >-
@@ -36,7 +36,7 @@ clients: {count: 3, timeout: 5s, command: [python3, -S, clients/redis.py, "{redi
 workload: {kind: set, keys: 3, rate: 10/s, mix: {add: 100%, read: 0%}}
 time: {run: 14s, recover: 6s}
 faults:
-  - {at: 8s, pause: redis3, resume_after: 4s}
+  - {at: 8s, pause: redis3, for: 4s}
 check: [set]
 expect: {violation: set}
 seeds: 1..10

@@ -18,7 +18,7 @@ clients: {count: 2, command: [python3, -S, clients/redis.py, "{redis.address}"]}
 workload: {kind: set, rate: 50/s, mix: {add: 100%, read: 0%}}
 time: {run: 4s, recover: 2s}
 faults:
-  - {at: 2.5s, crash: redis, restart_after: 500ms}
+  - {at: 2.5s, crash: redis, for: 500ms}
 check: [set]
 expect: {violation: set}
 seeds: 1..10

@@ -1,5 +1,5 @@
 # Redis with Sentinel loses acknowledged writes when its master pauses for three seconds.
-# Control: --set 'faults=[{at: 14s, kill: redis1, restart_after: 3s}]' --set expect=pass
+# Control: --set 'faults=[{at: 14s, kill: redis1, for: 3s}]' --set expect=pass
 sim: 1
 scenario: redis_sentinel
 about: >-
@@ -36,7 +36,7 @@ clients:
 workload: {kind: set, rate: 100/s, mix: {add: 100%, read: 0%}}
 time: {run: 30s, recover: 30s}
 faults:
-  - {at: 14s, pause: redis1, resume_after: 3s}
+  - {at: 14s, pause: redis1, for: 3s}
 check: [set]
 expect: violation
 seeds: 1..10

@@ -33,8 +33,8 @@ clients:
 workload: {kind: register, rate: 10/s}
 time: {run: 15s, recover: 12s}
 faults:
-  - {every: 1s..3s, random: [partition, pause, crash, kill, shutdown], lasts: 500ms..2s}
-  - {at: 7s, crash: all, disk: lose-unsynced, restart_after: 500ms}
+  - {every: 1s..3s, random: [partition, pause, crash, kill, shutdown], for: 500ms..2s}
+  - {at: 7s, crash: all, disk: lose-unsynced, for: 500ms}
 check: [linearizable]
 expect: pass
 seeds: 1..10

@@ -34,7 +34,7 @@ clients: {count: 3, timeout: 2s, command: [python3, -S, clients/zookeeper.py, "{
 workload: {kind: register, rate: 5/s}
 time: {run: 10s, recover: 6s}
 faults:
-  - {first: 2s, every: 2s..5s, random: [partition, pause, crash, kill, clock], lasts: 1s..4s}
+  - {first: 2s, every: 2s..5s, random: [partition, pause, crash, kill, clock], for: 1s..4s}
 check: [linearizable, invariants]
 expect: pass
 seeds: 1..10

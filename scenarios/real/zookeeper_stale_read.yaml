@@ -37,7 +37,7 @@ clients:
 workload: {kind: register, keys: 1, rate: 20/s, mix: {read: 80%, write: 20%, cas: 0%}}
 time: {run: 9s, recover: 2s}
 faults:
-  - {at: 4s, pause: leader, resume_after: 4s}
+  - {at: 4s, pause: leader, for: 4s}
 check: [linearizable]
 expect: {violation: linearizable}
 seeds: 1..10

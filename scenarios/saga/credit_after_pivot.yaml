@@ -10,7 +10,7 @@ clients: {count: 2, timeout: 3s}
 time: {run: 4s, recover: 1s}
 steps:
   - {operator: reject, at: payment}
-  - {hold: Execute, to: payment, nth: 1, release_after: 100ms}
+  - {hold: Execute, to: payment, nth: 1, for: 100ms}
   - {begin: add alice 50, client: c1}
   - {wait: 30ms}
   - {perform: read alice, client: c2, through: balance, result: 0}

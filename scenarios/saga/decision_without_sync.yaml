@@ -15,7 +15,7 @@ steps:
   - {drop: Response, from: payment, nth: 1}
   - {begin: add book 1}
   - {until: {failpoint: compensation_returned}}
-  - {crash: orchestrator, disk: lose-unsynced, restart_after: 100ms}
+  - {crash: orchestrator, disk: lose-unsynced, for: 100ms}
 check: [{invariant: completed-or-compensated}]
 expect: {violation: completed-or-compensated}
 seeds: 1..5

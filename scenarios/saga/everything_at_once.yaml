@@ -16,7 +16,7 @@ network: {latency: 1ms..5ms, loss: 1%, duplicate: 1%, reorder: 2%}
 faults:
   - every: 200ms..800ms
     random: [partition, isolate, one_way, crash, pause, clock, slow, loss, duplicate, reorder]
-    lasts: 100ms..1500ms
+    for: 100ms..1500ms
     max_down: all
 check: [invariants]
 expect: pass

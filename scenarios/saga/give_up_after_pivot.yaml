@@ -10,7 +10,7 @@ nodes:
 clients: {count: 1, timeout: 3s}
 time: {run: 4s, recover: 1s}
 steps:
-  - {crash: shipping, restart_after: 1s}
+  - {crash: shipping, for: 1s}
   - {perform: add book 1, result: any}
 check: [{invariant: completed-or-compensated}]
 expect: {violation: completed-or-compensated}

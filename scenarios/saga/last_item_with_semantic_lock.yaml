@@ -9,7 +9,7 @@ clients: {count: 2, timeout: 3s}
 time: {run: 4s, recover: 1s}
 steps:
   - {operator: reject, at: payment}
-  - {hold: Execute, to: payment, nth: 1, release_after: 100ms}
+  - {hold: Execute, to: payment, nth: 1, for: 100ms}
   - {begin: add book 1, client: c1}
   - {wait: 30ms}
   - {perform: add book 1, client: c2}

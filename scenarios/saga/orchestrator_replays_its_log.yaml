@@ -12,9 +12,9 @@ steps:
   - {operator: reject, at: shipping}
   - {begin: add book 1}
   - {until: {failpoint: committed, node: payment}}
-  - {crash: orchestrator, disk: lose-unsynced, restart_after: 100ms}
+  - {crash: orchestrator, disk: lose-unsynced, for: 100ms}
   - {until: {failpoint: compensation_returned}}
-  - {crash: orchestrator, disk: lose-unsynced, restart_after: 100ms}
+  - {crash: orchestrator, disk: lose-unsynced, for: 100ms}
   - {await: c1, result: {fail: rejected}}
   - {perform: read book, through: stock, result: 0}
   - {perform: read book, through: payment, result: 0}

@@ -11,7 +11,7 @@ time: {run: 4s, recover: 1s}
 steps:
   - {begin: add book 1}
   - {until: {failpoint: committed, node: payment}}
-  - {crash: payment, restart_after: 100ms}
+  - {crash: payment, for: 100ms}
 check: [{invariant: every-saga-ends}]
 expect: {violation: every-saga-ends}
 seeds: 1..5

@@ -12,7 +12,7 @@ time: {run: 4s, recover: 1s}
 steps:
   - {begin: add book 1}
   - {until: {failpoint: step_logged, nth: 2}}
-  - {crash: orchestrator, restart_after: 100ms}
+  - {crash: orchestrator, for: 100ms}
 check: [{invariant: completed-or-compensated}]
 expect: {violation: completed-or-compensated}
 seeds: 1..5

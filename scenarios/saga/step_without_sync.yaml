@@ -12,7 +12,7 @@ steps:
   - {perform: read book, result: 0}
   - {begin: add book 1}
   - {until: {failpoint: committed, node: stock}}
-  - {crash: orchestrator, disk: lose-unsynced, restart_after: 100ms}
+  - {crash: orchestrator, disk: lose-unsynced, for: 100ms}
 check: [{invariant: every-saga-ends}]
 expect: {violation: every-saga-ends}
 seeds: 1..5

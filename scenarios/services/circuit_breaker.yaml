@@ -13,7 +13,7 @@ services:
 workload: {arrivals: {rate: 100/s}}
 time: {run: 14s, recover: 1s}
 faults:
-  - {at: 2s, crash: payments, restart_after: 6s}
+  - {at: 2s, crash: payments, for: 6s}
 check:
   - amplification: {message: Call, at: payments, at_most: 0.05, from: 3s, to: 8s}
   - recovery: {within: 2s}

@@ -21,7 +21,7 @@ workload:
     profile: [{at: 0s, rate: 20/s}, {at: 10s, rate: 500/s, ramp: true}]
 time: {run: 25s, recover: 1s}
 faults:
-  - {at: 12s, crash: api, restart_after: 100ms}
+  - {at: 12s, crash: api, for: 100ms}
 check:
   - goodput: {at_least: 99%, from: 10s, to: 11500ms}
   - recovery: {within: 5s}

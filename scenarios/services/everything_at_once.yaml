@@ -47,7 +47,7 @@ network: {latency: 1ms..3ms, duplicate: 1%, reorder: 2%}
 faults:
   - every: 300ms..1s
     random: [partition, isolate, one_way, crash, kill, pause, slow_node, clock, slow, loss]
-    lasts: 300ms..2s
+    for: 300ms..2s
     max_down: all
 check: [invariants]
 expect: pass

@@ -15,7 +15,7 @@ requests:
 workload: {arrivals: {rate: 50/s, process: uniform}}
 time: {run: 10s, recover: 5s}
 faults:
-  - {at: 2s, crash: mail, restart_after: 5s}
+  - {at: 2s, crash: mail, for: 5s}
 check:
   - goodput: {at_least: 100%, within: 50ms}
   - invariants

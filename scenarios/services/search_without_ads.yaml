@@ -15,7 +15,7 @@ requests:
 workload: {arrivals: {rate: 100/s}}
 time: {run: 10s, recover: 1s}
 faults:
-  - {at: 2s, pause: ads, resume_after: 6s}
+  - {at: 2s, pause: ads, for: 6s}
 check:
   - goodput: {at_least: 100%}
   - invariants

@@ -11,7 +11,7 @@ clients: {count: 4, timeout: 2s}
 workload: {kind: list-append, rate: 10/s}
 time: {run: 10s, recover: 4s}
 faults:
-  - {every: 500ms..2s, random: all, lasts: 200ms..2s}
+  - {every: 500ms..2s, random: all, for: 200ms..2s}
 check:
   - strict-serializable
   - invariants

@@ -12,7 +12,7 @@ steps:
   - {wait: 1s}
   - {perform: [write x = 1, write y = 1], client: c1, result: any}
   - {wait: 100ms}
-  - {hold: shard2.Lock, release_after: 80ms}
+  - {hold: shard2.Lock, for: 80ms}
   - {perform: [write x = 2, write y = 2], client: c1}
 check:
   - invariants

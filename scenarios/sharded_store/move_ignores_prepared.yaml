@@ -16,12 +16,12 @@ steps:
   - {hold: Inquire, id: inquiries}
   - {begin: [append x 2, read y, append y 2], client: c1}
   - {until: {failpoint: shard1.decision_logged}}
-  - {crash: shard1.leader, restart_after: 1s}
+  - {crash: shard1.leader, for: 1s}
   - {operator: move, key: y, to: shard3, await: false}
   - {await: c1, result: [[1]]}
   - {wait: 1s}
-  - {crash: shard2.leader, restart_after: 1s}
-  - {crash: map.leader, restart_after: 1s}
+  - {crash: shard2.leader, for: 1s}
+  - {crash: map.leader, for: 1s}
   - {wait: 1s}
   - {end: decision}
   - {end: inquiries}

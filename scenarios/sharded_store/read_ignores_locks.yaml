@@ -10,8 +10,8 @@ workload: {kind: rw-register}
 time: {run: 5s, recover: 1s}
 steps:
   - {wait: 1s}
-  - {hold: shard2.Finish, release_after: 1s}
-  - {hold: Inquire, release_after: 1s}
+  - {hold: shard2.Finish, for: 1s}
+  - {hold: Inquire, for: 1s}
   - {perform: [write x = 1, write y = 1], client: c1}
   - {perform: [read y], client: c2}
 check:

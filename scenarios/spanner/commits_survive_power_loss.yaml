@@ -10,7 +10,7 @@ workload: {kind: list-append}
 time: {run: 5s, recover: 0s}
 steps:
   - {perform: [read x, append x 1, read x, append y 7], client: c1, result: [nil, [1]]}
-  - {crash: all, disk: lose-unsynced, restart_after: 100ms}
+  - {crash: all, disk: lose-unsynced, for: 100ms}
   - {perform: [read x, read y], client: c2, result: [[1], [7]]}
 check:
   - strict-serializable

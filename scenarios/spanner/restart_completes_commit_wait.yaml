@@ -16,7 +16,7 @@ steps:
   - {wait: 1s}
   - {begin: [write x = 1], client: c1}
   - {until: {failpoint: decision_logged}}
-  - {crash: n1, restart_after: 1ms}
+  - {crash: n1, for: 1ms}
   - {wait: 350ms}
   - {until: {sent: Decision, to: c1}}
   - {await: c1, result: ok}

@@ -12,7 +12,7 @@ steps:
   - {wait: 1s}
   - {begin: [write x = 1, write y = 1], client: c1}
   - {until: {failpoint: votes_collected}}
-  - {crash: n1, restart_after: 5ms}
+  - {crash: n1, for: 5ms}
   - {hold: Commit, id: again}
   - {hold: Decision, to: n2, id: late}
   - {until: {held: Decision}}

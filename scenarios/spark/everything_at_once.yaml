@@ -19,7 +19,7 @@ time: {run: 10s, recover: 3s}
 faults:
   - every: 200ms..1s
     random: [partition, isolate, crash, pause, stall, clock, slow, loss, duplicate, reorder]
-    lasts: 100ms..1s
+    for: 100ms..1s
     max_down: all
     timing: triggers
 expect: pass

@@ -10,7 +10,7 @@ clients: {count: 4, timeout: 1s}
 workload: {kind: list-append, rate: 10/s}
 time: {run: 8s, recover: 2s}
 faults:
-  - {every: 50ms..500ms, random: [crash], lasts: 10ms..100ms, max_down: minority}
+  - {every: 50ms..500ms, random: [crash], for: 10ms..100ms, max_down: minority}
 check:
   - invariant: no-reversal
 expect: {violation: no-reversal}

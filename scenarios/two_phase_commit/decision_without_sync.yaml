@@ -15,7 +15,7 @@ network: {loss: 5%}
 workload: {kind: list-append, rate: 10/s}
 time: {run: 8s, recover: 2s}
 faults:
-  - {every: 50ms..500ms, random: [crash], lasts: 10ms..100ms, max_down: minority}
+  - {every: 50ms..500ms, random: [crash], for: 10ms..100ms, max_down: minority}
 check:
   - invariant: agreement
 expect: {violation: agreement}

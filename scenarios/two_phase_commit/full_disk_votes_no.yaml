@@ -10,7 +10,7 @@ network: {loss: 1%}
 workload: {kind: list-append, rate: 20/s}
 time: {run: 8s, recover: 2s}
 faults:
-  - {every: 300ms..1s, random: [crash], lasts: 50ms..500ms, max_down: minority}
+  - {every: 300ms..1s, random: [crash], for: 50ms..500ms, max_down: minority}
 check:
   - strict-serializable
   - invariants

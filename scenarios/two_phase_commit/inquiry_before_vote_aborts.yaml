@@ -10,7 +10,7 @@ clients: {count: 2, timeout: 5s, retries: false}
 workload: {kind: rw-register}
 time: {run: 20s, recover: 2s}
 faults:
-  - {at: 500ms, crash: n2, restart_after: 320ms}
+  - {at: 500ms, crash: n2, for: 320ms}
 steps:
   - {wait: 3s}
   - {hold: Prepare, from: n1, to: n3, nth: 1}

@@ -13,9 +13,9 @@ time: {run: 10s, recover: 3s..60s}
 faults:
   - every: 300ms..1500ms
     random: [partition, isolate, one_way, crash, pause, clock, slow, loss, duplicate, reorder]
-    lasts: 200ms..2s
+    for: 200ms..2s
     max_down: all
-  - {every: 100ms..800ms, random: [crash], lasts: 5ms..300ms, max_down: all}
+  - {every: 100ms..800ms, random: [crash], for: 5ms..300ms, max_down: all}
 check:
   - strict-serializable
   - invariants

@@ -10,7 +10,7 @@ network: {latency: 1ms..20ms}
 workload: {kind: list-append, rate: 10/s, mix: {read: 20%, append: 80%}}
 time: {run: 10s, recover: 2s}
 faults:
-  - {every: 100ms..1s, random: [crash, isolate, partition], lasts: 200ms..1s, max_down: all}
+  - {every: 100ms..1s, random: [crash, isolate, partition], for: 200ms..1s, max_down: all}
 check:
   - invariant: agreement
 expect: {violation: agreement}

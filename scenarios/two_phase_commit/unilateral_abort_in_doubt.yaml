@@ -14,7 +14,7 @@ clients: {count: 3, timeout: 1s}
 workload: {kind: list-append, rate: 10/s}
 time: {run: 10s, recover: 2s}
 faults:
-  - {every: 100ms..500ms, random: [crash, isolate], lasts: 200ms..1s, max_down: all}
+  - {every: 100ms..500ms, random: [crash, isolate], for: 200ms..1s, max_down: all}
 check:
   - invariant: agreement
 expect: {violation: agreement}

@@ -10,7 +10,7 @@ network: {latency: 1ms..5ms}
 workload: {kind: list-append, rate: 20/s}
 time: {run: 8s, recover: 2s}
 faults:
-  - {every: 50ms..300ms, random: [crash], lasts: 1ms..50ms, max_down: all}
+  - {every: 50ms..300ms, random: [crash], for: 1ms..50ms, max_down: all}
 check:
   - invariant: serial-at-lock-point
 expect: {violation: serial-at-lock-point}

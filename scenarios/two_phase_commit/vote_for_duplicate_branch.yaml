@@ -12,7 +12,7 @@ network: {duplicate: 50%, reorder: 30%, reorder_by: 0ms..400ms}
 workload: {kind: list-append, rate: 20/s, keys: 6, mix: {read: 20%, append: 80%}}
 time: {run: 15s, recover: 10s}
 faults:
-  - {every: 20ms..200ms, random: [crash], lasts: 1ms..10ms, max_down: minority}
+  - {every: 20ms..200ms, random: [crash], for: 1ms..10ms, max_down: minority}
 check:
   - invariant: stores-match-commits
 expect: {violation: stores-match-commits}

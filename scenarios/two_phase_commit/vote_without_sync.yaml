@@ -9,7 +9,7 @@ clients: {count: 4, timeout: 1s}
 workload: {kind: list-append, rate: 20/s}
 time: {run: 8s, recover: 2s}
 faults:
-  - {every: 10ms..100ms, random: [crash], lasts: 1ms..50ms, max_down: minority}
+  - {every: 10ms..100ms, random: [crash], for: 1ms..50ms, max_down: minority}
 check:
   - invariant: ack-implies-commit
 expect: {violation: ack-implies-commit}

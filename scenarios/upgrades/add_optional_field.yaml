@@ -16,7 +16,7 @@ nodes:
 workload: {kind: register, rate: 20/s}
 time: {run: 8s, recover: 1s}
 faults:
-  - {at: 1s, shutdown: server.all, one_by_one: 1s, restart_as: v2, restart_after: 100ms}
-  - {at: 5s, shutdown: server.all, one_by_one: 1s, restart_as: v1, restart_after: 100ms}
+  - {at: 1s, shutdown: server.all, one_by_one: 1s, restart_as: v2, for: 100ms}
+  - {at: 5s, shutdown: server.all, one_by_one: 1s, restart_as: v1, for: 100ms}
 expect: pass
 seeds: 1..5

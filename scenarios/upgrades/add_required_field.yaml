@@ -11,7 +11,7 @@ clients: {count: 1}
 time: {run: 1s, recover: 0s}
 steps:
   - {perform: write x = 1, through: n1}
-  - {shutdown: n2, restart_as: v2, restart_after: 10ms}
+  - {shutdown: n2, restart_as: v2, for: 10ms}
   - {wait: 20ms}
   - {perform: read x, through: n2, result: fail}
 expect: {violation: stored-records-decode}

@@ -12,9 +12,9 @@ clients: {count: 1}
 time: {run: 4s, recover: 0s}
 steps:
   - {perform: write x = 1}
-  - {shutdown: n1, restart_as: v2, restart_after: 10ms}
+  - {shutdown: n1, restart_as: v2, for: 10ms}
   - {perform: write y = 2}
-  - {shutdown: n1, restart_as: v3, restart_after: 10ms}
+  - {shutdown: n1, restart_as: v3, for: 10ms}
   - {perform: write y = 3, result: any}
   - {perform: read x, result: fail}
 expect: {violation: stored-records-decode}

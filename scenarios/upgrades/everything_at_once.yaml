@@ -23,13 +23,13 @@ workload: {kind: register, rate: 10/s, operations: 1000}
 time: {run: 12s, recover: 2s}
 network: {latency: 1ms..5ms, loss: 1%, duplicate: 1%, reorder: 2%}
 faults:
-  - {at: 1s, crash: caller.all, one_by_one: 2s, restart_as: v2, restart_after: 100ms}
-  - {at: 1s, crash: server.all, one_by_one: 1s, restart_as: v2, restart_after: 100ms}
-  - {at: 4s, crash: server.all, one_by_one: 500ms, restart_as: v1, restart_after: 100ms}
-  - {at: 6s, crash: server.all, one_by_one: 500ms, restart_as: v2, restart_after: 100ms}
+  - {at: 1s, crash: caller.all, one_by_one: 2s, restart_as: v2, for: 100ms}
+  - {at: 1s, crash: server.all, one_by_one: 1s, restart_as: v2, for: 100ms}
+  - {at: 4s, crash: server.all, one_by_one: 500ms, restart_as: v1, for: 100ms}
+  - {at: 6s, crash: server.all, one_by_one: 500ms, restart_as: v2, for: 100ms}
   - every: 300ms..1s
     random: [partition, isolate, one_way, crash, kill, pause, clock, slow, loss, duplicate, reorder]
-    lasts: 100ms..1s
+    for: 100ms..1s
     max_down: all
 steps:
   - {wait: 8s}

@@ -20,9 +20,9 @@ nodes:
 workload: {kind: register, rate: 20/s, operations: 1000}
 time: {run: 10s, recover: 1s}
 faults:
-  - {at: 1s, shutdown: server.all, one_by_one: 500ms, restart_as: expand, restart_after: 100ms}
-  - {at: 3s, shutdown: server.all, one_by_one: 500ms, restart_as: switch, restart_after: 100ms}
-  - {at: 8s, shutdown: server.all, one_by_one: 500ms, restart_as: contract, restart_after: 100ms}
+  - {at: 1s, shutdown: server.all, one_by_one: 500ms, restart_as: expand, for: 100ms}
+  - {at: 3s, shutdown: server.all, one_by_one: 500ms, restart_as: switch, for: 100ms}
+  - {at: 8s, shutdown: server.all, one_by_one: 500ms, restart_as: contract, for: 100ms}
 steps:
   - {wait: 5s}
   - {operator: backfill}

@@ -17,9 +17,9 @@ nodes:
 workload: {kind: register, rate: 20/s, operations: 1000}
 time: {run: 8s, recover: 1s}
 faults:
-  - {at: 1s, shutdown: server.all, one_by_one: 500ms, restart_as: v2, restart_after: 100ms}
-  - {at: 3s, shutdown: server.all, one_by_one: 500ms, restart_as: v1, restart_after: 100ms}
-  - {at: 5s, shutdown: server.all, one_by_one: 500ms, restart_as: v2, restart_after: 100ms}
+  - {at: 1s, shutdown: server.all, one_by_one: 500ms, restart_as: v2, for: 100ms}
+  - {at: 3s, shutdown: server.all, one_by_one: 500ms, restart_as: v1, for: 100ms}
+  - {at: 5s, shutdown: server.all, one_by_one: 500ms, restart_as: v2, for: 100ms}
 steps:
   - {wait: 7s}
   - {operator: finalize, release: 2.0.0}

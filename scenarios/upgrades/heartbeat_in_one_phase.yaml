@@ -11,6 +11,6 @@ nodes:
 clients: {count: 0}
 time: {run: 60s, recover: 0s}
 faults:
-  - {at: 30s, shutdown: server.all, one_by_one: 10s, restart_as: quiet, restart_after: 100ms}
+  - {at: 30s, shutdown: server.all, one_by_one: 10s, restart_as: quiet, for: 100ms}
 expect: {violation: heartbeats-beat-timeouts}
 seeds: 1..5

@@ -12,7 +12,7 @@ nodes:
 clients: {count: 0}
 time: {run: 60s, recover: 0s}
 faults:
-  - {at: 1s, shutdown: server.all, one_by_one: 10s, restart_as: tolerant, restart_after: 100ms}
-  - {at: 30s, shutdown: server.all, one_by_one: 10s, restart_as: quiet, restart_after: 100ms}
+  - {at: 1s, shutdown: server.all, one_by_one: 10s, restart_as: tolerant, for: 100ms}
+  - {at: 30s, shutdown: server.all, one_by_one: 10s, restart_as: quiet, for: 100ms}
 expect: pass
 seeds: 1..5

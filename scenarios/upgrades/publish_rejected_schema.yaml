@@ -13,7 +13,7 @@ clients: {count: 1, timeout: 200ms}
 time: {run: 2s, recover: 0s}
 steps:
   - {perform: write x = 1}
-  - {shutdown: producer1, restart_as: v2, restart_after: 10ms}
+  - {shutdown: producer1, restart_as: v2, for: 10ms}
   - {wait: 20ms}
   - {perform: write x = 2, result: any}
   - {perform: read x, result: any}

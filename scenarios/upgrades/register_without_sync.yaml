@@ -13,7 +13,7 @@ clients: {count: 1}
 time: {run: 2s, recover: 0s}
 steps:
   - {perform: write x = 1, through: producer1}
-  - {crash: registry, disk: lose-unsynced, restart_after: 10ms}
+  - {crash: registry, disk: lose-unsynced, for: 10ms}
   - {wait: 20ms}
   - {perform: write y = 2, through: producer2}
   - {perform: read x}

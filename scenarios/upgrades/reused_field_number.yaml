@@ -12,9 +12,9 @@ clients: {count: 1}
 time: {run: 1s, recover: 0s}
 steps:
   - {perform: write x = 1}
-  - {shutdown: n1, restart_as: v2, restart_after: 10ms}
+  - {shutdown: n1, restart_as: v2, for: 10ms}
   - {perform: write x = 2}  # preserves field 2
-  - {shutdown: n1, restart_as: v3, restart_after: 10ms}
+  - {shutdown: n1, restart_as: v3, for: 10ms}
   - {perform: read x}
 expect: {violation: fields-keep-meaning}
 seeds: 1..5

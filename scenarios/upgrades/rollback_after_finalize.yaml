@@ -17,7 +17,7 @@ time: {run: 2s, recover: 0s}
 steps:
   - {operator: finalize, release: 2.0.0}
   - {perform: write x = 1, through: n1}
-  - {shutdown: n2, restart_as: v1, restart_after: 10ms}
+  - {shutdown: n2, restart_as: v1, for: 10ms}
   - {wait: 20ms}
   - {perform: write x = 2, through: n2, result: info}
   - {perform: read x, through: n1, result: 1}

@@ -12,10 +12,10 @@ clients: {count: 1}
 time: {run: 2s, recover: 0s}
 steps:
   - {perform: write x = 1}
-  - {shutdown: n1, restart_as: v2, restart_after: 10ms}
+  - {shutdown: n1, restart_as: v2, for: 10ms}
   - {perform: read x, result: 1}
   - {perform: write x = 2}
-  - {shutdown: n1, restart_as: v1, restart_after: 10ms}
+  - {shutdown: n1, restart_as: v1, for: 10ms}
   - {perform: read x, result: fail}
 expect: {violation: stored-records-decode}
 seeds: 1..5

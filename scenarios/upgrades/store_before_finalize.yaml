@@ -17,7 +17,7 @@ clients: {count: 1, timeout: 200ms}
 time: {run: 2s, recover: 0s}
 steps:
   - {perform: write x = 1, through: n1}
-  - {shutdown: n2, restart_as: v1, restart_after: 10ms}  # allowed: nothing is finalized
+  - {shutdown: n2, restart_as: v1, for: 10ms}  # allowed: nothing is finalized
   - {wait: 20ms}
   - {perform: read x, through: n2, result: any}
 expect: {violation: stored-records-decode}

@@ -17,7 +17,7 @@ clients: {count: 1}
 time: {run: 2s, recover: 0s}
 steps:
   - {perform: write x = 1}
-  - {shutdown: n1, restart_as: v1, restart_after: 10ms}
+  - {shutdown: n1, restart_as: v1, for: 10ms}
   - {wait: 20ms}
   - {perform: write x = 2, result: any}
 expect: {violation: messages-decode}

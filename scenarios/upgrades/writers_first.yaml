@@ -20,7 +20,7 @@ nodes:
 workload: {kind: register, rate: 20/s}
 time: {run: 5s, recover: 1s}
 faults:
-  - {at: 1s, shutdown: producer.all, one_by_one: 1s, restart_as: writes_text, restart_after: 100ms}
-  - {at: 3s, shutdown: consumer.all, one_by_one: 1s, restart_as: reads_both, restart_after: 100ms}
+  - {at: 1s, shutdown: producer.all, one_by_one: 1s, restart_as: writes_text, for: 100ms}
+  - {at: 3s, shutdown: consumer.all, one_by_one: 1s, restart_as: reads_both, for: 100ms}
 expect: {violation: stored-records-decode}
 seeds: 1..5

@@ -22,7 +22,7 @@ steps:
   - {until: {role: leader}}
   - {perform: write x = 4, client: c2, through: n1}
   - {crash: n2}
-  - {crash: n1, restart_after: 10ms}
+  - {crash: n1, for: 10ms}
   - {end: down}
   - {until: {role: leader}}
 check:

@@ -14,7 +14,7 @@ steps:
   - {pause: c1, id: collects_garbage}
   - {perform: acquire x, client: c2, result: 2}
   - {perform: write x = 2, client: c2, result: ok}
-  - {crash: files, disk: lose-unsynced, restart_after: 10ms}
+  - {crash: files, disk: lose-unsynced, for: 10ms}
   - {wait: 20ms}
   - {end: collects_garbage}
   - {perform: write x = 1, client: c1, result: {fail: fenced off}}

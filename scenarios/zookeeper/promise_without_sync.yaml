@@ -8,7 +8,7 @@ clients: {count: 2, timeout: 1s}
 workload: {kind: register, rate: 5/s, keys: 1}
 time: {run: 8s, recover: 1s}
 faults:
-  - {every: 300ms..600ms, random: [crash], lasts: 20ms..100ms, max_down: minority, timing: triggers}
+  - {every: 300ms..600ms, random: [crash], for: 20ms..100ms, max_down: minority, timing: triggers}
 check:
   - invariant: promises-are-kept
 expect: {violation: promises-are-kept}

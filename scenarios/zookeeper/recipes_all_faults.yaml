@@ -9,10 +9,10 @@ time: {run: 10s, recover: 3s}
 faults:
   - every: 500ms..2s
     random: [partition, isolate, one_way, crash, pause, clock, slow, loss, duplicate, reorder]
-    lasts: 300ms..3s
+    for: 300ms..3s
     max_down: minority
     timing: triggers
-  - {every: 1s..3s, random: [pause, crash], among: clients, lasts: 100ms..2s, max_down: all}
+  - {every: 1s..3s, random: [pause, crash], among: clients, for: 100ms..2s, max_down: all}
 check:
   - invariants
 expect: pass

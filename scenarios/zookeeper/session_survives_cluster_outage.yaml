@@ -9,7 +9,7 @@ workload: {kind: lock}
 time: {run: 15s, recover: 1s}
 steps:
   - {perform: acquire x, client: c1, result: 1}
-  - {crash: all, restart_after: 3s}
+  - {crash: all, for: 3s}
   - {wait: 6s}
   - {perform: release x, client: c1, result: ok}
 check:

@@ -97,8 +97,8 @@ FaultSpec crash_spec() {
       .about =
           "cuts power to nodes, which may lose unsynced writes; a crashed client sends no "
           "requests until it restarts",
-      .example = "crash: n5, restart_after: 2s, disk: lose-unsynced",
-      .lasts_key = "restart_after",
+      .example = "crash: n5, for: 2s, disk: lose-unsynced",
+      .duration_alias = "restart_after",
       .heal_verb = "restarted",
       .options = {{.key = "disk",
                    .type = ParameterType::choice,

@@ -93,7 +93,7 @@ class FaultArguments {
   Value own_value = {};
   std::map<std::string, Value, std::less<>> options = {};
   Links links = {};           ///< Only if FaultSpec::selects_links is set.
-  bool has_duration = false;  ///< True if FaultSpec::lasts_key is present.
+  bool has_duration = false;  ///< True if the key `for` is present.
 };
 
 /// A problem with a combination of options that are valid individually.
@@ -137,7 +137,7 @@ struct FaultSpec {
   std::string_view kind = {};            ///< The scenario key, e.g. "partition".
   std::string_view about = {};           ///< A one-line description.
   std::string_view example = {};         ///< In flow-style YAML, without the start time.
-  std::string_view lasts_key = "for";    ///< The scenario key for its duration.
+  std::string_view duration_alias = {};  ///< The name that the key `for` had in version 0.2.
   std::string_view heal_verb = "ended";  ///< The word reported when it ends.
 
   // Parameters

@@ -29,8 +29,8 @@ FaultSpec isolate_spec() {
       .about =
           "cuts nodes off from all other nodes, but not from clients; cuts a client off from "
           "all nodes",
-      .example = "isolate: leader, heal_after: 8s",
-      .lasts_key = "heal_after",
+      .example = "isolate: leader, for: 8s",
+      .duration_alias = "heal_after",
       .heal_verb = "healed",
       .make = [](const FaultArguments& arguments) -> FaultPointer {
         return std::make_shared<Isolate>(arguments.value<Target>());

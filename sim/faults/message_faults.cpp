@@ -149,8 +149,8 @@ FaultSpec hold_spec() {
   return {
       .kind = "hold",
       .about = "holds messages of one type just before delivery: all, or the nth",
-      .example = "hold: AppendEntries, from: n1, to: n3, nth: all, release_after: 2s",
-      .lasts_key = "release_after",
+      .example = "hold: AppendEntries, from: n1, to: n3, nth: all, for: 2s",
+      .duration_alias = "release_after",
       .heal_verb = "released",
       .value_type = ParameterType::message_type,
       .options = message_options(),

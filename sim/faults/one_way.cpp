@@ -23,8 +23,8 @@ FaultSpec one_way_spec() {
   return {
       .kind = "one_way",
       .about = "drops messages in one direction only",
-      .example = "one_way: {from: [n1], to: [n2, n3]}, heal_after: 8s",
-      .lasts_key = "heal_after",
+      .example = "one_way: {from: [n1], to: [n2, n3]}, for: 8s",
+      .duration_alias = "heal_after",
       .heal_verb = "healed",
       .value_type = ParameterType::from_to,
       .make = [](const FaultArguments& arguments) -> FaultPointer {

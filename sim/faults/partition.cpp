@@ -50,8 +50,8 @@ FaultSpec partition_spec() {
   return {
       .kind = "partition",
       .about = "splits the network into groups",
-      .example = "partition: [[n1, n2], [n3, n4, n5]], heal_after: 8s",
-      .lasts_key = "heal_after",
+      .example = "partition: [[n1, n2], [n3, n4, n5]], for: 8s",
+      .duration_alias = "heal_after",
       .heal_verb = "healed",
       .value_type = ParameterType::groups,
       .make = [](const FaultArguments& arguments) -> FaultPointer {

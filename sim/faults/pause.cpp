@@ -87,8 +87,8 @@ FaultSpec pause_spec() {
   return {
       .kind = "pause",
       .about = "suspends nodes or clients without notifying them",
-      .example = "pause: leader, resume_after: 3s, clocks: run",
-      .lasts_key = "resume_after",
+      .example = "pause: leader, for: 3s, clocks: run",
+      .duration_alias = "resume_after",
       .heal_verb = "resumed",
       .options = {{.key = "clocks",
                    .type = ParameterType::choice,

@@ -39,8 +39,8 @@ FaultSpec ring_spec() {
   return {
       .kind = "ring",
       .about = "each node sees a different majority",
-      .example = "ring: [n1, n2, n3, n4, n5], heal_after: 8s",
-      .lasts_key = "heal_after",
+      .example = "ring: [n1, n2, n3, n4, n5], for: 8s",
+      .duration_alias = "heal_after",
       .heal_verb = "healed",
       .value_type = ParameterType::ring,
       .make = [](const FaultArguments& arguments) -> FaultPointer {

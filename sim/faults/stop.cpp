@@ -65,7 +65,7 @@ FaultSpec stop_spec(std::string_view kind, std::string_view about, std::string_v
       .kind = kind,
       .about = about,
       .example = example,
-      .lasts_key = "restart_after",
+      .duration_alias = "restart_after",
       .heal_verb = "restarted",
       .options = {{.key = "restart_as", .type = ParameterType::version}},
       .make = [](const FaultArguments& arguments) -> FaultPointer {
@@ -86,13 +86,13 @@ FaultSpec stop_spec(std::string_view kind, std::string_view about, std::string_v
 FaultSpec kill_spec() {
   return stop_spec<false>(
       "kill", "kills the process on nodes, which keep unsynced writes and refuse connections",
-      "kill: n1, restart_after: 2s");
+      "kill: n1, for: 2s");
 }
 
 FaultSpec shutdown_spec() {
   return stop_spec<true>(
       "shutdown", "shuts nodes down cleanly; for C++ protocols and exec programs, the same as kill",
-      "shutdown: n1, restart_after: 2s");
+      "shutdown: n1, for: 2s");
 }
 
 }  // namespace ordeal::sim

@@ -73,7 +73,7 @@ bool broadcast() {
              "tools/examples/templates/python/broadcast.py]}\n"
              "clients: {count: 5}\nworkload: {kind: broadcast, rate: 20/s, final_reads: all}\n"
              "time: {run: 20s, recover: 10s}\n"
-             "faults: [{every: 5s..10s, random: [partition], lasts: 2s..5s}]\n")
+             "faults: [{every: 5s..10s, random: [partition], for: 2s..5s}]\n")
              .verdict == tools::RunVerdict::pass;
 }
 

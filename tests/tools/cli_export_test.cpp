@@ -15,7 +15,7 @@ namespace {
 
 using Json = nlohmann::json;
 
-constexpr const char* kCrash = "faults: [{at: 500ms, crash: n1, restart_after: 200ms}]\n";
+constexpr const char* kCrash = "faults: [{at: 500ms, crash: n1, for: 200ms}]\n";
 
 std::vector<std::string> lines_of(const std::string& text) {
   std::vector<std::string> lines;

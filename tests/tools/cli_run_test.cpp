@@ -99,8 +99,8 @@ TEST_CASE("the JSON of a violation has its witness and the faults that it needed
                   "read_without_heartbeat}\nclients: {count: 4, timeout: 300ms}\n"
                   "workload: {kind: register, rate: 200/s, keys: 1}\n"
                   "time: {run: 6s, recover: 0s}\n"
-                  "faults:\n  - {at: 2s, isolate: leader, heal_after: 3s}\n"
-                  "  - {at: 5500ms, pause: n1, resume_after: 1ms}\n"
+                  "faults:\n  - {at: 2s, isolate: leader, for: 3s}\n"
+                  "  - {at: 5500ms, pause: n1, for: 1ms}\n"
                   "check:\n  - linearizable\n");
   const Json many =
       Json::parse(directory.sim({"run", "deposed.yaml", "--seeds", "20", "--json"}).out);
@@ -228,7 +228,7 @@ TEST_CASE("a worker crash loses only its current seed") {
 TEST_CASE("the JSON output is one complete document") {
   TestDirectory directory;
   const std::string file =
-      directory.scenario("json", "", "faults:\n  - {at: 1s, pause: n1, resume_after: 10ms}\n");
+      directory.scenario("json", "", "faults:\n  - {at: 1s, pause: n1, for: 10ms}\n");
   const Json document = Json::parse(directory.sim({"run", file, "--json"}).out);
   CHECK(document["format"] == "sim-run");
   CHECK(document["version"] == 1);
@@ -253,7 +253,7 @@ TEST_CASE("the JSON output is one complete document") {
 TEST_CASE("decisions can be listed and overridden, and bad overrides are reported") {
   TestDirectory directory;
   const std::string file =
-      directory.scenario("random", "", "faults:\n  - {at: 1s, pause: any, resume_after: 10ms}\n");
+      directory.scenario("random", "", "faults:\n  - {at: 1s, pause: any, for: 10ms}\n");
   const Result listed = directory.sim({"run", file, "--decisions"});
   CHECK(contains(listed.out, "faults/1/happens = true\n"));
   const Result replaced =
@@ -272,10 +272,9 @@ TEST_CASE("decisions can be listed and overridden, and bad overrides are reporte
   CHECK(many.exit == 64);
   const Result signs = directory.sim({"run", file, "--override", "faults/1/happens=a=b"});
   CHECK(contains(signs.err, "the override faults/1/happens=a=b cannot be read"));
-  const std::string own =
-      directory.scenario("own", "",
-                         "faults:\n  - {at: 1s, pause: any, resume_after: 1ms}\n"
-                         "override: {faults/1/happens: maybe}\n");
+  const std::string own = directory.scenario("own", "",
+                                             "faults:\n  - {at: 1s, pause: any, for: 1ms}\n"
+                                             "override: {faults/1/happens: maybe}\n");
   CHECK(directory.sim({"run", own}).exit == 65);
   const Result twice = directory.sim({"run", file, file, "--override", "unused/name=1"});
   CHECK(count_of(twice.err, "matched no decision") == 1);

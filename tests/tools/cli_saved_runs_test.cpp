@@ -57,10 +57,9 @@ Json digest_when_run(const TestDirectory& directory, std::vector<std::string> wo
 TEST_CASE(
     "scenario.yaml of a saved run is self-contained: it includes the seed, --set and --override") {
   TestDirectory directory;
-  const std::string file =
-      directory.scenario("random", "wrong_claim",
-                         "faults:\n  - {at: 1s, pause: any, resume_after: 10ms}\n"
-                         "seeds: 1..9\noverride: {faults/1/happens: true}\n");
+  const std::string file = directory.scenario("random", "wrong_claim",
+                                              "faults:\n  - {at: 1s, pause: any, for: 10ms}\n"
+                                              "seeds: 1..9\noverride: {faults/1/happens: true}\n");
   const std::vector<std::string> words = {"run",        file,
                                           "--seed",     "5",
                                           "--override", "faults/1/happens=false",
@@ -159,6 +158,9 @@ TEST_CASE("replay: identical, by every kind of reference") {
   directory.write("runs/plain/5/run.json", manifest);
   CHECK(contains(directory.sim({"replay", "plain@5"}).out,
                  "  it was made by sim 0.0.7, and this is "));
+  // The events that another version saved may be worded differently; the digest decides.
+  directory.write("runs/plain/5/events.jsonl", "{}\n{}\n");
+  CHECK(contains(directory.sim({"replay", "plain@5"}).out, "identical trace"));
 }
 
 TEST_CASE("a file is not compared with the run of another scenario that has its name") {
@@ -179,7 +181,7 @@ TEST_CASE("a file is not compared with the run of another scenario that has its 
 TEST_CASE("replay keeps overrides and no longer needs the scenario file") {
   TestDirectory directory;
   const std::string file =
-      directory.scenario("random", "", "faults:\n  - {at: 1s, pause: any, resume_after: 10ms}\n");
+      directory.scenario("random", "", "faults:\n  - {at: 1s, pause: any, for: 10ms}\n");
   directory.sim({"run", file, "--override", "faults/1/happens=false", "--set", "clients.count=2"});
   fs::remove(file);
   const Result result = directory.sim({"replay", "random@1"});

@@ -46,7 +46,7 @@ TEST_CASE(
     "a passing seed takes less than 300 bytes, and a block is not used for part of its seeds") {
   TestDirectory directory;
   const std::string file =
-      directory.scenario("plain", "", "faults:\n  - {at: 1s, pause: n1, resume_after: 10ms}\n");
+      directory.scenario("plain", "", "faults:\n  - {at: 1s, pause: n1, for: 10ms}\n");
   const std::string results = directory.sim({"run", file, "--seeds", "60", "--shard", "1/1"}).out;
   directory.write("1.jsonl", results);
   const Json block = Json::parse(results.substr(0, results.find('\n')));

@@ -17,7 +17,7 @@ using Words = std::vector<std::string>;
 std::vector<Words> all_sorts_of_commands(TestDirectory& directory) {
   const std::string good = directory.scenario("good");
   const std::string stale =
-      directory.scenario("stale", "stale", "faults: [{at: 1s, pause: n1, resume_after: 1ms}]\n");
+      directory.scenario("stale", "stale", "faults: [{at: 1s, pause: n1, for: 1ms}]\n");
   const std::string property = directory.scenario("claim", "wrong_claim", "about: said twice\n");
   std::vector<Words> all = {
       {},

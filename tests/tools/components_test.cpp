@@ -146,7 +146,7 @@ TEST_CASE("a gray failure of the leader of any component excuses an outage") {
 
 TEST_CASE("random faults leave a majority of each kind") {
   const Scenario scenario =
-      duo_scenario("faults: [{every: 100ms, random: [crash], lasts: 1m}]", "{count: 5, run: duo}");
+      duo_scenario("faults: [{every: 100ms, random: [crash], for: 1m}]", "{count: 5, run: duo}");
   for (std::uint64_t seed = 1; seed <= 5; ++seed) {
     RunOptions options;
     options.seed = seed;

@@ -104,13 +104,12 @@ TEST_CASE("a healthy majority that serves no request violates liveness") {
 
 TEST_CASE("an outage is not a violation without a liveness guarantee") {
   const std::string faults =
-      "faults:\n  - {at: 2s, crash: n1, restart_after: 4s}\n"
-      "  - {at: 2s, crash: n2, restart_after: 4s}\n";
+      "faults:\n  - {at: 2s, crash: n1, for: 4s}\n"
+      "  - {at: 2s, crash: n2, for: 4s}\n";
   const RunResult both = run("run: raft", faults);
   CHECK(both.checks.front().verdict == RunVerdict::pass);
   CHECK(both.checks.front().summary.ends_with(" was outside the guarantee"));
-  const RunResult one =
-      run("run: primary_backup", "faults:\n  - {at: 2s, crash: n1, restart_after: 4s}\n");
+  const RunResult one = run("run: primary_backup", "faults:\n  - {at: 2s, crash: n1, for: 4s}\n");
   CHECK(one.nodes_needed.front().count == 3);
   CHECK(one.checks.front().verdict == RunVerdict::pass);
 }

@@ -41,7 +41,7 @@ Scenario loses_entries(const std::string& rest) {
       "nodes: {count: 3, run: raft, variant: vote_without_log_check}\n"
       "workload: {rate: 2/s}\n"
       "time: {run: 115s, recover: 3s}\n"
-      "faults: [{every: 500ms..2s, random: [isolate], lasts: 500ms..2s}]\n" +
+      "faults: [{every: 500ms..2s, random: [isolate], for: 500ms..2s}]\n" +
       rest);
 }
 
@@ -52,8 +52,8 @@ Scenario reads_stale_values() {
       "clients: {count: 5, timeout: 1s}\n"
       "workload: {rate: 2/s, keys: 1, mix: {read: 70%, write: 30%, cas: 0%}}\n"
       "time: {run: 1h}\n"
-      "faults: [{at: 100s, isolate: leader, heal_after: 9s}, {at: 112s, isolate: leader, "
-      "heal_after: 9s}]\n"
+      "faults: [{at: 100s, isolate: leader, for: 9s}, {at: 112s, isolate: leader, "
+      "for: 9s}]\n"
       "check: [linearizable]\n");
 }
 

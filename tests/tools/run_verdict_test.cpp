@@ -97,11 +97,11 @@ TEST_CASE("a bank that never opened has lost no money and is inconclusive") {
 TEST_CASE("a crashed client resumes after restart, with its pending operation indeterminate") {
   const std::string begin = "nodes: {count: 3, run: raft}\ntime: {run: 10s}\nsteps:\n";
   check_passes(begin +
-               "  - {begin: write x = 1, client: c1}\n  - {crash: c1, restart_after: 100ms}\n"
+               "  - {begin: write x = 1, client: c1}\n  - {crash: c1, for: 100ms}\n"
                "  - {await: c1, result: info}\n  - {perform: write x = 2, client: c1}\n"
                "  - {perform: read x, client: c2, result: 2}\n");
   check_passes(begin +
-               "  - {wait: 1s}\n  - {crash: c1, restart_after: 100ms}\n"
+               "  - {wait: 1s}\n  - {crash: c1, for: 100ms}\n"
                "  - {perform: write x = 2, client: c1}\n");
 }
 

@@ -42,20 +42,20 @@ clocks:
 workload: {kind: register, rate: 90/min, keys: 5, mix: {read: 70%, write: 0.3}, operations: 1000}
 time: {run: 1m, recover: 1.5s}
 faults:
-  - {at: 13s, partition: [[a, b], [n3, north-1, n5, c1]], heal_after: 8s}
-  - {at: 4s, crash: n5, restart_after: 2s, disk: lose-unsynced}
-  - {at: 5s, isolate: leader, heal_after: 1s, id: lonely}
-  - {at: 6s, pause: {role: sequencer}, resume_after: 500ms, clocks: freeze}
+  - {at: 13s, partition: [[a, b], [n3, north-1, n5, c1]], for: 8s}
+  - {at: 4s, crash: n5, for: 2s, disk: lose-unsynced}
+  - {at: 5s, isolate: leader, for: 1s, id: lonely}
+  - {at: 6s, pause: {role: sequencer}, for: 500ms, clocks: freeze}
   - {at: 7s, slow: 20ms..40ms, touching: a, for: 5s}
   - {at: 8s, loss: 20%, link: a>c3, for: 5s}
   - {at: 9s, duplicate: 5%, links: all}
   - {at: 10s, reorder: 5%, by: 1ms..9ms, touching: minority, for: 5s}
   - {at: 11s, clock: any, drift: -200ppm, step: -5s, for: 5s}
-  - {at: 12s, one_way: {from: [a, c2], to: [b]}, heal_after: 2s}
-  - {at: 14s, ring: [n5, a, b, n3, north-1], heal_after: 2s}
+  - {at: 12s, one_way: {from: [a, c2], to: [b]}, for: 2s}
+  - {at: 14s, ring: [n5, a, b, n3, north-1], for: 2s}
   - {at: {failpoint: "vote: stored", count: 2}, crash: {node: a}}
-  - {at_failpoint: appended, crash: all, restart_after: 100ms, disk: keep-unsynced}
-  - {every: 5s..15s, random: [partition, crash, pause, clock], lasts: 1s..5s, max_down: all}
+  - {at_failpoint: appended, crash: all, for: 100ms, disk: keep-unsynced}
+  - {every: 5s..15s, random: [partition, crash, pause, clock], for: 1s..5s, max_down: all}
   - {every: 2s, random: all, id: storm}
 check:
   - linearizable: {budget: 5000000, model: cas-register}
@@ -74,7 +74,7 @@ inline const std::string kRegression = R"(# An old leader answers.
 sim: 1
 nodes: {count: 3, run: raft}
 faults:
-  - {at: 1s, isolate: n1, heal_after: 1s, id: cut}
+  - {at: 1s, isolate: n1, for: 1s, id: cut}
 steps:
   - {crash: n2, id: fall}
 guards:

@@ -133,7 +133,7 @@ TEST_CASE("steps of every kind print as they are read") {
 nodes: {count: 3, run: raft}
 clients: {count: 2}
 faults:
-  - {at: 1s, hold: all, from: leader, to: c1, nth: 2, release_after: 1s, id: early}
+  - {at: 1s, hold: all, from: leader, to: c1, nth: 2, for: 1s, id: early}
 steps:
   - {perform: write x = -1, client: c2, through: n1, result: any}
   - {perform: cas x 1 -> 2, result: {fail: "it: \"no\""}}
@@ -149,7 +149,7 @@ steps:
   - {until: {failpoint: "vote: stored", node: n2, nth: 4}}
   - {until: {role: leader, node: n2}}
   - {wait: 1.5s}
-  - {crash: leader, disk: keep-unsynced, restart_after: 1s}
+  - {crash: leader, disk: keep-unsynced, for: 1s}
   - {end: s15}
   - {end: early}
   - {operator: transfer, to: n2, why: "a: b, c"}

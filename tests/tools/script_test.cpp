@@ -231,8 +231,8 @@ TEST_CASE("a restarted client continues as a new process") {
       "test.yaml",
       "sim: 1\nnodes: {count: 1, run: store}\nclients: {count: 2}\ntime: {run: 9s, recover: 1s}\n"
       "workload: {kind: bank, rate: 20/s}\n"
-      "faults:\n  - {at: 0s, crash: c1, restart_after: 3s}\n  - {at: 5s, crash: c1, "
-      "restart_after: 1s}\n",
+      "faults:\n  - {at: 0s, crash: c1, for: 3s}\n  - {at: 5s, crash: c1, "
+      "for: 1s}\n",
       {spec()});
   REQUIRE(loaded.scenario.has_value());
   const RunResult result = run_scenario(*loaded.scenario, spec(), {});

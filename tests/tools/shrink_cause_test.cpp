@@ -110,9 +110,9 @@ TEST_CASE("shrinking leaves a protocol the time and randomness that it needs, wi
     const LoadedScenario read = load_scenario_text(
         "lottery.yaml",
         "sim: 1\nnodes: {count: 3, run: lottery, variant: " + variant +
-            "}\nclients: {count: 0}\nfaults:\n  - {at: 1s, pause: n3, resume_after: 100ms}\n"
-            "  - {at: 4s, crash: n1, restart_after: 1s}\n"
-            "  - {at: 6s, crash: n2, restart_after: 1s}\n" +
+            "}\nclients: {count: 0}\nfaults:\n  - {at: 1s, pause: n3, for: 100ms}\n"
+            "  - {at: 4s, crash: n1, for: 1s}\n"
+            "  - {at: 6s, crash: n2, for: 1s}\n" +
             rest,
         {spec});
     for (const Diagnostic& one : read.diagnostics) MESSAGE(render(one, false));

@@ -151,7 +151,7 @@ TEST_CASE("a run saved as a script makes the same requests at the same times") {
   const Scenario scenario = loaded(
       "sim: 1\nnodes: {count: 3, run: abd}\nclients: {count: 2}\n"
       "workload: {kind: register, rate: 5/s}\ntime: {run: 2s, recover: 0s}\n"
-      "faults:\n  - {at: 1s, crash: any, restart_after: 200ms}\n");
+      "faults:\n  - {at: 1s, crash: any, for: 200ms}\n");
   RunOptions options;
   options.seed = 5;
   options.list_decisions = true;
@@ -205,7 +205,7 @@ TEST_CASE("generated small scenarios are the same with every compiler") {
 sim: 1
 scenario: few
 nodes: {count: 3, run: raft}
-faults: [{every: 1s, random: [crash, pause, clock, slow, duplicate, loss, isolate], lasts: 1s}]
+faults: [{every: 1s, random: [crash, pause, clock, slow, duplicate, loss, isolate], for: 1s}]
 )");
   Step read;
   read.kind = StepKind::begin;

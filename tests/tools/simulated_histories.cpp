@@ -17,7 +17,7 @@ const char* const kBadTimes =
     "faults:\n"
     "  - every: 200ms..800ms\n"
     "    random: [partition, isolate, crash, pause, slow, loss, duplicate, reorder]\n"
-    "    lasts: 100ms..700ms\n"
+    "    for: 100ms..700ms\n"
     "    max_down: minority\n";
 const char* const kQuietTimes = "network: {latency: 1ms..5ms}\ntime: {run: 2s, recover: 1s}\n";
 

@@ -2,6 +2,6 @@ sim: 1
 nodes: {count: 5, run: raft}
 faults:
   - {at: 13s}
-  - {at: 13s, heal_after: 5s}
+  - {at: 13s, for: 5s}
   - crash
   - {}

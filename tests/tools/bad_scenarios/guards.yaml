@@ -1,7 +1,7 @@
 sim: 1
 nodes: {count: 3, run: raft}
 faults:
-  - {at: 1s, isolate: n1, heal_after: 1s, id: cut}
+  - {at: 1s, isolate: n1, for: 1s, id: cut}
 guards:
   break: linearisable
   breaks: linearisable

@@ -4,5 +4,5 @@ faults:
   - {every: 5s, random: crash}
   - {every: 5s, random: []}
   - {every: 5s, random: [crash, crash]}
-  - {every: 5s, random: [crash], lasts: 0s}
+  - {every: 5s, random: [crash], for: 0s}
   - {at: 5s, random: [crash]}

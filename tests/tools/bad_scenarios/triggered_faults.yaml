@@ -1,7 +1,7 @@
 sim: 1
 nodes: {count: 3, run: raft}
 faults:
-  - {at: 1s, hold: AppendEntry, from: leader, release_after: 1s}
+  - {at: 1s, hold: AppendEntry, from: leader, for: 1s}
   - {at: 1s, drop: RequestVote, from: c9}
   - {at: 1s, drop: RequestVote, nth: first}
   - {every: 1s, random: [drop, crash]}

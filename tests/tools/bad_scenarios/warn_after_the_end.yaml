@@ -2,5 +2,5 @@ sim: 1
 nodes: {count: 5, run: raft}
 time: {run: 60s}
 faults:
-  - {at: 75s, crash: n1, restart_after: 2s}
+  - {at: 75s, crash: n1, for: 2s}
   - {every: 90s, random: [crash]}

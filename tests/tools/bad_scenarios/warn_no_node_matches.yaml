@@ -1,4 +1,4 @@
 sim: 1
 nodes: {count: 2, run: raft}
 faults:
-  - {at: 5s, crash: minority, restart_after: 2s}
+  - {at: 5s, crash: minority, for: 2s}

@@ -17,7 +17,7 @@ sim: 1
 nodes: {count: 3, exec: [$command]}
 workload: {kind: set, rate: 5/s, final_reads: all}
 time: {run: 3s, recover: 3s}
-faults: [{every: 500ms..1s, random: [partition, pause, clock], lasts: 200ms..500ms}]
+faults: [{every: 500ms..1s, random: [partition, pause, clock], for: 200ms..500ms}]
 END
 digest() { sim run gossip.yaml --seed "$1" --keep all --json | grep -m 1 -E '"digest"'; }
 first=$(digest 1)

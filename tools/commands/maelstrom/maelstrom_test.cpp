@@ -114,7 +114,7 @@ std::string faults_text_of(const MaelstromTest& test, std::size_t nodes, double 
     text += "  - {first: " + milliseconds_text(first) + ", every: " + milliseconds_text(interval) +
             ".." + milliseconds_text(3 * interval) +
             ", random: " + nemesis_kinds(nemesis, nodes, args) +
-            ", lasts: " + milliseconds_text(interval / 2) + ".." +
+            ", for: " + milliseconds_text(interval / 2) + ".." +
             milliseconds_text(interval * 3 / 2) + ", max_down: all}\n";
   }
   return text.empty() ? text : "faults:\n" + text;

@@ -74,6 +74,8 @@ Comparison compare_with_stored(const ValidatedScenario& validated, const StoredR
   }
   if (stored.sim != sim_version()) {
     comparison.remark = "it was made by sim " + stored.sim + ", and this is " + sim_version();
+    // Another version may word the labels of the same events differently.
+    if (stored.digest == comparison.now.result.digest) comparison.difference.reset();
   }
   const std::string changed = changed_binaries_text(stored.binaries, validated.scenario.settings);
   if (!changed.empty()) comparison.remark = "changed since the run was saved: " + changed;

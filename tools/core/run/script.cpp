@@ -179,17 +179,18 @@ bool Script::attempt(const Step& step, bool mid_event) {
 // Within a node's event the step is only recorded, because that event continues afterwards.
 void Script::trace_step(const Step& step, bool mid_event) {
   sim::Kernel& kernel = world_.kernel();
-  const std::string text = "step " + std::to_string(next_ + 1) + " " + step_text(step);
+  const std::string prefix = "step " + std::to_string(next_ + 1) + " ";
+  const std::string hashed = prefix + hashed_step_text(step);
   if (mid_event) {
-    kernel.record(sim::EventKind::step, sim::kNoNode, sim::kNoNode, next_ + 1, text);
-    return;
+    kernel.record(sim::EventKind::step, sim::kNoNode, sim::kNoNode, next_ + 1, hashed);
+  } else {
+    sim::Event event;
+    event.node = sim::kNoNode.value;
+    event.cause = cause_;
+    kernel.begin_step(sim::EventKind::step, event, sim::kNoNode, sim::hash_bytes(hashed));
+    cause_ = kernel.current_event();
   }
-  sim::Event event;
-  event.node = sim::kNoNode.value;
-  event.cause = cause_;
-  kernel.begin_step(sim::EventKind::step, event, sim::kNoNode, sim::hash_bytes(text));
-  kernel.trace().label_last(text);
-  cause_ = kernel.current_event();
+  if (kernel.trace().keeps_events()) kernel.trace().label_last(prefix + step_text(step));
 }
 
 void Script::break_run(const Step& step, const std::string& problem, const std::string& details) {

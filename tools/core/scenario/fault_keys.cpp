@@ -121,7 +121,8 @@ KeySet ScenarioKeys::fault(const sim::FaultSpec& spec, FaultStart start) {
          {"touching", target_type(), "affects all links of this target"},
          {"link", types::pattern("[^>]+>.+", "a link such as n1>n3"), "affects one direction"}});
   }
-  keys.add({std::string(spec.lasts_key), types::duration(), "the duration of the fault"});
+  keys.add({"for", types::duration(), "the duration of the fault"});
+  if (!spec.duration_alias.empty()) keys.add_alias(spec.duration_alias, "for");
   if (start == FaultStart::planned) {
     keys.add({"one_by_one", types::duration(),
               "affects `all` or `GROUP.all` in turn, at this interval"});
@@ -134,27 +135,32 @@ KeySet ScenarioKeys::fault(const sim::FaultSpec& spec, FaultStart start) {
 KeySet ScenarioKeys::random_faults() {
   std::vector<std::string> units = {"clients"};
   for (const DomainSpec& each : kDomainSpecs) units.emplace_back(each.plural);
-  return {
+  KeySet keys = {
       fault_id_key(),
       {"first", types::duration(), "the time of the first fault"},
       {"every", types::duration_range(), "the interval between faults", kRequiredKey},
       {"random", fault_kinds_type(sim::random_fault_kinds(false)),
        "injects faults that are drawn from these kinds"},
       {"among", types::any_of({types::choice(units), node_list_type()}), "the possible targets"},
-      {"lasts", types::duration_range(), "the duration of each fault"},
+      {"for", types::duration_range(), "the duration of each fault"},
       {"max_down", types::choice({"minority", "all"}),
        "the limit on the nodes that are out of service at once"},
       {"timing", types::choice({"triggers", "random"}),
        "whether faults start at events of the protocol or at random times"}};
+  keys.add_alias("lasts", "for");
+  return keys;
 }
 
 KeySet ScenarioKeys::each_fault() {
-  return {fault_id_key(),
-          {"each", fault_kinds_type(sim::each_fault_kinds()),
-           "injects each of these kinds into each node at each failpoint"},
-          {"times", types::count(1, 1'000), "the number of occurrences of each failpoint to use"},
-          {"pairs", types::boolean(), "whether to run pairs of these faults too"},
-          {"lasts", types::duration(), "the duration of each fault"}};
+  KeySet keys = {
+      fault_id_key(),
+      {"each", fault_kinds_type(sim::each_fault_kinds()),
+       "injects each of these kinds into each node at each failpoint"},
+      {"times", types::count(1, 1'000), "the number of occurrences of each failpoint to use"},
+      {"pairs", types::boolean(), "whether to run pairs of these faults too"},
+      {"for", types::duration(), "the duration of each fault"}};
+  keys.add_alias("lasts", "for");
+  return keys;
 }
 
 KeySet ScenarioKeys::any_fault() {

@@ -258,8 +258,8 @@ bool validate_arguments(Document& document, const sim::FaultSpec& spec, const Fi
   const std::optional<sim::FaultDiagnostic> problem = spec.validate(arguments);
   if (!problem) return true;
   if (problem->kind == sim::FaultDiagnostic::Kind::unused_duration) {
-    document.warning(codes::kDurationHasNoEffect, fields.location_of(spec.lasts_key),
-                     problem->message, problem->help);
+    document.warning(codes::kDurationHasNoEffect, fields.location_of("for"), problem->message,
+                     problem->help);
     return true;
   }
   document.error(codes::kNoChange, fields.location_of(spec.kind), problem->message, problem->help);
@@ -272,7 +272,7 @@ sim::FaultPointer read_fault(ParseContext& context, const std::string& kind, con
   if (!accept_fault(context, kind, fields)) return nullptr;
   const sim::FaultSpec& spec = *sim::find_fault(kind);
   sim::FaultArguments arguments;
-  arguments.has_duration = fields.find(spec.lasts_key) != nullptr;
+  arguments.has_duration = fields.find("for") != nullptr;
   const auto links = spec.selects_links ? read_links(context, fields) : sim::Links::all();
   const auto own_value =
       read_argument(context, {.key = kind, .type = spec.value_type}, *fields.find(kind), arguments);

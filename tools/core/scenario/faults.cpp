@@ -69,48 +69,16 @@ bool read_beginning(ParseContext& context, const Fields& fields, sim::PlannedFau
   return true;
 }
 
-// Returns a copy of `item` in which a duration key that belongs to another fault kind is replaced
-// by `lasts_key`. Reports each such key as an error.
-Value with_own_lasts_key(ParseContext& context, const Value& item, const std::string& kind,
-                         const std::string& lasts_key, const Strings& known) {
-  Value corrected_item = item;
-  for (std::size_t i = 0; i < corrected_item.keys.size();) {
-    Key& key = corrected_item.keys[i];
-    const bool is_other = std::any_of(sim::fault_table().begin(), sim::fault_table().end(),
-                                      [&](const sim::FaultSpec& row) {
-                                        return row.lasts_key == key.text && key.text != lasts_key;
-                                      });
-    if (!is_other) {
-      ++i;
-      continue;
-    }
-    context.document
-        .error(codes::kUnknownKey, key.location, "unknown key \"" + key.text + "\"",
-               "keys of a " + kind + " fault: " + comma_list(known))
-        .suggestion = lasts_key;
-    if (corrected_item.find(lasts_key) == nullptr) {
-      key.text = lasts_key;
-      continue;
-    }
-    corrected_item.items.erase(corrected_item.items.begin() + static_cast<std::ptrdiff_t>(i));
-    corrected_item.keys.erase(corrected_item.keys.begin() + static_cast<std::ptrdiff_t>(i));
-  }
-  return corrected_item;
-}
-
 // Parses a fault of a registered kind with all its keys. On error, reports it and returns a result
 // whose `fault` is null.
 sim::PlannedFault read_tabled(ParseContext& context, const Value& item, const std::string& kind,
                               const std::string& default_id, FaultStart start) {
-  const sim::FaultSpec& row = *sim::find_fault(kind);
-  const std::string lasts_key(row.lasts_key);
-  const KeySet known = ScenarioKeys::fault(row, start);
-  const Value corrected_item = with_own_lasts_key(context, item, kind, lasts_key, known.names());
-  const Fields fields(context.document, corrected_item, "a " + kind + " fault", known);
+  const Fields fields(context.document, item, "a " + kind + " fault",
+                      ScenarioKeys::fault(*sim::find_fault(kind), start));
   sim::PlannedFault planned;
   planned.id = read_fault_id(context, fields, default_id);
   const bool begins = start != FaultStart::planned || read_beginning(context, fields, planned);
-  if (const Value* lasts = fields.find(lasts_key)) {
+  if (const Value* lasts = fields.find("for")) {
     planned.lasts = read_duration(context.document, *lasts, sim::Duration{1});
   }
   planned.fault = read_fault(context, kind, fields);
@@ -120,7 +88,7 @@ sim::PlannedFault read_tabled(ParseContext& context, const Value& item, const st
   return planned;
 }
 
-// Parses a repeating fault, such as {every: 2s..5s, crash: leader, restart_after: 1s}.
+// Parses a repeating fault, such as {every: 2s..5s, crash: leader, for: 1s}.
 void read_repeated(ParseContext& context, const Value& item, const std::string& kind,
                    const std::string& id) {
   const sim::PlannedFault planned = read_tabled(context, item, kind, id, FaultStart::repeated);
@@ -161,7 +129,7 @@ void plan_one_by_one(ParseContext& context, const Value& item, const std::string
     context.document.error(
         codes::kExclusiveKeys, given.location,
         "\"one_by_one\" requires a fault that targets all or GROUP.all and has a start time",
-        "for example {at: 5s, crash: all, one_by_one: 2s, restart_after: 500ms}");
+        "for example {at: 5s, crash: all, one_by_one: 2s, for: 500ms}");
     return;
   }
   // Unknown keys have been reported already, and are left out.
@@ -251,7 +219,7 @@ void read_faults(ParseContext& context, const Value& value) {
   if (!value.is_list()) {
     context.document.error(
         value.is_map() || value.is_scalar() ? codes::kWrongShape : codes::kNoValue, value.location,
-        "\"faults\" is a list", "for example - {at: 13s, crash: n1, restart_after: 2s}");
+        "\"faults\" is a list", "for example - {at: 13s, crash: n1, for: 2s}");
     return;
   }
   for (std::size_t i = 0; i < value.items.size(); ++i) {
@@ -261,7 +229,7 @@ void read_faults(ParseContext& context, const Value& value) {
       const bool is_nothing = item.kind == Value::Kind::null;
       context.document.error(is_nothing ? codes::kNoValue : codes::kWrongShape, item.location,
                              is_nothing ? "this fault is empty" : "a fault is a map of keys",
-                             "for example {at: 13s, crash: n1, restart_after: 2s}");
+                             "for example {at: 13s, crash: n1, for: 2s}");
       continue;
     }
     const std::string kind = kind_of(context, item);

@@ -34,11 +34,52 @@ Fields::Fields(Document& document, const Value& value, std::string subject, KeyS
     return;
   }
   for (const Key& key : value.keys) {
-    if (known_.find(key.text) != nullptr) continue;
-    report_unknown(document, codes::kUnknownKey, key.location, "unknown key", key.text,
-                   known_.names(), "keys of " + what_ + ": " + comma_list(known_.names()));
-    suggested_keys_.push_back(document.diagnostics().back().suggestion);
+    const KeySpec* spec = known_.find(key.text);
+    if (spec == nullptr) {
+      report_unknown_key(key);
+    } else if (!spec->alias_of.empty()) {
+      reject_alias_with_key(key, spec->alias_of);
+    }
   }
+}
+
+// For a misspelled alias, suggests the current name of the key.
+void Fields::report_unknown_key(const Key& key) {
+  Diagnostic& error =
+      report_unknown(document_, codes::kUnknownKey, key.location, "unknown key", key.text,
+                     known_.names(), "keys of " + what_ + ": " + comma_list(known_.names()));
+  for (const KeySpec& spec : known_.keys()) {
+    if (error.suggestion.empty() && !synonym_or_nearest(key.text, {spec.name}).empty()) {
+      error.suggestion = spec.alias_of;
+    }
+  }
+  suggested_keys_.push_back(error.suggestion);
+}
+
+// The two names conflict only within the file or within one `--set` option. Otherwise the later
+// one replaces the value; see spelling_of().
+void Fields::reject_alias_with_key(const Key& alias, const std::string& name) const {
+  for (const Key* key : value_.keys_among({name})) {
+    if (key->location.set != alias.location.set) continue;
+    document_.error(codes::kExclusiveKeys, alias.location,
+                    '"' + alias.text + "\" and \"" + name + "\" are two names of the same key",
+                    "remove \"" + alias.text + '"');
+  }
+}
+
+// Returns the name under which the map has `key`. If it has the alias too, the name whose value
+// was set last counts.
+std::string_view Fields::spelling_of(std::string_view key) const {
+  const auto alias = std::ranges::find(known_.keys(), key, &KeySpec::alias_of);
+  const Value* aliased = alias != known_.keys().end() ? value_.find(alias->name) : nullptr;
+  if (aliased == nullptr) return key;
+  const Value* own = value_.find(key);
+  if (own != nullptr && own->location.set >= aliased->location.set) return key;
+  return alias->name;
+}
+
+const Value* Fields::find(std::string_view key) const {
+  return is_map_ ? value_.find(spelling_of(key)) : nullptr;
 }
 
 const Value* Fields::require(std::string_view key, const std::string& example) const {
@@ -81,7 +122,7 @@ bool Fields::reject_both(std::string_view one, std::string_view other) const {
 
 YamlLocation Fields::location_of(std::string_view key) const {
   for (const Key& known : value_.keys) {
-    if (known.text == key) return known.location;
+    if (known.text == spelling_of(key)) return known.location;
   }
   return value_.location;
 }

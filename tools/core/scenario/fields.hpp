@@ -24,15 +24,15 @@ Diagnostic& report_unknown(Document& document, std::string_view code, const Yaml
 /// A view of a YAML map that reports unknown, missing and conflicting keys to the document.
 class Fields {
  public:
-  /// Reports an error if `value` is not a map, and for each key that is not in `known`. `subject`
-  /// names the map in messages, e.g. "a fault".
+  /// Reports an error if `value` is not a map, for each key that is not in `known`, and for a key
+  /// that is given together with its alias. `subject` names the map in messages, e.g. "a fault".
   Fields(Document& document, const Value& value, std::string subject, KeySet known);
 
   /// Returns false if the value was not a valid map. All lookups then return null.
   bool is_map() const { return is_map_; }
   const YamlLocation& location() const { return value_.location; }
-  /// Returns the value of `key`, or null if it is absent.
-  const Value* find(std::string_view key) const { return is_map_ ? value_.find(key) : nullptr; }
+  /// Returns the value of `key` or of its alias, or null if both are absent.
+  const Value* find(std::string_view key) const;
   /// Like find(), but reports a missing key, unless an unknown key was probably a misspelling of
   /// it. The error shows `example`.
   const Value* require(std::string_view key, const std::string& example) const;
@@ -48,6 +48,10 @@ class Fields {
   YamlLocation location_of(std::string_view key) const;
 
  private:
+  void report_unknown_key(const Key& key);
+  void reject_alias_with_key(const Key& alias, const std::string& name) const;
+  std::string_view spelling_of(std::string_view key) const;
+
   Document& document_;
   const Value& value_;
   std::string what_;

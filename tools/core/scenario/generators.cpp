@@ -117,9 +117,9 @@ void read_random(ParseContext& context, const Value& item, std::size_t position)
   sim::RandomFaults random;
   random.id = read_fault_id(context, fields, std::to_string(position));
   bool is_valid = !random.id.empty();
-  const std::string example = "{every: 5s..15s, random: [crash, partition], lasts: 1s..5s}";
+  const std::string example = "{every: 5s..15s, random: [crash, partition], for: 1s..5s}";
   const Value* every = fields.require("every", example);
-  const Value* lasts = fields.find("lasts");
+  const Value* lasts = fields.find("for");
   const auto take = [&](const Value* value, sim::Duration minimum, sim::Duration& from,
                         sim::Duration& to) {
     if (value == nullptr) return;
@@ -165,7 +165,7 @@ void read_random(ParseContext& context, const Value& item, std::size_t position)
   add_generator(context, *every, std::move(random));
 }
 
-// Example: {each: [crash, pause], times: 10, pairs: true, lasts: 300ms}
+// Example: {each: [crash, pause], times: 10, pairs: true, for: 300ms}
 void read_each(ParseContext& context, const Value& item, std::size_t position) {
   Document& document = context.document;
   const Fields fields(document, item, "each fault", ScenarioKeys::each_fault());
@@ -178,7 +178,7 @@ void read_each(ParseContext& context, const Value& item, std::size_t position) {
   std::optional<sim::Duration> lasts = std::chrono::milliseconds(300);
   if (fields.find("times") != nullptr) times = fields.count("times");
   if (const Value* value = fields.find("pairs")) pairs = read_bool(document, *value, "\"pairs\"");
-  if (const Value* value = fields.find("lasts")) {
+  if (const Value* value = fields.find("for")) {
     lasts = read_duration(document, *value, sim::Duration{1});
   }
   if (id.empty() || !check_fault_id_is_unique(context, fields, id)) return;

@@ -43,12 +43,18 @@ const KeySpec* KeySet::find(std::string_view name) const {
 
 std::vector<std::string> KeySet::names() const {
   std::vector<std::string> all;
-  for (const KeySpec& key : keys_) all.push_back(key.name);
+  for (const KeySpec& key : keys_) {
+    if (key.alias_of.empty()) all.push_back(key.name);
+  }
   return all;
 }
 
 void KeySet::add_all(const std::vector<KeySpec>& keys) {
   keys_.insert(keys_.end(), keys.begin(), keys.end());
+}
+
+void KeySet::add_alias(std::string_view alias, const std::string& name) {
+  add({.name = std::string(alias), .type = find(name)->type, .alias_of = name});
 }
 
 }  // namespace ordeal::tools

@@ -31,6 +31,9 @@ struct KeySpec {
   std::string about = {};  ///< A one-line description, which editors show.
   /// True if the map is never valid without the key. The parser must call Fields::require().
   bool is_required = false;
+  /// If not empty, `name` is a former name of this key. It is accepted, but never listed or
+  /// suggested.
+  std::string alias_of = {};
 };
 inline constexpr bool kRequiredKey = true;
 
@@ -46,8 +49,9 @@ class KeySet {
 
   /// Returns the keys called `names`, in that order. REQUIRES: all of them are in this set.
   KeySet only(const std::vector<std::string>& names) const;
-  /// Returns the key called `name`, or null if there is none.
+  /// Returns the key or alias called `name`, or null if there is none.
   const KeySpec* find(std::string_view name) const;
+  /// Returns the names of the keys, without the aliases.
   std::vector<std::string> names() const;
   const std::vector<KeySpec>& keys() const { return keys_; }
 
@@ -57,6 +61,8 @@ class KeySet {
   KeySet(std::initializer_list<KeySpec> keys) : keys_(keys) {}
   void add(KeySpec key) { keys_.push_back(std::move(key)); }
   void add_all(const std::vector<KeySpec>& keys);
+  // REQUIRES: the key `name` is in this set, is optional, and has no other alias.
+  void add_alias(std::string_view alias, const std::string& name);
 
   std::vector<KeySpec> keys_;
 };

@@ -5,7 +5,6 @@
 #include <string_view>
 
 #include "sim/faults/fault_text.hpp"
-#include "sim/faults/registry.hpp"
 #include "tools/backends/maelstrom/exec_protocol.hpp"
 #include "tools/backends/servers/deployment.hpp"
 #include "tools/backends/servers/deployment_protocol.hpp"
@@ -246,13 +245,11 @@ std::string beginning_text(const sim::PlannedFault& planned) {
          "}";
 }
 
-// Formats the kind-specific keys, e.g. ", crash: n1, disk: random, restart_after: 2s".
+// Formats the kind-specific keys, e.g. ", crash: n1, disk: random, for: 2s".
 std::string fault_keys(const sim::Fault& fault, std::optional<sim::Duration> lasts) {
   std::string text;
   for (const auto& [key, value] : fault.fields()) text += ", " + key + ": " + value;
-  const sim::FaultSpec* row = sim::find_fault(fault.kind());
-  if (!lasts || row == nullptr) return text;
-  return text + ", " + std::string(row->lasts_key) + ": " + duration_text(*lasts);
+  return lasts ? text + ", for: " + duration_text(*lasts) : text;
 }
 
 std::string random_text(const sim::RandomFaults& random) {
@@ -263,7 +260,7 @@ std::string random_text(const sim::RandomFaults& random) {
   if (random.repeated) return when + fault_keys(*random.repeated, lasts) + "}";
   return when + (random.first ? ", first: " + duration_text(*random.first) : "") +
          ", random: " + sim::names_text(random.kinds) + among_key(random) +
-         ", lasts: " + duration_text(random.lasts_min) + ".." + duration_text(random.lasts_max) +
+         ", for: " + duration_text(random.lasts_min) + ".." + duration_text(random.lasts_max) +
          ", max_down: " + (random.minority_down ? "minority" : "all") +
          (random.uses_triggers ? ", timing: triggers}" : "}");
 }
@@ -271,7 +268,7 @@ std::string random_text(const sim::RandomFaults& random) {
 std::string each_text(const sim::FaultEnumeration& each) {
   return "{id: " + each.id + ", each: " + sim::names_text(each.kinds) +
          ", times: " + std::to_string(each.times) + ", pairs: " + (each.pairs ? "true" : "false") +
-         ", lasts: " + duration_text(each.lasts) + "}";
+         ", for: " + duration_text(each.lasts) + "}";
 }
 
 std::string faults_section(const Scenario& scenario) {

@@ -20,8 +20,8 @@ std::string failure_condition_text(const FailureCondition& condition);
 /// Returns `text` as a double-quoted YAML string, with special characters escaped.
 std::string yaml_quoted(std::string_view text);
 
-/// Formats one item of `faults:`, e.g. "{id: 2, at: 13s, crash: n5, disk: random, restart_after:
-/// 2s}". Randomly generated faults are printed in the same form as explicit ones.
+/// Formats one item of `faults:`, e.g. "{id: 2, at: 13s, crash: n5, disk: random, for: 2s}".
+/// Randomly generated faults are printed in the same form as explicit ones.
 std::string fault_text(const sim::PlannedFault& planned);
 
 }  // namespace ordeal::tools

@@ -120,12 +120,11 @@ std::string until_text(const Step& step) {
   return "failpoint: " + yaml_quoted(step.name) + node + ", nth: " + std::to_string(step.nth);
 }
 
-std::string fault_step_text(const sim::PlannedFault& fault) {
+std::string fault_step_text(const sim::PlannedFault& fault, std::string_view duration_key) {
   std::string text;
   for (const auto& [key, value] : fault.fault->fields()) text += key + ": " + value + ", ";
-  const sim::FaultSpec* row = sim::find_fault(fault.fault->kind());
-  if (fault.lasts && row != nullptr) {
-    text += std::string(row->lasts_key) + ": " + sim::duration_text(*fault.lasts) + ", ";
+  if (fault.lasts) {
+    text += std::string(duration_key) + ": " + sim::duration_text(*fault.lasts) + ", ";
   }
   return text + "id: " + fault.id;
 }
@@ -233,10 +232,17 @@ std::string step_text(const Step& step) {
       text = command_text(step) + refusal_text(step);
       break;
     case StepKind::fault:
-      text = fault_step_text(step.fault);
+      text = fault_step_text(step.fault, "for");
       break;
   }
   return "{" + text + "}";
+}
+
+std::string hashed_step_text(const Step& step) {
+  const sim::FaultSpec* spec =
+      step.kind == StepKind::fault ? sim::find_fault(step.fault.fault->kind()) : nullptr;
+  if (spec == nullptr || spec->duration_alias.empty()) return step_text(step);
+  return "{" + fault_step_text(step.fault, spec->duration_alias) + "}";
 }
 
 }  // namespace ordeal::tools

@@ -89,6 +89,10 @@ std::span<const StepSpec> step_table();
 /// Parsing the text yields an equal step.
 std::string step_text(const Step& step);
 
+/// Returns the text of `step` that enters the trace digest. It differs from step_text() in naming
+/// a fault's duration as version 0.2 did, so that the digests of that version remain valid.
+std::string hashed_step_text(const Step& step);
+
 /// Formats a result for comparison with the expected one. An empty list is the same as nil, and a
 /// list of one element that is not a list is the same as that element.
 std::string comparable_text(const protocols::Value& value);

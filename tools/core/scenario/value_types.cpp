@@ -211,6 +211,11 @@ ValueType open_map(const std::vector<KeySpec>& keys, const ValueType& others) {
   return {[=](Json& schema, Json& definitions) {
     schema["type"] = "object";
     for (const KeySpec& key : keys) {
+      if (!key.alias_of.empty()) {  // editors suggest only `properties`
+        schema["patternProperties"]['^' + key.name + '$'] = schema_of(key.type, definitions);
+        schema["dependencies"][key.name]["not"]["required"].push_back(key.alias_of);
+        continue;
+      }
       Json property = Json::object();
       if (!key.about.empty()) property["description"] = key.about;
       property.update(schema_of(key.type, definitions));

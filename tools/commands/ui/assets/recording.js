@@ -1,7 +1,7 @@
 // The user's actions, and their translation into a scenario. See tools/commands/ui/playground.hpp.
 // An action has a time `at` in microseconds, a `text`, and one of `fault`, `step` and `override`. A
-// fault that can be healed also has the scenario key for its duration (`endKey`), the label of its
-// button (`endLabel`), and the time `endedAt` once it has been healed.
+// fault that can be healed also has the label of its button (`endLabel`), and the time `endedAt`
+// once it has been healed.
 const recording = {
   actions: [],
 
@@ -11,7 +11,7 @@ const recording = {
     for (const action of this.actions) if (action.endedAt > now) delete action.endedAt;
   },
 
-  isActive: (action, now) => action.endKey && action.at <= now && !(action.endedAt <= now),
+  isActive: (action, now) => action.endLabel && action.at <= now && !(action.endedAt <= now),
 
   // Returns the active fault with this text, if any.
   active(text, now) {
@@ -25,7 +25,7 @@ const recording = {
 
   scenarioAt(now) {
     const past = this.actions.filter((action) => action.at <= now);
-    const duration = (action) => action.endedAt <= now && { [action.endKey]: `${action.endedAt - action.at}us` };
+    const duration = (action) => action.endedAt <= now && { for: `${action.endedAt - action.at}us` };
     return {
       faults: past.filter((action) => action.fault)
         .map((action) => ({ at: `${action.at}us`, ...action.fault, ...duration(action) })),
@@ -37,11 +37,11 @@ const recording = {
 
 // The faults that a click can inject.
 const faults = {
-  crash: (node) => ({ text: `crash ${node}`, fault: { crash: node }, endKey: "restart_after", endLabel: "Restart" }),
-  pause: (node) => ({ text: `pause ${node}`, fault: { pause: node }, endKey: "resume_after", endLabel: "Resume" }),
-  isolate: (node) => ({ text: `isolate ${node}`, fault: { isolate: node }, endKey: "heal_after", endLabel: "Reconnect" }),
-  cut: (a, b) => ({ text: `cut ${a} - ${b}`, fault: { partition: [[a], [b]] }, endKey: "heal_after", endLabel: "Heal" }),
+  crash: (node) => ({ text: `crash ${node}`, fault: { crash: node }, endLabel: "Restart" }),
+  pause: (node) => ({ text: `pause ${node}`, fault: { pause: node }, endLabel: "Resume" }),
+  isolate: (node) => ({ text: `isolate ${node}`, fault: { isolate: node }, endLabel: "Reconnect" }),
+  cut: (a, b) => ({ text: `cut ${a} - ${b}`, fault: { partition: [[a], [b]] }, endLabel: "Heal" }),
   drift: (node) => ({ text: `clock of ${node} runs 40% slow`, fault: { clock: node, drift: "-400000ppm" },
-    endKey: "for", endLabel: "Correct the rate" }),
+    endLabel: "Correct the rate" }),
   jump: (node, step) => ({ text: `clock of ${node} jumps by ${step}`, fault: { clock: node, step } }),
 };

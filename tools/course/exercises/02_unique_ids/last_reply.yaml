@@ -6,5 +6,5 @@ workload: {kind: unique-ids, rate: 20/s}
 time: {run: 2s, recover: 0s}
 check: [unique-ids, {available: {outage_at_most: 1s}}]
 faults:
-  - {at: {sent: generate_ok, after: 500ms}, kill: n1, restart_after: 20ms}
-  - {at: {sent: generate_ok, after: 700ms}, kill: n1, restart_after: 20ms}
+  - {at: {sent: generate_ok, after: 500ms}, kill: n1, for: 20ms}
+  - {at: {sent: generate_ok, after: 700ms}, kill: n1, for: 20ms}

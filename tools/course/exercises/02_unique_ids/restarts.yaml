@@ -6,7 +6,7 @@ workload: {kind: unique-ids, rate: 20/s}
 time: {run: 5s, recover: 0s}
 check: [unique-ids, {available: {outage_at_most: 1s}}]
 faults:
-  - {at: 1s, kill: n1, restart_after: 200ms}
-  - {at: 2s, kill: n1, restart_after: 200ms}
-  - {at: 3s, kill: n1, restart_after: 200ms}
+  - {at: 1s, kill: n1, for: 200ms}
+  - {at: 2s, kill: n1, for: 200ms}
+  - {at: 3s, kill: n1, for: 200ms}
 seeds: 1..2

@@ -6,8 +6,8 @@ network: {latency: 5ms..100ms}
 workload: {kind: broadcast, rate: 4/s, mix: {read: 0%, add: 100%}, final_reads: all}
 time: {run: 5s, recover: 10s}
 faults:
-  - {at: 1s, partition: [[n1, n2], [n3, n4, n5]], heal_after: 1500ms}
-  - {at: 3s, partition: [[n1, n3, n5], [n2, n4]], heal_after: 2s}
+  - {at: 1s, partition: [[n1, n2], [n3, n4, n5]], for: 1500ms}
+  - {at: 3s, partition: [[n1, n3, n5], [n2, n4]], for: 2s}
 check: [set-full, convergence]
 limits: {events: 50000}
 seeds: 1..3

@@ -6,7 +6,7 @@ network: {latency: 1ms..300ms}
 workload: {kind: counter, rate: 5/s, subtract_max: 5, final_reads: all}
 time: {run: 4s, recover: 10s}
 faults:
-  - {at: 1s, partition: [[n1], [n2, n3]], heal_after: 2s}
+  - {at: 1s, partition: [[n1], [n2, n3]], for: 2s}
 check: [{counter: {model: eventual}}]
 limits: {events: 20000}
 seeds: 1..2

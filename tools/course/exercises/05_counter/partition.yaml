@@ -6,9 +6,9 @@ network: {latency: 1ms..100ms}
 workload: {kind: counter, rate: 5/s, final_reads: all}
 time: {run: 5s, recover: 10s}
 faults:
-  - {at: 500ms, partition: [[n1], [n2, n3]], heal_after: 1s}
-  - {at: 2s, partition: [[n2], [n1, n3]], heal_after: 1s}
-  - {at: 3500ms, partition: [[n3], [n1, n2]], heal_after: 1500ms}
+  - {at: 500ms, partition: [[n1], [n2, n3]], for: 1s}
+  - {at: 2s, partition: [[n2], [n1, n3]], for: 1s}
+  - {at: 3500ms, partition: [[n3], [n1, n2]], for: 1500ms}
 check: [{counter: {model: eventual}}]
 limits: {events: 20000}
 seeds: 1..2

@@ -5,7 +5,7 @@ clients: {count: 4, timeout: 500ms}
 workload: {kind: register, rate: 10/s, keys: 2}
 time: {run: 10s, recover: 0s}
 faults:
-  - {every: 1s..2s, random: [partition, isolate, one_way, slow], lasts: 300ms..2s}
+  - {every: 1s..2s, random: [partition, isolate, one_way, slow], for: 300ms..2s}
 check:
   - linearizable
 seeds: 1..2

@@ -6,7 +6,7 @@ network: {latency: 1ms..40ms}
 workload: {kind: unique-ids, rate: 20/s}
 time: {run: 8s, recover: 0s}
 faults:
-  - {every: 500ms..1s, random: [partition, isolate, one_way, slow, pause], lasts: 200ms..1s}
+  - {every: 500ms..1s, random: [partition, isolate, one_way, slow, pause], for: 200ms..1s}
 check:
   - unique-ids
   - invariant: leader-elected

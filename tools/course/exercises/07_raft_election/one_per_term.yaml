@@ -5,8 +5,8 @@ clients: {count: 3, timeout: 300ms}
 workload: {kind: unique-ids, rate: 50/s}
 time: {run: 2s, recover: 0s}
 faults:
-  - {at: 0s, hold: RequestVote, nth: all, release_after: 310ms}
-  - {at: 0s, hold: AppendEntries, nth: all, release_after: 600ms}
+  - {at: 0s, hold: RequestVote, nth: all, for: 310ms}
+  - {at: 0s, hold: AppendEntries, nth: all, for: 600ms}
 check:
   - unique-ids
 seeds: 1..3

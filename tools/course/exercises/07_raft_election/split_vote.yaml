@@ -5,7 +5,7 @@ clients: {count: 3, timeout: 300ms}
 workload: {kind: unique-ids, rate: 10/s}
 time: {run: 4s, recover: 0s}
 faults:
-  - {at: 0s, hold: RequestVote, nth: all, release_after: 310ms}
+  - {at: 0s, hold: RequestVote, nth: all, for: 310ms}
 check:
   - available: {at_least: 30%}
 seeds: 1..2

@@ -5,7 +5,7 @@ clients: {count: 4, timeout: 500ms}
 workload: {kind: register, rate: 10/s, keys: 2}
 time: {run: 8s, recover: 0s}
 faults:
-  - {every: 500ms..1500ms, random: [partition, isolate, one_way, slow, pause], lasts: 300ms..1s}
+  - {every: 500ms..1500ms, random: [partition, isolate, one_way, slow, pause], for: 300ms..1s}
 check:
   - linearizable
   - available: {at_least: 30%}

@@ -5,7 +5,7 @@ clients: {count: 2, timeout: 100ms}
 workload: {kind: register, operations: 0}
 time: {run: 2s, recover: 0s}
 faults:
-  - {at: {sent: all, from: n2, after: 300ms}, kill: n2, restart_after: 1ms}
+  - {at: {sent: all, from: n2, after: 300ms}, kill: n2, for: 1ms}
 steps:
   - {wait: 10ms}
   - {hold: RequestVote, nth: all, from: n1, id: n1_asks}

@@ -9,7 +9,7 @@ steps:
   - {hold: RequestVote, nth: all, id: requests}
   - {pause: n2, clocks: freeze, id: n2_sleeps}
   - {wait: 295ms}
-  - {kill: n1, restart_after: 1ms}
+  - {kill: n1, for: 1ms}
   - {wait: 5ms}
   - {end: requests}
   - {end: n2_sleeps}

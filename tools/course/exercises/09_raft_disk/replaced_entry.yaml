@@ -23,7 +23,7 @@ steps:
   - {drop: AppendEntries, to: n3, nth: all, id: missed}
   - {perform: write y = 2, client: c2, through: n2}
   - {kill: n2}
-  - {kill: n1, restart_after: 10ms}
+  - {kill: n1, for: 10ms}
   - {end: missed}
   - {wait: 1500ms}
   - {perform: read y, client: c2, through: n1, result: any}

@@ -5,7 +5,7 @@ clients: {count: 4, timeout: 500ms}
 workload: {kind: register, rate: 30/s, keys: 3}
 time: {run: 8s, recover: 0s}
 faults:
-  - {every: 500ms..1500ms, random: [kill, partition, isolate, slow], lasts: 100ms..1s, max_down: all}
+  - {every: 500ms..1500ms, random: [kill, partition, isolate, slow], for: 100ms..1s, max_down: all}
 check:
   - linearizable
   - available: {at_least: 20%}

@@ -8,11 +8,11 @@ steps:
   - {wait: 50ms}
   - {perform: [append x 1, append y 1, append z 1], client: c1, through: n1}
   - {wait: 300ms}
-  - {kill: all, restart_after: 50ms}
+  - {kill: all, for: 50ms}
   - {wait: 500ms}
   - {perform: [append x 2, append y 2, read z], client: c1, through: n1}
   - {wait: 300ms}
-  - {kill: all, restart_after: 50ms}
+  - {kill: all, for: 50ms}
   - {wait: 500ms}
   - {perform: [read x, read y, read z], client: c2, through: n2}
 check:

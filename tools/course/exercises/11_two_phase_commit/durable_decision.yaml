@@ -9,7 +9,7 @@ steps:
   - {drop: commit, from: n1, to: n3, nth: all, id: lost}
   - {perform: [append y 1, append z 1], client: c1, through: n1}
   - {wait: 5ms}
-  - {kill: n1, restart_after: 50ms}
+  - {kill: n1, for: 50ms}
   - {end: lost}
   - {wait: 700ms}
   - {perform: [read y, read z], client: c2, through: n2}

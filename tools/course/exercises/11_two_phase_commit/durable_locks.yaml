@@ -9,7 +9,7 @@ steps:
   - {drop: commit, from: n1, to: n3, nth: all}
   - {perform: [append y 1, append z 1], client: c1, through: n1}
   - {loss: 100%, link: n1>n3}
-  - {kill: n3, restart_after: 20ms}
+  - {kill: n3, for: 20ms}
   - {wait: 50ms}
   - {perform: [read y, read z], client: c2, through: n2, result: any}
 check:

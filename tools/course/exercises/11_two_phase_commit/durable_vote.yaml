@@ -8,7 +8,7 @@ steps:
   - {wait: 50ms}
   - {drop: commit, from: n1, to: n3, nth: all, id: lost}
   - {perform: [append y 1, append z 1], client: c1, through: n1}
-  - {kill: n3, restart_after: 50ms}
+  - {kill: n3, for: 50ms}
   - {wait: 60ms}
   - {end: lost}
   - {wait: 500ms}

@@ -11,20 +11,20 @@ steps:
   - {begin: [append y 1, append z 1], client: c1, through: n1}
   - {wait: 20ms}
   - {isolate: n2, id: cut1}
-  - {kill: n1, restart_after: 50ms}
+  - {kill: n1, for: 50ms}
   - {end: lost1}
   - {await: c1, result: any}
   - {perform: [append x 1], client: c1, through: n1}
   - {end: cut1}
   - {wait: 1s}
   - {perform: [read y, read z], client: c2, through: n2, result: [nil, nil]}
-  - {kill: n1, restart_after: 50ms}
+  - {kill: n1, for: 50ms}
   - {wait: 300ms}
   - {drop: prepare, from: n1, to: n3, nth: all, id: lost2}
   - {begin: [append y 2, append z 2], client: c1, through: n1}
   - {wait: 20ms}
   - {isolate: n2, id: cut2}
-  - {kill: n1, restart_after: 50ms}
+  - {kill: n1, for: 50ms}
   - {end: lost2}
   - {await: c1, result: any}
   - {perform: [append x 2], client: c1, through: n1}

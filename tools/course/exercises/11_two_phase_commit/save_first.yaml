@@ -5,8 +5,8 @@ clients: {count: 2, timeout: 500ms}
 workload: {kind: list-append, operations: 0}
 time: {run: 4s, recover: 0s}
 faults:
-  - {at: {sent: all, from: n3, after: 100ms}, kill: n3, restart_after: 50ms}
-  - {at: {sent: commit, from: n1, after: 1300ms}, kill: n1, restart_after: 50ms}
+  - {at: {sent: all, from: n3, after: 100ms}, kill: n3, for: 50ms}
+  - {at: {sent: commit, from: n1, after: 1300ms}, kill: n1, for: 50ms}
 steps:
   - {wait: 100ms}
   - {perform: [append y 1, append z 1], client: c1, through: n1, result: any}

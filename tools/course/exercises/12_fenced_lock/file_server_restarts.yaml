@@ -11,7 +11,7 @@ steps:
   - {wait: 1200ms}
   - {perform: acquire x, client: c2, through: n1}
   - {perform: write x = 2, client: c2, through: n2}
-  - {crash: n2, restart_after: 10ms}
+  - {crash: n2, for: 10ms}
   - {wait: 100ms}
   - {end: suspended}
   - {begin: write x = 1, client: c1, through: n2}

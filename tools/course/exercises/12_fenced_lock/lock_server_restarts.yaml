@@ -11,7 +11,7 @@ steps:
   - {perform: acquire x, client: c1, through: n1}
   - {perform: write x = 1, client: c1, through: n2}
   - {perform: release x, client: c1, through: n1}
-  - {crash: n1, restart_after: 10ms}
+  - {crash: n1, for: 10ms}
   - {wait: 100ms}
   - {perform: acquire x, client: c2, through: n1}
   - {perform: write x = 2, client: c2, through: n2, result: any}

@@ -5,7 +5,7 @@ clients: {count: 2, timeout: 500ms}
 workload: {kind: lock, operations: 0}
 time: {run: 4s, recover: 0s}
 faults:
-  - {at: {sent: acquire_ok, from: n1}, crash: n1, restart_after: 10ms}
+  - {at: {sent: acquire_ok, from: n1}, crash: n1, for: 10ms}
 steps:
   - {wait: 100ms}
   - {perform: acquire x, client: c1, through: n1}

@@ -29,7 +29,7 @@ checks:
         n1 grants the locks, and n2 stores the files. At which point in the run does losing a token cause harm, and when
         is it too late to matter?
       - n2 must crash after c2 has written and before c1 resumes.
-      - '{crash: n2, disk: lose-unsynced, restart_after: 10ms}'
+      - '{crash: n2, disk: lose-unsynced, for: 10ms}'
   - name: forgotten lease
     about: the scenario fails if a restarted lock server grants locks immediately
     scenario: grading.yaml

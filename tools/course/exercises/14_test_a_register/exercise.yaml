@@ -47,4 +47,4 @@ checks:
     points: 2
     hints:
       - When do the contents of the disk matter?
-      - 'faults: [{every: 200ms..1s, random: [crash], lasts: 10ms..500ms}]'
+      - 'faults: [{every: 200ms..1s, random: [crash], for: 10ms..500ms}]'

@@ -5,5 +5,5 @@ clients: {count: 3, timeout: 1s}
 workload: {kind: register, rate: 20/s, keys: 2}
 time: {run: 20s, recover: 2s}
 faults:
-  - {every: 500ms..2s, random: [partition, isolate], lasts: 500ms..2s, max_down: minority}
+  - {every: 500ms..2s, random: [partition, isolate], for: 500ms..2s, max_down: minority}
 seeds: 1..1

@@ -23,7 +23,7 @@ checks:
     points: 2
     hints:
       - A server that lacks entries must become leader. How does a server miss entries, and what then triggers an election?
-      - 'faults: [{every: 200ms..1s, random: [isolate], lasts: 100ms..500ms}]'
+      - 'faults: [{every: 200ms..1s, random: [isolate], for: 100ms..500ms}]'
   - name: too early
     about: the scenario fails if a new leader serves reads before it has committed an entry
     scenario: grading.yaml
@@ -47,7 +47,7 @@ checks:
     points: 2
     hints:
       - Two servers must both believe that they are leader, and both need clients. How long does that state last?
-      - '{at: 1s, isolate: leader, heal_after: 700ms} isolates the server that is leader at that time. Clients can still reach it.'
+      - '{at: 1s, isolate: leader, for: 700ms} isolates the server that is leader at that time. Clients can still reach it.'
       - A client whose write is blocked at the old leader issues no reads. Shorten the client timeout, or add clients.
   - name: old terms
     about: the scenario fails if entries from earlier terms are committed by counting replicas

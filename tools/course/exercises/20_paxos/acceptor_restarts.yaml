@@ -5,8 +5,8 @@ clients: {count: 1, timeout: 3s}
 workload: {kind: write-once, operations: 0}
 time: {run: 3s, recover: 0s}
 faults:
-  - {at: {sent: promise}, crash: n1, restart_after: 10ms}
-  - {at: {sent: accepted}, crash: n1, restart_after: 10ms}
+  - {at: {sent: promise}, crash: n1, for: 10ms}
+  - {at: {sent: accepted}, crash: n1, for: 10ms}
 steps:
   - {wait: 50ms}
   - {operator: request, to: n1, body: '{"type": "prepare", "key": 0, "ballot": 5}', response: promise}
@@ -19,7 +19,7 @@ steps:
   - {operator: request, to: n1, body: '{"type": "prepare", "key": 1, "ballot": 8}', response: promise}
   - {operator: request, to: n1, body: '{"type": "accept", "key": 1, "ballot": 8, "value": 72}', response: accepted}
   - {operator: request, to: n1, body: '{"type": "prepare", "key": 1, "ballot": 10}', response: promise}
-  - {crash: n1, restart_after: 10ms}
+  - {crash: n1, for: 10ms}
   - {wait: 100ms}
   - {operator: request, to: n1, body: '{"type": "accept", "key": 1, "ballot": 9, "value": 73}', response: accepted, timeout: 50ms, result: any}
   - {operator: request, to: n1, body: '{"type": "prepare", "key": 0, "ballot": 11}', response: promise}

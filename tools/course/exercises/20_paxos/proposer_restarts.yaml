@@ -6,7 +6,7 @@ clients: {count: 2, timeout: 3s}
 workload: {kind: write-once, operations: 0}
 time: {run: 10s, recover: 0s}
 faults:
-  - {at: {sent: accept}, crash: n1, restart_after: 10ms}
+  - {at: {sent: accept}, crash: n1, for: 10ms}
 steps:
   - {wait: 50ms}
   - {duplicate: 100%, link: n2>n1}

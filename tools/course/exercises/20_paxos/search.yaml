@@ -6,5 +6,5 @@ network: {latency: 2ms..10ms}
 workload: {kind: write-once, rate: 10/s}
 time: {run: 3s, recover: 2s}
 faults:
-  - {every: 100ms..400ms, random: [crash, partition, duplicate], lasts: 10ms..300ms, max_down: all}
+  - {every: 100ms..400ms, random: [crash, partition, duplicate], for: 10ms..300ms, max_down: all}
 check: [linearizable, invariants]

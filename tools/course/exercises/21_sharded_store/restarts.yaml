@@ -13,14 +13,14 @@ steps:
   - {one_way: {from: [red1], to: [blue1]}, id: cut}
   - {operator: request, to: controller, body: '{"type": "configure", "owners": ["blue", "red", "red", "red"]}'}
   - {wait: 600ms}
-  - {crash: all, restart_after: 10ms}
+  - {crash: all, for: 10ms}
   - {wait: 100ms}
   - {end: cut}
   - {perform: cas x 1 -> 3, client: c1, through: blue1}
   - {operator: request, to: controller, body: '{"type": "configure", "owners": ["red", "blue", "red", "red"]}'}
   - {wait: 1100ms}
   - {perform: cas y 2 -> 4, client: c1, through: red1}
-  - {crash: all, restart_after: 10ms}
+  - {crash: all, for: 10ms}
   - {wait: 500ms}
   - {isolate: blue1}
   - {perform: read x, client: c1, through: red1, result: 3}

@@ -10,7 +10,7 @@ network: {latency: 1ms..3ms}
 workload: {kind: register, rate: 8/s, keys: 6}
 time: {run: 4s, recover: 2s}
 faults:
-  - {every: 300ms..800ms, random: [crash, partition, duplicate], lasts: 50ms..600ms}
+  - {every: 300ms..800ms, random: [crash, partition, duplicate], for: 50ms..600ms}
 steps:
   - {operator: request, to: controller, body: '{"type": "configure", "owners": ["blue", "green", "red", "blue"]}', timeout: 30s}
   - {operator: request, to: controller, body: '{"type": "configure", "owners": ["green", "blue", "red", "red"]}', timeout: 30s}

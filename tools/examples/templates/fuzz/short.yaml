@@ -8,6 +8,6 @@ network: {latency: 1ms..5ms}
 workload: {kind: register, rate: 10/s, keys: 1, mix: {read: 50%, write: 50%, cas: 0%}}
 time: {run: 2s, recover: 0s}
 faults:
-  - {every: 500ms..2s, random: [isolate, pause], lasts: 100ms..1s}
+  - {every: 500ms..2s, random: [isolate, pause], for: 100ms..1s}
 check:
   - linearizable

@@ -6,4 +6,4 @@ clients: {count: 5}
 workload: {kind: counter, rate: 20/s, mix: {add: 100%}, final_reads: all}
 time: {run: 20s, recover: 10s}
 faults:
-  - {every: 5s..10s, random: [partition], lasts: 2s..5s}
+  - {every: 5s..10s, random: [partition], for: 2s..5s}

@@ -5,7 +5,7 @@ clients: {count: 2, timeout: 100ms}
 time: {run: 5s, recover: 0s}
 steps:
   - {perform: acquire x, client: c1}
-  - {pause: c1, resume_after: 2s}
+  - {pause: c1, for: 2s}
   - {wait: 1s}
   - {perform: acquire x, client: c2}
 check: [mutex]

@@ -5,4 +5,4 @@ clients: {count: 5}
 workload: {kind: broadcast, rate: 20/s, final_reads: all}
 time: {run: 20s, recover: 10s}
 faults:
-  - {every: 5s..10s, random: [partition], lasts: 2s..5s}
+  - {every: 5s..10s, random: [partition], for: 2s..5s}

@@ -7,7 +7,7 @@ time: {run: 10s, recover: 2s}
 faults:
   - every: 500ms..2s
     random: [crash, partition, pause, loss, duplicate, reorder, slow]
-    lasts: 10ms..300ms
+    for: 10ms..300ms
     max_down: all
 check: [linearizable]
 seeds: 1..100

@@ -6,5 +6,5 @@ network: {latency: 1ms..50ms, loss: 5%, duplicate: 10%, reorder: 10%}
 workload: {kind: register, rate: 20/s, keys: 1}
 time: {run: 20s, recover: 3s}
 faults:
-  - {every: 200ms..1s, random: [crash, isolate], lasts: 10ms..500ms}
+  - {every: 200ms..1s, random: [crash, isolate], for: 10ms..500ms}
 seeds: 1..10

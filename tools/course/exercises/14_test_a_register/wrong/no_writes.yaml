@@ -6,4 +6,4 @@ network: {latency: 1ms..50ms}
 workload: {kind: register, rate: 20/s, keys: 1, mix: {read: 100%, write: 0%, cas: 0%, delete: 0%}}
 time: {run: 20s, recover: 2s}
 faults:
-  - {every: 200ms..1s, random: [crash, isolate], lasts: 10ms..500ms}
+  - {every: 200ms..1s, random: [crash, isolate], for: 10ms..500ms}

@@ -6,4 +6,4 @@ network: {latency: 1ms..50ms}
 workload: {kind: register, rate: 20/s, keys: 1}
 time: {run: 20s, recover: 2s}
 faults:
-  - {every: 200ms..1s, random: [crash], lasts: 10ms..500ms}
+  - {every: 200ms..1s, random: [crash], for: 10ms..500ms}

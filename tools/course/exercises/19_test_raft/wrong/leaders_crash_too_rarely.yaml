@@ -6,8 +6,8 @@ network: {latency: 1ms..10ms, loss: 5%}
 workload: {kind: register, rate: 40/s, keys: 1}
 time: {run: 10s}
 faults:
-  - {every: 50ms..300ms, random: [crash], lasts: 10ms..100ms, max_down: minority}
-  - {at: 1s, isolate: leader, heal_after: 1s}
-  - {at: 3s, isolate: leader, heal_after: 1s}
-  - {at: 5s, isolate: leader, heal_after: 1s}
-  - {at: 7s, isolate: leader, heal_after: 1s}
+  - {every: 50ms..300ms, random: [crash], for: 10ms..100ms, max_down: minority}
+  - {at: 1s, isolate: leader, for: 1s}
+  - {at: 3s, isolate: leader, for: 1s}
+  - {at: 5s, isolate: leader, for: 1s}
+  - {at: 7s, isolate: leader, for: 1s}

@@ -6,13 +6,13 @@ network: {latency: 2ms..10ms, loss: 5%}
 workload: {kind: register, rate: 60/s, keys: 1, mix: {read: 60%, write: 40%, cas: 0%}}
 time: {run: 8s}
 faults:
-  - {every: 20ms..150ms, random: [isolate, partition], lasts: 30ms..300ms, max_down: minority}
-  - {at: 600ms, isolate: leader, heal_after: 600ms}
-  - {at: 1300ms, isolate: leader, heal_after: 600ms}
-  - {at: 2000ms, isolate: leader, heal_after: 600ms}
-  - {at: 2700ms, isolate: leader, heal_after: 600ms}
-  - {at: 3400ms, isolate: leader, heal_after: 700ms}
-  - {at: 4300ms, isolate: leader, heal_after: 700ms}
-  - {at: 5200ms, isolate: leader, heal_after: 700ms}
-  - {at: 6100ms, isolate: leader, heal_after: 700ms}
-  - {at: 7000ms, isolate: leader, heal_after: 700ms}
+  - {every: 20ms..150ms, random: [isolate, partition], for: 30ms..300ms, max_down: minority}
+  - {at: 600ms, isolate: leader, for: 600ms}
+  - {at: 1300ms, isolate: leader, for: 600ms}
+  - {at: 2000ms, isolate: leader, for: 600ms}
+  - {at: 2700ms, isolate: leader, for: 600ms}
+  - {at: 3400ms, isolate: leader, for: 700ms}
+  - {at: 4300ms, isolate: leader, for: 700ms}
+  - {at: 5200ms, isolate: leader, for: 700ms}
+  - {at: 6100ms, isolate: leader, for: 700ms}
+  - {at: 7000ms, isolate: leader, for: 700ms}

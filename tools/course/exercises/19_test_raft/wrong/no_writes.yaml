@@ -6,4 +6,4 @@ network: {latency: 1ms..10ms, loss: 5%}
 workload: {kind: register, rate: 40/s, keys: 1, mix: {read: 100%, write: 0%, cas: 0%}}
 time: {run: 5s}
 faults:
-  - {every: 200ms..1s, random: [crash, isolate], lasts: 10ms..500ms}
+  - {every: 200ms..1s, random: [crash, isolate], for: 10ms..500ms}

@@ -8,7 +8,7 @@ time: {run: 10s, recover: 1s}
 faults:
   - every: 500ms..2s
     random: [crash, pause, loss]  # with several nodes, add partition and isolate
-    lasts: 500ms..3s
+    for: 500ms..3s
     max_down: all  # safety must not depend on a majority being up
     timing: triggers  # at messages and role changes; each run draws a subset of the kinds
 check: [linearizable, invariants]

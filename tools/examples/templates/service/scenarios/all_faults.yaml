@@ -7,7 +7,7 @@ time: {run: 5s, recover: 2s}
 faults:
   - every: 200ms..600ms
     random: [crash, pause, partition, isolate, one_way, loss, duplicate, reorder, slow, stall, clock]
-    lasts: 200ms..1s
+    for: 200ms..1s
     timing: triggers  # at messages, failpoints and role changes
 check: [linearizable, invariants]
 seeds: 1..20
